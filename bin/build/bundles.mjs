@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
 import { build } from 'esbuild'
-import { noInkDevelopment, realmTexts, root } from './modules.mjs'
+import { noInkDevelopment, quickWidth, realmTexts, root } from './modules.mjs'
 
 const shared = /** @satisfies {import('esbuild').BuildOptions} */ ({
   absWorkingDir: root,
@@ -34,7 +34,7 @@ export async function buildCommandLine() {
     chunkNames: 'chunks/[name]-[hash]',
     // The one native dependency: npm installs it for the platform it runs on.
     external: ['esbuild'],
-    plugins: [noInkDevelopment],
+    plugins: [noInkDevelopment, quickWidth],
   })
 }
 
@@ -43,6 +43,10 @@ export async function buildRunner() {
   return build({
     ...shared,
     entryPoints: [{ in: 'lib/sandbox/runner/main.ts', out: 'runner' }],
+    // Node starts CommonJS some 20 ms sooner.
+    format: 'cjs',
+    outExtension: { '.js': '.cjs' },
+    banner: { js: "'use strict';" },
     plugins: await realmTexts(),
   })
 }

@@ -85,3 +85,16 @@ export function commandFile(name, command = name) {
   const { bin } = JSON.parse(readFileSync(path.join(home, 'package.json'), 'utf8'))
   return path.join(home, typeof bin === 'string' ? bin : bin[command])
 }
+
+/**
+ * Gives whoever imports string-width, Ink included, the same widths sooner.
+ * @type {import('esbuild').Plugin}
+ */
+export const quickWidth = {
+  name: 'string-width with a short cut',
+  setup({ onResolve }) {
+    onResolve({ filter: /^string-width$/ }, ({ kind }) =>
+      kind === 'import-statement' ? { path: path.join(root, 'bin/build/quick-width.mjs') } : undefined,
+    )
+  },
+}

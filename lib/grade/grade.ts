@@ -77,13 +77,12 @@ export async function gradeRuns(
       const failed = collector.take(trace).map((one) => failedResult(one.check, task.number, one.failing))
       onEvent({ kind: 'run', done: index + 1, runs: runs.length, trace, failed })
     }
-    await sandbox.run(bundled.bundle, plans, take, {
-      isEnough() {
-        if (isEnough === undefined || collector.wrong.length === known) return false
-        known = collector.wrong.length
-        return isEnough(diagnose(grader, collector.wrong))
-      },
-    })
+    const hasEnough = () => {
+      if (collector.wrong.length === known) return false
+      known = collector.wrong.length
+      return isEnough?.(diagnose(grader, collector.wrong)) === true
+    }
+    await sandbox.run(bundled.bundle, plans, take, isEnough && { isEnough: hasEnough })
     if (shrinks) await shrinkFirst(job, bundled.bundle, collector)
   }
   const ended =

@@ -26,8 +26,8 @@ const { is } = MadeError
 const frames = 4
 
 /** An error that a handler may throw to answer with it, and that an rpc rejects with. */
-export function makeNodeError(code: number, text: string): NodeError {
-  const before = limitFrames(frames)
+export function makeNodeError(code: number, text: string, skipsStack = false): NodeError {
+  const before = limitFrames(skipsStack ? 0 : frames)
   const error = new MadeError(code, text)
   limitFrames(before)
   return error

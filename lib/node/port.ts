@@ -3,6 +3,8 @@
  * these throws an error of its own.
  */
 export type Port = {
+  /** True where errors needn't say where they were made: finding out costs more than sending a message. */
+  skipsStacks?: boolean
   id: string
   nodeIds: string[]
   /**

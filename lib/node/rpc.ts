@@ -27,12 +27,14 @@ export function createRequests(port: Port, timers: Timers): Requests {
     call(dest, body, options) {
       const timeoutMs = options?.timeoutMs ?? defaultTimeoutMs
       const msgId = ++last
-      const expired = makeNodeError(0, timedOut(body, dest, timeoutMs))
+      const text = timedOut(body, dest, timeoutMs)
+      // Only an error that is made now knows the line of the call.
+      const expired = port.skipsStacks ? undefined : makeNodeError(0, text)
       port.send(dest, body, msgId, undefined)
       return new PromiseConstructor((resolve, reject) => {
         const expire = () => {
           delete pending[msgId]
-          reject(expired)
+          reject(expired ?? makeNodeError(0, text, true))
         }
         const timer = timers.set(timeoutMs, expire, false, 'the time-out of an rpc')
         pending[msgId] = { dest, resolve, reject, timer }

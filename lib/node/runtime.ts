@@ -1,6 +1,7 @@
+import { define } from '../protocol/json-copy.ts'
 import type { Body, Message } from '../protocol/message.ts'
 import type * as Api from './api.ts'
-import { createMark } from './mark.ts'
+import { isAnswered, markAnswered } from './mark.ts'
 import { isNodeError, makeNodeError } from './node-error.ts'
 import type { Port } from './port.ts'
 import { createRequests } from './rpc.ts'
@@ -14,14 +15,14 @@ export type Runtime = {
   fire(timer: number): void
   /**
    * Puts requests to their handlers outside the network; `answer` gets each reply when it comes, with the number of its
-   * request. Replies that come after the next call are nobody's.
+   * request. Replies that come after the next call are nobody's. The requests become the program's own.
    */
   ask(requests: readonly Body[], answer: (index: number, body: object) => void): void
   setTimer(ms: number, run: () => unknown, every: boolean, during: string): number
   clearTimer(timer: number): void
 }
 
-type Handler = { run: (body: unknown, message: Message) => unknown; during: string; where: Error }
+type Handler = { run: (body: unknown, message: Message) => unknown; during: string; where: Error | undefined }
 
 /**
  * The learner's API over a port. It runs inside the learner's own realm, beside code that may have replaced any
@@ -29,7 +30,6 @@ type Handler = { run: (body: unknown, message: Message) => unknown; during: stri
  */
 export function createRuntime(port: Port): Runtime {
   const handlers: { [type: string]: Handler } = Object.create(null)
-  const answered = createMark()
   const timers = createTimers(port)
   const requests = createRequests(port, timers)
   let accept: ((message: Message) => boolean) | undefined
@@ -40,11 +40,11 @@ export function createRuntime(port: Port): Runtime {
 
   function reply(message: Message, body: unknown): void {
     const msg_id = idIn(message.body, 'msg_id')
-    if (msg_id === undefined || answered.has(message)) return
+    if (msg_id === undefined || isAnswered(message)) return
     // Bodies that arrived are the program's to change.
     if (typeof msg_id !== 'number' || msg_id - msg_id !== 0) throw new TypeError(unanswerable(msg_id))
     if (typeof body !== 'object' || body === null) throw new TypeError(notAnAnswer(body))
-    answered.put(message)
+    markAnswered(message)
     if (!(msg_id < 0)) port.send(message.src, body, undefined, msg_id)
     else if (msg_id <= firstAsked) answerAsked?.(firstAsked - msg_id, body)
   }
@@ -124,7 +124,8 @@ export function createRuntime(port: Port): Runtime {
     peers: without(port.nodeIds, port.id),
     on(type, run) {
       if (typeof run !== 'function') throw new TypeError(needsFunction(`node.on("${type}", …)`))
-      handlers[type] = { run, during: `the handler of "${type}"`, where: new ErrorConstructor() }
+      const where = port.skipsStacks ? undefined : new ErrorConstructor()
+      handlers[type] = { run, during: `the handler of "${type}"`, where }
     },
     reply(message, body) {
       if (!isMessage(message)) throw new TypeError(notAMessage)
@@ -148,7 +149,7 @@ export function createRuntime(port: Port): Runtime {
         text += (index === 0 ? '' : ' ') + asText(parts[index])
       port.log(text)
     },
-    error: (code, text) => makeNodeError(code, text ?? `error ${code}`),
+    error: (code, text) => makeNodeError(code, text ?? `error ${code}`, port.skipsStacks),
   }
 
   return {
@@ -163,8 +164,13 @@ export function createRuntime(port: Port): Runtime {
     ask(questions, answer) {
       answerAsked = answer
       firstAsked = asked - 1
-      for (let index = 0; index < questions.length; index++)
-        handle({ src: 'c0', dest: port.id, body: { ...(questions[index] as Body), msg_id: --asked } })
+      for (let index = 0; index < questions.length; index++) {
+        const body = questions[index] as Body
+        // In place: this is done after every event, and a spread costs more than most handlers.
+        if ('msg_id' in body) define(body, 'msg_id', --asked)
+        else body.msg_id = --asked
+        handle({ src: 'c0', dest: port.id, body })
+      }
     },
     setTimer: timers.set,
     clearTimer: timers.clear,

@@ -46,5 +46,6 @@ export function withoutIds({ msg_id: _id, in_reply_to: _to, ...body }: Body): Bo
 
 /** One text per value, so that 1 and "1", or "" and 0, never meet in a Map or Set. */
 export function valueKey(value: Json): string {
-  return JSON.stringify(value)
+  // The same text, which V8 keeps at hand for numbers.
+  return Number.isFinite(value) ? `${value}` : JSON.stringify(value)
 }

@@ -39,8 +39,7 @@ export type AttemptJob = {
 export function attempt(job: AttemptJob): Promise<Attempt> {
   const { runner, trial, plan, watch, silentMs, mostBytes = residentLimit } = job
   return new Promise((resolve) => {
-    let events: TraceEvent[] = []
-    let unpacker = new Unpacker(events)
+    let unpacker = new Unpacker(plan)
     let step: Step | undefined
     let here: string | undefined
     let end: RunEnd | undefined
@@ -56,21 +55,20 @@ export function attempt(job: AttemptJob): Promise<Attempt> {
       // A program that was cut off, or that threw, may never come back from it: its end is known all the same.
       const isKnown = fate.kind !== 'ended' && end !== undefined && end.kind !== 'finished'
       const known: Fate = isKnown ? { kind: 'ended', end: end as RunEnd, isLarge: false, lives: false } : fate
-      resolve({ events, ...(step && { step }), ...(here && { here }), ...known })
+      resolve({ events: unpacker.events, ...(step && { step }), ...(here && { here }), ...known })
     }
 
     runner.onWord = (word: Word) => {
       switch (word.kind) {
         case 'events':
-          for (const packed of word.events) unpacker.add(packed)
+          unpacker.add(word.events)
           break
         case 'step':
           step = word.step
           here = undefined
           break
         case 'again':
-          events = []
-          unpacker = new Unpacker(events)
+          unpacker = new Unpacker(plan)
           end = undefined
           break
         case 'end':

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { createRequire } from 'node:module'
 import path from 'node:path'
 import type { Message as BuildMessage, BuildOptions, Plugin } from 'esbuild'
 import { programFile } from './files.ts'
@@ -28,9 +29,9 @@ function namesBuiltIn(bundled: Bundled): boolean {
   return bundled.kind === 'build-error' && builtIns.some((name) => isNamed(name, bundled.problem.message))
 }
 
-/** esbuild costs a tenth of a second to load, so it is loaded when first needed. */
+/** esbuild is loaded when first needed, and by `require`: an import would first scan it for exports, for 20 ms. */
 async function bundleWith(file: string, options: BuildOptions, beginning = ''): Promise<Bundled> {
-  const { build } = await import('esbuild')
+  const { build } = createRequire(import.meta.url)('esbuild') as typeof import('esbuild')
   try {
     const result = await build({
       ...options,

@@ -1,51 +1,94 @@
+import type { Body, Value } from '../protocol/message.ts'
+import type { NewEvent } from '../sim/recorder.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
+import type { Plan } from '../trace/plan.ts'
 
 /**
- * An event on its way from a runner to its parent. Nearly all events are sends and deliveries, and as objects their
- * field names would be most of the traffic: these two travel as lists, without what the parent can work out.
+ * Events on their way from a runner to its parent, as one flat list. Each of the common kinds is its tag, its time in
+ * microseconds, its cause, and those of its fields that the parent can't work out. Others travel as they are.
  */
-export type Packed = PackedSend | PackedDelivery | TraceEvent
-type PackedSend = [at: number, cause: number, message: number, src: string, dest: string, body: object]
-type PackedDelivery = [at: number, cause: number, message: number]
+export type Packed = unknown[]
 
+const sendTag = 0
+const deliverTag = 1
+const timerTag = 2
+const learnTag = 3
+/** Every node is sent the plan's whole topology, so its copies would grow with the square of the cluster. */
+const topologyTag = 4
 const noCause = -1
 
-export function packEvent(event: TraceEvent): Packed {
+/** Appends an event of a run of this plan. */
+export function packEvent(event: NewEvent, { topology }: Plan, packed: Packed): void {
+  // Whole numbers are much quicker to write and to read.
+  const micros = Math.round(event.at * 1000)
+  const cause = event.cause ?? noCause
   switch (event.kind) {
-    case 'send':
-      return [event.at, event.cause ?? noCause, event.message, event.src, event.dest, event.body]
+    case 'send': {
+      const { src, dest, body } = event
+      if (src === 'c0' && topology !== undefined && body.topology === topology)
+        packed.push(topologyTag, micros, cause, src, dest, { ...body, topology: null })
+      else packed.push(sendTag, micros, cause, src, dest, body)
+      break
+    }
     case 'deliver':
-      return [event.at, event.cause ?? noCause, event.message]
+      packed.push(deliverTag, micros, cause)
+      break
+    case 'timer':
+      if (cause === noCause) packed.push(event)
+      else packed.push(timerTag, micros, cause, event.node)
+      break
+    case 'learn':
+      if (cause === noCause) packed.push(event)
+      else packed.push(learnTag, micros, cause, event.node, event.value)
+      break
     default:
-      return event
+      packed.push(event)
   }
 }
 
-/** Restores events in the order they were packed, appending them to a list. */
+/** Restores the events of one run, in the order they were packed. */
 export class Unpacker {
-  readonly #events: TraceEvent[]
-  readonly #sends: EventOf<'send'>[] = []
+  readonly events: TraceEvent[] = []
+  readonly #plan: Plan
+  #messages = 0
 
-  constructor(events: TraceEvent[]) {
-    this.#events = events
+  constructor(plan: Plan) {
+    this.#plan = plan
   }
 
+  /** Throws if the list isn't one that `packEvent` made. */
   add(packed: Packed): void {
-    const id = this.#events.length
-    if (!Array.isArray(packed)) {
-      this.#events.push(packed)
-      return
-    }
-    const [at, cause, message] = packed
-    const origin = cause === noCause ? {} : { cause }
-    if (packed.length === 6) {
-      const [, , , src, dest, body] = packed
-      const send = { kind: 'send', message, src, dest, body, at, ...origin, id } as EventOf<'send'>
-      this.#sends[message] = send
-      this.#events.push(send)
-    } else {
-      const { src, dest } = this.#sends[message] as EventOf<'send'>
-      this.#events.push({ kind: 'deliver', message, src, dest, ...origin, at, id })
+    const { events } = this
+    for (let next = 0; next < packed.length; ) {
+      const id = events.length
+      const tag = packed[next++]
+      if (typeof tag === 'object') {
+        events.push(Object.assign(tag as NewEvent, { id }))
+        continue
+      }
+      const at = (packed[next++] as number) / 1000
+      const cause = packed[next++] as number
+      if (tag === deliverTag) {
+        const { message, src, dest } = events[cause] as EventOf<'send'>
+        events.push({ kind: 'deliver', message, src, dest, cause, at, id })
+        continue
+      }
+      const node = packed[next++] as string
+      // Literals, because a spread would cost more than all the rest.
+      if (tag === learnTag)
+        events.push({ kind: 'learn', value: packed[next++] as Value, node, cause, at, id })
+      else if (tag === timerTag) events.push({ kind: 'timer', node, cause, at, id })
+      else if (tag === sendTag || tag === topologyTag) {
+        const message = this.#messages++
+        const dest = packed[next++] as string
+        const body = packed[next++] as Body
+        if (tag === topologyTag) body.topology = this.#plan.topology
+        events.push(
+          cause === noCause
+            ? { kind: 'send', message, src: node, dest, body, at, id }
+            : { kind: 'send', message, src: node, dest, body, at, cause, id },
+        )
+      } else throw new Error(`No event has the tag ${tag}`)
     }
   }
 }

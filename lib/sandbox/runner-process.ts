@@ -155,6 +155,9 @@ function containment(runnerFile: string): string[] {
     // V8's helper threads compile and collect for one short-lived realm after another, and cost a quarter more processor
     // time than they save (24 gradings of 4.1's programs on two cores: 27 s with them, 21 s without).
     '--single-threaded',
+    // Inlining makes the compiler work three times as long, and a grading is over before that pays.
+    '--no-turbo-inlining',
+    '--min-semi-space-size=8',
   ]
 }
 

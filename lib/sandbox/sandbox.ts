@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { setImmediate as soon } from 'node:timers/promises'
 import type { Plan } from '../trace/plan.ts'
 import type { Trace } from '../trace/trace.ts'
 import type { Bundle } from './place.ts'
@@ -28,9 +29,9 @@ export class Sandbox {
   readonly #reaper = new Reaper(process.platform)
   #closed = false
 
-  /** `distFolder` is where the build put runner.js. */
+  /** `distFolder` is where the build put runner.cjs. */
   constructor(distFolder: string, size: number) {
-    this.#runnerFile = path.join(distFolder, 'runner.js')
+    this.#runnerFile = path.join(distFolder, 'runner.cjs')
     this.#turns = new Turns(size)
     for (let index = 0; index < size; index++) this.#idle.push(this.#newRunner())
   }
@@ -61,7 +62,7 @@ export class Sandbox {
     bundle: Bundle,
     plans: Plan[],
     onTrace: (trace: Trace, index: number) => void,
-    { stopAtFailure = true, isEnough = () => false }: RunOptions = {},
+    { stopAtFailure = true, isEnough }: RunOptions = {},
   ): Promise<void> {
     const waiting = new Map<number, Trace>()
     let next = 0
@@ -74,15 +75,25 @@ export class Sandbox {
       if (this.#closed) return
       waiting.set(index, trace)
       if (stopAtFailure && trace.end.kind !== 'finished') last = Math.min(last, index + 1)
+      // Whoever may have enough decides before another run begins.
+      if (isEnough !== undefined) tell()
+    }
+    const tell = () => {
       for (let trace = waiting.get(told); trace !== undefined && told < last; trace = waiting.get(told)) {
         waiting.delete(told)
         onTrace(trace, told++)
-        if (isEnough()) last = told
+        if (isEnough?.()) last = told
       }
+    }
+    const runAndTell = async () => {
+      await this.#turns.take(turn, runNext)
+      // The process gets its next run first, and works while this one is judged.
+      await soon()
+      if (!this.#closed) tell()
     }
     try {
       // All ask for their turn at once: whoever asked only when the one before is done would be behind all others.
-      await Promise.all(plans.map(() => this.#turns.take(turn, runNext)))
+      await Promise.all(plans.map(runAndTell))
     } catch (error) {
       last = 0
       throw this.#closed ? new Error(closed) : error

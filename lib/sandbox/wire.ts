@@ -19,7 +19,7 @@ export type Word =
   | { kind: 'ready' }
   /** Sent at least every tenth of a second while steps succeed one another. */
   | { kind: 'beat'; trial: number }
-  | { kind: 'events'; trial: number; events: Packed[] }
+  | { kind: 'events'; trial: number; events: Packed }
   /** Under watch: the step that begins. */
   | { kind: 'step'; step: Step }
   /** Under watch: this line goes too far, with a buffer too many or with promises without end. */

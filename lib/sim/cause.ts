@@ -14,16 +14,19 @@ export function recordedCause(id: number): Cause {
  * A timer's tick. Idle ticks would drown a trace, so a tick is recorded when it first makes something happen, and
  * setting the next timer is nothing yet. `setBy` is the event that set this one.
  */
-export function timerCause(setBy: number | undefined, record: () => number): Cause {
-  let id: number | undefined
-  return {
-    event() {
-      id ??= record()
-      return id
-    },
-    get known() {
-      return id ?? setBy
-    },
+export class TimerCause implements Cause {
+  known: number | undefined
+  #record: (() => number) | undefined
+
+  constructor(setBy: number | undefined, record: () => number) {
+    this.known = setBy
+    this.#record = record
+  }
+
+  event(): number | undefined {
+    if (this.#record !== undefined) this.known = this.#record()
+    this.#record = undefined
+    return this.known
   }
 }
 

@@ -1,4 +1,4 @@
 import type { Departure } from './last-words.ts'
 
 /** What waits in the simulation's queue for its time. */
-export type Happening = ({ kind: 'deliver' } & Departure) | { kind: 'do'; act: () => void }
+export type Happening = { kind: 'deliver'; departure: Departure } | { kind: 'do'; act: () => void }

@@ -8,55 +8,62 @@ export type Fate =
   | { kind: 'dropped'; reason: DropReason; by?: string }
   | { kind: 'delivered'; delays: Micros[] }
 
+/** The way from one node to another. */
+type Link = {
+  /** As plans write it: "n1>n2". */
+  name: string
+  latency: Latency
+  /** Its own, made when first needed. */
+  dice: Random | undefined
+  /** The names of the partitions that cut it. */
+  cuts: string[]
+  /** How many messages were sent on it. */
+  sent: number
+}
+
+const lost: Fate = { kind: 'dropped', reason: 'loss' }
+
 /** The links between nodes: how slow, how lossy, and which are cut right now. */
 export class Network {
   readonly #plan: Plan
-  readonly #dice = new Map<string, Random>()
-  /** By link, the names of the partitions that cut it. */
-  readonly #cuts = new Map<string, string[]>()
+  /** By sender, then by receiver. */
+  readonly #links = new Map<string, Map<string, Link>>()
+  /** Beside the plan's own. */
   readonly #losses: number[] = []
-  /** By link, how many messages were sent on it; only counted where a plan names some. */
-  readonly #sent = new Map<string, number>()
 
   constructor(plan: Plan) {
     this.#plan = plan
   }
 
-  /** Decides a message's fate as it is sent. Each link has its own dice. */
+  /** Decides a message's fate as it is sent. */
   fate(src: string, dest: string): Fate {
-    const link = `${src}>${dest}`
-    const planned = this.#plannedDelays(link)
-    const by = this.cutBy(src, dest)
-    if (by !== undefined) return { kind: 'dropped', reason: 'cut', by }
+    const { fates, seed, loss = 0, duplicate } = this.#plan
+    const link = this.#link(src, dest)
+    link.sent++
+    if (link.cuts.length > 0) return { kind: 'dropped', reason: 'cut', by: link.cuts[0] as string }
+    const planned = fates?.[`${link.name}#${link.sent}`]
     if (planned !== undefined)
-      return planned.length === 0
-        ? { kind: 'dropped', reason: 'loss' }
-        : { kind: 'delivered', delays: planned.map(toMicros) }
-    const random = this.#diceOf(link)
-    const plan = this.#plan
-    for (const probability of [plan.loss ?? 0, ...this.#losses]) {
-      if (probability > 0 && random() < probability) return { kind: 'dropped', reason: 'loss' }
-    }
-    const delays = [this.#delay(link, random)]
-    if (plan.duplicate !== undefined && random() < plan.duplicate) delays.push(this.#delay(link, random))
+      return planned.length === 0 ? lost : { kind: 'delivered', delays: planned.map(toMicros) }
+    link.dice ??= createRandom(seed, `link ${link.name}`)
+    const { dice, latency } = link
+    if (loss > 0 && dice() < loss) return lost
+    for (const probability of this.#losses) if (probability > 0 && dice() < probability) return lost
+    const delays = [this.#delay(latency, dice)]
+    if (duplicate !== undefined && dice() < duplicate) delays.push(this.#delay(latency, dice))
     return { kind: 'delivered', delays }
   }
 
   /** The name of a partition that cuts this link now. */
   cutBy(src: string, dest: string): string | undefined {
-    return this.#cuts.size === 0 ? undefined : this.#cuts.get(`${src}>${dest}`)?.[0]
+    return this.#link(src, dest).cuts[0]
   }
 
   cut(name: string, links: Links): void {
-    for (const link of eachLink(links)) this.#cuts.set(link, [...(this.#cuts.get(link) ?? []), name])
+    for (const link of this.#each(links)) link.cuts.push(name)
   }
 
   heal(name: string, links: Links): void {
-    for (const link of eachLink(links)) {
-      const left = (this.#cuts.get(link) ?? []).filter((other) => other !== name)
-      if (left.length === 0) this.#cuts.delete(link)
-      else this.#cuts.set(link, left)
-    }
+    for (const link of this.#each(links)) link.cuts = link.cuts.filter((other) => other !== name)
   }
 
   addLoss(probability: number): void {
@@ -67,28 +74,28 @@ export class Network {
     this.#losses.splice(this.#losses.indexOf(probability), 1)
   }
 
-  /** What the plan says of the message that is now sent on a link, if it names it. */
-  #plannedDelays(link: string): number[] | undefined {
-    const { fates } = this.#plan
-    if (fates === undefined) return undefined
-    const place = (this.#sent.get(link) ?? 0) + 1
-    this.#sent.set(link, place)
-    return fates[`${link}#${place}`]
-  }
-
-  #delay(link: string, random: Random): Micros {
-    const { latency, links, reorder, reorderMs } = this.#plan
-    const base = draw(links?.[link] ?? latency, random)
+  #delay(latency: Latency, random: Random): Micros {
+    const { reorder, reorderMs } = this.#plan
+    const base = draw(latency, random)
     const held = reorder !== undefined && random() < reorder ? random() * (reorderMs ?? 0) : 0
     return toMicros(base + held)
   }
 
-  #diceOf(link: string): Random {
-    const existing = this.#dice.get(link)
+  #link(src: string, dest: string): Link {
+    const from = this.#links.get(src)
+    const existing = from?.get(dest)
     if (existing !== undefined) return existing
-    const random = createRandom(this.#plan.seed, `link ${link}`)
-    this.#dice.set(link, random)
-    return random
+    const name = `${src}>${dest}`
+    const latency = this.#plan.links?.[name] ?? this.#plan.latency
+    const link = { name, latency, dice: undefined, cuts: [], sent: 0 }
+    this.#links.set(src, (from ?? new Map<string, Link>()).set(dest, link))
+    return link
+  }
+
+  *#each(links: Links): Generator<Link> {
+    for (const { from, to } of links) {
+      for (const src of from) for (const dest of to) if (src !== dest) yield this.#link(src, dest)
+    }
   }
 }
 
@@ -100,11 +107,5 @@ function draw(latency: Latency, random: Random): number {
       return latency.min + (latency.max - latency.min) * random()
     case 'exponential':
       return -latency.mean * Math.log(1 - random())
-  }
-}
-
-function* eachLink(links: Links): Generator<string> {
-  for (const { from, to } of links) {
-    for (const src of from) for (const dest of to) if (src !== dest) yield `${src}>${dest}`
   }
 }

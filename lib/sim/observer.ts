@@ -18,6 +18,8 @@ export class Observer {
   readonly #observe: Observe
   /** Made once: what a program is handed is a copy of them. */
   readonly #requests: Body[]
+  /** A place for each answer: writing past the end of a list is slow in a runner. */
+  readonly #noAnswers: (Body | undefined)[]
   /** The last answers that were looked at to their end. */
   #answers: (Body | undefined)[] = []
   #list: unknown[] = []
@@ -29,13 +31,14 @@ export class Observer {
     this.#observe = observe
     const { request } = observe
     this.#requests = 'keys' in observe ? observe.keys.map((key) => ({ ...request, key })) : [request]
+    this.#noAnswers = Array.from(this.#requests, () => undefined)
   }
 
   /** `meddled` says what the program did besides answering, if anything. */
   look(instance: Instance, meddled: () => string | undefined): Sight[] {
     const observe = this.#observe
     const { type } = observe.request
-    const answers: (Body | undefined)[] = []
+    const answers = this.#noAnswers.slice()
     let problem: string | undefined
     let unchanged = 0
     instance.ask(this.#requests, (index, reply) => {

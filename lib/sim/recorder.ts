@@ -26,7 +26,9 @@ export function createMemoryRecorder(): Recorder & { events: TraceEvent[]; ended
     ended: undefined,
     record(event) {
       const id = events.length
-      events.push(numbered(event, id))
+      const numbered = event as TraceEvent
+      numbered.id = id
+      events.push(numbered)
       return id
     },
     end(end) {
@@ -34,11 +36,4 @@ export function createMemoryRecorder(): Recorder & { events: TraceEvent[]; ended
     },
     beat() {},
   }
-}
-
-/** Gives an event its number, in place. */
-export function numbered(event: NewEvent, id: number): TraceEvent {
-  const whole = event as TraceEvent
-  whole.id = id
-  return whole
 }

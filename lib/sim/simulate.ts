@@ -2,8 +2,9 @@ import { type Body, isClient, type Message } from '../protocol/message.ts'
 import type { DropReason, RunEnd } from '../trace/event.ts'
 import type { Plan } from '../trace/plan.ts'
 import { Budget, type Excess } from './budget.ts'
-import { type Cause, causedBy, recordedCause, timerCause } from './cause.ts'
+import { type Cause, causedBy, recordedCause, TimerCause } from './cause.ts'
 import { type Client, createClients } from './clients.ts'
+import { deliverEvent, dropEvent, sendEvent, sightEvent, timerEvent } from './events.ts'
 import { scheduleFaults } from './faults.ts'
 import type { Happening } from './happening.ts'
 import { type Departure, LastWords } from './last-words.ts'
@@ -12,7 +13,7 @@ import { SimNode, type World } from './node.ts'
 import { schedulePolls } from './polls.ts'
 import { type Failure, type Program, RunAborted } from './program.ts'
 import { EventQueue, type Micros, toMicros, toMs } from './queue.ts'
-import type { NewEvent, Recorder, Unstamped } from './recorder.ts'
+import type { Recorder, Unstamped } from './recorder.ts'
 import { Services } from './services.ts'
 
 /** Runs a program through a plan, telling the recorder all that happens. Nothing but the arguments has a say in it. */
@@ -36,7 +37,8 @@ export class Simulation implements World {
   #asked = 0
   #end: RunEnd | undefined
   #during = 'starting'
-  #receiving: { message: Message; number: number; delivered: number } | undefined
+  /** The message in hand, with its delivery as the cause of whatever becomes of it. */
+  #receiving: Departure | undefined
 
   constructor(plan: Plan, program: Program, recorder: Recorder) {
     this.plan = plan
@@ -60,7 +62,7 @@ export class Simulation implements World {
     const until = toMicros(this.plan.until)
     while (this.#end === undefined) {
       const due = this.#queue.due
-      if (due === undefined) return this.#close({ kind: 'finished', at: toMs(this.#queue.now) })
+      if (due === undefined) return this.#close({ kind: 'finished', at: this.#ms })
       if (due >= until) return this.#close({ kind: 'finished', at: toMs(until) })
       this.#happen(this.#queue.next() as Happening)
     }
@@ -94,7 +96,7 @@ export class Simulation implements World {
   }
 
   #happen(happening: Happening): void {
-    if (happening.kind === 'deliver') this.#deliver(happening)
+    if (happening.kind === 'deliver') this.#deliver(happening.departure)
     else happening.act()
     const excess = this.#budget.event()
     if (excess !== undefined) this.#capped(excess, undefined)
@@ -118,32 +120,33 @@ export class Simulation implements World {
     this.#dispatch({ src: 'c0', dest, body: { ...body, msg_id: ++this.#asked } }, undefined)
   }
 
-  #deliver({ message, number, sentBy }: Happening & { kind: 'deliver' }): void {
+  #deliver(departure: Departure): void {
+    const { message } = departure
     const { src, dest } = message
     if (isClient(dest)) {
-      this.#record({ kind: 'deliver', message: number, src, dest, cause: sentBy })
+      this.#recorder.record(deliverEvent(departure, this.#ms))
       this.#clients.get(dest)?.receive(message)
       return
     }
     if (this.#services.has(dest)) {
-      const cause = this.#record({ kind: 'deliver', message: number, src, dest, cause: sentBy })
+      const cause = this.#recorder.record(deliverEvent(departure, this.#ms))
       this.#dispatch({ src: dest, dest: src, body: this.#services.answer(dest, message.body) }, cause)
       return
     }
     const node = this.#nodeNamed(dest)
     const by = isClient(src) ? undefined : this.#network.cutBy(src, dest)
-    if (by !== undefined) this.#drop(message, number, sentBy, 'cut', by)
-    else if (!node.isUp) this.#drop(message, number, sentBy, 'crashed')
+    if (by !== undefined) this.#drop(departure, 'cut', by)
+    else if (!node.isUp) this.#drop(departure, 'crashed')
     else if (node.isPaused) {
-      const arrive = () => this.#arrive(node, message, number, sentBy)
-      node.hold(arrive, () => this.#drop(message, number, sentBy, 'crashed'))
-    } else this.#arrive(node, message, number, sentBy)
+      const arrive = () => this.#arrive(node, departure)
+      node.hold(arrive, () => this.#drop(departure, 'crashed'))
+    } else this.#arrive(node, departure)
   }
 
-  #arrive(node: SimNode, message: Message, number: number, sentBy: number): void {
-    const { src, dest } = message
-    const delivered = this.#record({ kind: 'deliver', message: number, src, dest, cause: sentBy })
-    this.#receiving = { message, number, delivered }
+  #arrive(node: SimNode, departure: Departure): void {
+    const { message, number } = departure
+    const delivered = this.#recorder.record(deliverEvent(departure, this.#ms))
+    this.#receiving = { message, number, sentBy: delivered }
     this.#step(node, recordedCause(delivered), `the handler of "${message.body.type}"`, () =>
       node.receive(message),
     )
@@ -158,21 +161,22 @@ export class Simulation implements World {
       return
     }
     const { event } = setBy
-    const record = () => this.#record({ kind: 'timer', node: node.id, ...causedBy(event) })
-    this.#step(node, timerCause(event, record), 'a timer', () => node.fire(timer))
+    const record = () => this.#recorder.record(timerEvent(node.id, event, this.#ms))
+    this.#step(node, new TimerCause(event, record), 'a timer', () => node.fire(timer))
   }
 
   /** Lets the program act, runs its promises, and looks at what it knows now. */
   #step(node: SimNode, cause: Cause, during: string, act: () => void): void {
     if (this.#end !== undefined) return
     this.#during = during
-    this.#recorder.beat(node.id, during, toMs(this.#queue.now))
+    this.#recorder.beat(node.id, during, this.#ms)
     node.cause = cause
     try {
       act()
       node.drain()
       if (this.#end !== undefined) return
-      for (const sight of node.look()) this.#record({ ...sight, node: node.id, ...causedBy(cause.event()) })
+      for (const sight of node.look())
+        this.#recorder.record(sightEvent(sight, node.id, cause.event(), this.#ms))
       this.#letGo(node)
     } catch (error) {
       if (!(error instanceof RunAborted)) throw error
@@ -209,7 +213,7 @@ export class Simulation implements World {
   }
 
   failed(node: SimNode, { during, error, stack }: Failure): void {
-    this.#close({ kind: 'threw', at: toMs(this.#queue.now), node: node.id, while: during, error, stack })
+    this.#close({ kind: 'threw', at: this.#ms, node: node.id, while: during, error, stack })
   }
 
   notAProgram(detail: string): void {
@@ -217,14 +221,12 @@ export class Simulation implements World {
   }
 
   refused(reason: 'filter' | 'unhandled'): void {
-    if (this.#receiving === undefined) return
-    const { message, number, delivered } = this.#receiving
-    this.#drop(message, number, delivered, reason)
+    if (this.#receiving !== undefined) this.#drop(this.#receiving, reason)
   }
 
   /** Ends a runaway; when it is in the middle of a node's step, leaves the program's frames by a throw. */
   #capped({ cap, limit }: Excess, node: SimNode | undefined): void {
-    const at = toMs(this.#queue.now)
+    const at = this.#ms
     const stack = node?.here() ?? ''
     this.#close({ kind: 'capped', at, cap, limit, node: node?.id ?? '', while: this.#during, stack })
     if (node !== undefined) throw new RunAborted()
@@ -243,25 +245,23 @@ export class Simulation implements World {
   /** Records a send and decides its fate. A client's messages take no time and are never lost. */
   #dispatch(message: Message, cause: number | undefined): number {
     const number = this.#messages++
-    const sentBy = this.#record({ kind: 'send', message: number, ...message, ...causedBy(cause) })
+    const sentBy = this.#recorder.record(sendEvent(number, message, cause, this.#ms))
     const departure = { message, number, sentBy }
     if (!this.#lastWords.holdsBack(departure)) this.#depart(departure)
     return number
   }
 
-  #depart({ message, number, sentBy }: Departure): void {
-    const { src, dest } = message
-    const arriveIn = (delay: Micros) => {
-      this.#queue.schedule(this.#queue.now + delay, { kind: 'deliver', message, number, sentBy })
-    }
-    if (isClient(dest)) arriveIn(0)
-    else if (!this.#nodes.has(dest) && !this.#services.has(dest))
-      this.#drop(message, number, sentBy, 'no-such-node')
-    else if (isClient(src)) arriveIn(0)
+  #depart(departure: Departure): void {
+    const { src, dest } = departure.message
+    const arrival: Happening = { kind: 'deliver', departure }
+    const { now } = this.#queue
+    if (isClient(dest)) this.#queue.schedule(now, arrival)
+    else if (!this.#nodes.has(dest) && !this.#services.has(dest)) this.#drop(departure, 'no-such-node')
+    else if (isClient(src)) this.#queue.schedule(now, arrival)
     else {
       const fate = this.#network.fate(src, dest)
-      if (fate.kind === 'dropped') this.#drop(message, number, sentBy, fate.reason, fate.by)
-      else for (const delay of fate.delays) arriveIn(delay)
+      if (fate.kind === 'dropped') this.#drop(departure, fate.reason, fate.by)
+      else for (const delay of fate.delays) this.#queue.schedule(now + delay, arrival)
     }
   }
 
@@ -270,24 +270,22 @@ export class Simulation implements World {
     const outcome = this.#lastWords.endEvent(node.id)
     if (outcome === undefined) return
     for (const departure of outcome.leaving) this.#depart(departure)
-    for (const { message, number, sentBy } of outcome.lost)
-      this.#drop(message, number, sentBy, 'sender-crashed')
+    for (const departure of outcome.lost) this.#drop(departure, 'sender-crashed')
     if (outcome.last === undefined) return
     this.#record({ kind: 'crash', node: node.id, cause: outcome.last.sentBy })
     node.crash()
   }
 
-  #drop(message: Message, number: number, cause: number, reason: DropReason, by?: string): void {
-    const { src, dest } = message
-    const cutBy = by === undefined ? {} : { by }
-    this.#record({ kind: 'drop', message: number, src, dest, reason, ...cutBy, cause })
+  #drop(departure: Departure, reason: DropReason, by?: string): void {
+    this.#recorder.record(dropEvent(departure, reason, by, this.#ms))
   }
 
   #record(event: Unstamped): number {
-    // Stamped in place: this is done for every event, and a copy would cost as much as the event.
-    const stamped = event as NewEvent
-    stamped.at = toMs(this.#queue.now)
-    return this.#recorder.record(stamped)
+    return this.#recorder.record({ ...event, at: this.#ms })
+  }
+
+  get #ms(): number {
+    return toMs(this.#queue.now)
   }
 
   #nodeNamed(id: string): SimNode {

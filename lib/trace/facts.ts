@@ -67,11 +67,15 @@ function gather(event: TraceEvent, facts: Facts, open: Open): void {
     case 'send':
       gatherSend(event, facts, open)
       break
-    case 'deliver':
-      facts.sent[event.message]?.deliveries.push(event)
+    case 'deliver': {
+      const sent = facts.sent[event.message]
+      // To push onto an empty list would reserve room for 17, and nearly all messages arrive once.
+      if (sent?.deliveries.length === 0) sent.deliveries = [event]
+      else sent?.deliveries.push(event)
       if (isClient(event.dest)) gatherAnswer(event, facts, open)
       else gatherArrival(event, facts, open)
       break
+    }
     case 'drop':
       facts.sent[event.message]?.drops.push(event)
       break
@@ -112,7 +116,8 @@ function gather(event: TraceEvent, facts: Facts, open: Open): void {
 }
 
 function gatherSend(event: EventOf<'send'>, facts: Facts, open: Open): void {
-  const asked = open.requests.get(`${event.dest} ${event.src} ${event.body.in_reply_to}`)
+  const id = event.body.in_reply_to
+  const asked = id === undefined ? undefined : open.requests.get(`${event.dest} ${event.src} ${id}`)
   const isAnswer = asked !== undefined && asked.arrivals > 0
   const sent: Sent = { event, deliveries: [], drops: [], isAnswer, answer: undefined }
   if (isAnswer) {

@@ -63,6 +63,7 @@ export function clip(line: string, width: number, ellipsis: string): string {
   for (const part of line.split(colours)) {
     if (part.startsWith('\u001b')) clipped += part
     else if (!cut) {
+      graphemes ??= new Intl.Segmenter()
       for (const { segment } of graphemes.segment(part)) {
         room -= stringWidth(segment)
         cut = room < 0
@@ -76,7 +77,8 @@ export function clip(line: string, width: number, ellipsis: string): string {
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colours begin with one
 const colours = /(\u001b\[[\d;]*m)/
-const graphemes = new Intl.Segmenter()
+/** Made when first needed, which takes 10 ms. */
+let graphemes: Intl.Segmenter | undefined
 
 /** A path as a person would write it from `base`. */
 export function showPath(file: string, base: string): string {

@@ -1,8 +1,9 @@
 import { bundleProgram } from '../../lib/sandbox/bundle.ts'
 import { packEvent } from '../../lib/sandbox/packing.ts'
+import { batchSize } from '../../lib/sandbox/runner/outlet.ts'
 import { RealmPool } from '../../lib/sandbox/runner/realm-pool.ts'
 import { RealmProgram } from '../../lib/sandbox/runner/realm-program.ts'
-import { createMemoryRecorder, numbered, type Recorder } from '../../lib/sim/recorder.ts'
+import { createMemoryRecorder, type Recorder } from '../../lib/sim/recorder.ts'
 import { simulate } from '../../lib/sim/simulate.ts'
 import type { Plan } from '../../lib/trace/plan.ts'
 import { plainProgram } from '../support/plain-program.ts'
@@ -68,8 +69,8 @@ function encoding(): Recorder {
   let batch: unknown[] = []
   return {
     record(event) {
-      batch.push(packEvent(numbered(event, events)))
-      if (batch.length === 400) {
+      packEvent(event, plan, batch)
+      if (events % batchSize === 0) {
         JSON.stringify(batch)
         batch = []
       }

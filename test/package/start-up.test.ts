@@ -36,8 +36,8 @@ describe('a grader', () => {
 
 describe('the runner', () => {
   it('is one file that imports nothing but modules of Node', () => {
-    expect(Object.keys(runner.outputs)).toEqual(['dist/runner.js'])
-    const imported = externalImports(runner, ['dist/runner.js'])
+    expect(Object.keys(runner.outputs)).toEqual(['dist/runner.cjs'])
+    const imported = externalImports(runner, ['dist/runner.cjs'])
     expect(imported.filter((file) => !isBuiltin(file))).toEqual([])
   })
 })

@@ -55,7 +55,7 @@ function runnersOf(parent: number): string[] {
         return (
           status.includes(`PPid:\t${parent}\n`) &&
           !status.includes('State:\tZ') &&
-          readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('runner.js')
+          readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('runner.cjs')
         )
       } catch {
         // It ended while we looked.

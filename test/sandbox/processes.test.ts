@@ -86,7 +86,7 @@ it('a runner that does not start is the workbench’s own failure, not the progr
   const sandbox = new Sandbox(path.join(tmpdir(), 'no-such-folder'), 1)
   const right = await bundled('export default function () {}')
   await expect(sandbox.run(right, [planned()], () => {})).rejects.toThrow(
-    /^The process that runs your program does not start: it ended with exit code 1, saying: Error: Cannot find module '.*runner\.js'\.$/,
+    /^The process that runs your program does not start: it ended with exit code 1, saying: Error: Cannot find module '.*runner\.cjs'\.$/,
   )
   sandbox.close()
 })
@@ -120,7 +120,7 @@ describe('a runner that fails', () => {
     onTestFinished(() => void vi.useRealTimers())
     // Only those that repeat a run can be interrupted.
     const first = `if (!process.execArgv.includes('--trace-sigint')) ${act}`
-    const sandbox = sandboxOf(`${first}\n${readFileSync(path.join(dist, 'runner.js'), 'utf8')}`)
+    const sandbox = sandboxOf(`${first}\n${readFileSync(path.join(dist, 'runner.cjs'), 'utf8')}`)
     const right = await bundled('export default function () {}')
     const ends: unknown[] = []
     const running = sandbox.run(right, [planned()], ({ end }) => ends.push(end))
@@ -134,7 +134,7 @@ describe('a runner that fails', () => {
 /** A sandbox whose runners are of this text. */
 function sandboxOf(runner: string): Sandbox {
   const runners = mkdtempSync(path.join(folder, 'runner-'))
-  writeFileSync(path.join(runners, 'runner.js'), runner)
+  writeFileSync(path.join(runners, 'runner.cjs'), runner)
   return new Sandbox(runners, 1)
 }
 

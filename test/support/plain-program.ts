@@ -33,7 +33,11 @@ function createInstance(main: Main, host: Host): Instance {
     },
     receive: runtime.receive,
     fire: runtime.fire,
-    ask: (requests, answer) => runtime.ask(requests, (index, body) => answer(index, replies(index, body))),
+    ask: (requests, answer) =>
+      runtime.ask(
+        requests.map((request) => ({ ...request })),
+        (index, body) => answer(index, replies(index, body)),
+      ),
     drain() {},
     here: () => stackOf(new Error()),
   }

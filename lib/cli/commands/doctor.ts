@@ -52,7 +52,7 @@ async function node(): Promise<Finding> {
 
 async function build(): Promise<Finding> {
   const dist = join(packageRoot(), 'dist')
-  const needed = ['runner.js', join('types', 'gossip-workbench.d.ts')]
+  const needed = ['runner.cjs', join('types', 'gossip-workbench.d.ts')]
   const missing = needed.find((file) => !existsSync(join(dist, file)))
   return missing === undefined
     ? { kind: 'ok', text: `The workbench in ${packageRoot()} is whole.` }

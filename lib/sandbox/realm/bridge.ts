@@ -12,6 +12,8 @@ export type Bridge = {
   id: string
   nodeIds: string[]
   messageBytes: number
+  /** See `Port`. */
+  skipsStacks: boolean
   /** Makes the host's objects that a body is copied into. */
   maker: Maker
   /** Returns what is wrong with the message, if anything. */

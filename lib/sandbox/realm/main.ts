@@ -150,6 +150,7 @@ export function reportBuffers(report: (bytes: number, stack: string) => void): v
 function createPort(bridge: Bridge): Port {
   const { send, tooLarge, setTimer, log, fail, maker, messageBytes } = bridge
   return {
+    skipsStacks: bridge.skipsStacks,
     id: bridge.id,
     nodeIds: copyIn(bridge.nodeIds) as string[],
     send(dest, body, msgId, inReplyTo) {

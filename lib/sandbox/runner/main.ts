@@ -43,12 +43,22 @@ async function runTrial(order: TrialOrder): Promise<void> {
   if (watch !== undefined) program.separate()
   programs.set(code, program)
   for (const oldest of programs.keys()) if (programs.size > mostPrograms) programs.delete(oldest)
+  program.skipsStacks = watch === undefined
   let end = await runOnce(program, order)
-  // Which node a promise was of can only be told by its realm.
-  if (program.isShared && (rejection !== undefined || program.hasLeftovers)) {
-    program.separate()
+  const again = (same: RealmProgram) => {
     say({ kind: 'again', trial })
-    end = await runOnce(program, order)
+    return runOnce(same, order)
+  }
+  if (program.isShared && program.hasLeftovers) {
+    program.separate()
+    end = await again(program)
+  }
+  if (program.skipsStacks && (end.kind === 'threw' || rejection !== undefined)) {
+    program.skipsStacks = false
+    // Which node a promise was of can only be told by its realm.
+    if (rejection === undefined) program.release({ whole: false })
+    else program.separate()
+    end = await again(program)
   }
   say({ kind: 'done', trial, isLarge: buffersExceed(), ...(rejection === undefined ? {} : { rejection }) })
   // Done after that, while the parent judges the run.
@@ -57,7 +67,7 @@ async function runTrial(order: TrialOrder): Promise<void> {
 
 async function runOnce(program: RealmProgram, { trial, plan, watch }: TrialOrder): Promise<RunEnd> {
   const now = () => performance.now()
-  const outlet = new Outlet(trial, now, watch !== undefined)
+  const outlet = new Outlet(trial, plan, now, watch !== undefined)
   rejection = undefined
   const stopTelling = watch === 'steps' ? tellEndlessPromises(() => outlet.saidAt, now) : () => {}
   const end = program.run(plan, outlet)

@@ -1,11 +1,12 @@
 import { writeSync } from 'node:fs'
-import { numbered, type Recorder } from '../../sim/recorder.ts'
+import type { Recorder } from '../../sim/recorder.ts'
 import type { RunEnd } from '../../trace/event.ts'
+import type { Plan } from '../../trace/plan.ts'
 import { type Packed, packEvent } from '../packing.ts'
 import type { Word } from '../wire.ts'
 import { longestLine, shortened } from './shortened.ts'
 
-const batchSize = 400
+export const batchSize = 1500
 const beatEveryMs = 100
 const stepsPerClockLook = 16
 
@@ -28,17 +29,19 @@ export function say(word: Word): void {
 /** Sends a trial's events on in batches, with a beat in between when steps are quiet. */
 export class Outlet implements Recorder {
   readonly #trial: number
+  readonly #plan: Plan
   readonly #now: () => number
   readonly #announces: boolean
-  #batch: Packed[] = []
+  #batch: Packed = []
   #count = 0
   #steps = 0
   #saidAt: number
 
   /** With `announces` every step is told before it begins. */
-  constructor(trial: number, now: () => number, announces: boolean) {
+  constructor(trial: number, plan: Plan, now: () => number, announces: boolean) {
     this.#announces = announces
     this.#trial = trial
+    this.#plan = plan
     this.#now = now
     this.#saidAt = now()
   }
@@ -52,8 +55,8 @@ export class Outlet implements Recorder {
     const id = this.#count++
     // Only lines that are kept come here: to shorten those of a flood, too, would take longer than the flood.
     if (event.kind === 'log') event.text = shortened(event.text, longestLine)
-    this.#batch.push(packEvent(numbered(event, id)))
-    if (this.#batch.length >= batchSize) this.flush()
+    packEvent(event, this.#plan, this.#batch)
+    if (this.#count % batchSize === 0) this.flush()
     return id
   }
 

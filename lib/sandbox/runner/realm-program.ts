@@ -42,6 +42,8 @@ export class RealmProgram implements Program {
   readonly #factories = new WeakMap<PooledRealm, Factories>()
   /** Whether it has ever made a promise: before that there is nothing that could wait for its turn. */
   #makesPromises = false
+  /** Whether the runtime's errors go without the lines they come from, which only matter in a run that throws. */
+  skipsStacks = true
 
   constructor(code: string, pool: RealmPool) {
     const readsInput = code.startsWith(beginsInNodeJs) || isGo(code)
@@ -116,7 +118,7 @@ export class RealmProgram implements Program {
 
   create(host: Host): Instance {
     const realm = this.#realmFor(host.id)
-    const inside = realm.boot(createBridge(host))
+    const inside = realm.boot(createBridge(host, this.skipsStacks))
     return {
       start: () => inside.start(...this.#factoriesIn(realm), this.#module),
       receive: inside.receive,
@@ -154,8 +156,9 @@ function compiled(wasm: Buffer): object {
   return Object.setPrototypeOf(new Module(wasm), null)
 }
 
-function createBridge(host: Host): Bridge {
+function createBridge(host: Host, skipsStacks: boolean): Bridge {
   return {
+    skipsStacks,
     id: host.id,
     nodeIds: host.nodeIds,
     messageBytes: host.messageBytes,

@@ -19,15 +19,21 @@ export function keepsPace(run: Run, everyMs: number): Finding {
   for (const { node, at } of roundsOf(run)) rounds.get(node)?.push(at)
   const crashed = new Set(trace.events.flatMap((event) => (event.kind === 'crash' ? [event.node] : [])))
   const horizon = untilOf(run)
+  const { nodes } = trace.plan
+  const learned = [...knowing.values.keys()].map((key) => ({
+    key,
+    order: latestFirst(knowing, nodes, key, horizon),
+  }))
   let worst:
     | { node: string; key: string; peer: string; from: number; to: number; learnedAt: number }
     | undefined
-  for (const node of trace.plan.nodes) {
+  for (const node of nodes) {
     const neighbours = (trace.plan.topology?.[node] ?? []).filter(
       (peer) => peer !== node && !crashed.has(peer),
     )
-    for (const key of knowing.values.keys()) {
-      const { peer, at } = lastToLearn(knowing, neighbours, key, horizon)
+    const isNeighbour = new Set(neighbours)
+    for (const { key, order } of learned) {
+      const { peer, at } = order.find(({ peer }) => isNeighbour.has(peer)) ?? { peer: '', at: 0 }
       for (const span of knowing.spans(node, key)) {
         const until = Math.min(at, span.to?.at ?? horizon)
         const gap = firstGap(rounds.get(node) ?? [], span.from.at, until, everyMs + slackMs)
@@ -52,19 +58,16 @@ export function keepsPace(run: Run, everyMs: number): Finding {
   }
 }
 
-/** Which of these nodes learned a value last, and when; the horizon if it never did. */
-function lastToLearn(
+/** When each node learned a value, or the horizon if it never did. */
+function latestFirst(
   knowing: Knowing,
   nodes: string[],
   key: string,
   horizon: number,
-): { peer: string; at: number } {
-  let last = { peer: '', at: 0 }
-  for (const peer of nodes) {
-    const at = knowing.spans(peer, key)[0]?.from.at ?? horizon
-    if (at > last.at) last = { peer, at }
-  }
-  return last
+): { peer: string; at: number }[] {
+  return nodes
+    .map((peer) => ({ peer, at: knowing.spans(peer, key)[0]?.from.at ?? horizon }))
+    .sort((one, other) => other.at - one.at)
 }
 
 /** The first stretch longer than `mostMs` between two moments in which none of these times falls. */
