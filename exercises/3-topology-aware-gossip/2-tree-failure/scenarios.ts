@@ -120,7 +120,7 @@ export const scenarios: Scenario[] = [
     few,
     (random, nodes, seed) => {
       const { victim, others } = cast(random, seed, nodes)
-      const [a, b, c, d] = distinctValues(random, 4)
+      const [a, b, c, d, e, f, g] = distinctValues(random, 7)
       const at = 2000 + tens(random, 0, 490)
       return {
         values: told(
@@ -128,6 +128,10 @@ export const scenarios: Scenario[] = [
           [at - tens(random, 10, 40), others[1], b],
           [at + 300, others[2], c],
           [at + 310, others[2], String(c)],
+          // What a fallback costs depends on which side of the victim a value starts, so they start on all sides.
+          [at + 600, others[4], e],
+          [at + 700, others[5], f],
+          [at + 800, others[6], g],
           [at + 900, others[3], d],
         ),
         faults: [{ kind: 'crash', node: victim, at: at + 5 }],
