@@ -16,6 +16,8 @@ export type Power = {
   program: string
   seeds: number
   passed: number
+  /** The seeds that let it pass, for `grade --seed`. */
+  passedWith: number[]
   /** With 95 % confidence the share of all seeds that let it pass is no larger: Wilson's bound, from 0 to 1. */
   atMost: number
 }
@@ -30,23 +32,25 @@ export async function powerOf(task: Task, files: string[], trial: Trial): Promis
   const powers: Power[] = []
   for (const file of files) {
     const program = path.parse(file).name
-    const passed = await passesOf(grader, file, trial)
+    const passedWith = await passesOf(grader, file, trial)
+    const passed = passedWith.length
     onProgram(`${task.number} ${program}`)
     powers.push({
       task: task.number,
       program,
       seeds,
       passed,
+      passedWith,
       atMost: wilsonInterval(passed, seeds, error).high,
     })
   }
   return powers
 }
 
-async function passesOf(grader: Grader, file: string, { seeds, sandbox }: Trial): Promise<number> {
+async function passesOf(grader: Grader, file: string, { seeds, sandbox }: Trial): Promise<number[]> {
   const bundled = await bundleProgram(file)
-  if (bundled.kind === 'build-error') return 0
-  let passed = 0
+  if (bundled.kind === 'build-error') return []
+  const passed: number[] = []
   /** The scenario that refused it last is likely to do so again, and goes first. */
   let telling: string | undefined
   for (let seed = 1; seed <= seeds; seed++) {
@@ -60,7 +64,7 @@ async function passesOf(grader: Grader, file: string, { seeds, sandbox }: Trial)
     await sandbox.run(bundled.bundle, [...first, ...others], take, {
       isEnough: () => refusedBy !== undefined,
     })
-    if (refusedBy === undefined) passed++
+    if (refusedBy === undefined) passed.push(seed)
     else telling = refusedBy
   }
   return passed

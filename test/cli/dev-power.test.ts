@@ -19,8 +19,15 @@ it('dev power counts how many seeds let a program pass', async () => {
   ])
   expect(code).toBe(1)
   expect(JSON.parse(stdout)).toEqual([
-    { task: '1.1', program: 'solution', seeds: 2, passed: 2, atMost: 1 },
-    { task: '1.1', program: 'no-dedup', seeds: 2, passed: 0, atMost: expect.closeTo(0.575, 3) },
+    { task: '1.1', program: 'solution', seeds: 2, passed: 2, passedWith: [1, 2], atMost: 1 },
+    {
+      task: '1.1',
+      program: 'no-dedup',
+      seeds: 2,
+      passed: 0,
+      passedWith: [],
+      atMost: expect.closeTo(0.575, 3),
+    },
   ])
 })
 

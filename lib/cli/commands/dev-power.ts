@@ -42,10 +42,10 @@ export async function run({ args: files, options, context }: Call): Promise<numb
   return passed ? 1 : 0
 }
 
-const head = ['task', 'wrong program', 'passes', 'of all seeds at most']
+const head = ['task', 'wrong program', 'passes', 'of all seeds at most', 'first with seed']
 
-function row({ task, program, passed, seeds, atMost }: Power): string[] {
-  return [task, program, `${passed} of ${seeds}`, `${(100 * atMost).toFixed(1)} %`]
+function row({ task, program, passed, passedWith, seeds, atMost }: Power): string[] {
+  return [task, program, `${passed} of ${seeds}`, `${(100 * atMost).toFixed(1)} %`, `${passedWith[0] ?? ''}`]
 }
 
 const noTask = 'Say which task the programs are of, such as --task 1.1.'
