@@ -3,8 +3,8 @@
 // `npm test`: every check of the repository, and their tally as the last line.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { availableParallelism, setPriority, tmpdir } from 'node:os'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { setPriority, tmpdir } from 'node:os'
 import path from 'node:path'
 import { commandFile, root } from './build/modules.mjs'
 
@@ -87,42 +87,13 @@ async function tests() {
   }
 }
 
-/** On a slow machine the proof of the last tasks is left out: everything must be done within ten minutes. */
-const proofEndsMs = 420_000
-
-/**
- * The tasks one after the other, some at a time: one alone leaves half a core idle, and has up to four processes.
- * @returns {Promise<Tally>}
- */
-async function proof() {
-  const waiting = tasks()
-  const total = { passed: 0, failed: 0, skipped: 0 }
-  const work = async () => {
-    while (waiting.length > 0 && performance.now() < proofEndsMs)
-      add(total, await proofOf(waiting.shift() ?? ''))
-  }
-  await Promise.all(Array.from({ length: Math.max(2, availableParallelism() >> 1) }, work))
-  if (waiting.length > 0) console.log(`No time to prove ${waiting.join(', ')}: run \`workbench dev check\`.`)
-  return total
-}
-
-/** Those of `exercises/1-naive-broadcast/2-tree-topology` and its like, as `1.2`. */
-function tasks() {
-  const numbered = (/** @type {string} */ folder) => readdirSync(folder).filter((name) => /^\d+-/.test(name))
-  const number = (/** @type {string} */ name) => name.slice(0, name.indexOf('-'))
-  const exercises = path.join(root, 'exercises')
-  return numbered(exercises).flatMap((part) =>
-    numbered(path.join(exercises, part)).map((task) => `${number(part)}.${number(task)}`),
-  )
-}
-
 /**
  * `workbench dev check` lists every task, stub, solution, variant and mistake, and which mistakes each was taken for; an
  * entry is proved when everything said of it, in its boolean fields, is true.
  * @returns {Promise<Tally>}
  */
-async function proofOf(/** @type {string} */ task) {
-  const argv = ['dist/workbench.js', 'dev', 'check', '--task', task, '--seeds', '1', '--json']
+async function proof() {
+  const argv = ['dist/workbench.js', 'dev', 'check', '--seeds', '1', '--json']
   const { status, output } = await ended(argv, 'inherit')
   const { tasks, stubs, solutions, variants, mistakes, confusion } = JSON.parse(output)
   const entries = [...tasks, ...stubs, ...solutions, ...variants, ...mistakes, ...confusion]
