@@ -5,8 +5,11 @@
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colours begin with one
 const colours = /\u001b\[[\d;]*m/g
 
-/** Characters that always take one column: Latin, Greek, punctuation, arrows, mathematics, boxes, shapes and Braille. */
-export const narrow = /^[ -~¡-¬®-ſΑ-ω‐-‧‰-⁞⁰-₎←-⋿─-◼★☆✓-✘⠀-⣿]*$/
+/**
+ * Characters that always take one column: Latin, Greek, punctuation, arrows, mathematics, boxes, shapes, Braille, and
+ * the one that stands for a space where `wrap` must not break.
+ */
+export const narrow = /^[ -~¡-¬®-ſΑ-ω‐-‧‰-⁞⁰-₎←-⌋─-◼★☆✓-✘⠀-⣿\uE001]*$/
 
 /** @type {typeof import('string-width').default} */
 export default function stringWidth(text, options) {
