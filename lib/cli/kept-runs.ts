@@ -6,7 +6,7 @@ import { idOfRun } from '../grade/run-id.ts'
 import { UserError } from '../protocol/user-error.ts'
 import type { Trace } from '../trace/trace.ts'
 import type { Task } from '../track/task.ts'
-import { readRun, saveRun } from '../workspace/runs.ts'
+import { type ReadRun, readRun, saveRun } from '../workspace/runs.ts'
 import { kept, type Workspace } from '../workspace/workspace.ts'
 import type { Context } from './context.ts'
 import { workspaceOf } from './learner.ts'
@@ -53,16 +53,22 @@ export function keptRun(submission: Submission, id: string, context: Context): K
     : undefined
 }
 
-/** What the last grading of the learner's own program said, and the run that it showed. */
+/** What the last grading of the learner's own program said, and the run that it showed, which is read when asked for. */
 export function keptResult(
   task: string,
   workspace: Workspace,
-): Pick<Graded, 'report' | 'exhibit'> | undefined {
+): { report: Report; exhibit: Trace | undefined } | undefined {
   const saved = readRun(workspace, resultOf(task))
   if (saved.kind !== 'found') return undefined
   const { report, exhibit: id } = saved.data as KeptResult
-  const run = id === undefined ? undefined : readRun(workspace, id)
-  return run?.kind === 'found' ? { report, exhibit: run.data as KeptRun } : { report }
+  let run: ReadRun | undefined
+  return {
+    report,
+    get exhibit() {
+      run ??= id === undefined ? undefined : readRun(workspace, id)
+      return run?.kind === 'found' ? (run.data as KeptRun) : undefined
+    },
+  }
 }
 
 /** The number of the task that was graded last, of these. */

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { race } from '../lww/demo.ts'
 import type { Sandbox } from '../sandbox/sandbox.ts'
 import { allTasks, type Track } from '../track/load.ts'
@@ -31,13 +32,15 @@ import { watchFile } from './watch.ts'
 export function createServices(context: Context, track: Track, workspace: Workspace): Services {
   const { env, now, date, cwd } = context
   const editor = findEditor(env, process.platform)
-  // Opened at once and kept, so that its processes are ready when `g` is pressed.
-  let sandbox: Sandbox | undefined = openSandbox(context)
+  let sandbox: Sandbox | undefined
   return {
     track,
     progressOf(task) {
       const { status, stars, attempts, hintsSeen } = progressOf(readProgress(workspace).progress, task)
       return { status, stars, attempts, hints: hintsSeen }
+    },
+    prepare() {
+      sandbox ??= openSandbox(context)
     },
     textOf: taskParts,
     hintsOf: taskHints,
@@ -74,6 +77,8 @@ export function createServices(context: Context, track: Track, workspace: Worksp
           ...(again && { again }),
         })
         signal.throwIfAborted()
+        // A long run takes a while to save: keys that are waiting come first.
+        await nextTurn()
         recordGrading(submission, graded, defaultSeed, context)
         return graded.report
       } finally {

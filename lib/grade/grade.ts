@@ -41,7 +41,7 @@ export type GradeJob = {
 export type Graded = {
   report: Report
   /** The run worth looking at: the smallest that failed, or the grader's showpiece. */
-  exhibit?: Trace
+  exhibit?: Trace | undefined
   /** The runs that failed checks point at, by replay id. */
   failures: { id: string; trace: Trace }[]
 }

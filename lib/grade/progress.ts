@@ -20,4 +20,4 @@ export type GradeEvent =
    * fails the same check: `failed` says what it shows, its `size`, and the size that it had at first (`shrunkFrom`).
    */
   | { kind: 'shrinking'; trace: Trace; failed: CheckResult }
-  | { kind: 'done'; report: Report; exhibit?: Trace }
+  | { kind: 'done'; report: Report; exhibit?: Trace | undefined }

@@ -1,3 +1,4 @@
+import { channel } from 'node:diagnostics_channel'
 import path from 'node:path'
 import { setImmediate as soon } from 'node:timers/promises'
 import type { Plan } from '../trace/plan.ts'
@@ -73,6 +74,7 @@ export class Sandbox {
       const index = next++
       const trace = await this.#trial(bundle, index, plans[index] as Plan)
       if (this.#closed) return
+      runEnded.publish(trace.plan)
       waiting.set(index, trace)
       if (stopAtFailure && trace.end.kind !== 'finished') last = Math.min(last, index + 1)
       // Whoever may have enough decides before another run begins.
@@ -142,5 +144,8 @@ export class Sandbox {
     return runner
   }
 }
+
+/** A benchmark listens here, to time how long a run takes to reach the screen. */
+const runEnded = channel('gossip-workbench:run-ended')
 
 const closed = 'The sandbox was closed while a program ran in it.'

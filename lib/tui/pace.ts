@@ -1,31 +1,32 @@
 import type { Clock } from './services.ts'
 
 /** Draws after changes, at once after the first; whatever changes within a frame's time is drawn together. */
-export type Pace = { change(): void }
+export type Pace = {
+  change(): void
+  /** Does what a key asks for, and draws it without waiting for an animation's next frame. Held keys do wait. */
+  answer(act: () => void): void
+}
 
 export function createPace(clock: Clock, frameMs: number, draw: () => void): Pace {
-  let isResting = false
-  let isDue = false
-  const rest = () => {
-    isResting = true
-    const stop = clock.every(frameMs, () => {
-      if (!isDue) {
-        stop()
-        isResting = false
-        return
-      }
-      isDue = false
-      draw()
-    })
+  let stopResting: (() => void) | undefined
+  let due: 'key' | 'change' | undefined
+  let drawn: typeof due
+  const next = () => {
+    stopResting?.()
+    stopResting = due && clock.every(frameMs, next)
+    drawn = due
+    due = undefined
+    if (drawn !== undefined) draw()
   }
   return {
     change() {
-      if (isResting) {
-        isDue = true
-        return
-      }
-      draw()
-      rest()
+      due ??= 'change'
+      if (due === 'change' && drawn === undefined) next()
+    },
+    answer(act) {
+      due = 'key'
+      act()
+      if (drawn !== 'key') next()
     },
   }
 }

@@ -1,20 +1,25 @@
-import { Text, useInput } from 'ink'
-import { Component, type ReactNode, useRef } from 'react'
-import { frameOf, spokenFrameOf } from './frame.ts'
+import { render, Text, Transform, useInput, useIsScreenReaderEnabled } from 'ink'
+import { useRef } from 'react'
 import { keyNames } from './keys/key-names.ts'
 import type { KeyName } from './keys/keymap.ts'
-import type { Tools } from './screen-view.ts'
-import type { State } from './state.ts'
+import { type Streams, withoutHeight } from './terminal.ts'
 
-/** Shows the state, and passes on keys and pasted text. All that is to be decided is decided elsewhere. */
-export function Picture(props: {
-  state: State
-  tools: Tools
-  onKey: (key: KeyName) => void
-  onPaste: (text: string) => void
-}) {
-  const { state, tools, onKey, onPaste } = props
+export type Input = { onKey: (key: KeyName) => void; onPaste: (text: string) => void }
+
+export type Mounted = { show(lines: string[]): void; unmount(): void }
+
+/** Has Ink read the keyboard, and draw below the prompt what it's given to show. */
+export function mount({ stdin, stdout, stderr }: Streams, input: Input, spoken: boolean): Mounted {
+  const ink = render(<Picture lines={[]} {...input} />, {
+    ...{ stdin, stdout: withoutHeight(stdout), stderr, exitOnCtrlC: false, isScreenReaderEnabled: spoken },
+  })
+  return { show: (lines) => ink.rerender(<Picture lines={lines} {...input} />), unmount: () => ink.unmount() }
+}
+
+/** Shows the lines, and passes on keys and pasted text. */
+export function Picture({ lines, onKey, onPaste }: Input & { lines: string[] }) {
   const pasted = useRef<string>(undefined)
+  const spoken = useIsScreenReaderEnabled()
   useInput((input, key) => {
     // Ink hands on the marks around pasted text like any sequence that it doesn't know, without their Esc.
     if (input === pasteBegins) pasted.current = ''
@@ -24,25 +29,10 @@ export function Picture(props: {
     } else if (pasted.current !== undefined) pasted.current += input
     else for (const name of keyNames(input, key)) onKey(name)
   })
-  const lines = tools.spoken ? spokenFrameOf(state, tools) : frameOf(state, tools)
-  return <Text>{lines.join('\n')}</Text>
-}
-
-/** Hands an error of what it shows to `onError` and shows nothing more. Ink would keep it until it is too late. */
-export class Guard extends Component<{ onError: (error: unknown) => void; children: ReactNode }> {
-  override state = { failed: false }
-
-  static getDerivedStateFromError() {
-    return { failed: true }
-  }
-
-  override componentDidCatch(error: unknown) {
-    this.props.onError(error)
-  }
-
-  override render() {
-    return this.state.failed ? null : this.props.children
-  }
+  if (lines.length === 0) return null
+  if (spoken) return <Text>{lines.join('\n')}</Text>
+  // Ink keeps every text that it has measured for ever. So it measures a placeholder, which is the same in each frame.
+  return <Transform transform={(_, row) => lines[row] ?? ''}>{lines.map(() => '.').join('\n')}</Transform>
 }
 
 const pasteBegins = '[200~'

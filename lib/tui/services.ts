@@ -18,6 +18,8 @@ import type { StudyTexts } from './study/state.ts'
  */
 export type Services = {
   track: Track
+  /** Starts the processes that a grading needs, so that they're ready when it's asked for. */
+  prepare(): void
   /** Asked again whenever it may have changed. */
   progressOf(task: Task): TaskProgress
   textOf(task: Task): TaskParts
@@ -67,7 +69,7 @@ export type Services = {
   clock: Clock
 }
 
-export type Result = { report: Report; exhibit?: Trace }
+export type Result = { report: Report; exhibit?: Trace | undefined }
 
 /** `hints` are the levels of those that were shown, in the order in which they were. */
 export type TaskProgress = { status: TaskStatus; stars: number; attempts: number; hints: number[] }

@@ -106,6 +106,7 @@ export function createSession(
       }),
     )
     following.open()
+    attempt(services.prepare)
   }
 
   function back(): void {

@@ -1,8 +1,16 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { Size } from './state.ts'
+
+/** The first two are terminals, and the variable CI is unset: Ink draws nothing otherwise. */
+export type Streams = { stdin: NodeJS.ReadStream; stdout: NodeJS.WriteStream; stderr: NodeJS.WriteStream }
+
+export function sizeOf({ columns, rows }: NodeJS.WriteStream): Size {
+  return { columns: columns || 80, rows: rows || 24 }
+}
 
 /** The screens' hold on the terminal. Both may be called twice. */
 export type Terminal = {
-  /** Turns to the alternate screen, empty, if that is to be used. */
+  /** Turns to the alternate screen, if that is to be used. */
   enter(): void
   /** Gives back what the screens took: screen, cursor, line editing. Does its work at once, so that it may come last. */
   leave(): void
@@ -19,7 +27,7 @@ export function createTerminal(
       entered = true
       // Ink does so too, but only after its first frame: keys typed until then would show up in it.
       stdin.setRawMode?.(true)
-      stdout.write(bracketedPaste + (alternate ? alternateScreen + clearScreen : ''))
+      stdout.write(bracketedPaste + (alternate ? alternateScreen + hideCursor : ''))
     },
     leave() {
       if (!entered) return
@@ -63,6 +71,8 @@ const alternateScreen = '\u001b[?1049h'
 const normalScreen = '\u001b[?1049l'
 /** And the cursor to the first line. */
 export const clearScreen = '\u001b[2J\u001b[H'
+const hideCursor = '\u001b[?25l'
 const showCursor = '\u001b[?25h'
-/** Ink wraps its frames in synchronized updates; one may have been cut off. */
-const endOfUpdate = '\u001b[?2026l'
+/** A terminal shows what comes between these two all at once. */
+export const startOfUpdate = '\u001b[?2026h'
+export const endOfUpdate = '\u001b[?2026l'

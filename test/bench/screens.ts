@@ -1,92 +1,170 @@
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { requireTask } from '../../lib/cli/requested-task.ts'
 import { loadTrack } from '../../lib/track/load.ts'
-import { programsIn } from '../../lib/track/solutions.ts'
+import { programsIn, solutionFile } from '../../lib/track/solutions.ts'
 import { readAttempts } from '../../lib/workspace/record.ts'
 import { fileOf } from '../../lib/workspace/workspace.ts'
 import { startInTerminal, type Terminal } from '../tui/harness/terminal.ts'
-import { bareNode } from './commands.ts'
+import { command } from './commands.ts'
 import { fastest, print } from './measure.ts'
+import { cpuMs, family, mainThreadMs, residentMb } from './proc.ts'
 
-const size = { columns: 120, rows: 40 }
-const down = '\u001b[B'
+const [down, right, left] = ['\u001b[B', '\u001b[C', '\u001b[D']
 /** As often as a held key repeats, in milliseconds. */
 const repeatMs = 33
+const verdict = /^.*(✓ passed|✗ \d+ checks? failed)/
 
-/** The screens as a learner has them: how soon they are there, and what keys cost. */
+/** The screens in a real terminal: how soon they answer, and what keys cost. */
 export async function benchScreens(root: string): Promise<void> {
+  await firstFrame(root)
+  for (const task of ['1.1', '2.5', '4.4']) await keys(root, task)
+  await reason(root, '1.1', 'never-forwards')
+  await reason(root, '3.2', 'fallback-stops-at-children')
+  await reason(root, '4.4', 'arrival-order-wins')
+}
+
+/** An hour of watching: the file is saved 500 times, with the mistakes of 1.1 and its solution in turn. */
+export async function benchMemory(root: string): Promise<void> {
+  const { terminal, task, workspace, save, end } = await openTask(root, '1.1')
+  const programs = [...programsIn(task, 'mistakes'), solutionFile(task)]
+  terminal.press('w')
+  await sleep(1000)
+  let samples: { own: number; all: number }[] = []
+  for (let graded = 1; graded <= 500; graded++) {
+    save(programs[graded % programs.length] as string)
+    while (readAttempts(workspace, task.number).length < graded) await sleep(100)
+    samples.push({ own: residentMb([terminal.pid]), all: residentMb(family(terminal.pid)) })
+    if (graded % 50 !== 0) continue
+    const [own, all] = (['own', 'all'] as const).map((of) =>
+      quantile(
+        samples.map((one) => one[of]),
+        0.5,
+      ),
+    )
+    print(`memory, median of gradings ${graded - 49} to ${graded}`, `${own} MB`, `${all} MB with its runners`)
+    samples = []
+  }
+  await end()
+}
+
+async function firstFrame(root: string): Promise<void> {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  const bare = await bareNode()
-  const first = await fastest(5, async () => {
+  let [bare, first] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
+  for (let round = 0; round < 7; round++) {
+    bare = Math.min(bare, await fastest(1, () => command(['-e', '0'])))
+    const startedAt = performance.now()
     const terminal = await start(root, folder)
+    first = Math.min(first, performance.now() - startedAt)
     terminal.press('q')
     await terminal.exited
-  })
-  print(
-    'start, to the first picture and out again',
-    `${first.toFixed(0)} ms`,
-    `${(first / bare).toFixed(1)} × node -e 0`,
-  )
-  const terminal = await start(root, folder)
-  print('40 arrows, held, in the list of tasks', `${await held(terminal)} ms of CPU`)
-  terminal.press('\r')
-  await terminal.shows('basic-broadcast.ts')
-  print('40 arrows, held, in the text of a task', `${await held(terminal)} ms of CPU`)
-  terminal.press('q')
-  await terminal.exited
-  rmSync(folder, { recursive: true })
-}
-
-/** What a session of many gradings that fail leaves in the memory of the workbench. */
-export async function benchMemory(root: string): Promise<void> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  const terminal = await start(root, folder)
-  const workspace = { folder: path.join(folder, 'gossip-workspace') }
-  const task = loadTrack(root).tasks.find(({ number }) => number === '1.1')
-  const wrong = task === undefined ? [] : programsIn(task, 'mistakes')
-  if (task === undefined || wrong[0] === undefined) throw new Error('Task 1.1 has no mistakes.')
-  terminal.press('\r')
-  await terminal.shows('basic-broadcast.ts')
-  for (let graded = 0; graded < 500; ) {
-    copyFileSync(wrong[graded % wrong.length] as string, fileOf(workspace, task))
-    terminal.press('g')
-    while (readAttempts(workspace, task.number).length === graded) await sleep(20)
-    graded++
-    if ([50, 200, 500].includes(graded))
-      print(`memory after ${graded} gradings`, `${Math.round(residentBytes(terminal) / 1e6)} MB`)
   }
-  terminal.press('q')
-  await terminal.exited
+  print('start, to the first frame', `${first.toFixed(0)} ms`, `${(first / bare).toFixed(1)} × node -e 0`)
   rmSync(folder, { recursive: true })
 }
 
-async function start(root: string, folder: string): Promise<Terminal> {
-  const args = [path.join(root, 'dist/workbench.js')]
-  const terminal = startInTerminal(process.execPath, args, size, { VISUAL: '', EDITOR: 'true' }, folder)
+/** A key's cost is all that the main thread does until the answer is on the screen, judging runs included. */
+async function keys(root: string, number: string): Promise<void> {
+  const { terminal, task, workspace, save, end } = await openTask(root, number)
+  terminal.press('\t')
+  await held(terminal, `${number} 40 held arrows, in the task's text`, Array(40).fill(down))
+  save(solutionFile(task))
+  const costs: number[] = []
+  for (let graded = 0; costs.length < 30; graded++) {
+    terminal.press('g')
+    while (readAttempts(workspace, number).length === graded) {
+      for (const answer of [/^Keys/, /^\d/]) {
+        await sleep(100)
+        const before = mainThreadMs(terminal.pid)
+        terminal.press('?')
+        await terminal.shows(answer)
+        costs.push(mainThreadMs(terminal.pid) - before)
+      }
+    }
+  }
+  const [median, most, worst] = [0.5, 0.9, 1].map((share) => quantile(costs, share).toFixed(0))
+  print(
+    `${number} a key while grading, median of ${costs.length}`,
+    `${median} ms of CPU`,
+    `90 %: ${most}, worst: ${worst}`,
+  )
+  await terminal.shows(verdict)
+  // There and back, so that every arrow moves the clock however short the run is.
+  const steps = Array.from({ length: 40 }, (_, index) => (index % 10 < 5 ? right : left))
+  await held(terminal, `${number} 40 held arrows, on the run screen`, steps)
+  await end()
+}
+
+/** From the moment that the sandbox has the trace of the failing run to its first step on the screen. */
+async function reason(root: string, number: string, mistake: string): Promise<void> {
+  const { terminal, task, folder, save, end } = await openTask(root, number, logRuns)
+  save(programsIn(task, 'mistakes').find((file) => file.includes(mistake)) as string)
+  const pressedAt = Date.now()
+  terminal.press('g')
+  await terminal.shows(/▸ \d /)
+  const shownAt = Date.now()
+  const run = /\S+, seed \d+/.exec(terminal.screen().join('\n'))?.[0]
+  const endedAt = new RegExp(`^${run} (\\d+)`, 'm').exec(
+    readFileSync(path.join(folder, 'runs.log'), 'utf8'),
+  )?.[1]
+  print(
+    `${number} the reason, after the run that shows it`,
+    `${shownAt - Number(endedAt)} ms`,
+    `${shownAt - pressedAt} ms after g`,
+  )
+  await end()
+}
+
+const logRuns = `require('node:diagnostics_channel').subscribe('gossip-workbench:run-ended', ({ scenario, seed }) =>
+  require('node:fs').appendFileSync('runs.log', scenario + ', seed ' + seed + ' ' + Date.now() + '\\n'))`
+
+async function start(root: string, folder: string, flags: string[] = []): Promise<Terminal> {
+  const args = [...flags, path.join(root, 'dist/workbench.js'), 'start']
+  const terminal = startInTerminal(process.execPath, args, { columns: 120, rows: 40 }, {}, folder)
   await terminal.shows(/\d+ of \d+ passed/)
   return terminal
 }
 
-/** Milliseconds of processor time that forty repetitions of a key cost, beside what passes without a key. */
-async function held(terminal: Terminal): Promise<number> {
-  const before = cpuMs(terminal)
-  await sleep(40 * repeatMs)
-  const idle = cpuMs(terminal) - before
-  for (let press = 0; press < 40; press++) {
-    terminal.press(down)
+/** A new workspace with this task open. `preload` is a script that runs in the workbench's process first. */
+async function openTask(root: string, number: string, preload = '') {
+  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
+  writeFileSync(path.join(folder, 'preload.cjs'), preload)
+  const terminal = await start(root, folder, ['--require', './preload.cjs'])
+  const task = requireTask(loadTrack(root), number, folder)
+  const workspace = { folder: path.join(folder, 'gossip-workspace') }
+  terminal.press('/', number, '\r')
+  await terminal.shows('What is graded')
+  // Nobody reads a task faster.
+  await sleep(1000)
+  return {
+    ...{ terminal, task, workspace, folder },
+    save: (program: string) => copyFileSync(program, fileOf(workspace, task)),
+    async end() {
+      terminal.press('q')
+      await terminal.exited
+      rmSync(folder, { recursive: true })
+    },
+  }
+}
+
+async function held(terminal: Terminal, name: string, arrows: string[]): Promise<void> {
+  await sleep(300)
+  const [cpu, frames, written] = [cpuMs(terminal.pid), terminal.frames.length, terminal.output().length]
+  for (const arrow of arrows) {
+    terminal.press(arrow)
     await sleep(repeatMs)
   }
-  return cpuMs(terminal) - before - 2 * idle
+  await sleep(300)
+  const kilobytes = Math.round(Buffer.byteLength(terminal.output().slice(written)) / 1000)
+  print(
+    name,
+    `${cpuMs(terminal.pid) - cpu} ms of CPU`,
+    `${terminal.frames.length - frames} frames, ${kilobytes} kB`,
+  )
 }
 
-/** Linux tells of each process how many hundredths of a second it has used, in the fields 14 and 15. */
-function cpuMs({ pid }: Terminal): number {
-  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? []
-  return 10 * (Number(fields[11]) + Number(fields[12]))
-}
-
-function residentBytes({ pid }: Terminal): number {
-  return 1024 * Number(/^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1])
+function quantile(values: number[], share: number): number {
+  return values.toSorted((one, other) => one - other)[Math.ceil(share * values.length) - 1] ?? Number.NaN
 }

@@ -16,6 +16,7 @@ export function fakeServices(changes: Partial<Services> = {}): Services & { prog
     track,
     progressOf: (task) =>
       task === basicBroadcast ? { ...progress } : { status: 'new', stars: 0, attempts: 0, hints: [] },
+    prepare() {},
     textOf: () => text,
     hintsOf: () => hints,
     studyTexts: async () => studyTexts,

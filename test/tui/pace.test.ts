@@ -13,6 +13,20 @@ describe('the pace of drawing', () => {
     expect(frames).toBe(2)
   })
 
+  it('answers a key at once during an animation, and a held key once a frame', () => {
+    const clock = manualClock()
+    let frames = 0
+    const pace = createPace(clock, 66, () => frames++)
+    pace.change()
+    pace.answer(pace.change)
+    expect(frames).toBe(2)
+    for (let key = 0; key < 20; key++) {
+      pace.answer(pace.change)
+      clock.pass(33)
+    }
+    expect(frames).toBe(12)
+  })
+
   it('rests when nothing changes, and then draws at once again', () => {
     const clock = manualClock()
     let frames = 0

@@ -1,34 +1,15 @@
 import { cleanup, render } from 'ink-testing-library'
 import { afterEach, describe, expect, it } from 'vitest'
-import { createCache } from '../../lib/tui/cache.ts'
-import { Guard, Picture } from '../../lib/tui/picture.tsx'
-import type { Tools } from '../../lib/tui/screen-view.ts'
-import { createSession } from '../../lib/tui/session.ts'
-import { plain } from '../../lib/view/paint.ts'
-import { unicodeSymbols } from '../../lib/view/symbols.ts'
-import { fakeServices } from './fakes.ts'
+import { Picture } from '../../lib/tui/picture.tsx'
 
 afterEach(cleanup)
-
-const tools: Tools = {
-  paint: plain,
-  symbols: unicodeSymbols,
-  render: undefined,
-  base: '/',
-  spoken: false,
-  remember: createCache(),
-}
 
 function show() {
   const keys: string[] = []
   const pasted: string[] = []
-  const session = createSession(fakeServices(), {
-    ...{ size: { columns: 80, rows: 24 }, tools, onChange: () => {}, onLeave: () => {} },
-  })
   const { stdin, lastFrame } = render(
     <Picture
-      state={session.state}
-      tools={tools}
+      lines={['one', '', '  three']}
       onKey={(key) => keys.push(key)}
       onPaste={(text) => pasted.push(text)}
     />,
@@ -38,7 +19,7 @@ function show() {
 
 describe('the picture', () => {
   it('is the frame', () => {
-    expect(show().lastFrame()).toContain('1.1 Implement Basic Broadcast to All Nodes')
+    expect(show().lastFrame()).toBe('one\n\n  three')
   })
 
   it.each([
@@ -73,21 +54,5 @@ describe('the picture', () => {
     stdin.write('\u001b')
     await new Promise((resolve) => setImmediate(() => setImmediate(resolve)))
     expect(keys).toEqual(['esc'])
-  })
-})
-
-describe('the guard', () => {
-  it('hands on what is thrown in drawing, and draws nothing more', () => {
-    const errors: unknown[] = []
-    const Broken = () => {
-      throw new Error('broken')
-    }
-    const { lastFrame } = render(
-      <Guard onError={(error) => errors.push(error)}>
-        <Broken />
-      </Guard>,
-    )
-    expect(errors).toEqual([new Error('broken')])
-    expect(lastFrame()?.trim()).toBe('')
   })
 })

@@ -19,7 +19,7 @@ export async function run({ options, context }: Call): Promise<number> {
     return 0
   }
   const [{ runApp }, { createServices }] = await Promise.all([
-    import('../../tui/app.tsx'),
+    import('../../tui/app.ts'),
     import('../services.ts'),
   ])
   const { stdin, stdout, stderr } = process

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { unwatchFile, watchFile } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Report } from '../../../lib/grade/report.ts'
-import { runApp } from '../../../lib/tui/app.tsx'
+import { runApp } from '../../../lib/tui/app.ts'
 import type { Services } from '../../../lib/tui/services.ts'
 import { broadcast, floodTrace, grid } from '../../view/flood.ts'
 import { brokenReport, passedReport, violatedReport } from '../../view/report/reports.ts'
@@ -23,7 +23,7 @@ const reports: { [mode: string]: Report } = {
 const grade: Services['grade'] = async (_task, onEvent, signal) => {
   if (mode === 'reject') throw new Error('the disk is full')
   const report = reports[mode] ?? violatedReport
-  const pause = Number(process.env.HARNESS_PAUSE ?? 30)
+  const pause = Number(process.env.HARNESS_PAUSE ?? 10)
   const exhibit = mode === 'grid' ? gridTrace() : undefined
   for (const event of gradeEvents(report, exhibit)) {
     if (mode === 'endless' && event.kind === 'done') await sleep(3_600_000, undefined, { signal })

@@ -1,26 +1,21 @@
 import type { EventEmitter } from 'node:events'
-import { render } from 'ink'
 import { loadMarkdown } from '../view/markdown.ts'
 import { coloured, plain, wantsColour } from '../view/paint.ts'
 import { outdatedVerdict, reportText } from '../view/report/report-text.ts'
 import { spokenSymbols, symbolsFor } from '../view/symbols.ts'
 import { createCache } from './cache.ts'
+import { startDrawing } from './drawing.ts'
 import { errorSentence } from './error-sentence.ts'
 import { createInbox } from './inbox.ts'
+import type { KeyName } from './keys/keymap.ts'
 import { createPace } from './pace.ts'
-import { Guard, Picture } from './picture.tsx'
 import type { Tools } from './screen-view.ts'
 import type { Services } from './services.ts'
 import { createSession, interrupted, type Leaving, type Session } from './session.ts'
-import type { Size } from './state.ts'
-import { clearScreen, createTerminal, stopReading, type Terminal, withoutHeight } from './terminal.ts'
+import { createTerminal, type Streams, sizeOf, stopReading } from './terminal.ts'
 import { tickMs } from './ticker.ts'
 
-export type AppOptions = {
-  /** Both are terminals, and the variable CI is unset: Ink draws nothing otherwise. */
-  stdin: NodeJS.ReadStream
-  stdout: NodeJS.WriteStream
-  stderr: NodeJS.WriteStream
+export type AppOptions = Streams & {
   /** Draws below the prompt instead of on the alternate screen. */
   inline: boolean
   env: { readonly [name: string]: string | undefined }
@@ -55,14 +50,19 @@ export async function runApp(services: Services, options: AppOptions): Promise<n
     if (!editing) endings.put({ kind: 'quit', exitCode: interrupted })
   }
   const stopListening = listen(options, { interrupt, end: endings.put, restore: terminal.leave })
-  loadMarkdown().then(session.bring, (error: unknown) => session.say(errorSentence(error)))
+  const input = { onKey: (key: KeyName) => pace.answer(() => session.press(key)), onPaste: session.paste }
+  const onError = (error: unknown) => endings.put({ kind: 'threw', error })
   try {
     for (;;) {
-      const drawing = draw(session, options, { terminal, alternate, onError: endings.put })
+      terminal.enter()
+      const drawing = startDrawing(session, options, { alternate, input, onError })
       redraw = drawing.redraw
+      await drawing.ready
+      if (session.tools.render === undefined)
+        loadMarkdown().then(session.bring, (error: unknown) => session.say(errorSentence(error)))
       const ending = await endings.next()
-      redraw = () => {}
       drawing.end()
+      terminal.leave()
       if (ending.kind === 'threw') throw ending.error
       if (ending.kind !== 'edit') return await finish(session, services, options, ending)
       editing = true
@@ -88,45 +88,6 @@ function toolsFor({ base }: Services, { env }: AppOptions): Tools {
     base,
     spoken,
     remember: createCache(),
-  }
-}
-
-/** Mounts Ink. Every change is drawn by handing it a new tree at once, so that no frame is of an older size. */
-function draw(
-  session: Session,
-  { stdin, stdout, stderr }: AppOptions,
-  {
-    terminal,
-    alternate,
-    onError,
-  }: { terminal: Terminal; alternate: boolean; onError: (ending: Ending) => void },
-): { redraw: () => void; end: () => void } {
-  const { spoken } = session.tools
-  const tree = () => (
-    <Guard onError={(error) => onError({ kind: 'threw', error })}>
-      <Picture state={session.state} tools={session.tools} onKey={session.press} onPaste={session.paste} />
-    </Guard>
-  )
-  // Before Ink's own listener, which draws what it has.
-  const resized = () => {
-    if (alternate) stdout.write(clearScreen)
-    session.resize(sizeOf(stdout))
-    ink.rerender(tree())
-  }
-  terminal.enter()
-  const ink = render(tree(), {
-    ...{ stdin, stdout: withoutHeight(stdout), stderr, exitOnCtrlC: false, isScreenReaderEnabled: spoken },
-  })
-  stdout.prependListener('resize', resized)
-  return {
-    redraw: () => ink.rerender(tree()),
-    end() {
-      stdout.off('resize', resized)
-      ink.unmount()
-      // For a screen reader Ink leaves the cursor at the end of its last line.
-      if (spoken) stdout.write('\n')
-      terminal.leave()
-    },
   }
 }
 
@@ -187,10 +148,6 @@ function listen(
   return () => {
     for (const [source, name, listener] of heard) source.off(name, listener)
   }
-}
-
-function sizeOf({ columns, rows }: NodeJS.WriteStream): Size {
-  return { columns: columns || 80, rows: rows || 24 }
 }
 
 const widestReport = 100
