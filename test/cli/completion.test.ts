@@ -1,13 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { installed } from '../support/installed.ts'
 import { endAll, startInTerminal } from '../tui/harness/terminal.ts'
 import { newFolder, plainEnvironment, workbench } from './workbench.ts'
 
 afterAll(endAll)
-
-const places = (process.env.PATH ?? '').split(delimiter)
-const isThere = (shell: string) => places.some((place) => existsSync(join(place, shell)))
 
 /** A home that no shell has been in, with a workspace in which a run failed. */
 const newHome = () => newFolder({ 'gossip-workspace/.workbench/runs/1.1-ring-of-6-s7.json': '{}' })
@@ -16,9 +14,10 @@ const environmentOf = (home: string) => ({
   ...{ HOME: home, ZDOTDIR: home, XDG_DATA_HOME: '', XDG_CONFIG_HOME: '' },
 })
 
-it.each(['bash', 'zsh', 'fish'].filter(isThere))(
+it.for(['bash', 'zsh', 'fish'])(
   '%s completes commands, tasks, options, their words and runs behind npx',
-  async (shell) => {
+  async (shell, { skip }) => {
+    skip(installed(shell) === undefined)
     const home = newHome()
     const env = environmentOf(home)
     const { code, stdout } = await workbench(['completion', shell, '--install'], { env })
@@ -52,9 +51,9 @@ it.each(['', 'alias l=ls\n', 'alias l=ls'])(
   async (before) => {
     const home = newFolder(before === '' ? {} : { '.bashrc': before })
     const env = { ...environmentOf(home), SHELL: '/bin/bash' }
-    const installed = await workbench(['completion', '--install'], { env })
+    const first = await workbench(['completion', '--install'], { env })
     const startUp = readFileSync(join(home, '.bashrc'), 'utf8')
-    expect(installed.stdout).toContain(`Added a line to ${join(home, '.bashrc')}`)
+    expect(first.stdout).toContain(`Added a line to ${join(home, '.bashrc')}`)
     await workbench(['completion', '--install'], { env })
     expect(readFileSync(join(home, '.bashrc'), 'utf8')).toBe(startUp)
     const { stdout } = await workbench(['completion', '--uninstall'], { env })

@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
 import { isIn } from '../../lib/class/shard.ts'
 import { packageRoot } from '../../lib/track/root.ts'
+import { installed } from '../support/installed.ts'
 import { executable, newFolder, plainEnvironment } from './workbench.ts'
 
 /** Of the eight parts; in the first of these there is nobody. */
@@ -21,6 +22,19 @@ const pipelines: { [file: string]: (part: number) => { [name: string]: string } 
   'gitlab-ci.yml': (part) => ({ CI_NODE_INDEX: `${part}`, CI_NODE_TOTAL: '8' }),
   'kubernetes.yaml': (part) => ({ JOB_COMPLETION_INDEX: `${part - 1}` }),
 }
+
+it.for([
+  ['github-actions.yml', 'check-jsonschema', '--builtin-schema=vendor.github-workflows', 'runs-on'],
+  ['gitlab-ci.yml', 'check-jsonschema', '--builtin-schema=vendor.gitlab-ci', 'parallel'],
+  ['kubernetes.yaml', 'kubernetes-validate', '--strict', 'completionMode'],
+] as const)('%s fits its schema, which a typo would not', async ([file, checker, flag, key], { skip }) => {
+  skip(installed(checker) === undefined)
+  const text = readFileSync(join(packageRoot(), 'docs', 'pipelines', file), 'utf8')
+  const check = (text: string) =>
+    promisify(execFile)(checker, [flag, file], { cwd: newFolder({ [file]: text }) })
+  await check(text)
+  await expect(check(text.replace(`${key}:`, `${key}x:`))).rejects.toMatchObject({ code: 1 })
+})
 
 it.each(Object.entries(pipelines))(
   'the commands of %s grade a class in parts, and put them together',
