@@ -2,9 +2,12 @@ import { availableParallelism } from 'node:os'
 import { defineConfig } from 'vitest/config'
 
 /** Tests that start processes, measure their own or take the terminal: each file gets a process to itself. */
-const withProcesses = ['cli', 'e2e', 'package', 'process', 'sandbox', 'tui', 'workspace'].map(
+const withProcesses = ['e2e', 'package', 'process', 'sandbox', 'workspace'].map(
   (area) => `test/${area}/**/*.test.{ts,tsx}`,
 )
+
+/** Files of these share a process, and with it the warm runners of test/cli/in-process.ts. */
+const withHarnesses = ['test/{cli,tui}/**/*.test.{ts,tsx}']
 
 export default defineConfig({
   test: {
@@ -13,14 +16,24 @@ export default defineConfig({
     // Whole programs are started and installed in some tests, on slow machines too.
     testTimeout: 120_000,
     hookTimeout: 120_000,
+    globalSetup: ['test/support/folders.ts'],
     projects: [
+      {
+        extends: true,
+        test: {
+          name: 'commands and screens',
+          include: withHarnesses,
+          globalSetup: ['test/support/harnesses.ts'],
+          isolate: false,
+        },
+      },
       { extends: true, test: { name: 'with processes', include: withProcesses } },
       {
         extends: true,
         test: {
           name: 'pure',
           include: ['test/**/*.test.{ts,tsx}'],
-          exclude: withProcesses,
+          exclude: [...withProcesses, ...withHarnesses],
           // Functions of their arguments leave nothing behind: a fresh process a file would only load all anew.
           isolate: false,
         },

@@ -25,16 +25,20 @@ const shared = /** @satisfies {import('esbuild').BuildOptions} */ ({
   logLevel: 'warning',
 })
 
+export const commandLineOptions = {
+  ...shared,
+  splitting: true,
+  chunkNames: 'chunks/[name]-[hash]',
+  // The one native dependency: npm installs it for the platform it runs on.
+  external: ['esbuild'],
+  plugins: [noInkDevelopment, quickWidth],
+}
+
 /** The command line, the graders and the comparisons share chunks, and load most of them only when a command needs them. */
 export async function buildCommandLine() {
   return build({
-    ...shared,
+    ...commandLineOptions,
     entryPoints: [{ in: 'bin/workbench.ts', out: 'workbench' }, ...(await foundByName())],
-    splitting: true,
-    chunkNames: 'chunks/[name]-[hash]',
-    // The one native dependency: npm installs it for the platform it runs on.
-    external: ['esbuild'],
-    plugins: [noInkDevelopment, quickWidth],
   })
 }
 

@@ -2,7 +2,8 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSyn
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { type Ended, ending, newFolder, program, startWorkbench, words, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { type Ended, ending, newFolder, program, startWorkbench, words } from './workbench.ts'
 
 const folder = newFolder({ 'handed/empty.ts': '\n', 'handed/broken/1.1.ts': 'export default (' })
 copyFileSync(program('mistakes/never-forwards.ts'), join(folder, 'handed', 'ada.ts'))

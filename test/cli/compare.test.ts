@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 

@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { type Ended, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import type { Ended } from './workbench.ts'
 
 const right = z.array(z.object({ task: z.literal('1.1'), file: z.string(), passed: z.literal(true) }))
 

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { packageRoot } from '../../lib/track/root.ts'
-import { workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
 
 const programs = path.join(packageRoot(), 'solutions/1-naive-broadcast/1-basic-broadcast')
 

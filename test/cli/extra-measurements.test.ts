@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
 
 const folder = '../../solutions/4-epidemic-crdts/5-kv-benchmark'
 const file = fileURLToPath(new URL(`${folder}/variants/full-state.js`, import.meta.url))

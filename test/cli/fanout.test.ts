@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { wilsonInterval } from '../../lib/check/statistics/wilson-interval.ts'
-import { workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
 
 /** Runs `workbench fanout` with these words, which must succeed. */
 async function fanout(line: string): Promise<string> {

@@ -2,15 +2,16 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
+import { workbench } from './in-process.ts'
 import {
   type Ended,
   escapeSequence,
+  workbench as inOwnProcess,
   newFolder,
   ownProgram,
   program,
   startedFolder,
   words,
-  workbench,
 } from './workbench.ts'
 
 const check = z.object({
@@ -135,8 +136,16 @@ describe.concurrent('a wrong program', () => {
     expect(again.stdout).toMatch(/^at \d+ ms · \d+ of \d+ nodes know/)
   })
 
-  it('gets the same report again from the same seed, save how long it took', async () => {
-    const again = await grade('mistakes/never-forwards.ts', '--json', '--seed', '1')
+  it('gets the same report in another process from the same seed, save how long it took', async () => {
+    const again = await inOwnProcess([
+      'grade',
+      '1.1',
+      '--file',
+      program('mistakes/never-forwards.ts'),
+      '--json',
+      '--seed',
+      '1',
+    ])
     expect({ ...reportOf(again), durationMs: 0 }).toEqual({ ...reportOf(ended), durationMs: 0 })
   })
 

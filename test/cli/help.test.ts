@@ -2,7 +2,8 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { commandGroups } from '../../lib/cli/command-groups.ts'
 import { commands } from '../../lib/cli/commands.ts'
 import { optionData } from '../../lib/cli/options.ts'
-import { type Ended, escapeSequence, version, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { type Ended, escapeSequence, workbench as inOwnProcess, version } from './workbench.ts'
 
 /** Every command by the words that call it, with the options it has. */
 const all = [
@@ -49,7 +50,7 @@ describe('--help', () => {
   })
 
   it('is what somebody gets who types nothing but workbench where there is no terminal', async () => {
-    expect(await workbench([])).toEqual(helps.get(''))
+    expect(await inOwnProcess([])).toEqual(helps.get(''))
   })
 
   it('gives examples that use no option the command does not have', () => {

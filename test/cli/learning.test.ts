@@ -2,15 +2,8 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import {
-  escapeSequence,
-  newFolder,
-  ownProgram,
-  program,
-  startedFolder,
-  track,
-  workbench,
-} from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { escapeSequence, newFolder, ownProgram, program, startedFolder, track } from './workbench.ts'
 
 const hint = z.object({ task: z.literal('1.1'), level: z.int(), of: z.int(), text: z.string().min(1) })
 

@@ -2,7 +2,8 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { allTasks } from '../../lib/track/load.ts'
-import { newFolder, ownProgram, startedFolder, track, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { newFolder, ownProgram, startedFolder, track } from './workbench.ts'
 
 const entries = z.array(
   z.strictObject({

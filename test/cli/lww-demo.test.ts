@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
-import { workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 const solution = path.join(repository, 'solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts')

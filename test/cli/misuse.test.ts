@@ -1,7 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { type Ended, newFolder, program, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { type Ended, newFolder, program } from './workbench.ts'
 
 const folder = newFolder()
 mkdirSync(path.join(folder, 'folder.ts'))

@@ -1,7 +1,8 @@
 import { copyFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { newFolder, ownProgram, program, startedFolder, words, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { newFolder, ownProgram, program, startedFolder, words } from './workbench.ts'
 
 /**
  * Grades a program that keeps values to itself. Returns the arguments that name its smallest run, in the folder where it

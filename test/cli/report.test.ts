@@ -1,9 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type Ended, newFolder, startedFolder, workbench } from './workbench.ts'
+import { installed } from '../support/installed.ts'
+import { workbench } from './in-process.ts'
+import { type Ended, newFolder, startedFolder } from './workbench.ts'
 
 /** Stores a value, forwards none, and logs what would be markup. */
 const program = `export default (node) => {
@@ -52,10 +54,7 @@ describe('the page of a run', () => {
   })
 })
 
-const places = (process.env.PATH ?? '').split(delimiter)
-const executablePath = ['chromium', 'chromium-browser', 'google-chrome']
-  .flatMap((name) => places.map((place) => join(place, name)))
-  .find((path) => existsSync(path))
+const executablePath = installed('chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome')
 
 describe.skipIf(executablePath === undefined)('in a browser, the page', () => {
   let browser: Browser
@@ -63,7 +62,7 @@ describe.skipIf(executablePath === undefined)('in a browser, the page', () => {
   const heard: string[] = []
 
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: executablePath as string, args: ['--no-sandbox'] })
+    browser = await chromium.launch({ executablePath: executablePath as string })
     page = await browser.newPage({ viewport: { width: 1100, height: 900 }, colorScheme: 'light' })
     page.on('console', (message) => heard.push(message.text()))
     page.on('pageerror', (error) => heard.push(error.message))

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
 
 async function simulate(line: string): Promise<string> {
   const { code, stdout } = await workbench(['simulate', ...line.split(' ')])

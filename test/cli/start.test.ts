@@ -2,7 +2,8 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { allTasks } from '../../lib/track/load.ts'
-import { newFolder, ownProgram, startedFolder, track, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { newFolder, ownProgram, startedFolder, track } from './workbench.ts'
 
 describe.concurrent('start without a terminal', () => {
   it('makes a workspace, says so, and prints the list and where the programs are', async () => {

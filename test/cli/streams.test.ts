@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process'
 import { closeSync, existsSync, openSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { workbench as inProcess } from './in-process.ts'
 import {
   ending,
   escapeSequence,
@@ -53,7 +54,7 @@ describe.concurrent('standard output', () => {
     ['wide', 80],
     ['', 80],
   ])('that is no terminal is as wide as COLUMNS says, within reason: %j', async (COLUMNS, width) => {
-    const { stdout } = await workbench(['mistakes', 'no-dedup'], { env: { COLUMNS } })
+    const { stdout } = await inProcess(['mistakes', 'no-dedup'], { env: { COLUMNS } })
     const widest = Math.max(...stdout.split('\n').map(({ length }) => length))
     expect(widest).toBeLessThanOrEqual(width)
     expect(widest).toBeGreaterThan(width - 10)

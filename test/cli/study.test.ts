@@ -7,7 +7,8 @@ import { packageRoot } from '../../lib/track/root.ts'
 import { loadKeyMistakes } from '../../lib/track/study/key-mistakes.ts'
 import { loadPrerequisites } from '../../lib/track/study/prerequisites.ts'
 import { needlesslyWide } from '../view/copied.ts'
-import { escapeSequence, newFolder, track, words, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { escapeSequence, newFolder, track, words } from './workbench.ts'
 
 const link = z.object({ text: z.string().min(1), url: z.url() })
 const text = z.string().min(1)

@@ -4,6 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { spawn } from '@lydell/node-pty'
 import { describe, expect, it } from 'vitest'
 import { type Size, startInTerminal } from '../tui/harness/terminal.ts'
+import { workbench } from './in-process.ts'
 import {
   escapeSequence,
   executable,
@@ -13,7 +14,6 @@ import {
   program,
   startedFolder,
   words,
-  workbench,
 } from './workbench.ts'
 
 type InTerminal = { code: number; text: string }

@@ -1,7 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { newFolder, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { newFolder } from './workbench.ts'
 
 it('an error is told with its line, the message in hand, what was special in the run, and how to run it again', async () => {
   const file = join(newFolder(), 'mine.ts')

@@ -2,7 +2,8 @@ import { copyFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { packageRoot } from '../../lib/track/root.ts'
-import { newFolder, startedFolder, track, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { newFolder, startedFolder, track } from './workbench.ts'
 
 const solutions = join(packageRoot(), 'solutions', '0-warm-up', '1-echo')
 const program = join('gossip-workspace', '0-warm-up', '1-echo.ts')

@@ -1,10 +1,11 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
-import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterAll } from 'vitest'
+import { inject } from 'vitest'
 import { loadTrack } from '../../lib/track/load.ts'
+import { createWorkspace } from '../../lib/workspace/create.ts'
 import { addFiles } from '../track/exercises.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
@@ -79,12 +80,9 @@ export function plainEnvironment(): NodeJS.ProcessEnv {
   return { ...Object.fromEntries(others), LANG: 'C.UTF-8', TERM: 'xterm-256color' }
 }
 
-const folders = realpathSync(mkdtempSync(path.join(tmpdir(), 'gossip-workbench-cli-')))
-afterAll(() => rmSync(folders, { recursive: true, force: true }))
-
-/** A folder with these files, until all tests of the file are done: they may run side by side. */
+/** A folder with these files, until all tests are done. */
 export function newFolder(files: { [path: string]: string } = {}): string {
-  const folder = mkdtempSync(path.join(folders, 'folder-'))
+  const folder = mkdtempSync(path.join(inject('folders'), 'folder-'))
   addFiles(folder, files)
   return folder
 }
@@ -92,7 +90,8 @@ export function newFolder(files: { [path: string]: string } = {}): string {
 /** A folder in which somebody has started the workbench before. */
 export async function startedFolder(files: { [path: string]: string } = {}): Promise<string> {
   const folder = newFolder(files)
-  await workbench(['start'], { cwd: folder })
+  const types = path.join(repository, 'dist', 'types', 'gossip-workbench.d.ts')
+  createWorkspace(path.join(folder, 'gossip-workspace'), track, { types })
   return folder
 }
 

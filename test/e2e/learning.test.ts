@@ -3,18 +3,12 @@ import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { packageRoot } from '../../lib/track/root.ts'
 import { executable, newFolder, plainEnvironment } from '../cli/workbench.ts'
-import { endAll, type Size, startInTerminal, type Terminal } from '../tui/harness/terminal.ts'
+import { atEverySize } from '../tui/harness/sizes.ts'
+import { endAll, startInTerminal, type Terminal } from '../tui/harness/terminal.ts'
 
 /** Somebody learns in a real terminal, with real gradings. What needs none of those is tested in `test/tui`. */
 
 afterAll(endAll)
-
-const sizes: Size[] = [
-  { columns: 40, rows: 12 },
-  { columns: 120, rows: 40 },
-  { columns: 200, rows: 60 },
-  { columns: 80, rows: 24 },
-]
 
 /** The workbench, and an editor that saves the program that was `written` last. */
 async function start(): Promise<{ terminal: Terminal; write(program: string): void }> {
@@ -35,72 +29,59 @@ function solution(program: string): string {
   return path.join(inside(inside(path.join(packageRoot(), 'solutions'), part), task), `${name}.ts`)
 }
 
-async function saveAndGrade(terminal: Terminal): Promise<void> {
-  terminal.press('e')
-  await terminal.shows('Back from the editor')
-  terminal.press('g')
-}
-
-/** In windows of all sizes this is to be seen, below the title, and nothing has scrolled away. */
-async function atEverySize(terminal: Terminal, title: string, wanted: RegExp): Promise<void> {
-  for (const size of sizes) {
-    terminal.resize(size)
-    await terminal.drawn(
-      ({ size: { columns }, lines }) =>
-        columns === size.columns &&
-        lines[0]?.startsWith(title) === true &&
-        lines.at(-1) === '' &&
-        wanted.test(lines.join('\n')),
-    )
-  }
-}
-
-describe.concurrent('in a terminal', () => {
-  it('a first task is tried, understood, mended and passed', async () => {
-    const { terminal, write } = await start()
-    terminal.press('\r')
-    await terminal.shows('basic-broadcast.ts')
-    write('1.1 mistakes/never-forwards')
-    await saveAndGrade(terminal)
-    await terminal.shows('✗ Every value reaches every node')
-    await terminal.shows('✗ 1 check failed')
-    terminal.press('1')
-    await terminal.shows('▸ 1 c1 sent 824619 to n1')
-    terminal.press('b')
-    await atEverySize(terminal, '1.1', /▸ 2 n1 never sent it to n2/)
-    terminal.press(']')
-    await terminal.shows(/^✓✗+ +3: /m)
-    terminal.press('[')
-    await terminal.shows('▸ 2 n1 never sent it to n2')
-    write('1.1 solution')
-    // Beside a result, saving is enough.
-    terminal.press('e')
-    await terminal.shows('✓ This run holds now.')
-    await terminal.shows(/✓ passed ★/)
+const stories = [
+  {
+    ...{ task: '1.1', next: '1.2', mistake: 'never-forwards' },
+    reason: /▸ 2 n1 never sent it to n2/,
     // The edge on which nothing was sent, and the same one with the value on its way.
-    await atEverySize(terminal, '1.1', /Before, at 100 ms.*\n?[\s\S]*◆n1╌+∅╌+⊘n2[\s\S]*◆n1▸━+○n2/)
-    terminal.press('n')
-    await terminal.shows('1.2 ')
-    terminal.press('q')
-    expect(await terminal.exited).toMatchObject({ exitCode: 0 })
-  })
+    mended: /Before, at 100 ms[\s\S]*◆n1╌+∅╌+⊘n2[\s\S]*◆n1▸━+○n2/,
+  },
+  {
+    ...{ task: '3.2', next: '3.3', mistake: 'fallback-stops-at-children' },
+    reason: /▸ \d n\d sent it directly to n\d/,
+    mended: /Before, at [\s\S]*Now/,
+  },
+  {
+    ...{ task: '4.4', next: '4.5', mistake: 'arrival-order-wins' },
+    reason: /▸ \d n\d (showed "cart"|and n\d answered)/,
+    mended: /Before, at [\s\S]*Now/,
+  },
+]
 
-  it.each([
-    ['3.2', 'mistakes/fallback-stops-at-children', /▸ \d n\d sent it directly to n\d/],
-    ['4.4', 'mistakes/arrival-order-wins', /▸ \d n\d (showed "cart"|and n\d answered)/],
-  ])(
-    'a wrong program for %s is told its reason, at the moment that it breaks',
-    async (task, name, reason) => {
+describe('in a terminal', () => {
+  it.each(stories)(
+    '$task is tried, understood, mended and passed',
+    async ({ task, next, mistake, reason, mended }) => {
       const { terminal, write } = await start()
       terminal.press('/', task, '\r')
-      await terminal.shows(/g grade/)
-      write(`${task} ${name}`)
-      await saveAndGrade(terminal)
+      await atEverySize(terminal, task, /g grade/)
+      write(`${task} mistakes/${mistake}`)
+      terminal.press('e')
+      await terminal.shows('Back from the editor')
+      terminal.press('g')
       await terminal.shows(/▸ \d /)
+      await terminal.shows(/✗ \d checks? failed/)
+      terminal.press('1')
+      await terminal.shows('▸ 1 ')
       terminal.press('b')
       await atEverySize(terminal, task, reason)
-      terminal.press('\u0003')
-      expect(await terminal.exited).toMatchObject({ exitCode: 130 })
+      // The run's name, or the check that it fails.
+      const failure = (lines: string[]) => lines.filter((line) => /^[✓✗]/.test(line)).join()
+      const first = failure(terminal.screen())
+      terminal.press(']')
+      await terminal.drawn(({ lines }) => failure(lines) !== first)
+      terminal.press('[')
+      await terminal.drawn(({ lines }) => failure(lines) === first)
+      write(`${task} solution`)
+      // Beside a result, saving is enough.
+      terminal.press('e')
+      await terminal.shows('✓ This run holds now.')
+      await terminal.shows('✓ passed')
+      await atEverySize(terminal, task, mended)
+      terminal.press('n')
+      await atEverySize(terminal, next)
+      terminal.press('q')
+      expect(await terminal.exited).toMatchObject({ exitCode: 0 })
     },
   )
 })

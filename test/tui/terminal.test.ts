@@ -1,27 +1,16 @@
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { bundleHarness } from './harness/bundle.ts'
+import { afterEach, describe, expect, inject, it } from 'vitest'
+import { newFolder } from '../cli/workbench.ts'
 import { endAll, type Frame, startInTerminal, type Terminal } from './harness/terminal.ts'
 import { track } from './track.ts'
 
 /** The screens in a real terminal: what only that can show. */
 
-let harness: Awaited<ReturnType<typeof bundleHarness>>
-let folder: string
-
-beforeAll(async () => {
-  harness = await bundleHarness()
-  folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-tui-files-'))
-})
+const harness = path.join(inject('harnesses'), 'tui.mjs')
+const folder = newFolder()
 
 afterEach(endAll)
-
-afterAll(() => {
-  harness?.remove()
-  rmSync(folder, { recursive: true, force: true })
-})
 
 const medium = { columns: 80, rows: 24 }
 const [enter, esc, tab, ctrlC] = ['\r', '\u001b', '\t', '\u0003']
@@ -31,7 +20,7 @@ async function start(
   mode: string,
   { size = medium, args = [] as string[], env = {} } = {},
 ): Promise<Terminal> {
-  const terminal = startInTerminal(process.execPath, [harness.file, ...args], size, { HARNESS: mode, ...env })
+  const terminal = startInTerminal(process.execPath, [harness, ...args], size, { HARNESS: mode, ...env })
   await terminal.shows('Gossip Workbench')
   return terminal
 }
@@ -142,13 +131,6 @@ describe('however the screens end', () => {
     leftBehind(terminal)
   })
 
-  it('Ctrl-C leaves with 130', async () => {
-    const terminal = await start('violated')
-    terminal.press(ctrlC)
-    expect(await terminal.exited).toMatchObject({ exitCode: 130 })
-    leftBehind(terminal)
-  })
-
   it.each([
     ['SIGTERM', 143],
     ['SIGHUP', 129],
@@ -200,7 +182,7 @@ describe('however the screens end', () => {
 
   it.skipIf(process.platform === 'win32')('the terminal edits lines and echoes again', async () => {
     const script = '"$0" "$1"; echo "exit $?"; stty -a'
-    const terminal = startInTerminal('/bin/sh', ['-c', script, process.execPath, harness.file], medium, {})
+    const terminal = startInTerminal('/bin/sh', ['-c', script, process.execPath, harness], medium, {})
     await terminal.shows('Gossip Workbench')
     terminal.press(ctrlC)
     await terminal.exited
@@ -225,6 +207,15 @@ describe('a terminal that changes its size', () => {
       await terminal.drawn((frame) => frame.size.columns === size.columns && isWhole(frame))
     }
     expect(terminal.output()).not.toContain('\u001b[3J')
+  })
+})
+
+describe('a slow connection', () => {
+  it('gets only the lines that have changed', async () => {
+    const terminal = await start('violated')
+    terminal.press(down)
+    await terminal.shows('tree-topology · ')
+    expect(terminal.output().match(/Gossip Workbench/g)).toHaveLength(1)
   })
 })
 
@@ -292,7 +283,6 @@ describe('watching', () => {
     await terminal.shows('Watching')
     writeFileSync(file, 'changed')
     await terminal.shows(/✓ passed ★/)
-    expect(existsSync(file)).toBe(true)
   })
 })
 

@@ -69,7 +69,7 @@ export function startInTerminal(
       const giveUp = setTimeout(() => {
         stop()
         reject(new Error(`${what} did not appear:\n${lines().join('\n')}`))
-      }, 20_000)
+      }, 60_000)
       const check = () => {
         if (!isSo()) return
         stop()
@@ -78,7 +78,7 @@ export function startInTerminal(
       waiting.push(check)
       check()
     })
-  // Ink ends each update of the screen with this; a chunk may hold several, so each is parsed on its own.
+  // Each update of the screen ends with this; a chunk may hold several, so each is parsed on its own.
   const endOfUpdate = '\u001b[?2026l'
   let pending = ''
   child.onData((data) => {

@@ -1,0 +1,38 @@
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { build, type Plugin } from 'esbuild'
+import type { TestProject } from 'vitest/node'
+import { commandLineOptions } from '../../bin/build/bundles.mjs'
+import { root } from '../../bin/build/modules.mjs'
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** The folder with cli.mjs and tui.mjs. */
+    harnesses: string
+  }
+}
+
+/** Bundles the harnesses of commands and screens as the workbench is bundled, once for all tests. */
+export default async function setup(project: TestProject): Promise<() => void> {
+  // From here they find the package's root, and esbuild.
+  const cache = join(root, 'node_modules', '.cache')
+  mkdirSync(cache, { recursive: true })
+  const outdir = mkdtempSync(join(cache, 'harnesses-'))
+  await build({
+    ...commandLineOptions,
+    ...{ outdir, write: true, outExtension: { '.js': '.mjs' } },
+    entryPoints: { cli: 'test/cli/harness/main.ts', tui: 'test/tui/harness/main.ts' },
+    plugins: [...commandLineOptions.plugins, sharedSandbox],
+  })
+  project.provide('harnesses', outdir)
+  return () => rmSync(outdir, { recursive: true, force: true })
+}
+
+const sharedSandbox: Plugin = {
+  name: 'one sandbox for all commands',
+  setup({ onResolve }) {
+    onResolve({ filter: /\/open-sandbox\.ts$/ }, () => ({
+      path: join(root, 'test/cli/harness/open-sandbox.ts'),
+    }))
+  },
+}
