@@ -22,13 +22,14 @@ export async function run({ args: [number = '', slug = ''], context }: Call): Pr
   return 0
 }
 
-/** Tasks are numbered without gaps, so a new one comes after the last of its part. */
+/** Tasks are numbered without gaps, so a new one takes the first free number of its part. */
 function folderFor(root: string, track: Track, number: string, slug: string): string {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(slug)) throw new UserError('bad-name', badName(slug))
   const part = track.subtracks.find((one) => number.startsWith(`${one.number}.`))
   if (part === undefined) throw new UserError('no-part', noPart(number, track))
   const tasks = allTasks(track)
-  const place = tasks.filter(({ subtrack }) => subtrack === part).length + 1
+  let place = 1
+  while (tasks.some((task) => task.number === `${part.number}.${place}`)) place++
   const next = `${part.number}.${place}`
   if (number !== next) throw new UserError('not-next', notNext(number, next))
   const twin = tasks.find((task) => task.slug === slug)
