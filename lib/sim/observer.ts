@@ -72,13 +72,29 @@ export class Observer {
   }
 
   #read(answer: Body | undefined): Sight[] {
-    const { request, reply, field } = this.#observe
+    const { request, reply, field, columns } = this.#observe
     if (answer === undefined) return this.#once(noAnswer(request.type))
     if (answer.type !== reply) return this.#once(wrongAnswer(request.type, reply, answer))
     const list = answer[field]
     if (!Array.isArray(list)) return this.#once(noList(request.type, field))
+    if (columns !== undefined) return this.#readRecords(list, columns)
     if (!this.#beginsAsBefore(list)) return this.#compare(list)
     return list.length === this.#list.length ? [] : this.#extend(list)
+  }
+
+  #readRecords(records: Json[], columns: string[]): Sight[] {
+    const { request, field } = this.#observe
+    const texts: string[] = []
+    for (const record of records) {
+      let text = ''
+      for (const column of columns) {
+        const cell = (record as { [column: string]: Json } | null)?.[column]
+        if (!isValue(cell)) return this.#once(notAValue(request.type, `${field}[${texts.length}].${column}`))
+        text += text === '' ? cell : ` ${cell}`
+      }
+      texts.push(text)
+    }
+    return this.#compare(texts)
   }
 
   #beginsAsBefore(list: unknown[]): boolean {
@@ -110,7 +126,7 @@ export class Observer {
     for (let index = 0; index < list.length; index++) {
       const value = list[index]
       if (!isValue(value))
-        return this.#once(notAValue(this.#observe.request.type, this.#observe.field, index))
+        return this.#once(notAValue(this.#observe.request.type, `${this.#observe.field}[${index}]`))
       if (known.has(value)) {
         if (!this.#repeated.has(value)) {
           this.#repeated.add(value)
@@ -173,8 +189,8 @@ function noField(type: string, field: string): string {
   return `the answer to "${type}" has no "${field}"`
 }
 
-function notAValue(type: string, field: string, index: number): string {
-  return `in the answer to "${type}", ${field}[${index}] is neither a number nor a string`
+function notAValue(type: string, place: string): string {
+  return `in the answer to "${type}", ${place} is neither a number nor a string`
 }
 
 function shown(field: unknown): string {

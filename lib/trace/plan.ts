@@ -96,8 +96,11 @@ export type Polls = { from: number; everyMs: number; rounds: Body[][] }
 /** What the observer asks after every event on a node, and the field of the answer that holds what the node knows. */
 export type Observe = ObserveSet | ObserveKeys
 
-/** The field is a list, of the values that the node knows. */
-export type ObserveSet = { request: Body; reply: string; field: string }
+/**
+ * The field is a list, of the values that the node knows. With `columns` it's a list of records, each known as the text
+ * of these fields with spaces between them: "n4 suspect 2".
+ */
+export type ObserveSet = { request: Body; reply: string; field: string; columns?: string[] }
 
 /**
  * The request is made once a key, its `key` filled in; error 20 means that nothing is held under it. What is held is

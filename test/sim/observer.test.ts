@@ -304,3 +304,16 @@ describe('a store is asked key by key, and the observer sees it', () => {
     expect(heldIn([['x', 3]], { each: true })).toEqual(['100 the answer to "get" has no list "value"'])
   })
 })
+
+it('knows each record of a list by its columns, and says which one is missing', () => {
+  const lists = [[{ age: 1, name: 'a' }], [{ name: 'a', age: 2 }], [{ name: 'a' }]]
+  const operations = lists.map((messages, index) => ({
+    ...{ at: 100 * (index + 1), client: 'c1', node: 'n1' },
+    body: { type: 'set', answer: { type: 'read_ok', messages } as never },
+  }))
+  const observe = { request: { type: 'read' }, reply: 'read_ok', field: 'messages', columns: ['name', 'age'] }
+  const ran = run(settable, { nodes: ['n1'], operations, contract: {}, observe })
+  expect(eventsOf(ran, 'learn').map(({ value }) => value)).toEqual(['a 1', 'a 2'])
+  expect(eventsOf(ran, 'forget').map(({ value }) => value)).toEqual(['a 1'])
+  expect(eventsOf(ran, 'unreadable')[0]?.problem).toContain('messages[0].age')
+})
