@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
 import { build } from 'esbuild'
-import { noInkDevelopment, quickWidth, realmTexts, root } from './modules.mjs'
+import { noInkDevelopment, onlyTypeScript, quickWidth, realmTexts, root } from './modules.mjs'
 
 const shared = /** @satisfies {import('esbuild').BuildOptions} */ ({
   absWorkingDir: root,
@@ -31,7 +31,7 @@ export const commandLineOptions = {
   chunkNames: 'chunks/[name]-[hash]',
   // The one native dependency: npm installs it for the platform it runs on.
   external: ['esbuild'],
-  plugins: [noInkDevelopment, quickWidth],
+  plugins: [noInkDevelopment, onlyTypeScript, quickWidth],
 }
 
 /** The command line, the graders and the comparisons share chunks, and load most of them only when a command needs them. */

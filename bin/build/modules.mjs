@@ -98,3 +98,17 @@ export const quickWidth = {
     )
   },
 }
+
+/**
+ * highlight.js sets up 190 languages as it loads, while keys wait. Our texts have TypeScript; other code stays plain.
+ * @type {import('esbuild').Plugin}
+ */
+export const onlyTypeScript = {
+  name: 'highlight.js with one language',
+  setup({ onLoad }) {
+    onLoad({ filter: /[\\/]highlight\.js[\\/]lib[\\/]index\.js$/ }, () => ({
+      contents: `module.exports = require('./core')
+        module.exports.registerLanguage('typescript', require('./languages/typescript'))`,
+    }))
+  },
+}

@@ -23,7 +23,7 @@ export async function loadMarkdown(): Promise<RenderMarkdown> {
         },
         /** Lines of code are marked, to be told from prose that may be wrapped between words. */
         code(token) {
-          const text = token.lang && hasColour(paint) && highlighted?.call(this, token)
+          const text = token.lang === 'ts' && hasColour(paint) && highlighted?.call(this, token)
           return `${codeLines(text || `  ${token.text.replaceAll('\n', '\n  ')}`)}\n\n`
         },
         table(token) {
