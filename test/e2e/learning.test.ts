@@ -38,7 +38,7 @@ const stories = [
   },
   {
     ...{ task: '3.2', next: '3.3', mistake: 'fallback-stops-at-children' },
-    reason: /▸ \d n\d sent it directly to n\d/,
+    reason: /▸ \d n\d did not send it to n\d/,
     mended: /Before, at [\s\S]*Now/,
   },
   {

@@ -42,19 +42,20 @@ export function cellsPicture(network: Network, spread: Spread, shown: Shown, can
 }
 
 /**
- * By the way that the topology leaves to the value; where everybody may tell everybody, by the way that it took. With
+ * By the way that the topology leaves to the value; where it doesn't keep to a topology, by the way that it took. With
  * few rows, several distances share one.
  */
 function groupsOf(
   { shape, propagation, trace }: Network,
-  { value }: Spread,
+  { value, isTangled }: Spread,
   rows: number,
 ): { name: string; nodes: string[] }[] {
   const { nodes } = propagation
-  const origin = value?.written?.node ?? nodes[0] ?? ''
+  if (value === undefined) return [{ name: 'nodes', nodes }]
+  const origin = value.written?.node ?? nodes[0] ?? ''
   const distances = distancesFrom(trace.plan.topology ?? {}, origin)
   const far = (node: string) =>
-    shape.edges.length > 0 ? distances.get(node) : value?.knowledge.get(node)?.[0]?.hops
+    shape.edges.length > 0 && !isTangled ? distances.get(node) : value.knowledge.get(node)?.[0]?.hops
   const nearestFirst = nodes.toSorted((one, two) => (far(one) ?? 0) - (far(two) ?? 0))
   const farthest = far(nearestFirst.at(-1) ?? '') ?? 0
   const apart = nodes.filter((node) => far(node) === undefined)

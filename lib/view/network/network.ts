@@ -24,6 +24,8 @@ export type Spread = {
   carriages: Carriage[]
   /** From which node to which any of them went: "n1 n2". */
   links: Set<string>
+  /** Whether so many of those are no edges of the shape that, drawn, they'd hide it. */
+  isTangled: boolean
 }
 
 /** An edge on which the eye is to rest; `unsent` where nothing went over it and something should have. */
@@ -41,7 +43,7 @@ export function readNetwork(trace: Trace): Network {
   return { trace, facts, propagation, shape: shapeOf(nodes, topology), cuts: cutsOf({ trace, facts }) }
 }
 
-export function spreadOf({ trace, facts }: Network, value: PropagatedValue | undefined): Spread {
+export function spreadOf({ trace, facts, shape }: Network, value: PropagatedValue | undefined): Spread {
   const messages = value && messagesWith(facts, value.value, trace.plan)
   // What made a node give the value up need not name it: another write under its key, say.
   for (const event of messages === undefined ? [] : trace.events) {
@@ -49,7 +51,10 @@ export function spreadOf({ trace, facts }: Network, value: PropagatedValue | und
     if (cause && cause.kind === 'deliver') messages?.add(cause.message)
   }
   const carriages = carriagesOf(facts, messages)
-  return { value, messages, carriages, links: new Set(carriages.map(({ from, to }) => `${from} ${to}`)) }
+  const links = new Set(carriages.map(({ from, to }) => `${from} ${to}`))
+  const across = new Set([...links].map((link) => link.split(' ').sort().join()))
+  for (const edge of shape.edges) across.delete(edge.toSorted().join())
+  return { value, messages, carriages, links, isTangled: across.size > mostAcross }
 }
 
 /** What is to be seen of a node at a moment. What it learned after `since` is new. */
@@ -67,9 +72,9 @@ export function lookOf(
     if (value.written?.node === node && known.hops === 0) return 'origin'
     return known.from > since ? 'fresh' : 'knows'
   }
+  if (hasForgotten(value, node, at)) return 'forgot'
   const stretches = value.knowledge.get(node) ?? []
   if (stretches.some(({ from }) => from > at)) return 'waits'
-  if (hasForgotten(value, node, at)) return 'forgot'
   return (value.written?.at ?? 0) <= at ? 'never' : 'waits'
 }
 
@@ -83,3 +88,6 @@ export function isUnsent({ links, value }: Spread, from: string, to: string, at:
   if (value === undefined || value.knowledge.has(to) || links.has(`${from} ${to}`)) return false
   return knowledgeAt(value, from, at) !== undefined
 }
+
+/** As many as there are between six nodes. */
+const mostAcross = 15

@@ -11,12 +11,12 @@ import { Plotter, type Stroke } from './plotter.ts'
 
 /**
  * The cluster at a moment in its real shape, with who knows the value and where it is on its way. Where it has too many
- * nodes for that, they stand by their distance from the value's origin.
+ * nodes for that, or too many messages go across it, the nodes stand by their distance from the value's origin.
  */
 export function networkPicture(network: Network, spread: Spread, shown: Shown, canvas: Canvas): string[] {
   const { shape } = network
   const room = { width: canvas.width, height: canvas.height - 1 }
-  const places = shape.order.length <= mostInShape ? placesIn(shape, room) : undefined
+  const places = shape.order.length <= mostInShape && !spread.isTangled ? placesIn(shape, room) : undefined
   if (places === undefined) return cellsPicture(network, spread, shown, canvas)
   const { symbols, paint } = canvas
   const lowest = Math.max(...[...places.values()].map(({ y }) => y)) + 1

@@ -107,7 +107,7 @@ function focusIn(text: string): Focus | undefined {
   const [, partial, ignored] = /\b(n\d+) sent\b.*\bnone to (n\d+)\b/.exec(text) ?? []
   if (partial !== undefined && ignored !== undefined) return { from: partial, to: ignored, unsent: true }
   const [, sender, negation, receiver] =
-    /\b(n\d+) (never |did not )?(?:sent?|told|tell)\b.*?\bto (n\d+)\b/.exec(text) ?? []
+    /\b(n\d+) (never |did not )?(?:sent|(?<=not )send|told|tell)\b.*?\bto (n\d+)\b/.exec(text) ?? []
   if (sender !== undefined && receiver !== undefined)
     return { from: sender, to: receiver, unsent: negation !== undefined }
   const [, silent, neglected] = /\b(n\d+) sent (n\d+) nothing\b/.exec(text) ?? []

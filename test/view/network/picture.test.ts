@@ -69,6 +69,16 @@ describe('a cluster at a moment', () => {
     expect(underWay[1]).toMatch(/^╰━+▸━+≠━+╯$/)
   })
 
+  it('groups the nodes by the hops that the value took, where its messages would hide the topology', () => {
+    const sent = floodTrace(complete(9), [broadcast(100, 'n1', 42)])
+    const network = readNetwork({ ...sent, plan: { ...sent.plan, topology: grid(3) } })
+    const shown = { at: 200, since: 150, node: undefined, focus: undefined }
+    const canvas = { ...plainPen(60), height: 16 }
+    const text = networkPicture(network, spreadOf(network, network.propagation.values[0]), shown, canvas)
+    expect(text.slice(0, 2)).toEqual(['origin  ◆n1', '1 hop   ●n2 ●n3 ●n4 ●n5 ●n6 ●n7 ●n8 ●n9'])
+    expect(networkPicture(network, spreadOf(network, undefined), shown, canvas)[0]).toMatch(/^nodes +○n1 /)
+  })
+
   it('draws a partition on the edges that it cuts, while it stands', () => {
     const links = [{ from: ['n4'], to: ['n5'] }]
     const plan = { faults: [{ kind: 'partition', name: 'p', from: 20, to: 60, links } as const] }

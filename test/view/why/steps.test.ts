@@ -37,6 +37,7 @@ describe('a step of why a check failed', () => {
 
   it.each([
     ['n2 never sent it to n3, its neighbour.', { from: 'n2', to: 'n3', unsent: true }],
+    ['n2 did not send it to n3.', { from: 'n2', to: 'n3', unsent: true }],
     ['n2 sent 34 forwards. It sent 17 to n1, and none to n3.', { from: 'n2', to: 'n3', unsent: true }],
     ['n2 sent n3 nothing after that.', { from: 'n2', to: 'n3', unsent: true }],
     ['n1 sent 7 to n2 at 1.25 s.', { from: 'n1', to: 'n2', unsent: false }],
