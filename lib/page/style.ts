@@ -51,7 +51,8 @@ output { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-pat
 .messages { position: relative; max-height: 30rem; overflow-y: auto; }
 .later { opacity: .45; } .fresh { font-weight: bold; }
 .w42 { display: none; }
-table { display: block; overflow-x: auto; border-collapse: collapse; } th, td { text-align: left; padding: .2rem 1ch; border-bottom: 1px solid var(--line); }
+table { display: block; overflow-x: auto; border-collapse: collapse; white-space: nowrap; }
+th, td { text-align: left; padding: .2rem 1ch; border-bottom: 1px solid var(--line); }
 @media screen and (max-width: 52rem) {
   body { font-size: min(1rem, calc((100vw - 2rem) / 27.5)); }
   .line { margin-left: min(calc(var(--indent) * 1ch), 5ch); text-indent: 0; }
@@ -59,7 +60,7 @@ table { display: block; overflow-x: auto; border-collapse: collapse; } th, td { 
 }
 @media print {
   body { max-width: none; font-size: 9pt; } label { display: none; }
-  pre, .messages { max-height: none; overflow: visible; } .messages { position: relative; max-height: 30rem; overflow-y: auto; }
-.later { opacity: 1; } section { break-before: page; } section:first-of-type { break-before: avoid; }
+  pre, .messages { max-height: none; overflow: visible; }
+  .later { opacity: 1; } section { break-before: page; } section:first-of-type { break-before: avoid; }
 }
 `

@@ -95,6 +95,13 @@ describe.skipIf(executablePath === undefined)('in a browser, the page', () => {
     expect(await shown()).toEqual(first)
   })
 
+  it('cuts no messages off on paper', async () => {
+    await page.emulateMedia({ media: 'print' })
+    const limit = await page.evaluate('getComputedStyle(document.querySelector(".messages")).maxHeight')
+    await page.emulateMedia({ media: 'screen' })
+    expect(limit).toBe('none')
+  })
+
   it('fits a narrow screen, and turns dark with it', async () => {
     const background = () => page.evaluate<string>('getComputedStyle(document.body).backgroundColor')
     const light = await background()
