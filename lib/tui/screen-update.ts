@@ -8,7 +8,7 @@ import { clearScreen, endOfUpdate, startOfUpdate } from './terminal.ts'
 export function screenUpdate(shown: string[] | undefined, lines: string[]): string {
   // Erased first: after a full line, erasing to the end would take its last character.
   const changes = lines.map((line, row) =>
-    line === shown?.[row] ? '' : `\u001b[${row + 1}H\u001b[2K${closed(line)}`,
+    line === shown?.[row] ? '' : `\u001b[${row + 1}H\u001b[2K${closed(joined(line))}`,
   )
   const update = (shown === undefined ? clearScreen : '') + changes.join('')
   return update === '' ? '' : startOfUpdate + update + endOfUpdate
@@ -18,3 +18,11 @@ export function screenUpdate(shown: string[] | undefined, lines: string[]): stri
 function closed(line: string): string {
   return line.includes('\u001b') ? `${line}\u001b[0m` : line
 }
+
+/** Pictures are painted cell by cell; neighbours of one colour need to name it only once. */
+function joined(line: string): string {
+  return line.replace(sameColour, (cells, on, off) => cells.replaceAll(off + on, ''))
+}
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: colours begin with one
+const sameColour = /(\u001b\[(?:[12]|3[0-7])m)[^\u001b]*(\u001b\[(?:22|39)m)(?:\1[^\u001b]*\2)+/g

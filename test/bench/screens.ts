@@ -53,15 +53,20 @@ export async function benchMemory(root: string): Promise<void> {
 async function firstFrame(root: string): Promise<void> {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
   let [bare, first] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
+  let key = Number.POSITIVE_INFINITY
   for (let round = 0; round < 7; round++) {
     bare = Math.min(bare, await fastest(1, () => command(['-e', '0'])))
     const startedAt = performance.now()
     const terminal = await start(root, folder)
     first = Math.min(first, performance.now() - startedAt)
+    terminal.press('?')
+    await terminal.shows(/^Keys/)
+    key = Math.min(key, performance.now() - startedAt)
     terminal.press('q')
     await terminal.exited
   }
   print('start, to the first frame', `${first.toFixed(0)} ms`, `${(first / bare).toFixed(1)} × node -e 0`)
+  print('start, to the answer to a key', `${key.toFixed(0)} ms`, `${(key / bare).toFixed(1)} × node -e 0`)
   rmSync(folder, { recursive: true })
 }
 
