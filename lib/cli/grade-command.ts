@@ -24,18 +24,15 @@ export async function gradeCommand(call: Call, words: string[]): Promise<number>
   const command = commandOf([...words, ...more], context)
   const { seed = defaultSeed } = options
   const results = resultsFor(call)
-  let latest = 0
-  const graded = await gradeInRealTime({
+  const processes = openProcesses(command, context)
+  const job = {
     ...{ task, grader: await loadGrader(packageRoot(), task), seed, now: context.now },
     ...programOf(command),
-    sandbox: openProcesses(command, context, (ms) => {
-      latest = Math.max(latest, ms)
-    }),
     onEvent: showProgress(context, { silent: results !== undefined }),
-  })
+  }
+  const graded = await gradeInRealTime(job, (plans) => processes.run(plans, { isGraded: true }))
   context.signal.throwIfAborted()
   const { report, exhibit } = graded
-  if (latest > tolerableMs) context.say(wasBusy(Math.round(latest)))
   await results?.take(graded)
   if (results === undefined) await printReport(report, exhibit, undefined, context)
   else await results.print()
@@ -61,8 +58,4 @@ const emptyMap = {
   sourcesContent: [],
 }
 
-/** What no check that is judged in real time would mind. */
-const tolerableMs = 50
-const wasBusy = (ms: number) =>
-  `This machine was busy: something happened ${ms} ms late. What fails by a matter of time may hold when it is not.`
 const noTask = 'Say first which task the program is for: npx workbench grade 1.1 --bin ./node'

@@ -2,7 +2,6 @@ import { accessSync, constants, existsSync, statSync } from 'node:fs'
 import { basename, delimiter, resolve } from 'node:path'
 import type { Command } from '../process/child.ts'
 import { Processes } from '../process/processes.ts'
-import type { RealTime } from '../process/run-in-real-time.ts'
 import { UserError } from '../protocol/user-error.ts'
 import { Reaper } from '../sandbox/reaper.ts'
 import type { Context, Environment } from './context.ts'
@@ -11,11 +10,11 @@ import type { Context, Environment } from './context.ts'
 export function openProcesses(
   command: Command,
   { now, atEnd }: Pick<Context, 'now' | 'atEnd'>,
-  late: RealTime['late'] = () => {},
 ): Processes {
   const reaper = new Reaper(process.platform)
   const processes = new Processes(command, {
-    ...{ now, late },
+    now,
+    date: Date.now,
     started: (group) => reaper.watch(group),
     ended: (group) => reaper.forget(group),
   })

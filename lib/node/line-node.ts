@@ -65,6 +65,8 @@ export class LineNode {
       return
     }
     this.#news.came(body)
+    // A wrong program may list a value again that a client repeats, or drop what it has shown.
+    if (isClient(src)) this.#news.doubt()
     if (this.#isReady) {
       const given = body.type === untyped ? body.body : body
       this.#program.put(stringify({ src, dest, body: given }), body.type)
@@ -80,6 +82,11 @@ export class LineNode {
       for (let index = 0; index < requests.length; index++) answer(index, this.#lastAnswers[index])
       return
     }
+    this.askAnew(requests, answer)
+  }
+
+  /** Puts the requests to the program even if nothing can be new. */
+  askAnew(requests: readonly Body[], answer: (index: number, body: object) => void): void {
     this.#lastAnswers = []
     this.#answer = (index, body) => {
       this.#lastAnswers[index] = body

@@ -10,10 +10,15 @@ export class News {
   readonly #shown = new Set<Json>()
   /** What came and was not shown yet. It may never be: a number can be anything. */
   readonly #awaited = new Set<Json>()
-  #isBroadcast = false
+  #isSettled = false
 
   get isPossible(): boolean {
-    return !this.#isBroadcast || this.#awaited.size > 0
+    return !this.#isSettled || this.#awaited.size > 0
+  }
+
+  /** Has the node asked next time, whatever came. */
+  doubt(): void {
+    this.#isSettled = false
   }
 
   came(body: Body): void {
@@ -22,8 +27,8 @@ export class News {
   }
 
   shown({ messages }: { [field: string]: unknown }): void {
-    this.#isBroadcast = Array.isArray(messages)
-    if (!this.#isBroadcast) return
+    this.#isSettled = Array.isArray(messages)
+    if (!this.#isSettled) return
     for (const value of messages as Json[]) this.#shown.add(value)
     for (const value of this.#awaited) if (this.#shown.has(value)) this.#awaited.delete(value)
   }

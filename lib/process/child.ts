@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { defaultCaps } from '../trace/plan.ts'
 
 /** What to run, and where. */
@@ -19,6 +20,7 @@ const lineEnd = 10
 const longestLog = 10_000
 /** How many of its last words are told when it has ended. */
 const lastLines = 5
+const longestQuote = 200
 /** What it wrote last may come after its end. */
 const lastWordsMs = 50
 
@@ -29,6 +31,7 @@ export class Child {
   readonly #said: string[] = []
   #pieces: Buffer[] = []
   #size = 0
+  #waitedMs = 0
   #isOver = false
   /** Whether it has never written a line to standard output. */
   #isSilent = true
@@ -43,7 +46,7 @@ export class Child {
     this.#child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
       const lines = (rest + chunk).split('\n')
       rest = (lines.pop() ?? '').slice(0, longestLog)
-      for (const line of lines) this.#log(line)
+      for (const line of lines) this.#log(line.slice(0, longestLog))
     })
     this.gone = new Promise((resolve) => {
       this.#child.once('error', (error: NodeJS.ErrnoException) => {
@@ -65,6 +68,17 @@ export class Child {
     return pid === undefined || process.platform === 'win32' ? pid : -pid
   }
 
+  /** How long it has waited for a processor since this was last asked. Linux tells that (sched-stats); elsewhere 0. */
+  starvedMs(): number {
+    const before = this.#waitedMs
+    try {
+      this.#waitedMs = Number(readFileSync(`/proc/${this.#child.pid}/schedstat`, 'utf8').split(' ')[1]) / 1e6
+    } catch {
+      // It has ended, or this isn't Linux.
+    }
+    return this.#waitedMs - before
+  }
+
   write(line: string): void {
     this.#child.stdin?.write(`${line}\n`)
   }
@@ -75,7 +89,14 @@ export class Child {
     signalGroup(this.group, name)
   }
 
+  /** What may explain a missing answer, as the end of a sentence. */
+  soFar(): string {
+    const hint = this.#size > 0 ? noLineEnd : this.#isSilent ? unflushed : ''
+    return hint + (this.#said.length === 0 ? '' : this.#lastWords())
+  }
+
   #read(chunk: Buffer): void {
+    if (this.#isOver) return
     let from = 0
     for (let to = chunk.indexOf(lineEnd); to !== -1; to = chunk.indexOf(lineEnd, from)) {
       this.#pieces.push(chunk.subarray(from, to))
@@ -108,7 +129,7 @@ export class Child {
   }
 
   #lastWords(): string {
-    const said = this.#said.map((line) => line.trim()).filter((line) => line !== '')
+    const said = this.#said.map((line) => line.trim().slice(0, longestQuote)).filter((line) => line !== '')
     return said.length === 0
       ? ' and said nothing on standard error'
       : `. The last it said on standard error: ${said.join(' | ')}`
@@ -132,4 +153,6 @@ export function signalGroup(group: number | undefined, name: NodeJS.Signals): vo
 
 const exportsPerhaps =
   '. If it exports a function, as the programs of the workbench do, name it with --file instead of --bin'
+const noLineEnd = '. What it wrote to standard output has no newline at its end'
+const unflushed = '. Nothing came on its standard output: flush it after every line'
 const tooLong = `wrote a line of more than ${defaultCaps.messageBytes.toLocaleString('en-US')} bytes to standard output; a message may have so many`

@@ -1,15 +1,17 @@
 import { LineNode } from '../node/line-node.ts'
 import { copyBody } from '../protocol/json-copy.ts'
-import type { Body, Message } from '../protocol/message.ts'
+import { type Body, isClient, type Message } from '../protocol/message.ts'
 import { outsideProtocol } from '../protocol/read-line.ts'
 import type { Host, Instance } from '../sim/program.ts'
+import { defaultCaps } from '../trace/plan.ts'
 import { Child, type Command } from './child.ts'
 
-/**
- * A question for what a node knows, and its answer: what is new in it came after the question before was put (`from`) and
- * before this one was (`to`), for a node gets its lines one after the other. In milliseconds of the run.
- */
-export type Look = { from: number; to: number; answeredAt: number }
+/** How long a message may wait for the node to answer a client's request before it; that may need other messages. */
+const replyWaitMs = 20
+/** How long it may wait for the node to show what it knows. Clients expect quick answers, so theirs wait less. */
+const lookWaitMs = { client: 50, node: 200 }
+/** A node may change by its own timers, so it's asked this often when nothing happens. */
+const idleLookMs = 250
 
 /** What comes of starting a node: it has answered `init`, or what went wrong instead. */
 export type Readiness = string | undefined
@@ -26,24 +28,29 @@ export class ProcessNode implements Instance {
   #host: Host | undefined
   #work: (() => void)[] = []
   #turns = 0
+  #logged = 0
   /** What it answered last when it was asked what it knows. */
   #answers: (Body | undefined)[] = []
-  #isAsked = false
-  #startedAt = 0
-  /** All that it was asked, in order. */
-  readonly looks: Look[] = []
-  #hasNews = true
+  /** When the question was put that it hasn't answered yet. */
+  #askedAt: number | undefined
+  #looksDue = 1
+  #idle: NodeJS.Timeout | undefined
+  /** The message that it got last: whether a client waits for the answer, and whether it has shown what it knows since. */
+  #inHand: { message: Message; at: number; isOwed: boolean; isShown: boolean } | undefined
+  /** Whether what it does in this turn is a reaction to the message that it got last. */
+  isReacting = false
   #tellReady: (problem: Readiness) => void = () => {}
-  readonly ready = new Promise<Readiness>((resolve) => {
-    this.#tellReady = resolve
-  })
+  #ready: Promise<Readiness> | undefined
 
   constructor(id: string, nodeIds: string[], command: Command, interrupt: (act: () => void) => void) {
     this.id = id
     this.#interrupt = interrupt
     this.#child = new Child(command, {
       line: (text) => this.#soon(() => this.#take(text)),
-      log: (line) => this.#soon(() => this.#host?.log(line)),
+      log: (line) => {
+        // Maelstrom's libraries log every message, and a trace keeps only the first lines.
+        if (this.#logged++ < defaultCaps.logLines) this.#soon(() => this.#host?.log(line))
+      },
       ended: (how) => this.#soon(() => this.#fail(`${id} ${how}`)),
     })
     this.#lines = new LineNode(
@@ -56,39 +63,71 @@ export class ProcessNode implements Instance {
       {
         put: (line) => this.#child.write(line),
         after: (ms, task) => setTimeout(() => this.#soon(task), ms).unref(),
-        soFar: () => '',
+        soFar: () => this.#child.soFar(),
       },
     )
-    this.#lines.start()
+  }
+
+  /** Sends `init`, once. */
+  init(): Promise<Readiness> {
+    this.#ready ??= new Promise((resolve) => {
+      this.#tellReady = resolve
+      this.#lines.start()
+    })
+    return this.#ready
+  }
+
+  /** What to say when `init` has gone unanswered for so long. */
+  silence(ms: number): string {
+    return `${this.id} was sent "init" and did not answer it with "init_ok" within ${ms / 1000} s${this.#child.soFar()}`
   }
 
   get group(): number | undefined {
     return this.#child.group
   }
 
+  starvedMs(): number {
+    return this.#child.starvedMs()
+  }
+
   /** Ends it, and all that it has started. */
   async kill(): Promise<void> {
+    clearTimeout(this.#idle)
     this.#child.signal('SIGKILL')
     await this.#child.gone
   }
 
-  /** `startedAt` is when this life began in the run. */
-  attach(host: Host, startedAt: number): this {
+  attach(host: Host): this {
     this.#host = host
-    this.#startedAt = startedAt
     return this
   }
 
   start(): undefined {
+    this.init()
     this.fire()
   }
 
   receive(message: Message, malformed: string | undefined): void {
-    this.#hasNews = true
+    // A program with threads may answer the first question before it has handled the message.
+    this.#looksDue = 2
+    this.#inHand = { message, at: this.#now(), isOwed: isClient(message.src), isShown: false }
     this.#lines.receive(message, malformed)
   }
 
+  /** Whether a message that has waited so long should wait on, because the node isn't done with the one before. */
+  isBusyFor({ src }: Message, waitedMs: number): boolean {
+    if (!this.#lines.isReady) return waitedMs < lookWaitMs.node
+    const lookMs = this.#askedAt === undefined ? Number.POSITIVE_INFINITY : this.#now() - this.#askedAt
+    if (Math.max(lookMs, waitedMs) < lookWaitMs[isClient(src) ? 'client' : 'node']) return true
+    return this.#inHand?.isOwed === true && Math.max(this.#now() - this.#inHand.at, waitedMs) < replyWaitMs
+  }
+
   fire(): void {
+    const hand = this.#inHand
+    this.isReacting =
+      hand !== undefined &&
+      ((!hand.isShown && this.#askedAt !== undefined) ||
+        ((!hand.isShown || hand.isOwed) && this.#now() - hand.at < replyWaitMs))
     const work = this.#work
     this.#work = []
     for (const task of work) task()
@@ -97,25 +136,28 @@ export class ProcessNode implements Instance {
   /** It takes its time to answer, so what it said last is given, and it is asked again if anything has happened since. */
   ask(requests: readonly Body[], answer: (index: number, reply: Body | undefined) => void): void {
     for (let index = 0; index < requests.length; index++) answer(index, this.#answers[index])
-    if (this.#isAsked || !this.#hasNews || !this.#lines.isReady) return
-    this.#isAsked = true
-    this.#hasNews = false
-    const to = this.#now()
-    const from = this.looks.at(-1)?.to ?? Number.NEGATIVE_INFINITY
+    if (this.#askedAt !== undefined || this.#looksDue === 0 || !this.#lines.isReady) return
+    this.#askedAt = this.#now()
+    this.#looksDue--
     const answers: Body[] = []
     let missing = requests.length
-    this.#lines.ask(requests, (index, body) => {
+    this.#lines.askAnew(requests, (index, body) => {
       answers[index] = body as Body
       if (--missing > 0) return
       this.#answers = answers
-      this.#isAsked = false
-      // What is known without a question says nothing new.
-      if (this.#now() > to) this.looks.push({ from, to, answeredAt: this.#now() })
+      this.#askedAt = undefined
+      if (this.#inHand !== undefined && this.#looksDue === 0) this.#inHand.isShown = true
+      this.#idle ??= setTimeout(() => this.#soon(() => this.#lookAgain()), idleLookMs).unref()
+      this.#idle.refresh()
     })
   }
 
+  #lookAgain(): void {
+    this.#looksDue ||= 1
+  }
+
   #now(): number {
-    return this.#startedAt + (this.#host?.uptime() ?? 0)
+    return this.#host?.uptime() ?? 0
   }
 
   drain(): void {}
@@ -125,19 +167,26 @@ export class ProcessNode implements Instance {
   }
 
   suffer(what: 'crash' | 'pause' | 'resume'): void {
+    if (what === 'crash') clearTimeout(this.#idle)
     this.#child.signal(({ crash: 'SIGKILL', pause: 'SIGSTOP', resume: 'SIGCONT' } as const)[what])
   }
 
   #take(text: string | undefined): void {
-    if (text === undefined) this.#fail(`${this.#host?.id} ${notUtf8}`)
+    if (text === undefined) this.#fail(`${this.id} ${notUtf8}`)
     else this.#lines.take(text)
     if (this.#lines.isReady) this.#tellReady(undefined)
   }
 
   #send(dest: string, given: object, msgId: number | undefined, inReplyTo: number | undefined): void {
     const host = this.#host
-    if (host === undefined) return
-    this.#hasNews = true
+    if (host === undefined) {
+      // It was sent before `init_ok`, and leaves when the run begins.
+      this.#work.push(() => this.#send(dest, given, msgId, inReplyTo))
+      return
+    }
+    if (isClient(dest)) this.#lookAgain()
+    const hand = this.#inHand
+    if (dest === hand?.message.src && inReplyTo === hand.message.body.msg_id) hand.isOwed = false
     const copied = copyBody(given, host.messageBytes)
     if (copied.kind === 'copied') host.send(dest, copied.body, copied.size, msgId, inReplyTo)
     else if (copied.kind === 'too-large') host.tooLarge()
@@ -153,12 +202,13 @@ export class ProcessNode implements Instance {
   #soon(task: () => void): void {
     const host = this.#host
     if (host === undefined) {
-      if (this.#lines.isReady) this.#work.push(task)
+      if (this.#lines.isReady || this.#ready === undefined) this.#work.push(task)
       else task()
       return
     }
     this.#work.push(task)
-    if (this.#work.length === 1) this.#interrupt(() => host.setTimer(++this.#turns, 0))
+    // Lines that come in one piece share a turn.
+    if (this.#work.length === 1) queueMicrotask(() => this.#interrupt(() => host.setTimer(++this.#turns, 0)))
   }
 }
 

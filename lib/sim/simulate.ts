@@ -69,10 +69,13 @@ export class Simulation implements World {
     return this.#end
   }
 
-  /** For whoever keeps the time: lets happen what is due by now, and says when the next thing is. */
-  advance(now: Micros): Micros | undefined {
-    while ((this.#queue.due ?? now) < now && this.#end === undefined)
-      this.#happen(this.#queue.next() as Happening)
+  /** For real time: does what is due by now, but hands deliveries to `gate`. Says when the next thing is due. */
+  advance(now: Micros, gate: (message: Message, deliver: () => void) => void): Micros | undefined {
+    while ((this.#queue.due ?? now + 1) <= now && this.#end === undefined) {
+      const next = this.#queue.next() as Happening
+      if (next.kind === 'deliver') gate(next.departure.message, () => this.#happen(next))
+      else this.#happen(next)
+    }
     this.#queue.now = now
     return this.#queue.due
   }

@@ -43,6 +43,7 @@ const checks: Check[] = [
   },
   {
     id: 'latency',
+    byExactTime: true,
     name: 'Median under 400 ms, all under 600',
     scenarios: ['load'],
     shrinks: false,

@@ -49,9 +49,10 @@ export async function run({ args: [name = ''], options, context }: Call): Promis
       },
       fail,
     })
+    // Lines may come in one piece. As in the simulation, the promises of one message run before the next is handled.
     createInterface(process.stdin)
-      .on('line', (line) => node.take(line))
-      .on('close', () => end(0))
+      .on('line', (line) => setImmediate(() => node.take(line)))
+      .on('close', () => setImmediate(() => end(0)))
   })
   // The program may have timers that go on for ever.
   process.stdout.write('', () => process.exit(code))

@@ -1,0 +1,71 @@
+import { UserError } from '../protocol/user-error.ts'
+import { gatherFacts } from '../trace/facts.ts'
+import type { Plan } from '../trace/plan.ts'
+import type { TimedTrace, Trace } from '../trace/trace.ts'
+import type { Grader } from './grader.ts'
+import { isRequiredFailure, judge } from './judge.ts'
+
+/** Runs plans side by side, in real time. */
+export type RunReal = (plans: Plan[]) => Promise<TimedTrace[]>
+
+/** Half of the shortest time that a task allows for an answer: a longer delay may be why a check failed. */
+const busyMs = 50
+const mostTries = 4
+/** So many programs run at a time, unless one run needs more. */
+const mostNodes = 12
+
+/**
+ * A trace for each plan, in order, up to the first that proves the program wrong. A right program can fail a run in real
+ * time by bad luck, so a run that fails is repeated by itself. It counts once the same check has failed twice, and at
+ * least once with the machine keeping up. Throws a UserError if it neither counts nor holds.
+ */
+export async function* confirmedRuns(grader: Grader, plans: Plan[], run: RunReal): AsyncGenerator<Trace> {
+  for (const group of together(plans)) {
+    for (const [index, first] of (await run(group)).entries()) {
+      const again = async () => (await run(group.slice(index, index + 1)))[0] as TimedTrace
+      const { trace, isWrong } = await confirmed(grader, first, again)
+      yield trace
+      if (isWrong) return
+    }
+  }
+}
+
+async function confirmed(grader: Grader, first: TimedTrace, again: () => Promise<TimedTrace>) {
+  const tries: (TimedTrace & { failed: string[] })[] = []
+  for (let timed = first; ; timed = await again()) {
+    const { trace } = timed
+    // A crash, a line that is no message and a storm are the program's own doing.
+    if (trace.end.kind !== 'finished') return { trace, isWrong: true }
+    const { findings } = judge(grader, { trace, facts: gatherFacts(trace) })
+    const failures = findings.filter(isRequiredFailure)
+    const failed = failures.map(({ check }) => check.name)
+    if (failed.length === 0) return { trace, isWrong: false }
+    tries.push({ ...timed, failed })
+    const isRepeated = (name: string) => tries.filter((one) => one.failed.includes(name)).length > 1
+    const proof = tries.findLast((one) => one.lateMs.max <= busyMs && one.failed.some(isRepeated))
+    if (proof !== undefined) return { trace: proof.trace, isWrong: true }
+    if (tries.length === mostTries) {
+      const lateMs = Math.round(Math.max(...tries.map((one) => one.lateMs.max)))
+      const [seen = ''] = failures.flatMap(({ finding }) => (finding.kind === 'fails' ? finding.message : []))
+      throw new UserError('too-busy', tooBusy(trace.plan.scenario, seen, lateMs), 3)
+    }
+  }
+}
+
+/** The plans in order, in groups that run at a time. */
+function together(plans: Plan[]): Plan[][] {
+  const groups: Plan[][] = []
+  let nodes = Number.POSITIVE_INFINITY
+  for (const plan of plans) {
+    nodes += plan.nodes.length
+    if (nodes > mostNodes) {
+      groups.push([])
+      nodes = plan.nodes.length
+    }
+    groups.at(-1)?.push(plan)
+  }
+  return groups
+}
+
+const tooBusy = (scenario: string, seen: string, lateMs: number) =>
+  `No verdict: the scenario ${scenario} failed ${mostTries} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it has less to do. Last seen: ${seen}`

@@ -1,0 +1,67 @@
+// Prints the simulated verdict of each program beside the one it gets in real time, through `workbench node`:
+// `npm run agreement -- solutions|variants|mistakes [task or program…]`. It mostly waits, a minute for a right program.
+import path from 'node:path'
+import { UserError } from '../../lib/protocol/user-error.ts'
+import { gradeRuns } from '../../lib/grade/grade.ts'
+import { gradeInRealTime } from '../../lib/grade/grade-in-real-time.ts'
+import { loadGrader } from '../../lib/grade/load-grader.ts'
+import { realTimeGrader, realTimeRuns } from '../../lib/grade/real-time-runs.ts'
+import type { Report } from '../../lib/grade/report.ts'
+import { Processes } from '../../lib/process/processes.ts'
+import { Sandbox } from '../../lib/sandbox/sandbox.ts'
+import type { Plan } from '../../lib/trace/plan.ts'
+import { allTasks, loadTrack } from '../../lib/track/load.ts'
+import { packageRoot } from '../../lib/track/root.ts'
+import { programsIn, solutionFile } from '../../lib/track/solutions.ts'
+import type { Task } from '../../lib/track/task.ts'
+import { realTime } from '../support/real-time.ts'
+
+const root = packageRoot()
+const [kind = 'solutions', ...wanted] = process.argv.slice(2)
+if (kind !== 'solutions' && kind !== 'variants' && kind !== 'mistakes')
+  throw new Error(`Ask for solutions, variants or mistakes, not for "${kind}".`)
+const sandbox = new Sandbox(path.join(root, 'dist'), 1)
+for (const task of allTasks(loadTrack(root))) {
+  for (const file of kind === 'solutions' ? [solutionFile(task)] : programsIn(task, kind)) {
+    const name = `${task.number}/${path.parse(file).name}`
+    if (wanted.length === 0 || wanted.includes(task.number) || wanted.includes(name))
+      console.log([name, ...(await compare(task, file))].join(' | '))
+  }
+}
+sandbox.close()
+
+/** Real time can show a mistake if the simulation does with the same checks, runs and clocks. Only that run is made. */
+async function compare(task: Task, file: string): Promise<string[]> {
+  const job = { task, grader: await loadGrader(root, task), file, seed: 1, now: realTime.now }
+  const runs = realTimeRuns(job.grader, job.seed)
+  const simulated = await gradeRuns({ ...job, grader: realTimeGrader(job.grader), sandbox }, runs, {
+    shrinks: false,
+    isEnough: () => true,
+  })
+  const passes = simulated.report.verdict === 'passed'
+  if (kind === 'mistakes' && passes) return ['needs the simulation']
+  const showing = runs.filter(({ plan }) => passes || plan.scenario === simulated.exhibit?.plan.scenario)
+  const args = [path.join(root, 'dist/workbench.js'), 'node', task.number, '--file', file]
+  const processes = new Processes({ program: process.execPath, args, cwd: root }, realTime)
+  let made = 0
+  const run = (plans: Plan[]) => {
+    made += plans.length
+    return processes.run(plans, { isGraded: true })
+  }
+  try {
+    const { report } = await gradeInRealTime(job, run, showing)
+    const agrees = passes === (report.verdict === 'passed')
+    if (!agrees) process.exitCode = 1
+    const runsText = `${made} runs of ${showing.length} scenarios`
+    return [agrees ? 'agree' : 'DIFFER', summary(simulated.report), summary(report), runsText]
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+    process.exitCode = 1
+    return [error.message]
+  }
+}
+
+function summary({ verdict, checks, mistakes }: Report): string {
+  const failed = checks.filter(({ status, required }) => required && status === 'failed')
+  return [verdict, ...failed.map(({ id }) => id), ...mistakes.map(({ slug }) => `(${slug})`)].join(' ')
+}
