@@ -3,6 +3,7 @@ import { topologyNames, workloadNames } from '../workload/settings.ts'
 /** An option means the same wherever it is allowed. */
 export type Options = {
   all?: true
+  availability?: string
   bin?: string[]
   clients?: number
   concurrency?: string
@@ -27,6 +28,7 @@ export type Options = {
   nemesisInterval?: number
   nodeCount?: number
   nodes?: number
+  open?: true
   out?: string
   practice?: true
   pull?: true
@@ -81,9 +83,10 @@ const mostNodes = 1_000_000_000
 
 export const optionData: { [name in OptionName]: OptionData } = {
   all: { flags: '--all', help: 'all there is, instead of a part', conflicts: ['file', 'task'] },
+  availability: { flags: '--availability <p>', help: 'the share of requests that must succeed, or total' },
   bin: {
     flags: '--bin <command...>',
-    help: 'a program in any language, and its arguments (behind -- those with a dash); it runs in real time',
+    help: 'a program in any language, and its arguments (behind -- those with a dash)',
     conflicts: ['all', 'file', 'watch'],
   },
   clients: {
@@ -160,7 +163,7 @@ export const optionData: { [name in OptionName]: OptionData } = {
   },
   nemesisInterval: {
     flags: '--nemesis-interval <s>',
-    help: 'how long each fault lasts, and the quiet after it',
+    help: 'how long each fault lasts, and the quiet after it, on average',
     whole: { from: 1, to: 3600 },
   },
   nodeCount: { flags: '--node-count <n>', help: 'how many nodes there are', whole: { from: 1, to: 200 } },
@@ -169,6 +172,7 @@ export const optionData: { [name in OptionName]: OptionData } = {
     help: 'how many nodes there are, the source and the crashed included',
     whole: { from: 1, to: mostNodes },
   },
+  open: { flags: '--open', help: 'show the run in the run screen', conflicts: ['json'] },
   out: { flags: '--out <file>', help: 'where to write it' },
   practice: {
     flags: '--practice',

@@ -7,10 +7,7 @@ import { Reaper } from '../sandbox/reaper.ts'
 import type { Context, Environment } from './context.ts'
 
 /** Where a program is run that the sandbox has no say in. Whatever becomes of the workbench, its processes end with it. */
-export function openProcesses(
-  command: Command,
-  { now, atEnd }: Pick<Context, 'now' | 'atEnd'>,
-): Processes {
+export function openProcesses(command: Command, { now, atEnd }: Pick<Context, 'now' | 'atEnd'>): Processes {
   const reaper = new Reaper(process.platform)
   const processes = new Processes(command, {
     now,

@@ -37,6 +37,11 @@ export function endingOf(end: RunEnd, file: string): Ending {
   }
 }
 
+/** The same problem where the clock was real. */
+export function inRealTime(problem: string): string {
+  return problem.replace(/ of simulated time\.$/, ' of the run.')
+}
+
 function where(stack: string, name: string): string {
   const [innermost] = stack.split('\n')
   // Either "name (file:line:column)" or the place alone; a file's name may hold spaces and brackets, too.

@@ -1,5 +1,6 @@
 import type { Runner } from '../sandbox/sandbox.ts'
 import { confirmedRuns, type RunReal } from './confirmed-runs.ts'
+import { inRealTime } from './ending.ts'
 import { type Graded, type GradeJob, gradeRuns } from './grade.ts'
 import { realTimeGrader, realTimeRuns } from './real-time-runs.ts'
 
@@ -22,6 +23,7 @@ export async function gradeInRealTime(
     ...graded,
     report: {
       ...report,
+      problem: inRealTime(report.problem),
       ...(endedIn && { endedIn: unrepeatable(endedIn) }),
       checks: report.checks.map((check, index) => ({
         ...unrepeatable(check),

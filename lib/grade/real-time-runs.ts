@@ -5,6 +5,8 @@ import { type PlannedRun, plannedRuns } from './planned-runs.ts'
 /** Runs up to this size are always made. More of the larger ones would keep somebody waiting for minutes. */
 const small = { nodes: 10, ms: 21_000 }
 const large = { nodes: 25, ms: 30_000 }
+/** Asking nodes what they know takes real time, and under a heavy load too much. That is what `test` is for. */
+const mostRequests = 400
 
 /**
  * The part of a grader that holds in real time. Runs differ from one time to the next, so none has to bring about what
@@ -39,8 +41,8 @@ function fits({ nodes, until }: Plan, most: typeof small): boolean {
 }
 
 /** A real process can't be stopped between two lines. */
-function needsSimulation({ faults }: Plan): boolean {
-  return faults.some(({ kind }) => kind === 'crash-after-sending')
+function needsSimulation({ faults, operations }: Plan): boolean {
+  return operations.length > mostRequests || faults.some(({ kind }) => kind === 'crash-after-sending')
 }
 
 /** Processes share the machine's clock. */

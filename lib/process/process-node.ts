@@ -8,8 +8,8 @@ import { Child, type Command } from './child.ts'
 
 /** How long a message may wait for the node to answer a client's request before it; that may need other messages. */
 const replyWaitMs = 20
-/** How long it may wait for the node to show what it knows. Clients expect quick answers, so theirs wait less. */
-const lookWaitMs = { client: 50, node: 200 }
+/** How long it may wait for the node to show what it knows. */
+const lookWaitMs = 250
 /** A node may change by its own timers, so it's asked this often when nothing happens. */
 const idleLookMs = 250
 
@@ -115,10 +115,9 @@ export class ProcessNode implements Instance {
   }
 
   /** Whether a message that has waited so long should wait on, because the node isn't done with the one before. */
-  isBusyFor({ src }: Message, waitedMs: number): boolean {
-    if (!this.#lines.isReady) return waitedMs < lookWaitMs.node
-    const lookMs = this.#askedAt === undefined ? Number.POSITIVE_INFINITY : this.#now() - this.#askedAt
-    if (Math.max(lookMs, waitedMs) < lookWaitMs[isClient(src) ? 'client' : 'node']) return true
+  isBusy(waitedMs: number): boolean {
+    if (!this.#lines.isReady) return waitedMs < lookWaitMs
+    if (this.#askedAt !== undefined && this.#now() - this.#askedAt < lookWaitMs) return true
     return this.#inHand?.isOwed === true && Math.max(this.#now() - this.#inHand.at, waitedMs) < replyWaitMs
   }
 

@@ -1,4 +1,4 @@
-import { isClient, type Message } from '../protocol/message.ts'
+import { isClient } from '../protocol/message.ts'
 import { outsideProtocol } from '../protocol/read-line.ts'
 import type { Host } from '../sim/program.ts'
 import { toMicros, toMs } from '../sim/queue.ts'
@@ -54,7 +54,7 @@ export class RealRun {
   readonly #current = new Map<string, ProcessNode>()
   readonly #lastDelivery = new Map<string, number>()
   /** Messages that are due, by node, in order. */
-  readonly #inboxes = new Map<string, { message: Message; since: number; deliver: () => void }[]>()
+  readonly #inboxes = new Map<string, { since: number; deliver: () => void }[]>()
   readonly #lateness: number[] = []
   #end: RunEnd | undefined
   #answered = 0
@@ -132,11 +132,16 @@ export class RealRun {
     await Promise.all(this.#all.map((node) => node.kill()))
     for (const { group } of this.#all) this.#time.ended(group)
     const plan = { ...this.#plan, skew: Object.fromEntries(this.#plan.nodes.map((id) => [id, this.#skew])) }
-    const events = retold(this.#recorder.events, plan.observe)
+    const events = this.#options.isGraded
+      ? retold(this.#recorder.events, plan.observe)
+      : this.#recorder.events
     const late = Float64Array.from(this.#lateness).sort()
     return {
       trace: { version: 1, plan, events, end: this.#end as RunEnd },
-      lateMs: { p99: late[Math.floor(late.length * 0.99)] ?? 0, max: Math.max(late.at(-1) ?? 0, this.#starvedMs) },
+      lateMs: {
+        p99: late[Math.floor(late.length * 0.99)] ?? 0,
+        max: Math.max(late.at(-1) ?? 0, this.#starvedMs),
+      },
     }
   }
 
@@ -146,8 +151,7 @@ export class RealRun {
     const now = this.#elapsed()
     for (const [id, inbox] of this.#inboxes) {
       const node = this.#options.isGraded ? this.#current.get(id) : undefined
-      while (inbox[0] !== undefined && !node?.isBusyFor(inbox[0].message, now - inbox[0].since))
-        inbox.shift()?.deliver()
+      while (inbox[0] !== undefined && !node?.isBusy(now - inbox[0].since)) inbox.shift()?.deliver()
       if (inbox.length === 0) this.#inboxes.delete(id)
     }
     const next = this.#advance()
@@ -159,7 +163,7 @@ export class RealRun {
     const next = this.#simulation.advance(toMicros(since), (message, deliver) => {
       if (!this.#current.has(message.dest)) return deliver()
       const inbox = this.#inboxes.get(message.dest) ?? []
-      inbox.push({ message, since, deliver })
+      inbox.push({ since, deliver })
       this.#inboxes.set(message.dest, inbox)
     })
     return toMs(next ?? Number.POSITIVE_INFINITY)

@@ -1,4 +1,4 @@
-import type { Body } from '../protocol/message.ts'
+import { type Body, isClient } from '../protocol/message.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { carries } from '../trace/facts.ts'
 import type { Observe } from '../trace/plan.ts'
@@ -9,10 +9,10 @@ const showsWithinMs = 250
 
 /**
  * The events of a run in real time as a simulation would tell them. A process shows what it knows only when it's asked,
- * a moment later, so each change is moved back to the message that brought it.
+ * a moment later, so each change is moved back to the message that brought it. A client's request waits while
+ * its node is asked; that isn't the program's delay, so it counts as sent when it was handed over.
  */
 export function retold(events: TraceEvent[], observe: Observe | undefined): TraceEvent[] {
-  if (observe === undefined) return events
   const bodies = new Map<number, Body>()
   /** By node, from the one that brought the last change on: changes keep their order. */
   const arrivals = new Map<string, EventOf<'deliver'>[]>()
@@ -20,9 +20,14 @@ export function retold(events: TraceEvent[], observe: Observe | undefined): Trac
   const recent = (node: string, now: number) =>
     (arrivals.get(node) ?? []).filter(({ at }) => now - at <= showsWithinMs)
   for (const event of events) {
+    if (event.kind === 'give-up') bodies.delete(event.message)
+    if (event.kind === 'deliver' && isClient(event.src) && bodies.has(event.message)) {
+      const [sent] = places[event.cause ?? -1]?.splice(0) ?? []
+      if (sent !== undefined) places[event.id]?.unshift({ ...sent, at: event.at })
+    }
     if (event.kind === 'send') bodies.set(event.message, event.body)
     else if (event.kind === 'start') arrivals.delete(event.node)
-    else if (event.kind === 'deliver' && bodies.get(event.message)?.type !== observe.request.type)
+    else if (event.kind === 'deliver' && bodies.get(event.message)?.type !== observe?.request.type)
       arrivals.set(event.dest, [...recent(event.dest, event.at), event])
     else if (event.kind === 'learn' || event.kind === 'forget') {
       const came = recent(event.node, event.at)
@@ -37,4 +42,3 @@ export function retold(events: TraceEvent[], observe: Observe | undefined): Trac
   }
   return renumbered(places.flat())
 }
-

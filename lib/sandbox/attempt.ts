@@ -33,6 +33,8 @@ export type AttemptJob = {
   /** How much processor time it may take without a word. */
   silentMs: number
   mostBytes?: number | undefined
+  /** Told now and then how many simulated milliseconds have passed. */
+  onProgress?: ((ms: number) => void) | undefined
 }
 
 /** Runs a plan in a process, and listens until it is done or nothing more is to be expected. */
@@ -62,6 +64,7 @@ export function attempt(job: AttemptJob): Promise<Attempt> {
       switch (word.kind) {
         case 'events':
           unpacker.add(word.events)
+          job.onProgress?.(unpacker.events.at(-1)?.at ?? 0)
           break
         case 'step':
           step = word.step

@@ -2,7 +2,7 @@ import { HarnessFailure } from '../protocol/harness-failure.ts'
 import { type RunEnd, unawaited } from '../trace/event.ts'
 import type { Plan } from '../trace/plan.ts'
 import type { Trace } from '../trace/trace.ts'
-import { type Attempt, attempt, residentLimit } from './attempt.ts'
+import { type Attempt, type AttemptJob, attempt, residentLimit } from './attempt.ts'
 import { limitBytes, limitMb } from './limits.ts'
 import { type Bundle, readableStack } from './place.ts'
 import type { RunnerProcess } from './runner-process.ts'
@@ -22,7 +22,7 @@ export type TrialJob = {
   bundle: Bundle
   trial: number
   plan: Plan
-}
+} & Pick<AttemptJob, 'onProgress'>
 
 /**
  * Runs one plan. When its process falls silent, dies or swells, that says nothing of the program yet: the run is repeated

@@ -35,7 +35,9 @@ export class Client {
 
   /** Starts the next operation now, or asks to be woken when it is due. */
   next(): void {
-    const operation = this.#operations[this.#position]
+    let operation = this.#operations[this.#position]
+    while (operation?.notAfter !== undefined && toMicros(operation.notAfter) < this.#host.now())
+      operation = this.#operations[++this.#position]
     if (operation === undefined || this.#outstanding !== undefined) return
     const due = toMicros(operation.at)
     if (due > this.#host.now()) {

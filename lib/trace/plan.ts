@@ -83,6 +83,8 @@ export type PlannedOperation = {
   node: string
   body: Body
   timeoutMs?: number
+  /** If the client is still busy then, the request isn't made. */
+  notAfter?: number
   copies?: { [field: string]: string }
 }
 

@@ -10,7 +10,7 @@ import { createInbox } from './inbox.ts'
 import type { KeyName } from './keys/keymap.ts'
 import { createPace } from './pace.ts'
 import type { Tools } from './screen-view.ts'
-import type { Services } from './services.ts'
+import type { Result, Services } from './services.ts'
 import { createSession, interrupted, type Leaving, type Session } from './session.ts'
 import { createTerminal, type Streams, sizeOf, stopReading } from './terminal.ts'
 import { tickMs } from './ticker.ts'
@@ -18,6 +18,8 @@ import { tickMs } from './ticker.ts'
 export type AppOptions = Streams & {
   /** Draws below the prompt instead of on the alternate screen. */
   inline: boolean
+  /** A run that belongs to no task, to be shown in place of the track. */
+  only?: Result
   env: { readonly [name: string]: string | undefined }
   /** Where signals, and errors that nobody caught, are heard of: the process. */
   signals: Pick<EventEmitter, 'on' | 'off'>
@@ -39,7 +41,7 @@ export async function runApp(services: Services, options: AppOptions): Promise<n
   let redraw = () => {}
   const pace = createPace(services.clock, tickMs, () => redraw())
   const session = createSession(services, {
-    ...{ size: sizeOf(stdout), tools },
+    ...{ size: sizeOf(stdout), tools, only: options.only },
     // A key that was pressed with the one that leaves means nothing any more.
     onLeave: endings.offer,
     onChange: pace.change,

@@ -15,7 +15,7 @@ import { isMoving, isShrinking } from './run/reduce.ts'
 import { nextPane } from './run/screen.ts'
 import { failedChecksOf } from './run/state.ts'
 import type { Tools } from './screen-view.ts'
-import type { Services } from './services.ts'
+import type { Result, Services } from './services.ts'
 import { initialState, type Size, type State } from './state.ts'
 import { distance, type Stride } from './stride.ts'
 import { createStudying } from './study/opening.ts'
@@ -48,7 +48,13 @@ export type Session = {
 
 export function createSession(
   services: Services,
-  given: { size: Size; tools: Tools; onChange: () => void; onLeave: (leaving: Leaving) => void },
+  given: {
+    size: Size
+    tools: Tools
+    only?: Result | undefined
+    onChange: () => void
+    onLeave: (leaving: Leaving) => void
+  },
 ): Session {
   const { onChange, onLeave } = given
   let { tools } = given
@@ -70,7 +76,8 @@ export function createSession(
   const following = createFollowing(services, { dispatch, state: () => state, recorded: refresh })
   const studying = createStudying(services, { dispatch, state: () => state })
   const watching = createWatching(services, () => state.task && grading.start(state.task.task))
-  state = initialState(state, services.track.subtracks, attempt(entries) ?? [])
+  if (given.only) state = reduce({ ...state, screen: 'run' }, { kind: 'result', result: given.only, at: 0 })
+  else state = initialState(state, services.track.subtracks, attempt(entries) ?? [])
 
   /** Lets a service fail without taking the screen with it. */
   function attempt<Result>(run: () => Result): Result | undefined {

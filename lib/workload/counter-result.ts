@@ -15,7 +15,7 @@ export function counterResult(operations: Operation[]): WorkloadResult {
     if (outcome === 'ok') sums = new Set([...sums].map((sum) => sum + delta))
     else if (outcome === 'indeterminate') sums = new Set([...sums, ...[...sums].map((sum) => sum + delta)])
   }
-  const last = Math.max(...operations.map(({ invokedAt }) => invokedAt))
+  const last = operations.at(-1)?.invokedAt
   const finalReads: Json[] = operations
     .filter((one) => one.invokedAt === last && one.request.type === 'read' && outcomeOf(one) === 'ok')
     .map(({ answer }) => answer?.body.value ?? null)

@@ -28,7 +28,7 @@ export function testPlan(settings: Settings): Plan {
   }
 }
 
-/** As long as a request is under way its client makes no other: the next ones wait. */
+/** As long as a request is under way its client makes no other: the next ones wait, until the time is up. */
 function requests(
   { workload, clients, limitMs, rate }: Settings,
   nodes: string[],
@@ -37,7 +37,12 @@ function requests(
   const operations: PlannedOperation[] = []
   for (let at = gap(rate, random); at < limitMs; at += gap(rate, random)) {
     const index = operations.length
-    operations.push({ at, ...pair(index % clients, nodes), body: request(workload, index, random) })
+    operations.push({
+      at,
+      notAfter: limitMs,
+      ...pair(index % clients, nodes),
+      body: request(workload, index, random),
+    })
   }
   return operations
 }
@@ -106,12 +111,16 @@ function topologyOf(name: TopologyName, count: number): Topology {
   }
 }
 
-/** One after the other, with as long a quiet between them as each lasts. */
+/** One after the other, with a quiet between them. The first begins in the first half of even a short test. */
 function faultsOf({ nemesis, nemesisMs, limitMs }: Settings, nodes: string[], random: Random): Fault[] {
   const faults: Fault[] = []
-  for (let from = nemesisMs; nemesis.length > 0 && from < limitMs; from += 2 * nemesisMs) {
+  const interval = () => Math.round((0.5 + random()) * nemesisMs)
+  let from = Math.round(random() * Math.min(nemesisMs, limitMs / 2))
+  while (nemesis.length > 0 && from < limitMs) {
+    const to = Math.min(from + interval(), limitMs)
     const kind = nemesis[Math.floor(random() * nemesis.length)] as NemesisName
-    faults.push(fault(kind, from, Math.min(from + nemesisMs, limitMs), nodes, random))
+    faults.push(fault(kind, from, to, nodes, random))
+    from = to + interval()
   }
   return faults
 }

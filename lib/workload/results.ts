@@ -3,7 +3,7 @@ import { gatherFacts, type Operation } from '../trace/facts.ts'
 import type { Trace } from '../trace/trace.ts'
 import { counterResult } from './counter-result.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
-import { setResult } from './set-result.ts'
+import { setRequests, setResult } from './set-result.ts'
 import type { WorkloadName } from './settings.ts'
 import type { Valid, WorkloadResult } from './workload-result.ts'
 
@@ -13,12 +13,14 @@ type Traffic = { sendCount: number; recvCount: number; msgCount: number; msgsPer
 export type Results = {
   valid: Valid
   workload: WorkloadResult
+  availability?: { valid: boolean; okFraction: number }
   net: { all: Traffic; clients: Traffic; servers: Traffic }
   /** An operation whose fate nobody knows is indeterminate: its client gave up, or heard an error that says so. */
   ops: { invoked: number; ok: number; failed: number; indeterminate: number }
 }
 
-export function resultsOf(trace: Trace): Results {
+/** `availability` is the share of requests that must succeed, if one must. */
+export function resultsOf(trace: Trace, availability?: number): Results {
   const facts = gatherFacts(trace)
   const operations = facts.operations.filter(({ client }) => client !== 'c0')
   const workload = judged(trace.plan.scenario as WorkloadName, operations)
@@ -37,9 +39,12 @@ export function resultsOf(trace: Trace): Results {
       msgsPerOp: sendCount / Math.max(1, operations.length),
     }
   }
+  const okFraction = count((outcome) => outcome === 'ok') / Math.max(1, operations.length)
+  const isAvailable = okFraction >= (availability ?? 0)
   return {
-    valid: trace.end.kind === 'finished' ? workload.valid : false,
+    valid: trace.end.kind === 'finished' && isAvailable ? workload.valid : false,
     workload,
+    ...(availability !== undefined && { availability: { valid: isAvailable, okFraction } }),
     net: { all: traffic(() => true), clients: traffic((is) => !is), servers: traffic((is) => is) },
     ops: {
       invoked: operations.length,
@@ -53,9 +58,8 @@ export function resultsOf(trace: Trace): Results {
 function judged(workload: WorkloadName, operations: Operation[]): WorkloadResult {
   switch (workload) {
     case 'broadcast':
-      return setResult(operations, { write: 'broadcast', field: 'message', list: 'messages' })
     case 'g-set':
-      return setResult(operations, { write: 'add', field: 'element', list: 'value' })
+      return setResult(operations, setRequests[workload])
     case 'g-counter':
     case 'pn-counter':
       return counterResult(operations)

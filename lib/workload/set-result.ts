@@ -2,45 +2,47 @@ import { type Json, valueKey } from '../protocol/message.ts'
 import type { Operation } from '../trace/facts.ts'
 import type { WorkloadResult } from './workload-result.ts'
 
-type Read = { invokedAt: number; answeredAt: number; keys: Set<string> }
+export const setRequests = {
+  broadcast: { write: 'broadcast', field: 'message', list: 'messages' },
+  'g-set': { write: 'add', field: 'element', list: 'value' },
+}
+export type SetRequests = typeof setRequests.broadcast
+
+/** `shows` has a 1 at the place of each write whose value the read showed. */
+type Read = { invokedAt: number; answeredAt: number; shows: Uint8Array }
 
 /**
  * What became of each value that clients added, told from their reads alone, as Jepsen's set-full does: a value is known once its
  * write was acknowledged or a read showed it. It is stable if from some moment on all reads show it, and lost if the last do not.
  */
-export function setResult(
-  operations: Operation[],
-  { write, field, list }: { write: string; field: string; list: string },
-): WorkloadResult {
+export function setResult(operations: Operation[], { write, field, list }: SetRequests): WorkloadResult {
   const reads: Read[] = []
   const duplicates = new Set<Json>()
-  const shown = new Map<string, Json>()
+  const unwritten = new Map<string, Json>()
+  const writes = operations.filter(({ request }) => request.type === write)
+  const places = new Map(writes.map(({ request }, place) => [request[field], place]))
   for (const { request, invokedAt, answer } of operations) {
     const values = answer?.body[list]
     if (request.type !== 'read' || answer === undefined || !Array.isArray(values)) continue
-    const keys = new Set<string>()
+    const shows = new Uint8Array(writes.length)
     for (const value of values) {
-      const key = valueKey(value)
-      if (keys.has(key)) duplicates.add(value)
-      keys.add(key)
-      shown.set(key, value)
+      const place = places.get(value)
+      if (place === undefined) unwritten.set(valueKey(value), value)
+      else if (shows[place] === 1) duplicates.add(value)
+      else shows[place] = 1
     }
-    reads.push({ invokedAt, answeredAt: answer.at, keys })
+    reads.push({ invokedAt, answeredAt: answer.at, shows })
   }
   reads.sort((a, b) => a.invokedAt - b.invokedAt)
-  const writes = operations.filter(({ request }) => request.type === write)
   const latencies: number[] = []
   const [lost, neverRead, stale]: Json[][] = [[], [], []]
-  for (const { request, answer } of writes) {
+  for (const [place, { request, answer }] of writes.entries()) {
     const value = request[field] ?? null
-    const key = valueKey(value)
-    shown.delete(key)
     const acknowledgedAt = answer?.body.type === `${write}_ok` ? answer.at : Number.POSITIVE_INFINITY
-    const firstShownAt = Math.min(...reads.filter(({ keys }) => keys.has(key)).map((read) => read.answeredAt))
-    const knownAt = Math.min(acknowledgedAt, firstShownAt)
-    const later = reads.filter(({ invokedAt }) => invokedAt >= knownAt)
-    const lastWithout = later.findLast(({ keys }) => !keys.has(key))
-    const lastWith = reads.findLast(({ keys }) => keys.has(key))
+    const showing = reads.filter(({ shows }) => shows[place] === 1)
+    const knownAt = showing.reduce((first, { answeredAt }) => Math.min(first, answeredAt), acknowledgedAt)
+    const lastWithout = reads.findLast(({ shows, invokedAt }) => shows[place] === 0 && invokedAt >= knownAt)
+    const lastWith = showing.at(-1)
     if (lastWithout !== undefined && lastWithout.invokedAt >= (lastWith?.invokedAt ?? 0)) lost?.push(value)
     else if (lastWith === undefined) neverRead?.push(value)
     else {
@@ -50,7 +52,7 @@ export function setResult(
     }
   }
   latencies.sort((a, b) => a - b)
-  const phantoms = [...shown.values()]
+  const phantoms = [...unwritten.values()]
   const isWrong = (lost?.length ?? 0) + duplicates.size + phantoms.length > 0
   const at = (share: number) =>
     Math.round(latencies[Math.min(latencies.length - 1, Math.floor(share * latencies.length))] ?? 0)

@@ -1,13 +1,13 @@
 // Prints the simulated verdict of each program beside the one it gets in real time, through `workbench node`:
 // `npm run agreement -- solutions|variants|mistakes [task or program…]`. It mostly waits, a minute for a right program.
 import path from 'node:path'
-import { UserError } from '../../lib/protocol/user-error.ts'
 import { gradeRuns } from '../../lib/grade/grade.ts'
 import { gradeInRealTime } from '../../lib/grade/grade-in-real-time.ts'
 import { loadGrader } from '../../lib/grade/load-grader.ts'
 import { realTimeGrader, realTimeRuns } from '../../lib/grade/real-time-runs.ts'
 import type { Report } from '../../lib/grade/report.ts'
 import { Processes } from '../../lib/process/processes.ts'
+import { UserError } from '../../lib/protocol/user-error.ts'
 import { Sandbox } from '../../lib/sandbox/sandbox.ts'
 import type { Plan } from '../../lib/trace/plan.ts'
 import { allTasks, loadTrack } from '../../lib/track/load.ts'
@@ -25,7 +25,7 @@ for (const task of allTasks(loadTrack(root))) {
   for (const file of kind === 'solutions' ? [solutionFile(task)] : programsIn(task, kind)) {
     const name = `${task.number}/${path.parse(file).name}`
     if (wanted.length === 0 || wanted.includes(task.number) || wanted.includes(name))
-      console.log([name, ...(await compare(task, file))].join(' | '))
+      process.stdout.write(`${[name, ...(await compare(task, file))].join(' | ')}\n`)
   }
 }
 sandbox.close()

@@ -23,7 +23,7 @@ const mayImport: { [part: string]: string[] } = {
   check: ['theory', 'trace', 'protocol'],
   grade: ['check', 'explore', 'sandbox', 'trace', 'random', 'protocol', 'track'],
   compare: ['check', 'sandbox', 'trace', 'protocol'],
-  workload: ['scenario', 'trace', 'random', 'protocol'],
+  workload: ['check', 'scenario', 'trace', 'random', 'protocol'],
   lww: ['check', 'scenario', 'sandbox', 'trace', 'random', 'protocol'],
   track: ['protocol'],
   workspace: ['track', 'protocol'],

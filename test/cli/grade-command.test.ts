@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import { ending, newFolder, startWorkbench, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { ending, newFolder, startWorkbench } from './workbench.ts'
 
 /** A program that the system runs by itself; it answers nothing but `init`, and has a child that would outlive it. */
 function written(mode = 0o755): string {

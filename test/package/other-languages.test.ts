@@ -9,6 +9,7 @@ import { gatherFacts } from '../../lib/trace/facts.ts'
 import { loadTrack } from '../../lib/track/load.ts'
 import { packageRoot } from '../../lib/track/root.ts'
 import { failedChecks, planOf } from '../support/graded.ts'
+import { realTime } from '../support/real-time.ts'
 
 const root = packageRoot()
 const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-languages-'))
@@ -52,14 +53,9 @@ it.skipIf(!isThere('python3', '-c', 'match 1:\n  case 1: pass'))('the node in Py
   writeFileSync(join(folder, 'node.py'), block('docs/other-languages.md', 'python'))
   const [task] = loadTrack(root).tasks
   const grader = await loadGrader(root, task as NonNullable<typeof task>)
-  const { now } = performance
-  const processes = new Processes(
-    { program: 'python3', args: ['node.py'], cwd: folder },
-    { now: now.bind(performance), started() {}, ended() {}, late() {} },
-  )
-  const failed: string[] = []
-  await processes.run(undefined, [planOf(grader, 'one-node', 1001)], (trace) =>
-    failed.push(...failedChecks(grader, { trace, facts: gatherFacts(trace) })),
-  )
-  expect(failed).toEqual([])
+  const processes = new Processes({ program: 'python3', args: ['node.py'], cwd: folder }, realTime)
+  const runs = await processes.run([planOf(grader, 'one-node', 1001)], { isGraded: true })
+  expect(
+    runs.map(({ trace }) => [trace.end.kind, failedChecks(grader, { trace, facts: gatherFacts(trace) })]),
+  ).toEqual([['finished', []]])
 })

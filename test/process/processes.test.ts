@@ -2,23 +2,25 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it, vi } from 'vitest'
 import { Processes } from '../../lib/process/processes.ts'
+import type { RealOptions } from '../../lib/process/real-run.ts'
+import { clockIn } from '../../lib/trace/clock.ts'
+import { gatherFacts } from '../../lib/trace/facts.ts'
 import type { Plan } from '../../lib/trace/plan.ts'
 import type { Trace } from '../../lib/trace/trace.ts'
+import { realTime } from '../support/real-time.ts'
 import { broadcast, planned, read, request } from '../support/run.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-process-'))
-const groups: number[] = []
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
-  // Who has ended counts as there until somebody asks how.
-  const living = execFileSync('ps', ['-eo', 'pgid=,stat=,args='], { encoding: 'utf8' })
+/** A process that has ended is listed, as Z, until somebody asks how. */
+function living(groups: number[]): string[] {
+  return execFileSync('ps', ['-eo', 'pgid=,stat=,args='], { encoding: 'utf8' })
     .split('\n')
     .filter((line) => groups.includes(-Number.parseInt(line, 10)) && !/^ *\d+ +Z/.test(line))
-  expect(living).toEqual([])
-})
+}
 
 /** Keeps what it is told and tells it when asked. `answer` is called for every message, and may be replaced. */
 const node = `let id, last = 0
@@ -37,23 +39,29 @@ require('readline').createInterface({ input: process.stdin }).on('line', (line) 
 
 let files = 0
 
-/** Runs a program of Node.js that is like the one above save for this, for a moment. */
-async function ran(difference: string, changes: Partial<Plan> = {}): Promise<Trace> {
+/** Runs a node like the one above but for this, until it has answered all. No process may be left then. */
+async function ran(
+  difference: string,
+  changes: Partial<Plan> = {},
+  options: RealOptions = {},
+): Promise<Trace> {
   const file = path.join(folder, `${++files}.js`)
   writeFileSync(file, `${node}${difference}`)
+  const groups: number[] = []
   const processes = new Processes(
     { program: process.execPath, args: [file], cwd: folder },
-    { now: () => performance.now(), started: (group) => groups.push(group as number), ended() {}, late() {} },
+    { ...realTime, started: (group) => groups.push(group as number) },
   )
-  const traces: Trace[] = []
-  const plan = planned({ until: 150, operations: [broadcast(0, 'n1', 7), read(20, 'n1', 'c1')], ...changes })
-  await processes.run(undefined, [plan], (trace) => traces.push(trace))
-  return traces[0] as Trace
+  const operations = [broadcast(0, 'n1', 7), read(20, 'n1', 'c1')]
+  const plan = planned({ nodes: ['n1'], until: 20_000, operations, ...changes })
+  const [timed] = await processes.run([plan], { isGraded: true, ...options })
+  await vi.waitFor(() => expect(living(groups)).toEqual([]), { timeout: 10_000 })
+  return timed?.trace as Trace
 }
 
 describe('a program that runs as a process', () => {
   it('gives a trace like that of a simulated one', async () => {
-    const { events, end } = await ran('', { nodes: ['n1'], until: 10_000 })
+    const { events, end } = await ran('')
     expect(end).toEqual({ kind: 'finished', at: expect.any(Number) })
     const answers = events.flatMap((event) =>
       event.kind === 'send' && event.dest === 'c1' ? [event.body] : [],
@@ -77,21 +85,46 @@ describe('a program that runs as a process', () => {
     ['answers late', "answer = (m) => m.body.type === 'broadcast' ? setTimeout(usual, 30, m) : usual(m)"],
     [
       'sends what has no type',
-      "answer = (m) => { usual(m); if (m.body.type === 'broadcast') send('n2', { any: [1] }) }",
+      "answer = (m) => { usual(m); if (m.body.type === 'broadcast') send(id, { any: [1] }) }",
     ],
     [
       'answers nothing by name',
-      "answer = (m) => { usual(m); if (m.body.type === 'broadcast') send('n2', { type: 'x', in_reply_to: null }) }",
+      "answer = (m) => { usual(m); if (m.body.type === 'broadcast') send(id, { type: 'x', in_reply_to: null }) }",
     ],
     ['works before it is told its name', 'setInterval(() => {}, 1)'],
-    ['floods standard error', "for (let i = 0; i < 5000; i++) console.error('x'.repeat(100))"],
+    [
+      'floods standard error',
+      "answer = (m) => m.body.type === 'broadcast' ? process.stderr.write('x\\n'.repeat(200000), () => usual(m)) : usual(m)",
+    ],
     ['ignores the signal to end', "process.on('SIGTERM', () => {})"],
     [
       'starts programs that would outlive it',
       "require('child_process').spawn('sleep', ['100'], { stdio: 'inherit' })",
     ],
   ])('may be one that %s', async (_what, difference) => {
-    expect((await ran(difference)).end.kind).toBe('finished')
+    const trace = await ran(difference)
+    expect(trace.end.kind).toBe('finished')
+    expect(gatherFacts(trace).operations.at(-1)?.answer?.body.messages).toEqual([7])
+  })
+
+  it('is seen to learn each value from its own message, though they come at once and replace each other', async () => {
+    const operations = [1, 2, 3].map((value) => ({ ...broadcast(0, 'n1', value), client: `c${value}` }))
+    const { events } = await ran('known.push = (value) => { known[0] = value }', { operations })
+    const causes = events.filter(({ kind }) => kind === 'learn').map(({ cause = -1 }) => events[cause])
+    expect(causes).toMatchObject([{ src: 'c1' }, { src: 'c2' }, { src: 'c3' }])
+  })
+
+  it('has the real date in its trace', async () => {
+    const before = Date.now()
+    const date = clockIn(await ran(''))('n1', { id: 0, at: 0 })
+    expect(date).toBeGreaterThanOrEqual(before)
+    expect(date).toBeLessThanOrEqual(Date.now())
+  })
+
+  it('is told to flush when it never answers init', async () => {
+    expect((await ran('answer = () => {}', {}, { startsWithinMs: 100 })).end).toMatchObject({
+      error: expect.stringMatching(/^n1 was sent "init" and did not answer .* flush it after every line$/),
+    })
   })
 
   it.each([
@@ -140,8 +173,6 @@ describe('a program that runs as a process', () => {
     const { events, end } = await ran('', {
       faults: [{ kind: 'crash', node: 'n1', at: 60, restartAt: 100 }],
       operations: [broadcast(0, 'n1', 7), request(200, 'n1', 'read')],
-      nodes: ['n1'],
-      until: 10_000,
     })
     expect(end.kind).toBe('finished')
     expect(

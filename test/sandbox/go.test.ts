@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { endingOf } from '../../lib/grade/ending.ts'
-import { bundleProgram } from '../../lib/sandbox/bundle.ts'
+import { type Bundled, bundleProgram } from '../../lib/sandbox/bundle.ts'
 import { Sandbox } from '../../lib/sandbox/sandbox.ts'
 import type { Trace } from '../../lib/trace/trace.ts'
 import { packageRoot } from '../../lib/track/root.ts'
@@ -92,10 +92,11 @@ const lineOf = (text: string) => node.slice(0, node.indexOf(text)).split('\n').l
 
 describe.skipIf(!hasGo)('a node written in Go', { timeout: 600_000 }, () => {
   const file = path.join(folder, 'main.go')
+  let bundled: Bundled | undefined
 
   async function ran(...operations: ReturnType<typeof request>[]): Promise<Trace> {
     writeFileSync(file, node)
-    const bundled = await bundleProgram(file)
+    bundled ??= await bundleProgram(file)
     if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
     const traces: Trace[] = []
     await sandbox.run(bundled.bundle, [planned({ operations })], (trace) => traces.push(trace))

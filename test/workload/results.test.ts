@@ -77,7 +77,8 @@ describe('a test of broadcast', () => {
     ],
     [
       'shows a value twice',
-      (node: Node) => node.on('read', () => ({ type: 'read_ok', messages: [1, 1] })),
+      (node: Node) =>
+        node.on('read', () => ({ type: 'read_ok', messages: [...Array(20).keys(), ...Array(20).keys()] })),
       'duplicates',
     ],
   ])('is not when a node %s', (_what, differ, field) => {
@@ -102,6 +103,17 @@ it('a counter must come to the sum of all that was added', () => {
   expect(tested('pn-counter', counter, { nodes: 1 })).toMatchObject({ valid: true, workload: { errors: [] } })
   // Five that tell each other nothing.
   expect(tested('g-counter', counter).valid).toBe(false)
+})
+
+it('clients stop at the time limit, so a slow program still gets its last reads', () => {
+  const slow = (node: Node) => {
+    node.on('add', async () => {
+      await new Promise<void>((resolve) => node.after(2000, resolve))
+      return { type: 'add_ok' }
+    })
+    node.on('read', () => ({ type: 'read_ok', value: 0 }))
+  }
+  expect(tested('g-counter', slow, { rate: 100 }).workload.finalReads).toHaveLength(5)
 })
 
 it('nodes may keep what they know in a service', () => {

@@ -75,6 +75,7 @@ const checks: Check[] = [
   noValueIsPhantom(everywhere, workload),
   {
     id: 'rounds',
+    byExactTime: true,
     name: '2 or 3 neighbours in every round',
     scenarios: clusters,
     judgesPartial: true,
@@ -99,6 +100,7 @@ const checks: Check[] = [
   },
   {
     id: 'even-choice',
+    byExactTime: true,
     name: 'All neighbours are equally likely',
     scenarios: ['steady-load', 'few-neighbours'],
     // A smaller load is weaker evidence: what is left over would look like bad luck.

@@ -43,7 +43,6 @@ const checks: Check[] = [
   },
   {
     id: 'latency',
-    byExactTime: true,
     name: 'Median under 400 ms, all under 600',
     scenarios: ['load'],
     shrinks: false,

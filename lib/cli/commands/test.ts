@@ -1,11 +1,8 @@
-import { existsSync } from 'node:fs'
-import { extname, resolve } from 'node:path'
-import { endingOf } from '../../grade/ending.ts'
+import { endingOf, inRealTime } from '../../grade/ending.ts'
 import { UserError } from '../../protocol/user-error.ts'
-import { bundleProgram } from '../../sandbox/bundle.ts'
-import type { Latency, Plan } from '../../trace/plan.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { Latency } from '../../trace/plan.ts'
 import { resultsText } from '../../view/workload/results-text.ts'
+import { explained } from '../../workload/explained.ts'
 import { testPlan } from '../../workload/plan.ts'
 import { resultsOf } from '../../workload/results.ts'
 import {
@@ -16,33 +13,38 @@ import {
   type WorkloadName,
 } from '../../workload/settings.ts'
 import type { Call } from '../command.ts'
-import type { Context } from '../context.ts'
-import { openSandbox } from '../open-sandbox.ts'
 import type { Options } from '../options.ts'
-import { commandOf, openProcesses } from '../own-processes.ts'
-import { checkProgramFile, goProgramIn } from '../program-file.ts'
+import { runTest } from '../run-test.ts'
 
 export async function run({ args, options, context }: Call): Promise<number> {
-  const { bin = [], json, real = false } = options
+  const { bin = [], json, real = false, open } = options
   if (bin.length === 0) throw new UserError('no-program', noProgram)
+  if (open && !context.interactive) throw new UserError('no-terminal', noTerminal)
   const settings = settingsOf(options)
-  const plan = testPlan(settings)
+  const availability = availabilityOf(options.availability)
   const startedAt = context.now()
-  const file = real ? undefined : simulatedFile(bin, context)
-  const trace = await (file === undefined
-    ? runReal([...bin, ...args], plan, context)
-    : runSimulated(file, plan, context))
+  const { trace, lateMs, file } = await runTest([...bin, ...args], testPlan(settings), real, context)
   context.signal.throwIfAborted()
-  const results = resultsOf(trace)
-  const problem = endingOf(trace.end, file ?? bin.join(' '))?.problem
-  if (json) context.print(JSON.stringify({ ...results, ...(problem && { problem }) }, null, 2))
-  else {
-    const took = context.now() - startedAt
-    context.print(
-      ...resultsText(results, { settings, problem, took, isReal: file === undefined }, context.pen),
-    )
-  }
-  return results.valid === true ? 0 : 1
+  const results = resultsOf(trace, availability)
+  const took = context.now() - startedAt
+  const ending = endingOf(trace.end, file)
+  if (ending && lateMs) ending.problem = inRealTime(ending.problem)
+  const shown = open || results.valid === false ? explained(trace, results) : { trace }
+  const code = open
+    ? await (await import('../open-test.ts')).openTest({ ...shown, results, ending }, context)
+    : 0
+  const found = { problem: ending?.problem, reason: shown.reason, lateMs }
+  if (json) context.print(JSON.stringify({ ...results, ...found }, null, 2))
+  else context.print(...resultsText(results, { ...found, settings, took }, context.pen))
+  if (context.interactive && !open && !json) context.print('', seeIt)
+  return code || (results.valid === true ? 0 : 1)
+}
+
+function availabilityOf(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined
+  const share = text === 'total' ? 1 : Number(text)
+  if (share >= 0 && share <= 1) return share
+  throw new UserError('bad-availability', badAvailability(text))
 }
 
 function settingsOf(options: Options): Settings {
@@ -91,37 +93,12 @@ function latencyOf(name: string, ms: number): Latency {
   }
 }
 
-/** The file of a program that can be simulated, if it was named by itself or behind `node`. */
-function simulatedFile(words: string[], { cwd }: Pick<Context, 'cwd'>): string | undefined {
-  const [word = '', ...others] = words[0] === 'node' ? words.slice(1) : words
-  const file = goProgramIn(resolve(cwd, word))
-  if (others.length > 0 || !existsSync(file) || !simulated.includes(extname(file))) return undefined
-  checkProgramFile(file)
-  return file
-}
-
-const simulated = ['.go', '.js', '.mjs', '.cjs', '.ts', '.mts', '.cts']
-
-async function runSimulated(file: string, plan: Plan, context: Context): Promise<Trace> {
-  const sandbox = openSandbox(context)
-  const bundled = await bundleProgram(file)
-  if (bundled.kind === 'build-error') throw new UserError('build-error', bundled.problem.message)
-  const traces: Trace[] = []
-  await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace))
-  return traces[0] as Trace
-}
-
-async function runReal(words: string[], plan: Plan, context: Context): Promise<Trace> {
-  const processes = openProcesses(commandOf(words, context), context)
-  if (context.messagesOnTerminal) context.say(takes(plan.until / 1000))
-  const traces: Trace[] = []
-  await processes.run(undefined, [plan], (trace) => traces.push(trace))
-  return traces[0] as Trace
-}
-
 const noProgram = 'Name the program to test: npx workbench test -w broadcast --bin main.go'
 const noWorkload = 'Say what the program is for, such as `-w broadcast`.'
 const badConcurrency = (text: string) =>
   `--concurrency is a number of clients, or so many for each node, as in 4n; "${text}" is neither.`
 const badNemesis = (word: string) => `There is no fault "${word}". There are ${nemesisNames.join(', ')}.`
-const takes = (seconds: number) => `This takes ${seconds} seconds of real time.`
+const badAvailability = (text: string) =>
+  `--availability is "total" or a number from 0 to 1; "${text}" is neither.`
+const noTerminal = '--open needs a terminal. Leave it out to print the results.'
+const seeIt = 'To step through the run, add --open.'

@@ -33,17 +33,31 @@ export async function buildGo(file: string): Promise<Built> {
       bundle: { file, code, sourceMap: { ...noMap, sourceRoot: moduleAround(folder) } },
     }
   } catch (error) {
-    const { code, stderr } = error as { code?: unknown; stderr?: string }
-    if (code === 'ENOENT') return { kind: 'build-error', problem: { message: noGo(file) } }
-    if (stderr === undefined) throw error
-    return { kind: 'build-error', problem: await problemIn(stderr, file) }
+    return { kind: 'build-error', problem: await problemOf(error, file) }
   }
+}
+
+/** Builds it for this machine, as the file `program`. Returns what is wrong if that fails. */
+export async function buildNative(file: string, program: string): Promise<BuildProblem | undefined> {
+  try {
+    await go(['build', '-o', program, await packageOf(file)], path.dirname(file), {})
+    return undefined
+  } catch (error) {
+    return problemOf(error, file)
+  }
+}
+
+async function problemOf(error: unknown, file: string): Promise<BuildProblem> {
+  const { code, stderr } = error as { code?: unknown; stderr?: string }
+  if (code === 'ENOENT') return { message: noGo(file) }
+  if (stderr === undefined) throw error
+  return problemIn(stderr, file)
 }
 
 const noMap = { version: 3, file: '', sources: [], sourcesContent: [], names: [], mappings: '' }
 
-function go(args: string[], cwd: string): Promise<string> {
-  const env = { ...process.env, GOOS: 'js', GOARCH: 'wasm' }
+function go(args: string[], cwd: string, target: object = { GOOS: 'js', GOARCH: 'wasm' }): Promise<string> {
+  const env = { ...process.env, ...target }
   return new Promise((resolve, reject) => {
     execFile('go', args, { cwd, env, maxBuffer: 1e8 }, (error, stdout, stderr) =>
       error === null ? resolve(stdout) : reject(Object.assign(error, { stderr })),

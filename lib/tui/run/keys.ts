@@ -200,6 +200,12 @@ export const readingKeys: Keymap = {
   ],
 }
 
+/** The keys of a run that belongs to no task, such as a test's. */
+export function withoutTask({ bindings }: Keymap): Keymap {
+  const ofTasks = [...goingOn, edit, grade, reRun, hint, watch, back].map(({ intent }) => intent)
+  return { bindings: bindings.filter(({ intent }) => !ofTasks.includes(intent)) }
+}
+
 function hasRun({ run }: State): true | string {
   if (run?.exhibit !== undefined) return true
   return run?.outcome.kind === 'running' ? 'No run is over yet.' : 'This result has no run to show.'

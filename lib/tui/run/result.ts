@@ -16,10 +16,12 @@ export function resultDocument(
   width: number,
   tools: Tools,
 ): { lines: string[]; hintsAt: number[] } {
-  if (run === undefined || task === undefined) return { lines: [], hintsAt: [] }
+  if (run === undefined) return { lines: [], hintsAt: [] }
   if (run.solution !== undefined) return { lines: solutionLines(run.solution, width, tools), hintsAt: [] }
   const lines = resultLines(run, width, tools)
-  return run.outcome.kind === 'running' ? { lines, hintsAt: [] } : withHints(lines, task, width, tools)
+  return run.outcome.kind === 'running' || task === undefined
+    ? { lines, hintsAt: [] }
+    : withHints(lines, task, width, tools)
 }
 
 /** Two programs side by side, or where they have no room for that, the model solution alone. */

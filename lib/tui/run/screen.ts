@@ -26,9 +26,9 @@ import { isWrong, type Pane, type RunState } from './state.ts'
 /** A grading: one run of it, at one moment, with the value and the node in question, and why it fails. */
 export function runScreen(state: State, layout: Layout, tools: Tools): ScreenView {
   const { run, task } = state
-  if (run === undefined || task === undefined) return { title: '', aside: '', body: [], info: '' }
-  const title = `${task.task.number} ${task.task.title}`
-  const aside = outcomeWord(run, tools) + (task.watching ? `${tools.symbols.separator}watching` : '')
+  if (run === undefined) return { title: '', aside: '', body: [], info: '' }
+  const title = task === undefined ? `Test of ${run.task}` : `${task.task.number} ${task.task.title}`
+  const aside = outcomeWord(run, tools) + (task?.watching ? `${tools.symbols.separator}watching` : '')
   const { exhibit } = run
   if (exhibit === undefined || run.pane === 'result') {
     const { lines } = resultDocument(state, layout.width, tools)

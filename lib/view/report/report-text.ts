@@ -22,7 +22,7 @@ function realTimeLines({ realTime }: Report, { width, paint }: Pen): string[] {
 }
 
 const inRealTime = ({ scenarios, of }: NonNullable<Report['realTime']>) =>
-  `The clock was real: each node was a process, in ${scenarios} of the task's ${count(of, 'scenario')}, once each. Another time it may go otherwise.`
+  `The clock was real: each node was a process, in ${scenarios} of the task's ${count(of, 'scenario')}. Runs differ from one time to the next.`
 
 /** What is left to say when the file is another program by now than the one that was graded. */
 export function outdatedVerdict(report: Report, pen: Pen): string[] {

@@ -1,16 +1,24 @@
 import type { Json } from '../../protocol/message.ts'
+import type { TimedTrace } from '../../trace/trace.ts'
+import type { Reason } from '../../workload/explained.ts'
 import type { Results } from '../../workload/results.ts'
 import type { Settings } from '../../workload/settings.ts'
 import type { Pen } from '../pen.ts'
 import { simpleTable } from '../simple-table.ts'
-import { clean, clip, duration, figure, wrap } from '../text.ts'
+import { clean, clip, duration, figure, hang, wrap } from '../text.ts'
 
-type Circumstances = { settings: Settings; problem: string | undefined; took: number; isReal: boolean }
+type Circumstances = {
+  settings: Settings
+  problem: string | undefined
+  took: number
+  reason: Reason | undefined
+  lateMs: TimedTrace['lateMs'] | undefined
+}
 
 /** The results of a test under the names that Maelstrom has for them. */
 export function resultsText(
   results: Results,
-  { settings, problem, took, isReal }: Circumstances,
+  { settings, problem, took, reason, lateMs }: Circumstances,
   pen: Pen,
 ): string[] {
   const { width, paint, symbols } = pen
@@ -21,8 +29,8 @@ export function resultsText(
     `${isValid ? symbols.passed : symbols.failed} ${settings.workload}`,
   )
   const { nodes, rate, limitMs, seed } = settings
-  const how = isReal
-    ? `in real time, ${duration(Math.round(took))}`
+  const how = lateMs
+    ? `in real time, ${duration(Math.round(took))}; 99% of steps at most ${duration(Math.ceil(lateMs.p99))} late`
     : `simulated in ${duration(Math.round(took))}`
   const setting = `${nodes} nodes, ${rate} requests a second for ${duration(limitMs)}, seed ${seed}; ${how}`
   const { valid: _, ...counted } = workload
@@ -37,6 +45,14 @@ export function resultsText(
     `${sign} ${paint('strong', verdicts[`${valid}`])}`,
     ...wrap(paint('quiet', setting), width),
     ...(problem === undefined ? [] : ['', ...wrap(clean(problem), width)]),
+    ...(reason === undefined ? [] : ['', ...wrap(clean(reason.message), width)]),
+    ...(reason?.chain ?? []).flatMap((step, index) => hang(`  ${index + 1}. `, clean(step), width)),
+    ...(results.availability?.valid === false
+      ? [
+          '',
+          ...wrap(`Only ${ops.ok} of ${ops.invoked} requests succeeded: too few for --availability.`, width),
+        ]
+      : []),
     '',
     ...entries.map(([name, value]) => clip(`  ${name.padEnd(widest)}  ${value}`, width, symbols.ellipsis)),
     '',

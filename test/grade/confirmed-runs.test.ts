@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest'
+import { holds } from '../../lib/check/finding.ts'
+import { confirmedRuns } from '../../lib/grade/confirmed-runs.ts'
+import type { Check, Grader } from '../../lib/grade/grader.ts'
+import type { Plan } from '../../lib/trace/plan.ts'
+import type { TimedTrace } from '../../lib/trace/trace.ts'
+import { planned } from '../support/run.ts'
+
+const plan = planned({ operations: [] })
+const check: Check = {
+  ...{ id: 'quick', name: 'Quick', scenarios: [plan.scenario] },
+  judge: ({ trace }) => (trace.end.at > 100 ? { kind: 'fails', message: 'It was slow.' } : holds),
+}
+const grader: Grader = { contract: {}, exhibit: '', scenarios: [], checks: [check], mistakes: [] }
+
+const timed = (at: number, max: number): TimedTrace => ({
+  trace: { version: 1, plan, events: [], end: { kind: 'finished', at } },
+  lateMs: { p99: 0, max },
+})
+const [good, bad, busy] = [timed(1, 0), timed(200, 0), timed(300, 400)]
+
+/** The traces that count when the tries at one plan go like this. All tries must be needed. */
+async function counted(...tries: TimedTrace[]) {
+  const traces = []
+  const run = async (plans: Plan[]) => tries.splice(0, plans.length)
+  for await (const trace of confirmedRuns(grader, [plan], run)) traces.push(trace)
+  expect(tries).toEqual([])
+  return traces
+}
+
+it('a failure in real time counts only if it comes again', async () => {
+  expect(await counted(bad, good)).toEqual([good.trace])
+  expect(await counted(bad, bad)).toEqual([bad.trace])
+})
+
+it('a failure on a busy machine is never the one that counts', async () => {
+  expect(await counted(busy, busy, busy, good)).toEqual([good.trace])
+  expect(await counted(bad, busy)).toEqual([bad.trace])
+})
+
+it('there is no verdict if the machine stays busy', async () => {
+  await expect(counted(busy, busy, busy, busy)).rejects.toMatchObject({
+    exitCode: 3,
+    message: expect.stringMatching(/^No verdict: .* 400 ms late.* It was slow\.$/),
+  })
+})
