@@ -6,6 +6,7 @@ import { benchCommands } from './commands.ts'
 import { benchDeliveries } from './deliveries.ts'
 import { benchLargeNetworks } from './large-network.ts'
 import { benchMistakes } from './mistakes.ts'
+import { benchOutside } from './outside.ts'
 import { benchMemory, benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
 
@@ -15,6 +16,7 @@ const benchmarks: { [name: string]: () => Promise<void> } = {
   deliveries: () => benchDeliveries(solution, main),
   verdict: () => benchVerdict(root, solution),
   commands: () => benchCommands(root),
+  outside: () => benchOutside(root),
   class: () => benchClass(root, solution),
   networks: () => benchLargeNetworks(root, solution),
   screens: () => benchScreens(root),
