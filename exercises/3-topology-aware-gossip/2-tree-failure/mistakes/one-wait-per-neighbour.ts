@@ -25,11 +25,12 @@ export const oneWaitPerNeighbour: Mistake = {
     for (const early of silences) {
       const { node, neighbour, value, key, send, due } = early
       if (pastOf(node, key).length > 0) continue
+      // A number and its text may have taken each other's place, which is another mistake.
+      if (waits.some((other) => other.key !== key && String(other.value) === String(value))) continue
       const holders = run.facts.knowledge.get(key)?.holders
       for (const later of silences) {
         const isNext = later.node === node && later.neighbour === neighbour && later.send.id > send.id
-        // A number and its text may be mixed up, which is another mistake.
-        if (!isNext || later.send.at >= due || String(later.value) === String(value)) continue
+        if (!isNext || later.send.at >= due) continue
         const lacking = pastOf(node, later.key).filter((to) => to !== neighbour && holders?.has(to) !== true)
         if (lacking.length === 0) continue
         return `${node} sent ${neighbour} ${show(value)} at ${time(send.at)} and ${show(later.value)} at ${time(later.send.at)}, and neither was acknowledged. It then sent the later one directly to ${names(lacking)}, and the one before to nobody.`
