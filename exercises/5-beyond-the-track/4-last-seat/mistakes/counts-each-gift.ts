@@ -30,13 +30,19 @@ function countedTwice(run: Run): string | undefined {
 function lostForGood(run: Run): string | undefined {
   const held = sum(leftAt(run, { id: Number.POSITIVE_INFINITY }).values())
   const missing = seatsOf(run) - salesOf(run).length - held
+  // A lost answer to a forwarded sale costs a seat too. It's only a gift if such messages bring seats when they arrive.
+  const giftTypes = new Set(
+    transfersOf(run).flatMap(({ cause, amount }) =>
+      cause.kind === 'deliver' && amount > 0 ? [run.facts.sent[cause.message]?.event.body.type] : [],
+    ),
+  )
   for (const { node, at, cause, amount } of transfersOf(run)) {
     if (amount >= 0 || missing < -amount) continue
     const lost = run.facts.serverMessages.find(
       ({ event, deliveries, drops }) =>
         event.src === node && event.cause === cause.id && deliveries.length === 0 && drops.length > 0,
     )
-    if (lost === undefined) continue
+    if (lost === undefined || !giftTypes.has(lost.event.body.type)) continue
     return `${node} gave ${count(-amount, 'seat')} away at ${time(at)}, in a "${lost.event.body.type}" to ${lost.event.dest} that the network dropped. At the end ${count(missing, 'seat')} had neither been sold nor ${missing === 1 ? 'was' : 'were'} with any node.`
   }
   return undefined
