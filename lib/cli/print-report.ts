@@ -1,3 +1,4 @@
+import { time } from '../check/words.ts'
 import type { Report } from '../grade/report.ts'
 import { idOfRun } from '../grade/run-id.ts'
 import type { Trace } from '../trace/trace.ts'
@@ -28,11 +29,20 @@ async function printPicture(
   const { spaceTime } = await import('../view/space-time/diagram.ts')
   const { readNetwork } = await import('../view/network/network.ts')
   const { landmarksOf, readWhy } = await import('../view/why/steps.ts')
-  const landmarks = landmarksOf(readWhy(failed, readNetwork(exhibit)))
+  const { wrap } = await import('../view/text.ts')
+  const network = readNetwork(exhibit)
+  const why = readWhy(failed, network)
+  const landmarks = landmarksOf(why)
+  const chart = exhibit.plan.chart && (await import('../view/chart/chart.ts')).chartOf(network, why)
+  const node = why.steps.at(-1)?.node ?? ''
+  const charted = chart && [
+    ...wrap(`At ${time(why.break.at)}, ${chart.summary(why.break.at, node)}`, pen.width),
+    ...chart.picture(exhibit.end.at, node, { ...pen, height: picturedMoments }),
+  ]
   print(
     '',
     pen.paint('title', theRun(idOfRun(report.task, exhibit.plan))),
-    ...spaceTime(exhibit, { ...pen, landmarks, most: picturedMoments }),
+    ...(charted ?? spaceTime(exhibit, { ...pen, landmarks, most: picturedMoments })),
   )
 }
 

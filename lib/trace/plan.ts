@@ -39,6 +39,7 @@ export type Plan = {
   /** The run ends here, or earlier when nothing is left to happen. */
   until: number
   observe?: Observe
+  chart?: Chart
   contract: Contract
   caps?: Partial<Caps>
 }
@@ -110,6 +111,15 @@ export type ObserveSet = { request: Body; reply: string; field: string; columns?
  * of it a text of its own, told by its field `part` where one is named.
  */
 export type ObserveKeys = ObserveSet & { keys: string[]; each?: boolean; part?: string }
+
+/** What to draw over time in place of the cluster, where a run isn't about a value that spreads. It changes nothing in the run. */
+export type Chart =
+  /** What each node's membership list says of one node. */
+  | { kind: 'members' }
+  /** The number that answers give for one node in `field`, an object by node, against these thresholds. */
+  | { kind: 'levels'; field: string; lines: number[] }
+  /** How many answers of type `reply` clients have got, against a limit. */
+  | { kind: 'count'; reply: string; limit: number; caption: string }
 
 /** Limits that end a runaway. `bytes` sums the JSON of all bodies. */
 export type Caps = {

@@ -51,7 +51,7 @@ function pairsAt(points: readonly { at: number; pairs: number }[], time: number)
 }
 
 /** The part of a column that falls into one line: nothing, a share of it, or all of it. */
-function level(height: number, levels: readonly string[]): string {
+export function level(height: number, levels: readonly string[]): string {
   if (height <= 0) return ' '
   return levels[Math.min(levels.length, Math.max(1, Math.round(height))) - 1] ?? ' '
 }

@@ -42,7 +42,8 @@ export const script: Step[] = [
 function show(seats: number, buyers: Asked[], more: Partial<Plan> = {}): Draft {
   const opening = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
   const until = Math.max(...buyers.map(({ at }) => at)) + patienceMs + 500
-  const draft = periodicPlan(nodes, [...opening, ...buyers], { contract, observe, until, ...more })
+  const chart = { kind: 'count', reply: 'buy_ok', limit: seats, caption: 'seats sold' } as const
+  const draft = periodicPlan(nodes, [...opening, ...buyers], { contract, observe, chart, until, ...more })
   return { ...draft, operations: draft.operations.map((one) => ({ ...one, timeoutMs: patienceMs })) }
 }
 

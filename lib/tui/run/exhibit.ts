@@ -1,6 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { CheckResult } from '../../grade/report.ts'
 import type { Trace } from '../../trace/trace.ts'
+import { chartOf } from '../../view/chart/chart.ts'
+import type { RunChart } from '../../view/chart/run-chart.ts'
 import { type Focus, type Network, readNetwork, type Spread, spreadOf } from '../../view/network/network.ts'
 import type { PropagatedValue } from '../../view/propagation/propagation.ts'
 import { type Moment, momentsOf } from '../../view/space-time/moments.ts'
@@ -15,6 +17,8 @@ export type Exhibit = {
   moments: Moment[]
   /** Why it fails, if it does. */
   why: Why | undefined
+  /** Drawn in place of the cluster, in tasks that have one. No value is followed then. */
+  chart: RunChart | undefined
   spread: Spread
   diagram: Diagram
   timeline: Timeline
@@ -44,11 +48,12 @@ export function exhibitOf(trace: Trace, check: CheckResult | undefined, still: b
   const network = readNetwork(trace)
   const why = check && readWhy(check, network)
   const { values, nodes } = network.propagation
-  const value = why === undefined ? values[0] : why.value
-  const node = why?.break.node ?? value?.written?.node ?? nodes[0] ?? ''
+  const chart = chartOf(network, why)
+  const value = chart !== undefined ? undefined : why === undefined ? values[0] : why.value
+  const node = (chart && why?.steps.at(-1)?.node) ?? why?.break.node ?? value?.written?.node ?? nodes[0] ?? ''
   const exhibit = withValue(
     {
-      ...{ network, why, moments: momentsOf(trace), node, told: undefined, all: value === undefined },
+      ...{ network, why, chart, moments: momentsOf(trace), node, told: undefined, all: value === undefined },
       ...{ playing: why === undefined && !still, speed: 1, scroll: undefined, before: undefined },
     },
     value,
@@ -66,7 +71,8 @@ export function exhibitAgain(trace: Trace, check: CheckResult | undefined, befor
   if (isDeepStrictEqual([trace.end, trace.events], [end, events])) return exhibitOf(trace, check, true)
   const { spread, node, at } = before
   const now = exhibitOf(trace, check, true)
-  const both = { ...now, before: { ...before, before: undefined }, node, told: undefined }
+  const chart = chartOf(now.network, now.why, before.chart?.subject)
+  const both = { ...now, chart, before: { ...before, before: undefined }, node, told: undefined }
   return { ...withValue(both, sameValue(now.network, spread.value)), at }
 }
 
@@ -103,6 +109,7 @@ export function reduceExhibit(exhibit: Exhibit, action: ExhibitAction): Exhibit 
       return step === undefined ? exhibit : { ...goTo(step.at, action.step), node: step.node ?? exhibit.node }
     }
     case 'value': {
+      if (exhibit.chart !== undefined) return withNextSubject(exhibit, action.by)
       const { values } = network.propagation
       const next = values.indexOf(spread.value as PropagatedValue) + action.by
       const value = values[(next + values.length) % values.length]
@@ -154,6 +161,15 @@ function nextStop(exhibit: Exhibit, by: 1 | -1): [at: number, told: number | und
   return [next, next === at || told === -1 ? undefined : told]
 }
 
+/** A chart follows a node as other runs follow a value. */
+function withNextSubject(exhibit: Exhibit, by: 1 | -1): Exhibit {
+  const { nodes } = exhibit.network.propagation
+  const subject = nodes.at((nodes.indexOf(exhibit.chart?.subject ?? '') + by) % nodes.length)
+  const turned = (one: Exhibit) => ({ ...one, chart: chartOf(one.network, one.why, subject) ?? one.chart })
+  const next = withValue({ ...turned(exhibit), before: exhibit.before && turned(exhibit.before) }, undefined)
+  return { ...next, at: next.timeline.at(-1)?.at ?? 0, playing: false, told: undefined }
+}
+
 type WithoutChoice = Omit<Exhibit, 'spread' | 'diagram' | 'timeline' | 'at'>
 
 function withValue(exhibit: WithoutChoice, value: PropagatedValue | undefined): Exhibit {
@@ -163,7 +179,10 @@ function withValue(exhibit: WithoutChoice, value: PropagatedValue | undefined): 
   const before = old && { ...withValue(old, sameValue(old.network, value) ?? old.spread.value), at: old.at }
   // What matters in one of the two runs is to be seen in both.
   const more = before?.timeline.map(({ at }) => at) ?? []
-  const timeline = timelineOf([...stopsOf(exhibit.network, spread, exhibit.why), ...more])
+  const { network, chart, why } = exhibit
+  const told = why === undefined ? [] : [...why.steps, why.break].map(({ at }) => at)
+  const stops = chart === undefined ? stopsOf(network, spread, why) : [...chart.stops, ...told]
+  const timeline = timelineOf([...stops, ...more])
   return withDiagram({ ...exhibit, before, spread, timeline, at: 0 })
 }
 

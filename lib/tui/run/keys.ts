@@ -120,7 +120,7 @@ const further: Binding[] = [
   {
     keys: ['v'],
     label: 'value',
-    help: 'Follow the next value',
+    help: 'Follow the next value, or chart the next node',
     intent: { kind: 'value', by: 1 },
     enabled: hasRun,
   },

@@ -28,13 +28,13 @@ export function networkPane(
   const title = headline(exhibit, symbols.separator, name)
   return [
     paint('strong', clip(title, width, symbols.ellipsis)),
-    ...networkPicture(network, spread, shown, canvas),
+    ...(exhibit.chart?.picture(at, node, canvas) ?? networkPicture(network, spread, shown, canvas)),
   ]
 }
 
 /** When it is, how far the value has come, and what is going on besides. */
 export function headline(
-  { network, spread, at }: Exhibit,
+  { network, spread, chart, node: selected, at }: Exhibit,
   separator: string,
   name = `at ${exactTime(at)}`,
 ): string {
@@ -45,10 +45,11 @@ export function headline(
   ).length
   const { observe } = network.trace.plan
   const verb = observe !== undefined && 'keys' in observe ? 'hold' : 'know'
-  const underWay = flying(spread, at)
+  const underWay = chart === undefined ? flying(spread, at) : 0
   const cuts = network.cuts.filter(({ from, to }) => from <= at && at < to).map(({ name }) => `cut: ${name}`)
   return [
     name,
+    ...(chart === undefined ? [] : [chart.summary(at, selected)]),
     ...(value === undefined ? [] : [`${knowing} of ${nodes.length} ${verb} ${nameOf(value.value)}`]),
     ...(underWay === 0 ? [] : [`${underWay} under way`]),
     ...cuts,
@@ -82,8 +83,12 @@ export function stepPane(exhibit: Exhibit, width: number, tools: Tools): string[
   return [tools.paint(tone, name), ...told]
 }
 
-export function nodePane({ network, spread, node, at }: Exhibit, width: number, tools: Tools): string[] {
-  return nodeLines(network, spread, { node, at }, { ...tools, width })
+export function nodePane(
+  { network, spread, chart, node, at }: Exhibit,
+  width: number,
+  tools: Tools,
+): string[] {
+  return nodeLines(network, spread, { node, at, holds: chart?.holds?.(at, node) }, { ...tools, width })
 }
 
 export function timelinePane(

@@ -18,7 +18,7 @@ import { clean, clip, hang, padEnd } from '../text.ts'
 export function nodeLines(
   { trace, facts, propagation }: Network,
   { value: chosen }: Spread,
-  { node, at }: { node: string; at: number },
+  { node, at, holds }: { node: string; at: number; holds?: string | undefined },
   pen: Pen,
 ): string[] {
   const { width, paint, symbols } = pen
@@ -38,8 +38,11 @@ export function nodeLines(
   const state = stateAt(propagation, node, at)
   const lacks = ({ value }: { value: PropagatedValue }) =>
     value.knowledge.has(node) ? nameOf(value) : `${nameOf(value)} ${never}`
+  const title = `${paint('title', node)}${paint('quiet', ` at ${exactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${states[state]}`)}`
+  const logs = part('logs', lastLog(trace.events, node, at))
+  if (holds !== undefined) return [title, ...part('holds', clean(holds)), ...logs]
   return [
-    `${paint('title', node)}${paint('quiet', ` at ${exactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${states[state]}`)}`,
+    title,
     // What nobody writes, or no observer asks for, cannot be missing.
     ...(propagation.values.length === 0
       ? []
@@ -56,7 +59,7 @@ export function nodeLines(
           part(name, clip(text, mostSaid * (width - 9), symbols.ellipsis)),
         )
       : []),
-    ...part('logs', lastLog(trace.events, node, at)),
+    ...logs,
   ]
 }
 
