@@ -126,6 +126,19 @@ export const commands: Command[] = [
     load: () => import('./commands/explore.ts'),
   },
   {
+    name: 'scale',
+    arguments: '<task>',
+    summary: 'chart how fast crashes are noticed as a group grows',
+    examples: [
+      { line: 'npx workbench scale 5.1', what: 'your SWIM, with 10 to 200 nodes' },
+      { line: 'npx workbench scale 5.1 --nodes 50', what: 'only up to 50, which is quicker' },
+    ],
+    description:
+      'Crashes nodes in groups of growing size, and charts how long your program takes until the first node suspects them and until all do, beside heartbeats to everybody.',
+    options: ['nodes', 'seed', 'file', 'json'],
+    load: () => import('./commands/scale.ts'),
+  },
+  {
     name: 'solution',
     arguments: '<task>',
     summary: 'print our solution, once you have passed',

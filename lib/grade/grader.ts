@@ -23,6 +23,8 @@ export type Grader = {
   schedules?: Schedules
   /** Scenarios in which one's own store is measured beside the task's solution. */
   benchmark?: StoreBenchmark
+  /** What `scale` measures. */
+  scaling?: Scaling
   /** The check that the stub fails; missing where it answers an error that says what is not written yet. */
   stubFails?: string
 }
@@ -48,6 +50,16 @@ type Asked = { at: number; node: string; body: Body }
 export type StoreBenchmark = {
   requests: StoreRequests
   runs: { scenario: string; replicas: number; fault: string }[]
+}
+
+/** Runs with crashes in groups of growing size, for a failure detector and for a program to compare it with. */
+export type Scaling = {
+  sizes: number[]
+  plans(random: Random, size: number): Draft[]
+  /** `program` is a file in the folder `references` of the task's solutions, without its ending. */
+  reference: { program: string; title: string; plans: Scaling['plans'] }
+  /** For each crash, the ms until the first node suspects it and until all do; Infinity if the run ended before. */
+  detections(run: Run): { firstMs: number; allMs: number }[]
 }
 
 /** A short run that well-known programs make as well, and what their cost and speed are held against. */

@@ -247,6 +247,8 @@ describe.concurrent('prerequisites', () => {
     expect(all.tasks.map(({ task }) => task)).toEqual(allTasks(track).map(({ number }) => number))
     expect(all.tasks.filter(({ optional }) => optional).map(({ slug }) => slug)).toEqual([
       'echo',
+      'swim',
+      'phi-accrual',
       'orset',
       'last-seat',
     ])

@@ -37,6 +37,16 @@ describe('what builds on a task', () => {
 
   it('is the task itself and what names it, at whatever distance', () => {
     expect(withDependents(['4.3'], tasks)).toEqual(['4.3', '4.4', '4.5', '5.3'])
-    expect(withDependents(['3.1', '4.3'], tasks)).toEqual(['3.1', '3.2', '3.3', '4.3', '4.4', '4.5', '5.3'])
+    expect(withDependents(['3.1', '4.3'], tasks)).toEqual([
+      '3.1',
+      '3.2',
+      '3.3',
+      '4.3',
+      '4.4',
+      '4.5',
+      '5.1',
+      '5.2',
+      '5.3',
+    ])
   })
 })

@@ -1,0 +1,95 @@
+import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
+import { everyRequestIsAnswered } from '../../usual-checks.ts'
+import { answers, contract } from './bounds.ts'
+import { keepsTheLiving, onlyOwnersRaise, suspectsNobody } from './checks/accuracy.ts'
+import { dropsTheCrashed, dropsTogether, listsTheReturned } from './checks/deadlines.ts'
+import { listsAreSound } from './checks/lists.ts'
+import { loadIsLow, messagesAreSmall } from './checks/traffic.ts'
+import { deniesWithOldNumber } from './mistakes/denies-with-old-number.ts'
+import { droppedIsFinal } from './mistakes/dropped-is-final.ts'
+import { dropsAtOnce } from './mistakes/drops-at-once.ts'
+import { endlessSuspicion } from './mistakes/endless-suspicion.ts'
+import { heartbeatsToAll } from './mistakes/heartbeats-to-all.ts'
+import { noIndirectPing } from './mistakes/no-indirect-ping.ts'
+import { raisesForOthers } from './mistakes/raises-for-others.ts'
+import { returnsWithOldNumber } from './mistakes/returns-with-old-number.ts'
+import { spreadsNoNews } from './mistakes/spreads-no-news.ts'
+import { scaling } from './scaling.ts'
+import { scenarios } from './scenarios.ts'
+
+const everywhere = scenarios.map(({ name }) => name)
+const crashes = ['lossy', 'crash']
+
+/** These are about the whole group, which the chart shows at any size. With fewer nodes it's another run altogether. */
+const groupChecks: Check[] = [
+  { id: 'kept', name: 'Nobody who is up is dropped', scenarios: everywhere, judge: keepsTheLiving },
+  {
+    id: 'suspected',
+    name: 'A bad link makes no suspect',
+    scenarios: ['calm', 'bad-link'],
+    judge: suspectsNobody,
+  },
+  { id: 'dropped', name: 'A crashed node is dropped', scenarios: crashes, judge: dropsTheCrashed },
+  { id: 'together', name: 'All drop it within 10 s', scenarios: crashes, judge: dropsTogether },
+  {
+    id: 'back',
+    name: 'A node that returns is listed',
+    scenarios: ['join', 'crash'],
+    judge: listsTheReturned,
+  },
+  {
+    id: 'incarnations',
+    name: 'Only you raise your number',
+    scenarios: everywhere,
+    byExactTime: true,
+    judge: onlyOwnersRaise,
+  },
+  {
+    id: 'load',
+    name: 'At most 5 messages a second',
+    scenarios: ['calm'],
+    judgesPartial: true,
+    judge: loadIsLow,
+  },
+  {
+    id: 'small',
+    name: 'Messages stay small',
+    gold: true,
+    scenarios: ['calm', ...crashes],
+    judge: messagesAreSmall,
+  },
+]
+
+const checks: Check[] = [
+  everyRequestIsAnswered(everywhere, answers),
+  {
+    id: 'lists',
+    name: 'Lists start with everybody',
+    isBasis: true,
+    scenarios: everywhere,
+    judge: listsAreSound,
+  },
+  ...groupChecks.map((check) => ({ ...check, shrinks: false })),
+]
+
+/** In the order in which they are tried. Lists that are malformed prove none of them. */
+const mistakes = [
+  heartbeatsToAll,
+  spreadsNoNews,
+  noIndirectPing,
+  dropsAtOnce,
+  raisesForOthers,
+  deniesWithOldNumber,
+  endlessSuspicion,
+  droppedIsFinal,
+  returnsWithOldNumber,
+].map(
+  (mistake): Mistake => ({
+    ...mistake,
+    isRefutedBy: (run) => listsAreSound(run).kind === 'fails' || mistake.isRefutedBy?.(run) === true,
+  }),
+)
+
+const grader: Grader = { contract, exhibit: 'stall', scenarios, checks, mistakes, scaling }
+
+export default grader
