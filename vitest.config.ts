@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { defineConfig } from 'vitest/config'
+import { realmSources } from './bin/build/modules.mjs'
 
 /** Tests that start processes, measure their own or take the terminal: each file gets a process to itself. */
 const withProcesses = ['e2e', 'package', 'process', 'sandbox', 'workspace'].map(
@@ -10,6 +11,16 @@ const withProcesses = ['e2e', 'package', 'process', 'sandbox', 'workspace'].map(
 const withHarnesses = ['test/{cli,tui}/**/*.test.{ts,tsx}']
 
 export default defineConfig({
+  plugins: [
+    {
+      name: 'realms, for tests that run programs in their own process',
+      resolveId: (id) => (realmSources.has(id) ? id : undefined),
+      load: (id) =>
+        realmSources
+          .get(id)?.()
+          .then((text) => `export default ${JSON.stringify(text)}`),
+    },
+  ],
   test: {
     // One core fewer, which is the default, would leave one of two, and many of these tests wait for processes.
     maxWorkers: Math.max(2, availableParallelism()),

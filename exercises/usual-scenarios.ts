@@ -1,6 +1,6 @@
 import { cutsOf, lastHeal } from '../lib/check/network/partitions.ts'
 import type { Step } from '../lib/check/requests/conversation.ts'
-import type { Scenario, Schedules, Sometimes } from '../lib/grade/grader.ts'
+import type { Scenario, Sometimes } from '../lib/grade/grader.ts'
 import type { Contract } from '../lib/protocol/contract.ts'
 import { broadcastObserve } from '../lib/scenario/broadcast.ts'
 import { conversationPlan } from '../lib/scenario/conversation.ts'
@@ -32,16 +32,3 @@ export const bothDiverged: Sometimes = {
     return new Set(lacking.filter((nodes) => nodes !== '')).size > 1
   },
 }
-
-/** The scenario of the runs that a search of all schedules finds. By itself it has none, and as an example a calm one. */
-export const anyScheduleOf = ({ scenario, requests, plan }: Schedules): Scenario => ({
-  name: scenario,
-  title: 'Two or three nodes, and whatever may go wrong between them.',
-  seeds: 0,
-  plan: () =>
-    plan(
-      ['n1', 'n2'],
-      requests.slice(0, 2).map((body, place) => ({ at: 100 * (place + 1), node: `n${place + 1}`, body })),
-      200,
-    ),
-})

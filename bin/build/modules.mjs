@@ -34,12 +34,15 @@ async function bundleForRealm(entryPoint, globalName) {
  * What the runner imports as text.
  * @returns {Promise<import('esbuild').Plugin[]>}
  */
-export async function realmTexts() {
-  return [
-    asText('virtual:realm', await bundleForRealm('lib/sandbox/realm/main.ts', '__realm')),
-    asText('virtual:node-js', await bundleForRealm('lib/sandbox/node-js/main.ts', '__nodeJs')),
-  ]
+export function realmTexts() {
+  return Promise.all([...realmSources].map(async ([specifier, make]) => asText(specifier, await make())))
 }
+
+/** Makes each of those texts, by what it's imported as. */
+export const realmSources = new Map([
+  ['virtual:realm', () => bundleForRealm('lib/sandbox/realm/main.ts', '__realm')],
+  ['virtual:node-js', () => bundleForRealm('lib/sandbox/node-js/main.ts', '__nodeJs')],
+])
 
 /**
  * Answers an import of `specifier` with a module whose default export is `text`.

@@ -51,3 +51,16 @@ function round(amount: number, digits: number): number {
   // A hair more, or 1.005, which a computer holds as a little less, would go down.
   return Math.round(amount * scale * (1 + 1e-12)) / scale
 }
+
+/** The size of a search: "2 nodes, 2 values, 1 fault" */
+export function sizeText({
+  nodes,
+  values,
+  faults,
+}: {
+  nodes: number
+  values: number
+  faults: number
+}): string {
+  return [count(nodes, 'node'), count(values, 'value'), count(faults, 'fault')].join(', ')
+}

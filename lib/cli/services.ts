@@ -85,6 +85,17 @@ export function createServices(context: Context, track: Track, workspace: Worksp
         signal.removeEventListener('abort', stop)
       }
     },
+    async explore(task, onProgress, signal) {
+      const { exploreSubmission } = await import('./exploring.ts')
+      sandbox ??= openSandbox(context)
+      return exploreSubmission(
+        sandbox,
+        ownSubmission(task, workspace),
+        { ...context, signal },
+        {},
+        onProgress,
+      )
+    },
     lastResult: ({ number }) => keptResult(number, workspace),
     lastRun: () => lastRun(allTasks(track), workspace),
     async isCurrent({ file, programHash }) {

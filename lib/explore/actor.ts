@@ -1,20 +1,20 @@
 import { SimNode, type World } from '../sim/node.ts'
 import { type Host, type Program, RunAborted } from '../sim/program.ts'
 import type { Micros } from '../sim/queue.ts'
-import { type Caps, defaultCaps, type Plan } from '../trace/plan.ts'
+import { defaultCaps as caps, type Plan } from '../trace/plan.ts'
 import type { Happening, Outcome } from './happening.ts'
 
 /** One life of the program on one node, without a network: whoever holds it says what happens when. */
 export class Actor {
   readonly #node: SimNode
   readonly #shown = new Set<string>()
+  #shownText = ''
   #now: Micros = 0
   #outcome: Outcome = nothing()
   /** Whether the program asked for the time in the last step. Then its answer may depend on it. */
   readClock = false
 
   constructor(id: string, plan: Plan, program: Program) {
-    const caps: Caps = { ...defaultCaps, ...plan.caps }
     const end = (why: string) => {
       this.#outcome.isOver = true
       this.#outcome.noticed.push(why)
@@ -45,12 +45,8 @@ export class Actor {
 
   /** Lets something happen at a time that is not before the last one. */
   step(happening: Happening, now: Micros): Outcome {
-    this.#now = now
-    this.readClock = false
-    const outcome = nothing()
-    this.#outcome = outcome
-    this.#act(happening)
-    this.#node.drain()
+    this.repeat(happening, now)
+    const outcome = this.#outcome
     const { readClock } = this
     for (const sight of this.#node.look()) {
       const told = JSON.stringify('value' in sight ? sight.value : sight.problem)
@@ -59,9 +55,19 @@ export class Actor {
       if (sight.kind === 'forget') this.#shown.delete(told)
     }
     this.readClock = readClock
-    outcome.shown = [...this.#shown].sort().join()
+    if (outcome.noticed.length > 0) this.#shownText = [...this.#shown].sort().join()
+    outcome.shown = this.#shownText
     outcome.set = outcome.set.filter(({ timer }) => this.#node.setBy(timer) !== undefined)
     return outcome
+  }
+
+  /** A step whose outcome is known already. It saves asking the node what it shows, which changes nothing. */
+  repeat(happening: Happening, now: Micros): void {
+    this.#now = now
+    this.readClock = false
+    this.#outcome = nothing()
+    this.#act(happening)
+    this.#node.drain()
   }
 
   #act(happening: Happening): void {
@@ -83,15 +89,14 @@ export class Actor {
       this.readClock = true
       return read()
     }
-    return {
-      ...host,
-      now: reading(host.now),
-      uptime: reading(host.uptime),
-      clearTimer: (timer) => {
-        this.#outcome.cleared.push(timer)
-        host.clearTimer(timer)
-      },
+    const { clearTimer } = host
+    host.now = reading(host.now)
+    host.uptime = reading(host.uptime)
+    host.clearTimer = (timer) => {
+      this.#outcome.cleared.push(timer)
+      clearTimer(timer)
     }
+    return host
   }
 }
 

@@ -14,9 +14,13 @@ export type Setting = {
   network: Network
   /** What clients ask, each at any node and at any time. */
   requests: Body[]
+  /** Whether they're made in the order of the list. */
+  inOrder?: boolean
+  /** Whether schedules that differ only in how many messages cross each link are judged separately. */
+  countsMessages?: boolean
   /** How many things may go wrong. */
   faults: number
-  /** Things are chosen until some node has sent another more messages than this. */
+  /** Faults hit only the first so many messages on a link. Once a link has carried more, no cut or request is placed. */
   messages: number
   /** So long after the last choice all is to be well. */
   settleMs: number
@@ -42,6 +46,10 @@ export class Choices {
     this.#at = at
   }
 
+  get moves(): number {
+    return this.#moves.count
+  }
+
   begin(): Cluster {
     const { faults, requests, plan } = this.#setting
     const topology = plan.topology && { type: 'topology', topology: plan.topology }
@@ -50,10 +58,17 @@ export class Choices {
 
   /** Whether there is nothing left to choose. */
   isOver({ faults, late, askedAt, sent, due, histories, now }: Cluster): boolean {
-    const { messages, settleMs } = this.#setting
-    if (histories.some(({ outcome }) => outcome.isOver) || sent.some((count) => count > messages)) return true
+    const { messages, settleMs, network } = this.#setting
+    if (histories.some(({ outcome }) => outcome.isOver)) return true
+    // Past the bound, only the fates of earlier messages are still open.
+    if (sent.some((count) => count > messages))
+      return (
+        late.length === 0 &&
+        (faults === 0 || !due.some((one) => one.kind === 'message' && one.place <= messages))
+      )
     const isAsked = askedAt.every((at) => at !== undefined)
-    if (isAsked && late.length === 0 && (faults === 0 || due.length === 0)) return true
+    const hasRaces = network.lateMs === undefined && histories.length > 2
+    if (isAsked && late.length === 0 && ((faults === 0 && !hasRaces) || due.length === 0)) return true
     return momentOf(now) > momentOf(Math.max(0, ...askedAt.map((at) => at ?? 0))) + settleMs
   }
 
@@ -65,7 +80,9 @@ export class Choices {
     /** What happens to two nodes at one moment is the same in either order, so only one of them is tried. */
     const isTurnOf = (node: number) => isQuiet || (next?.kind === 'message' && next.to === node)
     const overdue = isQuiet ? cluster.late.find(({ latest }) => isLater(next, latest)) : undefined
-    if (cluster.idle <= idleTicks * cluster.histories.length) yield* this.#asks(cluster, next, isTurnOf)
+    const isOpen = cluster.sent.every((count) => count <= this.#setting.messages)
+    if (isOpen && cluster.idle <= idleTicks * cluster.histories.length)
+      yield* this.#asks(cluster, next, isTurnOf)
     if (overdue !== undefined) yield moves.release(cluster, overdue)
     else if (next !== undefined) yield* this.#fatesOf(next, cluster)
     for (const [place, letter] of cluster.late.entries()) {
@@ -73,7 +90,7 @@ export class Choices {
       if (letter !== overdue && isFirst && canCome(letter, cluster) && isTurnOf(letter.to))
         yield moves.release(cluster, letter)
     }
-    if (isQuiet && cluster.faults > 0 && cluster.cut === undefined && cluster.idle === 0)
+    if (isOpen && isQuiet && cluster.faults > 0 && cluster.cut === undefined && cluster.idle === 0)
       for (const which of moves.cuts.keys()) yield moves.cutOff(worse(cluster), which)
   }
 
@@ -85,7 +102,7 @@ export class Choices {
     let calm = cluster
     for (
       let next = this.#moves.upcoming(calm);
-      next !== undefined && !isLater(next, calm.now);
+      next !== undefined && !isLater(next, cluster.now);
       next = this.#moves.upcoming(calm)
     )
       calm = this.#moves.pass(calm, next)
@@ -99,8 +116,11 @@ export class Choices {
   *#fatesOf(next: Letter | Alarm, cluster: Cluster): Generator<Cluster> {
     const moves = this.#moves
     yield moves.pass(cluster, next)
-    if (next.kind !== 'message' || cluster.faults === 0) return
+    if (next.kind !== 'message') return
     const { loses, doubles, lateMs } = this.#setting.network
+    // Where messages can be late, that fault covers these orders.
+    if (lateMs === undefined) for (const rival of rivalsOf(next, cluster)) yield moves.pass(cluster, rival)
+    if (cluster.faults === 0 || next.place > this.#setting.messages) return
     if (loses) yield moves.lose(worse(cluster), next)
     if (lateMs !== undefined) yield moves.hold(worse(cluster), next)
     if (doubles) yield moves.pass(worse(cluster), next, { doubled: true })
@@ -118,12 +138,25 @@ export class Choices {
       if (cluster.askedAt[request] !== undefined) continue
       if (isTurnOf(this.#at[request] as number)) yield this.#ask(cluster, request, body, cluster.now + 1)
       if (isFar) yield this.#ask(cluster, request, body, next.at - justBefore)
+      if (this.#setting.inOrder) return
     }
   }
 
   #ask(cluster: Cluster, request: number, body: Body, at: Micros): Cluster {
     return this.#moves.ask(cluster, request, this.#at[request] as number, body, at)
   }
+}
+
+/** From each other sender, the first message that reaches the same node at the same moment, before any timer. */
+function rivalsOf(first: Letter, { due, now }: Cluster): Letter[] {
+  const timerAt = due.find(({ kind }) => kind === 'timer')?.at ?? Number.POSITIVE_INFINITY
+  const letters = [first]
+  for (const one of due) {
+    if (isLater(one, first.at) || Math.max(one.at, now + 1) >= timerAt) break
+    if (one.kind !== 'message' || one.to !== first.to) continue
+    if (letters.every(({ message }) => message.src !== one.message.src)) letters.push(one)
+  }
+  return letters.slice(1)
 }
 
 function isLater(next: { at: Micros } | undefined, time: Micros): boolean {

@@ -14,10 +14,10 @@ export type Letter = {
   id: number
   message: Message
   sentAt: Micros
-  /** The how manieth it is from its sender to this node. */
+  /** Its number among the messages from its sender to this node, from 1. */
   place: number
   /** Of a letter that is held back: the last history of the node that it is for, by its id, when it should have come. */
-  after?: number | undefined
+  after: number | undefined
 }
 
 /** A timer that a node has set. */
@@ -44,6 +44,8 @@ export type Cluster = {
   askedAt: readonly (Micros | undefined)[]
   answered: number
   slow: number
+  /** How many messages were sent into a cut. */
+  blocked: number
   cut: { which: number; until: Micros } | undefined
   /** How many more things may go wrong. */
   faults: number
@@ -56,8 +58,9 @@ export type Cluster = {
 
 /** Written out, for it is done at every turn, and much faster than what is general. */
 export function copyOf(cluster: Cluster): Cluster {
-  const { now, histories, due, late, askedAt, answered, slow, cut, faults, sent, idle, choices } = cluster
-  return { now, histories, due, late, askedAt, answered, slow, cut, faults, sent, idle, choices }
+  const { now, histories, due, late, askedAt, answered, slow, blocked, cut, faults, sent, idle, choices } =
+    cluster
+  return { now, histories, due, late, askedAt, answered, slow, blocked, cut, faults, sent, idle, choices }
 }
 
 /**
@@ -75,8 +78,8 @@ export function canCome({ at, to, after }: Letter, { now, histories }: Cluster):
 
 /** One text for clusters that have the same future: what differs is how they came to be, or less than a millisecond. */
 export function keyOf(cluster: Cluster): string {
-  const { now, histories, due, late, askedAt, answered, cut, faults } = cluster
-  let key = `${momentOf(now)} ${faults} ${cut?.which}:${momentOf(cut?.until ?? 0)}`
+  const { now, histories, due, late, askedAt, answered, slow, cut, faults, idle } = cluster
+  let key = `${momentOf(now)} ${faults} ${slow} ${idle} ${cut?.which}:${momentOf(cut?.until ?? 0)}`
   for (const [request, at] of askedAt.entries())
     key += at === undefined ? ' ?' : answered & (1 << request) ? ' !' : ` ${momentOf(at)}`
   for (const { id } of histories) key += `,${id}`

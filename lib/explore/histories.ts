@@ -20,8 +20,13 @@ export type History = {
   sent: number[]
   /** Equal where an onlooker noticed the same from the beginning on: what the node showed and told clients, in order. */
   account: number
-  /** By what happens next. Where the program read its clock, time makes a difference, and there is one for each. */
-  after: Map<string, { readsClock: boolean; byTime: Map<number, History> }>
+  /** Tells its last happening from all others that could have come instead. */
+  key: number
+  /** If the program read its clock in the last step, this history holds for that millisecond only. */
+  readClock: boolean
+  /** The histories that go on from here, as a linked list: most have just one. */
+  child: History | undefined
+  sibling: History | undefined
 }
 
 /** A life that can go on from where a history ends. */
@@ -29,6 +34,12 @@ type Live = { history: History; actor: Actor }
 
 /** How far the clock of a program tells two times apart. */
 const clockTick: Micros = 1000
+
+/** About 100 MB. Beyond that the histories are forgotten, and run again when they're needed. */
+const mostKept = 100_000
+
+/** How lives of the program end, and the effort of starting one, counted in calls of the program. */
+export type Lives = { onEnd(node: string): void; effort: number }
 
 /**
  * Runs each history of a node once. A program cannot be copied as it stands, so one that is to go on from an earlier
@@ -39,42 +50,46 @@ export class Histories {
   readonly #program: Program
   readonly #live: (Live | undefined)[] = []
   readonly #numbers = new Map<string, number>()
-  /** Called with a node's name when a life of it is over for good. */
-  readonly #onEnd: (node: string) => void
-  /** How many there are. */
+  readonly #lives: Lives
+  readonly #roots = new Map<number, History>()
+  #kept: History[] = []
+  /** How many were run. */
   count = 0
-  /** How often a program was called, what was told again included. */
+  /** How often the program was called, replays and new lives included. */
   calls = 0
 
-  constructor(plan: Plan, program: Program, onEnd: (node: string) => void = () => {}) {
+  constructor(plan: Plan, program: Program, lives: Lives = { onEnd() {}, effort: 0 }) {
     this.#plan = plan
     this.#program = program
-    this.#onEnd = onEnd
+    this.#lives = lives
   }
 
   begin(node: number): History {
-    const actor = this.#newActor(node)
-    const happening: Happening = { kind: 'start' }
-    const history = this.#add(node, undefined, happening, 0, this.#step(actor, happening, 0))
-    this.#live[node] = { history, actor }
-    return history
+    const root =
+      this.#roots.get(node) ?? this.#run(this.#newActor(node), node, undefined, 0, { kind: 'start' }, 0)
+    this.#roots.set(node, root)
+    return root
   }
 
-  /** The history with one more thing at its end; `key` tells it from all others that could happen. */
-  next(history: History, key: string, happening: Happening, now: Micros): History {
-    const tick = Math.floor(now / clockTick)
-    const known = history.after.get(key)
-    const same = known?.byTime.get(known.readsClock ? tick : 0)
-    if (same !== undefined) return same
-    const live = this.#relive(history)
-    const outcome = this.#step(live.actor, happening, now)
-    const next = this.#add(history.node, history, happening, now, outcome)
-    live.history = next
-    const { readClock } = live.actor
-    if (known === undefined)
-      history.after.set(key, { readsClock: readClock, byTime: new Map([[readClock ? tick : 0, next]]) })
-    else known.byTime.set(tick, next)
+  /** The history with one more thing at its end; `key` tells it from all others of its kind. */
+  next(history: History, key: number, happening: Happening, now: Micros): History {
+    for (let known = history.child; known !== undefined; known = known.sibling) {
+      if (known.key !== key || known.happening.kind !== happening.kind) continue
+      if (!known.readClock || Math.floor(known.at / clockTick) === Math.floor(now / clockTick)) return known
+    }
+    if (this.#kept.length >= mostKept) this.#forget()
+    const next = this.#run(this.#relive(history), history.node, history, key, happening, now)
+    history.child = next
+    this.#kept.push(next)
     return next
+  }
+
+  #forget(): void {
+    for (const history of this.#kept) {
+      history.sibling = undefined
+      if (history.before !== undefined) history.before.child = undefined
+    }
+    this.#kept = []
   }
 
   #account(before: History | undefined, news: string[]): number {
@@ -89,20 +104,23 @@ export class Histories {
     return this.#numbers.size
   }
 
-  #relive(history: History): Live {
+  #relive(history: History): Actor {
     const live = this.#live[history.node]
-    if (live?.history === history) return live
-    if (live !== undefined) this.#onEnd(this.#nameOf(history.node))
+    if (live?.history === history) return live.actor
     const past: History[] = []
-    for (let one: History | undefined = history; one !== undefined; one = one.before) past.push(one)
-    const actor = this.#newActor(history.node)
-    for (const { happening, at } of past.reverse()) this.#step(actor, happening, at)
-    const again = { history, actor }
-    this.#live[history.node] = again
-    return again
+    let from = history.before
+    for (; from !== undefined && from !== live?.history; from = from.before) past.push(from)
+    // A life that is on the way to this history only has to catch up.
+    const actor = from !== undefined && live !== undefined ? live.actor : this.#newActor(history.node)
+    for (const { happening, at } of past.reverse()) actor.repeat(happening, at)
+    actor.step(history.happening, history.at)
+    this.calls += past.length + 1
+    return actor
   }
 
   #newActor(node: number): Actor {
+    if (this.#live[node] !== undefined) this.#lives.onEnd(this.#nameOf(node))
+    this.calls += this.#lives.effort
     return new Actor(this.#nameOf(node), this.#plan, this.#program)
   }
 
@@ -110,23 +128,39 @@ export class Histories {
     return this.#plan.nodes[node] as string
   }
 
-  #step(actor: Actor, happening: Happening, now: Micros): Outcome {
-    this.calls++
-    return actor.step(happening, now)
-  }
-
-  #add(
+  #run(
+    actor: Actor,
     node: number,
     before: History | undefined,
+    key: number,
     happening: Happening,
     at: Micros,
-    outcome: Outcome,
   ): History {
-    const answers = outcome.sent.filter(({ dest }) => isClient(dest) && dest !== 'c0')
-    const told = answers.map(({ dest, body }) => `${dest} ${JSON.stringify(body)}`)
-    const news = [...outcome.noticed, ...told]
+    this.calls++
+    const outcome = actor.step(happening, at)
+    const news = outcome.noticed.slice()
+    const sent: number[] = []
+    for (const { dest, body } of outcome.sent) {
+      const text = `${node} ${dest} ${JSON.stringify(body)}`
+      if (isClient(dest) && dest !== 'c0') news.push(text)
+      sent.push(this.#number(text))
+    }
     const account = news.length === 0 ? (before?.account ?? 0) : this.#account(before, news)
-    const sent = outcome.sent.map((message) => this.#number(JSON.stringify(message)))
-    return { id: this.count++, node, before, happening, at, outcome, sent, account, after: new Map() }
+    const history: History = {
+      id: this.count++,
+      node,
+      before,
+      happening,
+      at,
+      outcome,
+      sent,
+      account,
+      key,
+      readClock: actor.readClock,
+      child: undefined,
+      sibling: before?.child,
+    }
+    this.#live[node] = { history, actor }
+    return history
   }
 }

@@ -13,6 +13,8 @@ import type { Network } from './schedule.ts'
  */
 export class Moves {
   readonly cuts: Links[]
+  /** How many things have happened to nodes, in all clusters together. */
+  count = 0
   readonly #nodes: readonly string[]
   readonly #histories: Histories
   readonly #latency: Micros
@@ -36,19 +38,19 @@ export class Moves {
     const cluster: Cluster = {
       ...{ now: 0, histories, due: [], late: [] },
       askedAt: Array.from({ length: requests }, () => undefined),
-      ...{ answered: 0, slow: 0, cut: undefined, faults },
+      ...{ answered: 0, slow: 0, blocked: 0, cut: undefined, faults },
       sent: this.#nodes.flatMap(() => this.#nodes.map(() => 0)),
       ...{ idle: 0, choices: undefined },
     }
     for (const history of histories) this.#took(cluster, history, 0)
     for (const [node, dest] of topology === undefined ? [] : this.#nodes.entries()) {
       const message = { src: 'c0', dest, body: { ...topology, msg_id: node + 1 } as Body }
-      this.#happens(cluster, node, 'topology', { kind: 'message', message }, 0)
+      this.#happens(cluster, node, 0, { kind: 'message', message }, 0)
     }
     // Where there is time, the first request comes at 1 ms and not at 0.001.
     const [first] = cluster.due
     if (first === undefined || first.at > 2 * firstAsk) cluster.now = firstAsk - 1
-    return cluster
+    return copyOf(cluster)
   }
 
   ask(cluster: Cluster, request: number, node: number, body: Body, at: Micros): Cluster {
@@ -57,7 +59,7 @@ export class Moves {
     next.choices = { kind: 'asked', request, at, before: cluster.choices }
     const dest = this.#nodes[node] as string
     const message = { src: `c${request + 1}`, dest, body: { ...body, msg_id: 1 } }
-    this.#happens(next, node, `r${request}`, { kind: 'message', message }, at)
+    this.#happens(next, node, -1 - request, { kind: 'message', message }, at)
     return next
   }
 
@@ -75,7 +77,7 @@ export class Moves {
     next.due = without(cluster.due, what)
     if (what.kind === 'timer') {
       const { at, to, timer } = what
-      this.#happens(next, to, `t${timer}`, { kind: 'timer', timer }, at)
+      this.#happens(next, to, timer, what, at)
       return next
     }
     const at = arrivalOf(what, cluster.now)
@@ -124,10 +126,11 @@ export class Moves {
     const { message, to, id } = letter
     next.choices = { kind: 'arrived', letter, at, before: next.choices }
     if (this.#isCut(next, message, at)) next.now = at
-    else this.#happens(next, to, `m${id}`, { kind: 'message', message }, at)
+    else this.#happens(next, to, id, letter, at)
   }
 
-  #happens(next: Cluster, node: number, key: string, happening: Happening, at: Micros): void {
+  #happens(next: Cluster, node: number, key: number, happening: Happening, at: Micros): void {
+    this.count++
     const history = this.#histories.next(next.histories[node] as History, key, happening, at)
     next.histories = next.histories.with(node, history)
     this.#took(next, history, at)
@@ -166,9 +169,22 @@ export class Moves {
     const link = from * this.#nodes.length + to
     const place = (next.sent[link] as number) + 1
     next.sent = next.sent.with(link, place)
-    if (this.#isCut(next, message, sentAt)) return
+    if (this.#isCut(next, message, sentAt)) {
+      next.blocked++
+      return
+    }
     const at = sentAt + this.#latency
-    put(due, { kind: 'message', at, latest: at + this.#lateness, to, id, message, sentAt, place })
+    put(due, {
+      kind: 'message',
+      at,
+      latest: at + this.#lateness,
+      to,
+      id,
+      message,
+      sentAt,
+      place,
+      after: undefined,
+    })
   }
 
   #isCut({ cut }: Cluster, { src, dest }: Message, at: Micros): boolean {
@@ -184,16 +200,20 @@ function arrivalOf({ at }: Letter, now: Micros): Micros {
 }
 
 function heldBack(letter: Letter, { now, histories }: Cluster): Letter {
-  return { ...letter, at: now, after: histories[letter.to]?.id }
+  const { kind, latest, to, id, message, sentAt, place } = letter
+  return { kind, at: now, latest, to, id, message, sentAt, place, after: histories[to]?.id }
 }
 
 function without<Item>(list: readonly Item[], item: Item): Item[] {
-  return list.filter((one) => one !== item)
+  const rest: Item[] = []
+  for (const one of list) if (one !== item) rest.push(one)
+  return rest
 }
 
 /** Behind all that is due at the same time. */
 function put(due: (Letter | Alarm)[], one: Letter | Alarm): void {
-  let place = due.length
-  while (place > 0 && (due[place - 1] as Letter | Alarm).at > one.at) place--
-  due.splice(place, 0, one)
+  let place = due.push(one) - 1
+  for (; place > 0 && (due[place - 1] as Letter | Alarm).at > one.at; place--)
+    due[place] = due[place - 1] as Letter | Alarm
+  due[place] = one
 }

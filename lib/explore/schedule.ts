@@ -12,7 +12,12 @@ export type Network = {
   /** A message, or its copy, may come so much later. */
   lateMs?: number
   /** A node may be cut off from all others for so long; `oneWay` says that it may still hear them, or they it. */
-  cut?: { ms: number; oneWay?: true }
+  cut?: {
+    ms: number
+    oneWay?: true
+    /** The task limits how much is sent into a cut. */
+    countsTries?: true
+  }
 }
 
 /**

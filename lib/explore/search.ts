@@ -11,7 +11,7 @@ export type Ending = {
 }
 
 export type Figures = {
-  /** How many schedules there are, told apart by what each node gets in which order. */
+  /** How many schedules there are, that is, different sequences of choices. */
   schedules: number
   /** So many of them had to be run to their end; all others are like one of these from some moment on. */
   runs: number
@@ -32,6 +32,9 @@ export type Listener = {
   /** Called again and again while it goes on. */
   goesOn(soFar: { runs: number; histories: number }): void
 }
+
+/** About 50 MB. A cluster that was forgotten is searched again, with the same result. */
+const mostKnown = 100_000
 
 class Spent extends Error {}
 
@@ -66,6 +69,7 @@ export class Search {
         const choices = new Choices(this.#setting, this.#histories, at)
         this.#known = new Map()
         schedules += this.#from(choices.begin(), choices, at)
+        this.#steps += choices.moves
       }
     } catch (error) {
       if (!(error instanceof Spent)) throw error
@@ -79,30 +83,37 @@ export class Search {
   }
 
   /** How many schedules begin with what has led to this cluster. */
-  #from(cluster: Cluster, choices: Choices, at: number[]): number {
-    this.#steps++
-    if (this.#effort > this.#most) throw new Spent()
-    const key = keyOf(cluster)
+  #from(start: Cluster, choices: Choices, at: number[]): number {
+    if (this.#effort + choices.moves > this.#most) throw new Spent()
+    this.#listener.goesOn({ runs: this.#runs, histories: this.#histories.count })
+    const key = keyOf(start)
     const known = this.#known.get(key)
     if (known !== undefined) return known
-    let schedules = 0
-    if (choices.isOver(cluster)) {
-      schedules = 1
-      this.#end(cluster, choices, at)
-    } else for (const next of choices.after(cluster)) schedules += this.#from(next, choices, at)
+    let cluster = start
+    let options = [start]
+    // A loop while there's no choice: a fast timer would overflow the stack.
+    while (options.length === 1) {
+      cluster = options[0] as Cluster
+      options = choices.isOver(cluster) ? [] : [...choices.after(cluster)]
+    }
+    let schedules = options.length === 0 ? 1 : 0
+    if (options.length === 0) this.#end(cluster, choices, at)
+    for (const next of options) schedules += this.#from(next, choices, at)
+    if (this.#known.size >= mostKnown) this.#known.clear()
     this.#known.set(key, schedules)
     return schedules
   }
 
   #end(cluster: Cluster, choices: Choices, at: number[]): void {
     this.#runs++
-    this.#listener.goesOn({ runs: this.#runs, histories: this.#histories.count })
     const { last, calmAt } = choices.end(cluster)
     const accounts = last.histories.map(({ account }) => account)
-    const told = JSON.stringify([at, last.answered, last.slow, accounts])
+    const { plan, network, countsMessages } = this.#setting
+    // Checks ask for quick answers, and for few tries, only while a cut stands.
+    const inCut = network.cut?.countsTries ? last.blocked : last.slow !== 0 && last.blocked > 0
+    const told = `${at} ${last.answered} ${last.slow} ${accounts} ${inCut} ${countsMessages && last.sent}`
     if (this.#endings.has(told)) return
     this.#endings.add(told)
-    const { plan, network } = this.#setting
     const nodes = at.map((node) => plan.nodes[node] as string)
     this.#listener.ended({ at: nodes, schedule: scheduleOf(last.choices, calmAt, network) })
   }

@@ -6,6 +6,7 @@ import type { Moves } from './moves.ts'
 const quiet: Micros = 1_000_000
 /** Whoever sends more than this in a calm network does not come to rest; the simulator tells why. */
 const mostEvents = 20_000
+const mostDue = 500
 
 /**
  * Lets a cluster go on by itself until the time is up or all is well: everybody was answered and shows the same, and after
@@ -14,7 +15,7 @@ const mostEvents = 20_000
 export function settle(from: Cluster, moves: Moves, end: Micros): Cluster {
   let cluster = from
   let equal: { since: Micros; sent: readonly number[] } | undefined
-  for (let events = 0; events < mostEvents; events++) {
+  for (let events = 0; events < mostEvents && cluster.due.length < mostDue; events++) {
     const next = moves.upcoming(cluster)
     if (next === undefined || next.at >= end || cluster.histories.some(({ outcome }) => outcome.isOver)) break
     cluster = moves.pass(cluster, next)

@@ -1,6 +1,6 @@
 import type { Ending, Figures } from '../explore/search.ts'
 import { HarnessFailure } from '../protocol/harness-failure.ts'
-import { bundleProgram } from '../sandbox/bundle.ts'
+import { type Bundled, bundleProgram } from '../sandbox/bundle.ts'
 import type { Bundle } from '../sandbox/place.ts'
 import type { Runner, Sandbox } from '../sandbox/sandbox.ts'
 import { gatherFacts } from '../trace/facts.ts'
@@ -9,7 +9,7 @@ import type { Trace } from '../trace/trace.ts'
 import { solutionFile } from '../track/solutions.ts'
 import type { Task } from '../track/task.ts'
 import type { Grader, Schedules } from './grader.ts'
-import { isRequiredFailure, judge } from './judge.ts'
+import { isRequiredFailure, type Judgement, judge } from './judge.ts'
 import { planOfSchedule, type Size, settingOf } from './schedule-plan.ts'
 
 type Searcher = Pick<Sandbox, 'run' | 'search'>
@@ -32,7 +32,7 @@ export type Explored =
   /** No schedule of this size breaks the program, or none of those that there was time for. */
   | { kind: 'holds'; figures: Figures }
   /** This one does: the task's own checks refuse its run, and our solution passes them in it. */
-  | { kind: 'breaks'; plan: Plan }
+  | { kind: 'breaks'; judgement: Judgement }
   | { kind: 'aborted' }
   | { kind: 'broken'; how: string }
 
@@ -55,15 +55,19 @@ export async function explore(job: ExploreJob): Promise<Explored> {
   const found = new AbortController()
   const stop = () => found.abort()
   signal?.addEventListener('abort', stop, { once: true })
-  const reference = await bundleProgram(solutionFile(job.task))
-  if (reference.kind === 'build-error') throw new HarnessFailure(reference.problem.message)
-  let breaking: Plan | undefined
+  if (signal?.aborted) stop()
+  let breaking: Judgement | undefined
+  let reference: Bundled | undefined
   let judging = Promise.resolve()
   const judgeNext = async (ending: Ending) => {
     if (breaking !== undefined || signal?.aborted) return
     const plan = planOfSchedule(schedules, size, ending)
-    if (!(await isRefused(job, program, plan)) || (await isRefused(job, reference.bundle, plan))) return
-    breaking = plan
+    const refused = await refusal(job, program, plan)
+    if (refused === undefined) return
+    reference ??= await bundleProgram(solutionFile(job.task))
+    if (reference.kind === 'build-error') throw new HarnessFailure(reference.problem.message)
+    if ((await refusal(job, reference.bundle, plan)) !== undefined) return
+    breaking = refused
     found.abort()
   }
   const searched = await sandbox.search(program, {
@@ -78,15 +82,21 @@ export async function explore(job: ExploreJob): Promise<Explored> {
   })
   signal?.removeEventListener('abort', stop)
   await judging
-  if (breaking !== undefined) return { kind: 'breaks', plan: breaking }
+  if (breaking !== undefined) return { kind: 'breaks', judgement: breaking }
+  // The search may be over while some of its endings haven't been judged.
+  if (signal?.aborted) return { kind: 'aborted' }
   return searched.kind === 'searched' ? { kind: 'holds', figures: searched.figures } : searched
 }
 
-async function isRefused({ grader, sandbox }: ExploreJob, program: Bundle, plan: Plan): Promise<boolean> {
+async function refusal(
+  { grader, sandbox }: ExploreJob,
+  program: Bundle,
+  plan: Plan,
+): Promise<Judgement | undefined> {
   const traces: Trace[] = []
   await sandbox.run(program, [plan], (trace) => traces.push(trace))
   const [trace] = traces
-  if (trace === undefined) return false
-  const run = { trace, facts: gatherFacts(trace) }
-  return trace.end.kind !== 'finished' || judge(grader, run).findings.some(isRequiredFailure)
+  if (trace === undefined) return undefined
+  const judgement = judge(grader, { trace, facts: gatherFacts(trace) })
+  return trace.end.kind !== 'finished' || judgement.findings.some(isRequiredFailure) ? judgement : undefined
 }

@@ -17,6 +17,7 @@ import type { GradeEvent } from './progress.ts'
 import type { CheckResult, Diagnosis, Report, Verdict } from './report.ts'
 import { runAgain } from './run-again.ts'
 import { idOfRun } from './run-id.ts'
+import { searchCheck } from './search-check.ts'
 import { shrink } from './shrink.ts'
 
 export type GradeJob = {
@@ -48,17 +49,22 @@ export type Graded = {
 
 /** Grades a program against a task. Throws HarnessFailure when the harness, not the program, went wrong. */
 export async function grade(job: GradeJob): Promise<Graded> {
-  return gradeRuns(job, plannedRuns(job.grader, job.seed), { shrinks: true })
+  return gradeRuns(job, plannedRuns(job.grader, job.seed), { shrinks: true, searches: true })
 }
 
 /**
  * Grades a program on these runs alone. `shrinks` makes the run that shows the first failure smaller. The runs end
- * after one that failed where `isEnough` says so of the mistakes known by then.
+ * after one that failed where `isEnough` says so of the mistakes known by then. `searches` lets a search of
+ * schedules follow a pass.
  */
 export async function gradeRuns(
   job: GradeJob,
   runs: PlannedRun[],
-  { shrinks, isEnough }: { shrinks: boolean; isEnough?: (mistakes: Diagnosis[]) => boolean },
+  {
+    shrinks,
+    searches,
+    isEnough,
+  }: { shrinks: boolean; searches?: boolean; isEnough?: (mistakes: Diagnosis[]) => boolean },
 ): Promise<Graded> {
   const { task, grader, file, sandbox, now, again, onEvent = () => {} } = job
   const startedAt = now()
@@ -89,7 +95,12 @@ export async function gradeRuns(
     bundled.kind === 'built'
       ? await explainEnd(collector.fatal, bundled.bundle, file)
       : { verdict: 'build-error' as const, problem: bundled.problem.message, ...bundled.problem }
-  const checks = collector.results(task.number)
+  const judged = collector.results(task.number)
+  const isRight = bundled.kind === 'built' && ended === undefined && !judged.some(isFailed)
+  const { result, trace: found } = (searches && isRight && (await searchCheck(job, bundled.bundle))) || {}
+  if (result && found)
+    onEvent({ kind: 'run', done: runs.length + 1, runs: runs.length + 1, trace: found, failed: [result] })
+  const checks = judged.map((check) => (check.id === result?.id ? result : check))
   const report: Report = {
     task: task.number,
     slug: task.slug,
@@ -102,6 +113,7 @@ export async function gradeRuns(
     ...(ended?.frame !== undefined && { frame: ended.frame }),
     ...(collector.fatal && ended && { endedIn: runOf(task, collector.fatal) }),
     stars: 0,
+    ...(searches && isRight && grader.schedules && { explorable: true }),
     durationMs: Math.round(now() - startedAt),
     checks,
     mistakes: diagnose(grader, collector.wrong),
@@ -116,7 +128,10 @@ export async function gradeRuns(
   return {
     report,
     ...(exhibit === undefined ? {} : { exhibit }),
-    failures: collector.failures(task.number),
+    failures: [
+      ...collector.failures(task.number),
+      ...(found ? [{ id: idOfRun(task.number, found.plan), trace: found }] : []),
+    ],
   }
 }
 

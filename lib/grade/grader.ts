@@ -36,6 +36,12 @@ export type Schedules = {
   network: Network
   /** Of these the first so many are made as are asked for, each at any node and any time. */
   requests: Body[]
+  /** They're made in this order: where they differ only in their values, or one builds on another. */
+  inOrder?: boolean
+  /** True where the task's checks count messages. */
+  countsMessages?: boolean
+  /** How many messages on each link the search goes into; see `Setting`. */
+  messages: number
   /** A run in which this is asked and nothing goes wrong after `calmAt`, long enough for all checks. */
   plan(nodes: string[], requests: Asked[], calmAt: number): Draft
   /** So long after that all is to be well. */
@@ -115,6 +121,8 @@ export type Check = {
   reads?: boolean
   /** True for what the checks after it build on: in a run in which it fails, they would tell what follows from that. */
   isBasis?: boolean
+  /** True for the gold check that a search of all schedules decides, and no single run. */
+  searches?: boolean
   judge(run: Run): Finding
 }
 

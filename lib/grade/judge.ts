@@ -57,7 +57,7 @@ export function summarise(
   const worst = smallest(failing)
   if (worst !== undefined) return failedResult(check, task, worst)
   if (judged < planned || judged === 0) {
-    const message = planned === 0 ? notLookedAt : notJudged
+    const message = check.searches ? notSearched : planned === 0 ? notLookedAt : notJudged
     return { id, name, required, status: 'skipped', message, chain: [] }
   }
   if (idle.length === judged) {
@@ -151,6 +151,7 @@ const notSeen = 'Not judged: a node could not be asked what it knows.'
 const notUnderstood = 'Not judged: an answer does not have the documented shape.'
 const notFounded = 'Not judged: it builds on a check above that failed.'
 const notLookedAt = 'Not judged: other scenarios show it.'
+const notSearched = 'Not judged: only a whole grading in simulated time searches schedules.'
 const notJudged = 'Not judged: the program was stopped before a run could show it.'
 
 function held(runs: number): string {

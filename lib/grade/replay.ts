@@ -31,11 +31,11 @@ export async function replay(
 async function searchAgain(job: GradeJob, scenario: string, seed: number): Promise<Plan | undefined> {
   const { task, grader, file, sandbox } = job
   if (!explorable(grader) || !canSearch(sandbox) || grader.schedules.scenario !== scenario) return undefined
-  const bundled = await bundleProgram(file)
+  const bundled = job.bundled ?? (await bundleProgram(file))
   if (bundled.kind === 'build-error') return undefined
   const size = sizeOfSeed(seed)
   const explored = await explore({ task, grader, program: bundled.bundle, sandbox, size })
-  return explored.kind === 'breaks' ? explored.plan : undefined
+  return explored.kind === 'breaks' ? explored.judgement.run.trace.plan : undefined
 }
 
 function unknownScenario({ task, grader }: GradeJob, name: string): string {

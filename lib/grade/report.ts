@@ -18,6 +18,8 @@ export type Report = {
   /** The run that the program ended, the id to run it again by, and what was special in it, in sentences. */
   endedIn?: { scenario: string; seed: number; replay?: string; circumstances: string[] }
   stars: number
+  /** Present after a pass where `workbench explore` can go on from here. */
+  explorable?: true
   /** 0 where it is left out, so that reports of the same program are the same. */
   durationMs: number
   /** Present where the program ran by itself, as time passes: in how many of the task's scenarios. No run can be replayed. */

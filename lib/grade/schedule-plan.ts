@@ -6,16 +6,21 @@ import type { Schedules } from './grader.ts'
 /** How large a cluster is of which all schedules are searched, and how many things may go wrong in one. */
 export type Size = { nodes: number; values: number; faults: number }
 
-/** Things are chosen as long as no node has sent another more messages than this. */
-const messages = 2
-
 /** What the search is to go through. */
 export function settingOf(schedules: Schedules, size: Size): Setting {
-  const { network, requests, settleMs, answerWithinMs } = schedules
+  const {
+    network,
+    requests,
+    messages,
+    settleMs,
+    answerWithinMs,
+    inOrder = false,
+    countsMessages = false,
+  } = schedules
   return {
     plan: planned(schedules, size, schedules.plan(nodesOf(size), [], 0)),
     ...{ network, requests: requests.slice(0, size.values), faults: size.faults, messages },
-    ...{ settleMs, answerWithinMs },
+    ...{ settleMs, answerWithinMs, inOrder, countsMessages },
   }
 }
 
@@ -29,6 +34,7 @@ export function planOfSchedule(schedules: Schedules, size: Size, { at, schedule 
   return {
     ...planned(schedules, size, schedules.plan(nodesOf(size), requests, calmAt)),
     fates,
+    calmAt,
     faults: cuts.map((cut, place) => ({ kind: 'partition', name: `cut ${place + 1}`, ...cut })),
   }
 }

@@ -107,7 +107,9 @@ export class Sandbox {
   async search(bundle: Bundle, job: SearchJob): Promise<Searched> {
     const runner = this.#idle.pop() ?? this.#newRunner()
     runner.load(bundle.code)
-    const searched = await searchIn(runner, job)
+    const searched = await searchIn(runner, job).catch((error: unknown) => {
+      throw this.#closed ? new Error(closed) : error
+    })
     if (this.#closed) throw new Error(closed)
     if (searched.kind === 'searched') this.#idle.push(runner)
     else runner.kill()

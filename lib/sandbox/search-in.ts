@@ -76,7 +76,7 @@ export function searchIn(runner: RunnerProcess, job: SearchJob): Promise<Searche
   })
 }
 
-const stuck = 'it did not come back from one step for 2 seconds'
-const swollen = `it needed more than the ${limitMb} MB of memory that there are for all schedules together`
+const stuck = 'your program did not come back from one step for 2 seconds'
+const swollen = `your program needed more than the ${limitMb} MB of memory that there are for all schedules together`
 const rejected = (error: string) => `a promise that nothing waited for was rejected with "${error}"`
 const lost = (detail: string) => `The process that searches the schedules was lost: ${detail}.`

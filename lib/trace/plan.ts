@@ -29,6 +29,8 @@ export type Plan = {
    * arrives after each of these times, and is lost where there is none.
    */
   fates?: { [message: string]: number[] }
+  /** In a schedule that a search chose: when it stopped interfering. No deadline for spreading starts before that. */
+  calmAt?: number
   /** Offset of a node's own clock from true time. */
   skew?: { [node: string]: number }
   faults: Fault[]

@@ -1,3 +1,5 @@
+import type { ExploredProgram } from '../grade/explore-program.ts'
+import type { Searching } from '../grade/explore-sizes.ts'
 import type { GradeEvent } from '../grade/progress.ts'
 import type { Report } from '../grade/report.ts'
 import type { Demo } from '../lww/demo.ts'
@@ -45,6 +47,8 @@ export type Services = {
     smallEnough?: AbortSignal,
     again?: Plan,
   ): Promise<Report>
+  /** Searches the schedules of the learner's file for some seconds. Rejects soon after `signal` aborts. */
+  explore(task: Task, onProgress: (soFar: Searching) => void, signal: AbortSignal): Promise<ExploredProgram>
   /** The learner's program and ours, which is noted as seen. */
   solutionOf(task: Task): Solution
   /** What the last grading of the learner's file found, here or in another terminal, and the run that shows it. */

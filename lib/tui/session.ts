@@ -143,6 +143,7 @@ export function createSession(
       return
     }
     watching.stop()
+    grading.stop()
     open(next)
     dispatch({ kind: 'select-task', task: next.number })
   }
@@ -221,6 +222,8 @@ export function createSession(
         return state.run && dispatch({ kind: 'pane', pane: nextPane(state.run, layoutOf(state.size)) })
       case 'grade':
         return state.task && grading.start(state.task.task)
+      case 'explore':
+        return state.task && grading.explore(state.task.task)
       case 'hint':
         return showHint()
       case 'edit':

@@ -1,41 +1,46 @@
-import type { Exploration, Finished } from '../grade/explore-sizes.ts'
-import type { Schedules } from '../grade/grader.ts'
+import { count, sizeText } from '../check/words.ts'
+import type { Exploration, Finished, Searching } from '../grade/explore-sizes.ts'
 import type { Size } from '../grade/schedule-plan.ts'
-import type { Task } from '../track/task.ts'
 import type { Pen } from './pen.ts'
-import { hang } from './text.ts'
-import { count, duration, listed } from './wording.ts'
+import { clean, hang, wrap } from './text.ts'
+import { duration, listed } from './wording.ts'
 
-/** What a search of all schedules came to. Only sizes that were searched whole are spoken of. */
-export function explorationText(
-  { number }: Task,
-  { finished, end }: Exploration,
-  { network }: Schedules,
-  seconds: number,
-  { width, paint, symbols }: Pen,
-): string[] {
-  const proved = finished.filter((one) => !finished.some((other) => other !== one && isWithin(one, other)))
-  const held = proved.flatMap((one) => hang(paint('good', `${symbols.passed} `), provedText(one), width))
-  const model = held.length === 0 ? [] : ['', ...hang('', modelText(network), width)]
+/** What a search of all schedules came to. It claims only the sizes that it finished. */
+export function explorationText(task: string, { finished, end, model }: Exploration, pen: Pen): string[] {
+  const { width, paint, symbols } = pen
+  const held = provedLines(finished, pen)
+  const meaning = held.length === 0 ? [] : ['', ...wrap(modelText(model), width)]
+  const bad = (text: string) => hang(paint('bad', `${symbols.failed} `), clean(text), width)
   switch (end.kind) {
-    case 'breaks':
-      return [...held, ...hang(paint('bad', `${symbols.failed} `), breaksText(number, end.size), width), '']
+    case 'breaks': {
+      const steps = end.steps.flatMap((step, place) => hang(`  ${place + 1}. `, clean(step), width))
+      return [...bad(breaksText(task, end.size)), ...steps, ...hang('  ', allElse, width)]
+    }
     case 'all':
-      return [...held, ...model]
+      return [...held, ...meaning]
     case 'time':
-      return [...held, ...hang('', timeText(end.size, seconds), width), ...model]
+      return [...held, ...wrap(timeText(task, end.size), width), ...meaning]
     case 'broken':
-      return [...held, ...hang(paint('bad', `${symbols.failed} `), brokenText(end.size, end.how), width)]
+      return [
+        ...held,
+        ...bad(`The search had to stop at ${sizeText(end.size)}: in one schedule, ${end.how}.`),
+      ]
   }
 }
 
-/** "2 nodes, 2 values, 1 fault" */
-export function sizeText({ nodes, values, faults }: Size): string {
-  return [count(nodes, 'node'), count(values, 'value'), count(faults, 'fault')].join(', ')
+export function searchingText({ finished, size, runs, histories }: Searching): string {
+  return `${count(finished.length, 'size')} done; ${sizeText(size)}: ${count(runs, 'schedule')}, ${count(histories, 'history', 'histories')}`
+}
+
+/** A line for each finished size that no larger one goes beyond. */
+export function provedLines(finished: Finished[], { width, paint, symbols }: Pen): string[] {
+  return finished
+    .filter((one) => !finished.some((other) => other !== one && isWithin(one, other)))
+    .flatMap((one) => hang(paint('good', `${symbols.passed} `), provedText(one), width))
 }
 
 function isWithin(one: Size, other: Size): boolean {
-  return one.nodes === other.nodes && one.values === other.values && one.faults <= other.faults
+  return one.nodes === other.nodes && one.values <= other.values && one.faults <= other.faults
 }
 
 /** "All 14,878 schedules of 2 nodes and 2 values with at most 1 fault: none breaks it." */
@@ -46,18 +51,21 @@ function provedText({ schedules, nodes, values, faults }: Finished): string {
 
 const breaksText = (task: string, size: Size) =>
   `A schedule with ${sizeText(size)} breaks this program for ${task}.`
-const timeText = (size: Size, seconds: number) =>
-  `After ${count(seconds, 'second')} the time was up, in the midst of ${sizeText(size)}. Give it more with --seconds.`
-const brokenText = (size: Size, how: string) =>
-  `With ${sizeText(size)} the search could not go on: in one of the schedules of your program ${how}.`
+const allElse = 'Every other message arrives on time.'
+const timeText = (task: string, size: Size) =>
+  `Time ran out during ${sizeText(size)}. For more, run \`npx workbench explore ${task}\` with --seconds.`
 
 /** What "all" means: in which network, and what a fault is. */
-function modelText({ latencyMs, loses, doubles, lateMs, cut }: Schedules['network']): string {
+function modelText({ network, messages }: Exploration['model']): string {
+  const { latencyMs, loses, doubles, lateMs, cut } = network
   const faults = [
     ...(loses ? ['lost messages'] : []),
     ...(doubles ? ['messages that come twice'] : []),
     ...(lateMs === undefined ? [] : [`messages that are up to ${duration(lateMs)} late`]),
-    ...(cut === undefined ? [] : [`nodes that are cut off for ${duration(cut.ms)}`]),
+    ...(cut === undefined
+      ? []
+      : [`nodes that are cut off for ${duration(cut.ms)}${cut.oneWay ? ', one way or both' : ''}`]),
   ]
-  return `Schedules differ in what reaches a node before what. A message takes ${duration(latencyMs)}. Faults are ${listed(faults)}; none comes after a node's second message to another.`
+  const wrong = faults.length === 0 ? 'This task has no faults.' : `Faults are ${listed(faults)}.`
+  return `Schedules differ in what reaches a node before what. Each value is one client request. A message takes ${duration(latencyMs)}, timers are on time, and random numbers come from one seed. ${wrong} The search goes as far as the first ${count(messages, 'message')} on a link; after that nothing goes wrong.`
 }

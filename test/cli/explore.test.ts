@@ -1,14 +1,17 @@
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import type { Report } from '../../lib/grade/report.ts'
 import { packageRoot } from '../../lib/track/root.ts'
-import { newFolder, words, workbench } from './workbench.ts'
+import { workbench } from './in-process.ts'
+import { newFolder, words } from './workbench.ts'
 
 const gset = (name: string) =>
   path.join(packageRoot(), 'solutions', '4-epidemic-crdts', '1-gset', `${name}.ts`)
 const explore = (name: string, ...more: string[]) =>
-  workbench(['explore', '4.1', '--file', gset(name), ...more], { cwd: newFolder() })
+  workbench(['explore', '4.1', '--file', gset(name), '--seconds', '100', ...more], { cwd: newFolder() })
 
-describe.concurrent('explore', () => {
+describe('explore', () => {
   it('says of which sizes every schedule was tried, and what a schedule is', async () => {
     const { code, stdout } = await explore('solution', '--nodes', '2', '--values', '1', '--faults', '1')
     expect(code).toBe(0)
@@ -21,6 +24,7 @@ describe.concurrent('explore', () => {
     const { code, stdout } = await explore('mistakes/tells-once')
     expect(code).toBe(1)
     expect(words(stdout)).toContain('A schedule with 2 nodes, 1 value, 1 fault breaks this program for 4.1.')
+    expect(words(stdout)).toMatch(/1\. At 1 ms c1 asks n1 .* 2\. At 200 ms n1's \S+ to n2 is lost\./)
     const [, id = ''] = /npx workbench replay (\S+)/.exec(stdout) ?? []
     expect(id).toBe('4.1-any-schedule-s211')
     const replayed = await workbench(['replay', id, '--file', gset('mistakes/tells-once')], {
@@ -29,9 +33,59 @@ describe.concurrent('explore', () => {
     expect(replayed.code).toBe(1)
   })
 
+  it('counts the same for a program that keeps its state in a global', async () => {
+    const global = changed(
+      'const elements = new Set<Element>()',
+      'const elements = (globalThis.kept ??= new Set())',
+    )
+    const finished = async (file: string) => {
+      const args = '--nodes 2 --values 1 --faults 0 --seconds 100 --json'.split(' ')
+      return JSON.parse((await workbench(['explore', '4.1', '--file', file, ...args])).stdout).finished
+    }
+    const plain = await finished(gset('solution'))
+    expect(plain).toHaveLength(1)
+    expect(await finished(global)).toEqual(plain)
+  })
+
   it('refuses a task whose schedules it does not know, and names those that it does', async () => {
     const { code, stderr } = await workbench(['explore', '2.1'], { cwd: newFolder() })
     expect(code).toBe(2)
-    expect(stderr).toMatch(/^The schedules of 2\.1 cannot be searched\. Those of .*4\.1.* can\.$/m)
+    expect(stderr).toMatch(/^Schedules can be searched in .*4\.1.*, but not in 2\.1\.$/m)
   })
 })
+
+describe('the star for a search', () => {
+  const graded = async (file: string) => {
+    const { stdout } = await workbench(['grade', '4.1', '--file', file, '--json'])
+    const { verdict, stars, checks }: Report = JSON.parse(stdout).reports[0]
+    return { verdict, stars, ...checks.find(({ id }) => id === 'schedules') }
+  }
+
+  it('says what was proved', async () => {
+    const { stars, message } = await graded(gset('solution'))
+    expect(stars).toBe(1)
+    expect(message).toMatch(/^Proved for 2 nodes, 2 values, 1 fault/)
+  })
+
+  it('is missed by a program whose mistake a third node hides, which still passes', async () => {
+    const greetsOnce = changed(
+      /node\.every\(everyMs, \(\) => \{\s+for \(const peer of node\.peers\)/,
+      `const met = new Set()
+       node.on('hello', (_, { src }) => void met.add(src))
+       for (const peer of node.peers) node.send(peer, { type: 'hello' })
+       node.every(everyMs, () => { for (const peer of met)`,
+    )
+    const star = await graded(greetsOnce)
+    expect(star).toMatchObject({ verdict: 'passed', stars: 0, status: 'failed' })
+    expect(star.chain?.join(' ')).toMatch(/"hello".* is lost/)
+    expect((await workbench(['replay', `${star.replay}`, '--file', greetsOnce])).code).toBe(1)
+  })
+})
+
+/** A file with the solution of 4.1, changed in one place. */
+function changed(from: string | RegExp, to: string): string {
+  const [file, source] = [path.join(newFolder(), 'program.ts'), readFileSync(gset('solution'), 'utf8')]
+  expect(source).toMatch(from)
+  writeFileSync(file, source.replace(from, to))
+  return file
+}

@@ -24,6 +24,7 @@ export function fakeServices(changes: Partial<Services> = {}): Services & { prog
     fileOf: () => passedReport.file,
     base: '/home/ada',
     grade: async (_task, onEvent) => gradeAtOnce(passedReport, onEvent),
+    explore: async () => ({}),
     solutionOf: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
     lastResult: () => undefined,
     lastRun: () => ringTrace(),

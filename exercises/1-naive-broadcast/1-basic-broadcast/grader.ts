@@ -13,6 +13,7 @@ import {
   onlyNeighboursTalk,
   readsAreTrue,
 } from '../../usual-checks.ts'
+import { floodSchedules as schedules } from '../../usual-schedules.ts'
 import { neverBackToSender, withinFloodBudget } from './checks/forwards.ts'
 import { acksTheAck } from './mistakes/acks-the-ack.ts'
 import { forgetsValues } from './mistakes/forgets-values.ts'
@@ -65,6 +66,14 @@ const mistakes: Mistake[] = [
   readDropsOwnWrites,
 ]
 
-const grader: Grader = { contract, exhibit: 'grid-5x5', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  exhibit: 'grid-5x5',
+  writes: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+  schedules,
+}
 
 export default grader

@@ -12,6 +12,7 @@ import {
 import { distinctValues, pick } from '../../../lib/scenario/dice.ts'
 import { complete, grid, line, ring } from '../../../lib/scenario/topologies.ts'
 import { oneNode } from '../../usual-scenarios.ts'
+import { anyScheduleOf, floodSchedules } from '../../usual-schedules.ts'
 
 export const script: Step[] = [
   ...keepsValues(1),
@@ -143,4 +144,5 @@ export const scenarios: Scenario[] = [
       )
     },
   },
+  anyScheduleOf(floodSchedules),
 ]

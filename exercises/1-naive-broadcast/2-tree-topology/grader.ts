@@ -14,6 +14,7 @@ import {
   onlyNeighboursTalk,
   readsAreTrueOnceAcknowledged,
 } from '../../usual-checks.ts'
+import { floodSchedules as schedules } from '../../usual-schedules.ts'
 import { withinTwiceRadius } from './checks/hops-to-all.ts'
 import { oncePerTreeEdge, oneTreeForAll } from './checks/spanning-tree.ts'
 import { echoesToParent } from './mistakes/echoes-to-parent.ts'
@@ -74,6 +75,14 @@ const mistakes: Mistake[] = [
   storedLate,
 ]
 
-const grader: Grader = { contract, exhibit: 'grid-5x5', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  exhibit: 'grid-5x5',
+  writes: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+  schedules,
+}
 
 export default grader

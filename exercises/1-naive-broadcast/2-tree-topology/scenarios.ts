@@ -12,6 +12,7 @@ import { randomGraph, randomTree } from '../../../lib/scenario/random-graph.ts'
 import { complete, grid } from '../../../lib/scenario/topologies.ts'
 import type { Draft, Topology } from '../../../lib/trace/plan.ts'
 import { oneNode } from '../../usual-scenarios.ts'
+import { anyScheduleOf, floodSchedules } from '../../usual-schedules.ts'
 
 export const script = keepsValues('')
 
@@ -104,4 +105,5 @@ export const scenarios: Scenario[] = [
       },
     ],
   },
+  anyScheduleOf(floodSchedules),
 ]

@@ -12,6 +12,7 @@ import {
   noValueIsPhantom,
   readsAreTrue,
 } from '../../usual-checks.ts'
+import { noScheduleBreaksIt } from '../../usual-schedules.ts'
 import { answerWithinMs, calm, healWithinMs, intoCut, settled } from './bounds.ts'
 import { boundedIntoCuts } from './checks/sends-into-cuts.ts'
 import { settlesAfterHeal } from './checks/traffic-after-heal.ts'
@@ -21,6 +22,7 @@ import { fireAndForget } from './mistakes/fire-and-forget.ts'
 import { givesUpRetrying } from './mistakes/gives-up-retrying.ts'
 import { pushOnlyToOneSide } from './mistakes/push-only-to-one-side.ts'
 import { retryStorm } from './mistakes/retry-storm.ts'
+import { schedules } from './scenarios/schedules.ts'
 import { scenarios, script } from './scenarios.ts'
 
 const everywhere = scenarios.map(({ name }) => name)
@@ -59,11 +61,20 @@ const checks: Check[] = [
     scenarios: ['long-values'],
     judge: (run) => settlesAfterHeal(run, settled),
   },
+  noScheduleBreaksIt,
 ]
 
 /** In the order in which they are tried. */
 const mistakes: Mistake[] = [blocksUntilAcked, retryStorm, pushOnlyToOneSide, givesUpRetrying, fireAndForget]
 
-const grader: Grader = { contract, exhibit: 'line-in-two', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  exhibit: 'line-in-two',
+  writes: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+  schedules,
+}
 
 export default grader

@@ -6,6 +6,8 @@ import { isolate, majoritiesRing, oneWay } from '../../../lib/scenario/partition
 import { complete, grid, line } from '../../../lib/scenario/topologies.ts'
 import type { Fault } from '../../../lib/trace/plan.ts'
 import { oneNode } from '../../usual-scenarios.ts'
+import { anyScheduleOf } from '../../usual-schedules.ts'
+import { schedules } from './scenarios/schedules.ts'
 import { bothDiverged, diverged, everyNodeWrites } from './scenarios/sometimes.ts'
 import { healingPlan, inHalves, inTwo, longTexts, numbersAndATwin, twoWay } from './scenarios/story.ts'
 
@@ -207,4 +209,5 @@ export const scenarios: Scenario[] = [
         lingerMs: 6000,
       }),
   },
+  anyScheduleOf(schedules),
 ]

@@ -11,7 +11,9 @@ import {
   replicasShowTheAcknowledged,
   talkGoesAsScripted,
 } from '../../usual-checks.ts'
+import { noScheduleBreaksIt } from '../../usual-schedules.ts'
 import { answers, contract, workload } from './bounds.ts'
+import { acksWithoutNumber } from './mistakes/acks-without-number.ts'
 import { intersection } from './mistakes/intersection.ts'
 import { listNotSet } from './mistakes/list-not-set.ts'
 import { losesFalsyElements } from './mistakes/loses-falsy-elements.ts'
@@ -56,6 +58,7 @@ const checks: Check[] = [
     scenarios: clusters,
     judge: (run) => allKnownAfterHeal(run, workload, equalWithinMs),
   },
+  noScheduleBreaksIt,
 ]
 
 /** In the order in which they are tried. */
@@ -69,6 +72,7 @@ const mistakes: Mistake[] = [
   passesOnKnown,
   mergeNotGossiped,
   neverGossips,
+  acksWithoutNumber,
   tellsOnce,
   noTimer,
 ]

@@ -17,9 +17,10 @@ import {
 import type { Links } from '../../../lib/trace/event.ts'
 import type { Draft } from '../../../lib/trace/plan.ts'
 import { bothDiverged, losesMessages } from '../../usual-scenarios.ts'
+import { anyScheduleOf, staleAck } from '../../usual-schedules.ts'
 import { contract } from './bounds.ts'
 import { added, everyHistory, handedOn, isolatedUntil, merged } from './scenarios/histories.ts'
-import { anySchedule } from './scenarios/schedules.ts'
+import { schedules } from './scenarios/schedules.ts'
 import { script } from './scenarios/talk.ts'
 
 const shared = { contract, observe }
@@ -171,5 +172,6 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan: (random) => cutPlan(random, 'ring', majoritiesRing),
   },
-  anySchedule,
+  staleAck(schedules, added),
+  anyScheduleOf(schedules),
 ]

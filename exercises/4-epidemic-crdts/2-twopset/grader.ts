@@ -10,6 +10,7 @@ import {
   replicasShowTheAcknowledged,
   talkGoesAsScripted,
 } from '../../usual-checks.ts'
+import { noScheduleBreaksIt } from '../../usual-schedules.ts'
 import { answers, contract, workload } from './bounds.ts'
 import { removedEverywhere, removesTruly, staysRemoved } from './checks/removals.ts'
 import { actsAsTwoPhaseSet } from './checks/two-phase-set.ts'
@@ -24,6 +25,7 @@ import { removesAnything } from './mistakes/removes-anything.ts'
 import { removesTwice } from './mistakes/removes-twice.ts'
 import { tombstonesNotMerged } from './mistakes/tombstones-not-merged.ts'
 import { laws } from './scenarios/histories.ts'
+import { schedules } from './scenarios/schedules.ts'
 import { script } from './scenarios/talk.ts'
 import { scenarios } from './scenarios.ts'
 
@@ -69,6 +71,7 @@ const checks: Check[] = [
     scenarios: clusters,
     judge: (run) => allKnownAfterHeal(run, workload, equalWithinMs),
   },
+  noScheduleBreaksIt,
 ]
 
 /** In the order in which they are tried. */
@@ -85,6 +88,6 @@ const mistakes: Mistake[] = [
   noTimer,
 ]
 
-const grader: Grader = { contract, exhibit: 'halves', writes: 'add', scenarios, checks, mistakes }
+const grader: Grader = { contract, exhibit: 'halves', writes: 'add', scenarios, checks, mistakes, schedules }
 
 export default grader

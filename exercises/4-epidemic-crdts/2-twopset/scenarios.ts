@@ -23,8 +23,10 @@ import {
 import type { Links } from '../../../lib/trace/event.ts'
 import type { Draft } from '../../../lib/trace/plan.ts'
 import { losesMessages } from '../../usual-scenarios.ts'
+import { anyScheduleOf, staleAck } from '../../usual-schedules.ts'
 import { contract, workload } from './bounds.ts'
 import { added, anyHistory, everyHistory, longest, merged, removed } from './scenarios/histories.ts'
+import { schedules } from './scenarios/schedules.ts'
 import { script } from './scenarios/talk.ts'
 
 const shared = { contract, observe }
@@ -234,4 +236,6 @@ export const scenarios: Scenario[] = [
       ),
     sometimes: [removedInCut],
   },
+  staleAck(schedules, added),
+  anyScheduleOf(schedules),
 ]

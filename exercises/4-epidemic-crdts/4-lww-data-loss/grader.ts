@@ -3,6 +3,8 @@ import { staysAvailable } from '../../../lib/check/requests/availability.ts'
 import type { Run } from '../../../lib/check/run.ts'
 import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
 import { versionsAnswers as answers, versionsContract as contract } from '../../../lib/scenario/versions.ts'
+import { noScheduleBreaksIt } from '../../usual-schedules.ts'
+import { answeredWithinMs, settledWithinMs } from './bounds.ts'
 import { vectorsAsDocumented } from './checks/answered-vectors.ts'
 import { losesOnlyCovered } from './checks/dropped-versions.ts'
 import { handsOutContext } from './checks/read-context.ts'
@@ -32,13 +34,12 @@ import { reusedDot } from './mistakes/reused-dot.ts'
 import { tieKeepsLocal } from './mistakes/tie-keeps-local.ts'
 import { toldOnce } from './mistakes/told-once.ts'
 import { vectorsBeforeClocks } from './mistakes/vectors-before-clocks.ts'
-import { scenarios, settledWithinMs } from './scenarios.ts'
+import { schedules } from './scenarios/schedules.ts'
+import { scenarios } from './scenarios.ts'
 
 const everywhere = scenarios.map(({ name }) => name)
 const inVvMode = everywhere.filter((name) => !name.endsWith('lww'))
 
-/** A node answers by itself. Whoever waits for others waits longer, or for ever. */
-const answeredWithinMs = 1000
 const writeAnswer = { vv_write: { type: 'vv_write_ok', fields: ['vc'] } }
 
 const checks: Check[] = [
@@ -51,7 +52,7 @@ const checks: Check[] = [
   {
     id: 'available',
     name: 'Who is cut off goes on answering',
-    scenarios: ['halves-vv', 'halves-lww', 'orders'],
+    scenarios: ['halves-vv', 'halves-lww', 'orders', schedules.scenario],
     judge: (run) => staysAvailable(run, writeAnswer, answeredWithinMs),
   },
   {
@@ -98,7 +99,7 @@ const checks: Check[] = [
   {
     id: 'healed',
     name: 'In vv mode all end up equal',
-    scenarios: ['halves-vv', 'orders'],
+    scenarios: ['halves-vv', 'orders', schedules.scenario],
     judge: (run) => settles(run, settledWithinMs),
   },
   {
@@ -120,6 +121,7 @@ const checks: Check[] = [
     scenarios: everywhere,
     judge: handsOutContext,
   },
+  noScheduleBreaksIt,
 ]
 
 /** Whether a read should have been answered with an error, and with which, is judged with what it should show. */
@@ -156,6 +158,14 @@ const mistakes: Mistake[] = [
   arrivalOrderWins,
 ]
 
-const grader: Grader = { contract, exhibit: 'race-vv', writes: 'vv_write', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  exhibit: 'race-vv',
+  writes: 'vv_write',
+  scenarios,
+  checks,
+  mistakes,
+  schedules,
+}
 
 export default grader

@@ -8,11 +8,12 @@ import { nodeIds } from '../../../lib/scenario/topologies.ts'
 import { Story, versionsPlan } from '../../../lib/scenario/versions.ts'
 import type { Draft } from '../../../lib/trace/plan.ts'
 import { bothDiverged } from '../../usual-scenarios.ts'
+import { anyScheduleOf } from '../../usual-schedules.ts'
+import { settledWithinMs } from './bounds.ts'
 import { meetings, pairs } from './scenarios/meetings.ts'
+import { schedules } from './scenarios/schedules.ts'
 import { talk } from './scenarios/talk.ts'
 
-/** So long after the last write, or the heal, every node shows what is to remain. */
-export const settledWithinMs = 5000
 /** Reads come this much later. */
 const spareMs = 100
 const settledMs = settledWithinMs + spareMs
@@ -278,4 +279,5 @@ export const scenarios: Scenario[] = [
     plan: (_, seed) => halves('lww', seed),
     sometimes: [bothDiverged],
   },
+  anyScheduleOf(schedules),
 ]

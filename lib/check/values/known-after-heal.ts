@@ -20,7 +20,7 @@ export function knownAfterHeal(run: Run, workload: SetWorkload, withinMs: number
     const write = operations.find(isAcknowledged)
     if (write?.answer === undefined) continue
     const learned = run.facts.knowledge.get(key)?.learned
-    const deadline = Math.max(healedAt, write.answer.at) + withinMs
+    const deadline = Math.max(healedAt, write.answer.at, run.trace.plan.calmAt ?? 0) + withinMs
     const live = [...run.facts.live]
     const missing = run.trace.plan.until < deadline ? [] : live.filter((node) => !learned?.has(node))
     const late = live.filter((node) => (learned?.get(node)?.at ?? 0) > deadline)
@@ -45,7 +45,7 @@ function failure(
 ): Finding {
   const cuts = cutsOf(run)
   const healedAt = lastHeal(cuts)
-  const deadline = Math.max(healedAt ?? 0, ackAt) + withinMs
+  const deadline = Math.max(healedAt ?? 0, ackAt, run.trace.plan.calmAt ?? 0) + withinMs
   const cut = standingAt(cuts, ackAt)
   const during = cut === undefined ? '' : `, while the partition "${cut.name}" stood`
   const heal = healedAt === undefined ? '' : ` The last partition healed at ${time(healedAt)}.`

@@ -78,8 +78,6 @@ export type RealmModule = {
   leave(): void
   hiddenThings(): object[]
   reportBuffers(report: (bytes: number, stack: string) => void): void
-  /** From now on errors do not say where they were made. */
-  leaveOutStacks(): void
   /** Whether a promise is of this realm. */
   owns(promise: object): boolean
   /** What a promise was rejected with, in words. */

@@ -130,11 +130,6 @@ export function leave(): void {
   ;/(?:)/.test('')
 }
 
-/** For somebody who calls a program many thousand times: to note where it is takes longer than what it does there. */
-export function leaveOutStacks(): void {
-  ErrorConstructor.stackTraceLimit = 0
-}
-
 export function owns(promise: object): boolean {
   return isPromise(promise)
 }

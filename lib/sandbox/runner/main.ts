@@ -79,12 +79,13 @@ async function runOnce(program: RealmProgram, { trial, plan, watch }: TrialOrder
 }
 
 async function runSearch({ setting, most }: Order & { kind: 'search' }): Promise<void> {
-  const search = new ScheduleSearch(code, setting, () => performance.now())
+  const search = new ScheduleSearch(code, realms, setting, () => performance.now())
   program = search.program
   rejection = undefined
   const figures = search.run(most)
   await nextTurn()
   say({ kind: 'searched', figures, ...(rejection === undefined ? {} : { rejection }) })
+  program.release({ whole: rejection === undefined && !program.hasLeftovers })
 }
 
 /** Orders are obeyed one at a time, in the order they came. */

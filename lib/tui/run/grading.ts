@@ -13,7 +13,9 @@ export type Grading = {
   readonly lastReport: Report | undefined
   /** Begins a grading; one that is going on is given up for it. */
   start(task: Task): void
-  /** Gives up the one that is going on; says whether there was one. */
+  /** Begins a search of schedules in the place of a grading. */
+  explore(task: Task): void
+  /** Gives up what is going on; says whether that was a grading. */
   stop(): boolean
   /** Makes the failing run no smaller, so that the result comes at once. */
   hurry(): void
@@ -54,7 +56,30 @@ export function createGrading(
     if (!signal.aborted) finished()
   }
 
+  async function search(task: Task, signal: AbortSignal): Promise<void> {
+    const tell = (...actions: Action[]) => {
+      if (!signal.aborted) dispatch(...actions)
+    }
+    const shown: Action = { kind: 'pane', pane: 'result' }
+    tell({ kind: 'schedules', search: { kind: 'searching' } }, shown)
+    try {
+      const { explored, graded } = await services.explore(
+        task,
+        (soFar) => tell({ kind: 'schedules', search: { kind: 'searching', soFar } }),
+        signal,
+      )
+      if (graded !== undefined) tell({ kind: 'result', result: graded, at: clock.now() }, shown)
+      tell({ kind: 'schedules', search: explored && { kind: 'searched', explored } })
+    } catch (error) {
+      tell({ kind: 'schedules', search: undefined }, { kind: 'notice', text: errorSentence(error) })
+    }
+  }
+
   function stop(): boolean {
+    if (state().run?.search?.kind === 'searching') {
+      current?.controller.abort()
+      dispatch({ kind: 'schedules', search: undefined })
+    }
     if (current === undefined || state().run?.outcome.kind !== 'running') return false
     current.controller.abort()
     dispatch({ kind: 'ended', outcome: { kind: 'stopped' } })
@@ -73,6 +98,11 @@ export function createGrading(
       const again = shown?.why && shown.network.trace.plan
       dispatch({ kind: 'grade', at: clock.now() })
       current = { controller, enough, settled: run(task, controller.signal, enough.signal, again) }
+    },
+    explore(task) {
+      current?.controller.abort()
+      const controller = new AbortController()
+      current = { controller, enough: new AbortController(), settled: search(task, controller.signal) }
     },
     stop,
     hurry: () => current?.enough.abort(),

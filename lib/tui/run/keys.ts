@@ -26,6 +26,18 @@ const goingOn: Binding[] = [
       isPassed(state) === true || 'Our solution is shown once you have passed; h gives a hint until then.',
   },
   {
+    keys: ['X'],
+    label: 'explore',
+    help: 'Try every schedule of a small cluster, for ten seconds',
+    intent: { kind: 'explore' },
+    enabled: (state) =>
+      state.run?.outcome.kind === 'graded' && state.run.outcome.report.explorable
+        ? true
+        : isPassed(state) === true
+          ? "This task's schedules can't be searched."
+          : 'Schedules are searched once you have passed.',
+  },
+  {
     keys: ['x'],
     label: 'mistake',
     help: 'Read all about the mistake that was recognised',
@@ -144,7 +156,7 @@ const backToTask: Binding = { ...back, help: 'Go back to the task; while it is b
 /** In the order in which they get a place in the footer: first what leads on, then what moves the picture. */
 export const runKeys: Keymap = {
   bindings: [
-    ...goingOn.slice(0, 2),
+    ...goingOn.slice(0, 3),
     ...stepping,
     panes,
     ...choosing.slice(0, 1),
@@ -152,7 +164,7 @@ export const runKeys: Keymap = {
     ...choosing.slice(1),
     { ...reRun, label: 'again' },
     hint,
-    ...goingOn.slice(2),
+    ...goingOn.slice(3),
     messages,
     whole,
     backToTask,
@@ -179,12 +191,12 @@ export const runKeys: Keymap = {
 /** The same while there is something to scroll: the messages alone, or the whole result. */
 export const readingKeys: Keymap = {
   bindings: [
-    ...goingOn.slice(0, 2),
+    ...goingOn.slice(0, 3),
     panes,
     { ...reRun, label: 'again' },
     hint,
     edit,
-    ...goingOn.slice(2),
+    ...goingOn.slice(3),
     ...stepping,
     messages,
     whole,

@@ -18,6 +18,7 @@ import {
   type Pane,
   type PastRun,
   type RunState,
+  type Search,
   type Solution,
 } from './state.ts'
 
@@ -30,6 +31,7 @@ export type RunAction =
   | { kind: 'ended'; outcome: Exclude<Outcome, { kind: 'running' }> }
   | { kind: 'tick'; now: number }
   | { kind: 'pane'; pane: Pane }
+  | { kind: 'schedules'; search: Search | undefined }
   | { kind: 'show-solution'; solution: Solution }
   | { kind: 'messages' | 'whole' }
   | { kind: 'failure' | 'past-run'; by: 1 | -1 }
@@ -59,6 +61,8 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
       }
     case 'pane':
       return { ...run, pane: action.pane, scroll: 0, solution: undefined }
+    case 'schedules':
+      return { ...run, search: action.search }
     case 'show-solution':
       return { ...run, pane: 'result', scroll: 0, solution: action.solution }
     case 'messages':

@@ -1,4 +1,5 @@
 import type { CheckResult, Report } from '../../grade/report.ts'
+import { explorationText, provedLines, searchingText } from '../../view/exploration-text.ts'
 import type { Pen } from '../../view/pen.ts'
 import { checkText, failedChecks } from '../../view/report/check-text.ts'
 import { reportDetails, verdictLines } from '../../view/report/report-text.ts'
@@ -18,10 +19,29 @@ export function resultDocument(
 ): { lines: string[]; hintsAt: number[] } {
   if (run === undefined) return { lines: [], hintsAt: [] }
   if (run.solution !== undefined) return { lines: solutionLines(run.solution, width, tools), hintsAt: [] }
-  const lines = resultLines(run, width, tools)
+  const lines = [...searchLines(run, width, tools), ...resultLines(run, width, tools)]
   return run.outcome.kind === 'running' || task === undefined
     ? { lines, hintsAt: [] }
     : withHints(lines, task, width, tools)
+}
+
+function searchLines({ search, task }: RunState, width: number, { paint, symbols, spoken }: Tools): string[] {
+  const pen = { width, paint, symbols }
+  switch (search?.kind) {
+    case undefined:
+      return []
+    case 'searching': {
+      const { soFar } = search
+      // Progress that is read out would be read out again and again.
+      const progress =
+        soFar === undefined || spoken
+          ? []
+          : [...wrap(searchingText(soFar), width), ...provedLines(soFar.finished, pen)]
+      return [...wrap(paint('title', 'Trying every schedule'), width), ...progress, '']
+    }
+    case 'searched':
+      return [...explorationText(task, search.explored, pen), '']
+  }
 }
 
 /** Two programs side by side, or where they have no room for that, the model solution alone. */

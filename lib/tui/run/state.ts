@@ -1,3 +1,4 @@
+import type { Exploration, Searching } from '../../grade/explore-sizes.ts'
 import type { CheckResult, Report } from '../../grade/report.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { failedChecks } from '../../view/report/check-text.ts'
@@ -27,7 +28,11 @@ export type RunState = {
   scroll: number
   /** The model solution beside the learner's program, while they are looked at: in place of the result. */
   solution: Solution | undefined
+  /** The search of schedules that followed the grading, shown above the result. */
+  search?: Search | undefined
 }
+
+export type Search = { kind: 'searching'; soFar?: Searching } | { kind: 'searched'; explored: Exploration }
 
 export type Solution = { own: string; model: string }
 

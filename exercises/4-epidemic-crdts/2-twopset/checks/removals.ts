@@ -141,7 +141,7 @@ export function removedEverywhere(run: Run, workload: SetWorkload, withinMs: num
     const removal = removals.find(isAcknowledged)
     if (removal?.answer === undefined) continue
     isAnyRemoved = true
-    const deadline = Math.max(healedAt, removal.answer.at) + withinMs
+    const deadline = Math.max(healedAt, removal.answer.at, trace.plan.calmAt ?? 0) + withinMs
     if (trace.plan.until < deadline) continue
     const showing = [...facts.live].filter((node) =>
       knowing.spans(node, key).some(({ to }) => to === undefined || to.at > deadline),

@@ -30,7 +30,7 @@ const slowest: Main = (node: Node) => {
 }
 
 const seeds = [1, 2]
-const clusters = grader.scenarios.filter(({ name }) => name !== 'one-node')
+const clusters = grader.scenarios.filter(({ name, seeds }) => name !== 'one-node' && seeds > 0)
 
 testScenarios(
   grader,
