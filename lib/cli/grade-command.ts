@@ -26,7 +26,7 @@ export async function gradeCommand(call: Call, words: string[]): Promise<number>
   const results = resultsFor(call)
   const processes = openProcesses(command, context)
   const job = {
-    ...{ task, grader: await loadGrader(packageRoot(), task), seed, now: context.now },
+    ...{ task, grader: await loadGrader(packageRoot(), task), seed, now: context.now, date: Date.now },
     ...programOf(command),
     onEvent: showProgress(context, { silent: results !== undefined }),
   }

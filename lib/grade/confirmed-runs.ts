@@ -3,7 +3,7 @@ import { gatherFacts } from '../trace/facts.ts'
 import type { Plan } from '../trace/plan.ts'
 import type { TimedTrace, Trace } from '../trace/trace.ts'
 import type { Grader } from './grader.ts'
-import { isRequiredFailure, judge } from './judge.ts'
+import { diagnose, isRequiredFailure, type Judgement, judge } from './judge.ts'
 
 /** Runs plans side by side, in real time. */
 export type RunReal = (plans: Plan[]) => Promise<TimedTrace[]>
@@ -17,7 +17,7 @@ const mostNodes = 12
 /**
  * A trace for each plan, in order, up to the first that proves the program wrong. A right program can fail a run in real
  * time by bad luck, so a run that fails is repeated by itself. It counts once the same check has failed twice, and at
- * least once with the machine keeping up. Throws a UserError if it neither counts nor holds.
+ * least once where delays don't explain it. Throws a UserError if it neither counts nor holds.
  */
 export async function* confirmedRuns(grader: Grader, plans: Plan[], run: RunReal): AsyncGenerator<Trace> {
   for (const group of together(plans)) {
@@ -30,19 +30,20 @@ export async function* confirmedRuns(grader: Grader, plans: Plan[], run: RunReal
   }
 }
 
+/** A run that failed these checks. */
+type Try = TimedTrace & { judgement: Judgement; failed: string[] }
+
 async function confirmed(grader: Grader, first: TimedTrace, again: () => Promise<TimedTrace>) {
-  const tries: (TimedTrace & { failed: string[] })[] = []
+  const tries: Try[] = []
   for (let timed = first; ; timed = await again()) {
     const { trace } = timed
     // A crash, a line that is no message and a storm are the program's own doing.
     if (trace.end.kind !== 'finished') return { trace, isWrong: true }
-    const { findings } = judge(grader, { trace, facts: gatherFacts(trace) })
-    const failures = findings.filter(isRequiredFailure)
-    const failed = failures.map(({ check }) => check.name)
-    if (failed.length === 0) return { trace, isWrong: false }
-    tries.push({ ...timed, failed })
-    const isRepeated = (name: string) => tries.filter((one) => one.failed.includes(name)).length > 1
-    const proof = tries.findLast((one) => one.lateMs.max <= busyMs && one.failed.some(isRepeated))
+    const judgement = judge(grader, { trace, facts: gatherFacts(trace) })
+    const failures = judgement.findings.filter(isRequiredFailure)
+    if (failures.length === 0) return { trace, isWrong: false }
+    tries.push({ ...timed, judgement, failed: failures.map(({ check }) => check.id) })
+    const proof = proofAmong(tries, grader)
     if (proof !== undefined) return { trace: proof.trace, isWrong: true }
     if (tries.length === mostTries) {
       const lateMs = Math.round(Math.max(...tries.map((one) => one.lateMs.max)))
@@ -50,6 +51,20 @@ async function confirmed(grader: Grader, first: TimedTrace, again: () => Promise
       throw new UserError('too-busy', tooBusy(trace.plan.scenario, seen, lateMs), 3)
     }
   }
+}
+
+function proofAmong(tries: Try[], grader: Grader): Try | undefined {
+  return tries.findLast(({ trace, lateMs, judgement, failed }) => {
+    const times = Math.max(...failed.map((id) => tries.filter((one) => one.failed.includes(id)).length))
+    if (times < 2) return false
+    if (lateMs.max <= busyMs) return true
+    const isPrompt = judgement.run.facts.operations.every(
+      ({ invokedAt, answer }) => answer !== undefined && answer.at - invokedAt <= 2 * busyMs,
+    )
+    // With every answer on time, delays explain neither a lone node's failure nor a known mistake in a run that always fails.
+    const isKnown = () => times === mostTries && diagnose(grader, [judgement]).length > 0
+    return isPrompt && (trace.plan.nodes.length === 1 || isKnown())
+  })
 }
 
 /** The plans in order, in groups that run at a time. */

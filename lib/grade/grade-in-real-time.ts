@@ -1,4 +1,5 @@
 import type { Runner } from '../sandbox/sandbox.ts'
+import type { Plan } from '../trace/plan.ts'
 import { confirmedRuns, type RunReal } from './confirmed-runs.ts'
 import { inRealTime } from './ending.ts'
 import { type Graded, type GradeJob, gradeRuns } from './grade.ts'
@@ -6,15 +7,24 @@ import { realTimeGrader, realTimeRuns } from './real-time-runs.ts'
 
 /** Grades a program that runs by itself, in real time. Throws a UserError where the machine allows no verdict. */
 export async function gradeInRealTime(
-  job: Omit<GradeJob, 'sandbox'>,
+  job: Omit<GradeJob, 'sandbox'> & { date(): number },
   run: RunReal,
   runs = realTimeRuns(job.grader, job.seed),
 ): Promise<Graded> {
   const grader = realTimeGrader(job.grader)
+  const dated = (plan: Plan): Plan => {
+    const date = job.date()
+    const operations = plan.operations.map((one) => ({
+      ...one,
+      body: grader.redated?.(one.body, date) ?? one.body,
+    }))
+    return { ...plan, operations }
+  }
   let made = 0
   const sandbox: Runner = {
     async run(_bundle, plans, onTrace) {
-      for await (const trace of confirmedRuns(grader, plans, run)) onTrace(trace, made++)
+      for await (const trace of confirmedRuns(grader, plans, (some) => run(some.map(dated))))
+        onTrace(trace, made++)
     },
   }
   const graded = await gradeRuns({ ...job, grader, sandbox }, runs, { shrinks: false })

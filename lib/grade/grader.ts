@@ -27,6 +27,8 @@ export type Grader = {
   scaling?: Scaling
   /** The check that the stub fails; missing where it answers an error that says what is not written yet. */
   stubFails?: string
+  /** Where requests hold dates: the request for a run in real time at `dateMs` since the Unix epoch. */
+  redated?(request: Body, dateMs: number): Body
 }
 
 /** What the task promises of its network, and what clients ask, where every schedule of a small cluster is searched. */

@@ -29,7 +29,7 @@ export type LineProgram = {
 
 /**
  * A node whose program gets messages as lines and gives them as lines (Maelstrom, doc/protocol.md). Until it has
- * answered `init` it gets nothing else.
+ * answered `init` it gets nothing else, except answers from services: it may need them for that.
  */
 export class LineNode {
   readonly #port: LinePort
@@ -67,7 +67,7 @@ export class LineNode {
     this.#news.came(body)
     // A wrong program may list a value again that a client repeats, or drop what it has shown.
     if (isClient(src)) this.#news.doubt()
-    if (this.#isReady) {
+    if (this.#isReady || isService(src)) {
       const given = body.type === untyped ? body.body : body
       this.#program.put(stringify({ src, dest, body: given }), body.type)
     } else if (this.#held.push(message) === 1) this.#program.after(patienceMs, () => this.#expectReady())

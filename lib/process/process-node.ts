@@ -1,6 +1,6 @@
 import { LineNode } from '../node/line-node.ts'
 import { copyBody } from '../protocol/json-copy.ts'
-import { type Body, isClient, type Message } from '../protocol/message.ts'
+import { type Body, isClient, isService, type Message } from '../protocol/message.ts'
 import { outsideProtocol } from '../protocol/read-line.ts'
 import type { Host, Instance } from '../sim/program.ts'
 import { defaultCaps } from '../trace/plan.ts'
@@ -181,6 +181,8 @@ export class ProcessNode implements Instance {
     if (host === undefined) {
       // It was sent before `init_ok`, and leaves when the run begins.
       this.#work.push(() => this.#send(dest, given, msgId, inReplyTo))
+      // A service can answer only in the run.
+      if (isService(dest)) this.#tellReady(undefined)
       return
     }
     if (isClient(dest)) this.#lookAgain()

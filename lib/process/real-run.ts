@@ -16,6 +16,8 @@ import { retold } from './retold.ts'
 const lingerMs = 200
 /** Short, so that a machine that stalls is noticed even while nothing is due. */
 const longestNapMs = 25
+/** For the last requests, which may have had to wait. */
+const overtimeMs = 1000
 const sampleMs = 150
 
 export type RealTime = {
@@ -54,7 +56,9 @@ export class RealRun {
   readonly #current = new Map<string, ProcessNode>()
   readonly #lastDelivery = new Map<string, number>()
   /** Messages that are due, by node, in order. */
-  readonly #inboxes = new Map<string, { since: number; deliver: () => void }[]>()
+  readonly #inboxes = new Map<string, { since: number; planned: number; deliver: () => void }[]>()
+  /** When each client's requests are meant to come. One that has fallen behind doesn't lose its place in an inbox. */
+  readonly #plannedAt = new Map<string, number[]>()
   readonly #lateness: number[] = []
   #end: RunEnd | undefined
   #answered = 0
@@ -68,6 +72,10 @@ export class RealRun {
     this.#command = command
     this.#time = time
     this.#options = options
+    for (const { client, at } of options.isGraded ? plan.operations : []) {
+      const times = this.#plannedAt.get(client) ?? []
+      this.#plannedAt.set(client, [...times, Math.max(at, times.at(-1) ?? 0)])
+    }
     this.#simulation = new Simulation(
       plan,
       { create: (host) => this.#create(host) },
@@ -113,9 +121,11 @@ export class RealRun {
         const now = this.#elapsed()
         const next = this.#catchUp()
         if (now >= due) this.#lateness.push(this.#elapsed() - due)
-        if (nodes.length === 1 && this.#answered >= operations.length) until = Math.min(until, now + lingerMs)
-        if (now >= until) this.#end ??= { kind: 'finished', at: Math.ceil(this.#elapsed()) }
-        due = Math.min(next, until, now + longestNapMs)
+        const isAnswered = this.#answered >= operations.length
+        if (nodes.length === 1 && isAnswered) until = Math.min(until, now + lingerMs)
+        const last = isAnswered || !this.#options.isGraded ? until : until + overtimeMs
+        if (now >= last) this.#end ??= { kind: 'finished', at: Math.ceil(this.#elapsed()) }
+        due = Math.min(next, last, now + longestNapMs)
         this.#options.onProgress?.(now)
         if (this.#end !== undefined) resolve()
         else timer = setTimeout(this.#tick, Math.ceil(due - now))
@@ -163,7 +173,12 @@ export class RealRun {
     const next = this.#simulation.advance(toMicros(since), (message, deliver) => {
       if (!this.#current.has(message.dest)) return deliver()
       const inbox = this.#inboxes.get(message.dest) ?? []
-      inbox.push({ since, deliver })
+      const planned = this.#plannedAt.get(message.src)?.[(message.body.msg_id ?? 0) - 1] ?? since
+      inbox.splice(inbox.findLastIndex((other) => other.planned <= planned) + 1, 0, {
+        since,
+        planned,
+        deliver,
+      })
       this.#inboxes.set(message.dest, inbox)
     })
     return toMs(next ?? Number.POSITIVE_INFINITY)

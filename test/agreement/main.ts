@@ -30,9 +30,9 @@ for (const task of allTasks(loadTrack(root))) {
 }
 sandbox.close()
 
-/** Real time can show a mistake if the simulation does with the same checks, runs and clocks. Only that run is made. */
+/** Real time can show a mistake if the simulation does with the same checks, runs and clocks. That run comes first. */
 async function compare(task: Task, file: string): Promise<string[]> {
-  const job = { task, grader: await loadGrader(root, task), file, seed: 1, now: realTime.now }
+  const job = { task, grader: await loadGrader(root, task), file, seed: 1, ...realTime }
   const runs = realTimeRuns(job.grader, job.seed)
   const simulated = await gradeRuns({ ...job, grader: realTimeGrader(job.grader), sandbox }, runs, {
     shrinks: false,
@@ -49,11 +49,11 @@ async function compare(task: Task, file: string): Promise<string[]> {
     return processes.run(plans, { isGraded: true })
   }
   try {
-    const { report } = await gradeInRealTime(job, run, showing)
+    let { report } = await gradeInRealTime(job, run, showing)
+    if (!passes && report.verdict === 'passed') report = (await gradeInRealTime(job, run)).report
     const agrees = passes === (report.verdict === 'passed')
     if (!agrees) process.exitCode = 1
-    const runsText = `${made} runs of ${showing.length} scenarios`
-    return [agrees ? 'agree' : 'DIFFER', summary(simulated.report), summary(report), runsText]
+    return [agrees ? 'agree' : 'DIFFER', summary(simulated.report), summary(report), `${made} runs`]
   } catch (error) {
     if (!(error instanceof UserError)) throw error
     process.exitCode = 1

@@ -33,9 +33,14 @@ it('a failure in real time counts only if it comes again', async () => {
   expect(await counted(bad, bad)).toEqual([bad.trace])
 })
 
-it('a failure on a busy machine is never the one that counts', async () => {
+it('a failure that a busy machine may explain is not the one that counts', async () => {
   expect(await counted(busy, busy, busy, good)).toEqual([good.trace])
   expect(await counted(bad, busy)).toEqual([bad.trace])
+})
+
+it('a node alone that was late with no answer is judged on a busy machine too', async () => {
+  const alone = { ...busy, trace: { ...busy.trace, plan: { ...plan, nodes: ['n1'] } } }
+  expect(await counted(alone, alone)).toEqual([alone.trace])
 })
 
 it('there is no verdict if the machine stays busy', async () => {

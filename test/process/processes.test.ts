@@ -114,6 +114,15 @@ describe('a program that runs as a process', () => {
     expect(causes).toMatchObject([{ src: 'c1' }, { src: 'c2' }, { src: 'c3' }])
   })
 
+  it('may ask a service before it answers init', async () => {
+    const asksFirst = `let init
+      answer = (m) => m.body.type === 'init'
+        ? (init = m, id = m.dest, send('seq-kv', { type: 'write', key: 1, value: 0 }))
+        : usual(m.src === 'seq-kv' ? init : m)`
+    const trace = await ran(asksFirst, { services: true }, { isGraded: false })
+    expect(gatherFacts(trace).operations.at(-1)?.answer?.body.messages).toEqual([7])
+  })
+
   it('has the real date in its trace', async () => {
     const before = Date.now()
     const date = clockIn(await ran(''))('n1', { id: 0, at: 0 })

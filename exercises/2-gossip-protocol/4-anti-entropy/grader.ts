@@ -61,6 +61,7 @@ const checks: Check[] = [
   },
   {
     id: 'both-ways',
+    byExactTime: true,
     name: 'Both sides learn in an exchange',
     scenarios: ['halves', 'many'],
     judge: learnsBothWays,

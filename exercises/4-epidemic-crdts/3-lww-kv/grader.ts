@@ -23,6 +23,7 @@ import { tieKeepsLocal } from './mistakes/tie-keeps-local.ts'
 import { tieTakesRemote } from './mistakes/tie-takes-remote.ts'
 import { updatedCountsAll } from './mistakes/updated-counts-all.ts'
 import { wallClockOnly } from './mistakes/wall-clock-only.ts'
+import { redated } from './scenarios/redated.ts'
 import { scenarios } from './scenarios.ts'
 
 const everywhere = scenarios.map(({ name }) => name)
@@ -125,6 +126,6 @@ const mistakes: Mistake[] = [
   sentOnce,
 ]
 
-const grader: Grader = { contract, exhibit: 'halves', writes: 'write', scenarios, checks, mistakes }
+const grader: Grader = { contract, exhibit: 'halves', writes: 'write', scenarios, checks, mistakes, redated }
 
 export default grader
