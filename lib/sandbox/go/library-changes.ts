@@ -5,22 +5,65 @@ import path from 'node:path'
 /** What is put behind a line of a file of Go's library, below `src` of the toolchain. */
 type Change = { file: string; behind: string; put: string }
 
-/**
- * On js/wasm a program reaches standard output through a dozen calls into JavaScript, which takes longer than all else that a
- * node does; the runtime itself has a way that takes one. And nobody could tell where a program called os.Exit.
- */
-const changes: Change[] = [
-  {
-    file: 'syscall/fs_js.go',
-    behind: 'func Write(fd int, b []byte) (int, error) {\n',
-    put: '\tif fd == 1 || fd == 2 {\n\t\treturn writeAtOnce(fd, b)\n\t}\n',
-  },
-  {
-    file: 'os/proc.go',
-    behind: 'func Exit(code int) {\n',
-    put: '\twhere := make([]byte, 4096)\n\tsyscall.Write(2, where[:runtime.Stack(where, false)])\n',
-  },
+/** The changes of a group are made together or not at all. */
+const groups: Change[][] = [
+  // On js/wasm each write and read takes a dozen calls into JavaScript. These take one or two.
+  [
+    {
+      file: 'syscall/fs_js.go',
+      behind: 'func Write(fd int, b []byte) (int, error) {\n',
+      put: '\tif fd == 1 || fd == 2 {\n\t\treturn writeAtOnce(fd, b)\n\t}\n',
+    },
+  ],
+  [
+    {
+      file: 'syscall/fs_js.go',
+      behind: 'func Read(fd int, b []byte) (int, error) {\n',
+      put: '\tif fd == 0 && len(b) > 0 {\n\t\treturn js.ReadInput(b), nil\n\t}\n',
+    },
+    {
+      file: 'syscall/js/func.go',
+      behind: 'func handleEvent() bool {\n',
+      put: '\tif inputCame() != 0 {\n\t\tinput <- true\n\t\treturn true\n\t}\n',
+    },
+  ],
+  // Nodes start a goroutine for each message, and growing its stack took a tenth of a run.
+  [{ file: 'runtime/stack.go', behind: '\tstackMin = 2048', put: ' * 4' }],
+  // Otherwise nobody could tell where a program called os.Exit.
+  [
+    {
+      file: 'os/proc.go',
+      behind: 'func Exit(code int) {\n',
+      put: '\twhere := make([]byte, 4096)\n\tsyscall.Write(2, where[:runtime.Stack(where, false)])\n',
+    },
+  ],
 ]
+
+/** GoMachine is the other side of these imports. */
+const readInput = `//go:build js && wasm
+
+package js
+
+import "unsafe"
+
+//go:wasmimport workbench takeInput
+//go:noescape
+func takeInput(p unsafe.Pointer, n int32) int32
+
+//go:wasmimport workbench inputCame
+func inputCame() int32
+
+var input = make(chan bool, 1)
+
+func ReadInput(b []byte) int {
+	for {
+		if n := takeInput(unsafe.Pointer(&b[0]), int32(len(b))); n > 0 {
+			return int(n)
+		}
+		<-input
+	}
+}
+`
 
 const writeAtOnce = `//go:build js && wasm
 
@@ -43,20 +86,25 @@ func writeAtOnce(fd int, b []byte) (int, error) {
  * The toolchain itself stays as it is. One whose library is another is left to its own ways.
  */
 export async function libraryChanges(goRoot: string, folder: string): Promise<string> {
+  const texts = new Map([
+    ['syscall/write_at_once_js.go', writeAtOnce],
+    ['syscall/js/read_input.go', readInput],
+  ])
+  const textOf = async (file: string) =>
+    texts.get(file) ?? (await readFile(path.join(goRoot, 'src', file), 'utf8').catch(() => ''))
+  for (const group of groups) {
+    const changes = await Promise.all(group.map(async (one) => ({ ...one, text: await textOf(one.file) })))
+    if (changes.every(({ text, behind }) => text.includes(behind)))
+      for (const { file, text, behind, put } of changes) texts.set(file, text.replace(behind, behind + put))
+  }
+  const stored = async (text: string, ending: string) => {
+    const file = path.join(folder, createHash('sha256').update(text).digest('hex').slice(0, 16) + ending)
+    await writeOnce(file, text)
+    return file
+  }
   const replaced: { [file: string]: string } = {}
-  const put = async (file: string, text: string) => {
-    const copy = path.join(folder, `${createHash('sha256').update(text).digest('hex').slice(0, 16)}.go`)
-    await writeOnce(copy, text)
-    replaced[path.join(goRoot, 'src', file)] = copy
-  }
-  for (const { file, behind, put: added } of changes) {
-    const text = await readFile(path.join(goRoot, 'src', file), 'utf8').catch(() => '')
-    if (text.includes(behind)) await put(file, text.replace(behind, behind + added))
-  }
-  await put('syscall/write_at_once_js.go', writeAtOnce)
-  const list = path.join(folder, 'overlay.json')
-  await writeOnce(list, JSON.stringify({ Replace: replaced }))
-  return list
+  for (const [file, text] of texts) replaced[path.join(goRoot, 'src', file)] = await stored(text, '.go')
+  return stored(JSON.stringify({ Replace: replaced }), '.json')
 }
 
 /** Another build may be reading it. */

@@ -35,17 +35,21 @@ export class GoMachine {
   readonly #memory: Uint8Array
   #employer: Employer | undefined
   #unread: Uint8Array = new Uint8Array()
-  #reading: { buffer: Uint8Array; done: Done } | undefined
+  /** Wakes the program, while it waits for input. */
+  #reading: (() => void) | undefined
+  #inputCame = false
 
   constructor(program: Program, { WebAssembly, module }: Wasm) {
     const surroundings = this.#surroundings(WebAssembly)
     this.#go = new (program({ ...surroundings, ...clock, globalThis: surroundings }) as new () => Go)()
     this.#go.exit = (code) => this.#employer?.exited(code)
-    this.#instance = new WebAssembly.Instance(module, this.#go.importObject) as Instance
+    const imports = { ...this.#go.importObject, workbench: this.#inputImports() }
+    this.#instance = new WebAssembly.Instance(module, imports) as Instance
     const bytes = new Uint8Array(this.#instance.exports.mem.buffer)
-    let used = bytes.length
-    while (used > 0 && bytes[used - 1] === 0) used--
-    this.#memory = bytes.slice(0, used)
+    const words = new Int32Array(bytes.buffer)
+    let used = words.length
+    while (used > 0 && words[used - 1] === 0) used--
+    this.#memory = bytes.slice(0, 4 * used)
   }
 
   /** Whether it waits for input. */
@@ -55,8 +59,7 @@ export class GoMachine {
 
   begin(employer: Employer): void {
     const bytes = new Uint8Array(this.#instance.exports.mem.buffer)
-    bytes.set(this.#memory)
-    bytes.fill(0, this.#memory.length)
+    if (this.#employer !== undefined) bytes.fill(0, this.#memory.length).set(this.#memory)
     this.#unread = new Uint8Array()
     this.#reading = undefined
     this.#go._pendingEvent = null
@@ -75,12 +78,38 @@ export class GoMachine {
 
   #read(): void {
     if (this.#reading === undefined || this.#unread.length === 0) return
-    const { buffer, done } = this.#reading
+    const wake = this.#reading
     this.#reading = undefined
+    wake()
+  }
+
+  /** For the quick way to read that go/library-changes.ts puts in. Without it Go calls `fs.read`. */
+  #inputImports(): object {
+    const wake = () => {
+      if (this.#go.exited) return
+      this.#inputCame = true
+      this.#go._resume()
+    }
+    return {
+      takeInput: (at: number, length: number) => {
+        if (this.#unread.length > 0)
+          return this.#take(new Uint8Array(this.#instance.exports.mem.buffer, at >>> 0, length))
+        this.#reading = wake
+        return 0
+      },
+      inputCame: () => {
+        const came = this.#inputCame
+        this.#inputCame = false
+        return came ? 1 : 0
+      },
+    }
+  }
+
+  #take(buffer: Uint8Array): number {
     const part = this.#unread.subarray(0, buffer.length)
     this.#unread = this.#unread.subarray(part.length)
     buffer.set(part)
-    done(null, part.length)
+    return part.length
   }
 
   /** Lets it go on. When all goroutines wait for one another nothing will ever wake it: then it is asked where they are. */
@@ -117,7 +146,7 @@ export class GoMachine {
       ) => {
         if (file !== 0) done(null, 0)
         else {
-          this.#reading = { buffer, done }
+          this.#reading = () => done(null, this.#take(buffer))
           // Not at once: it is in the middle of asking.
           if (this.#unread.length > 0) queueMicrotask(() => this.#step(() => this.#read()))
         }

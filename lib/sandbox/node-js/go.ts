@@ -18,7 +18,9 @@ export function runGo(
   { wasm, mostLogLines }: { wasm: Wasm; mostLogLines: number },
 ): Speaker {
   let during = 'starting'
-  let words = ''
+  // Kept as bytes: nodes log every message, and this is read only if one ends.
+  const words = new Uint8Array(2 * longestWords)
+  let size = 0
   let logged = 0
   const output = new Output(1, (line) => node.take(line))
   const errors = new Output(2, (line) => logged++ < mostLogLines && port.log(line))
@@ -33,18 +35,22 @@ export function runGo(
   })
   machine.begin({
     wrote(file, bytes) {
-      const text = decoder.decode(bytes)
       if (file === 1) {
-        output.write(text)
+        output.write(decoder.decode(bytes))
         return
       }
-      if (logged < mostLogLines) errors.write(text)
-      words += text
-      if (words.length > 2 * longestWords) words = words.slice(-longestWords)
+      if (logged < mostLogLines) errors.write(decoder.decode(bytes))
+      const last = bytes.subarray(-longestWords)
+      if (size + last.length > words.length) {
+        words.copyWithin(0, size - longestWords, size)
+        size = longestWords
+      }
+      words.set(last, size)
+      size += last.length
     },
     setTimer: (ms, task) => runtime.setTimer(ms, task, false, 'a timer'),
     exited(code) {
-      const { problem, stack } = endOf(code, words)
+      const { problem, stack } = endOf(code, decoder.decode(words.subarray(0, size)))
       port.fail({ message: `${port.id} ${problem}`, stack }, outsideProtocol)
     },
     failed: (error) => port.fail(error, during),

@@ -94,7 +94,9 @@ function listen(): void {
   let queue = Promise.resolve()
   process.stdin.setEncoding('utf8')
   process.stdin.on('data', (chunk: string) => {
-    const lines = (text + chunk).split('\n')
+    // A Go program is a line of megabytes: only the new piece is searched.
+    const lines = chunk.split('\n')
+    lines[0] = text + lines[0]
     text = lines.pop() ?? ''
     for (const line of lines) queue = queue.then(() => obey(JSON.parse(line) as Order)).catch(giveUp)
   })
