@@ -1,5 +1,5 @@
-// A broadcast node that costs what those on Maelstrom's Go library cost: a goroutine and a log line for each message,
-// and an answer to each. n0 is the hub of a star.
+// A broadcast node in the style of Maelstrom's Go library: a goroutine, a log line and an answer for each message.
+// n0 is the hub of a star. The library itself costs more, since it encodes each reply three times.
 package main
 
 import (
