@@ -120,6 +120,7 @@ export async function gradeRuns(
     metrics: collector.metrics,
     ...(collector.measured && { measured: collector.measured }),
   }
+  if (report.verdict === 'passed' && grader.takeaways !== undefined) report.takeaways = grader.takeaways
   if (report.verdict === 'passed')
     report.stars = checks.filter((c) => !c.required && c.status === 'passed').length
   if (report.verdict === 'passed' && collector.unmet !== undefined) throw new HarnessFailure(collector.unmet)

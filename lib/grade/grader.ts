@@ -23,6 +23,8 @@ export type Grader = {
   schedules?: Schedules
   /** Scenarios in which one's own store is measured beside the task's solution. */
   benchmark?: StoreBenchmark
+  /** Paragraphs shown after a pass, for a lesson that one can pass without noticing. */
+  takeaways?: string[]
   /** What `scale` measures. */
   scaling?: Scaling
   /** The check that the stub fails; missing where it answers an error that says what is not written yet. */

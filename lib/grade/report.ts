@@ -30,6 +30,8 @@ export type Report = {
   metrics: { [name: string]: number }
   /** The run that the metrics are of; absent when none came to its end. */
   measured?: { scenario: string; seed: number }
+  /** The grader's, after a pass. */
+  takeaways?: string[]
 }
 
 export type Verdict =

@@ -30,7 +30,7 @@ const groupChecks: Check[] = [
     judge: suspectsNobody,
   },
   { id: 'dropped', name: 'A crashed node is dropped', scenarios: crashes, judge: dropsTheCrashed },
-  { id: 'together', name: 'All drop it within 10 s', scenarios: crashes, judge: dropsTogether },
+  { id: 'together', name: 'Once one drops it, all do', scenarios: crashes, judge: dropsTogether },
   {
     id: 'back',
     name: 'A node that returns is listed',
@@ -53,7 +53,7 @@ const groupChecks: Check[] = [
   },
   {
     id: 'small',
-    name: 'Messages stay small',
+    name: 'A message names at most 8 nodes',
     gold: true,
     scenarios: ['calm', ...crashes],
     judge: messagesAreSmall,
@@ -90,6 +90,11 @@ const mistakes = [
   }),
 )
 
-const grader: Grader = { contract, exhibit: 'stall', scenarios, checks, mistakes, scaling }
+const takeaways = [
+  "Why detection time doesn't grow: a larger group has more nodes to ping, but just as many more that ping. So each is pinged about once a second at any size, and only spreading the news takes longer. See it for your program: `npx workbench scale 5.1`",
+  'Why only the accused raises its number: a crashed node can\'t, so a higher number proves that it ran after the suspicion began. Another node\'s "I saw it alive" could be older than the crash.',
+]
+
+const grader: Grader = { contract, exhibit: 'stall', scenarios, checks, mistakes, scaling, takeaways }
 
 export default grader

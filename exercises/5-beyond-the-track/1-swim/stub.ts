@@ -9,5 +9,6 @@ export default function (node: Node) {
 
   node.every(1000, async () => {
     // Ping somebody. node.rpc(peer, body, { timeoutMs: 300 }) rejects if no answer comes in time.
+    // The others are node.peers, you are node.id, and node.after(ms, task) sets a timer.
   })
 }

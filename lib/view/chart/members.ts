@@ -87,7 +87,7 @@ export function membersChart(network: Network, subject: string, wrongAt?: number
     const counts = states
       .filter((state) => held.includes(state))
       .map((state) => `${held.filter((one) => one === state).length} ${state}`)
-    return `what others think of ${subject}: ${counts.join(', ')}`
+    return `views of ${subject}: ${counts.join(', ')}`
   }
 
   return {

@@ -47,6 +47,7 @@ export function reportDetails(report: Report, pen: ReportPen): string[][] {
       checkText(check, pen),
     ),
     metricLines(report, pen),
+    (report.takeaways ?? []).flatMap((text) => hang(`${pen.symbols.bullet} `, text, pen.width)),
   ]
   return parts.filter((lines) => lines.length > 0)
 }
