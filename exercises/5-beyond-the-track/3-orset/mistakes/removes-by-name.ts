@@ -1,7 +1,7 @@
 import { show, time } from '../../../../lib/check/words.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { isClient } from '../../../../lib/protocol/message.ts'
-import { hadHeard, updatesByKey } from '../checks/updates.ts'
+import { hadHeard, showedBefore, updatesByKey } from '../checks/updates.ts'
 
 export const removesByName: Mistake = {
   slug: 'removes-by-name',
@@ -20,7 +20,8 @@ export const removesByName: Mistake = {
       const add = updates.findLast(
         ({ kind, node, arrival }) => kind === 'add' && node === event.node && arrival.id < event.id,
       )
-      if (add === undefined) continue
+      // A node that already showed the element may have ignored the addition, which is another mistake.
+      if (add === undefined || showedBefore(run, add)) continue
       const removals = updates.filter(({ kind }) => kind === 'remove')
       if (!removals.every((removal) => hadHeard(run, removal, add) === false)) continue
       return `${event.node} had added ${show(event.value)} at ${time(add.at)}. At ${time(event.at)} a "${run.facts.sent[cause.message]?.event.body.type}" came from ${cause.src}, and ${event.node} dropped it, though nobody who had heard of that addition had removed it.`
