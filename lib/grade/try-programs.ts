@@ -75,7 +75,8 @@ export async function tryPrograms(task: Task, trial: Trial): Promise<Tried> {
     let stars = Number.POSITIVE_INFINITY
     for (let seed = 1; seed <= seeds; seed++) {
       const runs = plannedRuns(grader, seed)
-      const enough = seeds === 1 ? runs.slice(0, grader.scenarios.length) : runs
+      const enough =
+        seeds === 1 ? runs.slice(0, grader.scenarios.filter((one) => one.seeds > 0).length) : runs
       const { report } = await gradeRuns(jobOf(file, seed), enough, { shrinks: true })
       stars = Math.min(stars, report.stars)
       if (report.verdict === 'passed' && report.mistakes.length === 0) continue

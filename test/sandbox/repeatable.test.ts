@@ -40,7 +40,7 @@ async function traceBytes(runners: number): Promise<string> {
   const grader = await loadGrader(root, task as NonNullable<typeof task>)
   // Each scenario once: the first round of a grading.
   const plans = plannedRuns(grader, 1)
-    .slice(0, grader.scenarios.length)
+    .slice(0, grader.scenarios.filter((one) => one.seeds > 0).length)
     .map(({ plan }) => plan)
   const bundled = await bundleProgram(program)
   if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
