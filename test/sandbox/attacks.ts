@@ -219,6 +219,12 @@ export const failures: Attack[] = [
     sentence: `attack.ts:7:PLACE: a message storm: more than 20,000 messages were sent in one run, ${inBroadcast}.`,
   },
   {
+    name: 'a storm of messages in an async function that nobody awaits',
+    program: inHandler('(async () => { for (;;) node.send("n1", { type: "x" }) })()'),
+    verdict: 'budget-exceeded',
+    sentence: `attack.ts:7:PLACE: a message storm: more than 20,000 messages were sent in one run, ${inBroadcast}.`,
+  },
+  {
     name: 'a storm of messages that swallows every error',
     program: inHandler('for (;;) { try { node.send("n1", { type: "x" }) } catch {} }'),
     verdict: 'budget-exceeded',

@@ -87,6 +87,8 @@ export class RealmProgram implements Program {
   rejection(promise: object, reason: unknown): Rejection | undefined {
     const found = this.#inUse.find(({ realm }) => realm.owns(promise))
     const described = (found ?? this.#inUse[0])?.realm.describe(reason)
+    // We threw that ourselves, to leave an async function.
+    if (described?.error.endsWith(runIsOver)) return undefined
     return (
       described && {
         node: found?.node ?? '',
