@@ -3,6 +3,7 @@ import { dirname, resolve } from 'node:path'
 import { UserError } from '../protocol/user-error.ts'
 import type { Task } from '../track/task.ts'
 import { findWorkspace } from '../workspace/find.ts'
+import { requireFolder } from '../workspace/require-folder.ts'
 import { fileOf, type Workspace } from '../workspace/workspace.ts'
 import type { Context } from './context.ts'
 import { workspaceOf } from './learner.ts'
@@ -31,6 +32,7 @@ export function submissionOf(
 
 /** The learner's own file. Throws a UserError when it cannot be graded. */
 export function ownSubmission(task: Task, workspace: Workspace): Submission {
+  requireFolder(workspace)
   const file = fileOf(workspace, task)
   checkProgramFile(file, () => deleted(file, task))
   return { task, file, workspace }
