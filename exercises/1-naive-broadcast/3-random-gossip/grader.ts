@@ -28,10 +28,9 @@ import { newestOnly } from './mistakes/newest-only.ts'
 import { oneShot } from './mistakes/one-shot.ts'
 import { withReplacement } from './mistakes/with-replacement.ts'
 import { loadOf } from './scenarios/load.ts'
-import { quietAfterMs, quietForMs, scenarios, script, withinMs } from './scenarios.ts'
+import { quietAfterMs, quietForMs, rate, scenarios, script, withinMs } from './scenarios.ts'
 
 const round = { everyMs: 200, least: 2, most: 3 }
-const rate = { most: 18, windowMs: 1000 }
 /** How often even dice may be taken for loaded ones, in each of six weighings. */
 const falseAlarm = 1e-7
 

@@ -20,10 +20,14 @@ export const quietForMs = 5000
 export const script = keepsValues(1)
 
 const latency: Latency = { kind: 'uniform', min: 5, max: 20 }
-/** The largest honest run takes some 12,000 messages; a storm is cut off well above it. */
+/** The rate that the task allows. Answers are free. */
+export const rate = { most: 18, windowMs: 1000 }
+/** Cuts off a storm. At the full rate, with every forward answered, 25 nodes stay below it. */
 const caps = { messages: 30_000 }
 const shared = { latency, caps, settleMs: withinMs }
 const loss = 0.2
+/** A value's JSON, and as much again for what a program puts around it. */
+const bytesPerValue = 16
 
 /** Values at random nodes, about five a second or as told; the last comes 20 ms after the one before, at the same node. */
 function spread(
@@ -192,5 +196,11 @@ function steadyLoad(random: Random, topology: Topology, seconds: number): Draft 
     node: pick(random, nodes),
     message,
   }))
-  return broadcastPlan(topology, requests, { ...shared })
+  const plan = broadcastPlan(topology, requests, shared)
+  // Room for the full rate, with every forward answered and all values in every message.
+  const messages = Math.max(
+    caps.messages,
+    2 * nodes.length * rate.most * Math.ceil(plan.until / rate.windowMs + 1),
+  )
+  return { ...plan, caps: { messages, bytes: messages * requests.length * bytesPerValue } }
 }

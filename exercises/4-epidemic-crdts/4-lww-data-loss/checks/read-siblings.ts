@@ -48,17 +48,16 @@ function disturbances({ trace }: Run): Map<string, number[]> {
 function problemOf(reading: Reading, mode: Mode, heard: number[]): string | undefined {
   const { operation, before, key, node, arrival, shown } = reading
   const isLone = heard.length === 0
-  const own = before.filter(
-    (written) =>
-      written.operation.node === node && (written.operation.answer?.at ?? arrival.at + 1) <= arrival.at,
-  )
+  const taken = before.filter((written) => written.operation.node === node)
+  // A write may show from when it came, and must from when it's acknowledged.
+  const own = taken.filter((written) => (written.operation.answer?.at ?? arrival.at + 1) <= arrival.at)
   const [last] = own.slice(-1)
   if (isUnknown(operation)) return last === undefined ? undefined : notUnknown(last)
-  if ((isLone ? own : before).length === 0) return isUnwritten(key, isLone ? node : undefined)
+  if ((isLone ? taken : before).length === 0) return isUnwritten(key, isLone ? node : undefined)
   if (shown === undefined) return shapeText
   return (
     wrongVersions(shown, before) ??
-    (mode === 'lww' ? wrongLast(shown, last, heard) : wrongSiblings(shown, own)) ??
+    (mode === 'lww' ? wrongLast(shown, last, taken, heard) : wrongSiblings(shown, own)) ??
     wrongConflict(reading, mode, shown)
   )
 }
@@ -86,10 +85,16 @@ function wrongSiblings(shown: Shown[], own: Written[]): string | undefined {
   return lost === undefined ? undefined : `${takenHere(lost)}, and nothing there covers that.`
 }
 
-function wrongLast(shown: Shown[], last: Written | undefined, heard: number[]): string | undefined {
+function wrongLast(
+  shown: Shown[],
+  last: Written | undefined,
+  taken: Written[],
+  heard: number[],
+): string | undefined {
   if (shown.length > 1) return 'In lww mode a key has one value.'
   const [version] = shown
-  if (last === undefined || version === undefined || writeOf(version, [last])) return undefined
+  if (last === undefined || version === undefined || writeOf(version, taken.slice(taken.indexOf(last))))
+    return undefined
   // What another node has told since may be the later one.
   if (heard.some((id) => id > last.arrival.id)) return undefined
   return `${takenHere(last)}. That is its latest, and replaces what was there.`
@@ -106,7 +111,7 @@ function wrongConflict({ operation }: Reading, mode: Mode, shown: Shown[]): stri
 
 const shapeText =
   'It should be a "vv_read_ok" whose values are a list of {"value": …, "vc": {…}}, with these two fields and no others.'
-const emptyText = 'A key without a value is answered with error 20.'
+const emptyText = 'The list of values is never empty: a read shows a version, or is answered with error 20.'
 
 function takenHere({ operation: { node, answer, client }, value, vc, answered }: Written): string {
   const isRight = answered !== undefined && sameVector(answered, vc)

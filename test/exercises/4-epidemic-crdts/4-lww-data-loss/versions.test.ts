@@ -118,7 +118,7 @@ describe('a read', () => {
     [
       'no version at all',
       (answer) => ({ ...answer, values: [] }),
-      /A key without a value is answered with error 20\.$/,
+      /a read shows a version, or is answered with error 20\.$/,
     ],
     [
       'one twice',
