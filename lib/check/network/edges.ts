@@ -12,7 +12,7 @@ export function alongEdges({ trace, facts }: Run): Finding {
     return {
       kind: 'fails',
       at,
-      message: `At ${time(at)} ${src} sent ${aType(body.type)} to ${dest}, which is not its neighbour: the topology gives ${src} ${neighboursText(topology[src] ?? [])}.`,
+      message: `At ${time(at)} ${src} sent ${aType(body.type)} to ${dest || '""'}, which is not its neighbour: the topology gives ${src} ${neighboursText(topology[src] ?? [])}.`,
     }
   }
   return holds

@@ -1,5 +1,5 @@
 import { withoutIds } from '../../protocol/message.ts'
-import { all, aType, count, names, number, show, time } from '../words.ts'
+import { all, aType, count, names, show, time } from '../words.ts'
 import { findPattern } from './find.ts'
 import type { Arrival, Overtaken } from './overtaken.ts'
 import type { Pattern } from './pattern.ts'
@@ -48,10 +48,10 @@ function tell({ run, value, from, to }: End, pattern: Pattern): string {
     }
     case 'left-out': {
       const { messages, dests, answers, place } = pattern
-      const all = messages === 1 ? 'The one message' : `All ${number(messages)} messages`
+      const sent = all(messages, 'message').replace(/^./, (first) => first.toUpperCase())
       const whose = run.trace.plan.topology === undefined ? 'its peers' : 'its neighbours'
       const stands = place === undefined ? '' : `, the ${place} of ${whose},`
-      return `${all} that ${from} sent${answers ? ', answers aside,' : ''} went to ${names(dests)}; ${to}${stands} got none.`
+      return `${sent} that ${from} sent${answers ? ', answers aside,' : ''} went to ${names(dests)}; ${to}${stands} got none.`
     }
     case 'passed-over': {
       const { at, type, values, newer } = pattern

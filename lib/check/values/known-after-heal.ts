@@ -4,6 +4,7 @@ import { type Finding, holds } from '../finding.ts'
 import { cutsOf, lastHeal, standingAt } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import { count, names, number, often, show, time } from '../words.ts'
+import { encodedNote, encodesValues } from './encoded-values.ts'
 import { explainMissing } from './missing-values.ts'
 import { isAcknowledged, keptWritesOf, nothingLost, type SetWorkload, valueUnder } from './set-full.ts'
 
@@ -81,7 +82,10 @@ function explainLate(run: Run, value: Value, late: string[], healedAt: number | 
       carries(event.body, value) &&
       deliveries.every((delivery) => delivery.at > at),
   )
-  return [tries(node, before, healedAt), `${node} learned it at ${time(at)}${from}.`]
+  return [
+    encodesValues(run) ? encodedNote : tries(node, before, healedAt),
+    `${node} learned it at ${time(at)}${from}.`,
+  ]
 }
 
 /** What was sent to a node before it learned a value and did not bring it. */
@@ -96,5 +100,5 @@ function tries(node: string, before: Sent[], healedAt: number | undefined): stri
   if (healedAt === undefined) return `${told}.`
   const since = before.filter(({ event }) => event.at >= healedAt).length
   if (before.length === 1) return `${told}, ${since === 0 ? 'before' : 'after'} the heal.`
-  return `${told}; ${since === 0 ? 'after the heal nobody tried' : `${number(since)} of them after the heal`}.`
+  return `${told}; ${since === 0 ? 'none of them after the heal' : `${number(since)} of them after the heal`}.`
 }

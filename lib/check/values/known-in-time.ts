@@ -3,6 +3,7 @@ import type { Operation } from '../../trace/facts.ts'
 import { type Finding, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { count, names, often, show, time } from '../words.ts'
+import { encodedNote, encodesValues } from './encoded-values.ts'
 import { type Knowing, knowingOf } from './knowledge.ts'
 import { explainMissing } from './missing-values.ts'
 import { type SetWorkload, writesOf } from './set-full.ts'
@@ -88,10 +89,9 @@ function why(run: Run, knowing: Knowing, { value, key, write, nodes, deadline }:
   )
   const lost = before.filter(({ deliveries }) => deliveries.length === 0).length
   const inVain = lost === before.length ? ' in vain' : lost > 0 ? `, ${lost} of them in vain` : ''
+  const unsent = encodesValues(run) ? encodedNote : `Until then nobody had sent it to ${node}.`
   return [
-    before.length === 0
-      ? `Until then nobody had sent it to ${node}.`
-      : `Until then it had been sent to ${node} ${often(before.length)}${inVain}.`,
+    before.length === 0 ? unsent : `Until then it had been sent to ${node} ${often(before.length)}${inVain}.`,
     ...(learned === undefined ? [] : [`${node} learned it at ${time(learned.at)}.`]),
   ]
 }

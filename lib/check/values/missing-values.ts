@@ -4,7 +4,8 @@ import { carries, type Operation, type Sent } from '../../trace/facts.ts'
 import type { Topology } from '../../trace/plan.ts'
 import type { Run } from '../run.ts'
 import { howItStopped } from '../spread-patterns/tell.ts'
-import { aType, count, names, often, show, time } from '../words.ts'
+import { aType, count, names, number, often, show, time } from '../words.ts'
+import { encodedNote, encodesValues } from './encoded-values.ts'
 import { carriedBy } from './values-in-message.ts'
 
 /**
@@ -62,6 +63,7 @@ function mapOf({ trace, facts }: Run): Topology | undefined {
 
 function explainEdge(run: Run, value: Value, from: string, to: string): string[] {
   if (from === to) return explainLoss(run, value, to)
+  if (encodesValues(run)) return explainEncoded(run, value, from, to)
   const sends = sendsTo(run, value, to).filter(({ event }) => event.src === from)
   const [last] = sends.slice(-1)
   if (last === undefined) {
@@ -76,6 +78,21 @@ function explainEdge(run: Run, value: Value, from: string, to: string): string[]
   return [whatBecameOf(last, value, sends.length, how)]
 }
 
+/** All that can be told of messages that we can't read. */
+function explainEncoded({ facts }: Run, value: Value, from: string, to: string): string[] {
+  const since = facts.knowledge.get(valueKey(value))?.learned.get(from)?.at ?? 0
+  const sent = facts.serverMessages.filter(
+    ({ event }) => event.src === from && event.dest === to && event.at >= since,
+  )
+  if (sent.length === 0)
+    return [`${from} never sent it to ${to}.`, `From then on ${from} sent ${to} nothing at all.`]
+  const arrived = sent.filter(({ deliveries }) => deliveries.length > 0).length
+  return [
+    `From then on ${from} sent ${to} ${count(sent.length, 'message')}; ${number(arrived)} arrived.`,
+    encodedNote,
+  ]
+}
+
 /** A node showed the value once and does not any more: it dropped it, or a crash took it. */
 function explainLoss(run: Run, value: Value, node: string): string[] {
   const last = run.trace.events.findLast(
@@ -88,6 +105,7 @@ function explainLoss(run: Run, value: Value, node: string): string[] {
   const again = sendsTo(run, value, node).filter(({ event }) => event.at >= last.at)
   const [latest] = again.slice(-1)
   const crashed = `${node} crashed at ${at}, and what it knew was gone.`
+  if (encodesValues(run)) return [crashed, encodedNote]
   if (latest !== undefined) return [crashed, whatBecameOf(latest, value, again.length)]
   const near = mapOf(run)?.[node] ?? run.trace.plan.nodes
   const holders = run.facts.knowledge.get(valueKey(value))?.holders ?? new Set()
@@ -104,6 +122,7 @@ function sendsTo(run: Run, value: Value, node: string): Sent[] {
 
 /** What a node did send of the value, for contrast with what it did not. */
 function explainSends(run: Run, value: Value, node: string): string[] {
+  if (encodesValues(run)) return []
   const sends = run.facts.serverMessages.filter(
     ({ event }) => event.src === node && carries(event.body, value),
   )
@@ -128,7 +147,7 @@ function explainSends(run: Run, value: Value, node: string): string[] {
 }
 
 export function whatBecameOf(
-  { event, deliveries, drops, isAnswer }: Sent,
+  { event, deliveries, drops, isAnswer, answer }: Sent,
   value: Value,
   times: number,
   how: string[] = [],
@@ -143,6 +162,10 @@ export function whatBecameOf(
     const arrived = `${sent}, in ${aType(event.body.type)} that arrived at ${time(delivery.at)}`
     // The runtime hands these to whoever awaits an answer, and here nobody does.
     if (event.body.in_reply_to !== undefined && !isAnswer) return `${arrived}; ${takenForAnswer}`
+    if (answer?.event.body.type === 'error') {
+      const { code, text } = answer.event.body
+      return `${arrived}; ${event.dest} answered error ${code}${text ? ` (${text})` : ''}.`
+    }
     return `${arrived}; ${event.dest} did not keep it.`
   }
   switch (drop?.reason) {

@@ -30,6 +30,23 @@ describe('a lost value is explained', () => {
     ])
   })
 
+  it('without a claim that it was never sent, when messages encode their values', () => {
+    const encoder = (node: Node) => {
+      broadcaster(node, (message) => node.send('n2', { type: 'news', json: JSON.stringify([message]) }))
+    }
+    expect(whyLost(encoder, { operations: [broadcast(100, 'n1', 424242)], loss: 1 }).slice(1)).toEqual([
+      'From then on n1 sent n2 1 message; 0 arrived.',
+      "Your messages encode their values, so the workbench can't tell which of them carried it.",
+    ])
+  })
+
+  it('by the error that its receiver answered', () => {
+    const asker = (node: Node) => {
+      broadcaster(node, (message) => void node.rpc('n2', { type: 'news', message }).catch(() => {}))
+    }
+    expect(whyLost(asker).at(-1)).toContain('n2 answered error 10 (n2 has no handler for "news").')
+  })
+
   it('when it was never sent along an edge', () => {
     const topology = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] }
     const toOne = (node: Node) => {

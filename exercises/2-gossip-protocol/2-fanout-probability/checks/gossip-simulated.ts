@@ -178,6 +178,8 @@ const never = 1e-8
 export function simulatesAnew(run: Run): Finding {
   for (const { question, asked } of poolsIn(run)) {
     const [rate, ...others] = new Set(asked.map(({ answer }) => answer?.delivery_rate))
+    // Where trials always or never deliver, the dice may be fine. The check against the theory tells of that.
+    if (rate === 0 || rate === 1) continue
     const all = reachesAll(question)
     if (others.length > 0 || chanceOfOneValue(question.trials, all, asked.length) > never) continue
     return failedSimulation(

@@ -175,13 +175,16 @@ const meaning: { [field in Field]: string } = {
     'the messages by which the node has brought a value to another directly, not along the tree, since it started',
 }
 
-/** The last few waits of a node, and how each went. */
+/** A few waits of a node, and how each went: the last ones, and the last that failed. */
 function tellWaits(its: Wait[], at: number): string[] {
-  const shown = its.slice(-4).map(({ node, neighbour, value, send, ack, due }) => {
-    const sent = `${node} sent ${show(value)} to ${neighbour} at ${time(send.at)}`
-    if (ack !== undefined && ack.at <= at) return `${sent}; the acknowledgement came at ${time(ack.at)}.`
-    return `${sent}; by ${time(at)}, ${time(at - send.at)} later, no acknowledgement had come${at >= due ? ': that is a failure' : ''}.`
-  })
+  const failed = its.findLast((wait) => isTimedOut(wait, at))
+  const shown = its
+    .filter((wait, index) => wait === failed || index >= its.length - 4)
+    .map(({ node, neighbour, value, send, ack, due }) => {
+      const sent = `${node} sent ${show(value)} to ${neighbour} at ${time(send.at)}`
+      if (ack !== undefined && ack.at <= at) return `${sent}; the acknowledgement came at ${time(ack.at)}.`
+      return `${sent}; by ${time(at)}, ${time(at - send.at)} later, no acknowledgement had come${at >= due ? ': that is a failure' : ''}.`
+    })
   const left = its.length - shown.length
   return left > 0 ? [`${count(left, 'earlier value')} left out.`, ...shown] : shown
 }

@@ -50,6 +50,8 @@ export function explainAlongTree(
     chain.push(
       `${node} sent it directly to ${names([...to], 8)}${told.size === 1 ? ', and nobody else sent it directly' : ''}.`,
     )
+  const inVain = direct.findLast(({ sent, keys }) => sent.event.dest === lacking && keys.includes(key))?.sent
+  if (inVain !== undefined && inVain !== sent) chain.push(becameOf(inVain))
   return chain
 }
 

@@ -1,5 +1,6 @@
 import { type Finding, holds } from '../../../../lib/check/finding.ts'
 import { type Run, untilOf } from '../../../../lib/check/run.ts'
+import { encodedNote, encodesValues } from '../../../../lib/check/values/encoded-values.ts'
 import { explainMissing } from '../../../../lib/check/values/missing-values.ts'
 import { type SetWorkload, writesOf } from '../../../../lib/check/values/set-full.ts'
 import { count, names, often, show, time } from '../../../../lib/check/words.ts'
@@ -106,9 +107,10 @@ function why(run: Run, { value, write, missing, deadline }: Late): string[] {
     ({ event }) => event.dest === node && event.at <= deadline && carries(event.body, value),
   )
   const came = learned?.get(node)
+  const unsent = encodesValues(run) ? encodedNote : `Until then nobody had sent it to ${node}.`
   return [
     sends.length === 0
-      ? `Until then nobody had sent it to ${node}.`
+      ? unsent
       : `Until then it had been sent to ${node} ${often(sends.length)}, and ${node} had not taken it.`,
     ...(came === undefined ? [] : [`${node} learned it at ${time(came.at)}.`]),
   ]

@@ -3,6 +3,7 @@ import { cutsOf, lastHeal, standingAt } from '../../../../lib/check/network/part
 import type { Run } from '../../../../lib/check/run.ts'
 import { overtakenBy } from '../../../../lib/check/spread-patterns/overtaken.ts'
 import { tellOvertaken } from '../../../../lib/check/spread-patterns/tell.ts'
+import { encodedNote, encodesValues } from '../../../../lib/check/values/encoded-values.ts'
 import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
 import {
   isAcknowledged,
@@ -22,6 +23,8 @@ const absent = 20
 export type Removed = { operation: Operation; value: Value; arrival: EventOf<'deliver'>; wasShown: boolean }
 
 export function removesOf(run: Run, workload: SetWorkload): Removed[] {
+  // Nobody knows what a node shows that can't be read.
+  if (run.trace.events.some(({ kind }) => kind === 'unreadable')) return []
   const knowing = knowingOf(run)
   return run.facts.operations.flatMap((operation): Removed[] => {
     const { request, sent, node } = operation
@@ -103,7 +106,7 @@ export function staysRemoved(run: Run, workload: SetWorkload): Finding {
   const [first] = returns
   if (first === undefined) return holds
   const { node, value, back, gone } = first
-  const others = returns.length === 1 ? '' : ` (So it went ${often(returns.length - 1)} more.)`
+  const others = returns.length === 1 ? '' : ` (The same happened ${often(returns.length - 1)} more.)`
   const since = gone.kind === 'forget' ? 'no longer showed' : 'had acknowledged the removal of'
   return {
     kind: 'fails',
@@ -176,6 +179,7 @@ function whyKept(run: Run, workload: SetWorkload, { value, removal, ackAt }: Kep
   const returned = returnsIn(run, workload).findLast((one) => one.node === node && one.value === value)
   if (returned !== undefined) return [asked, ...broughtBack(run, returned)]
   if (node === removal.node) return [asked]
+  if (since.length > 0 && encodesValues(run)) return [asked, encodedNote]
   const overtaken = overtakenBy(run, value, removal, node)
   if (overtaken !== undefined) return [asked, tellOvertaken(node, overtaken)]
   return last === undefined

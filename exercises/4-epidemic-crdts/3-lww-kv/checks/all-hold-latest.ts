@@ -2,6 +2,7 @@ import { type Finding, holds } from '../../../../lib/check/finding.ts'
 import { cutsOf, lastHeal } from '../../../../lib/check/network/partitions.ts'
 import type { Run } from '../../../../lib/check/run.ts'
 import { howItStopped } from '../../../../lib/check/spread-patterns/tell.ts'
+import { encodedNote, encodesValues } from '../../../../lib/check/values/encoded-values.ts'
 import { whatBecameOf } from '../../../../lib/check/values/missing-values.ts'
 import { count, names, show, time } from '../../../../lib/check/words.ts'
 import { type Json, valueKey } from '../../../../lib/protocol/message.ts'
@@ -78,6 +79,7 @@ function explain(run: Run, showing: Showing, winner: Brought, node: string): str
   // What a message holds besides can be told only where every value has a mark.
   const isMarked = showing.entries.all.every(({ entry }) => markOf(entry.value) !== undefined)
   const marked = asMarks(run, showing)
+  if (encodesValues(marked)) return [`${node} never held it; at the end ${names(holders)} did.`, encodedNote]
   const ways = isMarked
     ? holders.map((from) => howItStopped({ run: marked, value: mark, from, to: node }))
     : []

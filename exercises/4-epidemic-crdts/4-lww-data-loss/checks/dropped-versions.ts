@@ -35,10 +35,14 @@ export function losesOnlyCovered(run: Run): Finding {
   const { event, written, left } = first
   const cause = run.trace.events[event.cause ?? -1]
   const when = cause?.kind === 'deliver' ? `when a message from ${cause.src} arrived` : 'by itself'
+  const rest =
+    left.length === 0
+      ? 'It showed no version of that key any more.'
+      : `What it still showed was ${versionsText(left)}, and that does not cover it: who wrote that had not read ${versionText(written)}.`
   return {
     kind: 'fails',
     at: event.at,
-    message: `At ${time(event.at)}, ${when}, ${event.node} stopped showing ${versionText(written)} of ${JSON.stringify(written.key)}. What it still showed was ${versionsText(left)}, and that does not cover it: who wrote that had not read ${versionText(written)}.`,
+    message: `At ${time(event.at)}, ${when}, ${event.node} stopped showing ${versionText(written)} of ${JSON.stringify(written.key)}. ${rest}`,
     chain: historyOf(run, written.key, event),
   }
 }

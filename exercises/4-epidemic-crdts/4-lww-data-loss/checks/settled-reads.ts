@@ -108,7 +108,7 @@ function elsewhere(reading: Reading, others: Settled[]): string[] {
   const readings = others.map((other) => other.reading)
   const same = readings.filter((other) => isSameAnswer(other, reading))
   const told = readings.filter((other) => !same.includes(other)).map((other) => `${readingText(other)}.`)
-  return same.length === 0 ? told : [...told, `${names(same.map(({ node }) => node))} answered the same.`]
+  return same.length === 0 ? told : [`${names(same.map(({ node }) => node))} answered the same.`, ...told]
 }
 
 /** Siblings may stand in any order. */
