@@ -10,11 +10,15 @@ export function hasNoTimer(run: Run, { intervalMs }: Settings): string | undefin
   // Alone a node has nobody to send anything to.
   if (run.trace.plan.nodes.length < 2) return undefined
   const forwards = run.facts.serverMessages.filter(isForward)
-  if (until < 5 * intervalMs || forwards.some((sent) => occasionOf(run, sent).kind === 'timer'))
-    return undefined
+  if (until < 5 * intervalMs || sendsByTimer(run)) return undefined
   const sent =
     forwards.length === 0
       ? 'no node sent any message'
       : `${count(forwards.length, 'message')} left, every one because some message had come in`
   return `In ${time(until)} ${sent}; no timer ever sent one.`
+}
+
+/** One run in which a timer sends shows that the program has one. */
+export function sendsByTimer(run: Run): boolean {
+  return run.facts.serverMessages.some((sent) => isForward(sent) && occasionOf(run, sent).kind === 'timer')
 }

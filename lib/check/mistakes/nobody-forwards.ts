@@ -20,3 +20,8 @@ export function nobodyForwards(run: Run, workload: SetWorkload): string | undefi
   const { key, node } = acknowledged
   return `${node} acknowledged ${show(valueUnder(key))}, and in the whole run not one of the ${count(nodes.length, 'node')} sent another a message.`
 }
+
+/** A program that sends in one run was silent in another for some other reason. */
+export function somebodySends({ facts }: Run): boolean {
+  return facts.serverMessages.length > 0
+}

@@ -43,6 +43,8 @@ export function sendsNewsOnce(run: Run, { inVain = false } = {}): string | undef
     const known = facts.knowledge.get(key)
     const without = [...facts.live].filter((other) => known?.holders.has(other) === false)
     if (known === undefined || without.length === 0) continue
+    // A node that has dropped the value has nothing to repeat.
+    if (!known.holders.has(node)) continue
     if (inVain && !without.some((other) => lost.includes(other))) continue
     return `${node} sent ${show(known.value)} to ${names(to)} at ${time(at)} and never again; nor did any node repeat any value. At the end ${names(without)} ${without.length === 1 ? 'is' : 'are'} without it.`
   }

@@ -1,4 +1,4 @@
-import { nobodyForwards } from '../../../../lib/check/mistakes/nobody-forwards.ts'
+import { nobodyForwards, somebodySends } from '../../../../lib/check/mistakes/nobody-forwards.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
 
@@ -8,4 +8,5 @@ export const neverForwards: Mistake = {
   cause: 'The node stores and acknowledges a value but tells no other node about it.',
   fix: 'When a value is new, send it to each of the neighbours that "topology" named for this node.',
   evidence: (run) => nobodyForwards(run, workload),
+  isRefutedBy: somebodySends,
 }

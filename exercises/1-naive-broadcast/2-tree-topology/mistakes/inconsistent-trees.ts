@@ -9,8 +9,8 @@ export const inconsistentTrees: Mistake = {
   slug: 'inconsistent-trees',
   title: 'Nodes disagree about the tree',
   cause:
-    'What a node works out depends on the node: it roots the tree at itself, or rolls dice. Each tree is a good one, and together they are none, so values stop short or arrive twice.',
-  fix: 'Let the tree depend on the topology alone: a root that all nodes choose alike (not node.id), and ties between nodes broken by their names.',
+    'The two ends of an edge disagree on whether it is in the tree. Each node may root the tree at itself or roll dice, or an edge is noted at one end only. So values stop short or arrive twice.',
+  fix: 'Let the tree depend on the topology alone: a root that all nodes choose alike (not node.id), and ties between nodes broken by their names. Note each edge at both ends: a node sends to its parent and its children.',
   /**
    * In a network with cycles one node takes another for its neighbour in the tree and sends to it, and that one does not:
    * it had a value from a third node and in the whole run sent the first one nothing. (One that never passes on what

@@ -22,4 +22,5 @@ export const noBatching: Mistake = {
     }
     return undefined
   },
+  isRefutedBy: (run) => batchesOf(run).some(({ values = [] }) => values.length > 1),
 }

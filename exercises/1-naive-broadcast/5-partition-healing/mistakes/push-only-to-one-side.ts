@@ -4,6 +4,7 @@ import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
 import { show, time } from '../../../../lib/check/words.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { isForward } from '../../../../lib/trace/facts.ts'
 import { type Carriers, carriersOf } from '../checks/carriers.ts'
 
 export const pushOnlyToOneSide: Mistake = {
@@ -29,9 +30,10 @@ export const pushOnlyToOneSide: Mistake = {
     const sentAfter = ({ messages }: Carriers) => messages.some(({ event }) => event.at >= healedAt)
     for (const [link, told] of links) {
       const back = links.get(reversed(link)) ?? []
-      if (back.some(sentAfter)) continue
+      // If nothing ever goes back, cut or not, it isn't the repair that is one-sided.
+      if (back.length === 0 || back.some(sentAfter)) continue
       const push = told.find(
-        ({ messages }) => messages.length > 1 && crossed(messages, healedAt) !== undefined,
+        ({ messages }) => messages.filter(isForward).length > 1 && crossed(messages, healedAt) !== undefined,
       )
       const at = crossed(push?.messages ?? [], healedAt)
       if (push === undefined || at === undefined) continue

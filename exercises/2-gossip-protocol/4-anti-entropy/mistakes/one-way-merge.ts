@@ -25,6 +25,8 @@ function notKept(run: Run): string | undefined {
   const [first] = brought
   if (first === undefined || brought.length < leastValues || brought.some(({ kept }) => kept))
     return undefined
+  // A node that keeps nothing at all has another fault.
+  if (run.facts.knowledge.size === 0) return undefined
   const { at, node, list } = first
   const ignored = brought.filter((one) => one.node === node && one.at === at).map(({ value }) => show(value))
   return `At ${time(at)} ${node} got a "digest_sync" with ${show(list)} in remote_messages. It answered with its own values, and never knew ${names(ignored)} afterwards; nor did it keep any other value that came so.`

@@ -7,8 +7,8 @@ export const asymmetricNeighbours: Mistake = {
   slug: 'asymmetric-neighbours',
   title: 'Two nodes disagree about an edge between them',
   cause:
-    'Each node works out its neighbours from something that differs from node to node, such as node.peers, in which the node itself is missing; or neighbors names the children and leaves out the parent.',
-  fix: 'Work out the tree from what is the same for all, node.nodeIds in its order, and give both: the parent and the children.',
+    'Each node works out its neighbours from something that differs from node to node, such as node.peers, in which the node itself is missing; or neighbors names the children and leaves out the parent; or the formulas for parent and children do not match.',
+  fix: 'Work out the tree from what is the same for all, node.nodeIds in its order, and give both: the parent, and as children exactly those whose parent this node is.',
   instead: ['cyclic-overlay'],
   /** A node names another as its neighbour, which does not name it, and this is so on many edges. */
   evidence(run) {

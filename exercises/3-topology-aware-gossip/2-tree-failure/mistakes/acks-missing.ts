@@ -1,3 +1,4 @@
+import type { Run } from '../../../../lib/check/run.ts'
 import { count, show, time } from '../../../../lib/check/words.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
@@ -12,10 +13,15 @@ export const acksMissing: Mistake = {
   instead: ['timeout-never-fires', 'resends-forever'],
   /** Values came along the tree, and in the whole run no node sent a `broadcast_ack`. */
   evidence(run) {
-    if (run.facts.serverMessages.some(({ event }) => event.body.type === 'broadcast_ack')) return undefined
+    if (hasAcks(run)) return undefined
     const came = treeTalkOf(run, workload).waits.filter(({ arrival }) => arrival !== undefined)
     const [first] = came
     if (first?.arrival === undefined) return undefined
     return `${first.neighbour} got ${show(first.value)} from ${first.node} at ${time(first.arrival.at)} and sent no "broadcast_ack" back. ${count(came.length, 'value')} came along the tree to some node, and none was acknowledged in the whole run.`
   },
+  isRefutedBy: hasAcks,
+}
+
+function hasAcks({ facts }: Run): boolean {
+  return facts.serverMessages.some(({ event }) => event.body.type === 'broadcast_ack')
 }

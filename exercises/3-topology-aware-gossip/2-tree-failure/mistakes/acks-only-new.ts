@@ -22,11 +22,20 @@ export const acksOnlyNew: Mistake = {
     const until = untilOf(run)
     const isNew = ({ neighbour, key, arrival }: (typeof waits)[number]) =>
       arrival !== undefined && !knowing.knew(neighbour, key, arrival)
-    if (!waits.some((wait) => isNew(wait) && wait.ack !== undefined)) return undefined
+    // Other types of message go to other handlers.
+    const acked = new Set(
+      waits.filter((wait) => isNew(wait) && wait.ack !== undefined).map(({ send }) => send.body.type),
+    )
     const silent = waits.find((wait) => {
       const { neighbour, arrival, ack, send, due } = wait
       if (arrival === undefined || ack !== undefined || isNew(wait) || due > until) return false
-      return !failures.some(({ node, from, to }) => node === neighbour && from <= due && to > send.at)
+      // An acknowledgement to a node that is down never arrives.
+      return (
+        acked.has(send.body.type) &&
+        !failures.some(
+          ({ node, from, to }) => [wait.node, neighbour].includes(node) && from <= due && to > send.at,
+        )
+      )
     })
     if (silent?.arrival === undefined) return undefined
     const { node, neighbour, value, arrival } = silent

@@ -3,7 +3,7 @@ import { writesOf } from '../../../../lib/check/values/set-full.ts'
 import { show, time } from '../../../../lib/check/words.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
-import { isTimedOut, treeTalkOf } from '../checks/ack-waits.ts'
+import { isTimedOut, patienceMs, treeTalkOf } from '../checks/ack-waits.ts'
 import { failuresOf } from '../checks/outages.ts'
 
 export const neverForgives: Mistake = {
@@ -40,5 +40,17 @@ export const neverForgives: Mistake = {
       }
     }
     return undefined
+  },
+  /** A neighbour that had been silent for long was sent another value along the tree. */
+  isRefutedBy(run) {
+    const { waits } = treeTalkOf(run, workload)
+    return waits.some(
+      ({ node, neighbour, ack, due }) =>
+        ack === undefined &&
+        waits.some(
+          (later) =>
+            later.node === node && later.neighbour === neighbour && later.send.at > due + 2 * patienceMs,
+        ),
+    )
   },
 }

@@ -24,7 +24,7 @@ export const oneWaitPerNeighbour: Mistake = {
         .map(({ sent: { event } }) => event.dest)
     for (const early of silences) {
       const { node, neighbour, value, key, send, due } = early
-      if (pastOf(node, key).length > 0) continue
+      if (pastOf(node, key).length > 0 || !run.facts.live.has(node)) continue
       // A number and its text may have taken each other's place, which is another mistake.
       if (waits.some((other) => other.key !== key && String(other.value) === String(value))) continue
       const holders = run.facts.knowledge.get(key)?.holders
@@ -37,5 +37,17 @@ export const oneWaitPerNeighbour: Mistake = {
       }
     }
     return undefined
+  },
+  /** With one wait for each neighbour, a node can't act on two values that waited for its only neighbour together. */
+  isRefutedBy(run) {
+    const { waits, direct } = treeTalkOf(run, workload)
+    const actedOn = waits.filter(
+      ({ node, key, ack }) =>
+        ack === undefined && direct.some(({ keys, sent }) => sent.event.src === node && keys.includes(key)),
+    )
+    return (
+      run.trace.plan.nodes.length === 2 &&
+      actedOn.some((early) => actedOn.some(({ send }) => send.id > early.send.id && send.at < early.due))
+    )
   },
 }

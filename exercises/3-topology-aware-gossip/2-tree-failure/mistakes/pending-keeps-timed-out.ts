@@ -25,7 +25,11 @@ export const pendingKeepsTimedOut: Mistake = {
         ({ keys, sent: { event } }) =>
           event.src === node && first !== undefined && keys.includes(first.key) && event.id < answeredId,
       )
-      if (first === undefined || !acted) continue
+      // A node that reports no failure may not have noticed the time-out.
+      const noticed = countsOf(run, 'failure_stats').some(
+        (stats) => stats.node === node && stats.body.total_failures !== 0,
+      )
+      if (first === undefined || !acted || !noticed) continue
       seen ??= `${node} sent ${show(first.value)} to ${first.neighbour} at ${time(first.send.at)}; its time was over at ${time(first.due)}, and ${node} sent it directly. At ${time(at)} "check_acks" still counted it: pending: ${show(body.pending as never)}.`
     }
     return seen

@@ -23,7 +23,11 @@ export const timedOutAddsUp: Mistake = {
       const over = (by: number) =>
         waits.filter((wait) => wait.node === node && wait.send.id > from && isTimedOut(wait, by)).length
       if (over(at) !== over(before.at) || over(at) === 0 || body.timed_out !== over(at)) continue
-      if (before.arrival.id < from) continue
+      // A total never falls.
+      const falls = checks
+        .slice(index)
+        .some((later) => later.node === node && Number(later.body.timed_out) < over(at))
+      if (before.arrival.id < from || falls) continue
       return `At ${time(before.at)} and at ${time(at)} ${node} was asked "check_acks", and nothing timed out in between. The second time it said timed_out: ${show(body.timed_out as never)} all the same, the number of all time-outs since it started.`
     }
     return undefined

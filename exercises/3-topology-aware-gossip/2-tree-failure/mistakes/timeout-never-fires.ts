@@ -8,7 +8,7 @@ export const timeoutNeverFires: Mistake = {
   slug: 'timeout-never-fires',
   title: 'Silence has no consequence',
   cause:
-    'What waits for an acknowledgement is kept, and nobody ever looks how long. Or the time is compared wrongly: a moment is stored where a duration is meant, or set anew at each look.',
+    'What waits for an acknowledgement is not kept, or nobody ever looks how long it has waited. Or the time is compared wrongly: a moment is stored where a duration is meant, or set anew at each look.',
   fix: 'Remember node.now() when a value is sent to a neighbour. In check_acks, or on a timer, act on what is 500 ms old or older.',
   instead: ['trusts-the-ack'],
   /**

@@ -1,4 +1,3 @@
-import { occasionOf } from '../../../../lib/check/rounds/timed-rounds.ts'
 import { firstArrivals, treeType } from '../../../../lib/check/values/first-arrivals.ts'
 import { count } from '../../../../lib/check/words.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
@@ -21,9 +20,10 @@ export const unnamedTree: Mistake = {
     const [first] = arrivals
     const values = new Set(arrivals.map(({ key }) => key)).size
     if (first === undefined || arrivals.length !== values * (nodes.length - 1)) return undefined
-    const isAtOnce = arrivals.every(({ brought, type }) => {
+    const isAtOnce = arrivals.every(({ brought, type, key }) => {
       const sent = run.facts.sent[brought.message]
-      return type === first.type && sent !== undefined && occasionOf(run, sent).kind !== 'timer'
+      const learned = run.facts.knowledge.get(key)?.learned.get(brought.src)
+      return type === first.type && sent !== undefined && sent.event.at === learned?.at
     })
     if (!isAtOnce) return undefined
     return `${count(values, 'value')} came to ${count(nodes.length, 'node')} by messages of type "${first.type}" alone, as soon as they had come to the one before: that looks like a tree. No message in the whole run had the type "${treeType}".`

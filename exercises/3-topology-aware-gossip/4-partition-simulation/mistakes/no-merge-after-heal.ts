@@ -35,7 +35,7 @@ export const noMergeAfterHeal: Mistake = {
       if (named.length === 0) return event.at >= liftedAt + underWayMs
       return named.some((value) => !cameSince(valueKey(value), Math.min(liftedAt - 1, event.at - underWayMs)))
     })
-    if (talk) return undefined
+    if (talk || run.facts.serverMessages.length === 0) return undefined
     for (const [key, [write]] of writes) {
       const known = run.facts.knowledge.get(key)
       const missing = nodes.find((node) => !known?.holders.has(node))

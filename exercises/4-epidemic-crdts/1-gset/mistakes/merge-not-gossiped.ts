@@ -1,4 +1,5 @@
 import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
+import { encodesValues } from '../../../../lib/check/values/encoded-values.ts'
 import { isAcknowledged, valueUnder, writesOf } from '../../../../lib/check/values/set-full.ts'
 import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
 import { aType, names, show, time } from '../../../../lib/check/words.ts'
@@ -14,6 +15,7 @@ export const mergeNotGossiped: Mistake = {
   fix: 'Gossip the whole set, or put what a merge brings into the same list of news as what is added.',
   /** No message between nodes carries what came by merges alone, and what was added is told. */
   evidence(run) {
+    if (encodesValues(run)) return undefined
     const { facts } = run
     const values = valuesOf(run, workload)
     const told = new Set<Value>()

@@ -1,4 +1,4 @@
-import { nobodyForwards } from '../../../../lib/check/mistakes/nobody-forwards.ts'
+import { nobodyForwards, somebodySends } from '../../../../lib/check/mistakes/nobody-forwards.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { workload } from '../bounds.ts'
 
@@ -9,4 +9,5 @@ export const neverGossips: Mistake = {
   fix: 'Set a timer when the program starts, node.every(200, …), and send your set to other replicas each time.',
   instead: ['no-timer', 'tells-once'],
   evidence: (run) => nobodyForwards(run, workload),
+  isRefutedBy: somebodySends,
 }

@@ -1,5 +1,6 @@
 import type { Run } from '../../../../lib/check/run.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
+import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
+import { removalsOf, type SetWorkload } from '../../../../lib/check/values/set-full.ts'
 import { aType, show, time } from '../../../../lib/check/words.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import type { TraceEvent } from '../../../../lib/trace/event.ts'
@@ -26,6 +27,24 @@ export const dropsEarlyTombstones: Mistake = {
     const bringer = bringerOf(run, first)
     const how = bringer === undefined ? '' : `, with ${aType(bringer.body.type)} from ${bringer.src},`
     return `At ${time(gone.at)} ${node} had acknowledged ${aType(workload.merge?.write)} with ${show(value)} in ${workload.merge?.tombstones}, and did not hold it. At ${time(back.at)} ${show(value)} came${how} and was shown. Elements that were there when their tombstone came stayed away.`
+  },
+  /** A merge's tombstone was ignored though the node held its element. */
+  isRefutedBy(run) {
+    const knowing = knowingOf(run)
+    return [...removalsOf(run, workload)].some(([key, removals]) =>
+      removals.some(
+        ({
+          node,
+          request,
+          sent: {
+            deliveries: [arrival],
+          },
+        }) =>
+          request.type !== workload.remove &&
+          arrival !== undefined &&
+          knowing.spans(node, key).some(({ from, to }) => from.id < arrival.id && to === undefined),
+      ),
+    )
   },
 }
 

@@ -1,4 +1,4 @@
-import { hasNoTimer } from '../../../../lib/check/mistakes/has-no-timer.ts'
+import { hasNoTimer, sendsByTimer } from '../../../../lib/check/mistakes/has-no-timer.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 
 export const noTimer: Mistake = {
@@ -8,4 +8,5 @@ export const noTimer: Mistake = {
     'The replica gossips when something comes in, and only then. What went into a cut, or was lost on the way, is not told again.',
   fix: 'Gossip by the clock: node.every(200, …) tells both sets again and again, for ever.',
   evidence: (run) => hasNoTimer(run, { fanout: 1, intervalMs: 1000 }),
+  isRefutedBy: sendsByTimer,
 }

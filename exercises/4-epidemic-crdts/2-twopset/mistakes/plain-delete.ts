@@ -1,3 +1,4 @@
+import { encodesValues } from '../../../../lib/check/values/encoded-values.ts'
 import { all, show, time } from '../../../../lib/check/words.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { isClient } from '../../../../lib/protocol/message.ts'
@@ -14,6 +15,7 @@ export const plainDelete: Mistake = {
   instead: ['add-wins', 'readd-after-remove', 'drops-early-tombstones', 'no-timer'],
   /** A removed element came back by gossip, and nobody ever names an element that is gone. */
   evidence(run) {
+    if (encodesValues(run)) return undefined
     const first = returnsIn(run, workload).find((one) => {
       const bringer = bringerOf(run, one)
       return (

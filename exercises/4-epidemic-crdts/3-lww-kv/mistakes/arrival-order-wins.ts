@@ -8,7 +8,7 @@ export const arrivalOrderWins: Mistake = {
   title: 'What comes last wins',
   cause:
     'An entry that comes is stored without a look at what is held, or with the time of its arrival for a ts. Replicas hear of the same entries in different orders, and each ends with the one that it heard of last.',
-  fix: 'Compare before you store, for only an entry that wins may take the place of the held one: the greater ts wins; of equal ts the larger node, an entry without one being the smallest; of equal nodes the value whose JSON text is the greater. Write that text by hand, with Object.keys(value).sort() for every object: JSON.stringify keeps another order.',
+  fix: 'Compare before you store, for only an entry that wins may take the place of the held one: the greater ts wins; of equal ts the greater node id.',
   instead: ['stale-overwrites', 'tie-takes-remote', 'updated-counts-all', 'ignores-seen'],
   /** Every entry that a client brought took the place of what was held, the older ones too. */
   evidence(run) {

@@ -1,4 +1,4 @@
-import { nobodyForwards } from '../../../../lib/check/mistakes/nobody-forwards.ts'
+import { nobodyForwards, somebodySends } from '../../../../lib/check/mistakes/nobody-forwards.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 
 export const noGossip: Mistake = {
@@ -9,6 +9,7 @@ export const noGossip: Mistake = {
   fix: 'Send what you hold to a random peer, again and again: node.every(200, …).',
   instead: ['merged-not-gossiped', 'sent-once'],
   evidence: (run) => nobodyForwards(run, workload),
+  isRefutedBy: somebodySends,
 }
 
 const workload = { write: 'write', field: 'value', read: 'kv_read', list: '' }

@@ -1,5 +1,6 @@
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { bothWays, firstOfAll, type Tie } from '../checks/decided-ties.ts'
+import { decisionsIn } from '../checks/merge-decisions.ts'
 
 export const tieKeepsLocal: Mistake = {
   slug: 'tie-keeps-local',
@@ -13,4 +14,9 @@ export const tieKeepsLocal: Mistake = {
     const kept = firstOfAll(run, isKept)
     return kept === undefined ? undefined : bothWays(kept, 'stayed')
   },
+  /** An entry with a greater ts didn't win either. */
+  isRefutedBy: (run) =>
+    decisionsIn(run).some(
+      ({ held, incoming, isAlone, isTaken }) => isAlone && !isTaken && incoming.ts > held.ts,
+    ),
 }

@@ -6,6 +6,7 @@ import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { isClient } from '../../../../lib/protocol/message.ts'
 import { carries, type Sent } from '../../../../lib/trace/facts.ts'
 import { type Dropped, droppedIn } from '../checks/dropped-versions.ts'
+import { ignoresKeys } from '../checks/ignored-keys.ts'
 import { settledReadings } from '../checks/settled-reads.ts'
 import { unshownWrites } from '../checks/shown-writes.ts'
 import { versionsText, versionText } from '../checks/version-words.ts'
@@ -21,7 +22,7 @@ export const dropsConcurrentOnExchange: Mistake = {
     if (modeOf(run) === 'lww' || losesByWrites(run)) return undefined
     return givenUp(run, droppedIn(run)) ?? notTaken(run)
   },
-  isRefutedBy: losesByWrites,
+  isRefutedBy: (run) => losesByWrites(run) || ignoresKeys(run),
 }
 
 /** Who loses versions when a client writes as well errs in more than in exchanges. */

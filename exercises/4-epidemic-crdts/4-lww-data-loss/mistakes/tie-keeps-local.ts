@@ -4,6 +4,7 @@ import { names, time } from '../../../../lib/check/words.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { isClient } from '../../../../lib/protocol/message.ts'
 import { carries } from '../../../../lib/trace/facts.ts'
+import { ignoresKeys } from '../checks/ignored-keys.ts'
 import { type Settled, settledReadings } from '../checks/settled-reads.ts'
 import { writeOf } from '../checks/version-reads.ts'
 import { versionText } from '../checks/version-words.ts'
@@ -31,6 +32,7 @@ export const tieKeepsLocal: Mistake = {
     }
     return undefined
   },
+  isRefutedBy: ignoresKeys,
 }
 
 /** After that long nothing is on its way any more that would change it. */

@@ -27,6 +27,17 @@ export const keysInAnObject: Mistake = {
         answer.body.code === 20,
     )
     if (!knowsMissing) return undefined
+    // So has one that loses ordinary keys too.
+    const losesOthers = run.facts.operations.some(
+      ({ node, request, answer, sent }) =>
+        request.type === requests.read &&
+        !(String(request.key) in {}) &&
+        answer?.body.type === 'error' &&
+        writes.some(
+          (write) =>
+            write.node === node && write.key === request.key && write.value && write.taken.id < sent.event.id,
+        ),
+    )
     for (const { node, request, answer, sent } of run.facts.operations) {
       const key = String(request.key)
       const [asked] = sent.deliveries
@@ -40,7 +51,7 @@ export const keysInAnObject: Mistake = {
       const threw = answer === undefined && end.kind === 'threw' && end.node === node && end.at === asked.at
       if (written.length === 0 && threw && end.while.includes(`"${requests.read}"`))
         return `${read}, which no client had ever written, and could not answer: ${end.error}. Every object has a field of that name.`
-      if (here !== undefined && key === '__proto__' && isError && here.value)
+      if (here !== undefined && key === '__proto__' && isError && here.value && !losesOthers)
         return `${read}, which ${here.operation.client} had written there at ${time(here.taken.at)}, and answered with error 20. To set the field "__proto__" of an object sets no field.`
     }
     return undefined

@@ -1,0 +1,106 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import type { Grader } from '../../lib/grade/grader.ts'
+import { diagnose, isRequiredFailure, judge } from '../../lib/grade/judge.ts'
+import { bundleProgram } from '../../lib/sandbox/bundle.ts'
+import { Sandbox } from '../../lib/sandbox/sandbox.ts'
+import { gatherFacts } from '../../lib/trace/facts.ts'
+import { defaultCaps } from '../../lib/trace/plan.ts'
+import type { Trace } from '../../lib/trace/trace.ts'
+import { loadTrack } from '../../lib/track/load.ts'
+import { packageRoot } from '../../lib/track/root.ts'
+import { solutionsFolder } from '../../lib/track/solutions.ts'
+import { planOf } from '../support/graded.ts'
+
+const { tasks } = loadTrack(packageRoot())
+const sandbox = new Sandbox(path.join(packageRoot(), 'dist'), 1)
+const folder = mkdtempSync(path.join(tmpdir(), 'slips-'))
+
+afterAll(async () => {
+  await sandbox.close()
+  rmSync(folder, { recursive: true })
+})
+
+async function load(number: string) {
+  const task = tasks.find((one) => one.number === number)
+  if (task === undefined) throw new Error(`no task ${number}`)
+  const { default: grader } = (await import(path.join(task.folder, 'grader.ts'))) as { default: Grader }
+  /** Judges one of the task's programs with a piece of its text replaced. */
+  const judgeEdited = async (file: string, from: string, to: string, runs: string) => {
+    const source = readFileSync(path.join(solutionsFolder(task), file), 'utf8')
+    expect(source).toContain(from)
+    const edited = path.join(folder, path.basename(file))
+    writeFileSync(edited, source.replaceAll(from, to))
+    const bundled = await bundleProgram(edited)
+    if (bundled.kind !== 'built') throw new Error(bundled.problem.message)
+    const plans = runs.split(' ').map((run) => {
+      const [scenario = '', seed = 1001] = run.split(':')
+      return planOf(grader, scenario, Number(seed))
+    })
+    const traces: Trace[] = []
+    await sandbox.run(bundled.bundle, plans, (trace) => traces.push(trace))
+    expect(traces.map(({ end }) => end.kind)).toEqual(plans.map(() => 'finished'))
+    return traces.map((trace) => judge(grader, { trace, facts: gatherFacts(trace) }))
+  }
+  return { grader, judgeEdited }
+}
+
+/** Runs are scenarios, each with seed 1001 unless another follows a colon. */
+type Slip = [task: string, falseName: string, file: string, from: string, to: string, runs: string]
+
+// biome-ignore format: a table reads best with one row a line
+const slips: Slip[] = [
+  ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
+  ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
+  ['1.5', 'push-only-to-one-side', 'variants/async-rpc.ts', 'of neighbours', 'of neighbours.slice(0, 1)', 'line-in-two'],
+  ['2.4', 'one-way-merge', 'variants/tree.js', 'known.has(value)', 'true', 'talk'],
+  ['3.2', 'one-wait-per-neighbour', 'solution.ts', 'waiting.set(', 'void (', 'two-die pair'],
+  ['3.2', 'pending-keeps-timed-out', 'solution.ts', 'of since)', 'of [...since].slice(0, -1))', 'pair'],
+  ['3.2', 'acks-only-new', 'variants/async-rpc.ts', 'place + 5', 'place - 5', 'two-die'],
+  ['3.2', 'acks-missing', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'slow one-dies:1004'],
+  ['3.2', 'timed-out-adds-up', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'dies-after-ack'],
+  ['3.3', 'unnamed-tree', 'solution.ts', 'neighbour !== from', 'neighbour === from', 'three'],
+  ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-blocks-one'],
+  ['4.1', 'stringly-elements', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'calm'],
+  ['4.1', 'no-timer', 'variants/deltas.js', 'learn([element], src)', '', 'calm busy'],
+  ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'talk'],
+  ['4.2', 'removes-twice', 'solution.ts', "on('read'", "on('typo'", 'talk'],
+  ['4.3', 'tie-keeps-local', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'pairs talk'],
+  ['4.4', 'tie-keeps-local', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-lww:1002 race-vv'],
+  ['4.4', 'drops-concurrent-on-exchange', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
+  ['4.5', 'keys-in-an-object', 'solution.ts', "on('bench_read', ({ key }) => {", "on('bench_read', ({ typo: key }) => {", 'talk'],
+]
+
+describe('a right program with one slip', () => {
+  it.each(slips)('fails %s, and is not called %s', async (task, falseName, file, from, to, runs) => {
+    const { grader, judgeEdited } = await load(task)
+    const judgements = await judgeEdited(file, from, to, runs)
+    expect(grader.mistakes.map(({ slug }) => slug)).toContain(falseName)
+    expect(judgements.some(({ findings }) => findings.some(isRequiredFailure))).toBe(true)
+    expect(diagnose(grader, judgements).map(({ slug }) => slug)).not.toContain(falseName)
+  })
+})
+
+describe('what is no slip', () => {
+  it('4.4 lets a read show a write that is not acknowledged yet', async () => {
+    const { judgeEdited } = await load('4.4')
+    const late = `const late = (type, handle) => node.on(type, (body, message) => {
+      const answer = handle(body, message)
+      node.after(2, () => node.reply(message, answer))
+    }); late('vv_write'`
+    const [judged] = await judgeEdited('solution.ts', "node.on('vv_write'", late, 'behind-lww')
+    expect(judged?.findings.filter(isRequiredFailure)).toEqual([])
+  })
+
+  it('1.3 has room in every run for 18 forwards a second, each with its answer', async () => {
+    const { grader } = await load('1.3')
+    for (const { name } of grader.scenarios) {
+      const { nodes, until, caps } = planOf(grader, name)
+      expect({ ...defaultCaps, ...caps }.messages, name).toBeGreaterThan(
+        nodes.length * 18 * 2 * (until / 1000),
+      )
+    }
+  })
+})
