@@ -13,8 +13,12 @@ export function shortfallsIn(run: Run, workload: SetWorkload): Shortfall[] {
   const { waits, direct } = treeTalkOf(run, workload)
   return waits.flatMap((wait): Shortfall[] => {
     if (!isTimedOut(wait, untilOf(run))) return []
+    // To answer a node that has come back and asks is no fallback.
     const told = direct
-      .filter(({ keys, sent: { event } }) => event.src === wait.node && keys.includes(wait.key))
+      .filter(
+        ({ keys, sent: { event, isAnswer } }) =>
+          !isAnswer && event.src === wait.node && keys.includes(wait.key),
+      )
       .map(({ sent: { event } }) => event.dest)
     const side = [...sideOf(run, wait.neighbour, wait.node)].filter((node) => node !== wait.neighbour)
     const left = side.filter(

@@ -1,3 +1,4 @@
+import type { Run } from '../../../../lib/check/run.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { Showing } from '../checks/shown-entries.ts'
 import { beatenWrites } from '../checks/writes-win.ts'
@@ -11,8 +12,12 @@ export const ignoresSeen: Mistake = {
   fix: 'Compare with the ts of the entry that is held under the key, whoever wrote it.',
   /** Writes win over the node's own earlier ones, and one loses to an entry that the node had from elsewhere. */
   evidence(run) {
-    const showing = new Showing(run)
-    if (beatenWrites(showing).some(({ isOwn }) => isOwn)) return undefined
+    if (losesToOwn(run)) return undefined
     return stamped(run, ({ isOwn, isHeld, write, by }) => !isOwn && isHeld && write.entry.ts < by.entry.ts)
   },
+  isRefutedBy: losesToOwn,
+}
+
+function losesToOwn(run: Run): boolean {
+  return beatenWrites(new Showing(run)).some(({ isOwn }) => isOwn)
 }
