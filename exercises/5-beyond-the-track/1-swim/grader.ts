@@ -91,8 +91,8 @@ const mistakes = [
 )
 
 const takeaways = [
-  "Why detection time doesn't grow: a larger group has more nodes to ping, but just as many more that ping. So each is pinged about once a second at any size, and only spreading the news takes longer. See it for your program: `npx workbench scale 5.1`",
-  'Why only the accused raises its number: a crashed node can\'t, so a higher number proves that it ran after the suspicion began. Another node\'s "I saw it alive" could be older than the crash.',
+  "Why detection time doesn't grow: a larger group has more targets, but just as many more pingers. So each is pinged about once a second at any size, and only spreading the news takes longer. See it for your program: `npx workbench scale 5.1`",
+  'Why only the accused raises its number: a crashed node can\'t, so a higher number is its own word, and newer than the one that was suspected. Another node\'s "I saw it alive" could be older than the crash.',
 ]
 
 const grader: Grader = { contract, exhibit: 'stall', scenarios, checks, mistakes, scaling, takeaways }

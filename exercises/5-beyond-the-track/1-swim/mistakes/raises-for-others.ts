@@ -8,7 +8,7 @@ export const raisesForOthers: Mistake = {
   slug: 'raises-for-others',
   title: "A node raises another's incarnation",
   cause:
-    "A higher number should prove that its owner was alive after the suspicion. Raised by somebody else it proves nothing, and can outbid the owner's denial.",
+    "A higher number should prove that its owner outlived the one that was suspected. Raised by somebody else it proves nothing, and can outbid the owner's denial.",
   fix: "Keep another node's number as you heard it, whether you suspect it or get an answer from it. Tell the suspect, and let it raise its own.",
   /** The number can't have come from its owner, who might just have left it off its own list. */
   evidence(run) {

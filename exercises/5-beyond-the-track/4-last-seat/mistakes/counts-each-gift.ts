@@ -30,10 +30,10 @@ function countedTwice(run: Run): string | undefined {
 function lostForGood(run: Run): string | undefined {
   const held = sum(leftAt(run, { id: Number.POSITIVE_INFINITY }).values())
   const missing = seatsOf(run) - salesOf(run).length - held
-  // A lost answer to a forwarded sale costs a seat too. It's only a gift if such messages bring seats when they arrive.
+  // A lost answer to a forwarded sale costs a seat too. It's only a gift if such messages add to what a node has left.
   const giftTypes = new Set(
-    transfersOf(run).flatMap(({ cause, amount }) =>
-      cause.kind === 'deliver' && amount > 0 ? [run.facts.sent[cause.message]?.event.body.type] : [],
+    transfersOf(run).flatMap(({ cause, before, left }) =>
+      cause.kind === 'deliver' && left > before ? [run.facts.sent[cause.message]?.event.body.type] : [],
     ),
   )
   for (const { node, at, cause, amount } of transfersOf(run)) {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader.ts'
 import stub from '../../../../exercises/5-beyond-the-track/4-last-seat/stub.ts'
+import oneOwner from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/one-owner.ts'
 import sharesStay from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/shares-stay.ts'
 import ledger from '../../../../solutions/5-beyond-the-track/4-last-seat/variants/gossiped-ledger.ts'
 import { failedChecks, namedBy, planOf, testScenarios } from '../../../support/graded.ts'
@@ -21,4 +22,8 @@ it('shares that stay where they are do for a cut, and not for a crowd at one doo
     'sold-out',
   ])
   expect(namedBy(grader, ['one-door'], sharesStay)).toEqual(['shares-stay'])
+})
+
+it('a lost answer to a forwarded sale is not taken for a lost gift', () => {
+  expect(namedBy(grader, ['cut', 'lossy'], oneOwner)).toEqual(['one-owner'])
 })
