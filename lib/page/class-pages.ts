@@ -3,9 +3,11 @@ import { type ClassRecord, fileName } from '../class/records.ts'
 import { mistakesTitle, stuckTitle } from '../view/class/class-text.ts'
 import { markOf } from '../view/class/standing.ts'
 import { escaped } from '../view/markup.ts'
+import { coloured } from '../view/paint.ts'
 import { unicodeSymbols } from '../view/symbols.ts'
 import { count } from '../view/text.ts'
 import { page } from './page.ts'
+import { painted } from './painted.ts'
 
 /** What a learner needs to read: all that came of each program. */
 export function learnerPage(learner: string, records: ClassRecord[]): string {
@@ -26,14 +28,13 @@ export function classPage({ tasks, learners, mistakes, stuck }: Overview): strin
   )
   const rows = learners.map(({ learner, standings }) => {
     const cells = standings.map((standing) => {
-      const { sign, word } = markOf(standing, unicodeSymbols)
-      return `<td>${link(learner, `${sign} ${word}`, standing.task)}</td>`
+      const { sign, word, tone } = markOf(standing, unicodeSymbols)
+      const mark = painted(coloured(tone, sign))
+      return `<td><a href="${address(learner, standing.task)}" title="${word}" aria-label="${sign} ${word}">${mark}</a></td>`
     })
-    return `<tr><th scope="row">${link(learner, learner)}</th>${cells.join('')}</tr>`
+    return `<tr><th scope="row">${link(learner)}</th>${cells.join('')}</tr>`
   })
   return page('Class', [
-    `<table><thead><tr><td></td>${head.join('')}</tr></thead>`,
-    `<tbody>${rows.join('\n')}</tbody></table>`,
     groups(
       mistakesTitle,
       mistakes.map(({ title, ...rest }) => ({ ...rest, what: title })),
@@ -42,19 +43,27 @@ export function classPage({ tasks, learners, mistakes, stuck }: Overview): strin
       stuckTitle,
       stuck.map(({ at, ...rest }) => ({ ...rest, what: at })),
     ),
+    `<p class="part">${legend}</p>`,
+    `<table><thead><tr><td></td>${head.join('')}</tr></thead>`,
+    `<tbody>${rows.join('\n')}</tbody></table>`,
   ])
 }
 
 function groups(title: string, all: { task: string; what: string; learners: string[] }[]): string {
   if (all.length === 0) return ''
   const items = all.map(({ task, what, learners }) => {
-    const who = learners.map((learner) => link(learner, learner, task)).join(', ')
+    const who = learners.map((learner) => link(learner, task)).join(', ')
     return `<li>${count(learners.length, 'learner')}: ${escaped(`${task} ${what}`)} (${who})</li>`
   })
-  return `<h2>${title}</h2><ul>${items.join('\n')}</ul>`
+  return `<details><summary>${title}</summary><ul>${items.join('\n')}</ul></details>`
 }
 
-function link(learner: string, text: string, task = ''): string {
-  const place = task === '' ? '' : `#${escaped(task)}`
-  return `<a href="${escaped(fileName(learner))}.html${place}">${escaped(text)}</a>`
+function link(learner: string, task = ''): string {
+  return `<a href="${address(learner, task)}">${escaped(learner)}</a>`
 }
+
+function address(learner: string, task: string): string {
+  return escaped(`${fileName(learner)}.html${task === '' ? '' : `#${task}`}`)
+}
+
+const legend = '✓ passed, ★ gold check, ✗ failed, – nothing yet, ? not graded. Each sign opens its report.'

@@ -52,6 +52,7 @@ output { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-pat
 .later { opacity: .45; } .fresh { font-weight: bold; }
 .w42 { display: none; }
 table { display: block; overflow-x: auto; border-collapse: collapse; white-space: nowrap; }
+td a { display: block; text-decoration: none; } summary { cursor: pointer; font-weight: bold; }
 th, td { text-align: left; padding: .2rem 1ch; border-bottom: 1px solid var(--line); }
 @media screen and (max-width: 52rem) {
   body { font-size: min(1rem, calc((100vw - 2rem) / 27.5)); }
