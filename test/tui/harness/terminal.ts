@@ -78,25 +78,17 @@ export function startInTerminal(
       waiting.push(check)
       check()
     })
-  // Each update of the screen ends with this; a chunk may hold several, so each is parsed on its own.
-  const endOfUpdate = '\u001b[?2026l'
-  let pending = ''
+  // Each frame ends a synchronized update (mode 2026), however it's split into chunks.
+  term.parser.registerCsiHandler({ prefix: '?', final: 'l' }, ([mode]) => {
+    if (mode !== 2026) return false
+    if (term.buffer.active.type === 'alternate')
+      frames.push({ size: { columns: term.cols, rows: term.rows }, lines: lines() })
+    look()
+    return false
+  })
   child.onData((data) => {
     output += data
-    pending += data
-    for (let end = pending.indexOf(endOfUpdate); end !== -1; end = pending.indexOf(endOfUpdate)) {
-      const update = pending.slice(0, end + endOfUpdate.length)
-      pending = pending.slice(update.length)
-      term.write(update, () => {
-        if (term.buffer.active.type === 'alternate') {
-          frames.push({ size: { columns: term.cols, rows: term.rows }, lines: lines() })
-        }
-        look()
-      })
-    }
-    const rest = pending
-    pending = ''
-    term.write(rest, look)
+    term.write(data, look)
   })
   const exited = new Promise<{ exitCode: number; signal?: number | undefined }>((resolve) => {
     child.onExit((exit) => {
