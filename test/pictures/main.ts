@@ -20,7 +20,7 @@ const terminal = startInTerminal(
   folder,
 )
 const [enter, esc] = ['\r', '\u001b']
-const [up, down, right, home, end] = ['\u001b[A', '\u001b[B', '\u001b[C', '\u001b[H', '\u001b[F']
+const [down, right, home] = ['\u001b[B', '\u001b[C', '\u001b[H']
 
 await terminal.shows('Gossip Workbench')
 terminal.press(enter)
@@ -50,7 +50,7 @@ await picture('lost-write', { columns: 100, rows: 28 }, 'a2 dropped')
 terminal.press(esc)
 await terminal.shows('Gossip Workbench')
 
-terminal.press(end, up.repeat(4), enter)
+terminal.press('/4.1', enter)
 await grade('4.1', '4-epidemic-crdts/1-gset/mistakes/tells-once.ts', '✗ 1 check failed')
 await picture('set', { columns: 120, rows: 32 }, 'Mistake')
 terminal.press('q')
