@@ -72,6 +72,8 @@ const slips: Slip[] = [
   ['4.3', 'ignores-seen', 'variants/versions.js', 'mine.ts +', 'mine.ts -', 'talk behind'],
   ['4.4', 'tie-keeps-local', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-lww:1002 race-vv'],
   ['4.4', 'drops-concurrent-on-exchange', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
+  ['4.4', 'tie-keeps-local', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-lww:1002 race-vv'],
+  ['4.4', 'drops-concurrent-on-exchange', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-vv'],
   ['4.5', 'keys-in-an-object', 'solution.ts', "on('bench_read', ({ key }) => {", "on('bench_read', ({ typo: key }) => {", 'talk'],
 ]
 

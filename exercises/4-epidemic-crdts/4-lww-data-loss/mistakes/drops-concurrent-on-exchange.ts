@@ -57,6 +57,8 @@ function notTaken(run: Run): string | undefined {
       continue
     for (const written of expected) {
       if (shown.some(({ vc }) => covers(vc, written.vc))) continue
+      // A version that covers all that is shown is no sibling of it.
+      if (shown.every(({ vc }) => covers(written.vc, vc))) continue
       const brought = run.facts.serverMessages.find(
         (sent) => sent.event.dest === node && brings(sent, written, arrival.id),
       )

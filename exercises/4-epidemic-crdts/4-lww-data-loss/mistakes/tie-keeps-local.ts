@@ -5,7 +5,7 @@ import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { isClient } from '../../../../lib/protocol/message.ts'
 import { carries } from '../../../../lib/trace/facts.ts'
 import { ignoresKeys } from '../checks/ignored-keys.ts'
-import { type Settled, settledReadings } from '../checks/settled-reads.ts'
+import { type Settled, settledReadings, settles } from '../checks/settled-reads.ts'
 import { writeOf } from '../checks/version-reads.ts'
 import { versionText } from '../checks/version-words.ts'
 
@@ -32,7 +32,8 @@ export const tieKeepsLocal: Mistake = {
     }
     return undefined
   },
-  isRefutedBy: ignoresKeys,
+  /** Ties don't matter in vv mode: a program whose nodes stay apart there too may lose what it is sent. */
+  isRefutedBy: (run) => ignoresKeys(run) || (modeOf(run) === 'vv' && settles(run, apartMs).kind === 'fails'),
 }
 
 /** After that long nothing is on its way any more that would change it. */
