@@ -94,7 +94,7 @@ describe('what is no slip', () => {
       const answer = handle(body, message)
       node.after(2, () => node.reply(message, answer))
     }); late('vv_write'`
-    const [judged] = await judgeEdited('solution.ts', "node.on('vv_write'", late, 'behind-lww')
+    const [judged] = await judgeEdited('variants/plain.js', "node.on('vv_write'", late, 'behind-lww')
     expect(judged?.findings.filter(isRequiredFailure)).toEqual([])
   })
 
