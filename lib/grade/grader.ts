@@ -140,6 +140,8 @@ export type Mistake = {
   isRefutedBy?(run: Run): boolean
   /** True when it is also asked about runs that the program ended itself, by a throw or an endless loop. */
   explainsEnds?: boolean
+  /** True where only exact times tell it from another mistake, so that it isn't named in real time. */
+  byExactTime?: boolean
   cause: string
   fix: string
   /** Slugs of less specific mistakes that this one explains, left out when both are proved. */

@@ -17,6 +17,7 @@ export function realTimeGrader(grader: Grader): Grader {
     ...grader,
     scenarios: grader.scenarios.map((scenario) => ({ ...scenario, sometimes: [] })),
     checks: grader.checks.map((check) => (check.byExactTime ? { ...check, scenarios: [] } : check)),
+    mistakes: grader.mistakes.filter(({ byExactTime }) => !byExactTime),
   }
 }
 

@@ -9,6 +9,7 @@ export const withReplacement: Mistake = {
   cause:
     'Each peer of a round is drawn from all neighbours anew, so the same one may come up again, and the round reaches fewer nodes than it has messages.',
   fix: 'Draw without replacement: shuffle a copy of the list and take its first three, or take each drawn peer out of the copy.',
+  byExactTime: true,
   /** Rounds in which one and the same message went twice to one and the same node. */
   evidence(run) {
     const rounds = roundsOf(run)

@@ -8,6 +8,7 @@ export const emptyFlushes: Mistake = {
   cause:
     'A batch is sent without a look at what is in it. The buffer may be empty when the timer fires, or nothing is left of it for a neighbour once the values that came from there are taken out.',
   fix: 'Look at the very list that is to go to a neighbour, and send it only if something is in it.',
+  byExactTime: true,
   /** A node sent batches with nothing in them at moments when it sent nothing to anybody. */
   evidence(run) {
     const batches = batchesOf(run)

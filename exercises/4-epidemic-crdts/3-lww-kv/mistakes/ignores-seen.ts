@@ -10,6 +10,7 @@ export const ignoresSeen: Mistake = {
   cause:
     'The node remembers the last ts that it gave itself, and not those of entries that came from elsewhere. One whose clock is ahead wins over everything that is written here afterwards, though it was seen before.',
   fix: 'Compare with the ts of the entry that is held under the key, whoever wrote it.',
+  byExactTime: true,
   /** Writes win over the node's own earlier ones, and one loses to an entry that the node had from elsewhere. */
   evidence(run) {
     if (losesToOwn(run)) return undefined
