@@ -47,6 +47,16 @@ describe('explore', () => {
     expect(await finished(global)).toEqual(plain)
   })
 
+  it("doesn't hold its own microseconds against a program that is exactly at a rate limit", async () => {
+    const file = path.join(
+      packageRoot(),
+      'solutions/1-naive-broadcast/5-partition-healing/variants/digest.js',
+    )
+    const size = '--nodes 3 --values 1 --faults 1 --seconds 100'.split(' ')
+    const { stdout } = await workbench(['explore', '1.5', '--file', file, ...size])
+    expect(words(stdout)).toContain('with at most 1 fault: none breaks it')
+  })
+
   it('refuses a task whose schedules it does not know, and names those that it does', async () => {
     const { code, stderr } = await workbench(['explore', '2.1'], { cwd: newFolder() })
     expect(code).toBe(2)

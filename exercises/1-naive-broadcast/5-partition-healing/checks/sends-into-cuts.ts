@@ -56,14 +56,16 @@ export function excessIntoCut(
   limits: CutLimits,
   counts: (sent: Sent) => boolean = () => true,
 ): Excess | undefined {
+  // A search shifts messages by microseconds to order them. That mustn't pull the next second's try into this one.
+  const width = run.trace.plan.calmAt === undefined ? second : second - 0.5
   const excesses = lanesIntoCuts(run, workload, counts).flatMap(({ cut, value, messages }): Excess[] => {
     const limit = value === undefined ? limits.bare : limits.naming
     const { from, items } = busiestWindow(
       messages.map(({ event }) => ({ at: event.at, amount: 1 })),
-      second,
+      width,
     )
     if (items <= limit) return []
-    const within = messages.filter(({ event }) => event.at >= from && event.at < from + second)
+    const within = messages.filter(({ event }) => event.at >= from && event.at < from + width)
     return [{ cut, value, from, limit, messages: within }]
   })
   const [first] = excesses.sort((a, b) => a.from - b.from)
