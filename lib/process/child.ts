@@ -21,7 +21,7 @@ const longestLog = 10_000
 /** How many of its last words are told when it has ended. */
 const lastLines = 5
 const longestQuote = 200
-/** What it wrote last may come after its end. */
+/** What it wrote last may come after its end. Its pipes close then, unless a child of its own holds them. */
 const lastWordsMs = 50
 
 /** A program in a process group of its own, so that what it starts ends with it. */
@@ -56,8 +56,13 @@ export class Child {
       this.#child.once('exit', (code, signal) => {
         resolve()
         const how = signal === null ? `with exit code ${code}` : `by signal ${signal}`
-        const hint = code === 0 && this.#isSilent ? exportsPerhaps : ''
-        setTimeout(() => this.#end(`ended ${how}${this.#lastWords()}${hint}`), lastWordsMs).unref()
+        const end = () => {
+          if (rest !== '') this.#log(rest)
+          this.#end(`ended ${how}${this.#lastWords()}${code === 0 && this.#isSilent ? exportsPerhaps : ''}`)
+        }
+        this.#child.once('close', end)
+        // On a busy machine the timer may be due before the pipes were read: that comes before an immediate.
+        setTimeout(() => setImmediate(end), lastWordsMs).unref()
       })
     })
   }
