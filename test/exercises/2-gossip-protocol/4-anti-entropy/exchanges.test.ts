@@ -76,7 +76,10 @@ describe('what a digest_sync brings', () => {
     body: { type: 'digest_sync', remote_digest: '?', remote_messages },
   })
   const synced = (ways: Ways) =>
-    run(syncer(ways), { nodes: ['n1'], operations: [sync(10, [1, 2]), sync(20, [2, 3]), sync(30, null)] })
+    run(syncer(ways), {
+      nodes: ['n1'],
+      operations: [broadcast(5, 'n1', 9), sync(10, [1, 2]), sync(20, [2, 3]), sync(30, null)],
+    })
 
   it('is kept and counted', () => {
     expect(oneWayMerge.evidence(synced({}))).toBeUndefined()
