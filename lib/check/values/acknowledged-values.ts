@@ -42,4 +42,4 @@ export function showsWhatItTookIn(run: Run, workload: SetWorkload): Finding {
   }
 }
 
-const nothingTakenIn = 'Not judged: nothing that clients brought in was acknowledged.'
+const nothingTakenIn = 'Not judged: no value was acknowledged that a node still has to show.'
