@@ -2,6 +2,8 @@ import { bundleProgram } from '../sandbox/bundle.ts'
 import type { ExploreJob } from './explore.ts'
 import { type Exploration, exploreSizes, type Searching, sizesOf, type Wanted } from './explore-sizes.ts'
 import { type Graded, type GradeJob, gradeRuns } from './grade.ts'
+import { plannedRuns } from './planned-runs.ts'
+import type { Diagnosis } from './report.ts'
 
 type Job = GradeJob & Pick<ExploreJob, 'grader' | 'sandbox' | 'signal'>
 
@@ -28,5 +30,14 @@ export async function exploreProgram(
   const runs = scenarios.filter(({ name }) => name === plan.scenario).map((scenario) => ({ scenario, plan }))
   // "Skipped: no small schedule breaks it" would stand right below the schedule that does.
   const grader = { ...job.grader, checks: job.grader.checks.filter(({ searches }) => !searches) }
-  return { explored, graded: await gradeRuns({ ...job, grader, bundled }, runs, { shrinks: false }) }
+  const graded = await gradeRuns({ ...job, grader, bundled }, runs, { shrinks: false })
+  const mistakes = await confirmed(graded.report.mistakes, { ...job, bundled })
+  return { explored, graded: { ...graded, report: { ...graded.report, mistakes } } }
+}
+
+/** Different mistakes can look alike in one tiny run. Where the task's usual runs name any, theirs are the names. */
+async function confirmed(named: Diagnosis[], { onEvent: _, ...job }: Job): Promise<Diagnosis[]> {
+  const { report } = await gradeRuns(job, plannedRuns(job.grader, job.seed), { shrinks: false })
+  if (report.mistakes.length === 0) return named
+  return report.mistakes.map((mistake) => named.find(({ slug }) => slug === mistake.slug) ?? mistake)
 }

@@ -33,6 +33,11 @@ describe('explore', () => {
     expect(replayed.code).toBe(1)
   })
 
+  it('tells apart mistakes that look alike in the shortest schedule', async () => {
+    const { report }: { report: Report } = JSON.parse((await explore('mistakes/no-timer', '--json')).stdout)
+    expect(report.mistakes.map(({ slug }) => slug)).toEqual(['no-timer'])
+  })
+
   it('counts the same for a program that keeps its state in a global', async () => {
     const global = changed(
       'const elements = new Set<Element>()',
