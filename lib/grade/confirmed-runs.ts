@@ -83,4 +83,4 @@ function together(plans: Plan[]): Plan[][] {
 }
 
 const tooBusy = (scenario: string, seen: string, lateMs: number) =>
-  `No verdict: the scenario ${scenario} failed ${mostTries} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it has less to do. Last seen: ${seen}`
+  `No verdict: the scenario ${scenario} failed ${mostTries} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it has less to do; if nothing else was running, your nodes send more than it can keep up with. Last seen: ${seen}`
