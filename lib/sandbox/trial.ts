@@ -74,7 +74,8 @@ async function outcomeOf(made: Attempt, runner: RunnerProcess, job: TrialJob): P
     case 'silent': {
       const stack = await runner.interrupt()
       if (made.step === undefined || isOurs(stack)) throw lost(runner, silent(stack))
-      return outcome(stuck(made.step, readableStack(stack, bundle) || readableStack(made.here ?? '', bundle)))
+      const seen = readableStack(stack, bundle) === '' ? (made.here ?? '') : stack
+      return outcome(stuck(made.step, await endlessLoopAround(seen, job)))
     }
     case 'lost':
       runner.kill()
@@ -87,7 +88,20 @@ async function catchSwelling(job: TrialJob, mostBytes: number): Promise<{ caught
   const [caught, runner] = await repeat(job, 'memory', mostBytes)
   const stack = caught.kind === 'swollen' ? (caught.here ?? (await runner.interrupt())) : ''
   runner.kill()
-  return { caught, stack: readableStack(stack, job.bundle) }
+  return { caught, stack: await endlessLoopAround(stack, job) }
+}
+
+/** The readable place of the loop that keeps a program where it was seen; if none is found, of where it was seen. */
+async function endlessLoopAround(stack: string, job: TrialJob): Promise<string> {
+  const { bundle } = job
+  const seen = readableStack(stack, bundle)
+  const code = (await import('./loop-guards.ts')).withLoopGuards(bundle.code, stack)
+  if (code === undefined) return seen
+  const [guarded, runner] = await repeat({ ...job, bundle: { ...bundle, code } }, 'steps')
+  runner.kill()
+  if (guarded.kind !== 'ended') return seen
+  const error = guarded.end.kind === 'threw' ? guarded.end.error : guarded.rejection?.error
+  return readableStack(error ?? '', bundle) || seen
 }
 
 function stuck({ node, during, at }: Step, stack: string): RunEnd {

@@ -44,6 +44,14 @@ export const runaways: Attack[] = [
     sentence: `attack.ts:7:PLACE: ${stuck}, ${inBroadcast}. ${loop}`,
   },
   {
+    name: 'an endless loop inside one that ends, and around another',
+    program: inHandler(`for (const peer of [1, 2])
+      again: while (peer) if (sum()) continue again
+      function sum(i = 0, total = 0) { do total += Math.sin(i++); while (i < 5000); return total }`),
+    verdict: 'stuck',
+    sentence: `attack.ts:8:PLACE: ${stuck}, ${inBroadcast}. ${loop}`,
+  },
+  {
     name: 'an endless loop in a timer',
     program: inHandler('node.after(10, () => { while (true) {} })'),
     verdict: 'stuck',
