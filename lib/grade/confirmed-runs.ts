@@ -11,23 +11,33 @@ export type RunReal = (plans: Plan[]) => Promise<TimedTrace[]>
 /** Half of the shortest time that a task allows for an answer: a longer delay may be why a check failed. */
 const busyMs = 50
 const mostTries = 4
+/** After so many runs without a verdict, it's the machine and not the run. */
+const mostUndecided = 3
 /** So many programs run at a time, unless one run needs more. */
 const mostNodes = 12
 
 /**
  * A trace for each plan, in order, up to the first that proves the program wrong. A right program can fail a run in real
  * time by bad luck, so a run that fails is repeated by itself. It counts once the same check has failed twice, and at
- * least once where delays don't explain it. Throws a UserError if it neither counts nor holds.
+ * least once where delays don't explain it. A run that neither counts nor holds is left out, since a later one may still
+ * prove the program wrong; if none does, a UserError is thrown.
  */
 export async function* confirmedRuns(grader: Grader, plans: Plan[], run: RunReal): AsyncGenerator<Trace> {
+  const undecided: UserError[] = []
   for (const group of together(plans)) {
-    for (const [index, first] of (await run(group)).entries()) {
-      const again = async () => (await run(group.slice(index, index + 1)))[0] as TimedTrace
-      const { trace, isWrong } = await confirmed(grader, first, again)
-      yield trace
-      if (isWrong) return
+    const firsts = await run(group)
+    for (const [place, plan] of group.entries()) {
+      const again = async () => (await run([plan]))[0] as TimedTrace
+      const outcome = await confirmed(grader, firsts[place] as TimedTrace, again)
+      if (outcome instanceof UserError) {
+        if (undecided.push(outcome) === mostUndecided) throw undecided[0]
+        continue
+      }
+      yield outcome.trace
+      if (outcome.isWrong) return
     }
   }
+  if (undecided.length > 0) throw undecided[0]
 }
 
 /** A run that failed these checks. */
@@ -48,7 +58,7 @@ async function confirmed(grader: Grader, first: TimedTrace, again: () => Promise
     if (tries.length === mostTries) {
       const lateMs = Math.round(Math.max(...tries.map((one) => one.lateMs.max)))
       const [seen = ''] = failures.flatMap(({ finding }) => (finding.kind === 'fails' ? finding.message : []))
-      throw new UserError('too-busy', tooBusy(trace.plan.scenario, seen, lateMs), 3)
+      return new UserError('too-busy', tooBusy(trace.plan.scenario, seen, lateMs), 3)
     }
   }
 }
@@ -57,7 +67,8 @@ function proofAmong(tries: Try[], grader: Grader): Try | undefined {
   return tries.findLast(({ trace, lateMs, judgement, failed }) => {
     const times = Math.max(...failed.map((id) => tries.filter((one) => one.failed.includes(id)).length))
     if (times < 2) return false
-    if (lateMs.max <= busyMs) return true
+    const slacks = judgement.findings.filter(isRequiredFailure).map(({ check }) => check.slackMs ?? busyMs)
+    if (lateMs.max <= Math.min(...slacks)) return true
     const isPrompt = judgement.run.facts.operations.every(
       ({ invokedAt, answer }) => answer !== undefined && answer.at - invokedAt <= 2 * busyMs,
     )

@@ -116,6 +116,8 @@ export type Check = {
    * time.
    */
   byExactTime?: boolean
+  /** In real time, how late the machine may run before a right program could fail this check alone. 50 ms if not given. */
+  slackMs?: number
   /** False where a smaller run shows nothing: what a load costs is told by that load. Its failing runs stay as they are. */
   shrinks?: boolean
   /**
@@ -140,7 +142,7 @@ export type Mistake = {
   isRefutedBy?(run: Run): boolean
   /** True when it is also asked about runs that the program ended itself, by a throw or an endless loop. */
   explainsEnds?: boolean
-  /** True where only exact times tell it from another mistake, so that it isn't named in real time. */
+  /** True where only exact times show it or tell it from another, so that it isn't named in real time. */
   byExactTime?: boolean
   cause: string
   fix: string

@@ -3,10 +3,10 @@ import type { Grader } from './grader.ts'
 import { type PlannedRun, plannedRuns } from './planned-runs.ts'
 
 /** Runs up to this size are always made. More of the larger ones would keep somebody waiting for minutes. */
-const small = { nodes: 10, ms: 21_000 }
-const large = { nodes: 25, ms: 30_000 }
+const small = { nodes: 10, ms: 35_000 }
+const large = { nodes: 25, ms: 60_000 }
 /** Asking nodes what they know takes real time, and under a heavy load too much. That is what `test` is for. */
-const mostRequests = 400
+const mostRequests = 700
 
 /**
  * The part of a grader that holds in real time. Runs differ from one time to the next, so none has to bring about what

@@ -40,7 +40,8 @@ async function compare(task: Task, file: string): Promise<string[]> {
   })
   const passes = simulated.report.verdict === 'passed'
   if (kind === 'mistakes' && passes) return ['needs the simulation']
-  const showing = runs.filter(({ plan }) => passes || plan.scenario === simulated.exhibit?.plan.scenario)
+  const shows = ({ plan }: { plan: Plan }) => !passes && plan.scenario === simulated.exhibit?.plan.scenario
+  const ordered = runs.toSorted((a, b) => Number(shows(b)) - Number(shows(a)))
   const args = [path.join(root, 'dist/workbench.js'), 'node', task.number, '--file', file]
   const processes = new Processes({ program: process.execPath, args, cwd: root }, realTime)
   let made = 0
@@ -49,9 +50,10 @@ async function compare(task: Task, file: string): Promise<string[]> {
     return processes.run(plans, { isGraded: true })
   }
   try {
-    let { report } = await gradeInRealTime(job, run, showing)
-    if (!passes && report.verdict === 'passed') report = (await gradeInRealTime(job, run)).report
+    const { report } = await gradeInRealTime(job, run, ordered)
     const agrees = passes === (report.verdict === 'passed')
+    const isExact = job.grader.mistakes.find(({ slug }) => slug === path.parse(file).name)?.byExactTime
+    if (!agrees && isExact) return ['needs exact times']
     if (!agrees) process.exitCode = 1
     return [agrees ? 'agree' : 'DIFFER', summary(simulated.report), summary(report), `${made} runs`]
   } catch (error) {

@@ -49,3 +49,21 @@ it('there is no verdict if the machine stays busy', async () => {
     message: expect.stringMatching(/^No verdict: .* 400 ms late.* It was slow\.$/),
   })
 })
+
+it('a run without a verdict leaves it to the next, which can refuse a program but not pass it', async () => {
+  const outcome = (...tries: TimedTrace[]) =>
+    confirmedRuns(grader, [plan, { ...plan }], async (plans) => tries.splice(0, plans.length))
+  const refused = outcome(busy, bad, busy, busy, busy, bad)
+  expect((await refused.next()).value).toEqual(bad.trace)
+  expect((await refused.next()).done).toBe(true)
+  const unrefused = outcome(busy, good, busy, busy, busy)
+  await unrefused.next()
+  await expect(unrefused.next()).rejects.toMatchObject({ exitCode: 3 })
+})
+
+it('a check that has time to spare counts on a machine that is late by less', async () => {
+  const first = (slackMs: number) =>
+    confirmedRuns({ ...grader, checks: [{ ...check, slackMs }] }, [plan], async () => [busy]).next()
+  expect((await first(500)).value).toEqual(busy.trace)
+  await expect(first(300)).rejects.toMatchObject({ exitCode: 3 })
+})

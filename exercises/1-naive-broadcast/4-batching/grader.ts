@@ -100,6 +100,8 @@ const checks: Check[] = [
     id: 'forwards',
     name: `${timesFewer} times fewer forwards than a flood`,
     scenarios: ['complete-5'],
+    // A flood makes the machine late by itself. Nodes that are too slow to fill batches also miss the deadline for values.
+    slackMs: 250,
     judgesPartial: true,
     judge: (run) => fewerThanFlooding(run, workload, timesFewer),
   },

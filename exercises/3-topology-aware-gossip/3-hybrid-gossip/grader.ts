@@ -66,6 +66,7 @@ const checks: Check[] = [
     id: 'repaired',
     name: 'Faults are repaired within 15 s',
     scenarios: failing,
+    slackMs: 250,
     judge(run) {
       const known = run.trace.plan.faults.some(({ kind }) => kind === 'partition')
         ? knownAfterHeal(run, workload, repairMs)

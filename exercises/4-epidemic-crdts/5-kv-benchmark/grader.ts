@@ -60,6 +60,7 @@ const checks: Check[] = [
     id: 'reports',
     name: 'Reports agree with what happened',
     scenarios: clusters,
+    slackMs: 150,
     judge: (run) => reportsAgree(run, report, requests),
   },
   {

@@ -8,6 +8,7 @@ export const countsSendsTwice: Mistake = {
   title: 'A send given up counts twice',
   cause: 'One send is counted in two places, where it is decided and where it is given up.',
   fix: 'Count in one place only: in the function that all sends pass through.',
+  byExactTime: true,
   /** A count that grew by twice as many sends as were given up. */
   evidence(run) {
     const blocks = new Blocks(run)

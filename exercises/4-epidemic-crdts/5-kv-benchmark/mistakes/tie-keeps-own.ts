@@ -12,6 +12,7 @@ export const tieKeepsOwn: Mistake = {
   cause:
     'Only a later time wins, so of two equal ones each node keeps the one that it had first, for ever. Equal times are common: a millisecond is long.',
   fix: 'Compare something that no two writes share when the times are equal: the node id, and of one node’s writes their number.',
+  byExactTime: true,
   instead: ['never-converges'],
   /**
    * Two writes of a key in the same millisecond: to the end each node holds its own, though it was sent the other. Where
