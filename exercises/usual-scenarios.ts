@@ -4,7 +4,8 @@ import type { Scenario, Sometimes } from '../lib/grade/grader.ts'
 import type { Contract } from '../lib/protocol/contract.ts'
 import { broadcastObserve } from '../lib/scenario/broadcast.ts'
 import { conversationPlan } from '../lib/scenario/conversation.ts'
-import type { Plan } from '../lib/trace/plan.ts'
+import { steadily } from '../lib/scenario/periodic.ts'
+import type { Draft, Plan } from '../lib/trace/plan.ts'
 
 // What the scenarios of several tasks share.
 
@@ -32,3 +33,35 @@ export const bothDiverged: Sometimes = {
     return new Set(lacking.filter((nodes) => nodes !== '')).size > 1
   },
 }
+
+/** All values differ. Each second write of n1 `replaces` the value of its first. */
+type Write = { at: number; node: string; key: string; value: number; replaces?: number }
+
+/**
+ * Writes come closer together than a round trip, for over a second, so some fall between a message and its
+ * acknowledgement whatever the timer. n1 writes each key twice and then leaves it alone, so nothing repairs a second
+ * write that an old acknowledgement cleared. n2 writes too, so the two replicas see the writes in different orders.
+ */
+export const writesInFlight = (
+  planOf: (story: { nodes: string[]; writes: Write[]; keys: string[]; lastAt: number }) => Draft,
+): Scenario => ({
+  name: 'in-flight',
+  title: 'Two replicas; both take updates while their messages are on the way.',
+  seeds: 1,
+  plan() {
+    const everyMs = 37
+    const writes = steadily({ from: 50, to: 1050, everyMs })
+      .flatMap((at, place): Write[] => {
+        const first = { at, node: 'n1', key: `k${place + 1}`, value: 71_001 + place }
+        return [
+          first,
+          { ...first, at: at + everyMs + 1, value: 72_001 + place, replaces: first.value },
+          { at: at + 18, node: 'n2', key: 'other', value: 73_001 + place },
+        ]
+      })
+      .sort((a, b) => a.at - b.at)
+    const keys = [...new Set(writes.map(({ key }) => key))]
+    const draft = planOf({ nodes: ['n1', 'n2'], writes, keys, lastAt: writes.at(-1)?.at ?? 0 })
+    return { ...draft, latency: { kind: 'constant', ms: 20 } }
+  },
+})

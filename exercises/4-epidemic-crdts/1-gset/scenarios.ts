@@ -16,7 +16,7 @@ import {
 } from '../../../lib/scenario/replicas.ts'
 import type { Links } from '../../../lib/trace/event.ts'
 import type { Draft } from '../../../lib/trace/plan.ts'
-import { bothDiverged, losesMessages } from '../../usual-scenarios.ts'
+import { bothDiverged, losesMessages, writesInFlight } from '../../usual-scenarios.ts'
 import { anyScheduleOf, staleAck } from '../../usual-schedules.ts'
 import { contract } from './bounds.ts'
 import { added, everyHistory, handedOn, isolatedUntil, merged } from './scenarios/histories.ts'
@@ -172,6 +172,10 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan: (random) => cutPlan(random, 'ring', majoritiesRing),
   },
+  writesInFlight(({ nodes, writes, lastAt }) => {
+    const requests = writes.map(({ at, node, value }) => ({ at, node, body: added(value) }))
+    return replicasPlan(contract, { nodes, requests, lastAt })
+  }),
   staleAck(schedules, added),
   anyScheduleOf(schedules),
 ]

@@ -22,7 +22,7 @@ import {
 } from '../../../lib/scenario/replicas.ts'
 import type { Links } from '../../../lib/trace/event.ts'
 import type { Draft } from '../../../lib/trace/plan.ts'
-import { losesMessages } from '../../usual-scenarios.ts'
+import { losesMessages, writesInFlight } from '../../usual-scenarios.ts'
 import { anyScheduleOf, staleAck } from '../../usual-schedules.ts'
 import { contract, workload } from './bounds.ts'
 import { added, anyHistory, everyHistory, longest, merged, removed } from './scenarios/histories.ts'
@@ -236,6 +236,14 @@ export const scenarios: Scenario[] = [
       ),
     sometimes: [removedInCut],
   },
+  writesInFlight(({ nodes, writes, lastAt }) => {
+    const requests = writes.map(({ at, node, value, replaces }) => ({
+      at,
+      node,
+      body: replaces === undefined ? added(value) : removed(replaces),
+    }))
+    return replicasPlan(contract, { nodes, requests, lastAt })
+  }),
   staleAck(schedules, added),
   anyScheduleOf(schedules),
 ]

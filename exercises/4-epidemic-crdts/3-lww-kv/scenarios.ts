@@ -3,6 +3,7 @@ import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/d
 import { isolatedPlan } from '../../../lib/scenario/isolated.ts'
 import { halves } from '../../../lib/scenario/partitions.ts'
 import { nodeIds } from '../../../lib/scenario/topologies.ts'
+import { writesInFlight } from '../../usual-scenarios.ts'
 import { contract, equalWithinMs, observed, skewMs } from './bounds.ts'
 import { diverged, seenAhead } from './scenarios/sometimes.ts'
 import { asked, keys, skewed, steppedBack, storePlan, writes } from './scenarios/story.ts'
@@ -158,4 +159,8 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  writesInFlight(({ nodes, writes, keys }) => {
+    const requests = writes.map(({ at, node, key, value }) => asked(at, node, write(key, value)))
+    return storePlan(nodes, { requests, watched: keys })
+  }),
 ]

@@ -99,7 +99,7 @@ const checks: Check[] = [
   {
     id: 'healed',
     name: 'In vv mode all end up equal',
-    scenarios: ['halves-vv', 'orders', schedules.scenario],
+    scenarios: ['halves-vv', 'orders', 'in-flight', schedules.scenario],
     judge: (run) => settles(run, settledWithinMs),
   },
   {

@@ -7,7 +7,7 @@ import { between } from '../../../lib/scenario/partitions.ts'
 import { nodeIds } from '../../../lib/scenario/topologies.ts'
 import { Story, versionsPlan } from '../../../lib/scenario/versions.ts'
 import type { Draft } from '../../../lib/trace/plan.ts'
-import { bothDiverged } from '../../usual-scenarios.ts'
+import { bothDiverged, writesInFlight } from '../../usual-scenarios.ts'
 import { anyScheduleOf } from '../../usual-schedules.ts'
 import { settledWithinMs } from './bounds.ts'
 import { meetings, pairs } from './scenarios/meetings.ts'
@@ -279,5 +279,13 @@ export const scenarios: Scenario[] = [
     plan: (_, seed) => halves('lww', seed),
     sometimes: [bothDiverged],
   },
+  writesInFlight(({ nodes, writes, lastAt }) => {
+    const story = new Story(nodes)
+    story.mode('vv')
+    for (const { at, node, key, value } of writes)
+      story.write({ at, node, key, value, client: clientOf(node), context: story.merged(node, key) })
+    story.readAll(lastAt + settledMs)
+    return versionsPlan(story, { until: lastAt + settledMs + spareMs })
+  }),
   anyScheduleOf(schedules),
 ]

@@ -9,6 +9,7 @@ import { halves, isolate } from '../../../lib/scenario/partitions.ts'
 import { type Asked, periodicPlan } from '../../../lib/scenario/periodic.ts'
 import { nodeIds } from '../../../lib/scenario/topologies.ts'
 import type { Draft, Fault, Observe, Plan } from '../../../lib/trace/plan.ts'
+import { writesInFlight } from '../../usual-scenarios.ts'
 import { contract, equalWithinMs, faults, mostMessages, report, requests, sizes } from './bounds.ts'
 import { askedApart, storeLoad } from './scenarios/store-load.ts'
 import { awkward, script } from './scenarios/talk.ts'
@@ -177,6 +178,10 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan: trickyPlan,
   },
+  writesInFlight(({ nodes, writes, keys, lastAt }) => {
+    const asked = writes.map(({ at, node, key, value }) => ({ at, node, body: { type: write, key, value } }))
+    return planOf(nodes, asked, { observe: observing(keys), until: lastAt + equalWithinMs + 300 })
+  }),
   ...sizes.flatMap((size) =>
     faults.map(
       (fault): Scenario => ({

@@ -15,6 +15,8 @@ export function asked(at: number, node: string, { body }: { body: Asked['body'] 
 
 type Story = {
   requests: Asked[]
+  /** The keys to observe and to read in the end, if not the usual four. */
+  watched?: string[]
   faults?: Fault[]
   skew?: Plan['skew']
   /** Whether messages are lost, doubled and overtaken. */
@@ -23,15 +25,15 @@ type Story = {
 
 /** The requests, and in the end, when all must hold the same, a read of every key at every node. */
 export function storePlan(nodes: string[], story: Story): Draft {
-  const { requests, faults = [], skew, isRough = false } = story
+  const { requests, watched = keys, faults = [], skew, isRough = false } = story
   const ends = faults.flatMap((fault) => (fault.kind === 'partition' ? [fault.to] : []))
   const settlesAt = Math.max(...requests.map(({ at }) => at), ...ends)
   const finalAt = settlesAt + equalWithinMs + 100
-  const final = nodes.flatMap((node) => keys.map((key) => asked(finalAt, node, read(key))))
+  const final = nodes.flatMap((node) => watched.map((key) => asked(finalAt, node, read(key))))
   const loss: Fault = { kind: 'loss', from: 0, to: settlesAt + lossLingersMs, probability: 0.2 }
   return periodicPlan(nodes, [...requests, ...final], {
     contract,
-    observe: observed(keys),
+    observe: observed(watched),
     until: finalAt + 400,
     faults: isRough ? [...faults, loss] : faults,
     ...(skew === undefined ? {} : { skew }),
