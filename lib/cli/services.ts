@@ -18,6 +18,7 @@ import { journalOf } from '../workspace/journal.ts'
 import { progressOf } from '../workspace/progress.ts'
 import { readProgress } from '../workspace/read-progress.ts'
 import { recordHint, recordSolution } from '../workspace/record.ts'
+import { requireFolder } from '../workspace/require-folder.ts'
 import { fileOf, type Workspace } from '../workspace/workspace.ts'
 import type { Context } from './context.ts'
 import { findEditor, noEditor, openInEditor } from './editor.ts'
@@ -117,6 +118,7 @@ export function createServices(context: Context, track: Track, workspace: Worksp
     watch,
     noEditor: editor === undefined ? noEditor : undefined,
     async openEditor(file, line) {
+      requireFolder(workspace)
       const read = () => (existsSync(file) ? readFileSync(file, 'utf8') : '')
       const before = read()
       if (editor !== undefined) await openInEditor(editor, { file, line }, process.platform)

@@ -24,6 +24,6 @@ export function circumstancesOf({ plan, events, end }: Trace): string[] {
   else if (plan.topology?.[node]?.length === 0)
     said.push(`The topology of this run gives ${node} no neighbours.`)
   if (start?.kind === 'start' && start.again)
-    said.push(`${node} had started again at ${time(start.at)}, with nothing remembered.`)
+    said.push(`${node} had been down, and started at ${time(start.at)} with nothing remembered.`)
   return said
 }

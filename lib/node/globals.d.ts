@@ -35,7 +35,7 @@ declare global {
   }
 
   var performance: {
-    /** Simulated milliseconds since the run began. */
+    /** Simulated milliseconds since this node started. */
     now(): number
   }
 

@@ -30,7 +30,7 @@ it.each<[string, Partial<Plan>, string]>([
   [
     'it had come back',
     { ...pair, faults: [{ kind: 'crash', node: 'n2', at: 20, restartAt: 50 }] },
-    'n2 had started again at 50 ms, with nothing remembered.',
+    'n2 had been down, and started at 50 ms with nothing remembered.',
   ],
 ])('a run that a node ended tells that %s', (_, plan, sentence) => {
   expect(thrownIn({ until: 150, ...plan })).toContain(sentence)

@@ -44,7 +44,7 @@ export function knownInTime(run: Run, workload: SetWorkload, withinMs: number): 
   const { value, write, nodes, deadline } = first
   const [node = ''] = nodes
   const since =
-    deadline - withinMs === lastAt
+    deadline === lastAt + withinMs
       ? lastValue(lastAt, write)
       : `${node} ${wasThere(run, node) ? 'restarted' : 'started'} at ${time(deadline - withinMs)}`
   const others = late.length === 1 ? '' : ` (And ${count(late.length - 1, 'other value')} likewise.)`

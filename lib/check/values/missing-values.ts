@@ -40,13 +40,14 @@ function lastEdge(
   const knowers = [...learned].sort(([, a], [, b]) => a.at - b.at).map(([node]) => node)
   // Not every neighbour need tell a node: where the edges in use are a tree's, only one of them does.
   const used = new Set(run.facts.serverMessages.map(({ event }) => `${event.src} ${event.dest}`))
-  for (const to of missing) {
-    if (learned.has(to)) continue
-    const neighbours = mapOf(run)?.[to] ?? run.trace.plan.nodes
-    const near = knowers.filter((node) => neighbours.includes(node))
-    const from = near.find((node) => used.has(`${node} ${to}`)) ?? near[0]
-    if (from !== undefined) return [from, to]
-  }
+  const map = mapOf(run)
+  const edges = missing
+    .filter((to) => !learned.has(to))
+    .flatMap((to) =>
+      knowers.filter((from) => map?.[to]?.includes(from) ?? true).map((from): [string, string] => [from, to]),
+    )
+  const edge = edges.find(([from, to]) => used.has(`${from} ${to}`)) ?? edges[0]
+  if (edge !== undefined) return edge
   const forgetful = missing.find((node) => learned.has(node))
   return forgetful === undefined ? undefined : [forgetful, forgetful]
 }

@@ -47,6 +47,11 @@ describe('five seconds after the last value (here: one)', () => {
     })
   })
 
+  it('invents no restart where the times are fractions', () => {
+    const operations = [broadcast(100.1, 'n1', 42, 'c1')]
+    expect(failureOf(inTime(keeper, { operations })).message).toContain('no value came after it')
+  })
+
   it('says how often a late value had been lost before', () => {
     const faults = [{ kind: 'loss' as const, from: 0, to: 1600, probability: 1 }]
     expect(failureOf(inTime(tellingAt(650, 850, 1700), { faults })).chain?.[0]).toBe(

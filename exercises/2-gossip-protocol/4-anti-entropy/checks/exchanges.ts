@@ -17,7 +17,7 @@ export function lessonsOf(run: Run): Lesson[] {
 }
 
 /** Where a chain of messages began; undefined when a client began it. */
-function rootOf({ trace, facts }: Run, from: TraceEvent): TraceEvent | undefined {
+export function rootOf({ trace, facts }: Run, from: TraceEvent): TraceEvent | undefined {
   let event = from
   while (event.cause !== undefined) {
     const cause = trace.events[event.cause]

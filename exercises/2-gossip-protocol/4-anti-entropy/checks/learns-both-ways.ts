@@ -4,8 +4,8 @@ import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
 import { carriedBy } from '../../../../lib/check/values/values-in-message.ts'
 import { count, time } from '../../../../lib/check/words.ts'
 import { broadcastWorkload } from '../../../../lib/scenario/broadcast.ts'
-import { isForward } from '../../../../lib/trace/facts.ts'
-import { type Lesson, lessonsOf } from './exchanges.ts'
+import { isForward, type Sent } from '../../../../lib/trace/facts.ts'
+import { type Lesson, lessonsOf, rootOf } from './exchanges.ts'
 
 /** Exchanges that taught somebody. In so many, where both sides hold something new, both learn in some. */
 const enough = 12
@@ -49,8 +49,13 @@ export function oneWayIn(run: Run): OneWay | undefined {
 export function tellsNothing(run: Run, { learner }: OneWay): boolean {
   if (learner === 'other') return false
   const values = valuesOf(run, broadcastWorkload)
+  // An answer can be a message like any other, so who began the exchange decides.
+  const answers = ({ event }: Sent) => {
+    const root = rootOf(run, event)
+    return (root?.kind === 'timer' || root?.kind === 'start') && root.node !== event.src
+  }
   return !run.facts.serverMessages.some(
-    (sent) => isForward(sent) && carriedBy(sent.event.body, values).length > 0,
+    (sent) => isForward(sent) && carriedBy(sent.event.body, values).length > 0 && !answers(sent),
   )
 }
 

@@ -7,7 +7,7 @@ export const asksAndNeverTells: Mistake = {
   title: 'Whoever asks takes, and gives nothing back',
   cause:
     'An exchange brings the node that begins it what the other holds, and ends there. What the other lacks stays where it is, until that one asks by itself.',
-  fix: 'When the answer says that the digests differ, look for the values that local_messages lacks, and send them to the same node: in a second digest_sync, as its remote_messages.',
+  fix: 'When the answer says that the digests differ, look for the values that its list (local_messages) lacks, and send them to the same node, for example as the remote_messages of a second digest_sync.',
   /** All exchanges taught those who had begun them, and nobody but in answers ever sent a value. */
   evidence(run) {
     const found = oneWayIn(run)

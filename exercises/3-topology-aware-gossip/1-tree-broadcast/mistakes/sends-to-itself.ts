@@ -5,7 +5,7 @@ export const sendsToItself: Mistake = {
   slug: 'sends-to-itself',
   title: 'A node is its own neighbour',
   cause:
-    'The arithmetic of places does not fit the way of counting: the children of place i are 2i and 2i + 1 if the first place is 1, and then the root is nobody’s child. Counted from 0, place 0 is its own child.',
+    'A node counts itself among its neighbours. Often that comes from taking 2i and 2i + 1 for the children of place i: counted from 0, place 0 is then its own child.',
   fix: 'Counting from 0, the children of place i are 2i + 1 and 2i + 2, and the parent is ⌊(i − 1) / 2⌋.',
   evidence: messageToSelf,
 }

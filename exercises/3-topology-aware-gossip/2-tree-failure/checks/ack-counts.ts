@@ -175,11 +175,11 @@ const meaning: { [field in Field]: string } = {
     'the messages by which the node has brought a value to another directly, not along the tree, since it started',
 }
 
-/** A few waits of a node, and how each went: the last ones, and the last that failed. */
+/** A few waits of a node, and how each went: the last ones, and the last few that failed. */
 function tellWaits(its: Wait[], at: number): string[] {
-  const failed = its.findLast((wait) => isTimedOut(wait, at))
+  const failed = its.filter((wait) => isTimedOut(wait, at)).slice(-3)
   const shown = its
-    .filter((wait, index) => wait === failed || index >= its.length - 4)
+    .filter((wait, index) => failed.includes(wait) || index >= its.length - 4)
     .map(({ node, neighbour, value, send, ack, due }) => {
       const sent = `${node} sent ${show(value)} to ${neighbour} at ${time(send.at)}`
       if (ack !== undefined && ack.at <= at) return `${sent}; the acknowledgement came at ${time(ack.at)}.`

@@ -2,6 +2,7 @@ import { untilOf } from '../../../../lib/check/run.ts'
 import { names, show, time } from '../../../../lib/check/words.ts'
 import type { Mistake } from '../../../../lib/grade/grader.ts'
 import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { countsOf } from '../checks/ack-counts.ts'
 import { isTimedOut, treeTalkOf } from '../checks/ack-waits.ts'
 
 export const oneWaitPerNeighbour: Mistake = {
@@ -38,9 +39,14 @@ export const oneWaitPerNeighbour: Mistake = {
     }
     return undefined
   },
-  /** With one wait for each neighbour, a node can't act on two values that waited for its only neighbour together. */
+  /**
+   * With one wait for each neighbour, no more are pending than there are neighbours, and a node can't act on two
+   * values that waited for its only neighbour together.
+   */
   isRefutedBy(run) {
     const { waits, direct } = treeTalkOf(run, workload)
+    const waitedFor = (node: string) => new Set(waits.filter((one) => one.node === node).map((one) => one.neighbour))
+    if (countsOf(run, 'check_acks').some(({ node, body }) => Number(body.pending) > waitedFor(node).size)) return true
     const actedOn = waits.filter(
       ({ node, key, ack }) =>
         ack === undefined && direct.some(({ keys, sent }) => sent.event.src === node && keys.includes(key)),

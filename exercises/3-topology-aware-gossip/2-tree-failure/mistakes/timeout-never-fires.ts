@@ -35,4 +35,5 @@ export const timeoutNeverFires: Mistake = {
     }
     return undefined
   },
+  isRefutedBy: (run) => countsOf(run, 'failure_stats').some(({ body }) => Number(body.total_failures) > 0),
 }

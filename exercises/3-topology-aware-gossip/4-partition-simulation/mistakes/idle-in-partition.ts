@@ -7,7 +7,8 @@ import { equalWithinMs } from '../scenarios/orders.ts'
 export const idleInPartition: Mistake = {
   slug: 'idle-in-partition',
   title: 'Gossip stops while anybody is blocked',
-  cause: 'While its list is not empty the node does nothing at all, and so its own group falls silent.',
+  cause:
+    'While its list is not empty the node also stops talking to peers that are not on it, so values no longer spread in its own group.',
   fix: 'Leave out only the peers in the list. With the others go on as before.',
   /** Nodes of one group, with others blocked, that say nothing to each other until the block is lifted. */
   evidence(run) {

@@ -14,7 +14,7 @@ export function wronglyRemoved(run: Run, workload: SetWorkload) {
   return { wrong, wasThere }
 }
 
-/** Whether a client had brought the element before: to this node, or without one to any. */
+/** Whether a client had brought the element or its removal before: to this node, or without one to any. */
 export function isBrought(
   { facts }: Run,
   workload: SetWorkload,
@@ -22,10 +22,10 @@ export function isBrought(
   to?: string,
 ): boolean {
   return facts.operations.some(({ node, request, invokedAt }) => {
-    const list = request[workload.merge?.list ?? '']
+    const lists = [workload.merge?.list, workload.merge?.tombstones].map((field = '') => request[field])
     const brings =
       (request.type === workload.write && request[workload.field] === value) ||
-      (Array.isArray(list) && list.includes(value))
+      lists.some((list) => Array.isArray(list) && list.includes(value))
     return brings && invokedAt <= arrival.at && (to === undefined || node === to)
   })
 }

@@ -7,7 +7,7 @@ export const removesTwice: Mistake = {
   slug: 'removes-twice',
   title: 'What is gone already can be removed again',
   cause:
-    'Before a removal the node asks whether the element was ever added, and not whether it is there: what was added and removed is still among the added.',
+    'Before a removal the node asks whether it has ever heard of the element, and not whether it is there: what was removed is still known.',
   fix: 'An element is there when it is among the added and not among the removed. Let one function say so, and use it in read and in remove.',
   /** What was there once can be removed again and again, and what was never there is refused. */
   evidence(run) {

@@ -1,4 +1,6 @@
 import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { Showing } from '../checks/shown-entries.ts'
+import { beatenWrites } from '../checks/writes-win.ts'
 import { sameSeconds, stamped } from '../checks/wrong-stamps.ts'
 
 export const lostEpsilon: Mistake = {
@@ -16,4 +18,7 @@ export const lostEpsilon: Mistake = {
         isHeld && write.entry.ts === by.entry.ts && by.entry.ts > clock + sameSeconds,
     )
   },
+  /** Adding too little gives the same ts, never a smaller one. */
+  isRefutedBy: (run) =>
+    beatenWrites(new Showing(run)).some(({ write, by, isHeld }) => isHeld && write.entry.ts < by.entry.ts),
 }

@@ -35,13 +35,13 @@ export function showsItsWrites(run: Run): Finding {
   const [first] = unshownWrites(run)
   if (first === undefined) return holds
   const { written, held } = first
-  const { operation, arrival, key, value, vc } = written
+  const { operation, arrival, key, value, answered } = written
   const { client, node } = operation
   const instead = held.length === 0 ? 'nothing' : names(held.map((one) => show(one.value)))
   return {
     kind: 'fails',
     at: arrival.at,
-    message: `At ${time(arrival.at)} ${client} wrote ${keyText(key)} = ${show(value)} at ${node} and was told that it worked, with ${vectorText(vc)}. From then on ${node} should show it; asked by the harness at that moment, it showed ${instead}.`,
+    message: `At ${time(arrival.at)} ${client} wrote ${keyText(key)} = ${show(value)} at ${node} and was told that it worked${answered === undefined ? '' : `, with ${vectorText(answered)}`}. From then on ${node} should show it; asked by the harness at that moment, it showed ${instead}.`,
     chain: historyOf(run, key, arrival),
   }
 }

@@ -11,7 +11,7 @@ export const arrivalOrderWins: Mistake = {
   slug: 'arrival-order-wins',
   title: 'Whatever comes last wins',
   cause:
-    'In lww mode a node takes what another sends for the newer version: it looks at no clock, or at its own, and not at that of the node that took the write.',
+    'In lww mode a node lets a version that arrives replace one that was written later. Often it looks at no clock, or at its own, and not at that of the node that took the write.',
   fix: 'Keep with every version the clock and the node that took the write, send both along, and keep the later of the two.',
   /** In lww mode messages of other nodes made nodes put one version in the place of another, and elsewhere the other way round. */
   evidence(run) {

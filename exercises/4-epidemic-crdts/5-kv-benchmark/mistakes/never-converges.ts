@@ -17,6 +17,8 @@ export const neverConverges: Mistake = {
   evidence(run) {
     const { end, events } = run.trace
     if (end.kind !== 'finished') return undefined
+    // A write that goes missing where nothing is lost was skipped, and that has many causes.
+    if (!events.some(({ kind }) => kind === 'drop')) return undefined
     const changes = events.filter(({ kind }) => kind === 'learn' || kind === 'forget')
     const difference = differenceAt(run, untilOf(run))
     const lastAt = changes.at(-1)?.at
