@@ -1,7 +1,7 @@
 import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
 import { everyRequestIsAnswered, talkGoesAsScripted } from '../../usual-checks.ts'
 import { answers, contract } from './bounds.ts'
-import { leftIsTold } from './checks/left.ts'
+import { leftIsTold, neverOverdrawn } from './checks/left.ts'
 import { neverOversells, refusesNobody, sellsOut, sidesSell } from './checks/sales.ts'
 import { countsEachGift } from './mistakes/counts-each-gift.ts'
 import { givesAndKeeps } from './mistakes/gives-and-keeps.ts'
@@ -12,7 +12,8 @@ import { sharesStay } from './mistakes/shares-stay.ts'
 import { takesOldCopies } from './mistakes/takes-old-copies.ts'
 import { scenarios, script } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
+/** In the rush a program may be slow, as long as it doesn't oversell. */
+const everywhere = scenarios.map(({ name }) => name).filter((name) => name !== 'rush')
 const clusters = everywhere.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
@@ -28,8 +29,11 @@ const checks: Check[] = [
   {
     id: 'oversold',
     name: 'No more is sold than there is',
-    scenarios: clusters,
-    judge: neverOversells,
+    scenarios: [...clusters, 'rush'],
+    judge(run) {
+      const sold = neverOversells(run)
+      return sold.kind === 'fails' ? sold : neverOverdrawn(run)
+    },
   },
   {
     id: 'cut-off',

@@ -135,4 +135,18 @@ export const scenarios: Scenario[] = [
     },
     sometimes: [losesMessages],
   },
+  {
+    name: 'rush',
+    title:
+      'Five nodes and 60 seats; buyers rush to two nodes; half of all messages come twice, and half come late.',
+    // Seats move several times while a late message is on its way, so that it tells of an older state.
+    // Only about one run in three shows a program that believes it.
+    seeds: 14,
+    plan(random) {
+      const doors = shuffled(random, nodes).slice(0, 2)
+      const from = integer(random, 100, 600)
+      const queues = doors.flatMap((door) => buyers(from, from + 1800, 50, () => door))
+      return show(60, queues, { duplicate: 0.5, reorder: 0.5, reorderMs: 200 })
+    },
+  },
 ]
