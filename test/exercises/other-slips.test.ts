@@ -9,12 +9,12 @@ import { Sandbox } from '../../lib/sandbox/sandbox.ts'
 import { gatherFacts } from '../../lib/trace/facts.ts'
 import { defaultCaps } from '../../lib/trace/plan.ts'
 import type { Trace } from '../../lib/trace/trace.ts'
-import { loadTrack } from '../../lib/track/load.ts'
+import { allTasks, loadTrack } from '../../lib/track/load.ts'
 import { packageRoot } from '../../lib/track/root.ts'
 import { solutionsFolder } from '../../lib/track/solutions.ts'
 import { planOf } from '../support/graded.ts'
 
-const { tasks } = loadTrack(packageRoot())
+const tasks = allTasks(loadTrack(packageRoot()))
 const sandbox = new Sandbox(path.join(packageRoot(), 'dist'), 1)
 const folder = mkdtempSync(path.join(tmpdir(), 'slips-'))
 
@@ -56,6 +56,8 @@ const slips: Slip[] = [
   ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
   ['1.5', 'push-only-to-one-side', 'variants/async-rpc.ts', 'of neighbours', 'of neighbours.slice(0, 1)', 'line-in-two'],
   ['2.4', 'one-way-merge', 'variants/tree.js', 'known.has(value)', 'true', 'talk'],
+  ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
+  ['3.2', 'timeout-never-fires', 'mistakes/trusts-the-ack.ts', 'open.delete(src)', 'open.clear()', 'pair one-dies two-die comes-back'],
   ['3.2', 'one-wait-per-neighbour', 'solution.ts', 'waiting.set(', 'void (', 'two-die pair'],
   ['3.2', 'pending-keeps-timed-out', 'solution.ts', 'of since)', 'of [...since].slice(0, -1))', 'pair'],
   ['3.2', 'acks-only-new', 'variants/async-rpc.ts', 'place + 5', 'place - 5', 'two-die'],
@@ -68,6 +70,8 @@ const slips: Slip[] = [
   ['4.1', 'no-timer', 'variants/deltas.js', 'learn([element], src)', '', 'calm busy'],
   ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'talk'],
   ['4.2', 'removes-twice', 'solution.ts', "on('read'", "on('typo'", 'talk'],
+  ['4.2', 'removes-anything', 'variants/one-map.ts', '!phases.has(element)', '!new Map(phases.entries).has(element)', 'talk any-history'],
+  ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'talk three halves lossy'],
   ['4.3', 'tie-keeps-local', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'pairs talk'],
   ['4.3', 'ignores-seen', 'variants/versions.js', 'mine.ts +', 'mine.ts -', 'talk behind'],
   ['4.4', 'tie-keeps-local', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-lww:1002 race-vv'],
@@ -86,6 +90,23 @@ describe('a right program with one slip', () => {
     expect(diagnose(grader, judgements).map(({ slug }) => slug)).not.toContain(falseName)
   })
 })
+
+// biome-ignore format: as above
+const races: [task: string, check: string, file: string, from: string, to: string, runs: string][] = [
+  ['4.1', 'equal', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
+  ['4.3', 'equal', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
+  ['4.5', 'converges', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
+  ['5.4', 'oversold', 'solution.ts', 'Math.max(got.get(peer) ?? 0, inAll)', 'inAll', 'rush:1 rush:2 rush:3 rush:4 rush:5'],
+]
+
+it.each(races)(
+  'an old message that undoes a newer update fails %s',
+  async (task, id, file, from, to, runs) => {
+    const judgements = await (await load(task)).judgeEdited(file, from, to, runs)
+    const failures = judgements.flatMap(({ findings }) => findings.filter(isRequiredFailure))
+    expect(failures.map(({ check }) => check.id)).toContain(id)
+  },
+)
 
 describe('what is no slip', () => {
   it('4.4 lets a read show a write that is not acknowledged yet', async () => {

@@ -21,11 +21,11 @@ export function isBrought(
   { value, arrival }: Removed,
   to?: string,
 ): boolean {
-  return facts.operations.some(({ node, request, invokedAt }) => {
+  return facts.operations.some(({ node, request, sent }) => {
     const lists = [workload.merge?.list, workload.merge?.tombstones].map((field = '') => request[field])
     const brings =
       (request.type === workload.write && request[workload.field] === value) ||
       lists.some((list) => Array.isArray(list) && list.includes(value))
-    return brings && invokedAt <= arrival.at && (to === undefined || node === to)
+    return brings && sent.event.id < arrival.id && (to === undefined || node === to)
   })
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { beginsOften } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/checks/exchange-pace.ts'
 import { learnsBothWays } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/checks/learns-both-ways.ts'
+import { asksAndNeverTells } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/asks-and-never-tells.ts'
 import { oneWayMerge } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/one-way-merge.ts'
 import { transferredCountsAll } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/transferred-counts-all.ts'
 import type { Plan } from '../../../../lib/trace/plan.ts'
@@ -39,9 +40,8 @@ describe('learning both ways', () => {
     expect(failureOf(learnsBothWays(ran({ selfish: true }))).message).toMatch(
       /never the node that was asked learned from it/,
     )
-    expect(oneWayMerge.evidence(ran({ selfish: true }))).toMatch(
-      /each time the node that was asked learned nothing/,
-    )
+    expect(oneWayMerge.evidence(ran({ selfish: true }))).toBeUndefined()
+    expect(asksAndNeverTells.evidence(ran({ selfish: true }))).toMatch(/taught the node that had begun it/)
   })
 
   it('is not judged by a few exchanges', () => {
