@@ -6,7 +6,7 @@ import path from 'node:path'
 import { buildCommandLine, buildRunner } from './build/bundles.mjs'
 import { declarations } from './build/declarations.mjs'
 import { thirdPartyLicences } from './build/licences.mjs'
-import { root } from './build/modules.mjs'
+import { realmMetafiles, root } from './build/modules.mjs'
 
 const dist = path.join(root, 'dist')
 
@@ -34,6 +34,6 @@ files.set(
 files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
 files.set(
   path.join(dist, 'THIRD-PARTY-LICENSES.txt'),
-  await thirdPartyLicences([commandLine.metafile, runner.metafile]),
+  await thirdPartyLicences([commandLine.metafile, runner.metafile, ...realmMetafiles]),
 )
 await replaceDist(files)

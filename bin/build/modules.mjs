@@ -8,6 +8,12 @@ import { build } from 'esbuild'
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /**
+ * What went into the realm's scripts so far, for the list of licences.
+ * @type {import('esbuild').Metafile[]}
+ */
+export const realmMetafiles = []
+
+/**
  * Code that runs beside the learner's inside a vm context, as the text of a script that leaves its exports in a global.
  * Readable, because its frames show up in the learner's stack traces.
  * @param {string} entryPoint
@@ -15,7 +21,7 @@ export const root = fileURLToPath(new URL('../..', import.meta.url))
  * @returns {Promise<string>}
  */
 async function bundleForRealm(entryPoint, globalName) {
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     absWorkingDir: root,
     entryPoints: [entryPoint],
     bundle: true,
@@ -26,7 +32,9 @@ async function bundleForRealm(entryPoint, globalName) {
     legalComments: 'none',
     logLevel: 'warning',
     write: false,
+    metafile: true,
   })
+  realmMetafiles.push(metafile)
   return /** @type {import('esbuild').OutputFile} */ (outputFiles[0]).text
 }
 

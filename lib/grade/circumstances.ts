@@ -1,4 +1,5 @@
 import { show, time } from '../check/words.ts'
+import { outsideProtocol } from '../protocol/read-line.ts'
 import type { EventOf } from '../trace/event.ts'
 import type { Trace } from '../trace/trace.ts'
 
@@ -18,8 +19,10 @@ export function circumstancesOf({ plan, events, end }: Trace): string[] {
     events.find((event): event is EventOf<'send'> => event.kind === 'send' && event.message === message)?.body
   const [last] = arrivals.slice(-1)
   const said: string[] = []
-  if (last !== undefined && 'while' in end && end.while.startsWith('the handler of'))
+  if (last !== undefined && end.while.startsWith('the handler of'))
     said.push(`It was handling ${show(bodyOf(last))} from ${last.src}.`)
+  else if (last !== undefined && end.while === outsideProtocol)
+    said.push(`The last message it got was ${show(bodyOf(last))} from ${last.src}, at ${time(last.at)}.`)
   if (plan.nodes.length === 1) said.push(`${node} is alone in this run: it has no peers.`)
   else if (plan.topology?.[node]?.length === 0)
     said.push(`The topology of this run gives ${node} no neighbours.`)

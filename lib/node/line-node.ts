@@ -1,3 +1,4 @@
+import { unquoteBigIntegers } from '../protocol/big-integers.ts'
 import { type Body, isClient, isService, type Message } from '../protocol/message.ts'
 import { outsideProtocol, readLine, shortened, type Written } from '../protocol/read-line.ts'
 import { News } from './news.ts'
@@ -13,6 +14,11 @@ const firstNumber = 1_000_000_000
 /** How long a node may take to answer `init`, once there are messages for it. */
 const patienceMs = 5000
 
+/** Just short of the time after which a client gives up. */
+const stalledMs = 4900
+/** Our timers count against the program's limit. */
+const mostAwaited = 100
+
 /** What carries a body that has no type, as the protocol allows between nodes, where every body has one. */
 const untyped = 'untyped'
 
@@ -25,6 +31,8 @@ export type LineProgram = {
   after(ms: number, task: () => void): void
   /** What it has done in place of an answer, as the end of a sentence. */
   soFar(): string
+  /** Told when a client has waited for long, in case it can find out why. */
+  stalled?(): void
 }
 
 /**
@@ -39,6 +47,7 @@ export class LineNode {
   #held: Message[] = []
   #isReady = false
   #number = firstNumber
+  #awaited = 0
   #firstAsked = 0
   readonly #news = new News()
   #lastAnswers: object[] = []
@@ -69,7 +78,8 @@ export class LineNode {
     if (isClient(src)) this.#news.doubt()
     if (this.#isReady || isService(src)) {
       const given = body.type === untyped ? body.body : body
-      this.#program.put(stringify({ src, dest, body: given }), body.type)
+      this.#program.put(unquoteBigIntegers(stringify({ src, dest, body: given })), body.type)
+      if (isClient(src)) this.#awaitAnswer(`${src} ${body.msg_id}`)
     } else if (this.#held.push(message) === 1) this.#program.after(patienceMs, () => this.#expectReady())
   }
 
@@ -107,8 +117,21 @@ export class LineNode {
     else this.#send(read as Written)
   }
 
+  #awaitAnswer(request: string): void {
+    const { stalled } = this.#program
+    if (stalled === undefined || this.#done.has(request) || this.#awaited === mostAwaited) return
+    this.#awaited++
+    this.#program.after(stalledMs, () => {
+      this.#awaited--
+      if (!this.#done.has(request)) stalled()
+    })
+  }
+
   #send({ dest, body }: Written): void {
     const { msg_id, in_reply_to } = body
+    // Go writes a slice that was never added to as null, and Maelstrom takes that for an empty list.
+    if (body.type === 'read_ok' && isClient(dest))
+      for (const list of ['messages', 'elements']) if (body[list] === null) body[list] = []
     if (dest === asker && (in_reply_to ?? 0) >= firstNumber) {
       this.#answered(body)
       return

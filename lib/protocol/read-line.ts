@@ -1,3 +1,4 @@
+import { quoteBigIntegers } from './big-integers.ts'
 import type { Body, Json } from './message.ts'
 
 /** What a program was doing that wrote what is no message where only messages may stand, or ended itself. */
@@ -13,7 +14,7 @@ export type Written = { dest: string; body: Body }
 export function readLine(line: string, id: string): Written | string {
   let given: unknown
   try {
-    given = parse(line)
+    given = parse(quoteBigIntegers(line))
   } catch {
     return line.trim().startsWith('{') ? notJson : notAMessage
   }

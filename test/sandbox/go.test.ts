@@ -3,9 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { loggedTrouble } from '../../lib/check/requests/logged-trouble.ts'
 import { endingOf } from '../../lib/grade/ending.ts'
 import { type Bundled, bundleProgram } from '../../lib/sandbox/bundle.ts'
 import { Sandbox } from '../../lib/sandbox/sandbox.ts'
+import { gatherFacts } from '../../lib/trace/facts.ts'
 import type { Trace } from '../../lib/trace/trace.ts'
 import { packageRoot } from '../../lib/track/root.ts'
 import { broadcast, planned, read, request } from '../support/run.ts'
@@ -75,6 +77,10 @@ func main() {
 				time.Sleep(time.Duration(rand.Intn(1000)) * time.Millisecond)
 				reply(map[string]any{"type": "sleep_ok", "at": time.Now().UnixMilli()})
 			}()
+		case "stall":
+			var held sync.RWMutex
+			held.Lock()
+			go func() { held.RLock() }()
 		case "index":
 			fmt.Println(known[len(known)+3])
 		case "exit":
@@ -99,7 +105,7 @@ describe.skipIf(!hasGo)('a node written in Go', { timeout: 600_000 }, () => {
     bundled ??= await bundleProgram(file)
     if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
     const traces: Trace[] = []
-    await sandbox.run(bundled.bundle, [planned({ operations })], (trace) => traces.push(trace))
+    await sandbox.run(bundled.bundle, [planned({ operations, until: 6000 })], (trace) => traces.push(trace))
     return traces[0] as Trace
   }
 
@@ -140,6 +146,17 @@ describe.skipIf(!hasGo)('a node written in Go', { timeout: 600_000 }, () => {
     expect(endingOf(end, file)?.problem).toBe(
       `main.go:${lineOf(place)}:1: ${sentence}. That was at 5 ms of simulated time.`,
     )
+  })
+
+  it('is told where one goroutine is blocked while the others go on', async () => {
+    const trace = await ran(request(5, 'n1', 'stall'), read(4950, 'n1', 'c3'))
+    const [stalled, later] = gatherFacts(trace).operations.filter(({ client }) => client !== 'c0')
+    expect(stalled && loggedTrouble(trace, stalled)).toEqual([
+      expect.stringContaining(
+        `main.go:${lineOf('held.RLock')}: a goroutine is blocked in sync.RWMutex.RLock`,
+      ),
+    ])
+    expect(later?.answer?.body.type).toBe('read_ok')
   })
 
   it('is told where it does not build', async () => {

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { builtIns } from '../../lib/sandbox/node-js/names.ts'
 import { planned, request } from '../support/run.ts'
@@ -245,4 +246,32 @@ setInterval(() => console.error(os.hostname(), process.pid, randomUUID(), random
   expect(new Set(logs[0]).size).toBe(4)
   expect(traces[1]).toEqual(traces[0])
   expect(logs[2]).not.toEqual(logs[0])
+})
+
+async function logsOf(program: string): Promise<string[] | undefined> {
+  const [trace] = await desk.run(program, planned({ nodes: ['n1'], operations: [], until: 100 }))
+  return trace?.events.flatMap((event) => (event.kind === 'log' ? [event.text] : []))
+}
+
+it.each(['md5', 'sha1', 'sha256'])('%s gives the digest that Node.js does', async (name) => {
+  const program = `const digest = require('crypto').createHash('${name}').update('a').update('ü').digest('base64')
+console.error(digest, Buffer.from(digest, 'base64').toString('hex'))
+process.stdin.on('data', () => {})`
+  const digest = createHash(name).update('aü').digest()
+  expect(await logsOf(program)).toEqual([`${digest.toString('base64')} ${digest.toString('hex')}`])
+})
+
+it('64-bit integers arrive as they were sent', async () => {
+  const line =
+    '{"src":"n1","dest":"n1","body":{"type":"big","hash":1152921504606846977,"msg_id":1767225600000000001}}'
+  const program = `${printing}${flood}
+require('readline').createInterface(process.stdin).on('line', (line) => line.includes('big') ? console.error(line) : handle(line))
+setTimeout(() => console.log('${line}'), 5)`
+  expect(await logsOf(program)).toEqual([line])
+})
+
+it('a read may answer null for an empty list, as Go does', async () => {
+  const program = `${printing}${flood.replace('[...seen]', 'seen.size === 0 ? null : [...seen]')}
+require('readline').createInterface(process.stdin).on('line', handle)`
+  expect(await desk.judge(program, 'node.js', 'one-node')).toEqual([])
 })

@@ -5,6 +5,7 @@ import type { Run } from '../run.ts'
 import { tellRow } from '../spread-patterns/tell.ts'
 import { waitsInARow } from '../spread-patterns/waits-in-a-row.ts'
 import { aType, names, show, time } from '../words.ts'
+import { loggedTrouble } from './logged-trouble.ts'
 
 /**
  * The documented answer to each type of request: its type, and the fields it has besides. One ending in `?` may be
@@ -145,6 +146,8 @@ function whySilent(run: Run, operation: Operation, shape: Shape): string[] {
   if (refusal !== undefined) return [`${node}'s own node.filter refused the request at ${time(refusal.at)}.`]
   const late = lateAnswer(operation)
   if (late !== undefined) return [`${node} did answer, at ${time(late.event.at)}: too late.`]
+  const logged = loggedTrouble(run.trace, operation)
+  if (logged.length > 0) return logged
   const { operations } = run.facts
   const before = operations
     .slice(0, operations.indexOf(operation))

@@ -44,7 +44,10 @@ const readInput = `//go:build js && wasm
 
 package js
 
-import "unsafe"
+import (
+	"runtime"
+	"unsafe"
+)
 
 //go:wasmimport workbench takeInput
 //go:noescape
@@ -53,12 +56,20 @@ func takeInput(p unsafe.Pointer, n int32) int32
 //go:wasmimport workbench inputCame
 func inputCame() int32
 
+//go:wasmimport workbench showStacks
+//go:noescape
+func showStacks(p unsafe.Pointer, n int32)
+
 var input = make(chan bool, 1)
 
 func ReadInput(b []byte) int {
 	for {
 		if n := takeInput(unsafe.Pointer(&b[0]), int32(len(b))); n > 0 {
 			return int(n)
+		} else if n < 0 {
+			all := make([]byte, 1<<16)
+			showStacks(unsafe.Pointer(&all[0]), int32(runtime.Stack(all, true)))
+			continue
 		}
 		<-input
 	}

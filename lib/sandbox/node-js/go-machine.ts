@@ -38,6 +38,8 @@ export class GoMachine {
   /** Wakes the program, while it waits for input. */
   #reading: (() => void) | undefined
   #inputCame = false
+  /** Undefined while they're asked for. */
+  #stacks: string | undefined = ''
 
   constructor(program: Program, { WebAssembly, module }: Wasm) {
     const surroundings = this.#surroundings(WebAssembly)
@@ -76,6 +78,21 @@ export class GoMachine {
     this.#step(() => this.#read())
   }
 
+  /** The stacks of all goroutines; empty unless one of them waits for input in the quick way. */
+  stacks(): string {
+    if (this.#reading !== this.#wake) return ''
+    this.#stacks = undefined
+    this.#step(this.#wake)
+    this.#stacks ??= ''
+    return this.#stacks
+  }
+
+  readonly #wake = () => {
+    if (this.#go.exited) return
+    this.#inputCame = true
+    this.#go._resume()
+  }
+
   #read(): void {
     if (this.#reading === undefined || this.#unread.length === 0) return
     const wake = this.#reading
@@ -85,16 +102,16 @@ export class GoMachine {
 
   /** For the quick way to read that go/library-changes.ts puts in. Without it Go calls `fs.read`. */
   #inputImports(): object {
-    const wake = () => {
-      if (this.#go.exited) return
-      this.#inputCame = true
-      this.#go._resume()
-    }
+    const bytesAt = (at: number, length: number) =>
+      new Uint8Array(this.#instance.exports.mem.buffer, at >>> 0, length)
     return {
+      showStacks: (at: number, length: number) => {
+        this.#stacks = new Utf8Decoder().decode(bytesAt(at, length))
+      },
       takeInput: (at: number, length: number) => {
-        if (this.#unread.length > 0)
-          return this.#take(new Uint8Array(this.#instance.exports.mem.buffer, at >>> 0, length))
-        this.#reading = wake
+        if (this.#stacks === undefined) return -1
+        if (this.#unread.length > 0) return this.#take(bytesAt(at, length))
+        this.#reading = this.#wake
         return 0
       },
       inputCame: () => {

@@ -5,6 +5,7 @@ import { outsideProtocol } from '../../protocol/read-line.ts'
 import type { Program, Speaker, Wasm } from '../realm/bridge.ts'
 import { Utf8Decoder } from '../realm/text-encoding.ts'
 import { GoMachine } from './go-machine.ts'
+import { blockedGoroutine } from './go-stacks.ts'
 import { Output } from './streams.ts'
 
 /** How much of what it said last is kept, for a stack trace of many goroutines. */
@@ -32,6 +33,10 @@ export function runGo(
     },
     after: (ms, task) => runtime.setTimer(ms, task, false, 'init'),
     soFar: () => (machine.reads ? '' : notRead),
+    stalled() {
+      const blocked = blockedGoroutine(machine.stacks())
+      if (blocked !== undefined) port.log(blocked)
+    },
   })
   machine.begin({
     wrote(file, bytes) {

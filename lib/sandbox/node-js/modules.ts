@@ -2,6 +2,7 @@ import { assert } from './assert.ts'
 import { Buffer, bytesOf } from './bytes.ts'
 import { EventEmitter } from './events.ts'
 import { filesOf } from './files.ts'
+import { createHash } from './hash.ts'
 import { ownFile } from './names.ts'
 import { createInterface, Interface } from './readline.ts'
 import { Input, Output } from './streams.ts'
@@ -85,6 +86,7 @@ const getRandomValues = <View extends Uint8Array>(view: View): View => {
   return view
 }
 const crypto = {
+  createHash,
   randomUUID: globalThis.crypto.randomUUID,
   randomBytes,
   randomInt: (from: number, to?: number) =>
