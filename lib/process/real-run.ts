@@ -192,6 +192,9 @@ export class RealRun {
     if (event.kind === 'deliver') this.#lastDelivery.set(event.dest, id)
     const isAnswer = event.kind === 'deliver' && isClient(event.dest) && event.dest !== 'c0'
     if (isAnswer || event.kind === 'give-up') this.#answered++
+    // A conversation has failed by then, and each further silence would take another five seconds.
+    if (event.kind === 'give-up' && this.#options.isGraded && this.#plan.nodes.length === 1)
+      this.#answered = this.#plan.operations.length
     return id
   }
 

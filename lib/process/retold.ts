@@ -9,13 +9,13 @@ const showsWithinMs = 250
 
 /**
  * The events of a run in real time as a simulation would tell them. A process shows what it knows only when it's asked,
- * a moment later, so each change is moved back to the message that brought it. A client's request waits while
+ * a moment later, so each change is moved back to the message that brought it, or to the start. A client's request waits while
  * its node is asked; that isn't the program's delay, so it counts as sent when it was handed over.
  */
 export function retold(events: TraceEvent[], observe: Observe | undefined): TraceEvent[] {
   const bodies = new Map<number, Body>()
   /** By node, from the one that brought the last change on: changes keep their order. */
-  const arrivals = new Map<string, EventOf<'deliver'>[]>()
+  const arrivals = new Map<string, EventOf<'deliver' | 'start'>[]>()
   const places = events.map((event) => [event])
   const recent = (node: string, now: number) =>
     (arrivals.get(node) ?? []).filter(({ at }) => now - at <= showsWithinMs)
@@ -26,13 +26,15 @@ export function retold(events: TraceEvent[], observe: Observe | undefined): Trac
       if (sent !== undefined) places[event.id]?.unshift({ ...sent, at: event.at })
     }
     if (event.kind === 'send') bodies.set(event.message, event.body)
-    else if (event.kind === 'start') arrivals.delete(event.node)
+    else if (event.kind === 'start') arrivals.set(event.node, [event])
     else if (event.kind === 'deliver' && bodies.get(event.message)?.type !== observe?.request.type)
       arrivals.set(event.dest, [...recent(event.dest, event.at), event])
     else if (event.kind === 'learn' || event.kind === 'forget') {
       const came = recent(event.node, event.at)
-      const isBringing = ({ message }: EventOf<'deliver'>) =>
-        event.kind === 'learn' && carries(bodies.get(message), event.value)
+      const isBringing = (arrival: TraceEvent) =>
+        event.kind === 'learn' &&
+        arrival.kind === 'deliver' &&
+        carries(bodies.get(arrival.message), event.value)
       const since = came.findLast(isBringing) ?? came.at(-1)
       if (since === undefined) continue
       arrivals.set(event.node, came.slice(came.indexOf(since)))

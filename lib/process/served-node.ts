@@ -4,6 +4,7 @@ import { createRuntime, type Runtime } from '../node/runtime.ts'
 import { type Contract, contractProblem } from '../protocol/contract.ts'
 import { copyBody } from '../protocol/json-copy.ts'
 import { isClient, type Message } from '../protocol/message.ts'
+import { shortened } from '../protocol/read-line.ts'
 import { defaultCaps } from '../trace/plan.ts'
 
 /** What a program needs that runs by itself, in real time. */
@@ -31,7 +32,12 @@ export class ServedNode {
   }
 
   take(line: string): void {
-    const message = JSON.parse(line) as Message
+    const message = messageIn(line)
+    if (message === undefined) {
+      if (line.trim() !== '')
+        this.#outside.log(`Skipped a line that isn't a message in JSON: ${shortened(line)}`)
+      return
+    }
     const { src, dest, body } = message
     if (body.type === 'init') {
       this.#start(body.node_id as string, body.node_ids as string[])
@@ -77,6 +83,15 @@ export class ServedNode {
 
   #write(src: string, dest: string, body: object): void {
     this.#outside.write(JSON.stringify({ src, dest, body }))
+  }
+}
+
+function messageIn(line: string): Message | undefined {
+  try {
+    const message = JSON.parse(line) as Message
+    return typeof message.src === 'string' && typeof message.body.type === 'string' ? message : undefined
+  } catch {
+    return undefined
   }
 }
 

@@ -189,3 +189,11 @@ describe('a program that runs as a process', () => {
     ).toMatchObject({ body: { messages: [] } })
   })
 })
+
+it('a conversation with a process ends at the first request that gets no answer', async () => {
+  const operations = [0, 1, 2].map((value) => ({ ...broadcast(10_000 * value, 'n1', value), timeoutMs: 50 }))
+  const trace = await ran("answer = (message) => message.body.type === 'broadcast' || usual(message)", {
+    operations,
+  })
+  expect(trace.events.filter(({ kind }) => kind === 'give-up')).toHaveLength(1)
+})
