@@ -83,7 +83,7 @@ function helpFor(program: Program, path: string, examples: Example[], { say }: C
   program
     .helpOption('-h, --help', 'show this')
     .addHelpText('before', examplesText(examples))
-    .configureOutput({ outputError: (text) => say(sentence(text, path)) })
+    .configureOutput({ outputError: (text) => say(sentence(text, path, program.opts<Options>())) })
 }
 
 function optionOf(name: OptionName): Option {
@@ -120,10 +120,12 @@ function examplesText(examples: Example[]): string {
 }
 
 /** Commander's words, as the sentence that they nearly are. */
-function sentence(text: string, path: string): string {
+function sentence(text: string, path: string, { bin }: Options): string {
   const [, said = text, suggestion] = /^error: (.*?)(?:\n\((.*)\))?$/s.exec(text.trim()) ?? []
   const first = said.charAt(0).toUpperCase() + said.slice(1)
-  return `${first.endsWith('.') ? first : `${first}.`} ${suggestion ?? `See ${path} --help.`}`
+  const help =
+    bin && said.startsWith('unknown option') ? `If it's for your program, put -- before it; else see` : 'See'
+  return `${first.endsWith('.') ? first : `${first}.`} ${suggestion ?? `${help} ${path} --help.`}`
 }
 
 const description = 'Learn gossip, broadcast and CRDTs by writing them.'

@@ -20,6 +20,7 @@ export type Options = {
   json?: true
   k?: number
   level?: number
+  logStderr?: true
   loss?: number
   map?: string
   mine?: true
@@ -116,7 +117,7 @@ export const optionData: { [name in OptionName]: OptionData } = {
   },
   file: {
     flags: '--file <program>',
-    help: 'a program anywhere, .ts or .js, instead of the one in the workspace',
+    help: 'a program anywhere, .ts, .js or .go, instead of the one in the workspace',
   },
   guess: {
     flags: '--guess <k>',
@@ -150,6 +151,7 @@ export const optionData: { [name in OptionName]: OptionData } = {
     help: 'which hint: the higher, the more it tells',
     whole: { from: 1, to: 99 },
   },
+  logStderr: { flags: '--log-stderr', help: 'print the first lines that nodes wrote to standard error' },
   loss: { flags: '--loss <p>', help: 'the chance of each message to be lost', chance: true },
   map: {
     flags: '--map <csv>',

@@ -49,7 +49,8 @@ function isExecutable(file: string): boolean {
   }
 }
 
-const notFound = (name: string) => `There is no program "${name}" on this machine, or it is not on your PATH.`
+const notFound = (name: string) =>
+  `There is no program "${name}" on this machine, or it is not on your PATH.${name.includes(' ') ? ' Write its arguments outside the quotes.' : ''}`
 const notOnPath = (name: string) =>
   `"${name}" is looked for on your PATH. To name a file in this folder, write ./${name}.`
 const noFile = (file: string) => `There is no file ${file}.`

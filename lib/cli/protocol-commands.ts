@@ -28,7 +28,7 @@ export const protocolCommands: Command[] = [
     options: [
       ...(['workload', 'bin', 'nodeCount', 'timeLimit', 'rate', 'concurrency', 'topology'] as const),
       ...(['latency', 'latencyDist', 'loss', 'duplicate', 'nemesis', 'nemesisInterval'] as const),
-      ...(['availability', 'seed', 'real', 'open', 'json'] as const),
+      ...(['availability', 'seed', 'real', 'logStderr', 'open', 'json'] as const),
     ],
     load: () => import('./commands/test.ts'),
   },

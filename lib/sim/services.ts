@@ -1,27 +1,53 @@
 import { canonicalJson } from '../protocol/canonical-json.ts'
-import { type Body, isService, type Json } from '../protocol/message.ts'
+import { type Body, isService, type Json, type Message } from '../protocol/message.ts'
+import { createRandom, type Random } from '../random/random.ts'
+import type { Plan } from '../trace/plan.ts'
 
 const stores = ['lin-kv', 'seq-kv', 'lww-kv']
 
+/** How many updates a read of `seq-kv` can be behind, as in Maelstrom. */
+const mostBehind = 31
+
 /**
- * Three key-value stores, and a source of timestamps. All of them are linearizable, which is more than two of the stores
- * promise, and a program that relies on no more than they do can't tell.
+ * Three key-value stores, and a source of timestamps. A read of `seq-kv` sees any state from the last one that its node has
+ * seen on. All else is linearizable, which is more than `lww-kv` promises.
  */
 export class Services {
   readonly #stores = new Map<string, Map<string, Json>>(stores.map((name) => [name, new Map()]))
   readonly #areThere: boolean
+  readonly #random: Random
+  /** The updates of `seq-kv` in order, each with what it replaced, and how many of them each node has seen. */
+  readonly #updates: { name: string; before: Json | undefined }[] = []
+  readonly #seen = new Map<string, number>()
   #time = 0
 
-  constructor(areThere = false) {
-    this.#areThere = areThere
+  constructor({ seed, services = false }: Pick<Plan, 'seed' | 'services'>) {
+    this.#random = createRandom(seed, 'services')
+    this.#areThere = services
   }
 
   has(id: string): boolean {
     return this.#areThere && isService(id)
   }
 
-  answer(service: string, body: Body): Body {
-    return { ...this.#answer(service, body), in_reply_to: body.msg_id ?? 0 }
+  answer({ src, dest, body }: Message): Body {
+    const answer = dest === 'seq-kv' ? this.#sequential(src, body) : this.#answer(dest, body)
+    return { ...answer, in_reply_to: body.msg_id ?? 0 }
+  }
+
+  #sequential(node: string, body: Body): Body {
+    const { key = null } = body
+    const name = canonicalJson(key)
+    const before = this.#stores.get('seq-kv')?.get(name)
+    const answer = this.#answer('seq-kv', body)
+    if (answer.type === 'write_ok' || answer.type === 'cas_ok') this.#updates.push({ name, before })
+    const all = this.#updates.length
+    const least = body.type === 'read' ? Math.max(this.#seen.get(node) ?? 0, all - mostBehind) : all
+    const seen = least + Math.floor(this.#random() * (all - least + 1))
+    this.#seen.set(node, seen)
+    const unseen = this.#updates.slice(seen).find((update) => update.name === name)
+    if (unseen === undefined) return answer
+    return unseen.before === undefined ? missing(key) : { type: 'read_ok', value: unseen.before }
   }
 
   #answer(service: string, body: Body): Body {

@@ -47,7 +47,7 @@ export class Simulation implements World {
     this.#budget = new Budget(plan.caps)
     this.messageBytes = this.#budget.messageBytes
     this.#network = new Network(plan)
-    this.#services = new Services(plan.services)
+    this.#services = new Services(plan)
     this.#nodes = new Map(plan.nodes.map((id) => [id, new SimNode(id, this)]))
     this.#clients = createClients(plan.operations, {
       now: () => this.#queue.now,
@@ -133,7 +133,7 @@ export class Simulation implements World {
     }
     if (this.#services.has(dest)) {
       const cause = this.#recorder.record(deliverEvent(departure, this.#ms))
-      this.#dispatch({ src: dest, dest: src, body: this.#services.answer(dest, message.body) }, cause)
+      this.#dispatch({ src: dest, dest: src, body: this.#services.answer(message) }, cause)
       return
     }
     const node = this.#nodeNamed(dest)

@@ -6,7 +6,7 @@ import type { WorkloadResult } from './workload-result.ts'
 /**
  * The last reads must agree with the adds: all that were acknowledged count, and of those whose fate nobody knows any may.
  */
-export function counterResult(operations: Operation[]): WorkloadResult {
+export function counterResult(operations: Operation[], lastAt: number): WorkloadResult {
   let sums = new Set([0])
   for (const operation of operations) {
     const { delta } = operation.request
@@ -15,9 +15,8 @@ export function counterResult(operations: Operation[]): WorkloadResult {
     if (outcome === 'ok') sums = new Set([...sums].map((sum) => sum + delta))
     else if (outcome === 'indeterminate') sums = new Set([...sums, ...[...sums].map((sum) => sum + delta)])
   }
-  const last = operations.at(-1)?.invokedAt
   const finalReads: Json[] = operations
-    .filter((one) => one.invokedAt === last && one.request.type === 'read' && outcomeOf(one) === 'ok')
+    .filter((one) => one.invokedAt >= lastAt && one.request.type === 'read' && outcomeOf(one) === 'ok')
     .map(({ answer }) => answer?.body.value ?? null)
   const errors = finalReads.filter((value) => !sums.has(value as number))
   return {

@@ -28,6 +28,9 @@ export function testPlan(settings: Settings): Plan {
   }
 }
 
+/** When the last reads of a test are due, in ms. In real time they come a little later, and not all at once. */
+export const lastReadsAt = ({ until }: Plan) => until - lingerMs
+
 /** As long as a request is under way its client makes no other: the next ones wait, until the time is up. */
 function requests(
   { workload, clients, limitMs, rate }: Settings,

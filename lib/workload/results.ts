@@ -3,6 +3,7 @@ import { gatherFacts, type Operation } from '../trace/facts.ts'
 import type { Trace } from '../trace/trace.ts'
 import { counterResult } from './counter-result.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
+import { lastReadsAt } from './plan.ts'
 import { setRequests, setResult } from './set-result.ts'
 import type { WorkloadName } from './settings.ts'
 import type { Valid, WorkloadResult } from './workload-result.ts'
@@ -23,7 +24,7 @@ export type Results = {
 export function resultsOf(trace: Trace, availability?: number): Results {
   const facts = gatherFacts(trace)
   const operations = facts.operations.filter(({ client }) => client !== 'c0')
-  const workload = judged(trace.plan.scenario as WorkloadName, operations)
+  const workload = judged(trace.plan.scenario as WorkloadName, operations, lastReadsAt(trace.plan))
   const count = (test: (outcome: Outcome) => boolean) =>
     operations.filter((one) => test(outcomeOf(one))).length
   const traffic = (isMeant: (isServers: boolean) => boolean): Traffic => {
@@ -41,8 +42,14 @@ export function resultsOf(trace: Trace, availability?: number): Results {
   }
   const okFraction = count((outcome) => outcome === 'ok') / Math.max(1, operations.length)
   const isAvailable = okFraction >= (availability ?? 0)
+  // Nothing can be lost where nothing was acknowledged: as in Jepsen, each kind of request must succeed at least once.
+  const succeeded = new Set(
+    operations.filter((one) => outcomeOf(one) === 'ok').map(({ request }) => request.type),
+  )
+  const isJudged = operations.every(({ request }) => succeeded.has(request.type))
+  const isWrong = trace.end.kind !== 'finished' || !isAvailable || workload.valid === false
   return {
-    valid: trace.end.kind === 'finished' && isAvailable ? workload.valid : false,
+    valid: isWrong ? false : isJudged ? workload.valid : 'unknown',
     workload,
     ...(availability !== undefined && { availability: { valid: isAvailable, okFraction } }),
     net: { all: traffic(() => true), clients: traffic((is) => !is), servers: traffic((is) => is) },
@@ -55,14 +62,14 @@ export function resultsOf(trace: Trace, availability?: number): Results {
   }
 }
 
-function judged(workload: WorkloadName, operations: Operation[]): WorkloadResult {
+function judged(workload: WorkloadName, operations: Operation[], lastAt: number): WorkloadResult {
   switch (workload) {
     case 'broadcast':
     case 'g-set':
-      return setResult(operations, setRequests[workload])
+      return setResult(operations, setRequests[workload], lastAt)
     case 'g-counter':
     case 'pn-counter':
-      return counterResult(operations)
+      return counterResult(operations, lastAt)
     case 'echo':
       return echoResult(operations)
     case 'unique-ids':

@@ -15,7 +15,11 @@ type Read = { invokedAt: number; answeredAt: number; shows: Uint8Array }
  * What became of each value that clients added, told from their reads alone, as Jepsen's set-full does: a value is known once its
  * write was acknowledged or a read showed it. It is stable if from some moment on all reads show it, and lost if the last do not.
  */
-export function setResult(operations: Operation[], { write, field, list }: SetRequests): WorkloadResult {
+export function setResult(
+  operations: Operation[],
+  { write, field, list }: SetRequests,
+  lastAt: number,
+): WorkloadResult {
   const reads: Read[] = []
   const duplicates = new Set<Json>()
   const unwritten = new Map<string, Json>()
@@ -31,7 +35,8 @@ export function setResult(operations: Operation[], { write, field, list }: SetRe
       else if (shows[place] === 1) duplicates.add(value)
       else shows[place] = 1
     }
-    reads.push({ invokedAt, answeredAt: answer.at, shows })
+    // The last reads count as made at one moment, so that each of them must show what another does.
+    reads.push({ invokedAt: Math.min(invokedAt, lastAt), answeredAt: Math.min(answer.at, lastAt), shows })
   }
   reads.sort((a, b) => a.invokedAt - b.invokedAt)
   const latencies: number[] = []

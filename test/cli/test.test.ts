@@ -38,3 +38,45 @@ it('builds TypeScript for --real, and runs it as a process', async () => {
   )
   expect(words(stdout)).toMatch(/in real time.* n0 ended with exit code 7.* 0 ms of the run\./)
 })
+
+const counted = (program: string, ...more: string[]) =>
+  workbench(['test', '-w', 'g-counter', '--bin', 'node.js', '--rate', '20', ...more], {
+    cwd: newFolder({ 'node.js': program }),
+  })
+
+it("doesn't pass a node that refuses every write, and shows its error and its log", async () => {
+  const { stdout, stderr, code } = await counted(
+    `export default (node) => {
+      node.on('read', () => ({ type: 'read_ok', value: 0 }))
+      node.on('add', () => { node.log('no luck'); throw node.error(11, 'try later') })
+    }`,
+    '--log-stderr',
+  )
+  expect(words(stdout)).toMatch(/requests didn't succeed.* answered error 11: try later/)
+  expect(stderr).toContain('n0: no luck\n')
+  expect(code).toBe(1)
+})
+
+it('seq-kv gives stale reads, unless a node writes first', async () => {
+  const counter = (first: string) => `let id, sum = 0
+    const waiting = []
+    const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
+    const kv = (body) => new Promise((resolve) => send('seq-kv', { ...body, msg_id: waiting.push(resolve) - 1 }))
+    require('readline').createInterface(process.stdin).on('line', async (line) => {
+      const { src, dest, body } = JSON.parse(line)
+      id = dest
+      if (src === 'seq-kv') return waiting[body.in_reply_to](body)
+      const read = async () => (await kv({ type: 'read', key: 'sum' })).value ?? 0
+      while (body.type === 'add') {
+        const from = await read()
+        const { type } = await kv({ type: 'cas', key: 'sum', from, to: from + body.delta, create_if_not_exists: true })
+        if (type === 'cas_ok') break
+      }
+      if (body.type === 'read') { ${first}; sum = await read() }
+      send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, value: sum })
+    })`
+  expect(words((await counted(counter(''))).stdout)).toMatch(
+    /invalid.* read "sum" from seq-kv and got \d+, though it was/,
+  )
+  expect((await counted(counter("await kv({ type: 'write', key: id, value: waiting.length })"))).code).toBe(0)
+})

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../lib/node/api.ts'
 import { Services } from '../../lib/sim/services.ts'
+import type { Plan } from '../../lib/trace/plan.ts'
 import { testPlan } from '../../lib/workload/plan.ts'
 import { type Results, resultsOf } from '../../lib/workload/results.ts'
 import type { Settings, WorkloadName } from '../../lib/workload/settings.ts'
@@ -10,6 +11,7 @@ function tested(
   workload: WorkloadName,
   main: (node: Node) => void,
   changes: Partial<Settings> = {},
+  replan = (plan: Plan) => plan,
 ): Results {
   const settings: Settings = {
     ...{
@@ -26,7 +28,7 @@ function tested(
     ...{ latency: { kind: 'exponential', mean: 20 }, nemesis: [], nemesisMs: 1000 },
     ...changes,
   }
-  return resultsOf(runPlan(main, testPlan(settings)).trace)
+  return resultsOf(runPlan(main, replan(testPlan(settings))).trace)
 }
 
 /** Tells its neighbours what it learns, again and again until they have it. */
@@ -117,9 +119,9 @@ it('clients stop at the time limit, so a slow program still gets its last reads'
 })
 
 it('nodes may keep what they know in a service', () => {
-  const services = new Services(true)
+  const services = new Services({ seed: 1, services: true })
   const ask = (type: string, more: object = {}) =>
-    services.answer('seq-kv', { type, msg_id: 7, key: 'sum', ...more })
+    services.answer({ src: 'n0', dest: 'seq-kv', body: { type, msg_id: 7, key: 'sum', ...more } })
   expect(ask('cas', { from: 0, to: 1 })).toMatchObject({ type: 'error', code: 20, in_reply_to: 7 })
   expect(ask('cas', { from: 0, to: 1, create_if_not_exists: true })).toEqual({
     type: 'cas_ok',
@@ -127,8 +129,12 @@ it('nodes may keep what they know in a service', () => {
   })
   expect(ask('cas', { from: 0, to: 2 })).toMatchObject({ type: 'error', code: 22 })
   expect(ask('read')).toEqual({ type: 'read_ok', value: 1, in_reply_to: 7 })
-  expect(services.answer('lin-kv', { type: 'read', key: 'sum' })).toMatchObject({ code: 20 })
-  expect([1, 2].map(() => services.answer('lin-tso', { type: 'ts' }).ts)).toEqual([0, 1])
+  expect(services.answer({ src: 'n0', dest: 'lin-kv', body: { type: 'read', key: 'sum' } })).toMatchObject({
+    code: 20,
+  })
+  expect([1, 2].map(() => services.answer({ src: 'n0', dest: 'lin-tso', body: { type: 'ts' } }).ts)).toEqual([
+    0, 1,
+  ])
 })
 
 it('ids must be unique, and echoes equal', () => {
@@ -151,4 +157,16 @@ it('ids must be unique, and echoes equal', () => {
     node.on('echo', ({ echo: text }) => ({ type: 'echo_ok', echo: `${text}${more}` }))
   expect(tested('echo', echo('')).valid).toBe(true)
   expect(tested('echo', echo('!')).valid).toBe(false)
+})
+
+it('every last read counts, though in real time they come one after the other', () => {
+  const staggered = (plan: Plan) => ({
+    ...plan,
+    operations: plan.operations.map((one) => ({ ...one, at: one.at + Number(one.node.slice(1)) })),
+  })
+  const deaf = (node: Node) => {
+    gossip(node)
+    if (node.id === 'n2') node.on('gossip', () => {})
+  }
+  expect(tested('broadcast', deaf, {}, staggered).valid).toBe(false)
 })

@@ -60,9 +60,11 @@ export async function run({ args: [name = ''], options, context }: Call): Promis
 }
 
 async function bundleOf(file: string): Promise<Bundle> {
+  if (file.endsWith('.go')) throw new UserError('is-a-node', readsItself(file, 'build it with `go build`'))
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') throw new UserError('build-error', bundled.problem.message)
-  if (bundled.bundle.code.startsWith(beginsInNodeJs)) throw new UserError('is-a-node', readsItself(file))
+  if (bundled.bundle.code.startsWith(beginsInNodeJs))
+    throw new UserError('is-a-node', readsItself(file, `run it with \`node ${file}\``))
   return bundled.bundle
 }
 
@@ -72,5 +74,5 @@ function problemText(error: unknown, stack: string, during: string | undefined, 
   return `${place === undefined ? basename(bundle.file) : placeText(place)}: ${describeError(error)}${when}. The node has ended.`
 }
 
-const readsItself = (file: string) =>
-  `${basename(file)} reads standard input by itself, so it is a node of Maelstrom already: run it with \`node ${file}\`.`
+const readsItself = (file: string, advice: string) =>
+  `${basename(file)} reads standard input by itself, so it is a node of Maelstrom already: ${advice}.`

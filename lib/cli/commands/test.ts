@@ -1,6 +1,7 @@
 import { endingOf, inRealTime } from '../../grade/ending.ts'
 import { UserError } from '../../protocol/user-error.ts'
 import type { Latency } from '../../trace/plan.ts'
+import { clean } from '../../view/text.ts'
 import { resultsText } from '../../view/workload/results-text.ts'
 import { explained } from '../../workload/explained.ts'
 import { testPlan } from '../../workload/plan.ts'
@@ -25,11 +26,13 @@ export async function run({ args, options, context }: Call): Promise<number> {
   const startedAt = context.now()
   const { trace, lateMs, file } = await runTest([...bin, ...args], testPlan(settings), real, context)
   context.signal.throwIfAborted()
+  for (const event of options.logStderr ? trace.events : [])
+    if (event.kind === 'log') context.tell(`${event.node}: ${clean(event.text)}\n`)
   const results = resultsOf(trace, availability)
   const took = context.now() - startedAt
   const ending = endingOf(trace.end, file)
   if (ending && lateMs) ending.problem = inRealTime(ending.problem)
-  const shown = open || results.valid === false ? explained(trace, results) : { trace }
+  const shown = open || results.valid !== true ? explained(trace, results) : { trace }
   const code = open
     ? await (await import('../open-test.ts')).openTest({ ...shown, results, ending }, context)
     : 0

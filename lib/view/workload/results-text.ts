@@ -1,11 +1,11 @@
 import type { Json } from '../../protocol/message.ts'
 import type { TimedTrace } from '../../trace/trace.ts'
-import type { Reason } from '../../workload/explained.ts'
 import type { Results } from '../../workload/results.ts'
 import type { Settings } from '../../workload/settings.ts'
+import type { Reason } from '../../workload/workload-result.ts'
 import type { Pen } from '../pen.ts'
 import { simpleTable } from '../simple-table.ts'
-import { clean, clip, duration, figure, hang, wrap } from '../text.ts'
+import { clean, clip, count, duration, figure, hang, wrap } from '../text.ts'
 
 type Circumstances = {
   settings: Settings
@@ -32,7 +32,7 @@ export function resultsText(
   const how = lateMs
     ? `in real time, ${duration(Math.round(took))}; 99% of steps at most ${duration(Math.ceil(lateMs.p99))} late`
     : `simulated in ${duration(Math.round(took))}`
-  const setting = `${nodes} nodes, ${rate} requests a second for ${duration(limitMs)}, seed ${seed}; ${how}`
+  const setting = `${count(nodes, 'node')}, ${count(rate, 'request')} a second for ${duration(limitMs)}, seed ${seed}; ${how}`
   const { valid: _, ...counted } = workload
   const entries = Object.entries(counted).map(([name, value]) => [kebab(name), shown(value)] as const)
   const widest = Math.max(...entries.map(([name]) => name.length))
@@ -54,7 +54,13 @@ export function resultsText(
         ]
       : []),
     '',
-    ...entries.map(([name, value]) => clip(`  ${name.padEnd(widest)}  ${value}`, width, symbols.ellipsis)),
+    ...entries.flatMap(([name, value]) => {
+      const head = `  ${name.padEnd(widest)}  `
+      // A list of values can be endless, but every quantile counts.
+      return name.endsWith('latencies')
+        ? hang(head, value, width)
+        : clip(head + value, width, symbols.ellipsis)
+    }),
     '',
     ...simpleTable({ head: ['net', ...parts], rows, align: ['left'] }, width, paint),
     '',
