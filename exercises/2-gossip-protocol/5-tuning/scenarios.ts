@@ -12,6 +12,7 @@ import { complete, grid } from '../../../lib/scenario/topologies.ts'
 import type { Draft, Fault, Plan, Topology } from '../../../lib/trace/plan.ts'
 import { losesMessages } from '../../usual-scenarios.ts'
 import { contract, fast, healWithinMs, slow } from './bounds.ts'
+import { evenLoad } from './checks/configured-traffic.ts'
 import { steadyLoad } from './scenarios/load.ts'
 
 /** A flood whose messages are answered takes some 112,000 for the load. */
@@ -67,6 +68,14 @@ function loadPlan(random: Random, { from, to }: { from: number; to: number }): D
 /** Three seconds of the load: enough to set programs side by side. */
 export function glance(random: Random): Draft {
   return loadPlan(random, { from: loaded.from, to: loaded.from + 3000 })
+}
+
+const turnedAt = 5000
+
+/** One load in a hundred is too uneven to compare its halves, and would let any program pass. */
+function knobLoad(random: Random, nodes: string[]): Asked[] {
+  const load = steadyLoad(random, nodes, { from: 1000, to: 9000, perSecond })
+  return evenLoad(load, turnedAt) === undefined ? knobLoad(random, nodes) : load
 }
 
 function cut(name: string, from: number, links: ReturnType<typeof halves>): Fault {
@@ -189,8 +198,8 @@ export const scenarios: Scenario[] = [
       return planOf(topology, {
         requests: [
           ...nodes.map((node) => configured(500, node, slow.fanout, slow.intervalMs)),
-          ...steadyLoad(random, nodes, { from: 1000, to: 9000, perSecond }),
-          ...nodes.map((node) => configured(5000, node, fast.fanout, fast.intervalMs)),
+          ...knobLoad(random, nodes),
+          ...nodes.map((node) => configured(turnedAt, node, fast.fanout, fast.intervalMs)),
           ...everyStats(9050, nodes),
         ],
         loss: 0.1,

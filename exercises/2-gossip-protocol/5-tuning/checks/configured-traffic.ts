@@ -1,6 +1,7 @@
 import { type Finding, holds } from '../../../../lib/check/finding.ts'
 import type { Run } from '../../../../lib/check/run.ts'
 import { number, time } from '../../../../lib/check/words.ts'
+import type { Asked } from '../../../../lib/scenario/periodic.ts'
 
 /** Traffic before and after all nodes were configured for the second time, in messages a second. */
 export type Turned = { slow: number; fast: number; settings: [string, string] }
@@ -21,21 +22,28 @@ export function knobOf({ facts, trace }: Run): Turned | undefined {
   const isSecond = ({ request }: (typeof configures)[number]) =>
     `(${request.fanout}, ${request.gossip_interval_ms} ms)` === fastText
   const turnedAt = Math.min(...configures.filter(isSecond).map(({ invokedAt }) => invokedAt))
-  const load = trace.plan.operations.filter(({ body }) => body.type === 'broadcast').map(({ at }) => at)
-  const [from, to] = [Math.min(...load) + settleMs, Math.max(...load)]
+  const span = evenLoad(trace.plan.operations, turnedAt)
+  if (span === undefined) return undefined
+  const { from, to } = span
   const rate = (begin: number, end: number) =>
     facts.serverMessages.filter(({ event }) => event.at >= begin && event.at < end).length /
     ((end - begin) / 1000)
-  if (from >= turnedAt || turnedAt + settleMs >= to) return undefined
-  const loadIn = (begin: number, end: number) =>
-    load.filter((at) => at >= begin && at < end).length / (end - begin)
-  const [before, after] = [loadIn(from, turnedAt), loadIn(turnedAt + settleMs, to)]
-  if (Math.abs(before - after) > alike * after) return undefined
   return {
     slow: rate(from, turnedAt),
     fast: rate(turnedAt + settleMs, to),
     settings: [slowText, fastText],
   }
+}
+
+/** The times between which traffic is measured; undefined unless values come about as often before `turnedAt` as after. */
+export function evenLoad(requests: Asked[], turnedAt: number): { from: number; to: number } | undefined {
+  const load = requests.filter(({ body }) => body.type === 'broadcast').map(({ at }) => at)
+  const [from, to] = [Math.min(...load) + settleMs, Math.max(...load)]
+  if (from >= turnedAt || turnedAt + settleMs >= to) return undefined
+  const loadIn = (begin: number, end: number) =>
+    load.filter((at) => at >= begin && at < end).length / (end - begin)
+  const [before, after] = [loadIn(from, turnedAt), loadIn(turnedAt + settleMs, to)]
+  return Math.abs(before - after) > alike * after ? undefined : { from, to }
 }
 
 /** The second configuration makes at least `factor` times the traffic of the first. */
