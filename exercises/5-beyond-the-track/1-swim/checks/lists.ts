@@ -32,8 +32,12 @@ export function listsAreSound(run: Run): Finding {
     if (times > 1) doubled.set(pair, wrong(event, `${member} is listed twice`))
     else doubled.delete(pair)
   }
+  // In real time a node that is down from the start is never asked.
+  const started = plan.nodes.filter(
+    (node) => !plan.faults.some((fault) => fault.kind === 'crash' && fault.node === node && fault.at === 0),
+  )
   for (const member of plan.nodes) {
-    const node = plan.nodes.find((holder) => beliefAt(beliefsAbout(run, member), holder, 0) === undefined)
+    const node = started.find((holder) => beliefAt(beliefsAbout(run, member), holder, 0) === undefined)
     if (node !== undefined) return wrong({ node, at: 0 }, `the list lacks ${member}`)
   }
   return holds
