@@ -29,36 +29,49 @@ export async function* confirmedRuns(grader: Grader, plans: Plan[], run: RunReal
     for (const [place, plan] of group.entries()) {
       const again = async () => (await run([plan]))[0] as TimedTrace
       const outcome = await confirmed(grader, firsts[place] as TimedTrace, again)
-      if (outcome instanceof UserError) {
-        if (undecided.push(outcome) === mostUndecided) throw undecided[0]
-        continue
+      switch (outcome.kind) {
+        case 'holds':
+          yield outcome.trace
+          break
+        case 'fails':
+          yield outcome.trace
+          return
+        case 'undecided':
+          if (undecided.push(outcome.error) === mostUndecided) throw undecided[0]
       }
-      yield outcome.trace
-      if (outcome.isWrong) return
     }
   }
   if (undecided.length > 0) throw undecided[0]
 }
 
+type Outcome = { kind: 'holds' | 'fails'; trace: Trace } | { kind: 'undecided'; error: UserError }
+
 /** A run that failed these checks. */
 type Try = TimedTrace & { judgement: Judgement; failed: string[] }
 
-async function confirmed(grader: Grader, first: TimedTrace, again: () => Promise<TimedTrace>) {
+async function confirmed(
+  grader: Grader,
+  first: TimedTrace,
+  again: () => Promise<TimedTrace>,
+): Promise<Outcome> {
   const tries: Try[] = []
   for (let timed = first; ; timed = await again()) {
     const { trace } = timed
     // A crash, a line that is no message and a storm are the program's own doing.
-    if (trace.end.kind !== 'finished') return { trace, isWrong: true }
+    if (trace.end.kind !== 'finished') return { kind: 'fails', trace }
     const judgement = judge(grader, { trace, facts: gatherFacts(trace) })
     const failures = judgement.findings.filter(isRequiredFailure)
-    if (failures.length === 0) return { trace, isWrong: false }
+    if (failures.length === 0) return { kind: 'holds', trace }
     tries.push({ ...timed, judgement, failed: failures.map(({ check }) => check.id) })
     const proof = proofAmong(tries, grader)
-    if (proof !== undefined) return { trace: proof.trace, isWrong: true }
+    if (proof !== undefined) return { kind: 'fails', trace: proof.trace }
     if (tries.length === mostTries) {
       const lateMs = Math.round(Math.max(...tries.map((one) => one.lateMs.max)))
       const [seen = ''] = failures.flatMap(({ finding }) => (finding.kind === 'fails' ? finding.message : []))
-      return new UserError('too-busy', tooBusy(trace.plan.scenario, seen, lateMs), 3)
+      return {
+        kind: 'undecided',
+        error: new UserError('too-busy', tooBusy(trace.plan.scenario, seen, lateMs), 3),
+      }
     }
   }
 }

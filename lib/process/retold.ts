@@ -9,8 +9,8 @@ const showsWithinMs = 250
 
 /**
  * The events of a run in real time as a simulation would tell them. A process shows what it knows only when it's asked,
- * a moment later, so each change is moved back to the message that brought it, or to the start. A client's request waits while
- * its node is asked; that isn't the program's delay, so it counts as sent when it was handed over.
+ * a moment later, so each change is moved back to the message that brought it, or to the start. A client's request
+ * waits while its node is asked; that isn't the program's delay, so it counts as sent when it was handed over.
  */
 export function retold(events: TraceEvent[], observe: Observe | undefined): TraceEvent[] {
   const bodies = new Map<number, Body>()
