@@ -50,7 +50,7 @@ const checks: Check[] = [
   {
     id: 'speed',
     name: 'Values arrive as fast as in a tree',
-    scenarios: ['three', 'calm-25'],
+    scenarios: ['three', 'long-values', 'calm-25'],
     judge: (run) => fastAsTree(run, workload, hopMs),
   },
   {
