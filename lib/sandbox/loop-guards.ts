@@ -1,6 +1,7 @@
 import { type Node, parse } from 'acorn'
 import { ancestor } from 'acorn-walk'
 import { programFile } from './files.ts'
+import { isGo } from './go/code.ts'
 import { beginsInNodeJs } from './script.ts'
 
 /** Iterations of a loop and of all loops that it runs. Most endless loops get this far in well under a second. */
@@ -12,15 +13,16 @@ type Loop = { start: number; node: Node & { body: Node } }
 /**
  * A stack trace shows where a program happened to be, which is often a harmless loop inside the endless one. In the code
  * returned here, a loop around one of the stack's frames throws when it comes round again after too many iterations. The
- * error's message is the stack frame of that loop in `code`. Undefined if no frame is inside a loop.
+ * error's message is the stack frame of that loop in `code`. If the stack is empty, as after the engine gave up, any
+ * loop may throw. Undefined if none can.
  */
 export function withLoopGuards(code: string, stack: string): string | undefined {
   const head = code.startsWith(beginsInNodeJs) ? beginsInNodeJs : ''
   const source = code.slice(head.length)
   const lines = [...stack.matchAll(new RegExp(`${programFile}:(\\d+)`, 'g'))].map(([, line]) => Number(line))
-  const loops = lines.length === 0 ? [] : loopsIn(source)
+  const loops = isGo(code) ? [] : loopsIn(source)
   const isSuspect = ({ node: { loc } }: Loop) =>
-    lines.some((line) => loc && loc.start.line <= line && line <= loc.end.line)
+    lines.length === 0 || lines.some((line) => loc && loc.start.line <= line && line <= loc.end.line)
   if (!loops.some(isSuspect)) return undefined
 
   const insertions = loops.flatMap((loop) => {

@@ -56,7 +56,7 @@ async function outcomeOf(made: Attempt, runner: RunnerProcess, job: TrialJob): P
         const { caught, stack } = await catchSwelling(job, residentLimit)
         // Only what is still needed counts, and of that the process itself tells.
         if (caught.step !== undefined && caught.here !== undefined)
-          return outcome(swollen(caught.step, stack), caught)
+          return outcome(swollen(caught.step, readableStack(stack, bundle)), caught)
       }
       if (rejection === undefined || end.kind === 'threw') return outcome(readable(end, bundle), made, lives)
       const { node, error, stack } = rejection
@@ -68,14 +68,14 @@ async function outcomeOf(made: Attempt, runner: RunnerProcess, job: TrialJob): P
       if (made.step === undefined) throw lost(runner, 'its memory ran out before your program began')
       const { caught, stack } = await catchSwelling(job, 1.5 * limitBytes)
       // What grows from step to step passes the limit sooner or later, and no single step is to blame.
-      const isSame = JSON.stringify(caught.step) === JSON.stringify(made.step)
-      return outcome(isSame ? swollen(made.step, stack) : swollen({ ...nowhere, at: made.step.at }, ''))
+      if (!isSame(caught.step, made.step)) return outcome(swollen({ ...nowhere, at: made.step.at }, ''))
+      return outcome(swollen(made.step, await endlessLoopAround(stack, made.step, job)))
     }
     case 'silent': {
       const stack = await runner.interrupt()
       if (made.step === undefined || isOurs(stack)) throw lost(runner, silent(stack))
       const seen = readableStack(stack, bundle) === '' ? (made.here ?? '') : stack
-      return outcome(stuck(made.step, await endlessLoopAround(seen, job)))
+      return outcome(stuck(made.step, await endlessLoopAround(seen, made.step, job)))
     }
     case 'lost':
       runner.kill()
@@ -88,11 +88,11 @@ async function catchSwelling(job: TrialJob, mostBytes: number): Promise<{ caught
   const [caught, runner] = await repeat(job, 'memory', mostBytes)
   const stack = caught.kind === 'swollen' ? (caught.here ?? (await runner.interrupt())) : ''
   runner.kill()
-  return { caught, stack: await endlessLoopAround(stack, job) }
+  return { caught, stack }
 }
 
 /** The readable place of the loop that keeps a program where it was seen; if none is found, of where it was seen. */
-async function endlessLoopAround(stack: string, job: TrialJob): Promise<string> {
+async function endlessLoopAround(stack: string, step: Step, job: TrialJob): Promise<string> {
   const { bundle } = job
   const seen = readableStack(stack, bundle)
   const code = (await import('./loop-guards.ts')).withLoopGuards(bundle.code, stack)
@@ -100,9 +100,13 @@ async function endlessLoopAround(stack: string, job: TrialJob): Promise<string> 
   const [guarded, runner] = await repeat({ ...job, bundle: { ...bundle, code } }, 'steps')
   runner.kill()
   if (guarded.kind !== 'ended') return seen
-  const error = guarded.end.kind === 'threw' ? guarded.end.error : guarded.rejection?.error
+  const { end, rejection } = guarded
+  const error =
+    end.kind === 'threw' && end.node === step.node && end.at === step.at ? end.error : rejection?.error
   return readableStack(error ?? '', bundle) || seen
 }
+
+const isSame = (one: Step | undefined, other: Step) => JSON.stringify(one) === JSON.stringify(other)
 
 function stuck({ node, during, at }: Step, stack: string): RunEnd {
   return { kind: 'stuck', at, node, while: during, stack }
