@@ -45,8 +45,10 @@ export const oneWaitPerNeighbour: Mistake = {
    */
   isRefutedBy(run) {
     const { waits, direct } = treeTalkOf(run, workload)
-    const waitedFor = (node: string) => new Set(waits.filter((one) => one.node === node).map((one) => one.neighbour))
-    if (countsOf(run, 'check_acks').some(({ node, body }) => Number(body.pending) > waitedFor(node).size)) return true
+    const waitedFor = (node: string) =>
+      new Set(waits.filter((one) => one.node === node).map((one) => one.neighbour))
+    if (countsOf(run, 'check_acks').some(({ node, body }) => Number(body.pending) > waitedFor(node).size))
+      return true
     const actedOn = waits.filter(
       ({ node, key, ack }) =>
         ack === undefined && direct.some(({ keys, sent }) => sent.event.src === node && keys.includes(key)),
