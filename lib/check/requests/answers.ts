@@ -146,8 +146,6 @@ function whySilent(run: Run, operation: Operation, shape: Shape): string[] {
   if (refusal !== undefined) return [`${node}'s own node.filter refused the request at ${time(refusal.at)}.`]
   const late = lateAnswer(operation)
   if (late !== undefined) return [`${node} did answer, at ${time(late.event.at)}: too late.`]
-  const logged = loggedTrouble(run.trace, operation)
-  if (logged.length > 0) return logged
   const { operations } = run.facts
   const before = operations
     .slice(0, operations.indexOf(operation))
@@ -156,9 +154,11 @@ function whySilent(run: Run, operation: Operation, shape: Shape): string[] {
   const { events, end } = run.trace
   const at = operation.gaveUpAt ?? end.at
   const row = waitsInARow(run, operation, events.find((event) => event.at > at) ?? { id: events.length, at })
+  const seen = [...again, ...(row === undefined ? [] : [tellRow(row)])]
+  const logged = loggedTrouble(run.trace, operation)
+  if (logged.length > 0) return [...seen, ...logged]
   return [
-    ...again,
-    ...(row === undefined ? [] : [tellRow(row)]),
+    ...seen,
     `${node} received the request, and by then its handler of "${request.type}" had given no answer: it returned none, or it was still waiting for something.`,
     `Return { type: '${shape.type}'${demanded(shape)
       .map((field) => `, ${field}: …`)
