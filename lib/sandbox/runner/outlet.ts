@@ -8,7 +8,6 @@ import { longestLine, shortened } from './shortened.ts'
 
 export const batchSize = 1500
 const beatEveryMs = 100
-const stepsPerClockLook = 16
 
 const pause = new Int32Array(new SharedArrayBuffer(4))
 
@@ -32,13 +31,14 @@ export class Outlet implements Recorder {
   readonly #plan: Plan
   readonly #now: () => number
   readonly #announces: boolean
+  readonly #write: typeof say
   #batch: Packed = []
   #count = 0
-  #steps = 0
   #saidAt: number
 
   /** With `announces` every step is told before it begins. */
-  constructor(trial: number, plan: Plan, now: () => number, announces: boolean) {
+  constructor(trial: number, plan: Plan, now: () => number, announces: boolean, write = say) {
+    this.#write = write
     this.#announces = announces
     this.#trial = trial
     this.#plan = plan
@@ -62,7 +62,7 @@ export class Outlet implements Recorder {
 
   end(end: RunEnd): void {
     this.flush()
-    say({ kind: 'end', trial: this.#trial, end })
+    this.#write({ kind: 'end', trial: this.#trial, end })
   }
 
   beat(node: string, during: string, at: number): void {
@@ -71,7 +71,7 @@ export class Outlet implements Recorder {
       this.#say({ kind: 'step', step: { node, during, at } })
       return
     }
-    if (++this.#steps % stepsPerClockLook !== 0 || this.#now() - this.#saidAt < beatEveryMs) return
+    if (this.#now() - this.#saidAt < beatEveryMs) return
     if (this.#batch.length > 0) this.flush()
     else this.#say({ kind: 'beat', trial: this.#trial })
   }
@@ -84,7 +84,7 @@ export class Outlet implements Recorder {
   }
 
   #say(word: Word): void {
-    say(word)
+    this.#write(word)
     this.#saidAt = this.#now()
   }
 }
