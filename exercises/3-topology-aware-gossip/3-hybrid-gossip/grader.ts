@@ -56,7 +56,7 @@ const checks: Check[] = [
   {
     id: 'share',
     name: '95 % of values come by the tree',
-    scenarios: ['calm-25'],
+    scenarios: ['long-values', 'calm-25'],
     judge(run) {
       const arrived = arrivesByTree(run, workload, treeShare)
       return arrived.kind === 'holds' ? treeIsTree(run, workload, treeFactor) : arrived

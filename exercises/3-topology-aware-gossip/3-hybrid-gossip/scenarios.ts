@@ -190,11 +190,12 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'long-values',
-    title: 'Ten nodes, named in no order; fifteen values of some hundred letters each, and nothing fails.',
+    title: 'Ten nodes, named in no order; twenty-one values of some hundred letters each, and nothing fails.',
     seeds: 1,
     plan(random) {
       const topology = reordered(random, ring(10))
-      const values = longValues(random, 15).map((message, index) => {
+      // As in calm-25, the first value is less than 5 % of all: it may come before there is a tree.
+      const values = longValues(random, 21).map((message, index) => {
         const at = index === 0 ? firstAt : firstAt + aloneMs + 60 * index
         return broadcasted(at, pick(random, Object.keys(topology)), message)
       })
