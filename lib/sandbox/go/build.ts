@@ -84,14 +84,14 @@ function moduleAround(folder: string): string {
 /** The toolchain names the package first, and then what is wrong, each in a line with its place. */
 async function problemIn(stderr: string, file: string): Promise<BuildProblem> {
   const lines = stderr.trim().split('\n')
-  const [, name, line, column, what] =
-    lines.map((text) => /^(?:vet: )?(.+\.go):(\d+):(\d+): (.*)/.exec(text)).find((found) => found !== null) ??
-    []
+  const [first = [], ...others] = stderr.matchAll(/^(?:vet: )?(.+\.go):(\d+):(\d+): (.*)/gm)
+  const [, name, line, column, what] = first
   if (name === undefined || what === undefined)
     return { message: `${path.basename(file)} does not build: ${lines.join(' ')}` }
   const place = { file: path.resolve(path.dirname(file), name), line: Number(line), column: Number(column) }
   const frame = await frameAt(place)
-  return { message: `${placeText(place)}: ${what}.`, place, ...(frame === undefined ? {} : { frame }) }
+  const more = others.length === 0 ? '' : ` \`go build\` lists ${others.length} more.`
+  return { message: `${placeText(place)}: ${what}.${more}`, place, ...(frame === undefined ? {} : { frame }) }
 }
 
 const noGo = (file: string) =>
