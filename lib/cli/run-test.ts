@@ -4,8 +4,10 @@ import { extname, join, resolve } from 'node:path'
 import { UserError } from '../protocol/user-error.ts'
 import { bundleProgram } from '../sandbox/bundle.ts'
 import { buildNative } from '../sandbox/go/build.ts'
+import type { BuildProblem } from '../sandbox/place.ts'
 import type { Plan } from '../trace/plan.ts'
 import type { TimedTrace, Trace } from '../trace/trace.ts'
+import { stormCut } from '../workload/storm.ts'
 import type { Context } from './context.ts'
 import { openSandbox } from './open-sandbox.ts'
 import { commandOf, openProcesses } from './own-processes.ts'
@@ -34,9 +36,12 @@ export async function runTest(words: string[], plan: Plan, isReal: boolean, cont
     }
     const sandbox = openSandbox(context)
     const bundled = await bundleProgram(file)
-    if (bundled.kind === 'build-error') throw new UserError('build-error', bundled.problem.message)
+    if (bundled.kind === 'build-error') throw notBuilt(bundled.problem)
     const traces: Trace[] = []
-    await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace), { onProgress })
+    await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace), {
+      onProgress,
+      cutsOff: stormCut,
+    })
     return { trace: traces[0] as Trace, file }
   } finally {
     show('')
@@ -60,7 +65,7 @@ async function runnable(file: string, { atEnd }: Context): Promise<string[]> {
   if (file.endsWith('.go')) {
     const program = join(folder, 'node')
     const problem = await buildNative(file, program)
-    if (problem !== undefined) throw new UserError('build-error', problem.message)
+    if (problem !== undefined) throw notBuilt(problem)
     return [program]
   }
   const outfile = join(folder, 'node.mjs')
@@ -69,7 +74,10 @@ async function runnable(file: string, { atEnd }: Context): Promise<string[]> {
     ...{ entryPoints: [file], outfile, bundle: true, platform: 'node', format: 'esm', logLevel: 'silent' },
     banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },
   }).catch((error: Error) => {
-    throw new UserError('build-error', error.message)
+    throw notBuilt(error)
   })
   return [process.execPath, outfile]
 }
+
+const notBuilt = ({ message, place }: BuildProblem) =>
+  new UserError('build-error', place ? `The program doesn't build. ${message}` : message)

@@ -22,7 +22,7 @@ export function endingOf(end: RunEnd, file: string): Ending {
     case 'stuck':
       return {
         verdict: 'stuck',
-        problem: `${where(end.stack, name)}: the program did not come back for 2 seconds of real time, ${inStep(end)}. Look for a loop that never ends.`,
+        problem: `${where(end.stack, name)}: the program did not come back for 2 seconds of real time, ${inStep(end)}. Look for a loop that never ends.${name.endsWith('.go') ? busyGoroutine : ''}`,
       }
     case 'out-of-memory':
       return {
@@ -32,15 +32,21 @@ export function endingOf(end: RunEnd, file: string): Ending {
     case 'capped':
       return {
         verdict: 'budget-exceeded',
-        problem: `${where(end.stack, name)}: ${capText(end.cap, end.limit)}, ${end.node === '' ? `by ${end.at} ms` : inStep(end)}.`,
+        problem: `${where(end.stack, name)}: ${capText(end.cap, end.limit)}, ${end.node === '' ? `at ${end.at} ms` : inStep(end)}.`,
       }
   }
 }
 
-/** The same problem where the clock was real. */
+/** The same problem where the clock was real. There every turn of a process is a timer, and start-up is time 0. */
 export function inRealTime(problem: string): string {
-  return problem.replace(/ of simulated time\.$/, ' of the run.')
+  return problem
+    .replace(', in a timer on ', ', on ')
+    .replace(' That was at 0 ms of simulated time.', '')
+    .replace(/ of simulated time\.$/, ' of the run.')
 }
+
+const busyGoroutine =
+  ' In the simulation, a goroutine that polls without ever waiting holds up all others: add a time.Sleep, or build the program and name the binary with --bin.'
 
 function where(stack: string, name: string): string {
   const [innermost] = stack.split('\n')
@@ -66,6 +72,8 @@ function capText(cap: CapName, limit: number): string {
   switch (cap) {
     case 'messages':
       return `a message storm: more than ${most} messages were sent in one run`
+    case 'repeats':
+      return 'a message storm kept the simulated clock from moving on'
     case 'events':
       return `a storm of timers and messages: more than ${most} things happened in one run`
     case 'timers':

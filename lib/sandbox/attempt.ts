@@ -35,6 +35,8 @@ export type AttemptJob = {
   mostBytes?: number | undefined
   /** Told now and then how many simulated milliseconds have passed. */
   onProgress?: ((ms: number) => void) | undefined
+  /** Asked as events come in, those from `from` on being new: it can end the run after the first `length` of them. */
+  cutsOff?: ((events: TraceEvent[], from: number) => { length: number; end: RunEnd } | undefined) | undefined
 }
 
 /** Runs a plan in a process, and listens until it is done or nothing more is to be expected. */
@@ -62,10 +64,17 @@ export function attempt(job: AttemptJob): Promise<Attempt> {
 
     runner.onWord = (word: Word) => {
       switch (word.kind) {
-        case 'events':
+        case 'events': {
+          const { events } = unpacker
+          const from = events.length
           unpacker.add(word.events)
-          job.onProgress?.(unpacker.events.at(-1)?.at ?? 0)
+          job.onProgress?.(events.at(-1)?.at ?? 0)
+          const cut = job.cutsOff?.(events, from)
+          if (cut === undefined) break
+          events.length = cut.length
+          settle({ kind: 'ended', end: cut.end, isLarge: false, lives: false })
           break
+        }
         case 'step':
           step = word.step
           here = undefined

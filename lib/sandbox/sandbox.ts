@@ -7,11 +7,11 @@ import type { Bundle } from './place.ts'
 import { Reaper } from './reaper.ts'
 import { RunnerProcess } from './runner-process.ts'
 import { type Searched, type SearchJob, searchIn } from './search-in.ts'
-import { runTrial, type TrialJob } from './trial.ts'
+import { type Listeners, runTrial } from './trial.ts'
 import { Turns } from './turns.ts'
 import type { Watch } from './wire.ts'
 
-export type RunOptions = { stopAtFailure?: boolean; isEnough?: () => boolean } & Pick<TrialJob, 'onProgress'>
+export type RunOptions = { stopAtFailure?: boolean; isEnough?: () => boolean } & Listeners
 
 /** What runs programs. In real time nothing can be searched. */
 export type Runner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search'>>
@@ -63,7 +63,7 @@ export class Sandbox {
     bundle: Bundle,
     plans: Plan[],
     onTrace: (trace: Trace, index: number) => void,
-    { stopAtFailure = true, isEnough, onProgress }: RunOptions = {},
+    { stopAtFailure = true, isEnough, ...listeners }: RunOptions = {},
   ): Promise<void> {
     const waiting = new Map<number, Trace>()
     let next = 0
@@ -72,7 +72,7 @@ export class Sandbox {
     const runNext = async () => {
       if (next >= last || this.#closed) return
       const index = next++
-      const trace = await this.#trial(bundle, index, plans[index] as Plan, onProgress)
+      const trace = await this.#trial(bundle, index, plans[index] as Plan, listeners)
       if (this.#closed) return
       runEnded.publish(trace.plan)
       waiting.set(index, trace)
@@ -125,16 +125,11 @@ export class Sandbox {
     this.#reaper.dismiss()
   }
 
-  async #trial(
-    bundle: Bundle,
-    trial: number,
-    plan: Plan,
-    onProgress: RunOptions['onProgress'],
-  ): Promise<Trace> {
+  async #trial(bundle: Bundle, trial: number, plan: Plan, listeners: Listeners): Promise<Trace> {
     const runner = this.#idle.pop() ?? this.#newRunner()
     runner.load(bundle.code)
     const newRunner = (watch: Watch) => this.#newRunner(watch)
-    const { trace, runner: free } = await runTrial({ runner, newRunner, bundle, trial, plan, onProgress })
+    const { trace, runner: free } = await runTrial({ runner, newRunner, bundle, trial, plan, ...listeners })
     if (free !== undefined) this.#idle.push(free)
     return trace
   }

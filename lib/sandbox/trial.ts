@@ -16,13 +16,15 @@ const stuckAfterMs = 2000
 /** A finished trial, and the process that can take another, if one can. */
 export type TrialOutcome = { trace: Trace; runner: RunnerProcess | undefined }
 
-export type TrialJob = {
+export type Listeners = Pick<AttemptJob, 'onProgress' | 'cutsOff'>
+
+type TrialJob = {
   runner: RunnerProcess
   newRunner: (watch: Watch) => RunnerProcess
   bundle: Bundle
   trial: number
   plan: Plan
-} & Pick<AttemptJob, 'onProgress'>
+} & Listeners
 
 /**
  * Runs one plan. When its process falls silent, dies or swells, that says nothing of the program yet: the run is repeated

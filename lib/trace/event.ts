@@ -65,4 +65,4 @@ export type RunEnd =
 /** Where a rejection comes from that nobody handled; it is noticed only once the run is over. */
 export const unawaited = 'a promise that nothing waited for'
 
-export type CapName = 'messages' | 'events' | 'timers' | 'bytes' | 'message-bytes' | 'log-lines'
+export type CapName = 'messages' | 'repeats' | 'events' | 'timers' | 'bytes' | 'message-bytes' | 'log-lines'

@@ -7,14 +7,17 @@ import { gatherFacts } from '../trace/facts.ts'
 import type { Trace } from '../trace/trace.ts'
 import { failedRequests } from './failed-requests.ts'
 import { lastReadsAt } from './plan.ts'
-import type { Results } from './results.ts'
+import { isCutOff, type Results } from './results.ts'
 import { setRequests } from './set-result.ts'
 import { withSpread } from './spread.ts'
 import { staleRead } from './stale-read.ts'
+import { stormReason } from './storm.ts'
 import type { Reason } from './workload-result.ts'
 
 /** A test's run as the run screen needs it, and why it isn't valid, where the trace tells. */
 export function explained(given: Trace, results: Results): { trace: Trace; reason?: Reason } {
+  const storm = results.valid !== true && isSwamped(given) ? stormReason(given) : undefined
+  if (storm !== undefined) return { trace: given, reason: storm }
   const { scenario } = given.plan
   const requests = scenario === 'broadcast' || scenario === 'g-set' ? setRequests[scenario] : undefined
   const trace = requests === undefined ? given : withSpread(given, requests)
@@ -27,6 +30,13 @@ export function explained(given: Trace, results: Results): { trace: Trace; reaso
       : (staleRead(facts, lastReadsAt(trace.plan)) ??
         (requests && whereItStopped({ trace, facts }, lost, requests.field)))
   return { trace, ...(reason && { reason }) }
+}
+
+/** In real time a storm shows as about a thousand messages a request, and clients that give up although no node is down. */
+function isSwamped(trace: Trace): boolean {
+  const isHeavy = trace.events.length > 2000 * trace.plan.operations.length
+  const allAreUp = trace.plan.faults.every(({ kind }) => kind === 'partition')
+  return isCutOff(trace) || (allAreUp && isHeavy && trace.events.some(({ kind }) => kind === 'give-up'))
 }
 
 function whereItStopped({ trace, facts }: Run, value: Value | undefined, field: string): Reason | undefined {

@@ -24,7 +24,8 @@ export function testPlan(settings: Settings): Plan {
     faults: faultsOf(settings, nodes, random),
     operations: [...requests(settings, nodes, random), ...lastReads(settings, nodes)],
     until: limitMs + recoveryMs + lingerMs,
-    caps: { messages: 5_000_000, events: 20_000_000, bytes: 2_000_000_000, logFlood: 10_000_000 },
+    // The trace takes about a kilobyte a message, and has to fit into memory.
+    caps: { messages: 1_500_000, events: 20_000_000, bytes: 2_000_000_000, logFlood: 10_000_000 },
   }
 }
 

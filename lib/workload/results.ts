@@ -49,7 +49,7 @@ export function resultsOf(trace: Trace, availability?: number): Results {
   const isJudged = operations.every(({ request }) => succeeded.has(request.type))
   const isWrong = trace.end.kind !== 'finished' || !isAvailable || workload.valid === false
   return {
-    valid: isWrong ? false : isJudged ? workload.valid : 'unknown',
+    valid: isCutOff(trace) ? 'unknown' : isWrong ? false : isJudged ? workload.valid : 'unknown',
     workload,
     ...(availability !== undefined && { availability: { valid: isAvailable, okFraction } }),
     net: { all: traffic(() => true), clients: traffic((is) => !is), servers: traffic((is) => is) },
@@ -60,6 +60,11 @@ export function resultsOf(trace: Trace, availability?: number): Results {
       indeterminate: count((outcome) => outcome === 'indeterminate'),
     },
   }
+}
+
+/** Whether the run was too large for the workbench, which doesn't make its program wrong. */
+export function isCutOff({ end }: Trace): boolean {
+  return end.kind === 'capped' && ['messages', 'repeats', 'events', 'bytes'].includes(end.cap)
 }
 
 function judged(workload: WorkloadName, operations: Operation[], lastAt: number): WorkloadResult {

@@ -36,7 +36,9 @@ it('builds TypeScript for --real, and runs it as a process', async () => {
     ['test', '-w', 'echo', '--bin', 'node.ts', '--real', '--node-count', '1'],
     { cwd },
   )
-  expect(words(stdout)).toMatch(/in real time.* n0 ended with exit code 7.* 0 ms of the run\./)
+  expect(words(stdout)).toMatch(
+    /in real time.* n0 ended with exit code 7 and said nothing on standard error\.\s*$/,
+  )
 })
 
 const counted = (program: string, ...more: string[]) =>

@@ -74,7 +74,7 @@ describe('a run’s end says of the program', () => {
   it('when it passed a cap outside any step of a node', () => {
     const end: RunEnd = { kind: 'capped', at: 70, cap: 'events', limit: 400, node: '', while: '', stack: '' }
     expect(endingOf(end, file)?.problem).toBe(
-      '1-basic-broadcast.ts: a storm of timers and messages: more than 400 things happened in one run, by 70 ms.',
+      '1-basic-broadcast.ts: a storm of timers and messages: more than 400 things happened in one run, at 70 ms.',
     )
   })
 

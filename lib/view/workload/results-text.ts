@@ -24,6 +24,7 @@ export function resultsText(
   const { width, paint, symbols } = pen
   const { valid, workload, net, ops } = results
   const isValid = valid === true
+  const isCutOff = valid === 'unknown' && problem !== undefined
   const sign = paint(
     isValid ? 'good' : 'bad',
     `${isValid ? symbols.passed : symbols.failed} ${settings.workload}`,
@@ -41,12 +42,17 @@ export function resultsText(
     kebab(name),
     ...parts.map((part) => figure(net[part][name])),
   ])
-  return [
-    `${sign} ${paint('strong', verdicts[`${valid}`])}`,
+  const story = [
+    `${sign} ${paint('strong', isCutOff ? cutOff : verdicts[`${valid}`])}`,
     ...wrap(paint('quiet', setting), width),
     ...(problem === undefined ? [] : ['', ...wrap(clean(problem), width)]),
     ...(reason === undefined ? [] : ['', ...wrap(clean(reason.message), width)]),
     ...(reason?.chain ?? []).flatMap((step, index) => hang(`  ${index + 1}. `, clean(step), width)),
+  ]
+  // The last reads were never made, so values that were still on their way would be listed as lost.
+  if (problem !== undefined) return [...story, ...(isCutOff && !lateMs ? ['', ...wrap(tryReal, width)] : [])]
+  return [
+    ...story,
     ...(results.availability?.valid === false
       ? [
           '',
@@ -58,7 +64,7 @@ export function resultsText(
       const head = `  ${name.padEnd(widest)}  `
       // A list of values can be endless, but every quantile counts.
       return name.endsWith('latencies')
-        ? hang(head, value, width)
+        ? hang(head, value, width).map((line) => line.replaceAll(nbsp, ' '))
         : clip(head + value, width, symbols.ellipsis)
     }),
     '',
@@ -76,6 +82,9 @@ export function resultsText(
   ]
 }
 
+const cutOff = 'No verdict: the run was cut off.'
+const tryReal = 'If your nodes are meant to send this much, add --real: real nodes slow each other down.'
+
 const verdicts = {
   true: 'Everything looks good.',
   false: 'Analysis invalid.',
@@ -85,12 +94,15 @@ const verdicts = {
 /** "stableLatencies" as Maelstrom writes it: "stable-latencies". */
 const kebab = (name: string) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
 
+/** Keeps a quantile on one line. */
+const nbsp = '\u00a0'
+
 function shown(value: Json | undefined): string {
   // Numbers as names would come first, whatever their order.
   if (typeof value === 'object' && value !== null && '0.5' in value)
     return Object.entries(value)
       .sort(([a], [b]) => Number(a) - Number(b))
-      .map(([share, ms]) => `${share}: ${ms} ms`)
+      .map(([share, ms]) => `${share}:${nbsp}${ms}${nbsp}ms`)
       .join(', ')
   if (typeof value === 'number') return figure(value)
   return JSON.stringify(value)
