@@ -97,7 +97,8 @@ function explainedLines(run: RunState, exhibit: Exhibit, { width, height }: Room
     why === undefined || whole.length <= room
       ? whole
       : [...stepPane(exhibit, right, tools), ...hang('  ', clean(why.check.message), right)]
-  const text = [...words.slice(0, room), '', ...node]
+  const gap = why !== undefined && words.length > room ? `  ${tools.symbols.ellipsis}` : ''
+  const text = [...words.slice(0, room), gap, ...node]
   const bar = tools.paint('quiet', tools.symbols.axis.upright)
   return Array.from(
     { length: height },
