@@ -175,3 +175,16 @@ describe('answers are not as documented', () => {
     ).toBeUndefined()
   })
 })
+
+it('a missing answer is explained by both the wait and a logged error', () => {
+  const main = (node: Node) => {
+    node.on('help', () =>
+      node.id === 'n2' ? node.rpc('n1', { type: 'help' }, { timeoutMs: 60_000 }) : new Promise(() => {}),
+    )
+    answering(() => {
+      node.log('TypeError: no luck')
+      return node.rpc('n2', { type: 'help' }, { timeoutMs: 60_000 })
+    })(node)
+  }
+  expect(failureOf(judged(main)).chain?.join(' ')).toMatch(/n1 waited for n2.* TypeError: no luck/)
+})
