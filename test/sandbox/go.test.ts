@@ -163,7 +163,9 @@ describe.skipIf(!hasGo)('a node written in Go', { timeout: 600_000 }, () => {
     writeFileSync(file, node.replace('var id string', 'var id int'))
     expect(await bundleProgram(file)).toMatchObject({
       kind: 'build-error',
-      problem: { message: expect.stringMatching(/^main\.go:\d+:\d+: cannot use .*\.$/) },
+      problem: {
+        message: expect.stringMatching(/^main\.go:\d+:\d+: cannot use .*\. Also main\.go:\d+:\d+: .*\.$/),
+      },
     })
   })
 })

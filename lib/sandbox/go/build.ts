@@ -90,7 +90,7 @@ async function problemIn(stderr: string, file: string): Promise<BuildProblem> {
     return { message: `${path.basename(file)} does not build: ${lines.join(' ')}` }
   const place = { file: path.resolve(path.dirname(file), name), line: Number(line), column: Number(column) }
   const frame = await frameAt(place)
-  const more = others.length === 0 ? '' : ` \`go build\` lists ${others.length} more.`
+  const more = others.map(([text]) => ` Also ${text.replace(/^\.\//, '')}.`).join('')
   return { message: `${placeText(place)}: ${what}.${more}`, place, ...(frame === undefined ? {} : { frame }) }
 }
 
