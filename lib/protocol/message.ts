@@ -29,9 +29,11 @@ export function isClient(id: string): boolean {
   return true
 }
 
-/** Whether a name is that of a service that Maelstrom offers to nodes (doc/services.md). */
+/** The services that Maelstrom offers to nodes (doc/services.md). */
+export const serviceIds = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso']
+
 export function isService(id: string): boolean {
-  return id === 'lin-kv' || id === 'seq-kv' || id === 'lww-kv' || id === 'lin-tso'
+  return serviceIds.includes(id)
 }
 
 /** Whether a field is the protocol's own, `type` or an id, and no part of what the message says. */

@@ -1,8 +1,8 @@
-import type { Body } from '../protocol/message.ts'
+import { type Body, serviceIds } from '../protocol/message.ts'
 import { createRandom, type Random } from '../random/random.ts'
 import { halves, isolate, majoritiesRing, oneWay } from '../scenario/partitions.ts'
 import { complete, line, nodeIds, rows, tree } from '../scenario/topologies.ts'
-import type { Fault, Plan, PlannedOperation, Topology } from '../trace/plan.ts'
+import type { Fault, Latency, Plan, PlannedOperation, Topology } from '../trace/plan.ts'
 import type { NemesisName, Settings, TopologyName, WorkloadName } from './settings.ts'
 
 /** Between the end of all faults and the last reads. */
@@ -21,12 +21,25 @@ export function testPlan(settings: Settings): Plan {
     nodes,
     ...(workload === 'broadcast' && { topology: renamed(topologyOf(settings.topology, nodes.length)) }),
     ...{ latency, loss, duplicate, services: true, contract: {} },
+    ...(isInstant(latency) && { links: serviceLinks(nodes) }),
     faults: faultsOf(settings, nodes, random),
     operations: [...requests(settings, nodes, random), ...lastReads(settings, nodes)],
     until: limitMs + recoveryMs + lingerMs,
     // The trace takes about a kilobyte a message, and has to fit into memory.
-    caps: { messages: 1_500_000, events: 20_000_000, bytes: 2_000_000_000, logFlood: 10_000_000 },
+    caps: { messages: 1_500_000, events: 20_000_000, bytes: 1_000_000_000, logFlood: 10_000_000 },
   }
+}
+
+const isInstant = (latency: Latency) =>
+  Object.values(latency).every((ms) => typeof ms !== 'number' || ms === 0)
+
+/**
+ * Even with no latency a service takes a moment. Otherwise a read and the write after it would be atomic, which hides
+ * races, and a node that polls a lock would hold the clock still.
+ */
+function serviceLinks(nodes: string[]): { [link: string]: Latency } {
+  const links = nodes.flatMap((node) => serviceIds.map((service) => `${node}>${service}`))
+  return Object.fromEntries(links.map((link) => [link, { kind: 'constant', ms: 0.5 }]))
 }
 
 /** When the last reads of a test are due, in ms. In real time they come a little later, and not all at once. */

@@ -59,8 +59,7 @@ it("doesn't pass a node that refuses every write, and shows its error and its lo
   expect(code).toBe(1)
 })
 
-it('seq-kv gives stale reads, unless a node writes first', async () => {
-  const counter = (first: string) => `let id, sum = 0
+const counter = (first: string) => `let id, sum = 0
     const waiting = []
     const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
     const kv = (body) => new Promise((resolve) => send('seq-kv', { ...body, msg_id: waiting.push(resolve) - 1 }))
@@ -77,8 +76,19 @@ it('seq-kv gives stale reads, unless a node writes first', async () => {
       if (body.type === 'read') { ${first}; sum = await read() }
       send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, value: sum })
     })`
+
+it('seq-kv gives stale reads, unless a node writes first', async () => {
   expect(words((await counted(counter(''))).stdout)).toMatch(
     /invalid.* read "sum" from seq-kv and got \d+, though it was/,
   )
   expect((await counted(counter("await kv({ type: 'write', key: id, value: waiting.length })"))).code).toBe(0)
+})
+
+it('catches a race between a read and a write even with no latency', async () => {
+  const safe = counter('').replaceAll('seq-kv', 'lin-kv')
+  const racy = safe
+    .replace("'cas', key: 'sum', from, to:", "'write', key: 'sum', value:")
+    .replace('cas_ok', 'write_ok')
+  expect((await counted(safe, '--rate', '100')).code).toBe(0)
+  expect((await counted(racy, '--rate', '100')).stdout).toContain('Analysis invalid')
 })
