@@ -40,7 +40,7 @@ export async function runTest(words: string[], plan: Plan, isReal: boolean, cont
     const traces: Trace[] = []
     await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace), {
       onProgress,
-      cutsOff: stormCut,
+      cutsOff: (events, from) => stormCut(events, from, plan),
     })
     return { trace: traces[0] as Trace, file }
   } finally {

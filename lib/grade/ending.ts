@@ -73,7 +73,7 @@ function capText(cap: CapName, limit: number): string {
     case 'messages':
       return `a message storm: more than ${most} messages were sent in one run`
     case 'repeats':
-      return 'a message storm kept the simulated clock from moving on'
+      return 'a message storm stalled the simulated clock'
     case 'events':
       return `a storm of timers and messages: more than ${most} things happened in one run`
     case 'timers':

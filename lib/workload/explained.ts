@@ -11,24 +11,25 @@ import { isCutOff, type Results } from './results.ts'
 import { setRequests } from './set-result.ts'
 import { withSpread } from './spread.ts'
 import { staleRead } from './stale-read.ts'
+import { stillSpreading } from './still-spreading.ts'
 import { stormReason } from './storm.ts'
 import type { Reason } from './workload-result.ts'
 
 /** A test's run as the run screen needs it, and why it isn't valid, where the trace tells. */
 export function explained(given: Trace, results: Results): { trace: Trace; reason?: Reason } {
-  const storm = results.valid !== true && isSwamped(given) ? stormReason(given) : undefined
-  if (storm !== undefined) return { trace: given, reason: storm }
+  if (results.valid !== true && isSwamped(given)) return { trace: given, reason: stormReason(given) }
   const { scenario } = given.plan
   const requests = scenario === 'broadcast' || scenario === 'g-set' ? setRequests[scenario] : undefined
   const trace = requests === undefined ? given : withSpread(given, requests)
   if (results.valid === true || trace.end.kind !== 'finished') return { trace }
   const facts = gatherFacts(trace)
-  const [lost] = (results.workload.lost ?? []) as Value[]
+  const lost = (results.workload.lost ?? []) as Value[]
   const reason =
     results.workload.valid !== false
       ? failedRequests(trace, facts)
       : (staleRead(facts, lastReadsAt(trace.plan)) ??
-        (requests && whereItStopped({ trace, facts }, lost, requests.field)))
+        stillSpreading(facts, lost, lastReadsAt(trace.plan)) ??
+        (requests && whereItStopped({ trace, facts }, lost[0], requests.field)))
   return { trace, ...(reason && { reason }) }
 }
 

@@ -1,31 +1,49 @@
 import { number, often, show, time } from '../check/words.ts'
 import { isClient } from '../protocol/message.ts'
 import type { EventOf, RunEnd, TraceEvent } from '../trace/event.ts'
+import type { Plan } from '../trace/plan.ts'
 import type { Trace } from '../trace/trace.ts'
 import type { Reason } from './workload-result.ts'
 
 type Send = EventOf<'send'>
 
-/** A run is looked at in windows of so many events. Go nodes take about three seconds to fill one. */
-const windowSize = 30_000
-/** A window that is filled this fast holds more messages than real nodes could send. */
+/** A run is checked after every so many events. */
+const checkEvery = 3000
+/** Repeats are counted in windows of so many events. Go nodes take about three seconds to fill one. */
+const windowSize = 10 * checkEvery
+/** Real nodes couldn't fill a window this fast. */
 const standstillMs = 200
 
 /**
- * Where to cut off a run whose nodes keep setting each other off, judging the windows that end after `from`. Real nodes
+ * Where to cut off a run whose nodes keep setting each other off; the events before `from` have been checked. Real nodes
  * would slow down, but simulated ones take no time, so the clock would never reach the end of the test.
  */
-export function stormCut(events: TraceEvent[], from: number): { length: number; end: RunEnd } | undefined {
-  const first = (Math.floor(from / windowSize) + 1) * windowSize
-  for (let length = first; length <= events.length; length += windowSize) {
+export function stormCut(
+  events: TraceEvent[],
+  from: number,
+  plan: Plan,
+): { length: number; end: RunEnd } | undefined {
+  const first = (Math.floor(from / checkEvery) + 1) * checkEvery
+  for (let length = first; length <= events.length; length += checkEvery) {
     const at = events[length - 1]?.at ?? 0
-    if (at - (events[length - windowSize]?.at ?? 0) < standstillMs && isRepetitive(events, length))
+    const isDense = length % windowSize === 0 && at - (events[length - windowSize]?.at ?? 0) < standstillMs
+    if ((isDense && isRepetitive(events, length)) || endsInLongChain(events, length, plan))
       return {
         length,
-        end: { kind: 'capped', cap: 'repeats', limit: windowSize, at, node: '', while: '', stack: '' },
+        end: { kind: 'capped', cap: 'repeats', limit: length, at, node: '', while: '', stack: '' },
       }
   }
   return undefined
+}
+
+/** Whether half a second holds a chain of reactions that is far longer than working off a queue of all requests would make it. */
+function endsInLongChain(events: TraceEvent[], length: number, { operations }: Plan): boolean {
+  const last = events.slice(length - checkEvery, length).findLast((event) => event.kind === 'send')
+  if (last === undefined) return false
+  let hops = 0
+  for (let send: Send | undefined = last; send && send.at > last.at - 500; send = causeOf(send, events))
+    hops++
+  return hops > 1000 + 10 * operations.filter(({ at }) => at <= last.at).length
 }
 
 /**
@@ -41,39 +59,37 @@ function isRepetitive(events: TraceEvent[], length: number): boolean {
   return reactions.length - new Set(reactions).size > 0.9 * sends.length
 }
 
-/** What the nodes were sending at the end of a run that they swamped, and the loop behind it if `stormCut` found one. */
-export function stormReason({ events, end }: Trace): Reason | undefined {
+/** What the nodes were sending at the end of a run that they swamped: the loop if `stormCut` ended it, or the commonest message. */
+export function stormReason({ events, end }: Trace): Reason {
   const sends = sendsBefore(events.length, events)
-  const requests = sends.filter(({ body }) => body.in_reply_to === undefined)
-  const counts = new Map<string, { send: Send; times: number }>()
-  for (const send of requests.length > 0 ? requests : sends)
-    counts.set(keyOf(send), { send, times: (counts.get(keyOf(send))?.times ?? 0) + 1 })
-  const [most] = [...counts.values()].sort((a, b) => b.times - a.times)
-  if (most === undefined) return undefined
-  const { send, times } = most
-  const total = `The nodes had sent ${number(sends.at(-1)?.message ?? 0)} messages by ${time(end.at)}.`
-  const repeated = `Among the last ${number(sends.length)}, ${send.src} sent ${send.dest} ${show(contentOf(send))} ${often(times)}.`
+  const total = `The nodes had sent ${number((sends.at(-1)?.message ?? 0) + 1)} messages by ${time(end.at)}.`
   const loop = end.kind === 'capped' && end.cap === 'repeats' ? loopAmong(sends, events) : []
   return {
-    message: [total, ...(times > 1 ? [repeated] : []), ...(loop.length > 0 ? [inCircles] : [])].join(' '),
-    chain: loop.map(
-      (step, index) =>
-        `${step.src} ${index === 0 ? 'sent' : 'got it and sent'} ${step.dest} ${show(contentOf(step))}.`,
-    ),
-    at: (loop[0] ?? send).at,
+    message:
+      total +
+      (loop.length > 0 ? ' They go round in a loop, each message causing the next:' : commonest(sends)),
+    chain: loop.map((send) => `${told(send)}.`),
+    at: loop[0]?.at ?? end.at,
   }
 }
 
-/** A chain of reactions that made a node send the same thing again. */
+function commonest(sends: Send[]): string {
+  const counts = new Map<string, { send: Send; times: number }>()
+  for (const send of sends.filter(({ body }) => body.in_reply_to === undefined))
+    counts.set(keyOf(send), { send, times: (counts.get(keyOf(send))?.times ?? 0) + 1 })
+  const [most] = [...counts.values()].sort((a, b) => b.times - a.times)
+  if (most === undefined || most.times < 10) return ''
+  return ` Among the last ${number(sends.length)}, ${told(most.send)} ${often(most.times)}.`
+}
+
+/** A chain of reactions that made a node send the same type of message again. */
 function loopAmong(sends: Send[], events: TraceEvent[]): Send[] {
-  const said = (send: Send) => send.src + JSON.stringify(contentOf(send))
-  for (const last of sends.slice(-1000)) {
+  for (const last of sends.toReversed()) {
     const steps: Send[] = []
-    const places = new Map<string, number>()
-    for (let send: Send | undefined = last; send && steps.length < 100; send = causeOf(send, events)) {
+    for (let send: Send | undefined = last; send !== undefined; send = causeOf(send, events)) {
+      const again = steps.findIndex(({ src, body }) => src === send?.src && body.type === send.body.type)
       steps.push(send)
-      if (places.has(said(send))) return steps.slice(places.get(said(send))).reverse()
-      places.set(said(send), steps.length - 1)
+      if (again !== -1) return steps.slice(again).reverse()
     }
   }
   return []
@@ -96,4 +112,4 @@ function contentOf({ body: { msg_id: _id, in_reply_to: _request, ...content } }:
 
 const keyOf = (send: Send) => JSON.stringify([send.src, send.dest, contentOf(send)])
 
-const inCircles = 'The messages go round in a loop:'
+const told = (send: Send) => `${send.src} sent ${show(contentOf(send))} to ${send.dest}`

@@ -24,10 +24,15 @@ it.each([
   ['forwards what it has forwarded', forwardsAgain, []],
   ['does so on a slow network', forwardsAgain, ['--latency', '100', '--latency-dist', 'exponential']],
   ['answers answers', answersAnswers, []],
+  [
+    'counts the hops of its loop',
+    answersAnswers.replace('{ by }', '{ by, value }').replace("'tell', by", "'tell', value: value + 1, by"),
+    [],
+  ],
 ])('cuts off a node that %s, and shows the loop', async (_, program, flags) => {
   const { stdout, code } = await tested(program, ...flags)
   expect(words(stdout)).toMatch(
-    /No verdict.* in a loop: 1\. (n\d) sent .* \1 got it and sent \S+ \S+ If .*--real/,
+    /No verdict.* causing the next: 1\. (n\d) sent .* \1 sent \S+ to n\d\. If .*--real/,
   )
   expect(code).toBe(1)
 })
@@ -59,4 +64,17 @@ it.each([
   const { valid, net } = JSON.parse(stdout)
   expect(valid).toBe(true)
   expect(net.servers.sendCount).toBeGreaterThan(30_000)
+})
+
+it('says so when a slow queue is why values are missing', async () => {
+  const { stdout } = await tested(
+    `const queue = []
+    const spread = (value) => node.peers.forEach((peer) => queue.push([peer, { type: 'tell', value }]))
+    node.on('tell', ({ value }) => { known.add(value) })
+    node.every(700, () => { if (queue.length > 0) node.send(...queue.shift()) })`,
+    ...['--rate', '30'],
+  )
+  expect(words(stdout)).toMatch(
+    /invalid.* still spreading at the last reads.* too late: it arrived at 20.3 s/,
+  )
 })

@@ -83,7 +83,8 @@ export function resultsText(
 }
 
 const cutOff = 'No verdict: the run was cut off.'
-const tryReal = 'If your nodes are meant to send this much, add --real: real nodes slow each other down.'
+const tryReal =
+  'If your nodes are meant to send this much, slow them down with a higher --latency, or with --real.'
 
 const verdicts = {
   true: 'Everything looks good.',
