@@ -24,7 +24,7 @@ export async function main(argv: string[]): Promise<number> {
       for (const cleanUp of cleanUps) cleanUp()
     }
   }
-  let ended = await endOf(command(), argv)
+  let ended = await endOf(command(), argv, interruption.signal)
   if (ended.message !== undefined) messages.write(`${ended.message}\n`)
   const problem = await result.flush()
   if (problem !== undefined) {
@@ -40,11 +40,14 @@ export async function main(argv: string[]): Promise<number> {
 
 type Ended = { exitCode: number; message?: string }
 
-async function endOf(work: Promise<number>, argv: string[]): Promise<Ended> {
+async function endOf(work: Promise<number>, argv: string[], signal: AbortSignal): Promise<Ended> {
   try {
     return { exitCode: await work }
   } catch (error) {
-    if (error instanceof Interrupted) return { exitCode: error.exitCode, message: interrupted }
+    // Ctrl-C also ends our child processes, and Node.js may report their end just before the signal.
+    if (!signal.aborted) await new Promise((resolve) => setTimeout(resolve, 20))
+    const cause: unknown = signal.reason ?? error
+    if (cause instanceof Interrupted) return { exitCode: cause.exitCode, message: interrupted }
     const { failureOf } = await import('./failure.ts')
     return failureOf(error, { version, argv })
   }
