@@ -30,15 +30,16 @@ export function openTest(tested: Tested, context: Context): Promise<number> {
 function reportOf({ trace, results, reason, ending }: Tested): Report {
   const { scenario, seed } = trace.plan
   const isValid = results.valid === true
+  const name = ending ? 'The run comes to its end' : "The clients' history is valid"
   const check: CheckResult = {
-    ...{ id: 'valid', name: "The clients' history is valid", required: true, scenario, seed },
+    ...{ id: 'valid', name, required: true, scenario, seed },
     status: isValid ? 'passed' : 'failed',
     ...(reason ?? { message: 'The results are printed when you leave this screen.', chain: [] }),
   }
   return {
     ...{ task: scenario, slug: scenario, file: '', programHash: '', stars: 0, durationMs: 0, mistakes: [] },
     ...(ending ?? { verdict: isValid ? 'passed' : 'violated', problem: '' }),
-    checks: ending === undefined ? [check] : [],
+    checks: ending === undefined || reason !== undefined ? [check] : [],
     metrics: { operations: results.ops.invoked, msgsPerOp: results.net.servers.msgsPerOp },
   }
 }

@@ -16,8 +16,13 @@ import { stormReason } from './storm.ts'
 import type { Reason } from './workload-result.ts'
 
 /** A test's run as the run screen needs it, and why it isn't valid, where the trace tells. */
-export function explained(given: Trace, results: Results): { trace: Trace; reason?: Reason } {
-  if (results.valid !== true && isSwamped(given)) return { trace: given, reason: stormReason(given) }
+export function explained(
+  given: Trace,
+  results: Results,
+  isReal: boolean,
+): { trace: Trace; reason?: Reason } {
+  if (isCutOff(given) || (isReal && results.valid !== true && isSwamped(given)))
+    return { trace: given, reason: stormReason(given) }
   const { scenario } = given.plan
   const requests = scenario === 'broadcast' || scenario === 'g-set' ? setRequests[scenario] : undefined
   const trace = requests === undefined ? given : withSpread(given, requests)
@@ -37,7 +42,7 @@ export function explained(given: Trace, results: Results): { trace: Trace; reaso
 function isSwamped(trace: Trace): boolean {
   const isHeavy = trace.events.length > 2000 * trace.plan.operations.length
   const allAreUp = trace.plan.faults.every(({ kind }) => kind === 'partition')
-  return isCutOff(trace) || (allAreUp && isHeavy && trace.events.some(({ kind }) => kind === 'give-up'))
+  return allAreUp && isHeavy && trace.events.some(({ kind }) => kind === 'give-up')
 }
 
 function whereItStopped({ trace, facts }: Run, value: Value | undefined, field: string): Reason | undefined {

@@ -32,7 +32,7 @@ export async function run({ args, options, context }: Call): Promise<number> {
   const took = context.now() - startedAt
   const ending = endingOf(trace.end, file)
   if (ending && lateMs) ending.problem = inRealTime(ending.problem)
-  const shown = open || results.valid !== true ? explained(trace, results) : { trace }
+  const shown = open || results.valid !== true ? explained(trace, results, lateMs !== undefined) : { trace }
   const code = open
     ? await (await import('../open-test.ts')).openTest({ ...shown, results, ending }, context)
     : 0

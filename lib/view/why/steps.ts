@@ -38,7 +38,8 @@ export function readWhy(check: CheckResult, network: Network): Why {
   const culprit = steps[silence]
   const at = Math.max(check.at ?? told.at, culprit?.at ?? 0)
   // Whoever ended the run is to blame, whomever else its error names.
-  const ender = 'node' in trace.end && at >= trace.end.at ? { node: trace.end.node } : {}
+  const ender =
+    'node' in trace.end && trace.end.node !== '' && at >= trace.end.at ? { node: trace.end.node } : {}
   const end =
     culprit === undefined
       ? { ...told, at, step: stepAt(steps, at), ...ender }
