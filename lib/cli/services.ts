@@ -27,7 +27,7 @@ import { keptResult, lastRun } from './kept-runs.ts'
 import { modelStore } from './lww-stores.ts'
 import { openSandbox } from './open-sandbox.ts'
 import { ownSubmission } from './submission.ts'
-import { watchFile } from './watch.ts'
+import { watchFromNow as watch } from './watch.ts'
 
 /** What the screens work with, done for real in a learner's workspace. */
 export function createServices(context: Context, track: Track, workspace: Workspace): Services {
@@ -131,14 +131,5 @@ export function createServices(context: Context, track: Track, workspace: Worksp
         return () => clearInterval(timer)
       },
     },
-  }
-}
-
-function watch(file: string, onChange: () => void): () => void {
-  let stopped = false
-  const watching = watchFile(file, () => stopped || onChange())
-  return () => {
-    stopped = true
-    void watching.then((stop) => stop())
   }
 }

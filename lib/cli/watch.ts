@@ -1,3 +1,5 @@
+import { statSync } from 'node:fs'
+
 /** What is written in several steps, as editors do, counts as one change. */
 const quietMs = 100
 
@@ -5,12 +7,34 @@ const quietMs = 100
  * Calls `onChange` after each change of a file, also when it is replaced, goes or comes back. Resolves when it is
  * watching, to the function that ends it.
  */
-export async function watchFile(file: string, onChange: () => void): Promise<() => void> {
+async function watchFile(file: string, onChange: () => void): Promise<() => void> {
   try {
     return await watchWith(file, onChange, { usePolling: false })
   } catch {
     // The system has no watchers left to give: look at the file again and again instead.
     return watchWith(file, onChange, { usePolling: true })
+  }
+}
+
+/** Like `watchFile`, for a caller that can't wait: a change made while the watcher starts is reported once it's ready. */
+export function watchFromNow(file: string, onChange: () => void): () => void {
+  let stopped = false
+  const tell = () => stopped || onChange()
+  const before = versionOf(file)
+  const watching = watchFile(file, tell)
+  void watching.then(() => versionOf(file) === before || tell())
+  return () => {
+    stopped = true
+    void watching.then((stop) => stop())
+  }
+}
+
+function versionOf(file: string): string {
+  try {
+    const { mtimeMs, size } = statSync(file)
+    return `${mtimeMs} ${size}`
+  } catch {
+    return 'missing'
   }
 }
 

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
-import { unwatchFile, watchFile } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { watchFromNow } from '../../../lib/cli/watch.ts'
 import type { Report } from '../../../lib/grade/report.ts'
 import { runApp } from '../../../lib/tui/app.ts'
 import type { Services } from '../../../lib/tui/services.ts'
@@ -59,9 +59,7 @@ const services = fakeServices({
       setImmediate(() => {
         throw new Error('thrown by a watcher')
       })
-    const heard = () => onChange()
-    watchFile(file, { interval: 50 }, heard)
-    return () => unwatchFile(file, heard)
+    return watchFromNow(file, onChange)
   },
   ...(process.env.HARNESS_FILE && { fileOf: () => process.env.HARNESS_FILE ?? '' }),
   // A hint that is none makes the drawing of a task throw.
