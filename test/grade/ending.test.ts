@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { endingOf } from '../../lib/grade/ending.ts'
+import { endingOf, inRealTime } from '../../lib/grade/ending.ts'
 import type { CapName, RunEnd } from '../../lib/trace/event.ts'
 
 const file = '/home/ada/workspace/1-basic-broadcast.ts'
@@ -88,4 +88,17 @@ describe('a run’s end says of the program', () => {
     const end: RunEnd = { kind: 'stuck', ...step, stack: trace }
     expect(endingOf(end, file)?.problem).toMatch(`${place}: the program did not come back`)
   })
+})
+
+it('in real time names neither simulated time nor a timer', () => {
+  const end: RunEnd = {
+    kind: 'capped',
+    at: 70,
+    cap: 'messages',
+    limit: 9,
+    node: 'n1',
+    while: 'a timer',
+    stack: '',
+  }
+  expect(inRealTime(endingOf(end, file)?.problem ?? '')).toMatch(/in one run, on n1 at 70 ms of the run\.$/)
 })
