@@ -38,7 +38,11 @@ export const commandLineOptions = {
 export async function buildCommandLine() {
   return build({
     ...commandLineOptions,
-    entryPoints: [{ in: 'bin/workbench.ts', out: 'workbench' }, ...(await foundByName())],
+    entryPoints: [
+      { in: 'bin/workbench.ts', out: 'workbench' },
+      { in: 'lib/sandbox/confined/main.ts', out: 'builder' },
+      ...(await foundByName()),
+    ],
   })
 }
 

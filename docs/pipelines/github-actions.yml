@@ -1,5 +1,5 @@
 # Grades a class on eight machines of GitHub Actions. Put it into .github/workflows/ of a repository that has the workbench
-# among its packages, and what everybody handed in under handed-in/. The report is an artifact of the run.
+# among its packages, and the class export under submissions/. The report is an artifact of the run.
 name: Grade the class
 on: workflow_dispatch
 permissions:
@@ -21,7 +21,7 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      - run: npx workbench class handed-in --shard ${{ matrix.part }}/8 --report out/${{ matrix.part }}
+      - run: npx workbench class submissions --shard ${{ matrix.part }}/8 --report out/${{ matrix.part }}
       - uses: actions/upload-artifact@v7
         with:
           name: part-${{ matrix.part }}

@@ -1,5 +1,5 @@
 # Grades a class in eight jobs of GitLab CI. Put it as .gitlab-ci.yml into a project that has the workbench among its
-# packages, and what everybody handed in under handed-in/. The last job has the report, and GitLab shows what failed.
+# packages, and the class export under submissions/. The last job has the report, and GitLab shows what failed.
 default:
   image: node:24-slim
 
@@ -13,7 +13,7 @@ grade:
   timeout: 1 hour
   script:
     - npm ci
-    - npx workbench class handed-in --shard $CI_NODE_INDEX/$CI_NODE_TOTAL --report out/$CI_NODE_INDEX
+    - npx workbench class submissions --shard $CI_NODE_INDEX/$CI_NODE_TOTAL --report out/$CI_NODE_INDEX
   artifacts:
     paths:
       - out

@@ -1,6 +1,6 @@
 # Grades a class in eight pods, for programs of strangers: no network, a disk that can only be read, limits. Needs the image
-# of the Dockerfile beside it, and a volume claim "class" that several pods can mount, with what everybody handed in under
-# handed-in/. When all are done, this makes one report of what is in out/:
+# of the Dockerfile beside it, and a volume claim "class" that several pods can mount, with the class export under
+# submissions/. When all are done, this makes one report of what is in out/:
 #
 #   npx workbench class merge out/* --report report
 apiVersion: batch/v1
@@ -33,7 +33,7 @@ spec:
           command: [sh, -c]
           # A pod that is started again goes on where the one before it was.
           args:
-            - workbench class handed-in --shard $((JOB_COMPLETION_INDEX + 1))/8 --report out/$JOB_COMPLETION_INDEX
+            - workbench class submissions --shard $((JOB_COMPLETION_INDEX + 1))/8 --report out/$JOB_COMPLETION_INDEX
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -45,16 +45,20 @@ spec:
               memory: 1Gi
             limits:
               cpu: "2"
-              memory: 2Gi
+              memory: 4Gi
           volumeMounts:
             - name: class
-              mountPath: /class/handed-in
-              subPath: handed-in
+              mountPath: /class/submissions
+              subPath: submissions
               readOnly: true
             - name: class
               mountPath: /class/out
               subPath: out
+            - name: tmp
+              mountPath: /tmp
       volumes:
+        - name: tmp
+          emptyDir: {}
         - name: class
           persistentVolumeClaim:
             claimName: class

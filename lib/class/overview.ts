@@ -1,13 +1,16 @@
 import type { Report } from '../grade/report.ts'
-import type { ClassRecord } from './records.ts'
+import type { ClassManifest, ClassRecord } from './records.ts'
+import { isInShard } from './shard.ts'
+import { type SkippedFile, skipReasons } from './skipped.ts'
 
 /** A class at a glance: who is how far, what goes wrong how often, and where people are stuck. */
-export type Overview = {
+export type ClassOverview = {
   tasks: { task: string; title: string }[]
   learners: { learner: string; standings: Standing[] }[]
   mistakes: { task: string; slug: string; title: string; learners: string[] }[]
   /** By the task and what it fails by: the first check that does, or how the program ended. */
   stuck: { task: string; at: string; learners: string[] }[]
+  skipped: SkippedFile[]
 }
 
 /** How a learner stands with a task. */
@@ -15,14 +18,17 @@ export type Standing =
   | { kind: 'graded'; task: string; report: Report }
   | { kind: 'missing' | 'refused' | 'broke'; task: string; why: string }
 
-/** Of records in any order, for one learner after the other. */
-export function overviewOf(records: ClassRecord[], endedBy: (report: Report) => string): Overview {
-  const sorted = inOrder(records)
-  const tasks = new Map(sorted.map(({ task, title }) => [task, { task, title }]))
+/** `records` are sorted by learner, then task. */
+export function summarizeClass(
+  records: ClassRecord[],
+  manifest: ClassManifest,
+  endedBy: (report: Report) => string,
+): ClassOverview {
+  const tasks = new Map(records.map(({ task, title }) => [task, { task, title }]))
   const learners = new Map<string, Standing[]>()
-  const mistakes = new Map<string, Overview['mistakes'][number]>()
-  const stuck = new Map<string, Overview['stuck'][number]>()
-  for (const { learner, task, outcome } of sorted) {
+  const mistakes = new Map<string, ClassOverview['mistakes'][number]>()
+  const stuck = new Map<string, ClassOverview['stuck'][number]>()
+  for (const { learner, task, outcome } of records) {
     const standing: Standing =
       outcome.kind === 'graded' ? { kind: 'graded', task, report: outcome.report } : { ...outcome, task }
     learners.set(learner, [...(learners.get(learner) ?? []), standing])
@@ -38,15 +44,15 @@ export function overviewOf(records: ClassRecord[], endedBy: (report: Report) => 
     learners: [...learners].map(([learner, standings]) => ({ learner, standings })),
     mistakes: mostFirst(mistakes),
     stuck: mostFirst(stuck),
+    skipped: listSkipped(records, manifest),
   }
 }
 
-/** The order that everything is written in, whichever was graded first and wherever. */
-export function inOrder<Item extends Pick<ClassRecord, 'learner' | 'task'>>(items: Item[]): Item[] {
-  return items.toSorted((one, two) => {
-    if (one.learner !== two.learner) return one.learner < two.learner ? -1 : 1
-    return byTask(one.task, two.task)
-  })
+function listSkipped(records: ClassRecord[], { files, shard }: ClassManifest): SkippedFile[] {
+  const used = new Set(records.flatMap(({ inputs = [] }) => inputs))
+  return files
+    .filter(({ path, learner }) => !used.has(path) && (learner === undefined || isInShard(shard, learner)))
+    .sort((a, b) => skipReasons.indexOf(a.reason) - skipReasons.indexOf(b.reason))
 }
 
 function byTask(one: string, two: string): number {

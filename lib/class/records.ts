@@ -1,77 +1,96 @@
-import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { z } from 'zod'
 import type { Report } from '../grade/report.ts'
-import { codeOf, onDisk } from '../workspace/disk-error.ts'
-import { makeFolder } from '../workspace/make-folder.ts'
+import { skipReasons } from './skipped.ts'
 
-/** What came of a learner's program for a task. */
-export type ClassRecord = { learner: string; task: string; title: string; outcome: Outcome }
+const taskNumber = z.string().regex(/^\d{1,3}\.\d{1,3}$/)
+const runSize = z.looseObject({ nodes: z.number(), requests: z.number() })
+const strings = z.array(z.string())
 
-export type Outcome =
-  /** `program` is the hash of what was graded and how; `lines` says by its id where a check fails; `section` is HTML. */
-  | { kind: 'graded'; program: string; report: Report; lines: [id: string, line: number][]; section: string }
-  /** There was no program, or it was the untouched stub. */
-  | { kind: 'missing'; why: string }
-  /** There was something, and it could not be graded. */
-  | { kind: 'refused'; why: string }
-  /** The workbench failed, and not the learner. */
-  | { kind: 'broke'; why: string }
+/** The fields of a Report that the class report reads. */
+const reportSchema = z.looseObject({
+  task: taskNumber,
+  slug: z.string(),
+  file: z.string(),
+  verdict: z.enum([
+    'passed',
+    'violated',
+    'build-error',
+    'threw',
+    'stuck',
+    'out-of-memory',
+    'budget-exceeded',
+  ]),
+  problem: z.string(),
+  frame: z.string().optional(),
+  endedIn: z.looseObject({ scenario: z.string(), seed: z.number(), circumstances: strings }).optional(),
+  stars: z.int().min(0).max(100),
+  durationMs: z.number(),
+  takeaways: strings.optional(),
+  checks: z.array(
+    z.looseObject({
+      id: z.string(),
+      name: z.string(),
+      status: z.enum(['passed', 'failed', 'skipped']),
+      required: z.boolean(),
+      rule: z.string().optional(),
+      message: z.string(),
+      chain: strings,
+      size: runSize.optional(),
+      shrunkFrom: runSize.optional(),
+    }),
+  ),
+  mistakes: z.array(
+    z.looseObject({
+      slug: z.string(),
+      title: z.string(),
+      evidence: z.string(),
+      cause: z.string(),
+      fix: z.string(),
+      size: runSize,
+    }),
+  ),
+}) as unknown as z.ZodType<Report>
 
-/**
- * What was graded lies in the report's folder, a file for each learner and task. A file is whole or not there, so that
- * whoever is interrupted goes on where he was.
- */
-export function saveRecord(folder: string, record: ClassRecord): void {
-  const file = fileOf(folder, record)
-  onDisk(file, () => {
-    makeFolder(join(folder, recordsFolder))
-    writeFileSync(`${file}.part`, JSON.stringify(record))
-    renameSync(`${file}.part`, file)
-  })
-}
+const outcomeSchema = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('graded'),
+    /** Cache key: a hash of the program, the seed and the workbench version. */
+    program: z.string(),
+    report: reportSchema,
+    /** The source line for each failed check, by check ID. */
+    lines: z.array(z.tuple([z.string(), z.number()])),
+    /** HTML for the learner's page. */
+    section: z.string(),
+  }),
+  /** Not submitted, submitted but not gradable, or a failure on the grading machine. The kinds appear in grades.csv. */
+  z.object({ kind: z.enum(['missing', 'refused', 'broke']), why: z.string() }),
+])
 
-export function readRecord(
-  folder: string,
-  of: Pick<ClassRecord, 'learner' | 'task'>,
-): ClassRecord | undefined {
-  return parse(fileOf(folder, of))
-}
+export const recordSchema = z.object({
+  learner: z.string().min(1),
+  task: taskNumber,
+  title: z.string(),
+  /** The submitted files that were used, relative to the class folder. */
+  inputs: strings.optional(),
+  outcome: outcomeSchema,
+})
 
-/** All that lie in a folder; undefined where it is no report of a class. */
-export function recordsIn(folder: string): ClassRecord[] | undefined {
-  const records = join(folder, recordsFolder)
-  try {
-    const files = readdirSync(records).filter((name) => name.endsWith('.json'))
-    return files.flatMap((name) => parse(join(records, name)) ?? [])
-  } catch (error) {
-    // A part of a class may have had nobody in it, and what is copied may lose empty folders.
-    if (existsSync(join(folder, 'index.html'))) return []
-    if (codeOf(error) === 'ENOENT' || codeOf(error) === 'ENOTDIR') return undefined
-    throw error
-  }
-}
+/** Describes the run that wrote a report folder. `learners` and `files` cover the whole class, even in a shard. */
+export const manifestSchema = z.object({
+  format: z.literal('gossip-workbench-class/1'),
+  version: z.string(),
+  seed: z.int(),
+  shard: z.object({ part: z.int().min(1), of: z.int().max(9999) }).refine(({ part, of }) => part <= of),
+  tasks: z.array(taskNumber).min(1),
+  learners: z.array(z.string().min(1)),
+  /** Every file, with the reason to report if no record lists it as an input. */
+  files: z.array(z.object({ path: z.string(), reason: z.enum(skipReasons), learner: z.string().optional() })),
+  /** The SHA-256 of each record, by file name. Absent until the run finishes. */
+  checksums: z.record(z.string(), z.string()).optional(),
+})
 
-/** A learner's name as a file's, different for any two, whatever they consist of and wherever the file is copied to. */
-export function fileName(learner: string): string {
-  const plain = learner.toLowerCase().replace(/[^a-z0-9.-]+/g, '-')
-  const hash = createHash('sha256').update(learner).digest('hex').slice(0, 8)
-  const isPlain = plain === learner && /^[a-z0-9]/.test(plain) && plain.length < 60 && plain !== 'index'
-  return isPlain ? plain : `${plain.replace(/^[.-]+/, '').slice(0, 60) || 'learner'}-${hash}`
-}
-
-function fileOf(folder: string, { learner, task }: Pick<ClassRecord, 'learner' | 'task'>): string {
-  return join(folder, recordsFolder, `${fileName(learner)}_${task}.json`)
-}
-
-function parse(file: string): ClassRecord | undefined {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8'))
-  } catch (error) {
-    // What cannot be read is graded again.
-    if (error instanceof SyntaxError || codeOf(error) === 'ENOENT') return undefined
-    throw error
-  }
-}
-
-const recordsFolder = 'graded'
+/** The result for one learner and task. */
+export type ClassRecord = z.infer<typeof recordSchema>
+export type ClassOutcome = ClassRecord['outcome']
+export type RecordKey = Pick<ClassRecord, 'learner' | 'task'>
+export type ClassManifest = z.infer<typeof manifestSchema>

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 export type Shard = { part: number; of: number }
 
 /** Whether a learner belongs to a part. It hangs on the name alone, so that all machines agree without asking. */
-export function isIn({ part, of }: Shard, learner: string): boolean {
+export function isInShard({ part, of }: Shard, learner: string): boolean {
   return createHash('sha256').update(learner).digest().readUInt32BE() % of === part - 1
 }
 

@@ -1,52 +1,102 @@
-import { findTask } from '../track/find.ts'
+import { posix } from 'node:path'
+import { readBounded } from '../sandbox/confined/files.ts'
+import { findTaskByName } from '../track/find.ts'
 import { allTasks, type Track } from '../track/load.ts'
+import { isUntouchedStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
-import { type HandedIn, ownName } from './handed-in.ts'
+import { isProgram, type SubmittedFile, stripExtension } from './inventory.ts'
+import type { Roster, RosterEntry } from './roster.ts'
+import { mayHideProgram, type SkippedFile } from './skipped.ts'
 
-/** A learner's program for a task, as a path from the class's folder, or why there is none to grade. */
-export type Submission = { learner: string; task: Task } & (
-  | { kind: 'program'; file: string }
-  | { kind: 'missing' | 'refused'; why: string }
-)
+/** A learner's program for a task, or the reason there is none to grade. */
+export type ClassSubmission = { learner: RosterEntry; task: Task } & Selection
 
-/** Which file is for whom and what, where its name doesn't tell. */
-export type Mapping = { learner: string; task: string; file: string }[]
+type Selection = { kind: 'program'; program: SubmittedFile } | { kind: 'missing' | 'refused'; why: string }
 
-/** The tasks that files are named after or mapped to, in the track's order. */
-export function tasksOf(all: HandedIn[], mapping: Mapping, track: Track): Task[] {
-  const named = new Set(all.flatMap(({ files }) => files.map((file) => taskOf(file, track))))
-  for (const { task } of mapping) named.add(taskOf(task, track))
-  return allTasks(track).filter((task) => named.has(task))
-}
-
-/** What each learner handed in for each of the tasks. */
-export function submissionsOf(all: HandedIn[], tasks: Task[], mapping: Mapping, track: Track): Submission[] {
-  const known = new Set(all.map(({ learner }) => learner))
-  const mapped = mapping.filter(({ learner }) => !known.has(learner)).map(({ learner }) => learner)
-  const everybody = [...all, ...[...new Set(mapped)].map((learner) => ({ learner, files: [] }))]
-  return everybody.flatMap(({ learner, files }) =>
-    tasks.map((task): Submission => {
-      const own = mapping.find((one) => one.learner === learner && taskOf(one.task, track) === task)
-      if (own !== undefined) return { learner, task, kind: 'program', file: own.file }
-      const named = files.filter((file) => taskOf(file, track) === task)
-      // A program for the one task that is graded need not be named after it.
-      const found = named.length === 0 && tasks.length === 1 ? files : named
-      const [file] = found
-      if (file === undefined) return { learner, task, kind: 'missing', why: nothing }
-      if (found.length > 1) return { learner, task, kind: 'refused', why: several(found) }
-      return { learner, task, kind: 'program', file }
-    }),
+/** The tasks that any file is named after or mapped to, in track order. */
+export function findSubmittedTasks({ learners }: Roster, track: Track): Task[] {
+  const tasks = new Set(
+    learners.flatMap((learner) => [
+      ...listPrograms(learner).map(
+        ({ name }) => matchTask(name, track) ?? matchTask(posix.dirname(name), track),
+      ),
+      ...(learner.mapped?.keys() ?? []),
+    ]),
   )
+  return allTasks(track).filter((task) => tasks.has(task))
 }
 
-/** The task that a file is named after, or lies in the place of. */
-function taskOf(path: string, track: Track): Task | undefined {
-  for (const name of [path, ownName(path), ownName(path).replaceAll(/[_ ]/g, '-')]) {
-    const found = findTask(track, name, { cwd: '/' })
-    if (found.kind === 'found') return found.task
+/** Picks one learner's program for each task. Never guesses between two plausible programs. */
+export function selectSubmissions(learner: RosterEntry, tasks: Task[], track: Track): ClassSubmission[] {
+  const programs = listPrograms(learner).map((file) => ({
+    ...file,
+    byName: matchTask(file.name, track),
+    byFolder: matchTask(posix.dirname(file.name), track),
+  }))
+  const unnamed = programs.filter(({ byName }) => byName === undefined)
+  return tasks.map((task) => {
+    const candidates =
+      learner.mapped?.get(task) ??
+      [
+        programs.filter(({ byName }) => byName === task),
+        unnamed.filter(({ byFolder }) => byFolder === task),
+        // When only one task is graded, the file can have any name.
+        unnamed.filter(({ byFolder }) => byFolder === undefined && tasks.length === 1),
+      ].find((files) => files.length > 0)
+    return { learner, task, ...select(candidates ?? [], learner) }
+  })
+}
+
+/** Every file of a learner, with the reason to give if no build turns out to use it. */
+export function listSkipCandidates(learner: RosterEntry): SkippedFile[] {
+  const skippedPaths = new Set(learner.skipped.map(({ path }) => path))
+  const others = learner.files.filter(({ path, isAlias }) => !isAlias && !skippedPaths.has(path))
+  return [
+    ...learner.skipped,
+    ...others.map(
+      ({ path, name }): SkippedFile => ({ path, reason: isProgram(name) ? 'unused' : 'unsupported' }),
+    ),
+  ].map((file) => ({ ...file, learner: learner.name }))
+}
+
+function select(candidates: SubmittedFile[], { skipped }: RosterEntry): Selection {
+  const [program, ...rivals] = preferences.reduce((files, isPreferred) => {
+    const preferred = files.length > 1 ? files.filter(isPreferred) : files
+    return preferred.length > 0 ? preferred : files
+  }, candidates)
+  if (program === undefined) {
+    const problem = skipped.find(mayHideProgram)
+    return problem === undefined
+      ? { kind: 'missing', why: 'Not submitted.' }
+      : { kind: 'refused', why: `No program found, but ${problem.path} was skipped (${problem.reason}).` }
   }
-  return undefined
+  if (rivals.length === 0) return { kind: 'program', program }
+  const paths = [program, ...rivals].slice(0, 3).map(({ path }) => path)
+  return { kind: 'refused', why: `Several files match. Choose one with --map: ${paths.join(', ')}` }
 }
 
-const nothing = 'Nothing handed in.'
-const several = (files: string[]) => `Which one is it? Say so with --map: ${files.slice(0, 3).join(', ')}`
+/** Tie-breakers between files that match the same task, in order. */
+const preferences: ((file: SubmittedFile) => boolean)[] = [
+  (file) => !isUntouchedStub(readSource(file)),
+  ({ name }) => !/\/vendor\/|\.(config|test|spec)\.\w+$/.test(name),
+  (file) => /\bexport\s+default\b|\bstdin\b|^func main\(/m.test(readSource(file)),
+  ({ isArchived }) => !isArchived,
+]
+
+function readSource({ file }: SubmittedFile): string {
+  try {
+    return readBounded(file).toString()
+  } catch {
+    // Grading reports the error if this file is selected.
+    return ''
+  }
+}
+
+function listPrograms({ files }: RosterEntry): SubmittedFile[] {
+  return files.filter(({ name, isAlias }) => isProgram(name) && !isAlias)
+}
+
+function matchTask(path: string, track: Track): Task | undefined {
+  const name = stripExtension(posix.basename(path)).replaceAll(/[_ ]/g, '-')
+  return findTaskByName(track, name)
+}

@@ -249,9 +249,9 @@ export const commands: Command[] = [
     arguments: '<folder...>',
     summary: 'grade a whole class',
     examples: [
-      { line: 'npx workbench class handed-in --task 1.1', what: 'one task of everybody' },
-      { line: 'npx workbench class handed-in --report out', what: 'all that was handed in' },
-      { line: 'npx workbench class handed-in --shard 3/8', what: 'on one of eight machines' },
+      { line: 'npx workbench class submissions --task 1.1', what: 'one task of everybody' },
+      { line: 'npx workbench class submissions --report out', what: 'all that was handed in' },
+      { line: 'npx workbench class submissions --shard 3/8', what: 'on one of eight machines' },
       { line: 'npx workbench class merge out/* --report all', what: 'what they graded, as one' },
     ],
     description:

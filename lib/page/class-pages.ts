@@ -1,5 +1,6 @@
-import type { Overview } from '../class/overview.ts'
-import { type ClassRecord, fileName } from '../class/records.ts'
+import type { ClassOverview } from '../class/overview.ts'
+import type { ClassRecord } from '../class/records.ts'
+import { pageFile } from '../class/report-folder.ts'
 import { mistakesTitle, stuckTitle } from '../view/class/class-text.ts'
 import { markOf } from '../view/class/standing.ts'
 import { escaped } from '../view/markup.ts'
@@ -22,7 +23,7 @@ export function learnerPage(learner: string, records: ClassRecord[]): string {
 }
 
 /** What a teacher needs to see, with the way to each learner's page. */
-export function classPage({ tasks, learners, mistakes, stuck }: Overview): string {
+export function classPage({ tasks, learners, mistakes, stuck, skipped }: ClassOverview): string {
   const head = tasks.map(
     ({ task, title }) => `<th scope="col" title="${escaped(title)}">${escaped(task)}</th>`,
   )
@@ -46,6 +47,7 @@ export function classPage({ tasks, learners, mistakes, stuck }: Overview): strin
     `<p class="part">${legend}</p>`,
     `<table><thead><tr><td></td>${head.join('')}</tr></thead>`,
     `<tbody>${rows.join('\n')}</tbody></table>`,
+    skipped.length === 0 ? '' : `<p><a href="skipped.csv">${count(skipped.length, 'skipped file')}</a></p>`,
   ])
 }
 
@@ -63,7 +65,7 @@ function link(learner: string, task = ''): string {
 }
 
 function address(learner: string, task: string): string {
-  return escaped(`${fileName(learner)}.html${task === '' ? '' : `#${task}`}`)
+  return escaped(`${pageFile(learner)}${task === '' ? '' : `#${task}`}`)
 }
 
-const legend = '✓ passed, ★ gold check, ✗ failed, – nothing yet, ? not graded. Each sign opens its report.'
+const legend = '✓ passed, ★ gold check, ✗ failed, – not submitted, ? not graded. Each sign opens its report.'

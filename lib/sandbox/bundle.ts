@@ -13,16 +13,26 @@ export type Bundled = { kind: 'built'; bundle: Bundle } | { kind: 'build-error';
 /**
  * Makes one script of the learner's file and whatever local files it imports. Only syntax is looked at: types are
  * the editor's business. A program that reads standard input, as Maelstrom's nodes do, finds Node.js around it.
+ * With `confinement` (see confined/imports.ts), that plugin supplies every file in place of the file system.
  */
-export async function bundleProgram(file: string): Promise<Bundled> {
+export async function bundleProgram(file: string, confinement?: Plugin): Promise<Bundled> {
   if (file.endsWith('.go')) return (await import('./go/build.ts')).buildGo(file)
-  const bundled = await bundleWith(file, { entryPoints: [file], format: 'iife', globalName: '__program' })
+  const bundled = await bundleWith(
+    file,
+    { entryPoints: [file], format: 'iife', globalName: '__program' },
+    confinement,
+  )
   if (bundled.kind === 'built' && !mayReadInput(bundled.bundle.code)) return bundled
-  const inNode = await bundleWith(file, inNodeJs(file), beginsInNodeJs)
+  const inNode = await bundleWith(file, inNodeJs(file), confinement, beginsInNodeJs)
   // Of two errors the learner should hear of the one that is there in Node.js, too.
   if (inNode.kind === 'build-error') return namesBuiltIn(bundled) ? inNode : bundled
   return mayReadInput(inNode.bundle.code) ? inNode : bundled
 }
+
+/** The esbuild namespace of a confined build's files. Their paths are relative to the entry file's folder. */
+export const confinedNamespace = 'submission'
+
+const stripNamespace = (name: string) => name.replace(new RegExp(`^${confinedNamespace}:`), '')
 
 /** Whether a program does not build for want of a module that is there for one that reads standard input. */
 function namesBuiltIn(bundled: Bundled): boolean {
@@ -30,12 +40,19 @@ function namesBuiltIn(bundled: Bundled): boolean {
 }
 
 /** esbuild is loaded when first needed, and by `require`: an import would first scan it for exports, for 20 ms. */
-async function bundleWith(file: string, options: BuildOptions, beginning = ''): Promise<Bundled> {
+async function bundleWith(
+  file: string,
+  options: BuildOptions,
+  confinement: Plugin | undefined,
+  beginning = '',
+): Promise<Bundled> {
   const { build } = createRequire(import.meta.url)('esbuild') as typeof import('esbuild')
   try {
     const result = await build({
       ...options,
-      absWorkingDir: path.dirname(file),
+      // esbuild reads the package.json of any real folder that it's given.
+      absWorkingDir: confinement ? path.parse(file).root : path.dirname(file),
+      ...(confinement && options.stdin && { stdin: { ...options.stdin, resolveDir: '' } }),
       platform: 'neutral',
       mainFields: ['module', 'main'],
       bundle: true,
@@ -48,7 +65,12 @@ async function bundleWith(file: string, options: BuildOptions, beginning = ''): 
       // A real import() would leave the node's realm.
       supported: { 'dynamic-import': false },
       tsconfigRaw: '{}',
-      plugins: [typesOnly, nothingFromAfar, ...(options.plugins ?? [])],
+      plugins: [
+        typesOnly,
+        nothingFromAfar,
+        ...(options.plugins ?? []),
+        ...(confinement ? [confinement] : []),
+      ],
     })
     const [map, code] = ['.map', '.js'].map((ending) =>
       result.outputFiles?.find((out) => out.path.endsWith(ending)),
@@ -59,11 +81,15 @@ async function bundleWith(file: string, options: BuildOptions, beginning = ''): 
       code: beginning + (code?.text ?? '').replace(/^#!.*/, ''),
       sourceMap: JSON.parse(map?.text ?? '{}') as Bundle['sourceMap'],
     }
+    bundle.sourceMap.sources = bundle.sourceMap.sources.map(stripNamespace)
     const problem = await refusal(bundle)
     return problem === undefined ? { kind: 'built', bundle } : { kind: 'build-error', problem }
   } catch (error) {
     const [first] = (error as { errors?: BuildMessage[] }).errors ?? []
     if (first === undefined) throw error
+    // A confined build must never quote a file that the plugin didn't load.
+    if (confinement && first.location && !first.location.file.startsWith(`${confinedNamespace}:`))
+      return { kind: 'build-error', problem: await problemAt(undefined, 'an import is invalid', file) }
     return { kind: 'build-error', problem: await describe(first, file) }
   }
 }
@@ -116,7 +142,7 @@ async function refusal(bundle: Bundle): Promise<BuildProblem | undefined> {
 async function describe({ text, location }: BuildMessage, file: string): Promise<BuildProblem> {
   // esbuild counts lines from 1 and columns from 0.
   const place = location && {
-    file: path.resolve(path.dirname(file), location.file),
+    file: path.resolve(path.dirname(file), stripNamespace(location.file)),
     line: location.line,
     column: location.column + 1,
   }

@@ -14,11 +14,14 @@ export type FoundTask = { kind: 'found'; task: Task } | { kind: 'unknown'; name:
 export function findTask(track: Track, name: string, { cwd }: { cwd: string }): FoundTask {
   const asked = name.trim().toLowerCase()
   const tasks = allTasks(track)
-  const task =
-    tasks.find((task) => namesOf(task).includes(asked)) ??
-    tasks.find((task) => isPathOf(task, resolve(cwd, name)))
+  const task = findTaskByName(track, name) ?? tasks.find((task) => isPathOf(task, resolve(cwd, name)))
   if (task !== undefined) return { kind: 'found', task }
   return { kind: 'unknown', name, suggestions: suggestionsFor(tasks, asked) }
+}
+
+/** Matches only a number, slug or folder name. */
+export function findTaskByName(track: Track, name: string): Task | undefined {
+  return allTasks(track).find((task) => namesOf(task).includes(name.trim().toLowerCase()))
 }
 
 function namesOf(task: Task): string[] {

@@ -40,7 +40,7 @@ const mayImport: { [part: string]: string[] } = {
     'track',
     'protocol',
   ],
-  class: ['grade type', 'workspace', 'track', 'protocol'],
+  class: ['grade', 'sandbox', 'workspace', 'track', 'protocol'],
   page: ['class', 'tui', 'view', 'grade type', 'trace', 'track', 'protocol'],
   tui: ['view', 'grade', 'lww', 'workspace', 'track', 'trace', 'theory', 'epidemic', 'random', 'protocol'],
 }

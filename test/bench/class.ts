@@ -14,8 +14,8 @@ const inLoop = 10
 export async function benchClass(root: string, solution: string): Promise<void> {
   const workbench = path.join(root, 'dist/workbench.js')
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  const fileOf = (learner: number) => path.join(folder, 'handed-in', `${learner}.ts`)
-  mkdirSync(path.join(folder, 'handed-in'))
+  const fileOf = (learner: number) => path.join(folder, 'submissions', `${learner}.ts`)
+  mkdirSync(path.join(folder, 'submissions'))
   // No two are the same, so that nothing compiled for one serves the next.
   for (let learner = 0; learner < learners; learner++)
     writeFileSync(fileOf(learner), `${readFileSync(solution, 'utf8')}\nexport const learner = ${learner}\n`)
@@ -26,7 +26,7 @@ export async function benchClass(root: string, solution: string): Promise<void> 
   const memory: number[] = []
   const processes = new Set<number>()
   const whole = await fastest(1, async () => {
-    const child = spawn(process.execPath, [workbench, 'class', 'handed-in', '--task', '1.1'], {
+    const child = spawn(process.execPath, [workbench, 'class', 'submissions', '--task', '1.1'], {
       cwd: folder,
       stdio: 'ignore',
     })

@@ -2,6 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSyn
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { readTree } from './class-fixtures.ts'
 import { workbench } from './in-process.ts'
 import { type Ended, ending, newFolder, program, startWorkbench, words } from './workbench.ts'
 
@@ -16,11 +17,7 @@ const graded = (report: string) => {
   const names = existsSync(records) ? readdirSync(records).filter((name) => name.endsWith('.json')) : []
   return names.map((name) => `${name} ${statSync(join(records, name)).ino}`)
 }
-const contents = (report: string) =>
-  readdirSync(join(folder, report), { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => [name, readFileSync(join(parentPath, name), 'utf8')])
-    .sort()
+const contents = (report: string) => readTree(join(folder, report))
 
 describe('a class', () => {
   let before: string[]
@@ -71,9 +68,9 @@ describe('a class', () => {
 
 it.each([
   [['nowhere'], /^There is no folder .*nowhere\.\n$/],
-  [['handed', '--shard', '3/2'], /^"3\/2" is no part of a class\. The third of eight is --shard 3\/8\.\n$/],
+  [['handed', '--shard', '3/2'], /^"3\/2" isn't a shard/],
   [['handed', '--task', '9.9'], /^There is no task "9\.9"/],
-  [['merge', 'handed'], /^handed holds no graded class\./],
+  [['merge', 'handed'], /handed has no class\.json/],
 ])('class %j is answered in one sentence', async (args, answer) => {
   const { code, stdout, stderr } = await workbench(['class', ...args], { cwd: folder })
   expect({ code, stdout }).toEqual({ code: 2, stdout: '' })

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
-import { isIn } from '../../lib/class/shard.ts'
+import { isInShard } from '../../lib/class/shard.ts'
 import { packageRoot } from '../../lib/track/root.ts'
 import { installed } from '../support/installed.ts'
 import { executable, newFolder, plainEnvironment } from './workbench.ts'
@@ -13,7 +13,7 @@ const parts = [2, 8]
 
 /** One in the other, with a program that is judged without being run. */
 const learner = Array.from({ length: 200 }, (_, index) => `learner-${index}`).find((name) =>
-  isIn({ part: 8, of: 8 }, name),
+  isInShard({ part: 8, of: 8 }, name),
 ) as string
 
 /** What a pipeline sets for each of its eight jobs, counted from 1. */
@@ -41,10 +41,10 @@ it.each(Object.entries(pipelines))(
   async (file, jobOf) => {
     const text = readFileSync(join(packageRoot(), 'docs', 'pipelines', file), 'utf8')
     const [grade = '', merge = ''] = [
-      /(?:- |run: )((?:npx )?workbench class handed-in .*)/,
+      /(?:- |run: )((?:npx )?workbench class submissions .*)/,
       /(npx workbench class merge .*)/,
     ].map((pattern) => pattern.exec(text)?.[1])
-    const folder = newFolder({ [`handed-in/${learner}/1.1.ts`]: 'export default (' })
+    const folder = newFolder({ [`submissions/${learner}/1.1.ts`]: 'export default (' })
     const bin = join(folder, 'node_modules', '.bin')
     mkdirSync(bin, { recursive: true })
     symlinkSync(executable, join(bin, 'workbench'))

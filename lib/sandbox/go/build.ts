@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, readFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { type BuildProblem, type Bundle, frameAt, placeText } from '../place.ts'
 import { goCode } from './code.ts'
@@ -16,25 +17,54 @@ type Built = { kind: 'built'; bundle: Bundle } | { kind: 'build-error'; problem:
 export async function buildGo(file: string): Promise<Built> {
   const folder = path.dirname(file)
   try {
-    const { GOROOT = '', GOCACHE = '' } = JSON.parse(await go(['env', '-json', 'GOROOT', 'GOCACHE'], folder))
-    const own = path.join(GOCACHE, 'gossip-workbench')
-    await mkdir(own, { recursive: true })
-    const program = path.join(own, `${createHash('sha256').update(file).digest('hex').slice(0, 16)}.wasm`)
-    const overlay = await libraryChanges(GOROOT, own)
-    const what = await packageOf(file)
-    await go(['build', '-overlay', overlay, '-o', program, what], folder)
-    const script = await readFile(
-      ['lib', 'misc'].map((top) => path.join(GOROOT, top, 'wasm/wasm_exec.js')).find(existsSync) ?? '',
-      'utf8',
-    )
-    const code = goCode(await readFile(program), script)
-    return {
-      kind: 'built',
-      bundle: { file, code, sourceMap: { ...noMap, sourceRoot: moduleAround(folder) } },
-    }
+    const settings = await readGoSettings(folder, wasmTarget)
+    const name = `${createHash('sha256').update(file).digest('hex').slice(0, 16)}.wasm`
+    const output = path.join(cacheOf(settings), name)
+    const code = await compileWasm(await packageOf(file), folder, output, settings, wasmTarget)
+    return toBuilt(file, code, moduleAround(folder))
   } catch (error) {
     return { kind: 'build-error', problem: await problemOf(error, file) }
   }
+}
+
+export function hasGoToolchain(): Promise<boolean> {
+  return go(['version'], tmpdir(), { GOTOOLCHAIN: 'local' }).then(
+    () => true,
+    () => false,
+  )
+}
+
+type GoSettings = Record<'GOROOT' | 'GOCACHE' | 'GOMODCACHE' | 'GOPROXY' | 'GOVERSION', string>
+
+export async function readGoSettings(cwd: string, env: object): Promise<GoSettings> {
+  return JSON.parse(
+    await go(['env', '-json', 'GOROOT', 'GOCACHE', 'GOMODCACHE', 'GOPROXY', 'GOVERSION'], cwd, env),
+  )
+}
+
+/** Builds `target`, a package or file, into the file `output` and returns the code for a bundle. */
+export async function compileWasm(
+  target: string,
+  cwd: string,
+  output: string,
+  settings: GoSettings,
+  env: object,
+): Promise<string> {
+  await mkdir(cacheOf(settings), { recursive: true })
+  const overlay = await libraryChanges(settings.GOROOT, cacheOf(settings))
+  await go(['build', '-overlay', overlay, '-o', output, target], cwd, env)
+  const script = await readFile(
+    ['lib', 'misc'].map((top) => path.join(settings.GOROOT, top, 'wasm/wasm_exec.js')).find(existsSync) ?? '',
+    'utf8',
+  )
+  return goCode(await readFile(output), script)
+}
+
+const cacheOf = ({ GOCACHE }: GoSettings) => path.join(GOCACHE, 'gossip-workbench')
+
+/** Stack frames below `sourceRoot` count as the learner's code. */
+export function toBuilt(file: string, code: string, sourceRoot: string): Built {
+  return { kind: 'built', bundle: { file, code, sourceMap: { ...noMap, sourceRoot } } }
 }
 
 /** Builds it for this machine, as the file `program`. Returns what is wrong if that fails. */
@@ -56,8 +86,10 @@ async function problemOf(error: unknown, file: string): Promise<BuildProblem> {
 
 const noMap = { version: 3, file: '', sources: [], sourcesContent: [], names: [], mappings: '' }
 
-function go(args: string[], cwd: string, target: object = { GOOS: 'js', GOARCH: 'wasm' }): Promise<string> {
-  const env = { ...process.env, ...target }
+export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
+
+export function go(args: string[], cwd: string, overrides: object): Promise<string> {
+  const env = { ...process.env, ...overrides }
   return new Promise((resolve, reject) => {
     execFile('go', args, { cwd, env, maxBuffer: 1e8 }, (error, stdout, stderr) =>
       error === null ? resolve(stdout) : reject(Object.assign(error, { stderr })),
@@ -68,30 +100,43 @@ function go(args: string[], cwd: string, target: object = { GOOS: 'js', GOARCH: 
 /** The whole folder, unless other programs stand in it, too. */
 async function packageOf(file: string): Promise<string> {
   const folder = path.dirname(file)
-  const names = (await readdir(folder)).filter((name) => name.endsWith('.go') && !name.endsWith('_test.go'))
+  return (await findPrograms(folder)).length > 1 || moduleAround(folder) === '' ? file : '.'
+}
+
+/** The names of the files in `folder` that declare `func main`. */
+export async function findPrograms(folder: string): Promise<string[]> {
+  const names = (await readdir(folder, { withFileTypes: true }))
+    .filter((entry) => !entry.isDirectory())
+    .map(({ name }) => name)
+    .filter((name) => name.endsWith('.go') && !name.endsWith('_test.go'))
   const texts = await Promise.all(names.map((name) => readFile(path.join(folder, name), 'utf8')))
-  const programs = texts.filter((text) => /^func main\(\)/m.test(text)).length
-  return programs > 1 || moduleAround(folder) === '' ? file : '.'
+  return names.filter((_, index) => /^func main\(\)/m.test(texts[index] ?? ''))
 }
 
 /** The folder of the module that a folder belongs to; empty where it belongs to none. */
-function moduleAround(folder: string): string {
+export function moduleAround(folder: string): string {
   if (existsSync(path.join(folder, 'go.mod'))) return folder
   const above = path.dirname(folder)
   return above === folder ? '' : moduleAround(above)
 }
 
-/** The toolchain names the package first, and then what is wrong, each in a line with its place. */
-async function problemIn(stderr: string, file: string): Promise<BuildProblem> {
+/** Parses the toolchain's errors. The first one gets a location and a code frame if `mayRead` accepts its file. */
+export async function problemIn(
+  stderr: string,
+  file: string,
+  mayRead = (_source: string) => true,
+): Promise<BuildProblem> {
   const lines = stderr.trim().split('\n')
   const [first = [], ...others] = stderr.matchAll(/^(?:vet: )?(.+\.go):(\d+):(\d+): (.*)/gm)
   const [, name, line, column, what] = first
   if (name === undefined || what === undefined)
     return { message: `${path.basename(file)} does not build: ${lines.join(' ')}` }
   const place = { file: path.resolve(path.dirname(file), name), line: Number(line), column: Number(column) }
-  const frame = await frameAt(place)
   const more = others.map(([text]) => ` Also ${text.replace(/^\.\//, '')}.`).join('')
-  return { message: `${placeText(place)}: ${what}.${more}`, place, ...(frame === undefined ? {} : { frame }) }
+  const message = `${placeText(place)}: ${what}.${more}`
+  if (!mayRead(place.file)) return { message }
+  const frame = await frameAt(place)
+  return { message, place, ...(frame === undefined ? {} : { frame }) }
 }
 
 const noGo = (file: string) =>

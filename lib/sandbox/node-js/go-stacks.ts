@@ -4,11 +4,14 @@
  */
 export function blockedGoroutine(stacks: string): string | undefined {
   // The goroutine that asked is in Go's own library, which tells where that is.
-  const [, library = ''] = /^\t(.*\/)syscall\/js\//m.exec(stacks) ?? []
+  const [, library] = /^\t(.*\/)syscall\/js\//m.exec(stacks) ?? []
+  // A confined build uses -trimpath, so only the learner's files have absolute paths.
+  const isLibrary = (folder: string) =>
+    library === undefined ? !folder.startsWith('/') : folder.startsWith(library)
   for (const stack of stacks.split('\n\n')) {
     const [, state] = /^goroutine \d+ \[(sync\.(?:RW)?Mutex\.\w+|chan send)/.exec(stack) ?? []
     const own = [...stack.matchAll(/^\t(.*\/)(.+\.go:\d+)/gm)].find(
-      ([, folder = '']) => !folder.startsWith(library) && !/\/(pkg\/mod|vendor)\//.test(folder),
+      ([, folder = '']) => !isLibrary(folder) && !/\/(pkg\/mod|vendor)\//.test(folder),
     )
     if (state !== undefined && own !== undefined) return `${own[2]}: a goroutine is blocked in ${state}`
   }

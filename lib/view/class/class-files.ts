@@ -1,24 +1,41 @@
 import papaparse from 'papaparse'
 import type { ClassRecord } from '../../class/records.ts'
+import type { SkippedFile } from '../../class/skipped.ts'
 import { junitXml, type Suite, suiteOf } from '../reporters/junit.ts'
+import { clean } from '../text.ts'
+import { skipReasonText } from './skip-reasons.ts'
 
-/** A class for a spreadsheet, a row for each learner and task. No name becomes a formula there. */
-export function gradesCsv(records: ClassRecord[]): string {
+/** One row for each learner and task. */
+export function renderGradesCsv(records: ClassRecord[]): string {
   const rows = records.map(({ learner, task, outcome }) => {
-    if (outcome.kind !== 'graded')
-      return { learner, task, verdict: outcome.kind, stars: 0, failed: '', mistakes: '', note: outcome.why }
+    if (outcome.kind !== 'graded') return [learner, task, outcome.kind, '0', '', '', outcome.why]
     const { verdict, stars, checks, mistakes, problem } = outcome.report
-    const failed = checks.filter((check) => check.required && check.status === 'failed')
-    return {
-      ...{ learner, task, verdict, stars, failed: failed.map(({ id }) => id).join(' ') },
-      ...{ mistakes: mistakes.map(({ slug }) => slug).join(' '), note: problem },
-    }
+    const failed = checks.filter((check) => check.required && check.status === 'failed').map(({ id }) => id)
+    const slugs = mistakes.map(({ slug }) => slug)
+    return [learner, task, verdict, String(stars), failed.join(' '), slugs.join(' '), problem]
   })
-  return `${papaparse.unparse(rows, { escapeFormulae: true, newline: '\n' })}\n`
+  return renderCsv([['learner', 'task', 'verdict', 'stars', 'failed', 'mistakes', 'note'], ...rows])
+}
+
+export function renderSkippedCsv(files: SkippedFile[]): string {
+  const rows = files.map(({ learner = '', path, reason }) => [learner, path, reason, skipReasonText[reason]])
+  return renderCsv([['learner', 'file', 'reason', 'note'], ...rows])
+}
+
+/** Cells hold learners' text, so each becomes one line with no terminal escapes, formulas or workflow commands. */
+function renderCsv(rows: string[][]): string {
+  const sanitize = (cell: string) =>
+    clean(cell)
+      .replaceAll('\n', ' ')
+      // In many locales, Excel splits cells at semicolons.
+      .replace(/;(?=[ "]{0,8}[=+\-@])/g, ";'")
+      .replaceAll('##[', '## [')
+  const cells = rows.map((row) => row.map(sanitize))
+  return `${papaparse.unparse(cells, { escapeFormulae: /^\s*([=+\-@＝＋－＠]|::)/, newline: '\n' })}\n`
 }
 
 /** A class as JUnit XML, a suite for each learner and task. */
-export function classJunit(records: ClassRecord[]): string {
+export function renderClassJunit(records: ClassRecord[]): string {
   return `${junitXml(records.map(classSuite)).join('\n')}\n`
 }
 
@@ -28,7 +45,7 @@ function classSuite({ learner, task, title, outcome }: ClassRecord): Suite {
     const { report, lines } = outcome
     return suiteOf({ report, path: report.file, named: undefined, lines: new Map(lines) }, whose)
   }
-  const result = outcome.kind === 'missing' ? ('skipped' as const) : ('failed' as const)
+  const result = outcome.kind === 'refused' ? ('failed' as const) : ('skipped' as const)
   const only = { name: wasGraded, outcome: result, message: outcome.why, text: outcome.why }
   return { name: `${whose}${task} ${title}`, file: '', durationMs: 0, cases: [only], told: [] }
 }

@@ -1,10 +1,11 @@
-import type { Overview, Standing } from '../../class/overview.ts'
+import type { ClassOverview, Standing } from '../../class/overview.ts'
 import type { Pen } from '../pen.ts'
 import { clean, clip, count, hang, padEnd } from '../text.ts'
+import { skipReasonText } from './skip-reasons.ts'
 import { markOf } from './standing.ts'
 
 /** A class as a teacher reads it: who is how far, which mistakes are made most, and where people are stuck. */
-export function classText({ tasks, learners, mistakes, stuck }: Overview, pen: Pen): string[] {
+export function classText({ tasks, learners, mistakes, stuck, skipped }: ClassOverview, pen: Pen): string[] {
   const { paint, width, symbols } = pen
   if (learners.length === 0) return [nobody]
   const names = Math.min(Math.floor(width / 2), Math.max(...learners.map(({ learner }) => learner.length)))
@@ -25,6 +26,7 @@ export function classText({ tasks, learners, mistakes, stuck }: Overview, pen: P
     ...learners.map(({ learner, standings }) => row(clean(learner), standings.map(cell))),
     ...['', ...tasks.flatMap((task) => taskLines(task, learners, pen))],
     ...refusedLines(learners, pen),
+    ...renderSkipped(skipped, pen),
     ...groupLines(
       mistakesTitle,
       mistakes.map(({ title, ...rest }) => ({ ...rest, what: title })),
@@ -39,8 +41,8 @@ export function classText({ tasks, learners, mistakes, stuck }: Overview, pen: P
 }
 
 function taskLines(
-  { task, title }: Overview['tasks'][number],
-  learners: Overview['learners'],
+  { task, title }: ClassOverview['tasks'][number],
+  learners: ClassOverview['learners'],
   { width, symbols }: Pen,
 ): string[] {
   const words = learners.flatMap(({ standings }) =>
@@ -52,7 +54,7 @@ function taskLines(
   return hang(`${padEnd(task, columnWidth)} `, `${title}: ${amounts.join(', ')}`, width)
 }
 
-function refusedLines(learners: Overview['learners'], { width, paint }: Pen): string[] {
+function refusedLines(learners: ClassOverview['learners'], { width, paint }: Pen): string[] {
   const lines = learners.flatMap(({ learner, standings }) =>
     standings.flatMap((one) =>
       one.kind === 'refused' || one.kind === 'broke'
@@ -61,6 +63,15 @@ function refusedLines(learners: Overview['learners'], { width, paint }: Pen): st
     ),
   )
   return lines.length === 0 ? [] : ['', paint('title', 'Not graded'), ...lines]
+}
+
+function renderSkipped(skipped: ClassOverview['skipped'], { width, paint }: Pen): string[] {
+  if (skipped.length === 0) return []
+  const lines = skipped
+    .slice(0, maxSkippedShown)
+    .map(({ path, reason }) => `${clean(path)}: ${skipReasonText[reason]}`)
+  if (skipped.length > maxSkippedShown) lines.push(`See skipped.csv for all ${skipped.length}.`)
+  return ['', paint('title', 'Skipped files'), ...lines.flatMap((line) => hang('  ', line, width))]
 }
 
 type Group = { task: string; what: string; learners: string[] }
@@ -86,8 +97,9 @@ function whoText(learners: string[]): string {
   return others <= 0 ? named : `${named} and ${count(others, 'other')}`
 }
 
-const nobody = 'There is nobody in this part of the class.'
+const nobody = 'This shard has no learners.'
 const columnWidth = 4
+const maxSkippedShown = 20
 const mostNamed = 5
 export const mistakesTitle = 'Mistakes, by how many made them'
 export const stuckTitle = 'Where people are stuck'

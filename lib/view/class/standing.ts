@@ -19,7 +19,7 @@ export function markOf(
       }
     }
     case 'missing':
-      return { sign: skipped, word: 'nothing yet', tone: 'quiet' }
+      return { sign: skipped, word: 'not submitted', tone: 'quiet' }
     case 'refused':
     case 'broke':
       return { sign: '?', word: 'not graded', tone: 'warn' }

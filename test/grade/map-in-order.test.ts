@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mapInOrder } from '../../lib/cli/map-in-order.ts'
+import { mapInOrder } from '../../lib/grade/map-in-order.ts'
 
 /** Work that ends when it is told to. */
 class Works {

@@ -1,0 +1,54 @@
+import { isUtf8 } from 'node:buffer'
+
+/** What the name of a top-level file or folder in a class export says about its author. */
+export type ExportName = {
+  learner: string
+  platform?: 'moodle' | 'canvas'
+  /** The platform's user ID. Absent for GitHub Classroom and hand-made folders, where names are unique. */
+  userId?: string
+  /** The file name without the platform's prefix. */
+  uploadName: string
+  /** Canvas only. It increases with each upload. */
+  attachmentId?: number
+}
+
+/** Recognizes Moodle and Canvas names. */
+export function parseExportName(name: string): ExportName | undefined {
+  const { learner, userId, upload, attachment } = (moodle.exec(name) ?? canvas.exec(name))?.groups ?? {}
+  if (learner === undefined || userId === undefined) return undefined
+  return {
+    learner,
+    platform: moodle.test(name) ? 'moodle' : 'canvas',
+    userId,
+    uploadName: upload || name,
+    ...(attachment && { attachmentId: Number(attachment) }),
+  }
+}
+
+/** Canvas renames a second upload of `1.1.ts` to `1.1-1.ts`. */
+export function stripResubmissionSuffix(name: string): string {
+  return name.replace(/(?<=.)-\d+(?=\.\w+$)/, '')
+}
+
+/** `gh classroom clone` creates `<assignment>-submissions/<assignment>-<learner>`. Returns `<assignment>-`, or ''. */
+export function findClassroomPrefix(classFolderName: string, folders: string[]): string {
+  const [, prefix = ''] = /^(.+-)submissions$/.exec(classFolderName) ?? []
+  return folders.every((name) => name.startsWith(prefix) && name !== prefix) ? prefix : ''
+}
+
+/** Percent-encodes control characters and invalid UTF-8, so that a file name is safe to print and still distinct. */
+export function formatFileName(name: Buffer): string {
+  if (isUtf8(name))
+    return name.toString().replace(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, encodeURIComponent)
+  return name
+    .toString('latin1')
+    .replace(/[^ -~]/g, (byte) => `%${Buffer.from(byte, 'latin1').toString('hex').toUpperCase()}`)
+}
+
+// Whichever prefix comes first is the platform's. The rest of the name is chosen by the learner.
+const learnerName = '(?<learner>(?:(?!_\\d+_).)+?)'
+const moodle = new RegExp(`^${learnerName}_(?<userId>\\d+)_assignsubmission_[a-z]*_?(?<upload>.*)$`)
+const canvas = new RegExp(
+  `^${learnerName}(?:_late)?_(?<userId>\\d+)_(?:(?<attachment>\\d+)_(?<upload>.+)|(?:text|link)\\.html)$`,
+  'i',
+)

@@ -1,0 +1,105 @@
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { zipSync } from 'fflate'
+import { expect, it } from 'vitest'
+import { failing, gradeEcho, passing, readCsv, reexport } from './class-fixtures.ts'
+import { workbench } from './in-process.ts'
+import { newFolder, workbench as spawnWorkbench } from './workbench.ts'
+
+const listSkipped = (cwd: string) =>
+  Object.fromEntries(readCsv(cwd, 'out/skipped.csv').map((row) => [row.file, row.reason]))
+
+it('identifies Canvas learners by user ID, and grades their latest uploads', async () => {
+  const cwd = newFolder({
+    'in/smithjohn_11_1_0.1.ts': passing,
+    'in/smithjohn_22_2_main.ts': failing,
+    'in/ada_33_3_0.1.ts': failing,
+    'in/ada_LATE_33_4_0.1-1.ts': reexport('./helper.ts'),
+    'in/ada_LATE_33_5_helper-1.ts': reexport('./part-2.ts'),
+    'in/ada_LATE_33_6_part-2.ts': passing,
+    'in/joan_44_7_essay.pdf': '',
+    'in/__MACOSX/._ada.ts': '',
+  })
+  expect((await gradeEcho(cwd)).verdicts).toEqual({
+    'smithjohn (11)': 'passed',
+    'smithjohn (22)': 'violated',
+    ada: 'passed',
+    joan: 'missing',
+  })
+  expect(listSkipped(cwd)).toEqual({
+    'ada_33_3_0.1.ts': 'superseded',
+    'joan_44_7_essay.pdf': 'unsupported',
+    __MACOSX: 'hidden',
+  })
+})
+
+it('identifies Moodle learners by ID, in folders and in flat exports', async () => {
+  const cwd = newFolder({
+    'in/Ada L_1_assignsubmission_file_/main.ts': passing,
+    'in/Ada L_1_assignsubmission_onlinetext_/onlinetext.html': '',
+    'in/Grace H_2_assignsubmission_file_0.1.ts': reexport('./my_helper.ts'),
+    'in/Grace H_2_assignsubmission_file_my_helper.ts': passing,
+  })
+  expect((await gradeEcho(cwd)).verdicts).toEqual({ 'Ada L': 'passed', 'Grace H': 'passed' })
+})
+
+it("finds GitHub Classroom learners and their tasks by name, and doesn't guess between two programs", async () => {
+  const cwd = newFolder({
+    'hw-submissions/hw-ada/0-warm-up/1-echo.ts': passing,
+    'hw-submissions/hw-grace-h/echo/main.ts': passing,
+    'hw-submissions/hw-joan/one.ts': passing,
+    'hw-submissions/hw-joan/two.ts': failing,
+  })
+  await workbench(['class', 'hw-submissions', '--report', 'out'], { cwd })
+  expect(readCsv(cwd, 'out/grades.csv')).toMatchObject([
+    { learner: 'ada', task: '0.1', verdict: 'passed' },
+    { learner: 'grace-h', verdict: 'passed' },
+    { learner: 'joan', verdict: 'refused' },
+  ])
+})
+
+it('extracts zips, within limits on size and paths', async () => {
+  const cwd = newFolder({ 'in/corrupt.zip': 'PK' })
+  const archives = {
+    ada: { 'work/0.1.ts': Buffer.from(reexport('./lib.ts')), 'work/lib.ts': Buffer.from(passing) },
+    bomb: { '0.1.ts': Buffer.alloc(5 * 2 ** 20) },
+    escape: { '../0.1.ts': Buffer.from(passing) },
+  }
+  for (const [name, files] of Object.entries(archives))
+    writeFileSync(join(cwd, `in/${name}.zip`), zipSync(files))
+  expect((await gradeEcho(cwd)).verdicts).toEqual({
+    ada: 'passed',
+    bomb: 'refused',
+    corrupt: 'refused',
+    escape: 'refused',
+  })
+  expect(listSkipped(cwd)).toEqual({
+    'bomb.zip/0.1.ts': 'too-large',
+    'corrupt.zip': 'bad-archive',
+    'escape.zip': 'bad-archive',
+  })
+})
+
+it('counts an untouched stub as not submitted, with CRLF or from an earlier release', async () => {
+  const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')
+  const cwd = newFolder({
+    'in/crlf.ts': read('../../exercises/0-warm-up/1-echo/stub.ts').replaceAll('\n', '\r\n'),
+    'in/earlier.ts': read('earlier-stub.txt'),
+  })
+  expect((await gradeEcho(cwd)).verdicts).toEqual({ crlf: 'missing', earlier: 'missing' })
+})
+
+it.runIf(process.platform === 'linux')('lists learners whose folder is a symlink or not UTF-8', async () => {
+  const cwd = newFolder({ 'in/ada/0.1.ts': passing })
+  mkdirSync(Buffer.from(`${cwd}/in/josé`, 'latin1'))
+  writeFileSync(Buffer.from(`${cwd}/in/josé/0.1.ts`, 'latin1'), passing)
+  symlinkSync('ada', join(cwd, 'in/link'))
+  expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'passed', 'jos%E9': 'passed', link: 'refused' })
+})
+
+it("treats a missing Go toolchain as the teacher's error, and grades the other learners", async () => {
+  const cwd = newFolder({ 'in/ada/0.1.go': 'package main\nfunc main() {}\n', 'in/grace/0.1.ts': passing })
+  const { code } = await spawnWorkbench(['class', 'in', '--report', 'out'], { cwd, env: { PATH: cwd } })
+  expect(code).toBe(2)
+  expect(readCsv(cwd, 'out/grades.csv')).toMatchObject([{ verdict: 'broke' }, { verdict: 'passed' }])
+})
