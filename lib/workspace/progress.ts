@@ -62,9 +62,19 @@ export function parseProgress(text: string): ParsedProgress {
   const file = parseObject(text)
   if (isCount(file?.version) && file.version > 1) return { kind: 'newer' }
   if (file?.version !== 1 || !isCount(file.counted) || !isObject(file.tasks)) return { kind: 'corrupt' }
+  for (const task of Object.values(file.tasks)) migrateHints(task)
   if (!Object.values(file.tasks).every(isTaskProgress)) return { kind: 'corrupt' }
   return { kind: 'valid', progress: file as Progress }
 }
+
+/** Earlier versions stored only the highest level shown, and counted the lower levels as seen. */
+function migrateHints(task: unknown): void {
+  if (isObject(task) && isCount(task.hintsSeen) && task.hintsSeen <= maxHintLevel)
+    task.hintsSeen = Array.from({ length: task.hintsSeen }, (_, index) => index + 1)
+}
+
+/** Stops a corrupt file from allocating a huge array. */
+const maxHintLevel = 100
 
 function parseObject(text: string): { [field: string]: unknown } | undefined {
   try {

@@ -82,7 +82,6 @@ describe('a progress file', () => {
     ['with attempts as text', file({ ...whole, attempts: '2' })],
     ['with a time that is a number', file({ ...whole, bestAt: 1 })],
     ['without hints', file({ ...whole, hintsSeen: undefined })],
-    ['with the number of a hint alone', file({ ...whole, hintsSeen: 2 })],
     ['with a solution half seen', file({ ...whole, solutionSeen: 'half' })],
   ])('%s is corrupt', (_, text) => {
     expect(parseProgress(text)).toEqual({ kind: 'corrupt' })
@@ -104,3 +103,14 @@ function attempt(at: string, verdict: string, stars = 0): Entry {
 function progressAfter(...entries: Entry[]): ReturnType<typeof progressOf> {
   return progressOf(withEntries(noProgress, entries, 0), task)
 }
+
+it.each([
+  [0, []],
+  [2, [1, 2]],
+])('migrates the old format, in which hintsSeen is the level %i', (level, levels) => {
+  const old = { status: 'passed', stars: 2, attempts: 3, hintsSeen: level, solutionSeen: false }
+  expect(parseProgress(JSON.stringify({ version: 1, counted: 9, tasks: { '1.1': old } }))).toEqual({
+    kind: 'valid',
+    progress: { version: 1, counted: 9, tasks: { '1.1': { ...old, hintsSeen: levels } } },
+  })
+})
