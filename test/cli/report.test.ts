@@ -34,6 +34,18 @@ describe('the page of a run', () => {
     expect(readFileSync(file, 'utf8')).toContain('Every value reaches every node')
   })
 
+  it('replaces an earlier report, but not an unrelated page', async () => {
+    const cwd = newFolder({
+      'mine.js': program,
+      'old.html': readFileSync(file, 'utf8'),
+      [`${run}.html`]: 'mine',
+    })
+    const args = ['report', run, '--file', 'mine.js']
+    expect((await workbench([...args, '--out', 'old.html'], { cwd })).code).toBe(0)
+    expect((await workbench(args, { cwd })).code).toBe(2)
+    expect(readFileSync(join(cwd, `${run}.html`), 'utf8')).toBe('mine')
+  })
+
   it('is not put in the place of a program', async () => {
     const { code, stderr } = await workbench(['report', run, '--file', 'mine.js', '--out', 'mine.js'], {
       cwd: folder,

@@ -1,5 +1,4 @@
-import { writeFileSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import type { Graded } from '../../grade/grade.ts'
 import { parseRunId } from '../../grade/run-id.ts'
 import { page } from '../../page/page.ts'
@@ -9,13 +8,12 @@ import { bundleProgram, hashOf } from '../../sandbox/bundle.ts'
 import { loadTrack } from '../../track/load.ts'
 import { packageRoot } from '../../track/root.ts'
 import { showPath } from '../../view/text.ts'
-import { onDisk } from '../../workspace/disk-error.ts'
-import { makeFolder } from '../../workspace/make-folder.ts'
 import type { Call } from '../command.ts'
 import { keptResult, lastGraded } from '../kept-runs.ts'
 import { requireWorkspace } from '../learner.ts'
 import { requestedRun } from '../requested-run.ts'
 import { requestedTask } from '../requested-task.ts'
+import { writeGeneratedFile } from '../user-files.ts'
 
 export async function run(call: Call): Promise<number> {
   const { options, context } = call
@@ -25,10 +23,7 @@ export async function run(call: Call): Promise<number> {
   const { title } = requestedTask(report.task, context)
   const html = page(pageTitle, [section({ title, report, exhibit, named: options.file })])
   const file = resolve(context.cwd, out ?? `${idOf(call.args) ?? report.task}.html`)
-  onDisk(file, () => {
-    makeFolder(dirname(file))
-    writeFileSync(file, html)
-  })
+  writeGeneratedFile(file, html, marker)
   context.print(`Wrote ${showPath(file, context.cwd)}.`)
   return 0
 }
@@ -57,8 +52,9 @@ function idOf([name = '']: string[]): string | undefined {
 }
 
 const pageTitle = 'Gossip Workbench'
-const notAPage = (out: string) =>
-  `"${out}" should end in .html: it becomes a page, and replaces what is there.`
+/** Every report contains this, including reports from earlier versions. */
+const marker = `<link rel="icon" href="data:,">\n<title>${pageTitle}</title>`
+const notAPage = (out: string) => `"${out}" should end in .html, because the report is an HTML page.`
 const notGraded = (task = '1.1') =>
   `There is no grading to show yet. Grade your program first: npx workbench grade ${task}`
 const whichRun = (file: string) =>
