@@ -1,9 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { readdirSync, readFileSync, readlinkSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { completionScript, type Shell } from '../../lib/cli/completion/scripts.ts'
 import { installed } from '../support/installed.ts'
 import { endAll, startInTerminal } from '../tui/harness/terminal.ts'
-import { newFolder, plainEnvironment, workbench } from './workbench.ts'
+import { executable, newFolder, plainEnvironment, workbench } from './workbench.ts'
 
 afterAll(endAll)
 
@@ -41,6 +43,8 @@ it.for(['bash', 'zsh', 'fish'])(
     await terminal.shows('--reporter junit')
     terminal.press('\u0015npx workbench replay 1.1-\t')
     await terminal.shows('replay 1.1-ring-of-6-s7')
+    terminal.press('\u0015npx workbench grade --file gos\t')
+    await terminal.shows('--file gossip-workspace')
     terminal.signal('SIGKILL')
     await terminal.exited
   },
@@ -59,9 +63,7 @@ it.each(['', 'alias l=ls\n', 'alias l=ls'])(
     const { stdout } = await workbench(['completion', '--uninstall'], { env })
     expect(stdout).toMatch(/^Took the line out of .*\.bashrc\.\nRemoved .*completion\.bash\.\n$/)
     const left = readdirSync(home, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
-    expect(left.map(({ name }) => readFileSync(join(home, name), 'utf8'))).toEqual(
-      before === '' ? [] : [before],
-    )
+    expect(left.map(({ name }) => readFileSync(join(home, name), 'utf8'))).toEqual([before])
   },
 )
 
@@ -72,4 +74,69 @@ it('a shell that it does not know is told which it does', async () => {
     stderr:
       'There is no completion for "tcsh". Name one of bash, zsh, fish: npx workbench completion bash --install\n',
   })
+})
+
+it.for(['bash', 'zsh', 'fish'])('%s never executes typed text or candidates', async (shell, { skip }) => {
+  skip(installed(shell) === undefined)
+  const home = newFolder({ 'stub.sh': `printf '%s\\n' '$(touch candidate)' finished :4` })
+  writeFileSync(join(home, 'script'), completionScript(shell as Shell, ['sh', join(home, 'stub.sh')]))
+  const env = { ...plainEnvironment(), ...environmentOf(home) }
+  const terminal = startInTerminal(
+    shell,
+    [shell === 'zsh' ? '-fi' : '-i'],
+    { columns: 100, rows: 30 },
+    env,
+    home,
+  )
+  await terminal.shows(/[>#$%]\s*$/)
+  // zsh's default Tab binding expands $(…) itself, for any command, before it calls a completion script.
+  const bind = shell === 'zsh' ? "bindkey '^I' complete-word" : ''
+  terminal.press(`source ./script; ${bind}\rnpx workbench first f\t`)
+  await terminal.shows('first finished')
+  terminal.press('\u0015')
+  for (const command of ['workbench', 'npx workbench'])
+    for (const text of ['$(touch typed) f', '`touch typed` f', '--a$(:>typed)=f'])
+      terminal.press(`${command} grade ${text}\t\u0015`)
+  terminal.press('npx workbench last f\t')
+  await terminal.shows('last finished')
+  terminal.signal('SIGKILL')
+  await terminal.exited
+  expect(readdirSync(home).filter((name) => /typed|candidate/.test(name))).toEqual([])
+})
+
+it.each(['', '# caf\xe9\r\n\xff'])(
+  'preserves the bytes, mode and symlink of the rc file %j',
+  async (text) => {
+    const home = newFolder({ 'é/.keep': '' })
+    const env = { ...environmentOf(home), XDG_DATA_HOME: join(home, 'é') }
+    const rc = join(home, '.bashrc')
+    writeFileSync(join(home, 'target'), text, { encoding: 'latin1', mode: 0o640 })
+    symlinkSync('target', rc)
+    await workbench(['completion', 'bash', '--install'], { env })
+    expect(readFileSync(rc, 'utf8')).toContain(env.XDG_DATA_HOME)
+    await workbench(['completion', 'bash', '--uninstall'], { env })
+    expect([readFileSync(rc, 'latin1'), statSync(rc).mode & 0o777, readlinkSync(rc)]).toEqual([
+      text,
+      0o640,
+      'target',
+    ])
+  },
+)
+
+it.each(['--install', '--uninstall'])('%s leaves the rc file intact when a write fails', async (flag) => {
+  const home = newFolder({ '.bashrc': '# comment\n'.repeat(5000) })
+  const env = { ...plainEnvironment(), ...environmentOf(home) }
+  if (flag === '--uninstall') await workbench(['completion', 'bash', '--install'], { env })
+  const { size } = statSync(join(home, '.bashrc'))
+  const command = [process.execPath, executable, 'completion', 'bash', flag]
+  expect(spawnSync('sh', ['-c', 'ulimit -f 32; exec "$@"', 'sh', ...command], { env }).status).toBe(3)
+  expect(statSync(join(home, '.bashrc')).size).toBe(size)
+  expect(readdirSync(home).sort()).toEqual(['.bashrc', '.local'])
+})
+
+it.each(['--install', '--uninstall'])('%s keeps an unrelated file at the script path', async (flag) => {
+  const script = '.config/fish/conf.d/gossip-workbench.fish'
+  const home = newFolder({ [script]: 'mine' })
+  await workbench(['completion', 'fish', flag], { env: environmentOf(home) })
+  expect(readFileSync(join(home, script), 'utf8')).toBe('mine')
 })

@@ -1,9 +1,9 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { onDisk } from '../../workspace/disk-error.ts'
-import { makeFolder } from '../../workspace/make-folder.ts'
 import type { Environment } from '../context.ts'
+import { isGeneratedFile, writeAtomically, writeGeneratedFile } from '../user-files.ts'
 import type { Shell } from './scripts.ts'
 
 /** Where a shell's script lies, and the file that has to name it, if the shell doesn't look there by itself. */
@@ -12,17 +12,14 @@ type Places = { script: string; startUp?: string }
 /** Puts a script where the shell reads it whenever it starts. Returns what was changed, a sentence each. */
 export function install(shell: Shell, text: string, env: Environment): string[] {
   const { script, startUp } = placesOf(shell, env)
-  onDisk(script, () => {
-    makeFolder(dirname(script))
-    writeFileSync(script, text)
-  })
+  writeGeneratedFile(script, text, marker)
   const changes = [`Wrote ${script}.`]
-  const before = startUp === undefined ? undefined : textOf(startUp)
+  if (startUp === undefined) return changes
+  const lines = readLines(startUp)
   const line = lineFor(script)
-  if (startUp === undefined || before?.includes(line)) return changes
-  // Whether the file ended with a line break stays as it was, so that it can be taken back to the last byte.
-  const isWhole = before === undefined || before === '' || before.endsWith('\n')
-  onDisk(startUp, () => writeFileSync(startUp, (before ?? '') + (isWhole ? `${line}\n` : `\n${line}`)))
+  if (lines.includes(toLatin1(line))) return changes
+  // A missing final newline stays missing, so that uninstalling restores the exact bytes.
+  onDisk(startUp, () => appendOrRollBack(startUp, lines.at(-1) === '' ? `${line}\n` : `\n${line}`))
   return [...changes, `Added a line to ${startUp}, which reads it: ${line}`]
 }
 
@@ -30,16 +27,14 @@ export function install(shell: Shell, text: string, env: Environment): string[] 
 export function uninstall(shell: Shell, env: Environment): string[] {
   const { script, startUp } = placesOf(shell, env)
   const changes: string[] = []
-  const before = startUp === undefined ? undefined : textOf(startUp)
-  const line = lineFor(script)
-  if (startUp !== undefined && before?.includes(line)) {
-    const after = before.includes(`${line}\n`)
-      ? before.replace(`${line}\n`, '')
-      : before.replace(`\n${line}`, '')
-    onDisk(startUp, () => (after === '' ? rmSync(startUp) : writeFileSync(startUp, after)))
+  const lines = startUp === undefined ? [] : readLines(startUp)
+  const line = toLatin1(lineFor(script))
+  if (startUp !== undefined && lines.includes(line)) {
+    const rest = lines.filter((other) => other !== line).join('\n')
+    onDisk(startUp, () => writeAtomically(startUp, Buffer.from(rest, 'latin1')))
     changes.push(`Took the line out of ${startUp}.`)
   }
-  if (existsSync(script)) {
+  if (isGeneratedFile(script, marker)) {
     onDisk(script, () => rmSync(script))
     changes.push(`Removed ${script}.`)
   }
@@ -63,9 +58,25 @@ function placesOf(
   }
 }
 
-function textOf(file: string): string | undefined {
-  return existsSync(file) ? onDisk(file, () => readFileSync(file, 'utf8')) : undefined
+/** Latin-1 maps each byte to one character, so a file in any encoding survives the round trip. */
+function readLines(file: string): string[] {
+  return onDisk(file, () => (existsSync(file) ? readFileSync(file, 'latin1') : '')).split('\n')
 }
+
+const toLatin1 = (text: string) => Buffer.from(text).toString('latin1')
+
+function appendOrRollBack(file: string, text: string): void {
+  const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0
+  try {
+    appendFileSync(file, text)
+  } catch (error) {
+    if (existsSync(file)) truncateSync(file, size)
+    throw error
+  }
+}
+
+/** Part of a function name in every version of the scripts. */
+const marker = '_workbench_npx'
 
 /** Nothing is said where the script is gone, or another program has defined the same as it. */
 const lineFor = (script: string) => `source '${script.replaceAll("'", "'\\''")}' 2> /dev/null`

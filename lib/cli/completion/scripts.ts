@@ -10,43 +10,60 @@ export type Shell = (typeof shells)[number]
  */
 export function completionScript(shell: Shell, program: string[]): string {
   const command = program.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ')
-  const library = printedBy(() => script(shell, 'workbench', command)).join('\n')
-  switch (shell) {
-    case 'bash':
-      return `${library}\n${forBash}`
-    case 'zsh':
-      return `${beforeZsh}\n${library}\n${forZsh}`
-    case 'fish':
-      return `${library}\n${forFish.replace('WORKBENCH', () => command)}`
-  }
+  const own = { bash: forBash, zsh: forZsh, fish: forFish }[shell].replace('WORKBENCH', () => command)
+  // The library's bash and zsh scripts pass typed text to `eval`, so only its fish script is safe to use.
+  const library = shell === 'fish' ? printedBy(() => script(shell, 'workbench', command)) : []
+  return [...library, own].join('\n')
 }
 
+// `workbench complete` prints a "value<Tab>description" line per candidate, then ":0" to request file names or ":4".
 const forBash = `
-complete -o default -F __workbench_complete workbench
-
-# Of the package bash-completion, which not every system has, this is all that is needed.
-declare -F _get_comp_words_by_ref > /dev/null || _get_comp_words_by_ref() {
-    words=("\${COMP_WORDS[@]}") cword=$COMP_CWORD
-    cur=\${words[cword]} prev=\${words[cword - 1]}
+__workbench_complete() {
+    local word value args=()
+    # Bash splits --option=value into three words.
+    for word in "\${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
+        [[ $word == = ]] || args+=("$word")
+    done
+    COMPREPLY=()
+    while IFS=$'\\t' read -r value _; do
+        case $value in
+            :0) ;;
+            :*) compopt +o default 2> /dev/null ;;
+            "$2"*) COMPREPLY+=("$(printf %q "$value")") ;;
+        esac
+    done < <(WORKBENCH complete -- "\${args[@]}" "$2" 2> /dev/null)
 }
+complete -o default -F __workbench_complete workbench
 
 __workbench_npx() {
     if ((COMP_CWORD == 1)); then
-        COMPREPLY=($(compgen -W workbench -- "$2"))
+        [[ workbench == "$2"* ]] && COMPREPLY=(workbench)
     elif [[ \${COMP_WORDS[1]} == workbench ]]; then
-        local rest=\${COMP_LINE#*npx}
-        rest=\${rest#"\${rest%%[![:space:]]*}"}
-        ((COMP_POINT -= \${#COMP_LINE} - \${#rest}, COMP_CWORD--))
-        COMP_LINE=$rest COMP_WORDS=("\${COMP_WORDS[@]:1}")
-        __workbench_complete
+        COMP_WORDS=("\${COMP_WORDS[@]:1}")
+        ((COMP_CWORD--))
+        __workbench_complete "$@"
     fi
 }
 complete -o default -F __workbench_npx npx
 `
 
-const beforeZsh = `(( $+functions[compdef] )) || { autoload -Uz compinit && compinit }`
+const forZsh = `#compdef workbench
+(( $+functions[compdef] )) || { autoload -Uz compinit && compinit }
 
-const forZsh = `
+_workbench() {
+    local tab=$'\\t'
+    local -a lines
+    lines=("\${(@f)$(WORKBENCH complete -- "\${(@)words[2,CURRENT]}" 2> /dev/null)}")
+    compset -P '-*='
+    if [[ \${lines[-1]} == :0 ]]; then
+        _files
+    else
+        lines=("\${(@)\${(@)lines[1,-2]}/$tab/:}")
+        _describe completions lines
+    fi
+}
+compdef _workbench workbench
+
 _workbench_npx() {
     if (( CURRENT > 2 )) && [[ \${words[2]} == workbench ]]; then
         shift words
