@@ -21,9 +21,11 @@ export type Context = {
   height: number
   /** Puts lines of the result on standard output. */
   print(...lines: string[]): void
+  /** Prints a line of a machine protocol. Unlike the other methods, this bypasses `escapeOutput`. */
+  printRaw(line: string): void
   /** Puts a sentence for the person on standard error. */
   say(sentence: string): void
-  /** Puts text on standard error as it is. */
+  /** Writes to standard error without adding a newline. On a terminal, the text may redraw a status line. */
   tell(text: string): void
   /** Whether nobody reads the result any more. */
   abandoned(): boolean
@@ -57,9 +59,10 @@ export function createContext(
     },
     messagesOnTerminal: errors && env.TERM !== 'dumb',
     height: (output && stdout.rows) || 24,
-    print: (...lines) => result.write(lines.map((line) => `${line}\n`).join('')),
-    say: (sentence) => messages.write(`${sentence}\n`),
-    tell: (text) => messages.write(text),
+    print: (...lines) => result.write(lines.map((line) => `${line}\n`).join(''), output ? 'colors' : 'none'),
+    printRaw: (line) => result.writeRaw(`${line}\n`),
+    say: (sentence) => messages.write(`${sentence}\n`, output ? 'colors' : 'none'),
+    tell: (text) => messages.write(text, errors ? 'progress' : 'none'),
     abandoned: () => result.abandoned,
     signal: interruption.signal,
     handOver: interruption.handOver,

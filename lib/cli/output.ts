@@ -1,4 +1,5 @@
 import type { Writable } from 'node:stream'
+import { type AllowedSequences, escapeOutput } from './escape-output.ts'
 
 /** One of the two streams that a command writes to, and what went wrong with it. */
 export class Output {
@@ -16,7 +17,12 @@ export class Output {
     return this.#problem?.code === 'EPIPE'
   }
 
-  write(text: string): void {
+  /** Any output may quote a learner's text, so it is escaped here, after all wrapping and formatting. */
+  write(text: string, allow?: AllowedSequences): void {
+    this.writeRaw(escapeOutput(text, allow))
+  }
+
+  writeRaw(text: string): void {
     if (this.#problem === undefined) this.#opened().write(text)
   }
 

@@ -3,6 +3,7 @@ import type { Graded } from '../grade/grade.ts'
 import type { Told } from '../view/reporters/cases.ts'
 import { showPath } from '../view/text.ts'
 import type { Call } from './command.ts'
+import { escapeOutput } from './escape-output.ts'
 import type { ExtraMeasurements } from './extra-measurements.ts'
 import { defaultSeed } from './grading.ts'
 
@@ -36,7 +37,12 @@ export function resultsFor({ options, context }: Call): Results | undefined {
     },
     async print() {
       const tell = await reporterNamed(reporter)
-      context.print(...tell(told))
+      for (const line of tell(told)) {
+        // Only the prefix of our own annotations is exempt from escaping.
+        if (reporter === 'github' && line.startsWith('::'))
+          context.printRaw(`::${escapeOutput(line.slice(2))}`)
+        else context.print(line)
+      }
     },
   }
 }

@@ -1,6 +1,7 @@
 import { Console } from 'node:console'
 import { basename } from 'node:path'
 import { createInterface } from 'node:readline'
+import { Writable } from 'node:stream'
 import { loadGrader } from '../../grade/load-grader.ts'
 import { ServedNode } from '../../process/served-node.ts'
 import { UserError } from '../../protocol/user-error.ts'
@@ -23,7 +24,14 @@ export async function run({ args: [name = ''], options, context }: Call): Promis
   await (await import('esbuild')).stop()
   context.handOver()
   // Standard output is for messages.
-  globalThis.console = new Console(process.stderr)
+  globalThis.console = new Console(
+    new Writable({
+      write(chunk, _encoding, done) {
+        context.say(String(chunk).replace(/\n$/, ''))
+        done()
+      },
+    }),
+  )
   const code = await new Promise<number>((end) => {
     const fail = (error: unknown, during?: string, where?: Error) => {
       context.say(problemText(error, `${stackOf(error)}\n${stackOf(where)}`, during, bundle))
@@ -39,7 +47,7 @@ export async function run({ args: [name = ''], options, context }: Call): Promis
     }
     if (typeof main === 'string') throw new UserError('no-program', `${basename(file)} ${main}.`)
     const node = new ServedNode(main, contract, {
-      write: context.print,
+      write: context.printRaw,
       log: context.say,
       now: Date.now,
       random: Math.random,
