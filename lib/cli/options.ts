@@ -87,7 +87,7 @@ export const optionData: { [name in OptionName]: OptionData } = {
   availability: { flags: '--availability <p>', help: 'the share of requests that must succeed, or total' },
   bin: {
     flags: '--bin <command...>',
-    help: 'a program in any language, and its arguments (behind -- those with a dash)',
+    help: 'a program in any language, and its arguments (behind -- those with a dash); not sandboxed in real time',
     conflicts: ['all', 'file', 'watch'],
   },
   clients: {
@@ -193,7 +193,7 @@ export const optionData: { [name in OptionName]: OptionData } = {
     help: 'how many requests clients make in a second, all together',
     whole: { from: 1, to: 10_000 },
   },
-  real: { flags: '--real', help: 'run a program in Go or JavaScript as processes, too, in real time' },
+  real: { flags: '--real', help: 'run a program in Go or JavaScript in real time, without the sandbox' },
   reporter: {
     flags: '--reporter <format>',
     help: 'print it for the tools of a pipeline',

@@ -6,7 +6,7 @@ import { UserError } from '../protocol/user-error.ts'
 import { Reaper } from '../sandbox/reaper.ts'
 import type { Context, Environment } from './context.ts'
 
-/** Where a program is run that the sandbox has no say in. Whatever becomes of the workbench, its processes end with it. */
+/** Runs a program without the sandbox. Its process groups die with the workbench; a child that leaves its group survives. */
 export function openProcesses(command: Command, { now, atEnd }: Pick<Context, 'now' | 'atEnd'>): Processes {
   const reaper = new Reaper(process.platform)
   const processes = new Processes(command, {

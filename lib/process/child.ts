@@ -24,7 +24,7 @@ const longestQuote = 200
 /** What it wrote last may come after its end. Its pipes close then, unless a child of its own holds them. */
 const lastWordsMs = 50
 
-/** A program in a process group of its own, so that what it starts ends with it. */
+/** A program in a process group of its own, so that its children die with it unless they leave the group. */
 export class Child {
   readonly #child: ChildProcess
   readonly #ears: Ears
@@ -59,6 +59,8 @@ export class Child {
         const end = () => {
           if (rest !== '') this.#log(rest)
           this.#end(`ended ${how}${this.#lastWords()}${code === 0 && this.#isSilent ? exportsPerhaps : ''}`)
+          // A child that left the process group may hold the pipes open, which would keep the workbench from exiting.
+          for (const pipe of this.#child.stdio) pipe?.destroy()
         }
         this.#child.once('close', end)
         // On a busy machine the timer may be due before the pipes were read: that comes before an immediate.
