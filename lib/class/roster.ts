@@ -43,7 +43,8 @@ export async function readRoster(folder: string, reportFolder: string, tempFolde
   const skipped: SkippedFile[] = []
   const entries = onDisk(folder, () =>
     listFolder(Buffer.from(folder)).flatMap(({ name, location }) => {
-      const reason = findIgnoreReason(name)
+      // A learner's name may start with a dot, but "._" marks macOS metadata.
+      const reason = parseExportName(name) && !name.startsWith('._') ? undefined : findIgnoreReason(name)
       if (reason !== undefined) skipped.push({ path: name, reason })
       if (reason !== undefined || location.toString() === reportFolder) return []
       return [{ path: name, location, stats: lstatSync(location) }]

@@ -41,8 +41,8 @@ it('leaks no file from outside a submission', async () => {
 
 it("imports a learner's own helpers and packages, but not another learner's program or ours", async () => {
   const cwd = newFolder({
-    'in/ada/src/0.1.ts': reexport('../lib/echo.js'),
-    'in/ada/lib/echo.ts': reexport('echo'),
+    'in/ada/src/0.1.ts': reexport('../lib/helper.js'),
+    'in/ada/lib/helper.ts': reexport('echo'),
     'in/ada/node_modules/echo/package.json': '{ "exports": { "import": "./main.ts" } }',
     'in/ada/node_modules/echo/main.ts': passing,
     'in/ad/0.1.ts': reexport('../ada/src/0.1.ts'),

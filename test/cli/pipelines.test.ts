@@ -8,10 +8,9 @@ import { packageRoot } from '../../lib/track/root.ts'
 import { installed } from '../support/installed.ts'
 import { executable, newFolder, plainEnvironment } from './workbench.ts'
 
-/** Of the eight parts; in the first of these there is nobody. */
-const parts = [2, 8]
+const parts = [1, 2, 3, 4, 5, 6, 7, 8]
 
-/** One in the other, with a program that is judged without being run. */
+/** A learner in the last shard; the other shards are empty. */
 const learner = Array.from({ length: 200 }, (_, index) => `learner-${index}`).find((name) =>
   isInShard({ part: 8, of: 8 }, name),
 ) as string
@@ -56,8 +55,9 @@ it.each(Object.entries(pipelines))(
       })
     }
     await Promise.all(
-      // biome-ignore lint/suspicious/noTemplateCurlyInString: it is GitHub's
-      parts.map((part) => shell(grade.replaceAll('${{ matrix.part }}', `${part}`), jobOf(part))),
+      parts.map((part) =>
+        shell(grade.replaceAll(/\$\{\{ matrix.part }}/g, `${part}`).replace(/^npx /, ''), jobOf(part)),
+      ),
     )
     await shell(merge)
     const rows = readFileSync(join(folder, 'report', 'grades.csv'), 'utf8').split('\n')

@@ -92,7 +92,8 @@ async function buildIn(scratch: string, file: string, root: string): Promise<Bun
       )
     } catch (error) {
       const { code, stderr } = error as { code?: unknown; stderr?: string }
-      if (/^fatal error: .*memory/m.test(stderr ?? '')) throw new SubmissionError('the compiler ran out of memory')
+      if (/^fatal error: .*memory/m.test(stderr ?? ''))
+        throw new SubmissionError('the compiler ran out of memory')
       if (code !== 1 || !stderr || machineFailure.test(stderr)) throw error
       errors ||= stderr
     }

@@ -18,8 +18,8 @@ export function confineImports(entry: string, root: string, onRead: (file: strin
     name: 'confined-imports',
     setup(build) {
       const conditions = build.initialOptions.conditions ?? []
-// esbuild would expand a "*" in the real path as a glob.
-if (build.initialOptions.entryPoints) build.initialOptions.entryPoints = ['entry']
+      // esbuild would expand a "*" in the real path as a glob.
+      if (build.initialOptions.entryPoints) build.initialOptions.entryPoints = ['entry']
       const resolveImport = createResolver(root, ['import', ...conditions])
       const resolveRequire = createResolver(root, ['require', ...conditions])
       build.onResolve({ filter: /.*/ }, ({ path: request, importer, kind }) => {
@@ -32,8 +32,7 @@ if (build.initialOptions.entryPoints) build.initialOptions.entryPoints = ['entry
         return { errors: [{ text: `"${request}" is not one of the submitted files` }] }
       })
       build.onLoad({ filter: /.*/ }, async ({ path: name, namespace, with: { type = '' } }) => {
-        if (namespace !== confinedNamespace)
-          return computedImport
+        if (namespace !== confinedNamespace) return computedImport
         const file = path.resolve(folder, name)
         try {
           const bytes = readBounded(file)
@@ -41,8 +40,8 @@ if (build.initialOptions.entryPoints) build.initialOptions.entryPoints = ['entry
           const loader = dataLoaders.get(type)
           if (loader !== undefined) return { contents: bytes, loader }
           const contents = disableSourceMaps(bytes.toString())
- if (await hasComputedImport(contents, name, build)) return computedImport
- return { contents, loader: 'default' }
+          if (await hasComputedImport(contents, name, build)) return computedImport
+          return { contents, loader: 'default' }
         } catch (error) {
           return { errors: [{ text: `can't load "${name}": ${(error as Error).message}` }] }
         }

@@ -9,7 +9,10 @@ async function build({ file, root }: BuildRequest): Promise<BuildReply> {
   if (file.endsWith('.go')) {
     return buildConfinedGo(file, root).then(
       (bundled) => ({ kind: 'finished', bundled, inputs: [] }),
-      (error: Error) => ({ kind: 'toolchain-failed', message: `The Go toolchain failed: ${summarize(error)}` }),
+      (error: Error) => ({
+        kind: 'toolchain-failed',
+        message: `The Go toolchain failed: ${summarize(error)}`,
+      }),
     )
   }
   const inputs = new Set<string>()
@@ -24,7 +27,12 @@ async function build({ file, root }: BuildRequest): Promise<BuildReply> {
 
 /** The result goes on the learner's page, and a proxy's URL may hold the teacher's credentials. */
 function summarize({ message }: Error): string {
-  return message.trim().split('\n').slice(-1).join().replace(/\w+:\/\/[^\s"]+/g, '<URL>')
+  return message
+    .trim()
+    .split('\n')
+    .slice(-1)
+    .join()
+    .replace(/\w+:\/\/[^\s"]+/g, '<URL>')
 }
 
 // If esbuild crashes, the unhandled rejection ends this process, and the parent starts a new one.
