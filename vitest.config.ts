@@ -3,12 +3,12 @@ import { defineConfig } from 'vitest/config'
 import { realmSources } from './bin/build/modules.mjs'
 
 /** Tests that start processes, measure their own or take the terminal: each file gets a process to itself. */
-const withProcesses = ['e2e', 'package', 'process', 'sandbox', 'workspace'].map(
+const withProcesses = ['e2e', 'package', 'runtime/process', 'runtime/sandbox', 'course/workspace'].map(
   (area) => `test/${area}/**/*.test.{ts,tsx}`,
 )
 
 /** Files of these share a process, and with it the warm runners of test/cli/in-process.ts. */
-const withHarnesses = ['test/{cli,tui}/**/*.test.{ts,tsx}']
+const withHarnesses = ['test/{cli,ui/terminal}/**/*.test.{ts,tsx}']
 
 export default defineConfig({
   plugins: [

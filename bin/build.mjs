@@ -4,8 +4,8 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { buildCommandLine, buildRunner } from './build/bundles.mjs'
-import { declarations } from './build/declarations.mjs'
-import { thirdPartyLicences } from './build/licences.mjs'
+import { buildDeclarations } from './build/declarations.mjs'
+import { collectThirdPartyLicenses } from './build/licenses.mjs'
 import { realmMetafiles, root } from './build/modules.mjs'
 
 const dist = path.join(root, 'dist')
@@ -22,7 +22,11 @@ async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files
   }
 }
 
-const [commandLine, runner, types] = await Promise.all([buildCommandLine(), buildRunner(), declarations()])
+const [commandLine, runner, types] = await Promise.all([
+  buildCommandLine(),
+  buildRunner(),
+  buildDeclarations(),
+])
 
 /** @type {Map<string, string | Uint8Array>} */
 const files = new Map()
@@ -34,6 +38,6 @@ files.set(
 files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
 files.set(
   path.join(dist, 'THIRD-PARTY-LICENSES.txt'),
-  await thirdPartyLicences([commandLine.metafile, runner.metafile, ...realmMetafiles]),
+  await collectThirdPartyLicenses([commandLine.metafile, runner.metafile, ...realmMetafiles]),
 )
 await replaceDist(files)

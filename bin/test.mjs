@@ -6,7 +6,7 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { setPriority, tmpdir } from 'node:os'
 import path from 'node:path'
-import { commandFile, root } from './build/modules.mjs'
+import { resolvePackageBin, root } from './build/modules.mjs'
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Tally */
 
@@ -20,13 +20,13 @@ const groups = [
   [
     {
       title: 'format and lint',
-      run: () => command(commandFile('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'),
+      run: () => command(resolvePackageBin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'),
     },
-    { title: 'types', run: () => command(commandFile('typescript', 'tsc'), '-p', '.') },
-    { title: 'dead code', run: () => command(commandFile('knip'), '--no-progress') },
+    { title: 'types', run: () => command(resolvePackageBin('typescript', 'tsc'), '-p', '.') },
+    { title: 'dead code', run: () => command(resolvePackageBin('knip'), '--no-progress') },
   ],
   [{ title: 'build', run: () => command('bin/build.mjs') }],
-  [{ title: 'package', run: () => command(commandFile('publint'), '--strict') }],
+  [{ title: 'package', run: () => command(resolvePackageBin('publint'), '--strict') }],
   [
     { title: 'tests', run: tests },
     { title: 'proof of the exercises', run: proof },
@@ -65,7 +65,7 @@ async function tests() {
   try {
     const results = path.join(folder, 'results.json')
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${results}`]
-    const run = spawn(process.execPath, [commandFile('vitest'), 'run', ...reporters], {
+    const run = spawn(process.execPath, [resolvePackageBin('vitest'), 'run', ...reporters], {
       cwd: root,
       stdio: ['ignore', 'inherit', 'inherit'],
     })

@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { build } from 'esbuild'
-import { realmTexts, root } from '../bin/build/modules.mjs'
+import { createRealmPlugins, root } from '../bin/build/modules.mjs'
 
 const [name = '', ...args] = process.argv.slice(2)
 const outfile = path.join(root, `node_modules/.cache/gossip-workbench/${name}.mjs`)
@@ -17,6 +17,6 @@ await build({
   format: 'esm',
   packages: 'external',
   logLevel: 'warning',
-  plugins: await realmTexts(),
+  plugins: await createRealmPlugins(),
 })
 process.exitCode = spawnSync(process.execPath, [outfile, ...args], { stdio: 'inherit' }).status ?? 1

@@ -2,7 +2,13 @@
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
 import { build } from 'esbuild'
-import { noInkDevelopment, onlyTypeScript, quickWidth, realmTexts, root } from './modules.mjs'
+import {
+  createRealmPlugins,
+  disableInkDevtoolsPlugin,
+  fastStringWidthPlugin,
+  highlightTypeScriptOnlyPlugin,
+  root,
+} from './modules.mjs'
 
 const shared = /** @satisfies {import('esbuild').BuildOptions} */ ({
   absWorkingDir: root,
@@ -31,7 +37,7 @@ export const commandLineOptions = {
   chunkNames: 'chunks/[name]-[hash]',
   // The one native dependency: npm installs it for the platform it runs on.
   external: ['esbuild'],
-  plugins: [noInkDevelopment, onlyTypeScript, quickWidth],
+  plugins: [disableInkDevtoolsPlugin, highlightTypeScriptOnlyPlugin, fastStringWidthPlugin],
 }
 
 /** The command line, the graders and the comparisons share chunks, and load most of them only when a command needs them. */
@@ -40,7 +46,7 @@ export async function buildCommandLine() {
     ...commandLineOptions,
     entryPoints: [
       { in: 'bin/workbench.ts', out: 'workbench' },
-      { in: 'lib/sandbox/confined/main.ts', out: 'builder' },
+      { in: 'lib/runtime/sandbox/confined/main.ts', out: 'builder' },
       ...(await foundByName()),
     ],
   })
@@ -50,12 +56,12 @@ export async function buildCommandLine() {
 export async function buildRunner() {
   return build({
     ...shared,
-    entryPoints: [{ in: 'lib/sandbox/runner/main.ts', out: 'runner' }],
+    entryPoints: [{ in: 'lib/runtime/sandbox/runner/main.ts', out: 'runner' }],
     // Node starts CommonJS some 20 ms sooner.
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
     banner: { js: "'use strict';" },
-    plugins: await realmTexts(),
+    plugins: await createRealmPlugins(),
   })
 }
 

@@ -4,22 +4,22 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { commandFile, root } from './modules.mjs'
+import { resolvePackageBin, root } from './modules.mjs'
 
 /**
  * What a learner's editor knows of the workbench, as one file: the node's API and the globals of the sandbox.
  * @returns {Promise<string>}
  */
-export async function declarations() {
+export async function buildDeclarations() {
   const [api, globals] = await Promise.all([
-    declarationsOf('lib/node/api.ts'),
-    readFile(path.join(root, 'lib/node/globals.d.ts'), 'utf8'),
+    declarationsOf('lib/simulator/node/api.ts'),
+    readFile(path.join(root, 'lib/simulator/node/globals.d.ts'), 'utf8'),
   ])
   // `export {}` makes a module of a file that exports nothing else; the API does export.
   return `${api.trim()}\n\n${globals.replace(/^export \{\}\n+/m, '').trim()}\n`
 }
 
-const tsc = commandFile('typescript', 'tsc')
+const tsc = resolvePackageBin('typescript', 'tsc')
 const options = [
   '--ignoreConfig',
   '--declaration',

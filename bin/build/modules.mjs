@@ -42,14 +42,14 @@ async function bundleForRealm(entryPoint, globalName) {
  * What the runner imports as text.
  * @returns {Promise<import('esbuild').Plugin[]>}
  */
-export function realmTexts() {
+export function createRealmPlugins() {
   return Promise.all([...realmSources].map(async ([specifier, make]) => asText(specifier, await make())))
 }
 
 /** Makes each of those texts, by what it's imported as. */
 export const realmSources = new Map([
-  ['virtual:realm', () => bundleForRealm('lib/sandbox/realm/main.ts', '__realm')],
-  ['virtual:node-js', () => bundleForRealm('lib/sandbox/node-js/main.ts', '__nodeJs')],
+  ['virtual:realm', () => bundleForRealm('lib/runtime/sandbox/realm/main.ts', '__realm')],
+  ['virtual:node-js', () => bundleForRealm('lib/runtime/sandbox/node-js/main.ts', '__nodeJs')],
 ])
 
 /**
@@ -74,7 +74,7 @@ function asText(specifier, text) {
  * its own package.json, and has neither once it is bundled.
  * @type {import('esbuild').Plugin}
  */
-export const noInkDevelopment = {
+export const disableInkDevtoolsPlugin = {
   name: 'Ink without its development mode',
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]ink[\\/]build[\\/]utils\.js$/ }, () => ({
@@ -91,7 +91,7 @@ export const noInkDevelopment = {
  * @param {string} [command]
  * @returns {string}
  */
-export function commandFile(name, command = name) {
+export function resolvePackageBin(name, command = name) {
   const home = path.join(root, 'node_modules', name)
   const { bin } = JSON.parse(readFileSync(path.join(home, 'package.json'), 'utf8'))
   return path.join(home, typeof bin === 'string' ? bin : bin[command])
@@ -101,7 +101,7 @@ export function commandFile(name, command = name) {
  * Gives whoever imports string-width, Ink included, the same widths sooner.
  * @type {import('esbuild').Plugin}
  */
-export const quickWidth = {
+export const fastStringWidthPlugin = {
   name: 'string-width with a short cut',
   setup({ onResolve }) {
     onResolve({ filter: /^string-width$/ }, ({ kind }) =>
@@ -114,7 +114,7 @@ export const quickWidth = {
  * highlight.js sets up 190 languages as it loads, while keys wait. Our texts have TypeScript; other code stays plain.
  * @type {import('esbuild').Plugin}
  */
-export const onlyTypeScript = {
+export const highlightTypeScriptOnlyPlugin = {
   name: 'highlight.js with one language',
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]highlight\.js[\\/]lib[\\/]index\.js$/ }, () => ({

@@ -9,13 +9,13 @@ const colours = /\u001b\[[\d;]*m/g
  * Characters that always take one column: Latin, Greek, punctuation, arrows, mathematics, boxes, shapes, Braille, and
  * the one that stands for a space where `wrap` must not break.
  */
-export const narrow = /^[ -~¡-¬®-ſΑ-ω‐-‧‰-⁞⁰-₎←-⌋─-◼★☆✓-✘⠀-⣿\uE001]*$/
+export const singleWidthPattern = /^[ -~¡-¬®-ſΑ-ω‐-‧‰-⁞⁰-₎←-⌋─-◼★☆✓-✘⠀-⣿\uE001]*$/
 
 /** @type {typeof import('string-width').default} */
 export default function stringWidth(text, options) {
   if (typeof text === 'string' && options === undefined) {
     const plain = text.replace(colours, '')
-    if (narrow.test(plain)) return plain.length
+    if (singleWidthPattern.test(plain)) return plain.length
   }
   return require('string-width').default(text, options)
 }

@@ -1,16 +1,16 @@
 import { CommanderError, InvalidArgumentError, Option, Command as Program } from 'commander'
-import type { Call, Command, CommandGroup, Example } from './command.ts'
+import type { CliCommand, CommandGroup, Invocation, UsageExample } from './command.ts'
 import { commandGroups } from './command-groups.ts'
 import { commands } from './commands.ts'
-import type { Context } from './context.ts'
-import { type OptionData, type OptionName, type Options, optionData } from './options.ts'
+import type { CliContext } from './context.ts'
+import { type CliOptions, type OptionName, type OptionSpec, optionSpecs } from './options.ts'
 
 /** Does what the arguments ask for; resolves to the exit code, which is 2 when they ask for nothing that there is. */
-export async function runCommandLine(argv: string[], version: string, context: Context): Promise<number> {
+export async function runCommandLine(argv: string[], version: string, context: CliContext): Promise<number> {
   // What the scripts of `workbench completion` ask whenever somebody presses Tab.
   if (argv[0] === 'complete' && argv[1] === '--') {
-    const { candidates } = await import('./completion/candidates.ts')
-    context.print(...candidates(argv.slice(2), context.cwd))
+    const { listCompletions } = await import('./completion/candidates.ts')
+    context.print(...listCompletions(argv.slice(2), context.cwd))
     return 0
   }
   let exitCode = 0
@@ -21,16 +21,16 @@ export async function runCommandLine(argv: string[], version: string, context: C
     .addHelpText('after', afterwards)
     .configureOutput({
       writeOut: (text) => context.print(text.replace(/\n$/, '')),
-      writeErr: (text) => context.tell(text),
-      getOutHelpWidth: () => context.pen.width,
-      getErrHelpWidth: () => context.pen.width,
+      writeErr: (text) => context.writeStderr(text),
+      getOutHelpWidth: () => context.style.width,
+      getErrHelpWidth: () => context.style.width,
     })
     .exitOverride()
   helpFor(program, 'workbench', overview, context)
   const shelf: Shelf = {
     ...{ parent: program, path: 'workbench', context },
     async perform(command, call) {
-      if (command.runsPrograms) (await import('./open-sandbox.ts')).openAhead(context)
+      if (command.runsPrograms) (await import('./open-sandbox.ts')).prewarmSandbox(context)
       const { run } = await command.load()
       exitCode = await run({ ...call, context })
     },
@@ -56,8 +56,8 @@ export async function runCommandLine(argv: string[], version: string, context: C
 type Shelf = {
   parent: Program
   path: string
-  context: Context
-  perform(command: Command, call: Omit<Call, 'context'>): Promise<void>
+  context: CliContext
+  perform(command: CliCommand, call: Omit<Invocation, 'context'>): Promise<void>
 }
 
 function addGroup({ name, summary, examples, hidden, commands }: CommandGroup, shelf: Shelf): void {
@@ -67,40 +67,43 @@ function addGroup({ name, summary, examples, hidden, commands }: CommandGroup, s
   for (const command of commands) add(command, { ...shelf, parent: group, path })
 }
 
-function add(command: Command, { parent, path, context, perform }: Shelf): void {
+function add(command: CliCommand, { parent, path, context, perform }: Shelf): void {
   const { name, arguments: operands, summary, description, examples, options } = command
   const program = parent
     .command(operands === undefined ? name : `${name} ${operands}`)
     .summary(summary)
     .description(description)
-    .action(() => perform(command, { args: program.args, options: program.opts<Options>() }))
+    .action(() => perform(command, { args: program.args, options: program.opts<CliOptions>() }))
   helpFor(program, `${path} ${name}`, examples, context)
   for (const option of options) program.addOption(optionOf(option))
 }
 
 /** Its examples above its help, and the way to its help behind its errors. */
-function helpFor(program: Program, path: string, examples: Example[], { say }: Context): void {
+function helpFor(program: Program, path: string, examples: UsageExample[], { notify }: CliContext): void {
   program
     .helpOption('-h, --help', 'show this')
     .addHelpText('before', examplesText(examples))
-    .configureOutput({ outputError: (text) => say(sentence(text, path, program.opts<Options>())) })
+    .configureOutput({ outputError: (text) => notify(sentence(text, path, program.opts<CliOptions>())) })
 }
 
 function optionOf(name: OptionName): Option {
-  const { flags, help, whole, chance, words, conflicts = [] } = optionData[name]
+  const { flags, help, integer, probability, choices, conflicts = [] } = optionSpecs[name]
   const option = new Option(flags, help).conflicts(conflicts)
   // Commander would call it by its flag, and flags that take one word here may take several there.
   option.attributeName = () => name
-  if (words !== undefined) return option.choices(words)
-  if (chance) return option.argParser(chanceOf)
-  return whole === undefined ? option : option.argParser((text) => wholeNumber(text, whole))
+  if (choices !== undefined) return option.choices(choices)
+  if (probability) return option.argParser(chanceOf)
+  return integer === undefined ? option : option.argParser((text) => wholeNumber(text, integer))
 }
 
-function wholeNumber(text: string, { from, to, or }: NonNullable<OptionData['whole']>): number | string {
-  if (text === or) return text
+function wholeNumber(
+  text: string,
+  { min, max, keyword }: NonNullable<OptionSpec['integer']>,
+): number | string {
+  if (text === keyword) return text
   const number = Number(text)
-  if (!/^\d+$/.test(text) || number < from || number > to) {
-    throw new InvalidArgumentError(notWhole(from, to, or))
+  if (!/^\d+$/.test(text) || number < min || number > max) {
+    throw new InvalidArgumentError(notWhole(min, max, keyword))
   }
   return number
 }
@@ -113,14 +116,14 @@ function chanceOf(text: string): number {
   return number
 }
 
-function examplesText(examples: Example[]): string {
-  const widest = Math.max(...examples.map(({ line }) => line.length))
-  const lines = examples.map(({ line, what }) => `  ${line.padEnd(widest)}  ${what}`)
+function examplesText(examples: UsageExample[]): string {
+  const widest = Math.max(...examples.map(({ command }) => command.length))
+  const lines = examples.map(({ command, description }) => `  ${command.padEnd(widest)}  ${description}`)
   return `${['Examples:', ...lines].join('\n')}\n`
 }
 
 /** Commander's words, as the sentence that they nearly are. */
-function sentence(text: string, path: string, { bin }: Options): string {
+function sentence(text: string, path: string, { bin }: CliOptions): string {
   const [, said = text, suggestion] = /^error: (.*?)(?:\n\((.*)\))?$/s.exec(text.trim()) ?? []
   const first = said.charAt(0).toUpperCase() + said.slice(1)
   const help =
@@ -130,9 +133,9 @@ function sentence(text: string, path: string, { bin }: Options): string {
 
 const description = 'Learn gossip, broadcast and CRDTs by writing them.'
 
-const overview: Example[] = [
-  { line: 'npx workbench start', what: 'open the track and choose a task' },
-  { line: 'npx workbench grade 1.1', what: 'grade your program for task 1.1' },
+const overview: UsageExample[] = [
+  { command: 'npx workbench start', description: 'open the track and choose a task' },
+  { command: 'npx workbench grade 1.1', description: 'grade your program for task 1.1' },
 ]
 
 const afterwards = `

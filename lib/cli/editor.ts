@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { basename, delimiter, join } from 'node:path'
-import { UserError } from '../protocol/user-error.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
 import type { Environment } from './context.ts'
 
 /** The command line that opens an editor, arguments included; undefined when there is none. */
@@ -20,7 +20,7 @@ export async function openInEditor(
   place: { file: string; line?: number | undefined },
   platform: NodeJS.Platform,
 ): Promise<void> {
-  const given = editorArguments(command, place)
+  const given = buildEditorArgs(command, place)
   const child =
     platform === 'win32'
       ? spawn(`${command} ${given.map((argument) => `"${argument}"`).join(' ')}`, {
@@ -35,7 +35,7 @@ export async function openInEditor(
 }
 
 /** How an editor is told to open a file at a line; one that is not known gets the file alone. */
-export function editorArguments(
+export function buildEditorArgs(
   command: string,
   { file, line }: { file: string; line?: number | undefined },
 ): string[] {
@@ -54,7 +54,7 @@ const takesColon = /^(subl|zed|hx)$/
 /** The gentlest first. */
 const usual = ['nano', 'vim', 'vi']
 
-export const noEditor =
+export const noEditorMessage =
   'There is no editor to open. Set EDITOR to the command of yours, such as EDITOR="code --wait", or open the file yourself.'
 const failed = (command: string, code: number | null) =>
   `The editor (${command}) ended with ${code === null ? 'a signal' : `code ${code}`}. If it did not open, set EDITOR to another.`

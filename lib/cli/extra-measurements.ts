@@ -1,40 +1,41 @@
-import type { Benchmark } from '../grade/benchmark.ts'
-import type { ReferenceComparison } from '../grade/references.ts'
-import type { Runner } from '../sandbox/sandbox.ts'
-import { packageRoot } from '../track/root.ts'
-import type { Context } from './context.ts'
-import type { Submission } from './submission.ts'
+import { findPackageRoot } from '../course/track/root.ts'
+import type { BenchmarkResult } from '../grading/grade/benchmark.ts'
+import type { ReferenceComparison } from '../grading/grade/references.ts'
+import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
+import type { CliContext } from './context.ts'
+import type { TaskSubmission } from './submission.ts'
 
 /** What some tasks measure besides the grading: the program among others that do the same. Named as in `--json`. */
-export type ExtraMeasurements = { landmarks?: ReferenceComparison; benchmark?: Benchmark }
+export type ExtraMeasurements = { landmarks?: ReferenceComparison; benchmark?: BenchmarkResult }
 
 export async function measureExtras(
-  sandbox: Runner,
-  { task, file }: Submission,
+  sandbox: ProgramRunner,
+  { task, file }: TaskSubmission,
   seed: number,
 ): Promise<ExtraMeasurements> {
-  const { loadGrader } = await import('../grade/load-grader.ts')
-  const grader = await loadGrader(packageRoot(), task)
+  const { loadGrader } = await import('../grading/grade/load-grader.ts')
+  const grader = await loadGrader(findPackageRoot(), task)
   const job = { task, grader, file, seed, sandbox }
   const landmarks =
-    grader.references && (await (await import('../grade/references.ts')).compareWithReferences(job))
-  const benchmark = grader.benchmark && (await (await import('../grade/benchmark.ts')).benchmarkStore(job))
+    grader.references && (await (await import('../grading/grade/references.ts')).compareWithReferences(job))
+  const benchmark =
+    grader.benchmark && (await (await import('../grading/grade/benchmark.ts')).benchmarkStore(job))
   return { ...(landmarks && { landmarks }), ...(benchmark && { benchmark }) }
 }
 
 /** The tables and charts of what was measured, each with an empty line before it. */
-export async function extrasText(
+export async function renderExtras(
   { landmarks, benchmark }: ExtraMeasurements,
-  { pen }: Context,
+  { style }: CliContext,
 ): Promise<string[]> {
   const lines: string[] = []
   if (landmarks !== undefined) {
-    const { costChart } = await import('../view/comparison/cost-chart.ts')
-    lines.push('', ...costChart(landmarks, pen))
+    const { renderCostChart } = await import('../ui/text/comparison/cost-chart.ts')
+    lines.push('', ...renderCostChart(landmarks, style))
   }
   if (benchmark !== undefined) {
-    const { benchmarkChart } = await import('../view/comparison/benchmark-chart.ts')
-    lines.push('', ...benchmarkChart(benchmark, pen))
+    const { renderBenchmarkChart } = await import('../ui/text/comparison/benchmark-chart.ts')
+    lines.push('', ...renderBenchmarkChart(benchmark, style))
   }
   return lines
 }

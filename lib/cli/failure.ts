@@ -1,14 +1,14 @@
 import { arch, platform, release } from 'node:os'
-import { HarnessFailure } from '../protocol/harness-failure.ts'
-import { UserError } from '../protocol/user-error.ts'
+import { HarnessFailure } from '../simulator/protocol/harness-failure.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
 
 /** What to tell the person about something that ended a command, and the exit code it means. */
-export type Failure = { exitCode: number; message: string }
+export type CliFailure = { exitCode: number; message: string }
 
 /** What was run, for a report of our mistakes. */
 type Asked = { version: string; argv: string[] }
 
-export function failureOf(error: unknown, asked: Asked): Failure {
+export function toCliFailure(error: unknown, asked: Asked): CliFailure {
   if (error instanceof UserError) return { exitCode: error.exitCode, message: error.message }
   if (isFolderGone(error)) return { exitCode: 2, message: folderGone }
   const problem = error instanceof HarnessFailure ? [noVerdict, error.message] : [ourMistake, detailOf(error)]
@@ -16,7 +16,7 @@ export function failureOf(error: unknown, asked: Asked): Failure {
 }
 
 /** What to say of standard output that could not be written; see Output. */
-export function unwritten({ code, message }: NodeJS.ErrnoException): Failure {
+export function toWriteFailure({ code, message }: NodeJS.ErrnoException): CliFailure {
   return { exitCode: 3, message: code === 'ENOSPC' ? diskFull : notWritten(message) }
 }
 

@@ -1,16 +1,16 @@
-import type { KnownMistake } from '../grade/known-mistakes.ts'
-import type { Report } from '../grade/report.ts'
-import { HarnessFailure } from '../protocol/harness-failure.ts'
-import type { Call } from './command.ts'
+import type { KnownMistake } from '../grading/grade/known-mistakes.ts'
+import type { Report } from '../grading/grade/report.ts'
+import { HarnessFailure } from '../simulator/protocol/harness-failure.ts'
+import type { Invocation } from './command.ts'
 import { defaultSeed, gradeSubmission } from './grading.ts'
 import { showProgress } from './grading-progress.ts'
-import { keepRuns } from './kept-runs.ts'
 import { openSandbox } from './open-sandbox.ts'
+import { saveRuns } from './saved-runs.ts'
 
 /** Grades the program that makes a mistake, as a learner's would be. That it is not named would be our mistake. */
 export async function gradeMistake(
   { task, slug, program }: KnownMistake,
-  { options, context }: Call,
+  { options, context }: Invocation,
 ): Promise<Report> {
   const { seed = defaultSeed } = options
   const submission = { task, file: program }
@@ -21,7 +21,7 @@ export async function gradeMistake(
   if (!report.mistakes.some((named) => named.slug === slug)) {
     throw new HarnessFailure(notNamed(task.number, slug, seed))
   }
-  keepRuns(submission, graded, context)
+  saveRuns(submission, graded, context)
   return report
 }
 

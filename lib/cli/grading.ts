@@ -1,14 +1,14 @@
-import type { Graded } from '../grade/grade.ts'
-import type { GradeEvent } from '../grade/progress.ts'
-import type { Report } from '../grade/report.ts'
-import type { Bundled } from '../sandbox/bundle.ts'
-import type { Runner } from '../sandbox/sandbox.ts'
-import type { Plan } from '../trace/plan.ts'
-import { packageRoot } from '../track/root.ts'
-import { recordAttempt } from '../workspace/record.ts'
-import type { Context } from './context.ts'
-import { keepRuns } from './kept-runs.ts'
-import type { Submission } from './submission.ts'
+import { findPackageRoot } from '../course/track/root.ts'
+import { recordAttempt } from '../course/workspace/record.ts'
+import type { GradeResult } from '../grading/grade/grade.ts'
+import type { GradeEvent } from '../grading/grade/grade-event.ts'
+import type { Report } from '../grading/grade/report.ts'
+import type { BundleResult } from '../runtime/sandbox/bundle.ts'
+import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
+import type { Plan } from '../simulator/trace/plan.ts'
+import type { CliContext } from './context.ts'
+import { saveRuns } from './saved-runs.ts'
+import type { TaskSubmission } from './submission.ts'
 
 /** The seed of a grading that was given none, so that the same program always gets the same verdict. */
 export const defaultSeed = 1
@@ -17,25 +17,25 @@ export type GradingOptions = {
   seed: number
   onEvent?: (event: GradeEvent) => void
   /** What there is to run of the program, where that is known. */
-  bundled?: Bundled
+  bundled?: BundleResult
   /** A run that was seen before, to begin with. */
-  again?: Plan
+  rerunPlan?: Plan
   /** Ends the making smaller of a failing run when it aborts. */
-  smallEnough?: AbortSignal
+  shrinkSignal?: AbortSignal
 }
 
 /** Grades a submission; records nothing. */
 export async function gradeSubmission(
-  sandbox: Runner,
-  { task, file }: Submission,
-  { now }: Pick<Context, 'now'>,
+  sandbox: ProgramRunner,
+  { task, file }: TaskSubmission,
+  { now }: Pick<CliContext, 'now'>,
   options: GradingOptions,
-): Promise<Graded> {
+): Promise<GradeResult> {
   const [{ grade }, { loadGrader }] = await Promise.all([
-    import('../grade/grade.ts'),
-    import('../grade/load-grader.ts'),
+    import('../grading/grade/grade.ts'),
+    import('../grading/grade/load-grader.ts'),
   ])
-  const grader = await loadGrader(packageRoot(), task)
+  const grader = await loadGrader(findPackageRoot(), task)
   return grade({ task, grader, file, sandbox, now, ...options })
 }
 
@@ -43,15 +43,20 @@ export async function gradeSubmission(
  * Keeps the failing runs, and records what came of grading the learner's own file. Throws a UserError where that
  * cannot be written. Says what was put right on the way.
  */
-export function recordGrading(submission: Submission, graded: Graded, seed: number, context: Context): void {
-  keepRuns(submission, graded, context)
+export function recordGrading(
+  submission: TaskSubmission,
+  graded: GradeResult,
+  seed: number,
+  context: CliContext,
+): void {
+  saveRuns(submission, graded, context)
   const { workspace } = submission
   if (workspace === undefined) return
   const { report } = graded
-  const { date, say } = context
+  const { date, notify } = context
   const { task, verdict, stars } = report
   const { notice } = recordAttempt(workspace, { task, at: date(), verdict, stars, seed })
-  if (notice !== undefined) say(notice)
+  if (notice !== undefined) notify(notice)
 }
 
 export function isPassed({ verdict }: Report): boolean {

@@ -1,7 +1,7 @@
 import { constants } from 'node:os'
 
 /** Somebody ended the workbench from outside: with Ctrl-C, by closing the terminal, or with `kill`. */
-export class Interrupted extends Error {
+export class InterruptedError extends Error {
   override readonly name = 'Interrupted'
   readonly signal: NodeJS.Signals
 
@@ -17,18 +17,18 @@ export class Interrupted extends Error {
 }
 
 /** What can end the workbench while a command runs: a signal, or an error that nothing caught. */
-export type Interruption = {
+export type InterruptListener = {
   signal: AbortSignal
   /** Rejects with the reason. */
-  raised: Promise<never>
+  interrupted: Promise<never>
   /** Leaves all of that to whoever calls this. */
-  handOver(): void
+  releaseSignalHandlers(): void
 }
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 /** Listens until it is told otherwise: what comes after the first changes nothing. */
-export function listenForInterruption(source: NodeJS.Process): Interruption {
+export function listenForInterrupts(source: NodeJS.Process): InterruptListener {
   const controller = new AbortController()
   let reject = (_: unknown) => {}
   const raised = new Promise<never>((_, rejected) => {
@@ -40,13 +40,13 @@ export function listenForInterruption(source: NodeJS.Process): Interruption {
     reject(reason)
     controller.abort(reason)
   }
-  const interrupt = (signal: NodeJS.Signals) => raise(new Interrupted(signal))
+  const interrupt = (signal: NodeJS.Signals) => raise(new InterruptedError(signal))
   for (const signal of signals) source.on(signal, interrupt)
   source.on('uncaughtException', raise).on('unhandledRejection', raise)
   return {
     signal: controller.signal,
-    raised,
-    handOver() {
+    interrupted: raised,
+    releaseSignalHandlers() {
       for (const signal of signals) source.off(signal, interrupt)
       source.off('uncaughtException', raise).off('unhandledRejection', raise)
     },

@@ -1,31 +1,37 @@
-import type { Demo, Store } from '../lww/demo.ts'
-import { UserError } from '../protocol/user-error.ts'
-import type { Track } from '../track/load.ts'
-import { solutionFile } from '../track/solutions.ts'
-import { isBegun } from '../workspace/is-begun.ts'
-import { fileOf } from '../workspace/workspace.ts'
+import type { Track } from '../course/track/load.ts'
+import { solutionFile } from '../course/track/solutions.ts'
+import { isTaskStarted } from '../course/workspace/is-task-started.ts'
+import { taskFilePath } from '../course/workspace/workspace.ts'
+import type { DemoStore, LwwDemo } from '../demos/lww/demo.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
 import type { Learner } from './learner.ts'
-import { requireTask } from './requested-task.ts'
+import { requireTask } from './resolve-task.ts'
 
 /** The task whose solution knows both rules, and the one that has the last writer's alone. */
-export const versionsTask = '4.4'
-export const valuesTask = '4.3'
+export const versionVectorTask = '4.4'
+export const lwwTask = '4.3'
 
 /** Ours, which knows both rules. */
-export function modelStore(track: Track): Store {
-  return { file: solutionFile(requireTask(track, versionsTask, '')), speaks: 'versions', isLearners: false }
+export function getReferenceStore(track: Track): DemoStore {
+  return {
+    file: solutionFile(requireTask(track, versionVectorTask, '')),
+    protocol: 'versions',
+    isSubmission: false,
+  }
 }
 
 /** The learner's own stores where they have begun them; the model solution stands in for the other. */
-export function ownStores(track: Track, model: Store, { workspace }: Learner): Demo['stores'] {
-  const own = (name: string, speaks: Store['speaks']): Store | undefined => {
+export function getLearnerStores(track: Track, model: DemoStore, { workspace }: Learner): LwwDemo['stores'] {
+  const own = (name: string, speaks: DemoStore['protocol']): DemoStore | undefined => {
     const task = requireTask(track, name, '')
-    return isBegun(workspace, task) ? { file: fileOf(workspace, task), speaks, isLearners: true } : undefined
+    return isTaskStarted(workspace, task)
+      ? { file: taskFilePath(workspace, task), protocol: speaks, isSubmission: true }
+      : undefined
   }
-  const versions = own(versionsTask, 'versions')
-  const values = own(valuesTask, 'values')
+  const versions = own(versionVectorTask, 'versions')
+  const values = own(lwwTask, 'values')
   if (versions === undefined && values === undefined) throw new UserError('no-own-store', noOwnStore)
   return { lww: values ?? versions ?? model, vv: versions ?? model }
 }
 
-const noOwnStore = `You have begun neither ${valuesTask} nor ${versionsTask} in this workspace: both are the stubs still. Write one of them first, or leave --mine out.`
+const noOwnStore = `You have begun neither ${lwwTask} nor ${versionVectorTask} in this workspace: both are the stubs still. Write one of them first, or leave --mine out.`

@@ -1,24 +1,24 @@
 import { version } from '../../package.json'
 import { runCommandLine } from './command-line.ts'
 import { createContext } from './context.ts'
-import { Interrupted, listenForInterruption } from './interruption.ts'
-import { Output } from './output.ts'
+import { InterruptedError, listenForInterrupts } from './interruption.ts'
+import { OutputStream } from './output.ts'
 
 // Only what every command needs is imported here, for it is what `workbench --version` has to wait for.
 
 /** Runs the command that the arguments name; resolves to the exit code when all is cleaned up and written. */
 export async function main(argv: string[]): Promise<number> {
-  const interruption = listenForInterruption(process)
-  const result = new Output(() => process.stdout)
-  const messages = new Output(() => process.stderr)
+  const interruption = listenForInterrupts(process)
+  const result = new OutputStream(() => process.stdout)
+  const messages = new OutputStream(() => process.stderr)
   const cleanUps: (() => void)[] = []
   const command = async () => {
     const atEnd = (cleanUp: () => void) => cleanUps.unshift(cleanUp)
-    const context = createContext(process, { result, messages, interruption, atEnd })
+    const context = createContext(process, { out: result, err: messages, interruption, onExit: atEnd })
     const given = argv.some((word) => word !== '--no-color')
     const asked = given ? argv : [context.interactive ? 'start' : '--help']
     try {
-      return await Promise.race([runCommandLine(asked, version, context), interruption.raised])
+      return await Promise.race([runCommandLine(asked, version, context), interruption.interrupted])
     } finally {
       // Before anything is said of how it ended, for there may be a line or a screen to leave first.
       for (const cleanUp of cleanUps) cleanUp()
@@ -28,8 +28,8 @@ export async function main(argv: string[]): Promise<number> {
   if (ended.message !== undefined) messages.write(`${ended.message}\n`)
   const problem = await result.flush()
   if (problem !== undefined) {
-    const { unwritten } = await import('./failure.ts')
-    ended = unwritten(problem)
+    const { toWriteFailure } = await import('./failure.ts')
+    ended = toWriteFailure(problem)
     messages.write(`${ended.message}\n`)
   }
   await messages.flush()
@@ -47,9 +47,9 @@ async function endOf(work: Promise<number>, argv: string[], signal: AbortSignal)
     // Ctrl-C also ends our child processes, and Node.js may report their end just before the signal.
     if (!signal.aborted) await new Promise((resolve) => setTimeout(resolve, 20))
     const cause: unknown = signal.reason ?? error
-    if (cause instanceof Interrupted) return { exitCode: cause.exitCode, message: interrupted }
-    const { failureOf } = await import('./failure.ts')
-    return failureOf(error, { version, argv })
+    if (cause instanceof InterruptedError) return { exitCode: cause.exitCode, message: interrupted }
+    const { toCliFailure } = await import('./failure.ts')
+    return toCliFailure(error, { version, argv })
   }
 }
 

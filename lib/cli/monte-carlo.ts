@@ -1,13 +1,13 @@
 import { setImmediate } from 'node:timers/promises'
-import { wilsonInterval } from '../check/statistics/wilson-interval.ts'
-import type { Epidemic } from '../epidemic/epidemic.ts'
-import { addTrials, type Tally } from '../epidemic/trials.ts'
-import { UserError } from '../protocol/user-error.ts'
-import { createRandom } from '../random/random.ts'
-import type { Context } from './context.ts'
+import { wilsonInterval } from '../grading/checks/statistics/wilson-interval.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
+import { createRng } from '../simulator/random.ts'
+import type { EpidemicConfig } from '../theory/epidemic/epidemic.ts'
+import { addTrials, type TrialCounts } from '../theory/epidemic/trials.ts'
+import type { CliContext } from './context.ts'
 
 /** The share of simulated runs that informed every live node, and the chances that it does not contradict. */
-export type MonteCarlo = Tally & {
+export type MonteCarloResult = TrialCounts & {
   fanout: number
   share: number
   low: number
@@ -21,17 +21,17 @@ const mostNodes = 1_000_000
 /** Nodes visited between two looks at whether somebody has interrupted. */
 const stride = 200_000
 
-export async function monteCarlo(
-  epidemic: Epidemic,
+export async function runMonteCarlo(
+  epidemic: EpidemicConfig,
   trials: number,
   seed: number,
-  { signal }: Context,
-): Promise<MonteCarlo> {
+  { signal }: CliContext,
+): Promise<MonteCarloResult> {
   const { nodes, fanout } = epidemic
   if (nodes > mostNodes) throw new UserError('too-many-nodes', tooManyNodes)
-  const random = createRandom(seed, 'trials')
+  const random = createRng(seed, 'trials')
   const batch = Math.max(1, Math.floor(stride / nodes))
-  let tally: Tally = { trials: 0, delivered: 0 }
+  let tally: TrialCounts = { trials: 0, delivered: 0 }
   while (tally.trials < trials) {
     tally = addTrials(tally, Math.min(batch, trials - tally.trials), epidemic, random)
     await setImmediate()

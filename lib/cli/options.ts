@@ -1,7 +1,7 @@
-import { topologyNames, workloadNames } from '../workload/settings.ts'
+import { topologyNames, workloadNames } from '../grading/workloads/settings.ts'
 
 /** An option means the same wherever it is allowed. */
-export type Options = {
+export type CliOptions = {
   all?: true
   availability?: string
   bin?: string[]
@@ -62,17 +62,17 @@ export type Options = {
   writes?: number
 }
 
-export type OptionName = keyof Options
+export type OptionName = keyof CliOptions
 
-export type OptionData = {
+export type OptionSpec = {
   flags: string
   help: string
   /** Present on an option whose value is a whole number. */
-  whole?: { from: number; to: number; or?: string }
+  integer?: { min: number; max: number; keyword?: string }
   /** Present on an option whose value is a chance. */
-  chance?: true
+  probability?: true
   /** Present on an option whose value is one of these words. */
-  words?: string[]
+  choices?: string[]
   conflicts?: OptionName[]
 }
 
@@ -82,7 +82,7 @@ const largestSeed = 999_999_999_999
 /** As many as the formulas have been tried with, times a thousand. */
 const mostNodes = 1_000_000_000
 
-export const optionData: { [name in OptionName]: OptionData } = {
+export const optionSpecs: { [name in OptionName]: OptionSpec } = {
   all: { flags: '--all', help: 'all there is, instead of a part', conflicts: ['file', 'task'] },
   availability: { flags: '--availability <p>', help: 'the share of requests that must succeed, or total' },
   bin: {
@@ -93,7 +93,7 @@ export const optionData: { [name in OptionName]: OptionData } = {
   clients: {
     flags: '--clients <n>',
     help: 'how many clients write',
-    whole: { from: 1, to: 8 },
+    integer: { min: 1, max: 8 },
   },
   concurrency: {
     flags: '--concurrency <n>',
@@ -102,18 +102,22 @@ export const optionData: { [name in OptionName]: OptionData } = {
   crashed: {
     flags: '--crashed <n>',
     help: 'how many nodes are down; they are still picked, and never answer',
-    whole: { from: 0, to: mostNodes },
+    integer: { min: 0, max: mostNodes },
   },
-  duplicate: { flags: '--duplicate <p>', help: 'the chance of each message to come twice', chance: true },
+  duplicate: {
+    flags: '--duplicate <p>',
+    help: 'the chance of each message to come twice',
+    probability: true,
+  },
   fanout: {
     flags: '--fanout <k>',
     help: 'how many others a node picks in a round',
-    whole: { from: 0, to: mostNodes },
+    integer: { min: 0, max: mostNodes },
   },
   faults: {
     flags: '--faults <n>',
     help: 'how many things may go wrong in one schedule',
-    whole: { from: 0, to: 5 },
+    integer: { min: 0, max: 5 },
   },
   file: {
     flags: '--file <program>',
@@ -122,7 +126,7 @@ export const optionData: { [name in OptionName]: OptionData } = {
   guess: {
     flags: '--guess <k>',
     help: 'the K that 1,000 nodes need, as you guess; the answer has two pictures',
-    whole: { from: 1, to: mostNodes },
+    integer: { min: 1, max: mostNodes },
     conflicts: [
       ...(['nodes', 'target', 'rounds', 'loss', 'crashed', 'model', 'solve', 'fanout'] as const),
       ...(['trials', 'seed', 'json'] as const),
@@ -132,27 +136,27 @@ export const optionData: { [name in OptionName]: OptionData } = {
   latency: {
     flags: '--latency <ms>',
     help: 'how long a message between nodes takes, on average',
-    whole: { from: 0, to: 60_000 },
+    integer: { min: 0, max: 60_000 },
   },
   latencyDist: {
     flags: '--latency-dist <name>',
     help: 'how that varies',
-    words: ['constant', 'uniform', 'exponential'],
+    choices: ['constant', 'uniform', 'exponential'],
   },
   install: { flags: '--install', help: 'put it where the shell reads it', conflicts: ['uninstall'] },
   json: { flags: '--json', help: 'print JSON for a program to read' },
   k: {
     flags: '--k <k>',
     help: 'when a node loses interest in a rumor: the counter, or 1/k for the coin',
-    whole: { from: 1, to: 1000 },
+    integer: { min: 1, max: 1000 },
   },
   level: {
     flags: '--level <n>',
     help: 'which hint: the higher, the more it tells',
-    whole: { from: 1, to: 99 },
+    integer: { min: 1, max: 99 },
   },
   logStderr: { flags: '--log-stderr', help: 'print the first lines that nodes wrote to standard error' },
-  loss: { flags: '--loss <p>', help: 'the chance of each message to be lost', chance: true },
+  loss: { flags: '--loss <p>', help: 'the chance of each message to be lost', probability: true },
   map: {
     flags: '--map <csv>',
     help: 'whose files are which: a line "learner,task,file" for each that its name does not tell',
@@ -166,13 +170,13 @@ export const optionData: { [name in OptionName]: OptionData } = {
   nemesisInterval: {
     flags: '--nemesis-interval <s>',
     help: 'how long each fault lasts, and the quiet after it, on average',
-    whole: { from: 1, to: 3600 },
+    integer: { min: 1, max: 3600 },
   },
-  nodeCount: { flags: '--node-count <n>', help: 'how many nodes there are', whole: { from: 1, to: 200 } },
+  nodeCount: { flags: '--node-count <n>', help: 'how many nodes there are', integer: { min: 1, max: 200 } },
   nodes: {
     flags: '--nodes <n>',
     help: 'how many nodes there are, the source and the crashed included',
-    whole: { from: 1, to: mostNodes },
+    integer: { min: 1, max: mostNodes },
   },
   open: { flags: '--open', help: 'show the run in the run screen', conflicts: ['json'] },
   out: { flags: '--out <file>', help: 'where to write it' },
@@ -185,74 +189,74 @@ export const optionData: { [name in OptionName]: OptionData } = {
   replicas: {
     flags: '--replicas <n>',
     help: 'how many replicas they write to, in turn',
-    whole: { from: 2, to: 5 },
+    integer: { min: 2, max: 5 },
   },
   report: { flags: '--report <folder>', help: 'where pages, tables and what was graded are put' },
   rate: {
     flags: '--rate <n>',
     help: 'how many requests clients make in a second, all together',
-    whole: { from: 1, to: 10_000 },
+    integer: { min: 1, max: 10_000 },
   },
   real: { flags: '--real', help: 'run a program in Go or JavaScript in real time, without the sandbox' },
   reporter: {
     flags: '--reporter <format>',
     help: 'print it for the tools of a pipeline',
-    words: ['junit', 'tap', 'github'],
+    choices: ['junit', 'tap', 'github'],
     conflicts: ['json', 'watch'],
   },
-  reproduce: { flags: '--reproduce <paper>', help: 'the tables of a paper beside ours', words: ['demers'] },
+  reproduce: { flags: '--reproduce <paper>', help: 'the tables of a paper beside ours', choices: ['demers'] },
   rounds: {
     flags: '--rounds <n>',
     help: 'how many rounds there are, or inf: until nobody sends any more',
-    whole: { from: 1, to: 1000, or: 'inf' },
+    integer: { min: 1, max: 1000, keyword: 'inf' },
   },
   run: { flags: '--run', help: 'grade the program that makes it, and show what the grader says' },
   seconds: {
     flags: '--seconds <n>',
     help: 'how long to search',
-    whole: { from: 1, to: 86_400 },
+    integer: { min: 1, max: 86_400 },
   },
   seed: {
     flags: '--seed <n>',
     help: 'throw other dice; the same seed gives the same runs',
-    whole: { from: 0, to: largestSeed },
+    integer: { min: 0, max: largestSeed },
   },
   seeds: {
     flags: '--seeds <n>',
     help: 'how many fresh seeds to prove each program with',
-    whole: { from: 1, to: 100_000 },
+    integer: { min: 1, max: 100_000 },
   },
   shard: { flags: '--shard <i/n>', help: 'the part i of n alone, such as 3/8; merge puts them together' },
   skew: {
     flags: '--skew <ms>',
     help: 'how far the clock of the last replica they write to is ahead',
-    whole: { from: 0, to: 60_000 },
+    integer: { min: 0, max: 60_000 },
   },
-  solve: { flags: '--solve <what>', help: 'what to look for', words: ['fanout', 'rounds'] },
+  solve: { flags: '--solve <what>', help: 'what to look for', choices: ['fanout', 'rounds'] },
   spoil: { flags: '--spoil', help: 'show it although you have not passed' },
   target: {
     flags: '--target <p>',
     help: 'the chance wanted that every live node gets the message',
-    chance: true,
+    probability: true,
   },
   task: { flags: '--task <task>', help: 'one task alone' },
   tasks: { flags: '--task <task...>', help: 'these tasks; otherwise those that files are named after' },
   timeLimit: {
     flags: '--time-limit <s>',
     help: 'for how long clients make requests',
-    whole: { from: 1, to: 3600 },
+    integer: { min: 1, max: 3600 },
   },
-  topology: { flags: '--topology <name>', help: 'who is whose neighbour', words: [...topologyNames] },
+  topology: { flags: '--topology <name>', help: 'who is whose neighbour', choices: [...topologyNames] },
   trials: {
     flags: '--trials <n>',
     help: 'how many simulated runs to hold against the result',
-    whole: { from: 1, to: 10_000_000 },
+    integer: { min: 1, max: 10_000_000 },
   },
   uninstall: { flags: '--uninstall', help: 'take back what --install did' },
   values: {
     flags: '--values <n>',
     help: 'how many requests clients make',
-    whole: { from: 1, to: 9 },
+    integer: { min: 1, max: 9 },
   },
   variants: { flags: '--variants', help: 'and others that reach the same end by different means' },
   watch: {
@@ -260,6 +264,6 @@ export const optionData: { [name in OptionName]: OptionData } = {
     help: 'grade again whenever the file is saved, until Ctrl-C',
     conflicts: ['json', 'all'],
   },
-  workload: { flags: '-w, --workload <name>', help: 'what the program is for', words: [...workloadNames] },
-  writes: { flags: '--writes <n>', help: 'how many writes each client makes', whole: { from: 1, to: 9 } },
+  workload: { flags: '-w, --workload <name>', help: 'what the program is for', choices: [...workloadNames] },
+  writes: { flags: '--writes <n>', help: 'how many writes each client makes', integer: { min: 1, max: 9 } },
 }

@@ -2,7 +2,7 @@ import type { Writable } from 'node:stream'
 import { type AllowedSequences, escapeOutput } from './escape-output.ts'
 
 /** One of the two streams that a command writes to, and what went wrong with it. */
-export class Output {
+export class OutputStream {
   readonly #open: () => Writable
   #stream: Writable | undefined
   #problem: NodeJS.ErrnoException | undefined
@@ -13,7 +13,7 @@ export class Output {
   }
 
   /** Whether nobody reads any more, as when `head` has seen enough. */
-  get abandoned(): boolean {
+  get isClosed(): boolean {
     return this.#problem?.code === 'EPIPE'
   }
 
@@ -30,7 +30,7 @@ export class Output {
   async flush(): Promise<NodeJS.ErrnoException | undefined> {
     const stream = this.#stream
     if (stream !== undefined) await new Promise<void>((resolve) => stream.write('', () => resolve()))
-    return this.abandoned ? undefined : this.#problem
+    return this.isClosed ? undefined : this.#problem
   }
 
   #opened(): Writable {

@@ -1,48 +1,48 @@
-import { time } from '../check/words.ts'
-import type { Report } from '../grade/report.ts'
-import { idOfRun } from '../grade/run-id.ts'
-import type { Trace } from '../trace/trace.ts'
-import type { Context } from './context.ts'
+import { formatTime } from '../grading/checks/format.ts'
+import type { Report } from '../grading/grade/report.ts'
+import { runIdForPlan } from '../grading/grade/run-id.ts'
+import type { Trace } from '../simulator/trace/trace.ts'
+import type { CliContext } from './context.ts'
 
 /** Prints a report, and below it the run that its first failure points at. */
 export async function printReport(
   report: Report,
   exhibit: Trace | undefined,
   named: string | undefined,
-  { pen, cwd, print }: Context,
+  { style, cwd, print }: CliContext,
 ): Promise<void> {
-  const { reportText } = await import('../view/report/report-text.ts')
-  print(...reportText(report, { ...pen, base: cwd, named }))
-  await printPicture(report, exhibit, { pen, print })
-  const { nextSteps } = await import('../view/report/next-steps.ts')
-  print('', ...nextSteps(report))
+  const { renderReport } = await import('../ui/text/report/report-text.ts')
+  print(...renderReport(report, { ...style, base: cwd, fileArg: named }))
+  await printPicture(report, exhibit, { style, print })
+  const { renderNextSteps } = await import('../ui/text/report/next-steps.ts')
+  print('', ...renderNextSteps(report))
 }
 
 async function printPicture(
   report: Report,
   exhibit: Trace | undefined,
-  { pen, print }: Pick<Context, 'pen' | 'print'>,
+  { style, print }: Pick<CliContext, 'style' | 'print'>,
 ): Promise<void> {
-  const { failedChecks } = await import('../view/report/check-text.ts')
+  const { failedChecks } = await import('../ui/text/report/check-text.ts')
   const [failed] = failedChecks(report)
   if (failed === undefined || exhibit === undefined) return
-  const { spaceTime } = await import('../view/space-time/diagram.ts')
-  const { readNetwork } = await import('../view/network/network.ts')
-  const { landmarksOf, readWhy } = await import('../view/why/steps.ts')
-  const { wrap } = await import('../view/text.ts')
-  const network = readNetwork(exhibit)
-  const why = readWhy(failed, network)
-  const landmarks = landmarksOf(why)
-  const chart = exhibit.plan.chart && (await import('../view/chart/chart.ts')).chartOf(network, why)
+  const { renderSpaceTime } = await import('../ui/text/space-time/diagram.ts')
+  const { buildNetworkView } = await import('../ui/text/network/network.ts')
+  const { getDiagramAnchors, buildExplanation } = await import('../ui/text/explanation/steps.ts')
+  const { wrap } = await import('../ui/text/text.ts')
+  const network = buildNetworkView(exhibit)
+  const why = buildExplanation(failed, network)
+  const landmarks = getDiagramAnchors(why)
+  const chart = exhibit.plan.chart && (await import('../ui/text/chart/chart.ts')).createRunChart(network, why)
   const node = why.steps.at(-1)?.node ?? ''
   const charted = chart && [
-    ...wrap(`At ${time(why.break.at)}, ${chart.summary(why.break.at, node)}`, pen.width),
-    ...chart.picture(exhibit.end.at, node, { ...pen, height: picturedMoments }),
+    ...wrap(`At ${formatTime(why.violation.at)}, ${chart.summary(why.violation.at, node)}`, style.width),
+    ...chart.render(exhibit.end.at, node, { ...style, height: picturedMoments }),
   ]
   print(
     '',
-    pen.paint('title', theRun(idOfRun(report.task, exhibit.plan))),
-    ...(charted ?? spaceTime(exhibit, { ...pen, landmarks, most: picturedMoments })),
+    style.paint('title', theRun(runIdForPlan(report.task, exhibit.plan))),
+    ...(charted ?? renderSpaceTime(exhibit, { ...style, anchors: landmarks, maxEvents: picturedMoments })),
   )
 }
 

@@ -1,7 +1,7 @@
 import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs'
 import { extname, join } from 'node:path'
-import { UserError } from '../protocol/user-error.ts'
-import { codeOf, diskError } from '../workspace/disk-error.ts'
+import { getErrorCode, toDiskError } from '../course/workspace/disk-error.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
 
 /** Throws a UserError when there is no program to be found at an absolute path. */
 export function checkProgramFile(file: string, missing = noFile): void {
@@ -15,7 +15,7 @@ export function checkProgramFile(file: string, missing = noFile): void {
       throw new UserError('not-a-program', noProgram(file))
     if (readFileSync(file, 'utf8').trim() === '') throw new UserError('empty-file', isEmpty(file))
   } catch (error) {
-    switch (codeOf(error)) {
+    switch (getErrorCode(error)) {
       case 'ENOENT':
         throw new UserError('no-file', missing(file))
       case 'EACCES':
@@ -24,13 +24,13 @@ export function checkProgramFile(file: string, missing = noFile): void {
       case 'ENOTDIR':
         throw new UserError('no-file', noFile(file))
       default:
-        throw diskError(error, file) ?? error
+        throw toDiskError(error, file) ?? error
     }
   }
 }
 
 /** The file with the program in it, of a folder with one written in Go; else what was given. */
-export function goProgramIn(named: string): string {
+export function resolveGoMainFile(named: string): string {
   try {
     const files = readdirSync(named).filter((name) => name.endsWith('.go') && !name.endsWith('_test.go'))
     const [file, ...others] = files

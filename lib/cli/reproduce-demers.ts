@@ -1,14 +1,14 @@
 import { setImmediate } from 'node:timers/promises'
-import { chiSquareBound } from '../check/statistics/chi-square-bound.ts'
+import { chiSquareCriticalValue } from '../grading/checks/statistics/chi-square-critical-value.ts'
+import { createRng } from '../simulator/random.ts'
+import { demersPaper, RumorExperiment, type RumorMetric, rumorMetrics } from '../theory/epidemic/demers.ts'
 import {
-  assumedRuns,
+  assumedPaperRuns,
   type ComparedTable,
   compareWithPaper,
   type PaperComparison,
-} from '../epidemic/agreement.ts'
-import { demers, type Measure, measures, RepeatedRumor } from '../epidemic/demers.ts'
-import { createRandom } from '../random/random.ts'
-import type { Context } from './context.ts'
+} from '../theory/epidemic/paper-comparison.ts'
+import type { CliContext } from './context.ts'
 
 const confidence = 0.99
 /** Runs between two looks at whether somebody has interrupted. */
@@ -19,41 +19,49 @@ export async function reproduceDemers(
   runs: number,
   seed: number,
   json: boolean,
-  context: Context,
+  context: CliContext,
 ): Promise<void> {
-  const rows = demers.tables.reduce((sum, table) => sum + table.rows.length, 0)
-  context.say(simulating(rows, runs))
+  const rows = demersPaper.tables.reduce((sum, table) => sum + table.rows.length, 0)
+  context.notify(simulating(rows, runs))
   // A standard normal variable squared is χ² with one degree of freedom.
-  const z = Math.sqrt(chiSquareBound(1, 1 - confidence))
+  const z = Math.sqrt(chiSquareCriticalValue(1, 1 - confidence))
   const tables: ComparedTable[] = []
-  for (const { way, when, stop, rows } of demers.tables) {
+  for (const { way, when, stop, rows } of demersPaper.tables) {
     const reproduced: ComparedTable = { way, when, stop, rows: [] }
     for (const [index, paper] of rows.entries()) {
       const k = index + 1
-      const random = createRandom(seed, `${way}/${when}/${stop}/${k}`)
-      const repeated = new RepeatedRumor({ nodes: demers.nodes, way, when, stop, k })
+      const random = createRng(seed, `${way}/${when}/${stop}/${k}`)
+      const repeated = new RumorExperiment({ nodes: demersPaper.nodes, way, when, stop, k })
       for (let run = 0; run < runs; run++) {
         repeated.run(random)
         if (run % stride > 0) continue
         await setImmediate()
         context.signal.throwIfAborted()
       }
-      const { measured } = repeated
-      const cells = measures.map((measure) => [
+      const { stats } = repeated
+      const cells = rumorMetrics.map((measure) => [
         measure,
-        compareWithPaper(paper[measure], measured[measure], runs, z),
+        compareWithPaper(paper[measure], stats[measure], runs, z),
       ])
-      reproduced.rows.push({ k, ...(Object.fromEntries(cells) as { [measure in Measure]: PaperComparison }) })
+      reproduced.rows.push({
+        k,
+        ...(Object.fromEntries(cells) as { [measure in RumorMetric]: PaperComparison }),
+      })
     }
     tables.push(reproduced)
   }
   if (json) {
-    const { nodes } = demers
+    const { nodes } = demersPaper
     context.print(JSON.stringify({ paper: 'demers', nodes, runs, seed, confidence, tables }, null, 2))
     return
   }
-  const { demersText } = await import('../view/epidemic/demers-text.ts')
-  context.print(...demersText({ nodes: demers.nodes, runs, assumedRuns, confidence, tables }, context.pen))
+  const { renderDemersTables } = await import('../ui/text/epidemic/demers-text.ts')
+  context.print(
+    ...renderDemersTables(
+      { nodes: demersPaper.nodes, runs, assumedRuns: assumedPaperRuns, confidence, tables },
+      context.style,
+    ),
+  )
 }
 
 const simulating = (rows: number, runs: number) =>

@@ -1,26 +1,31 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { extname, join, resolve } from 'node:path'
-import { UserError } from '../protocol/user-error.ts'
-import { bundleProgram } from '../sandbox/bundle.ts'
-import { buildNative } from '../sandbox/go/build.ts'
-import type { BuildProblem } from '../sandbox/place.ts'
-import type { Plan } from '../trace/plan.ts'
-import type { TimedTrace, Trace } from '../trace/trace.ts'
-import { stormCut } from '../workload/storm.ts'
-import type { Context } from './context.ts'
+import { findStormCutoff } from '../grading/workloads/message-storm.ts'
+import { bundleProgram } from '../runtime/sandbox/bundle.ts'
+import { buildNative } from '../runtime/sandbox/go/build.ts'
+import type { BuildError } from '../runtime/sandbox/source-location.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
+import type { Plan } from '../simulator/trace/plan.ts'
+import type { TimedTrace, Trace } from '../simulator/trace/trace.ts'
+import type { CliContext } from './context.ts'
+import { openProcesses, resolveCommand } from './open-processes.ts'
 import { openSandbox } from './open-sandbox.ts'
-import { commandOf, openProcesses } from './own-processes.ts'
-import { checkProgramFile, goProgramIn } from './program-file.ts'
-import { statusLine } from './status-line.ts'
+import { checkProgramFile, resolveGoMainFile } from './program-file.ts'
+import { createStatusLine } from './status-line.ts'
 
 /** `lateMs` is there if it ran in real time. */
-type Ran = Partial<TimedTrace> & { trace: Trace; file: string }
+type TestRunResult = Partial<TimedTrace> & { trace: Trace; file: string }
 
 /** Runs a command through a test's plan, in the simulation if it can be and `isReal` doesn't forbid it. */
-export async function runTest(words: string[], plan: Plan, isReal: boolean, context: Context): Promise<Ran> {
+export async function runTest(
+  words: string[],
+  plan: Plan,
+  isReal: boolean,
+  context: CliContext,
+): Promise<TestRunResult> {
   const file = sourceFile(words, context)
-  const show = statusLine(context)
+  const show = createStatusLine(context)
   let shown = -1
   const onProgress = (ms: number) => {
     const seconds = Math.floor(ms / 1000)
@@ -30,7 +35,7 @@ export async function runTest(words: string[], plan: Plan, isReal: boolean, cont
   show(file?.endsWith('.go') ? 'Building' : 'Starting')
   try {
     if (file === undefined || isReal) {
-      const command = commandOf(file === undefined ? words : await runnable(file, context), context)
+      const command = resolveCommand(file === undefined ? words : await runnable(file, context), context)
       const [timed] = await openProcesses(command, context).run([plan], { onProgress })
       return { ...(timed as TimedTrace), file: file ?? words.join(' ') }
     }
@@ -40,7 +45,7 @@ export async function runTest(words: string[], plan: Plan, isReal: boolean, cont
     const traces: Trace[] = []
     await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace), {
       onProgress,
-      cutsOff: (events, from) => stormCut(events, from, plan),
+      findCutoff: (events, from) => findStormCutoff(events, from, plan),
     })
     return { trace: traces[0] as Trace, file }
   } finally {
@@ -49,19 +54,19 @@ export async function runTest(words: string[], plan: Plan, isReal: boolean, cont
 }
 
 /** The file of a program that can be simulated, if it was named by itself or behind `node`. */
-function sourceFile(words: string[], { cwd }: Context): string | undefined {
+function sourceFile(words: string[], { cwd }: CliContext): string | undefined {
   const [word = '', ...others] = words[0] === 'node' ? words.slice(1) : words
-  const file = goProgramIn(resolve(cwd, word))
+  const file = resolveGoMainFile(resolve(cwd, word))
   if (others.length > 0 || !existsSync(file) || !/^\.(go|[mc]?[jt]s)$/.test(extname(file))) return undefined
   checkProgramFile(file)
   return file
 }
 
 /** The command that runs a source file as a process. Go and TypeScript are built first. */
-async function runnable(file: string, { atEnd }: Context): Promise<string[]> {
+async function runnable(file: string, { onExit }: CliContext): Promise<string[]> {
   if (file.endsWith('js')) return [process.execPath, file]
   const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-'))
-  atEnd(() => rmSync(folder, { recursive: true, force: true }))
+  onExit(() => rmSync(folder, { recursive: true, force: true }))
   if (file.endsWith('.go')) {
     const program = join(folder, 'node')
     const problem = await buildNative(file, program)
@@ -79,5 +84,5 @@ async function runnable(file: string, { atEnd }: Context): Promise<string[]> {
   return [process.execPath, outfile]
 }
 
-const notBuilt = ({ message, place }: BuildProblem) =>
+const notBuilt = ({ message, place }: BuildError) =>
   new UserError('build-error', place ? `The program doesn't build. ${message}` : message)

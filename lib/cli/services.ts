@@ -1,70 +1,70 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { race } from '../lww/demo.ts'
-import type { Sandbox } from '../sandbox/sandbox.ts'
-import { allTasks, type Track } from '../track/load.ts'
-import { packageRoot } from '../track/root.ts'
-import { solutionFile } from '../track/solutions.ts'
-import { loadConcepts } from '../track/study/concepts.ts'
-import { loadInterview } from '../track/study/interview.ts'
-import { loadKeyMistakes } from '../track/study/key-mistakes.ts'
-import { loadPrerequisites } from '../track/study/prerequisites.ts'
-import { loadReading } from '../track/study/reading.ts'
-import { taskParts } from '../track/task-parts.ts'
-import { taskHints } from '../track/task-text.ts'
-import type { Services } from '../tui/services.ts'
-import { taskOrder } from '../tui/study/state.ts'
-import { journalOf } from '../workspace/journal.ts'
-import { progressOf } from '../workspace/progress.ts'
-import { readProgress } from '../workspace/read-progress.ts'
-import { recordHint, recordSolution } from '../workspace/record.ts'
-import { requireFolder } from '../workspace/require-folder.ts'
-import { fileOf, type Workspace } from '../workspace/workspace.ts'
-import type { Context } from './context.ts'
-import { findEditor, noEditor, openInEditor } from './editor.ts'
+import { allTasks, type Track } from '../course/track/load.ts'
+import { findPackageRoot } from '../course/track/root.ts'
+import { solutionFile } from '../course/track/solutions.ts'
+import { loadConcepts } from '../course/track/study/concepts.ts'
+import { loadInterviewQuestions } from '../course/track/study/interview.ts'
+import { loadKeyMistakes } from '../course/track/study/key-mistakes.ts'
+import { loadPrerequisites } from '../course/track/study/prerequisites.ts'
+import { loadReadingList } from '../course/track/study/reading.ts'
+import { readTaskSections } from '../course/track/task-sections.ts'
+import { readTaskHints } from '../course/track/task-text.ts'
+import { assertWorkspaceExists } from '../course/workspace/assert-exists.ts'
+import { journalPath } from '../course/workspace/journal.ts'
+import { getTaskProgress } from '../course/workspace/progress.ts'
+import { readProgress } from '../course/workspace/read-progress.ts'
+import { recordHint, recordSolution } from '../course/workspace/record.ts'
+import { taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
+import { runRace } from '../demos/lww/demo.ts'
+import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
+import type { TuiServices } from '../ui/terminal/services.ts'
+import { taskOrder } from '../ui/terminal/study/state.ts'
+import type { CliContext } from './context.ts'
+import { findEditor, noEditorMessage, openInEditor } from './editor.ts'
 import { defaultSeed, gradeSubmission, recordGrading } from './grading.ts'
-import { keptResult, lastRun } from './kept-runs.ts'
-import { modelStore } from './lww-stores.ts'
+import { getReferenceStore } from './lww-stores.ts'
 import { openSandbox } from './open-sandbox.ts'
-import { ownSubmission } from './submission.ts'
-import { watchFromNow as watch } from './watch.ts'
+import { loadLastResult, loadLastRun } from './saved-runs.ts'
+import { getWorkspaceSubmission } from './submission.ts'
+import { startWatching as watch } from './watch.ts'
 
 /** What the screens work with, done for real in a learner's workspace. */
-export function createServices(context: Context, track: Track, workspace: Workspace): Services {
+export function createServices(context: CliContext, track: Track, workspace: Workspace): TuiServices {
   const { env, now, date, cwd } = context
   const editor = findEditor(env, process.platform)
   let sandbox: Sandbox | undefined
   return {
     track,
     progressOf(task) {
-      const { status, stars, attempts, hintsSeen } = progressOf(readProgress(workspace).progress, task)
+      const { status, stars, attempts, hintsSeen } = getTaskProgress(readProgress(workspace).progress, task)
       return { status, stars, attempts, hints: hintsSeen }
     },
     prepare() {
       sandbox ??= openSandbox(context)
     },
-    textOf: taskParts,
-    hintsOf: taskHints,
+    textOf: readTaskSections,
+    hintsOf: readTaskHints,
     async studyTexts() {
-      const root = packageRoot()
-      const { knownMistakes } = await import('../grade/known-mistakes.ts')
+      const root = findPackageRoot()
+      const { loadKnownMistakes } = await import('../grading/grade/known-mistakes.ts')
       return {
-        interview: loadInterview(root, track),
-        mistakes: await knownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
+        interview: loadInterviewQuestions(root, track),
+        mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
         concepts: loadConcepts(root, track),
-        reading: loadReading(root, track),
+        reading: loadReadingList(root, track),
         prerequisites: [...loadPrerequisites(root, track), taskOrder(allTasks(track))],
       }
     },
     race(setting) {
-      const model = modelStore(track)
+      const model = getReferenceStore(track)
       sandbox ??= openSandbox(context)
-      return race(setting, { lww: model, vv: model }, sandbox)
+      return runRace(setting, { lww: model, vv: model }, sandbox)
     },
-    fileOf: (task) => fileOf(workspace, task),
+    fileOf: (task) => taskFilePath(workspace, task),
     base: cwd,
     async grade(task, onEvent, signal, smallEnough, again) {
-      const submission = ownSubmission(task, workspace)
+      const submission = getWorkspaceSubmission(task, workspace)
       sandbox ??= openSandbox(context)
       const stop = () => {
         sandbox?.close()
@@ -74,8 +74,8 @@ export function createServices(context: Context, track: Track, workspace: Worksp
       try {
         const graded = await gradeSubmission(sandbox, submission, context, {
           ...{ seed: defaultSeed, onEvent },
-          ...(smallEnough && { smallEnough }),
-          ...(again && { again }),
+          ...(smallEnough && { shrinkSignal: smallEnough }),
+          ...(again && { rerunPlan: again }),
         })
         signal.throwIfAborted()
         // A long run takes a while to save: keys that are waiting come first.
@@ -87,26 +87,26 @@ export function createServices(context: Context, track: Track, workspace: Worksp
       }
     },
     async explore(task, onProgress, signal) {
-      const { exploreSubmission } = await import('./exploring.ts')
+      const { exploreSubmission } = await import('./explore-submission.ts')
       sandbox ??= openSandbox(context)
       return exploreSubmission(
         sandbox,
-        ownSubmission(task, workspace),
+        getWorkspaceSubmission(task, workspace),
         { ...context, signal },
         {},
         onProgress,
       )
     },
-    lastResult: ({ number }) => keptResult(number, workspace),
-    lastRun: () => lastRun(allTasks(track), workspace),
+    lastResult: ({ number }) => loadLastResult(number, workspace),
+    lastRun: () => loadLastRun(allTasks(track), workspace),
     async isCurrent({ file, programHash }) {
-      const { bundleProgram, hashOf } = await import('../sandbox/bundle.ts')
-      return hashOf(await bundleProgram(file)) === programHash
+      const { bundleProgram, hashBundle } = await import('../runtime/sandbox/bundle.ts')
+      return hashBundle(await bundleProgram(file)) === programHash
     },
-    watchRecord: (onChange) => watch(journalOf(workspace), onChange),
+    watchRecord: (onChange) => watch(journalPath(workspace), onChange),
     solutionOf(task) {
       const solution = {
-        own: readFileSync(fileOf(workspace, task), 'utf8'),
+        own: readFileSync(taskFilePath(workspace, task), 'utf8'),
         model: readFileSync(solutionFile(task), 'utf8'),
       }
       recordSolution(workspace, { task: task.number, at: date() })
@@ -116,9 +116,9 @@ export function createServices(context: Context, track: Track, workspace: Worksp
       recordHint(workspace, { task: task.number, at: date(), level })
     },
     watch,
-    noEditor: editor === undefined ? noEditor : undefined,
+    noEditor: editor === undefined ? noEditorMessage : undefined,
     async openEditor(file, line) {
-      requireFolder(workspace)
+      assertWorkspaceExists(workspace)
       const read = () => (existsSync(file) ? readFileSync(file, 'utf8') : '')
       const before = read()
       if (editor !== undefined) await openInEditor(editor, { file, line }, process.platform)

@@ -1,39 +1,39 @@
 import { realpathSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { UserError } from '../protocol/user-error.ts'
-import type { Task } from '../track/task.ts'
-import { findWorkspace } from '../workspace/find.ts'
-import { requireFolder } from '../workspace/require-folder.ts'
-import { fileOf, type Workspace } from '../workspace/workspace.ts'
-import type { Context } from './context.ts'
-import { workspaceOf } from './learner.ts'
-import { checkProgramFile, goProgramIn } from './program-file.ts'
+import type { Task } from '../course/track/task.ts'
+import { assertWorkspaceExists } from '../course/workspace/assert-exists.ts'
+import { findWorkspace } from '../course/workspace/find.ts'
+import { taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
+import type { CliContext } from './context.ts'
+import { locateWorkspace } from './learner.ts'
+import { checkProgramFile, resolveGoMainFile } from './program-file.ts'
 
 /** A file to grade as a task's program. With `workspace` it is the learner's own there, and what comes of it counts. */
-export type Submission = { task: Task; file: string; workspace?: Workspace }
+export type TaskSubmission = { task: Task; file: string; workspace?: Workspace }
 
 /** The file that was named, or else the learner's own. Throws a UserError when there is none to grade. */
-export function submissionOf(
+export function resolveSubmission(
   task: Task,
   named: string | undefined,
-  { cwd }: Pick<Context, 'cwd'>,
-): Submission {
+  { cwd }: Pick<CliContext, 'cwd'>,
+): TaskSubmission {
   if (named === undefined) {
-    const workspace = workspaceOf(cwd)
+    const workspace = locateWorkspace(cwd)
     if (workspace === undefined) throw new UserError('no-workspace', noWorkspace(task))
-    return ownSubmission(task, workspace)
+    return getWorkspaceSubmission(task, workspace)
   }
-  const file = goProgramIn(resolve(cwd, named))
+  const file = resolveGoMainFile(resolve(cwd, named))
   checkProgramFile(file)
   const workspace = findWorkspace(dirname(file))
-  const counts = workspace !== undefined && isSame(file, fileOf(workspace, task))
+  const counts = workspace !== undefined && isSame(file, taskFilePath(workspace, task))
   return { task, file, ...(counts && { workspace }) }
 }
 
 /** The learner's own file. Throws a UserError when it cannot be graded. */
-export function ownSubmission(task: Task, workspace: Workspace): Submission {
-  requireFolder(workspace)
-  const file = fileOf(workspace, task)
+export function getWorkspaceSubmission(task: Task, workspace: Workspace): TaskSubmission {
+  assertWorkspaceExists(workspace)
+  const file = taskFilePath(workspace, task)
   checkProgramFile(file, () => deleted(file, task))
   return { task, file, workspace }
 }

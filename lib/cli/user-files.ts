@@ -14,14 +14,14 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { UserError } from '../protocol/user-error.ts'
-import { onDisk } from '../workspace/disk-error.ts'
-import { makeFolder } from '../workspace/make-folder.ts'
+import { withDiskErrors } from '../course/workspace/disk-error.ts'
+import { ensureFolder } from '../course/workspace/ensure-folder.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
 
 /** Writes a generated file. An existing file is replaced only if it contains `marker`, which identifies it as ours. */
 export function writeGeneratedFile(file: string, text: string, marker: string): void {
-  onDisk(file, () => {
-    makeFolder(dirname(file))
+  withDiskErrors(file, () => {
+    ensureFolder(dirname(file))
     if (lstatSync(file, { throwIfNoEntry: false }) && !isGeneratedFile(file, marker))
       throw new UserError('file-exists', unrelatedFile(file))
     writeAtomically(file, text)
@@ -29,7 +29,7 @@ export function writeGeneratedFile(file: string, text: string, marker: string): 
 }
 
 export function isGeneratedFile(file: string, marker: string): boolean {
-  return onDisk(
+  return withDiskErrors(
     file,
     () => existsSync(file) && statSync(file).isFile() && readFileSync(file).includes(marker),
   )

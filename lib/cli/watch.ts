@@ -17,7 +17,7 @@ async function watchFile(file: string, onChange: () => void): Promise<() => void
 }
 
 /** Like `watchFile`, for a caller that can't wait: a change made while the watcher starts is reported once it's ready. */
-export function watchFromNow(file: string, onChange: () => void): () => void {
+export function startWatching(file: string, onChange: () => void): () => void {
   let stopped = false
   const tell = () => stopped || onChange()
   const before = versionOf(file)
@@ -64,7 +64,7 @@ async function watchWith(
 }
 
 /** Goes on once at first and then after each change, until nobody wants more. Changes meanwhile count as one. */
-export async function* changesOf(file: string): AsyncGenerator<void> {
+export async function* watchChanges(file: string): AsyncGenerator<void> {
   let changed = true
   let wake = () => {}
   const stop = await watchFile(file, () => {

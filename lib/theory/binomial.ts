@@ -3,7 +3,7 @@
  * probability `p`: C(trials, x) · p^x · (1 − p)^(trials − x), term by term from the likeliest, as in hypergeometric.ts.
  * `q` is 1 − p, given apart because 1 − p loses the digits of a p that is nearly 1.
  */
-export function binomial(chances: Float64Array, trials: number, p: number, q = 1 - p): void {
+export function fillBinomialPmf(chances: Float64Array, trials: number, p: number, q = 1 - p): void {
   chances.fill(0)
   if (p <= 0 || q <= 0) {
     chances[p <= 0 ? 0 : trials] = 1

@@ -1,9 +1,9 @@
-import { binomial } from './binomial.ts'
-import { hitsOfOneSender } from './hits.ts'
-import { Uninformed } from './uninformed.ts'
+import { fillBinomialPmf } from './binomial.ts'
+import { buildTransitionMatrix } from './transition-matrix.ts'
+import { UninformedDistribution } from './uninformed-distribution.ts'
 
 /** Who calls: the informed, to push; the uninformed, to pull; or everybody, and either learns from the other. */
-export type Calls = 'push' | 'pull' | 'push-pull'
+export type ExchangeMode = 'push' | 'pull' | 'push-pull'
 
 /**
  * The exact expected number of rounds until all of n nodes are informed, when in each round every caller calls one
@@ -12,11 +12,11 @@ export type Calls = 'push' | 'pull' | 'push-pull'
  * With E(w) the expected rounds from w uninformed nodes on, E(0) = 0 and
  * E(w) = (1 + Σ_{u < w} P(w → u) · E(u)) ÷ (1 − P(w → w)), from small w up.
  */
-export function expectedRounds(nodes: number, calls: Calls): number {
+export function computeExpectedRounds(nodes: number, calls: ExchangeMode): number {
   const expected = new Float64Array(nodes)
   const spread = { nodes, fanout: 1, loss: 0, crashed: 0 }
   if (nodes === 1) return 0
-  const wave = new Uninformed(nodes - 1, hitsOfOneSender(spread, 0, nodes - 1), negligible)
+  const wave = new UninformedDistribution(nodes - 1, buildTransitionMatrix(spread, 0, nodes - 1), negligible)
   const left = new Float64Array(nodes)
   for (let w = 1; w < nodes; w++) {
     round(left, wave, w, nodes, calls)
@@ -33,13 +33,19 @@ export function expectedRounds(nodes: number, calls: Calls): number {
 const negligible = 1e-25
 
 /** Writes into `left` the chances by the uninformed after a round that began with w of them. */
-function round(left: Float64Array, wave: Uninformed, w: number, nodes: number, calls: Calls): void {
+function round(
+  left: Float64Array,
+  wave: UninformedDistribution,
+  w: number,
+  nodes: number,
+  calls: ExchangeMode,
+): void {
   const informed = nodes - w
   const escaped = new Float64Array(nodes)
   if (calls === 'pull') escaped[w] = 1
   else {
     wave.add(w, 1)
-    for (let sender = 0; sender < informed; sender++) wave.send()
+    for (let sender = 0; sender < informed; sender++) wave.applySender()
     escaped[0] = wave.take(0)
     for (let u = wave.low; u <= wave.high; u++) escaped[u] = wave.take(u)
     wave.clear()
@@ -55,7 +61,7 @@ function round(left: Float64Array, wave: Uninformed, w: number, nodes: number, c
   for (let u = 0; u <= w; u++) {
     const chance = escaped[u] as number
     if (chance === 0) continue
-    binomial(unlucky, u, stays, informed / (nodes - 1))
+    fillBinomialPmf(unlucky, u, stays, informed / (nodes - 1))
     for (let v = 0; v <= u; v++) left[v] = (left[v] as number) + chance * (unlucky[v] as number)
   }
 }

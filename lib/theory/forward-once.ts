@@ -1,4 +1,4 @@
-import { hypergeometric } from './hypergeometric.ts'
+import { fillHypergeometricPmf } from './hypergeometric.ts'
 
 /**
  * One wave of gossip on `nodes` nodes, none of which fails and no message of which is lost: whoever hears the value for
@@ -26,7 +26,7 @@ type Wave = {
  * whoever it is. So i alone, with the number of those that have sent, is a Markov chain. It ends when all i have sent.
  * All terms are positive, so small probabilities keep their digits. O(nodes² · fanout).
  */
-export function reachOfWave({ nodes, fanout, excludesSource }: Wave): number[] {
+export function computeReachDistribution({ nodes, fanout, excludesSource }: Wave): number[] {
   const reach = new Array<number>(nodes + 1).fill(0)
   /** The chance that so many have been sent to. */
   let by = new Array<number>(nodes + 1).fill(0)
@@ -42,7 +42,7 @@ export function reachOfWave({ nodes, fanout, excludesSource }: Wave): number[] {
       const missed = nodes - i
       const drawn = Math.min(fanout, others)
       const hits = new Float64Array(Math.min(missed, drawn) + 1)
-      hypergeometric(hits, missed, drawn, others)
+      fillHypergeometricPmf(hits, missed, drawn, others)
       for (const [x, chance] of hits.entries()) after[i + x] = (after[i + x] ?? 0) + p * chance
     }
     by = after

@@ -1,5 +1,5 @@
 import { combinationsDependencies, create, type Fraction, fractionDependencies } from 'mathjs'
-import { aliveIn, type Spread } from './spread.ts'
+import { countLiveNodes, type GossipParams } from './gossip-params.ts'
 
 const { fraction, combinations } = create({ ...fractionDependencies, ...combinationsDependencies })
 
@@ -12,8 +12,8 @@ const mostDigits = 40
  * P(everybody) after `rounds` rounds in which every informed node sends, as the fraction that it is: "26/27".
  * Undefined where that fraction is too long to be of use. The chain of infect-forever.ts, in whole numbers.
  */
-export function asFraction(spread: Spread, rounds: number): string | undefined {
-  const alive = aliveIn(spread)
+export function computeExactFraction(spread: GossipParams, rounds: number): string | undefined {
+  const alive = countLiveNodes(spread)
   if (spread.nodes > mostNodes || rounds > mostRounds) return undefined
   const hits = Array.from({ length: alive }, (_, w) => hitsAmong(w, spread))
   let now = chancesOf(alive, alive - 1)
@@ -30,7 +30,7 @@ export function asFraction(spread: Spread, rounds: number): string | undefined {
 }
 
 /** By x, the chance that a sender newly hits x of w; see hits.ts. */
-function hitsAmong(w: number, { nodes, fanout, loss }: Spread): Fraction[] {
+function hitsAmong(w: number, { nodes, fanout, loss }: GossipParams): Fraction[] {
   const lost = fraction(loss)
   const arrives = fraction(1).sub(lost)
   const all = combinations(nodes - 1, fanout)

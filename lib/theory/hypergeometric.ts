@@ -6,7 +6,7 @@
  * Each term comes from its neighbour, beginning at the likeliest, and the sum is made 1 afterwards: no factorial is
  * computed, nothing is subtracted, and every term keeps about 15 digits however small it is.
  */
-export function hypergeometric(
+export function fillHypergeometricPmf(
   chances: Float64Array,
   marked: number,
   drawn: number,

@@ -2,10 +2,10 @@
  * The textbook's question: one node pushes to `fanout` distinct others, drawn anew in each of `rounds` rounds. How
  * likely does it miss one given node of the nodes − 1 others in all of them?
  */
-export type OnePusher = { nodes: number; rounds: number }
+export type SingleSenderParams = { nodes: number; rounds: number }
 
 /** (1 − fanout ÷ (nodes − 1))^rounds, and 0 for a node that is alone. */
-export function missByOne({ nodes, rounds }: OnePusher, fanout: number): number {
+export function computeSingleSenderMiss({ nodes, rounds }: SingleSenderParams, fanout: number): number {
   return nodes === 1 ? 0 : ((nodes - 1 - fanout) / (nodes - 1)) ** rounds
 }
 
@@ -14,7 +14,7 @@ export function missByOne({ nodes, rounds }: OnePusher, fanout: number): number 
  * target that is met exactly is met. `target` is the decimal that it is written as, 0.99 and not the binary fraction
  * next to it.
  */
-export function fanoutByOne(question: OnePusher, target: number): number {
+export function findSingleSenderFanout(question: SingleSenderParams, target: number): number {
   const most = question.nodes - 1
   let fanout = Math.min(1, most)
   while (comparedToTarget(question, fanout, target) > 0n) fanout++
@@ -22,12 +22,12 @@ export function fanoutByOne(question: OnePusher, target: number): number {
 }
 
 /** Whether the miss is exactly 1 − target. */
-export function meetsExactly(question: OnePusher, fanout: number, target: number): boolean {
+export function meetsTargetExactly(question: SingleSenderParams, fanout: number, target: number): boolean {
   return comparedToTarget(question, fanout, target) === 0n
 }
 
 /** Has the sign of miss − (1 − target): both sides multiplied by everything that either is divided by. */
-function comparedToTarget({ nodes, rounds }: OnePusher, fanout: number, target: number): bigint {
+function comparedToTarget({ nodes, rounds }: SingleSenderParams, fanout: number, target: number): bigint {
   if (nodes === 1) return 0n
   const others = BigInt(nodes - 1)
   const power = BigInt(rounds)

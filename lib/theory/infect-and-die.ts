@@ -1,8 +1,8 @@
-import { effortOfHits, hitsOfOneSender } from './hits.ts'
-import { standstill } from './infect-forever.ts'
-import { type Attempt, precisely } from './precise.ts'
-import { aliveIn, type Reach, type Spread } from './spread.ts'
-import { Uninformed } from './uninformed.ts'
+import { type PrunedResult, withAdaptivePrecision } from './adaptive-precision.ts'
+import { countLiveNodes, type GossipParams, type ReachStats } from './gossip-params.ts'
+import { createConstantReach } from './infect-forever.ts'
+import { buildTransitionMatrix, estimateMatrixCost } from './transition-matrix.ts'
+import { UninformedDistribution } from './uninformed-distribution.ts'
 
 /** Chances by how many nodes learned in the last round; the index is that number. */
 type ByFresh = Float64Array
@@ -19,13 +19,17 @@ const mostAlive = 4000
  *
  * Gives up, with undefined, when it would take more than `effort` multiplications, or much memory.
  */
-export function infectAndDie(spread: Spread, rounds: number, effort: number): Reach[] | undefined {
-  const alive = aliveIn(spread)
-  if (alive === 1 || spread.fanout === 0) return standstill(alive, rounds)
-  if (alive > mostAlive || effortOfHits(spread, alive - 1) > effort) return undefined
-  const hits = hitsOfOneSender(spread, 0, alive - 1)
-  return precisely(alive, (negligible): Attempt<Reach[]> | undefined => {
-    const wave = new Uninformed(alive - 1, hits, negligible)
+export function solveInfectAndDie(
+  spread: GossipParams,
+  rounds: number,
+  effort: number,
+): ReachStats[] | undefined {
+  const alive = countLiveNodes(spread)
+  if (alive === 1 || spread.fanout === 0) return createConstantReach(alive, rounds)
+  if (alive > mostAlive || estimateMatrixCost(spread, alive - 1) > effort) return undefined
+  const hits = buildTransitionMatrix(spread, 0, alive - 1)
+  return withAdaptivePrecision(alive, (negligible): PrunedResult<ReachStats[]> | undefined => {
+    const wave = new UninformedDistribution(alive - 1, hits, negligible)
     let rows = new Map<number, ByFresh>([[alive - 1, Float64Array.of(0, 1)]])
     /** What has come to an end, by w. */
     const ended = new Float64Array(alive)
@@ -37,20 +41,25 @@ export function infectAndDie(spread: Spread, rounds: number, effort: number): Re
           const chance = row[fresh] as number
           if (chance > negligible) wave.add(before, chance)
           else wave.dropped += chance
-          wave.send()
+          wave.applySender()
         }
         settle(wave, before, next, ended)
-        if (wave.work > effort) return undefined
+        if (wave.multiplications > effort) return undefined
       }
       rows = next
       reached.push(reachOf(rows, ended))
     }
-    return { result: reached, last: reached.at(-1) as Reach, dropped: wave.dropped }
+    return { result: reached, last: reached.at(-1) as ReachStats, dropped: wave.dropped }
   })
 }
 
 /** After a round that began with `before` uninformed: puts the chances where the next begins, or where all ends. */
-function settle(wave: Uninformed, before: number, next: Map<number, ByFresh>, ended: Float64Array): void {
+function settle(
+  wave: UninformedDistribution,
+  before: number,
+  next: Map<number, ByFresh>,
+  ended: Float64Array,
+): void {
   ended[0] = (ended[0] as number) + wave.take(0)
   for (let w = wave.low; w <= wave.high; w++) {
     const chance = wave.take(w)
@@ -72,14 +81,14 @@ function rowFor(rows: Map<number, ByFresh>, w: number, fresh: number): ByFresh {
   return wider
 }
 
-function reachOf(rows: Map<number, ByFresh>, ended: Float64Array): Reach {
+function reachOf(rows: Map<number, ByFresh>, ended: Float64Array): ReachStats {
   const byMissed = Float64Array.from(ended)
   for (const [w, row] of rows) byMissed[w] = row.reduce((sum, chance) => sum + chance, byMissed[w] as number)
-  return reachByMissed(byMissed)
+  return summarizeReach(byMissed)
 }
 
 /** The reach, from the chances by how many live nodes are missed. */
-export function reachByMissed(chances: Float64Array): Reach {
+export function summarizeReach(chances: Float64Array): ReachStats {
   let [pMiss, missed] = [0, 0]
   for (let w = chances.length - 1; w > 0; w--) {
     pMiss += chances[w] as number

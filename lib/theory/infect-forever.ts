@@ -1,7 +1,7 @@
-import { effortOfHits, type Hits, hitsOfOneSender } from './hits.ts'
-import { type Attempt, precisely } from './precise.ts'
-import { aliveIn, type Reach, type Spread } from './spread.ts'
-import { Uninformed } from './uninformed.ts'
+import { type PrunedResult, withAdaptivePrecision } from './adaptive-precision.ts'
+import { countLiveNodes, type GossipParams, type ReachStats } from './gossip-params.ts'
+import { buildTransitionMatrix, estimateMatrixCost, type TransitionMatrix } from './transition-matrix.ts'
+import { UninformedDistribution } from './uninformed-distribution.ts'
 
 /**
  * The exact reach after 0, 1, …, `rounds` synchronous rounds in which every node informed before the round sends.
@@ -13,32 +13,41 @@ import { Uninformed } from './uninformed.ts'
  *
  * Gives up, with undefined, when it would take more than `effort` multiplications.
  */
-export function infectForever(spread: Spread, rounds: number): Reach[]
-export function infectForever(spread: Spread, rounds: number, effort: number): Reach[] | undefined
-export function infectForever(
-  spread: Spread,
+export function solveInfectForever(spread: GossipParams, rounds: number): ReachStats[]
+export function solveInfectForever(
+  spread: GossipParams,
+  rounds: number,
+  effort: number,
+): ReachStats[] | undefined
+export function solveInfectForever(
+  spread: GossipParams,
   rounds: number,
   effort = Number.POSITIVE_INFINITY,
-): Reach[] | undefined {
-  const alive = aliveIn(spread)
-  if (alive === 1 || spread.fanout === 0) return standstill(alive, rounds)
-  if (effortOfHits(spread, alive - 1) > effort) return undefined
-  return roundsOf(alive, { hits: hitsOfOneSender(spread, 0, alive - 1), picks: 1 }, rounds, effort)
+): ReachStats[] | undefined {
+  const alive = countLiveNodes(spread)
+  if (alive === 1 || spread.fanout === 0) return createConstantReach(alive, rounds)
+  if (estimateMatrixCost(spread, alive - 1) > effort) return undefined
+  return iterateRounds(
+    alive,
+    { matrix: buildTransitionMatrix(spread, 0, alive - 1), picks: 1 },
+    rounds,
+    effort,
+  )
 }
 
 /** What one sender does in a round: `picks` times what `hits` says. */
-type Sending = { hits: Hits; picks: number }
+type SenderStep = { matrix: TransitionMatrix; picks: number }
 
-export function roundsOf(
+export function iterateRounds(
   alive: number,
-  { hits, picks }: Sending,
+  { matrix, picks }: SenderStep,
   rounds: number,
   effort = Number.POSITIVE_INFINITY,
-): Reach[] | undefined {
-  return precisely(alive, (negligible): Attempt<Reach[]> | undefined => {
+): ReachStats[] | undefined {
+  return withAdaptivePrecision(alive, (negligible): PrunedResult<ReachStats[]> | undefined => {
     let [now, next] = [
-      new Uninformed(alive - 1, hits, negligible),
-      new Uninformed(alive - 1, hits, negligible),
+      new UninformedDistribution(alive - 1, matrix, negligible),
+      new UninformedDistribution(alive - 1, matrix, negligible),
     ]
     now.add(alive - 1, 1)
     const reached = [reachOf(now)]
@@ -47,19 +56,19 @@ export function roundsOf(
       for (let senders = alive - now.low; senders > 0; senders--) {
         const w = alive - senders
         if (w <= now.high) next.add(w, now.take(w))
-        for (let pick = 0; pick < picks; pick++) next.send()
-        if (now.work + next.work > effort) return undefined
+        for (let pick = 0; pick < picks; pick++) next.applySender()
+        if (now.multiplications + next.multiplications > effort) return undefined
       }
       now.clear()
       ;[now, next] = [next, now]
       reached.push(reachOf(now))
     }
-    return { result: reached, last: reached.at(-1) as Reach, dropped: now.dropped + next.dropped }
+    return { result: reached, last: reached.at(-1) as ReachStats, dropped: now.dropped + next.dropped }
   })
 }
 
 /** What becomes of a message that cannot or need not go anywhere. */
-export function standstill(alive: number, rounds: number): Reach[] {
+export function createConstantReach(alive: number, rounds: number): ReachStats[] {
   const done = alive === 1
   return Array.from({ length: rounds + 1 }, () => ({
     pAll: done ? 1 : 0,
@@ -68,12 +77,12 @@ export function standstill(alive: number, rounds: number): Reach[] {
   }))
 }
 
-function reachOf({ chances, low, high }: Uninformed): Reach {
+function reachOf({ probabilities, low, high }: UninformedDistribution): ReachStats {
   let [pMiss, missed] = [0, 0]
   // From the top, where there is least: small numbers are added up before they meet large ones.
   for (let w = high; w >= low; w--) {
-    pMiss += chances[w] as number
-    missed += w * (chances[w] as number)
+    pMiss += probabilities[w] as number
+    missed += w * (probabilities[w] as number)
   }
-  return { pAll: chances[0] as number, pMiss, missed }
+  return { pAll: probabilities[0] as number, pMiss, missed }
 }

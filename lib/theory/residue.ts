@@ -3,7 +3,7 @@
  * an uninformed node at once only the first counts as useful: the s < 1 with s = e^(−(k + 1)(1 − s)) (Demers et al.,
  * 1987). By Newton's method from 0, where the curve is convex and nothing is overshot.
  */
-export function residueOfCounter(k: number): number {
+export function computeCounterResidue(k: number): number {
   let s = 0
   for (let step = 0; step < 100; step++) {
     const value = Math.exp(-(k + 1) * (1 - s))

@@ -2,7 +2,7 @@
 type Does = (number: number) => boolean | undefined
 
 /** The least number from `least` to `most` that `does`, if those that do are the larger ones: doubling, then halving. */
-export function leastThat(does: (number: number) => boolean, least: number, most: number): number | null {
+export function findSmallest(does: (number: number) => boolean, least: number, most: number): number | null {
   let [low, high] = [least - 1, least]
   while (!does(high)) {
     if (high === most) return null
@@ -18,7 +18,12 @@ export function leastThat(does: (number: number) => boolean, least: number, most
 }
 
 /** The same step by step from a guess that is near; undefined when `does` knows no answer on the way. */
-export function leastNear(guess: number, does: Does, least: number, most: number): number | null | undefined {
+export function findSmallestNear(
+  guess: number,
+  does: Does,
+  least: number,
+  most: number,
+): number | null | undefined {
   let number = guess
   for (let found = does(number); found !== true; found = does(++number)) {
     if (found === undefined) return undefined

@@ -1,29 +1,33 @@
-import { binomial } from './binomial.ts'
-import type { Model, Rounds } from './deliver.ts'
-import { escapeFrom } from './hybrid/escape.ts'
-import { missByOne } from './independent-fanout.ts'
-import { aliveIn, type Spread } from './spread.ts'
+import { fillBinomialPmf } from './binomial.ts'
+import type { InfectionModel, RoundLimit } from './delivery.ts'
+import { countLiveNodes, type GossipParams } from './gossip-params.ts'
+import { computeEscapeProbabilities } from './hybrid/escape.ts'
+import { computeSingleSenderMiss } from './independent-fanout.ts'
 
 /** A formula that is often printed for P(everybody is informed), and what it gives. */
-export type Textbook = { name: string; formula: string; pAll: number }
+export type TextbookEstimate = { name: string; formula: string; pAll: number }
 
 /**
  * The chance that ONE node, pushing to `fanout` others for `rounds` rounds, misses ONE given node. It is often taken
  * for the chance that a gossip misses somebody, though only one node sends in it and only one can be missed.
  */
-export function independent({ nodes, fanout }: Spread, rounds: Rounds): number {
+export function computeIndependentMiss({ nodes, fanout }: GossipParams, rounds: RoundLimit): number {
   if (rounds === 'inf') return nodes === 1 || fanout > 0 ? 0 : 1
-  return missByOne({ nodes, rounds }, fanout)
+  return computeSingleSenderMiss({ nodes, rounds }, fanout)
 }
 
 /** The formulas that speak of such a spread. */
-export function textbook(spread: Spread, model: Model, rounds: Rounds): Textbook[] {
-  if (aliveIn(spread) === 1 || spread.fanout === 0) return []
+export function computeTextbookEstimates(
+  spread: GossipParams,
+  model: InfectionModel,
+  rounds: RoundLimit,
+): TextbookEstimate[] {
+  if (countLiveNodes(spread) === 1 || spread.fanout === 0) return []
   if (rounds === 'inf') return [randomGraph(spread), isolated(spread)]
   const one = {
     name: 'one pusher',
     formula: '1 - (1 - K/(N-1))^R',
-    pAll: 1 - independent(spread, rounds),
+    pAll: 1 - computeIndependentMiss(spread, rounds),
   }
   if (model === 'once') return [one]
   return [one, ...binomialChain(spread, rounds), logistic(spread, rounds), meanField(spread, rounds)]
@@ -33,10 +37,10 @@ export function textbook(spread: Spread, model: Model, rounds: Rounds): Textbook
 const mostAlive = 1000
 
 /** Every uninformed node escapes each sender on its own (Reed and Frost), though K distinct targets are not independent. */
-function binomialChain(spread: Spread, rounds: number): Textbook[] {
-  const alive = aliveIn(spread)
+function binomialChain(spread: GossipParams, rounds: number): TextbookEstimate[] {
+  const alive = countLiveNodes(spread)
   if (alive > mostAlive || rounds > 100) return []
-  const { log1 } = escapeFrom(spread)
+  const { logSingle } = computeEscapeProbabilities(spread)
   const chances = new Float64Array(alive)
   let now = new Float64Array(alive)
   now[alive - 1] = 1
@@ -44,8 +48,8 @@ function binomialChain(spread: Spread, rounds: number): Textbook[] {
     const next = new Float64Array(alive)
     for (const [w, chance] of now.entries()) {
       if (chance < 1e-20) continue
-      const left = Math.exp(log1 * (alive - w))
-      binomial(chances, w, left, 1 - left)
+      const left = Math.exp(logSingle * (alive - w))
+      fillBinomialPmf(chances, w, left, 1 - left)
       for (let u = 0; u <= w; u++) next[u] = (next[u] as number) + chance * (chances[u] as number)
     }
     now = next
@@ -54,7 +58,7 @@ function binomialChain(spread: Spread, rounds: number): Textbook[] {
 }
 
 /** The logistic curve of a rate K a round, read as a chance. */
-function logistic({ nodes, fanout }: Spread, rounds: number): Textbook {
+function logistic({ nodes, fanout }: GossipParams, rounds: number): TextbookEstimate {
   return {
     name: 'logistic curve',
     formula: '1/(1 + N e^(-KR))',
@@ -63,16 +67,16 @@ function logistic({ nodes, fanout }: Spread, rounds: number): Textbook {
 }
 
 /** Only the expected number, as if there were no luck; and those missed as if by Poisson's law. */
-function meanField(spread: Spread, rounds: number): Textbook {
-  const alive = aliveIn(spread)
-  const { log1 } = escapeFrom(spread)
+function meanField(spread: GossipParams, rounds: number): TextbookEstimate {
+  const alive = countLiveNodes(spread)
+  const { logSingle } = computeEscapeProbabilities(spread)
   let missed = alive - 1
-  for (let round = 0; round < rounds; round++) missed *= Math.exp(log1 * (alive - missed))
+  for (let round = 0; round < rounds; round++) missed *= Math.exp(logSingle * (alive - missed))
   return { name: 'mean field', formula: "e^(-w), w' = w q^(N-w)", pAll: Math.exp(-missed) }
 }
 
 /** Erdős and Rényi's law of connected random graphs, as Kermarrec, Massoulié and Ganesh apply it to gossip (2003). */
-function randomGraph({ nodes, fanout }: Spread): Textbook {
+function randomGraph({ nodes, fanout }: GossipParams): TextbookEstimate {
   return {
     name: 'random graph',
     formula: 'e^(-e^-c), K = ln N + c',
@@ -81,7 +85,7 @@ function randomGraph({ nodes, fanout }: Spread): Textbook {
 }
 
 /** Everybody sends, and those whom nobody hits follow Poisson's law. */
-function isolated({ nodes, fanout }: Spread): Textbook {
+function isolated({ nodes, fanout }: GossipParams): TextbookEstimate {
   return {
     name: 'nobody left out',
     formula: 'e^(-N (1 - K/(N-1))^(N-1))',

@@ -123,7 +123,7 @@ function allows(rules: string[], { part, typeOnly }: Import): boolean {
   return rules.includes(part) || (typeOnly && rules.includes(`${part} type`))
 }
 
-/** "sim" for lib/sim/queue.ts, "bin" for bin/workbench.ts; the path itself for a file outside all parts. */
+/** "sim" for lib/simulator/cluster/event-queue.ts, "bin" for bin/workbench.ts; the path itself for a file outside all parts. */
 function partOf(file: string): string {
   const [top = '', second = ''] = file.split('/')
   if (top === 'lib') return second

@@ -12,18 +12,22 @@ const forbidden: { [what: string]: RegExp } = {
 /** Where one of them is meant, and why. */
 const allowed = [
   {
-    path: 'lib/sandbox/runner/main.ts',
+    path: 'lib/runtime/sandbox/runner/main.ts',
     what: 'the process’s end',
     because: 'it is the entry of a process of its own',
   },
-  { path: 'lib/sandbox/runner/main.ts', what: 'the clock', because: 'a heartbeat is due in real time' },
   {
-    path: 'lib/sandbox/realm/',
+    path: 'lib/runtime/sandbox/runner/main.ts',
+    what: 'the clock',
+    because: 'a heartbeat is due in real time',
+  },
+  {
+    path: 'lib/runtime/sandbox/realm/',
     what: 'randomness',
     because: 'it puts the simulator’s dice where a program looks for the language’s own',
   },
   ...['the process’s end', 'the clock', 'randomness'].map((what) => ({
-    path: 'lib/sandbox/node-js/',
+    path: 'lib/runtime/sandbox/node-js/',
     what,
     because: 'it is what a program written for Node.js looks for, on the simulator’s clock and dice',
   })),

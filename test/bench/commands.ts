@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process'
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { loadTrack } from '../../lib/track/load.ts'
-import { solutionFile } from '../../lib/track/solutions.ts'
-import { createWorkspace } from '../../lib/workspace/create.ts'
-import { fileOf } from '../../lib/workspace/workspace.ts'
+import { loadTrack } from '../../lib/course/track/load.ts'
+import { solutionFile } from '../../lib/course/track/solutions.ts'
+import { createWorkspace } from '../../lib/course/workspace/create.ts'
+import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { fastest, print } from './measure.ts'
 
 /** Milliseconds that a Node takes which does nothing: the measure of all whole commands. */
@@ -35,7 +35,7 @@ export async function benchCommands(root: string): Promise<void> {
   const workspace = createWorkspace(folder, loadTrack(root), {
     types: path.join(root, 'dist/types/gossip-workbench.d.ts'),
   })
-  for (const task of tasks) copyFileSync(solutionFile(task), fileOf(workspace, task))
+  for (const task of tasks) copyFileSync(solutionFile(task), taskFilePath(workspace, task))
   const all = await fastest(3, () => command([workbench, 'grade', '--all'], folder))
   say(`grade --all, ${tasks.length} solutions`, all)
   rmSync(folder, { recursive: true })

@@ -1,12 +1,12 @@
-import { bundleProgram } from '../../lib/sandbox/bundle.ts'
-import { packEvent } from '../../lib/sandbox/packing.ts'
-import { batchSize } from '../../lib/sandbox/runner/outlet.ts'
-import { RealmPool } from '../../lib/sandbox/runner/realm-pool.ts'
-import { RealmProgram } from '../../lib/sandbox/runner/realm-program.ts'
-import { createMemoryRecorder, type Recorder } from '../../lib/sim/recorder.ts'
-import { simulate } from '../../lib/sim/simulate.ts'
-import type { Plan } from '../../lib/trace/plan.ts'
-import { plainProgram } from '../support/plain-program.ts'
+import { bundleProgram } from '../../lib/runtime/sandbox/bundle.ts'
+import { packEvent } from '../../lib/runtime/sandbox/event-packing.ts'
+import { RealmPool } from '../../lib/runtime/sandbox/runner/realm-pool.ts'
+import { RealmProgram } from '../../lib/runtime/sandbox/runner/realm-program.ts'
+import { batchSize } from '../../lib/runtime/sandbox/runner/streaming-recorder.ts'
+import { createMemoryRecorder, type Recorder } from '../../lib/simulator/cluster/recorder.ts'
+import { simulate } from '../../lib/simulator/cluster/simulate.ts'
+import type { Plan } from '../../lib/simulator/trace/plan.ts'
+import { createInProcessProgram } from '../support/in-process-program.ts'
 import { flood } from './flood.ts'
 import { fastestInTurn, print } from './measure.ts'
 
@@ -14,11 +14,16 @@ import { fastestInTurn, print } from './measure.ts'
 const plan = flood(5, 2500)
 
 /** Deliveries a second: the bare loop first, everything else as a ratio to it. */
-export async function benchDeliveries(file: string, main: Parameters<typeof plainProgram>[0]): Promise<void> {
+export async function benchDeliveries(
+  file: string,
+  main: Parameters<typeof createInProcessProgram>[0],
+): Promise<void> {
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
   const isolated = new RealmProgram(bundled.bundle.code, new RealmPool())
-  const bare = { run: (plan: Plan, recorder: Recorder) => simulate(plan, plainProgram(main), recorder) }
+  const bare = {
+    run: (plan: Plan, recorder: Recorder) => simulate(plan, createInProcessProgram(main), recorder),
+  }
   const rows = [
     { name: 'bare loop: no sandbox, no trace', program: bare, recorder: discarding },
     { name: 'isolated, no trace', program: isolated, recorder: discarding },
@@ -29,7 +34,7 @@ export async function benchDeliveries(file: string, main: Parameters<typeof plai
     8,
     rows.map((row) => () => {
       row.deliveries = floodOnce(row.program, row.recorder())
-      isolated.release({ whole: true })
+      isolated.release({ reusable: true })
     }),
   )
   const rates = rows.map((row, index) => row.deliveries / ((times[index] ?? Number.NaN) / 1000))
@@ -53,14 +58,14 @@ function floodOnce(program: Pick<RealmProgram, 'run'>, inner: Recorder): number 
       return inner.record(event)
     },
     end: inner.end.bind(inner),
-    beat: inner.beat.bind(inner),
+    heartbeat: inner.heartbeat.bind(inner),
   })
   return deliveries
 }
 
 function discarding(): Recorder {
   let events = 0
-  return { record: () => events++, end() {}, beat() {} }
+  return { record: () => events++, end() {}, heartbeat() {} }
 }
 
 /** Everything that the runner does to a trace but writing it. */
@@ -77,6 +82,6 @@ function encoding(): Recorder {
       return events++
     },
     end() {},
-    beat() {},
+    heartbeat() {},
   }
 }

@@ -1,9 +1,9 @@
-import { grid } from '../../lib/scenario/topologies.ts'
-import type { Plan } from '../../lib/trace/plan.ts'
+import { gridTopology } from '../../lib/grading/scenarios/topologies.ts'
+import type { Plan } from '../../lib/simulator/trace/plan.ts'
 
 /** Values flooded over a square of nodes, one a millisecond, each from the next node. */
 export function flood(side: number, values: number): Plan {
-  const topology = grid(side)
+  const topology = gridTopology(side)
   const nodes = Object.keys(topology)
   return {
     scenario: 'bench',

@@ -1,8 +1,8 @@
 import path from 'node:path'
-import { bundleProgram } from '../../lib/sandbox/bundle.ts'
-import { Sandbox } from '../../lib/sandbox/sandbox.ts'
-import { gatherFacts } from '../../lib/trace/facts.ts'
-import type { Plan } from '../../lib/trace/plan.ts'
+import { bundleProgram } from '../../lib/runtime/sandbox/bundle.ts'
+import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import type { Plan } from '../../lib/simulator/trace/plan.ts'
+import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
 import { bareNode } from './commands.ts'
 import { flood } from './flood.ts'
 import { fastest, print } from './measure.ts'
@@ -22,7 +22,7 @@ export async function benchLargeNetworks(root: string, file: string): Promise<vo
     const ms = await fastest(3, () =>
       sandbox.run(bundled.bundle, [plan], (trace) => {
         if (trace.end.kind !== 'finished') throw new Error(`the run ${trace.end.kind}`)
-        messages = gatherFacts(trace).serverMessages.length
+        messages = indexTrace(trace).serverMessages.length
       }),
     )
     const memory = Math.round(process.memoryUsage().rss / 1e6)

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { packageRoot } from '../../lib/track/root.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
 import main from '../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { benchClass } from './class.ts'
 import { benchCommands } from './commands.ts'
@@ -10,7 +10,7 @@ import { benchOutside } from './outside.ts'
 import { benchMemory, benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
 
-const root = packageRoot()
+const root = findPackageRoot()
 const solution = path.join(root, 'solutions/1-naive-broadcast/1-basic-broadcast/solution.ts')
 const benchmarks: { [name: string]: () => Promise<void> } = {
   deliveries: () => benchDeliveries(solution, main),

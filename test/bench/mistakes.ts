@@ -1,7 +1,7 @@
 import path from 'node:path'
 import pty from '@lydell/node-pty'
-import { allTasks, loadTrack } from '../../lib/track/load.ts'
-import { programsIn } from '../../lib/track/solutions.ts'
+import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
+import { listPrograms } from '../../lib/course/track/solutions.ts'
 import { bareNode } from './commands.ts'
 import { print } from './measure.ts'
 
@@ -10,7 +10,7 @@ export async function benchMistakes(root: string): Promise<void> {
   const bare = await bareNode()
   const waits: { name: string; reason: number; report: number }[] = []
   for (const task of allTasks(loadTrack(root))) {
-    for (const file of programsIn(task, 'mistakes')) {
+    for (const file of listPrograms(task, 'mistakes')) {
       const name = `${task.number} ${path.basename(file, path.extname(file))}`
       waits.push({ name, ...(await gradeInTerminal(root, task.number, file)) })
     }

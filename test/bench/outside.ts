@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
-import { installed } from '../support/installed.ts'
+import { findExecutable } from '../support/find-executable.ts'
 import { print } from './measure.ts'
 import { residentMb } from './proc.ts'
 
@@ -13,7 +13,7 @@ const maelstromMs = 36_000
 
 /** `workbench test` with a Go node that batches and one that doesn't, simulated and as real processes. */
 export async function benchOutside(root: string): Promise<void> {
-  if (installed('go') === undefined) return print('test of a Go node', 'skipped', 'Go is not installed')
+  if (findExecutable('go') === undefined) return print('test of a Go node', 'skipped', 'Go is not installed')
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
   const file = path.join(folder, 'main.go')
   const source = readFileSync(path.join(root, 'test/bench/node.go'), 'utf8')

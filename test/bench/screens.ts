@@ -2,12 +2,12 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { requireTask } from '../../lib/cli/requested-task.ts'
-import { loadTrack } from '../../lib/track/load.ts'
-import { programsIn, solutionFile } from '../../lib/track/solutions.ts'
-import { readAttempts } from '../../lib/workspace/record.ts'
-import { fileOf } from '../../lib/workspace/workspace.ts'
-import { startInTerminal, type Terminal } from '../tui/harness/terminal.ts'
+import { requireTask } from '../../lib/cli/resolve-task.ts'
+import { loadTrack } from '../../lib/course/track/load.ts'
+import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
+import { readAttempts } from '../../lib/course/workspace/record.ts'
+import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
+import { startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
 import { command } from './commands.ts'
 import { fastest, print } from './measure.ts'
 import { cpuMs, family, mainThreadMs, residentMb } from './proc.ts'
@@ -29,7 +29,7 @@ export async function benchScreens(root: string): Promise<void> {
 /** An hour of watching: the file is saved 500 times, with the mistakes of 1.1 and its solution in turn. */
 export async function benchMemory(root: string): Promise<void> {
   const { terminal, task, workspace, save, end } = await openTask(root, '1.1')
-  const programs = [...programsIn(task, 'mistakes'), solutionFile(task)]
+  const programs = [...listPrograms(task, 'mistakes'), solutionFile(task)]
   terminal.press('w')
   await sleep(1000)
   let samples: { own: number; all: number }[] = []
@@ -105,7 +105,7 @@ async function keys(root: string, number: string): Promise<void> {
 /** From the moment that the sandbox has the trace of the failing run to its first step on the screen. */
 async function reason(root: string, number: string, mistake: string): Promise<void> {
   const { terminal, task, folder, save, end } = await openTask(root, number, logRuns)
-  save(programsIn(task, 'mistakes').find((file) => file.includes(mistake)) as string)
+  save(listPrograms(task, 'mistakes').find((file) => file.includes(mistake)) as string)
   const pressedAt = Date.now()
   terminal.press('g')
   await terminal.shows(/▸ \d /)
@@ -145,7 +145,7 @@ async function openTask(root: string, number: string, preload = '') {
   await sleep(1000)
   return {
     ...{ terminal, task, workspace, folder },
-    save: (program: string) => copyFileSync(program, fileOf(workspace, task)),
+    save: (program: string) => copyFileSync(program, taskFilePath(workspace, task)),
     async end() {
       terminal.press('q')
       await terminal.exited

@@ -1,8 +1,8 @@
 import path from 'node:path'
-import { grade } from '../../lib/grade/grade.ts'
-import { loadGrader } from '../../lib/grade/load-grader.ts'
-import { Sandbox } from '../../lib/sandbox/sandbox.ts'
-import { loadTrack } from '../../lib/track/load.ts'
+import { loadTrack } from '../../lib/course/track/load.ts'
+import { grade } from '../../lib/grading/grade/grade.ts'
+import { loadGrader } from '../../lib/grading/grade/load-grader.ts'
+import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import { fastest, print } from './measure.ts'
 
 /** From a saved file to a verdict in a workbench that is already open, as in watch mode. */

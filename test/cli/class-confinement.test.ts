@@ -2,13 +2,13 @@ import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { echoFile, gradeEcho, passing, readTree, reexport } from './class-fixtures.ts'
-import { newFolder } from './workbench.ts'
+import { createTempDir } from './workbench.ts'
 
 const marker = 'TOPSECRET'
 const throwText = (path: string) => `import text from '${path}' with { type: 'text' }; throw new Error(text)`
 
 it('leaks no file from outside a submission', async () => {
-  const cwd = newFolder({
+  const cwd = createTempDir({
     'secret.txt': marker,
     [`private/${marker}.js`]: `${marker} (`,
     'private/package.json': `{ ${marker}`,
@@ -40,7 +40,7 @@ it('leaks no file from outside a submission', async () => {
 })
 
 it("imports a learner's own helpers and packages, but not another learner's program or ours", async () => {
-  const cwd = newFolder({
+  const cwd = createTempDir({
     'in/ada/src/0.1.ts': reexport('../lib/helper.js'),
     'in/ada/lib/helper.ts': reexport('echo'),
     'in/ada/node_modules/echo/package.json': '{ "exports": { "import": "./main.ts" } }',
@@ -65,7 +65,7 @@ it("imports a learner's own helpers and packages, but not another learner's prog
 it.runIf(process.platform === 'linux')('keeps grading after a submission exhausts the bundler', async () => {
   // esbuild folds enum constants, so each member doubles the string.
   const members = Array.from({ length: 40 }, (_, index) => `m${index + 1} = m${index} + m${index}`)
-  const cwd = newFolder({
+  const cwd = createTempDir({
     'in/a.ts': throwText('/dev/zero'),
     'in/b.ts': `export enum Bomb { m0 = 'x', ${members} }`,
     'in/c.ts': passing,
@@ -74,7 +74,7 @@ it.runIf(process.platform === 'linux')('keeps grading after a submission exhaust
 })
 
 it('keeps formulas and terminal escapes out of the CSV', async () => {
-  const cwd = newFolder({ 'in/=1+1\n2/0.1.ts': "throw new Error('\\u001b[2J\\n=2+2')" })
+  const cwd = createTempDir({ 'in/=1+1\n2/0.1.ts': "throw new Error('\\u001b[2J\\n=2+2')" })
   const [row] = (await gradeEcho(cwd)).rows
   expect(row?.learner).toBe("'=1+1%0A2")
   expect(row?.note).toMatch(/^\P{Cc}*=2\+2\P{Cc}*$/u)

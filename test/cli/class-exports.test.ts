@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { failing, gradeEcho, passing, readCsv, reexport } from './class-fixtures.ts'
-import { workbench } from './in-process.ts'
-import { newFolder, workbench as spawnWorkbench } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import { createTempDir, runWorkbench as spawnWorkbench } from './workbench.ts'
 
 const listSkipped = (cwd: string) =>
   Object.fromEntries(readCsv(cwd, 'out/skipped.csv').map((row) => [row.file, row.reason]))
 
 it('identifies Canvas learners by user ID, and grades their latest uploads', async () => {
-  const cwd = newFolder({
+  const cwd = createTempDir({
     'in/smithjohn_11_1_0.1.ts': passing,
     'in/smithjohn_22_2_main.ts': failing,
     'in/ada_33_3_0.1.ts': failing,
@@ -34,7 +34,7 @@ it('identifies Canvas learners by user ID, and grades their latest uploads', asy
 })
 
 it('identifies Moodle learners by ID, in folders and in flat exports', async () => {
-  const cwd = newFolder({
+  const cwd = createTempDir({
     'in/Ada L_1_assignsubmission_file_/main.ts': passing,
     'in/Ada L_1_assignsubmission_onlinetext_/onlinetext.html': '',
     'in/Grace H_2_assignsubmission_file_0.1.ts': reexport('./my_helper.ts'),
@@ -44,13 +44,13 @@ it('identifies Moodle learners by ID, in folders and in flat exports', async () 
 })
 
 it("finds GitHub Classroom learners and their tasks by name, and doesn't guess between two programs", async () => {
-  const cwd = newFolder({
+  const cwd = createTempDir({
     'hw-submissions/hw-ada/0-warm-up/1-echo.ts': passing,
     'hw-submissions/hw-grace-h/echo/main.ts': passing,
     'hw-submissions/hw-joan/one.ts': passing,
     'hw-submissions/hw-joan/two.ts': failing,
   })
-  await workbench(['class', 'hw-submissions', '--report', 'out'], { cwd })
+  await runWorkbench(['class', 'hw-submissions', '--report', 'out'], { cwd })
   expect(readCsv(cwd, 'out/grades.csv')).toMatchObject([
     { learner: 'ada', task: '0.1', verdict: 'passed' },
     { learner: 'grace-h', verdict: 'passed' },
@@ -59,7 +59,7 @@ it("finds GitHub Classroom learners and their tasks by name, and doesn't guess b
 })
 
 it('extracts zips, within limits on size and paths', async () => {
-  const cwd = newFolder({ 'in/corrupt.zip': 'PK' })
+  const cwd = createTempDir({ 'in/corrupt.zip': 'PK' })
   const archives = {
     ada: { 'work/0.1.ts': Buffer.from(reexport('./lib.ts')), 'work/lib.ts': Buffer.from(passing) },
     bomb: { '0.1.ts': Buffer.alloc(5 * 2 ** 20) },
@@ -82,7 +82,7 @@ it('extracts zips, within limits on size and paths', async () => {
 
 it('counts an untouched stub as not submitted, with CRLF or from an earlier release', async () => {
   const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')
-  const cwd = newFolder({
+  const cwd = createTempDir({
     'in/crlf.ts': read('../../exercises/0-warm-up/1-echo/stub.ts').replaceAll('\n', '\r\n'),
     'in/earlier.ts': read('earlier-stub.txt'),
   })
@@ -90,7 +90,7 @@ it('counts an untouched stub as not submitted, with CRLF or from an earlier rele
 })
 
 it.runIf(process.platform === 'linux')('lists learners whose folder is a symlink or not UTF-8', async () => {
-  const cwd = newFolder({ 'in/ada/0.1.ts': passing })
+  const cwd = createTempDir({ 'in/ada/0.1.ts': passing })
   mkdirSync(Buffer.from(`${cwd}/in/josé`, 'latin1'))
   writeFileSync(Buffer.from(`${cwd}/in/josé/0.1.ts`, 'latin1'), passing)
   symlinkSync('ada', join(cwd, 'in/link'))
@@ -98,7 +98,7 @@ it.runIf(process.platform === 'linux')('lists learners whose folder is a symlink
 })
 
 it("treats a missing Go toolchain as the teacher's error, and grades the other learners", async () => {
-  const cwd = newFolder({ 'in/ada/0.1.go': 'package main\nfunc main() {}\n', 'in/grace/0.1.ts': passing })
+  const cwd = createTempDir({ 'in/ada/0.1.go': 'package main\nfunc main() {}\n', 'in/grace/0.1.ts': passing })
   const { code } = await spawnWorkbench(['class', 'in', '--report', 'out'], { cwd, env: { PATH: cwd } })
   expect(code).toBe(2)
   expect(readCsv(cwd, 'out/grades.csv')).toMatchObject([{ verdict: 'broke' }, { verdict: 'passed' }])

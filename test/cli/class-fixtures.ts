@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import papaparse from 'papaparse'
-import { workbench } from './in-process.ts'
+import { runWorkbench } from './in-process.ts'
 
 export const echoFile = join(import.meta.dirname, '../../solutions/0-warm-up/1-echo/solution.ts')
 export const passing = readFileSync(echoFile, 'utf8')
@@ -15,7 +15,7 @@ export function readCsv(...path: string[]): Record<string, string>[] {
 
 /** Grades task 0.1 for the class in `<cwd>/in`, with the report in `<cwd>/out`. */
 export async function gradeEcho(cwd: string, ...options: string[]) {
-  const result = await workbench(['class', 'in', '--task', '0.1', '--report', 'out', ...options], { cwd })
+  const result = await runWorkbench(['class', 'in', '--task', '0.1', '--report', 'out', ...options], { cwd })
   const rows = readCsv(cwd, 'out/grades.csv')
   return { ...result, rows, verdicts: Object.fromEntries(rows.map((row) => [row.learner, row.verdict])) }
 }

@@ -2,12 +2,12 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import { failing, gradeEcho, passing, readCsv, readTree } from './class-fixtures.ts'
-import { workbench } from './in-process.ts'
-import { newFolder } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import { createTempDir } from './workbench.ts'
 
-const template = newFolder({ 'in/ada.ts': passing, 'in/bob.ts': '', 'in/eve.ts': '', 'in/joan.ts': '' })
+const template = createTempDir({ 'in/ada.ts': passing, 'in/bob.ts': '', 'in/eve.ts': '', 'in/joan.ts': '' })
 const gradeShard = (cwd: string, part: number, ...options: string[]) =>
-  workbench(['class', 'in', '--task', '0.1', '--shard', `${part}/2`, '--report', `${part}`, ...options], {
+  runWorkbench(['class', 'in', '--task', '0.1', '--shard', `${part}/2`, '--report', `${part}`, ...options], {
     cwd,
   })
 const edit = (file: string, change: (text: string) => string) => (cwd: string) =>
@@ -43,30 +43,32 @@ it.each<[string, (cwd: string) => unknown]>([
     },
   ],
 ])('merge writes nothing and reports: %s', async (problem, damage) => {
-  const cwd = newFolder()
+  const cwd = createTempDir()
   cpSync(template, cwd, { recursive: true })
   await damage(cwd)
   const shards = ['1', '2', 'retry'].filter((name) => existsSync(join(cwd, name)))
-  const result = await workbench(['class', 'merge', ...shards, '--report', 'all'], { cwd })
+  const result = await runWorkbench(['class', 'merge', ...shards, '--report', 'all'], { cwd })
   expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining(problem) })
   expect(existsSync(join(cwd, 'all'))).toBe(false)
 })
 
 it("doesn't bring back a learner who left the class", async () => {
-  const cwd = newFolder({ 'in/ada.ts': '', 'in/eve.ts': '' })
+  const cwd = createTempDir({ 'in/ada.ts': '', 'in/eve.ts': '' })
   await gradeEcho(cwd)
   rmSync(join(cwd, 'in/eve.ts'))
   await gradeEcho(cwd)
-  await workbench(['class', 'merge', 'out', '--report', 'all'], { cwd })
+  await runWorkbench(['class', 'merge', 'out', '--report', 'all'], { cwd })
   expect(readCsv(cwd, 'all/grades.csv')).toMatchObject([{ learner: 'ada' }])
 })
 
 it.each(['out/index.html', 'out/grades.csv', 'out/ada.html', 'in/grace/0.1.ts'])(
   "--report doesn't take over %s",
   async (file) => {
-    const cwd = newFolder({ 'in/ada.ts': '', [file]: 'not ours' })
+    const cwd = createTempDir({ 'in/ada.ts': '', [file]: 'not ours' })
     const before = readTree(cwd)
-    const { code } = await workbench(['class', 'in', '--task', '0.1', '--report', join(file, '..')], { cwd })
+    const { code } = await runWorkbench(['class', 'in', '--task', '0.1', '--report', join(file, '..')], {
+      cwd,
+    })
     expect(code).toBe(2)
     expect(readTree(cwd)).toEqual(before)
   },

@@ -3,12 +3,19 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readTree } from './class-fixtures.ts'
-import { workbench } from './in-process.ts'
-import { type Ended, ending, newFolder, program, startWorkbench, words } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import {
+  type CommandResult,
+  collapseWhitespace,
+  createTempDir,
+  solutionPath,
+  startWorkbench,
+  waitForExit,
+} from './workbench.ts'
 
-const folder = newFolder({ 'handed/empty.ts': '\n', 'handed/broken/1.1.ts': 'export default (' })
-copyFileSync(program('mistakes/never-forwards.ts'), join(folder, 'handed', 'ada.ts'))
-copyFileSync(program('solution.ts'), join(folder, 'handed', 'grace.ts'))
+const folder = createTempDir({ 'handed/empty.ts': '\n', 'handed/broken/1.1.ts': 'export default (' })
+copyFileSync(solutionPath('mistakes/never-forwards.ts'), join(folder, 'handed', 'ada.ts'))
+copyFileSync(solutionPath('solution.ts'), join(folder, 'handed', 'grace.ts'))
 mkdirSync(join(folder, 'handed', 'joan'))
 
 const grade = ['class', 'handed', '--task', '1.1', '--report']
@@ -21,16 +28,16 @@ const contents = (report: string) => readTree(join(folder, report))
 
 describe('a class', () => {
   let before: string[]
-  let whole: Ended
+  let whole: CommandResult
 
   beforeAll(async () => {
     const killed = startWorkbench([...grade, 'whole'], { cwd: folder })
-    const end = ending(killed)
+    const end = waitForExit(killed)
     while (!graded('whole').some((name) => name.startsWith('ada')) && killed.exitCode === null) await wait(20)
     before = graded('whole').filter((name) => name.startsWith('ada'))
     killed.kill('SIGKILL')
     await end
-    whole = await workbench([...grade, 'whole'], { cwd: folder })
+    whole = await runWorkbench([...grade, 'whole'], { cwd: folder })
   })
 
   it('is graded whole, whatever one of them handed in', () => {
@@ -45,7 +52,7 @@ describe('a class', () => {
       'joan,1.1,missing,0,,',
       '',
     ])
-    expect(words(whole.stdout)).toContain('1 1.1 Values stay where they were broadcast: ada')
+    expect(collapseWhitespace(whole.stdout)).toContain('1 1.1 Values stay where they were broadcast: ada')
   })
 
   it('is gone on with after a kill, and nothing is graded twice', () => {
@@ -55,10 +62,10 @@ describe('a class', () => {
 
   it('gives the same report, byte for byte, when several machines share the work', async () => {
     const parts = ['1/2', '2/2'].map((shard, index) =>
-      workbench([...grade, `parts/${index}`, '--shard', shard], { cwd: folder }),
+      runWorkbench([...grade, `parts/${index}`, '--shard', shard], { cwd: folder }),
     )
     await Promise.all(parts)
-    const { code } = await workbench(['class', 'merge', 'parts/0', 'parts/1', '--report', 'merged'], {
+    const { code } = await runWorkbench(['class', 'merge', 'parts/0', 'parts/1', '--report', 'merged'], {
       cwd: folder,
     })
     expect(code).toBe(0)
@@ -72,7 +79,7 @@ it.each([
   [['handed', '--task', '9.9'], /^There is no task "9\.9"/],
   [['merge', 'handed'], /handed has no class\.json/],
 ])('class %j is answered in one sentence', async (args, answer) => {
-  const { code, stdout, stderr } = await workbench(['class', ...args], { cwd: folder })
+  const { code, stdout, stderr } = await runWorkbench(['class', ...args], { cwd: folder })
   expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
   expect(stderr).toMatch(answer)
 })

@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { workbench } from './in-process.ts'
+import { runWorkbench } from './in-process.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 
 async function compare(...args: string[]): Promise<string> {
-  const { code, stdout, stderr } = await workbench(['compare', ...args])
+  const { code, stdout, stderr } = await runWorkbench(['compare', ...args])
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
   return stdout
 }
@@ -144,7 +144,7 @@ describe('workbench compare', () => {
   })
 
   it('runs nothing unless it is asked to, but says what there is and how to run it', async () => {
-    const { code, stdout, stderr } = await workbench(['compare'])
+    const { code, stdout, stderr } = await runWorkbench(['compare'])
     expect(code).toBe(0)
     for (const { slug, title, contenders, trials } of entries) {
       expect(stdout).toContain(`${slug}: ${title}\n`)
@@ -156,12 +156,12 @@ describe('workbench compare', () => {
   })
 
   it('takes names or --all', async () => {
-    const { code, stderr } = await workbench(['compare', 'lww-vv', '--all'])
+    const { code, stderr } = await runWorkbench(['compare', 'lww-vv', '--all'])
     expect({ code, stderr }).toEqual({ code: 2, stderr: 'Name comparisons or say --all, not both.\n' })
   })
 
   it('suggests what may have been meant', async () => {
-    expect(await workbench(['compare', 'puhs-pull'])).toMatchObject({
+    expect(await runWorkbench(['compare', 'puhs-pull'])).toMatchObject({
       code: 2,
       stdout: '',
       stderr: expect.stringContaining('There is no comparison "puhs-pull". Did you mean push-pull?'),

@@ -2,15 +2,15 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, readlinkSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { completionScript, type Shell } from '../../lib/cli/completion/scripts.ts'
-import { installed } from '../support/installed.ts'
-import { endAll, startInTerminal } from '../tui/harness/terminal.ts'
-import { executable, newFolder, plainEnvironment, workbench } from './workbench.ts'
+import { buildCompletionScript, type Shell } from '../../lib/cli/completion/scripts.ts'
+import { findExecutable } from '../support/find-executable.ts'
+import { endAll, startInTerminal } from '../ui/terminal/harness/terminal.ts'
+import { createCleanEnv, createTempDir, executable, runWorkbench } from './workbench.ts'
 
 afterAll(endAll)
 
 /** A home that no shell has been in, with a workspace in which a run failed. */
-const newHome = () => newFolder({ 'gossip-workspace/.workbench/runs/1.1-ring-of-6-s7.json': '{}' })
+const newHome = () => createTempDir({ 'gossip-workspace/.workbench/runs/1.1-ring-of-6-s7.json': '{}' })
 
 const environmentOf = (home: string) => ({
   ...{ HOME: home, ZDOTDIR: home, XDG_DATA_HOME: '', XDG_CONFIG_HOME: '' },
@@ -19,17 +19,17 @@ const environmentOf = (home: string) => ({
 it.for(['bash', 'zsh', 'fish'])(
   '%s completes commands, tasks, options, their words and runs behind npx',
   async (shell, { skip }) => {
-    skip(installed(shell) === undefined)
+    skip(findExecutable(shell) === undefined)
     const home = newHome()
     const env = environmentOf(home)
-    const { code, stdout } = await workbench(['completion', shell, '--install'], { env })
+    const { code, stdout } = await runWorkbench(['completion', shell, '--install'], { env })
     expect(code).toBe(0)
     expect(stdout).toMatch(/^Wrote /)
     const terminal = startInTerminal(
       shell,
       ['-i'],
       { columns: 100, rows: 30 },
-      { ...plainEnvironment(), ...env },
+      { ...createCleanEnv(), ...env },
       home,
     )
     await terminal.shows(/[>#$%]\s*$/)
@@ -53,14 +53,14 @@ it.for(['bash', 'zsh', 'fish'])(
 it.each(['', 'alias l=ls\n', 'alias l=ls'])(
   'what was installed beside %j is taken back to the last byte',
   async (before) => {
-    const home = newFolder(before === '' ? {} : { '.bashrc': before })
+    const home = createTempDir(before === '' ? {} : { '.bashrc': before })
     const env = { ...environmentOf(home), SHELL: '/bin/bash' }
-    const first = await workbench(['completion', '--install'], { env })
+    const first = await runWorkbench(['completion', '--install'], { env })
     const startUp = readFileSync(join(home, '.bashrc'), 'utf8')
     expect(first.stdout).toContain(`Added a line to ${join(home, '.bashrc')}`)
-    await workbench(['completion', '--install'], { env })
+    await runWorkbench(['completion', '--install'], { env })
     expect(readFileSync(join(home, '.bashrc'), 'utf8')).toBe(startUp)
-    const { stdout } = await workbench(['completion', '--uninstall'], { env })
+    const { stdout } = await runWorkbench(['completion', '--uninstall'], { env })
     expect(stdout).toMatch(/^Took the line out of .*\.bashrc\.\nRemoved .*completion\.bash\.\n$/)
     const left = readdirSync(home, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
     expect(left.map(({ name }) => readFileSync(join(home, name), 'utf8'))).toEqual([before])
@@ -68,7 +68,7 @@ it.each(['', 'alias l=ls\n', 'alias l=ls'])(
 )
 
 it('a shell that it does not know is told which it does', async () => {
-  const { code, stderr } = await workbench(['completion', 'tcsh'])
+  const { code, stderr } = await runWorkbench(['completion', 'tcsh'])
   expect({ code, stderr }).toEqual({
     code: 2,
     stderr:
@@ -77,10 +77,10 @@ it('a shell that it does not know is told which it does', async () => {
 })
 
 it.for(['bash', 'zsh', 'fish'])('%s never executes typed text or candidates', async (shell, { skip }) => {
-  skip(installed(shell) === undefined)
-  const home = newFolder({ 'stub.sh': `printf '%s\\n' '$(touch candidate)' finished :4` })
-  writeFileSync(join(home, 'script'), completionScript(shell as Shell, ['sh', join(home, 'stub.sh')]))
-  const env = { ...plainEnvironment(), ...environmentOf(home) }
+  skip(findExecutable(shell) === undefined)
+  const home = createTempDir({ 'stub.sh': `printf '%s\\n' '$(touch candidate)' finished :4` })
+  writeFileSync(join(home, 'script'), buildCompletionScript(shell as Shell, ['sh', join(home, 'stub.sh')]))
+  const env = { ...createCleanEnv(), ...environmentOf(home) }
   const terminal = startInTerminal(
     shell,
     [shell === 'zsh' ? '-fi' : '-i'],
@@ -107,14 +107,14 @@ it.for(['bash', 'zsh', 'fish'])('%s never executes typed text or candidates', as
 it.each(['', '# caf\xe9\r\n\xff'])(
   'preserves the bytes, mode and symlink of the rc file %j',
   async (text) => {
-    const home = newFolder({ 'é/.keep': '' })
+    const home = createTempDir({ 'é/.keep': '' })
     const env = { ...environmentOf(home), XDG_DATA_HOME: join(home, 'é') }
     const rc = join(home, '.bashrc')
     writeFileSync(join(home, 'target'), text, { encoding: 'latin1', mode: 0o640 })
     symlinkSync('target', rc)
-    await workbench(['completion', 'bash', '--install'], { env })
+    await runWorkbench(['completion', 'bash', '--install'], { env })
     expect(readFileSync(rc, 'utf8')).toContain(env.XDG_DATA_HOME)
-    await workbench(['completion', 'bash', '--uninstall'], { env })
+    await runWorkbench(['completion', 'bash', '--uninstall'], { env })
     expect([readFileSync(rc, 'latin1'), statSync(rc).mode & 0o777, readlinkSync(rc)]).toEqual([
       text,
       0o640,
@@ -124,9 +124,9 @@ it.each(['', '# caf\xe9\r\n\xff'])(
 )
 
 it.each(['--install', '--uninstall'])('%s leaves the rc file intact when a write fails', async (flag) => {
-  const home = newFolder({ '.bashrc': '# comment\n'.repeat(5000) })
-  const env = { ...plainEnvironment(), ...environmentOf(home) }
-  if (flag === '--uninstall') await workbench(['completion', 'bash', '--install'], { env })
+  const home = createTempDir({ '.bashrc': '# comment\n'.repeat(5000) })
+  const env = { ...createCleanEnv(), ...environmentOf(home) }
+  if (flag === '--uninstall') await runWorkbench(['completion', 'bash', '--install'], { env })
   const { size } = statSync(join(home, '.bashrc'))
   const command = [process.execPath, executable, 'completion', 'bash', flag]
   expect(spawnSync('sh', ['-c', 'ulimit -f 32; exec "$@"', 'sh', ...command], { env }).status).toBe(3)
@@ -136,7 +136,7 @@ it.each(['--install', '--uninstall'])('%s leaves the rc file intact when a write
 
 it.each(['--install', '--uninstall'])('%s keeps an unrelated file at the script path', async (flag) => {
   const script = '.config/fish/conf.d/gossip-workbench.fish'
-  const home = newFolder({ [script]: 'mine' })
-  await workbench(['completion', 'fish', flag], { env: environmentOf(home) })
+  const home = createTempDir({ [script]: 'mine' })
+  await runWorkbench(['completion', 'fish', flag], { env: environmentOf(home) })
   expect(readFileSync(join(home, script), 'utf8')).toBe('mine')
 })

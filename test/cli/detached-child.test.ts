@@ -1,16 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { newFolder, workbench } from './workbench.ts'
+import { createTempDir, runWorkbench } from './workbench.ts'
 
 it("doesn't wait for a detached child that holds a node's pipes", async () => {
-  const cwd = newFolder({
+  const cwd = createTempDir({
     'node.cjs': `const options = { detached: true, stdio: 'inherit' }
       const { pid } = require('child_process').spawn('sh', ['-c', 'sleep 15; touch done'], options)
       require('fs').writeFileSync('pid', String(pid))
       process.exit(1)`,
   })
-  await workbench(['test', '-w', 'echo', '--node-count', '1', '--real', '--bin', 'node.cjs'], { cwd })
+  await runWorkbench(['test', '-w', 'echo', '--node-count', '1', '--real', '--bin', 'node.cjs'], { cwd })
   expect(existsSync(join(cwd, 'done'))).toBe(false)
   process.kill(-Number(readFileSync(join(cwd, 'pid'), 'utf8')))
 })

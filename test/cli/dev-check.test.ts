@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { workbench } from './in-process.ts'
-import type { Ended } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import type { CommandResult } from './workbench.ts'
 
 const right = z.array(z.object({ task: z.literal('1.1'), file: z.string(), passed: z.literal(true) }))
 
@@ -24,10 +24,10 @@ const proof = z.object({
 })
 
 describe('dev check', () => {
-  let ended: Ended
+  let ended: CommandResult
 
   beforeAll(async () => {
-    ended = await workbench(['dev', 'check', '--task', '1.1', '--seeds', '1', '--json'])
+    ended = await runWorkbench(['dev', 'check', '--task', '1.1', '--seeds', '1', '--json'])
   })
 
   it('proves task 1.1, and prints that as JSON of the documented shape', () => {

@@ -2,24 +2,24 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { commandFile } from '../../bin/build/modules.mjs'
-import { gapsOf } from '../../lib/track/gaps.ts'
-import { loadTrack } from '../../lib/track/load.ts'
-import { packageRoot } from '../../lib/track/root.ts'
-import { skeletonOf } from '../../lib/track/skeleton.ts'
-import { addFiles } from '../track/exercises.ts'
-import { newFolder, track, workbench } from './workbench.ts'
+import { resolvePackageBin } from '../../bin/build/modules.mjs'
+import { lintTask } from '../../lib/course/track/lint-task.ts'
+import { loadTrack } from '../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { buildTaskScaffold } from '../../lib/course/track/scaffold.ts'
+import { addFiles } from '../course/track/exercises.ts'
+import { createTempDir, runWorkbench, track } from './workbench.ts'
 
 /** A copy of the repository, in which a task is made. */
-const copy = newFolder({ 'test/track/task-figures.test.ts': '' })
+const copy = createTempDir({ 'test/course/track/task-figures.test.ts': '' })
 const number = `1.${track.tasks.filter(({ subtrack }) => subtrack.number === 1).length + 1}`
 const folder = `1-naive-broadcast/${number.slice(2)}-who-is-it`
 const inCopy = (file: string) => readFileSync(path.join(copy, file), 'utf8')
-const dev = (...args: string[]) => workbench(['dev', ...args], { from: copy })
+const dev = (...args: string[]) => runWorkbench(['dev', ...args], { installDir: copy })
 const node = (...args: string[]) => execFileSync(process.execPath, args, { cwd: copy, encoding: 'utf8' })
 
 beforeAll(() => {
-  const repository = packageRoot()
+  const repository = findPackageRoot()
   for (const name of readdirSync(repository)) {
     if (!['.git', 'node_modules', 'test'].includes(name))
       cpSync(path.join(repository, name), path.join(copy, name), { recursive: true })
@@ -66,11 +66,11 @@ describe('a task made by dev new', () => {
 
   it('compiles', () => {
     addFiles(copy, { 'task.json': JSON.stringify({ extends: './tsconfig.json', include: places }) })
-    expect(node(commandFile('typescript', 'tsc'), '-p', 'task.json')).toBe('')
+    expect(node(resolvePackageBin('typescript', 'tsc'), '-p', 'task.json')).toBe('')
   })
 
   it('is formatted, and the linter has nothing against it', () => {
-    const said = node(commandFile('@biomejs/biome', 'biome'), 'check', '--error-on-warnings', ...places)
+    const said = node(resolvePackageBin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings', ...places)
     expect(said).toMatch(/^Checked \d+ files/)
   })
 
@@ -106,7 +106,7 @@ describe('a task made by dev new', () => {
     }
     const gaps = () => {
       const { now, task } = find()
-      return gapsOf(copy, now, task, [{ name: 'Every request gets its answer' }, ...own]).join('\n')
+      return lintTask(copy, now, task, [{ name: 'Every request gets its answer' }, ...own]).join('\n')
     }
     /** The checks that its grader has besides. */
     let own = [{ name: 'A node answers with its own name' }]
@@ -117,7 +117,7 @@ describe('a task made by dev new', () => {
       [
         'the example is still there',
         () => {
-          for (const [file, text] of skeletonOf(copy, find().task))
+          for (const [file, text] of buildTaskScaffold(copy, find().task))
             write(path.relative(copy, file), `${text}\n`)
         },
       ],
@@ -132,7 +132,7 @@ describe('a task made by dev new', () => {
       ],
       [
         "figures that its grader doesn't: 12.75 s",
-        () => write('test/track/task-figures.test.ts', `'${number}'`),
+        () => write('test/course/track/task-figures.test.ts', `'${number}'`),
       ],
     ]
     for (const [gap, close] of steps) {

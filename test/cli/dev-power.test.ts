@@ -1,13 +1,13 @@
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { packageRoot } from '../../lib/track/root.ts'
-import { workbench } from './in-process.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { runWorkbench } from './in-process.ts'
 
-const programs = path.join(packageRoot(), 'solutions/1-naive-broadcast/1-basic-broadcast')
+const programs = path.join(findPackageRoot(), 'solutions/1-naive-broadcast/1-basic-broadcast')
 
 it('dev power counts how many seeds let a program pass', async () => {
   const files = ['solution.ts', 'mistakes/no-dedup.ts'].map((file) => path.join(programs, file))
-  const { code, stdout } = await workbench([
+  const { code, stdout } = await runWorkbench([
     'dev',
     'power',
     '--task',
@@ -32,7 +32,7 @@ it('dev power counts how many seeds let a program pass', async () => {
 })
 
 it('dev power asks for the task of the programs it is given', async () => {
-  const { code, stderr } = await workbench(['dev', 'power', path.join(programs, 'solution.ts')])
+  const { code, stderr } = await runWorkbench(['dev', 'power', path.join(programs, 'solution.ts')])
   expect({ code, stderr }).toEqual({
     code: 2,
     stderr: 'Say which task the programs are of, such as --task 1.1.\n',

@@ -1,8 +1,8 @@
 import { chmodSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { editorArguments, findEditor, openInEditor } from '../../lib/cli/editor.ts'
-import { newFolder } from './workbench.ts'
+import { buildEditorArgs, findEditor, openInEditor } from '../../lib/cli/editor.ts'
+import { createTempDir } from './workbench.ts'
 
 describe('the editor', () => {
   it('is what VISUAL names, else what EDITOR names', () => {
@@ -11,7 +11,7 @@ describe('the editor', () => {
   })
 
   it('is otherwise one that is installed', () => {
-    const folder = newFolder({ vim: '', vi: '' })
+    const folder = createTempDir({ vim: '', vi: '' })
     expect(findEditor({ PATH: `/nowhere:${folder}` }, 'linux')).toBe('vim')
   })
 
@@ -32,14 +32,14 @@ describe('a line', () => {
     ['subl -w', ['a.ts:7']],
     ['ed', ['a.ts']],
   ])('is told to %s in its own way', (command, given) => {
-    expect(editorArguments(command, { file: 'a.ts', line: 7 })).toEqual(given)
-    expect(editorArguments(command, { file: 'a.ts' })).toEqual(['a.ts'])
+    expect(buildEditorArgs(command, { file: 'a.ts', line: 7 })).toEqual(given)
+    expect(buildEditorArgs(command, { file: 'a.ts' })).toEqual(['a.ts'])
   })
 })
 
 describe.skipIf(process.platform === 'win32')('opening a file', () => {
   it('hands its path over whole to a command with arguments', async () => {
-    const folder = newFolder({ 'my editor': '#!/bin/sh\nprintf "%s|" "$@" > "$(dirname "$0")/seen"\n' })
+    const folder = createTempDir({ 'my editor': '#!/bin/sh\nprintf "%s|" "$@" > "$(dirname "$0")/seen"\n' })
     chmodSync(join(folder, 'my editor'), 0o755)
     await openInEditor(
       `"${join(folder, 'my editor')}" --wait`,

@@ -1,21 +1,23 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import type { Report } from '../../lib/grade/report.ts'
-import { packageRoot } from '../../lib/track/root.ts'
-import { workbench } from './in-process.ts'
-import { newFolder, words } from './workbench.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import type { Report } from '../../lib/grading/grade/report.ts'
+import { runWorkbench } from './in-process.ts'
+import { collapseWhitespace, createTempDir } from './workbench.ts'
 
 const gset = (name: string) =>
-  path.join(packageRoot(), 'solutions', '4-epidemic-crdts', '1-gset', `${name}.ts`)
+  path.join(findPackageRoot(), 'solutions', '4-epidemic-crdts', '1-gset', `${name}.ts`)
 const explore = (name: string, ...more: string[]) =>
-  workbench(['explore', '4.1', '--file', gset(name), '--seconds', '100', ...more], { cwd: newFolder() })
+  runWorkbench(['explore', '4.1', '--file', gset(name), '--seconds', '100', ...more], {
+    cwd: createTempDir(),
+  })
 
 describe('explore', () => {
   it('says of which sizes every schedule was tried, and what a schedule is', async () => {
     const { code, stdout } = await explore('solution', '--nodes', '2', '--values', '1', '--faults', '1')
     expect(code).toBe(0)
-    expect(words(stdout)).toMatch(
+    expect(collapseWhitespace(stdout)).toMatch(
       /^✓ All \d+ schedules of 2 nodes and 1 value with at most 1 fault: none breaks it\. Schedules differ in/,
     )
   })
@@ -23,12 +25,16 @@ describe('explore', () => {
   it('shows the shortest schedule that breaks a program, which can be replayed though nothing is kept', async () => {
     const { code, stdout } = await explore('mistakes/tells-once')
     expect(code).toBe(1)
-    expect(words(stdout)).toContain('A schedule with 2 nodes, 1 value, 1 fault breaks this program for 4.1.')
-    expect(words(stdout)).toMatch(/1\. At 1 ms c1 asks n1 .* 2\. At 200 ms n1's \S+ to n2 is lost\./)
+    expect(collapseWhitespace(stdout)).toContain(
+      'A schedule with 2 nodes, 1 value, 1 fault breaks this program for 4.1.',
+    )
+    expect(collapseWhitespace(stdout)).toMatch(
+      /1\. At 1 ms c1 asks n1 .* 2\. At 200 ms n1's \S+ to n2 is lost\./,
+    )
     const [, id = ''] = /npx workbench replay (\S+)/.exec(stdout) ?? []
     expect(id).toBe('4.1-any-schedule-s211')
-    const replayed = await workbench(['replay', id, '--file', gset('mistakes/tells-once')], {
-      cwd: newFolder(),
+    const replayed = await runWorkbench(['replay', id, '--file', gset('mistakes/tells-once')], {
+      cwd: createTempDir(),
     })
     expect(replayed.code).toBe(1)
   })
@@ -45,7 +51,7 @@ describe('explore', () => {
     )
     const finished = async (file: string) => {
       const args = '--nodes 2 --values 1 --faults 0 --seconds 100 --json'.split(' ')
-      return JSON.parse((await workbench(['explore', '4.1', '--file', file, ...args])).stdout).finished
+      return JSON.parse((await runWorkbench(['explore', '4.1', '--file', file, ...args])).stdout).finished
     }
     const plain = await finished(gset('solution'))
     expect(plain).toHaveLength(1)
@@ -54,16 +60,16 @@ describe('explore', () => {
 
   it("doesn't hold its own microseconds against a program that is exactly at a rate limit", async () => {
     const file = path.join(
-      packageRoot(),
+      findPackageRoot(),
       'solutions/1-naive-broadcast/5-partition-healing/variants/digest.js',
     )
     const size = '--nodes 3 --values 1 --faults 1 --seconds 100'.split(' ')
-    const { stdout } = await workbench(['explore', '1.5', '--file', file, ...size])
-    expect(words(stdout)).toContain('with at most 1 fault: none breaks it')
+    const { stdout } = await runWorkbench(['explore', '1.5', '--file', file, ...size])
+    expect(collapseWhitespace(stdout)).toContain('with at most 1 fault: none breaks it')
   })
 
   it('refuses a task whose schedules it does not know, and names those that it does', async () => {
-    const { code, stderr } = await workbench(['explore', '2.1'], { cwd: newFolder() })
+    const { code, stderr } = await runWorkbench(['explore', '2.1'], { cwd: createTempDir() })
     expect(code).toBe(2)
     expect(stderr).toMatch(/^Schedules can be searched in .*4\.1.*, but not in 2\.1\.$/m)
   })
@@ -71,7 +77,7 @@ describe('explore', () => {
 
 describe('the star for a search', () => {
   const graded = async (file: string) => {
-    const { stdout } = await workbench(['grade', '4.1', '--file', file, '--json'])
+    const { stdout } = await runWorkbench(['grade', '4.1', '--file', file, '--json'])
     const { verdict, stars, checks }: Report = JSON.parse(stdout).reports[0]
     return { verdict, stars, ...checks.find(({ id }) => id === 'schedules') }
   }
@@ -93,13 +99,13 @@ describe('the star for a search', () => {
     const star = await graded(greetsOnce)
     expect(star).toMatchObject({ verdict: 'passed', stars: 0, status: 'failed' })
     expect(star.chain?.join(' ')).toMatch(/"hello".* is lost/)
-    expect((await workbench(['replay', `${star.replay}`, '--file', greetsOnce])).code).toBe(1)
+    expect((await runWorkbench(['replay', `${star.replay}`, '--file', greetsOnce])).code).toBe(1)
   })
 })
 
 /** A file with the solution of 4.1, changed in one place. */
 function changed(from: string | RegExp, to: string): string {
-  const [file, source] = [path.join(newFolder(), 'program.ts'), readFileSync(gset('solution'), 'utf8')]
+  const [file, source] = [path.join(createTempDir(), 'program.ts'), readFileSync(gset('solution'), 'utf8')]
   expect(source).toMatch(from)
   writeFileSync(file, source.replace(from, to))
   return file

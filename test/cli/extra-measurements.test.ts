@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { workbench } from './in-process.ts'
+import { runWorkbench } from './in-process.ts'
 
 const folder = '../../solutions/4-epidemic-crdts/5-kv-benchmark'
 const file = fileURLToPath(new URL(`${folder}/variants/full-state.js`, import.meta.url))
-const grade = (...options: string[]) => workbench(['grade', '4.5', '--file', file, ...options])
+const grade = (...options: string[]) => runWorkbench(['grade', '4.5', '--file', file, ...options])
 
 it('measures a store beside ours, over cluster size and fault, in the runs it was graded in', async () => {
   const { code, stdout } = await grade('--json', '--seed', '3')

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { wilsonInterval } from '../../lib/check/statistics/wilson-interval.ts'
-import { workbench } from './in-process.ts'
+import { wilsonInterval } from '../../lib/grading/checks/statistics/wilson-interval.ts'
+import { runWorkbench } from './in-process.ts'
 
 /** Runs `workbench fanout` with these words, which must succeed. */
 async function fanout(line: string): Promise<string> {
-  const { code, stdout, stderr } = await workbench(['fanout', ...line.split(' ')])
+  const { code, stdout, stderr } = await runWorkbench(['fanout', ...line.split(' ')])
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
   return stdout
 }
@@ -49,11 +49,11 @@ describe('workbench fanout', () => {
 
   it('says what it assumes where the question leaves something open', async () => {
     const [open, whole] = await Promise.all([
-      workbench(['fanout', '--nodes', '25']),
-      workbench(['fanout', '--nodes', '25', '--target', '0.99', '--rounds', '5']),
+      runWorkbench(['fanout', '--nodes', '25']),
+      runWorkbench(['fanout', '--nodes', '25', '--target', '0.99', '--rounds', '5']),
     ])
     expect(open).toEqual({ ...whole, stderr: 'Assumed: --target 0.99 --rounds 5.\n' })
-    const { stderr } = await workbench(['fanout', '--nodes', '25', '--model', 'once', '--target', '0.9'])
+    const { stderr } = await runWorkbench(['fanout', '--nodes', '25', '--model', 'once', '--target', '0.9'])
     expect(stderr).toBe('Assumed: --rounds inf.\n')
   })
 
@@ -172,7 +172,7 @@ describe('workbench fanout', () => {
       /^Trials are simulated with up to 1,000,000 nodes/,
     ],
   ])('refuses "%s" in one line', async (line, sentence) => {
-    const { code, stdout, stderr } = await workbench(['fanout', ...line.split(' ').filter(Boolean)])
+    const { code, stdout, stderr } = await runWorkbench(['fanout', ...line.split(' ').filter(Boolean)])
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
     expect(stderr.trimEnd().split('\n')).toHaveLength(1)
     expect(stderr.trimEnd()).toMatch(sentence)

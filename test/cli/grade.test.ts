@@ -2,16 +2,16 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { workbench } from './in-process.ts'
+import { runWorkbench } from './in-process.ts'
 import {
-  type Ended,
+  type CommandResult,
+  collapseWhitespace,
+  createDirWithWorkspace,
+  createTempDir,
   escapeSequence,
-  workbench as inOwnProcess,
-  newFolder,
-  ownProgram,
-  program,
-  startedFolder,
-  words,
+  runWorkbench as inOwnProcess,
+  learnerProgramPath,
+  solutionPath,
 } from './workbench.ts'
 
 const check = z.object({
@@ -44,26 +44,26 @@ const graded = z.object({
   ),
 })
 
-function reportOf({ stdout }: Ended) {
+function reportOf({ stdout }: CommandResult) {
   const { reports } = graded.parse(JSON.parse(stdout))
   expect(reports).toHaveLength(1)
   return reports[0] as (typeof reports)[number]
 }
 
 const grade = (name: string, ...flags: string[]) =>
-  workbench(['grade', '1.1', '--file', program(name), ...flags])
+  runWorkbench(['grade', '1.1', '--file', solutionPath(name), ...flags])
 
 describe.concurrent('a right program', () => {
-  const folder = newFolder()
-  const own = join(folder, ownProgram)
-  let text: Ended
-  let json: Ended
+  const folder = createTempDir()
+  const own = join(folder, learnerProgramPath)
+  let text: CommandResult
+  let json: CommandResult
 
   beforeAll(async () => {
-    await workbench(['start'], { cwd: folder })
-    copyFileSync(program('solution.ts'), own)
-    text = await workbench(['grade', '1.1'], { cwd: folder })
-    json = await workbench(['grade', '1.1', '--json'], { cwd: join(folder, 'gossip-workspace') })
+    await runWorkbench(['start'], { cwd: folder })
+    copyFileSync(solutionPath('solution.ts'), own)
+    text = await runWorkbench(['grade', '1.1'], { cwd: folder })
+    json = await runWorkbench(['grade', '1.1', '--json'], { cwd: join(folder, 'gossip-workspace') })
   })
 
   it('passes with exit code 0 and says so', () => {
@@ -84,14 +84,14 @@ describe.concurrent('a right program', () => {
   })
 
   it('counts as passed in its workspace, once for each grading', async () => {
-    const list = JSON.parse((await workbench(['list', '--json'], { cwd: folder })).stdout)
+    const list = JSON.parse((await runWorkbench(['list', '--json'], { cwd: folder })).stdout)
     expect(list[0]).toMatchObject({ task: '1.1', status: 'passed', stars: 1 })
     const record = readFileSync(join(folder, 'gossip-workspace', '.workbench', 'attempts.jsonl'), 'utf8')
     expect(record.match(/"kind":"attempt"/g)).toHaveLength(2)
   })
 
   it('leaves a run that is asked about: which of two events came first, or neither', async () => {
-    const { code, stdout, stderr } = await workbench(['order'], { cwd: folder })
+    const { code, stdout, stderr } = await runWorkbench(['order'], { cwd: folder })
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(stdout).toMatch(
       /^Your last run: .*, seed 1001\n[\s\S]*A before B, after it, or neither\?\n\n(A comes (before|after) B|Neither comes first): /,
@@ -99,14 +99,14 @@ describe.concurrent('a right program', () => {
   })
 
   it('earns a look at our solution', async () => {
-    const { code, stdout } = await workbench(['solution', '1.1'], { cwd: folder })
+    const { code, stdout } = await runWorkbench(['solution', '1.1'], { cwd: folder })
     expect(code).toBe(0)
-    expect(stdout).toContain(readFileSync(program('solution.ts'), 'utf8'))
+    expect(stdout).toContain(readFileSync(solutionPath('solution.ts'), 'utf8'))
   })
 })
 
 describe.concurrent('a wrong program', () => {
-  let ended: Ended
+  let ended: CommandResult
 
   beforeAll(async () => {
     ended = await grade('mistakes/never-forwards.ts', '--json')
@@ -121,18 +121,18 @@ describe.concurrent('a wrong program', () => {
 
   it('is told the rule that it breaks, in the words of the task', async () => {
     const [failed] = reportOf(ended).checks.filter(({ status }) => status === 'failed')
-    const { stdout } = await workbench(['show', '1.1', '--all'])
+    const { stdout } = await runWorkbench(['show', '1.1', '--all'])
     expect(failed?.rule).toMatch(/\.$/)
-    expect(words(stdout)).toContain(`### ${failed?.name} ${failed?.rule}`)
+    expect(collapseWhitespace(stdout)).toContain(`### ${failed?.name} ${failed?.rule}`)
   })
 
   it('is given a run for every failed check that fails again when it is replayed', async () => {
     const failed = reportOf(ended).checks.filter(({ status }) => status === 'failed')
     expect(failed).not.toEqual([])
     const [{ replay = '', message } = { message: '' }] = failed
-    const again = await workbench(['replay', replay, '--file', program('mistakes/never-forwards.ts')])
+    const again = await runWorkbench(['replay', replay, '--file', solutionPath('mistakes/never-forwards.ts')])
     expect(again.code).toBe(1)
-    expect(words(again.stdout)).toContain(words(message))
+    expect(collapseWhitespace(again.stdout)).toContain(collapseWhitespace(message))
     expect(again.stdout).toMatch(/^at \d+ ms · \d+ of \d+ nodes know/)
   })
 
@@ -141,7 +141,7 @@ describe.concurrent('a wrong program', () => {
       'grade',
       '1.1',
       '--file',
-      program('mistakes/never-forwards.ts'),
+      solutionPath('mistakes/never-forwards.ts'),
       '--json',
       '--seed',
       '1',
@@ -158,7 +158,7 @@ describe.concurrent('a wrong program', () => {
 
   it('is annotated where it handles the value that got lost', async () => {
     const name = 'mistakes/never-forwards.ts'
-    const source = readFileSync(program(name), 'utf8').split('\n')
+    const source = readFileSync(solutionPath(name), 'utf8').split('\n')
     const line = source.findIndex((text) => text.includes("node.on('broadcast'")) + 1
     const { code, stdout } = await grade(name, '--reporter', 'github')
     expect(code).toBe(1)
@@ -166,8 +166,8 @@ describe.concurrent('a wrong program', () => {
   })
 
   it('that does not build is shown the place', async () => {
-    const folder = newFolder({ 'broken.ts': 'export default function (node) {\n  node.on(\n}\n' })
-    const { code, stdout } = await workbench(['grade', '1.1', '--file', 'broken.ts'], { cwd: folder })
+    const folder = createTempDir({ 'broken.ts': 'export default function (node) {\n  node.on(\n}\n' })
+    const { code, stdout } = await runWorkbench(['grade', '1.1', '--file', 'broken.ts'], { cwd: folder })
     expect(code).toBe(1)
     expect(stdout).toMatch(/broken\.ts:3:1: [\s\S]*\n> 3 \| \}/)
   })
@@ -175,9 +175,9 @@ describe.concurrent('a wrong program', () => {
 
 describe.concurrent('grading in a workspace', () => {
   it('gives several tasks the reports that each gets alone, in the order they were named', async () => {
-    const folder = await startedFolder()
+    const folder = await createDirWithWorkspace()
     const reportsOf = async (...tasks: string[]) => {
-      const { stdout } = await workbench(['grade', ...tasks, '--json'], { cwd: folder })
+      const { stdout } = await runWorkbench(['grade', ...tasks, '--json'], { cwd: folder })
       const { reports } = JSON.parse(stdout) as { reports: { task: string }[] }
       return reports.map((report) => ({ ...report, durationMs: 0 }))
     }
@@ -189,19 +189,19 @@ describe.concurrent('grading in a workspace', () => {
   })
 
   it('records nothing for a file that is not the learner’s own', async () => {
-    const folder = await startedFolder({ 'broken.ts': 'export default' })
-    await workbench(['grade', '1.1', '--file', 'broken.ts'], { cwd: folder })
-    const list = JSON.parse((await workbench(['list', '--json'], { cwd: folder })).stdout)
+    const folder = await createDirWithWorkspace({ 'broken.ts': 'export default' })
+    await runWorkbench(['grade', '1.1', '--file', 'broken.ts'], { cwd: folder })
+    const list = JSON.parse((await runWorkbench(['list', '--json'], { cwd: folder })).stdout)
     expect(list[0]).toMatchObject({ status: 'new', stars: 0 })
   })
 
   it('fails a fresh stub, records that, and keeps the run that shows it', async () => {
-    const folder = await startedFolder()
+    const folder = await createDirWithWorkspace()
     // Named by a path to it, from another folder.
-    const { code, stdout } = await workbench(['grade', '1.1', '--file', join(folder, ownProgram)])
+    const { code, stdout } = await runWorkbench(['grade', '1.1', '--file', join(folder, learnerProgramPath)])
     expect(code).toBe(1)
-    expect(words(stdout)).toContain('Not written yet')
-    const list = JSON.parse((await workbench(['list', '--json'], { cwd: folder })).stdout)
+    expect(collapseWhitespace(stdout)).toContain('Not written yet')
+    const list = JSON.parse((await runWorkbench(['list', '--json'], { cwd: folder })).stdout)
     expect(list[0]).toMatchObject({ status: 'started', stars: 0 })
     const [, run = ''] = /workbench replay (\S+)/.exec(stdout) ?? []
     const kept = join(folder, 'gossip-workspace', '.workbench', 'runs', `${run}.json`)
@@ -209,16 +209,18 @@ describe.concurrent('grading in a workspace', () => {
   })
 
   it('says how to get a file back that was deleted', async () => {
-    const folder = newFolder({ 'gossip-workspace/.workbench/x': '' })
-    const { code, stderr } = await workbench(['grade', '1.1'], { cwd: folder })
+    const folder = createTempDir({ 'gossip-workspace/.workbench/x': '' })
+    const { code, stderr } = await runWorkbench(['grade', '1.1'], { cwd: folder })
     expect(code).toBe(2)
     expect(stderr).toMatch(/^There is no file .* `npx workbench reset 1\.1` puts the stub there again\.\n$/)
   })
 
   it('gives the verdict even where it cannot be recorded, and says that it could not', async () => {
-    const folder = await startedFolder({ 'gossip-workspace/.workbench/attempts.jsonl/in-the-way': '' })
-    writeFileSync(join(folder, ownProgram), 'export default')
-    const { code, stdout, stderr } = await workbench(['grade', '1.1'], { cwd: folder })
+    const folder = await createDirWithWorkspace({
+      'gossip-workspace/.workbench/attempts.jsonl/in-the-way': '',
+    })
+    writeFileSync(join(folder, learnerProgramPath), 'export default')
+    const { code, stdout, stderr } = await runWorkbench(['grade', '1.1'], { cwd: folder })
     expect(stdout).toMatch(/Your program does not build\./)
     expect(stderr).toMatch(/attempts\.jsonl should be a file, but it is something else/)
     expect(code).toBe(2)

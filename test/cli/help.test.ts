@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { commandGroups } from '../../lib/cli/command-groups.ts'
 import { commands } from '../../lib/cli/commands.ts'
-import { optionData } from '../../lib/cli/options.ts'
-import { workbench } from './in-process.ts'
-import { type Ended, escapeSequence, workbench as inOwnProcess, version } from './workbench.ts'
+import { optionSpecs } from '../../lib/cli/options.ts'
+import { runWorkbench } from './in-process.ts'
+import { type CommandResult, escapeSequence, runWorkbench as inOwnProcess, version } from './workbench.ts'
 
 /** Every command by the words that call it, with the options it has. */
 const all = [
@@ -13,12 +13,12 @@ const all = [
   ),
 ]
 
-const helps = new Map<string, Ended>()
+const helps = new Map<string, CommandResult>()
 
 beforeAll(async () => {
   const asked = [[], ...all.map(({ words }) => words), ...commandGroups.map(({ name }) => [name])]
   await Promise.all(
-    asked.map(async (words) => helps.set(words.join(' '), await workbench([...words, '--help']))),
+    asked.map(async (words) => helps.set(words.join(' '), await runWorkbench([...words, '--help']))),
   )
 })
 
@@ -26,7 +26,7 @@ describe('--help', () => {
   it.each([...all.map(({ words }) => words.join(' ')), ...commandGroups.map(({ name }) => name)])(
     'of %s begins with an example of it',
     (words) => {
-      const { code, stdout, stderr } = helps.get(words) as Ended
+      const { code, stdout, stderr } = helps.get(words) as CommandResult
       const [heading, first] = stdout.split('\n')
       expect({ code, stderr, heading }).toEqual({ code: 0, stderr: '', heading: 'Examples:' })
       expect(first).toMatch(new RegExp(`^ {2}npx workbench ${words}\\b`))
@@ -34,7 +34,7 @@ describe('--help', () => {
   )
 
   it('of the workbench begins with an example too, and lists every command but those for authors', () => {
-    const { code, stdout } = helps.get('') as Ended
+    const { code, stdout } = helps.get('') as CommandResult
     expect(code).toBe(0)
     expect(stdout).toMatch(/^Examples:\n {2}npx workbench start/)
     const listed = [...stdout.slice(stdout.indexOf('Commands:')).matchAll(/^ {2}([a-z-]+) /gm)].map(
@@ -56,8 +56,8 @@ describe('--help', () => {
   it('gives examples that use no option the command does not have', () => {
     const unknown = all.flatMap(({ command }) =>
       command.examples
-        .flatMap(({ line }) => line.match(/--[a-z][a-z-]*/g) ?? [])
-        .filter((flag) => !command.options.some((name) => optionData[name].flags.split(' ')[0] === flag)),
+        .flatMap(({ command }) => command.match(/--[a-z][a-z-]*/g) ?? [])
+        .filter((flag) => !command.options.some((name) => optionSpecs[name].flags.split(' ')[0] === flag)),
     )
     expect(unknown).toEqual([])
   })
@@ -65,6 +65,6 @@ describe('--help', () => {
 
 describe('--version', () => {
   it('prints the version of the package', async () => {
-    expect(await workbench(['--version'])).toEqual({ code: 0, stdout: `${version}\n`, stderr: '' })
+    expect(await runWorkbench(['--version'])).toEqual({ code: 0, stdout: `${version}\n`, stderr: '' })
   })
 })

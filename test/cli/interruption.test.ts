@@ -1,17 +1,24 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { ending, hearing, ownProgram, program, startedFolder, startWorkbench } from './workbench.ts'
+import {
+  createDirWithWorkspace,
+  learnerProgramPath,
+  solutionPath,
+  startWorkbench,
+  waitForExit,
+  waitForStderr,
+} from './workbench.ts'
 
 const neverEnds = 'export default function () {\n  while (true) {}\n}\n'
 
 describe.concurrent('Ctrl-C while a program is graded', () => {
   it('ends with 130 and a sentence, and nothing is recorded', async () => {
-    const folder = await startedFolder()
-    writeFileSync(join(folder, ownProgram), neverEnds)
+    const folder = await createDirWithWorkspace()
+    writeFileSync(join(folder, learnerProgramPath), neverEnds)
     const child = startWorkbench(['grade', '1.1', '--watch'], { cwd: folder })
-    const ended = ending(child)
-    await hearing(child, /^Watching /)
+    const ended = waitForExit(child)
+    await waitForStderr(child, /^Watching /)
     child.kill('SIGINT')
     const { code, stdout, stderr } = await ended
     expect({ code, stdout }).toEqual({ code: 130, stdout: '' })
@@ -22,14 +29,14 @@ describe.concurrent('Ctrl-C while a program is graded', () => {
 
 describe.concurrent('grade --watch', () => {
   it('grades again when the file is saved, first the run that failed, records each, and is ended by Ctrl-C', async () => {
-    const folder = await startedFolder()
-    const own = join(folder, ownProgram)
+    const folder = await createDirWithWorkspace()
+    const own = join(folder, learnerProgramPath)
     const child = startWorkbench(['grade', '1.1', '--watch'], { cwd: folder })
-    const ended = ending(child)
+    const ended = waitForExit(child)
     await printing(child, /Not yet/)
     writeFileSync(own, '')
-    await hearing(child, /Saved: grading again\.\n.*is empty/s)
-    writeFileSync(own, readFileSync(program('solution.ts')))
+    await waitForStderr(child, /Saved: grading again\.\n.*is empty/s)
+    writeFileSync(own, readFileSync(solutionPath('solution.ts')))
     await printing(child, /^✓ The run 1\.1-\S+ holds now\.\n✓ 1\.1 Passed/)
     child.kill('SIGINT')
     expect((await ended).code).toBe(130)

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { allTasks } from '../../lib/track/load.ts'
-import { workbench } from './in-process.ts'
-import { newFolder, ownProgram, startedFolder, track } from './workbench.ts'
+import { allTasks } from '../../lib/course/track/load.ts'
+import { runWorkbench } from './in-process.ts'
+import { createDirWithWorkspace, createTempDir, learnerProgramPath, track } from './workbench.ts'
 
 const entries = z.array(
   z.strictObject({
@@ -23,7 +23,7 @@ const beginning =
 
 describe.concurrent('list', () => {
   it('names all tasks in order, each part under its title, without a workspace', async () => {
-    const { code, stdout, stderr } = await workbench(['list'], { cwd: newFolder() })
+    const { code, stdout, stderr } = await runWorkbench(['list'], { cwd: createTempDir() })
     expect(code).toBe(0)
     expect(stdout).toMatch(beginning)
     expect(stdout.match(/^ {4}\d\.\d /gm)).toEqual(allTasks(track).map(({ number }) => `    ${number} `))
@@ -32,17 +32,17 @@ describe.concurrent('list', () => {
   })
 
   it('prints JSON of the documented shape', async () => {
-    const { stdout } = await workbench(['list', '--json'], { cwd: newFolder() })
+    const { stdout } = await runWorkbench(['list', '--json'], { cwd: createTempDir() })
     const listed = entries.parse(JSON.parse(stdout))
     expect(listed.map(({ task }) => task)).toEqual(track.tasks.map(({ number }) => number))
     expect(listed[0]).toMatchObject({ task: '1.1', slug: 'basic-broadcast', status: 'new', file: null })
   })
 
   it('names the learner’s file in a workspace, also from the folder that holds it and from below', async () => {
-    const folder = await startedFolder()
-    const places = [folder, join(folder, 'gossip-workspace'), join(folder, ownProgram, '..')]
-    const lists = await Promise.all(places.map((cwd) => workbench(['list', '--json'], { cwd })))
+    const folder = await createDirWithWorkspace()
+    const places = [folder, join(folder, 'gossip-workspace'), join(folder, learnerProgramPath, '..')]
+    const lists = await Promise.all(places.map((cwd) => runWorkbench(['list', '--json'], { cwd })))
     const files = lists.map(({ stdout }) => entries.parse(JSON.parse(stdout))[0]?.file)
-    expect(files).toEqual(places.map(() => join(folder, ownProgram)))
+    expect(files).toEqual(places.map(() => join(folder, learnerProgramPath)))
   })
 })

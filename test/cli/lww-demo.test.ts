@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
-import { workbench } from './in-process.ts'
+import { runWorkbench } from './in-process.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 const solution = path.join(repository, 'solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts')
 
 async function demo(line: string, cwd?: string): Promise<string> {
-  const ended = await workbench(
+  const ended = await runWorkbench(
     ['lww-demo', '--trials', '1', ...line.split(' ').filter(Boolean)],
     cwd === undefined ? {} : { cwd },
   )
@@ -84,7 +84,7 @@ describe('workbench lww-demo', () => {
 
   it('says how much of the shares may be chance, and less for more runs', async () => {
     const points = async (trials: string) => {
-      const { stdout } = await workbench(['lww-demo', '--trials', trials])
+      const { stdout } = await runWorkbench(['lww-demo', '--trials', trials])
       return Number(/moves a share by up to (\d+) points/.exec(stdout.replace(/\s+/g, ' '))?.[1])
     }
     const [few, many] = await Promise.all([points('2'), points('6')])
@@ -104,11 +104,11 @@ describe('workbench lww-demo --mine', () => {
   const file = path.join(own, '4-epidemic-crdts', '4-lww-data-loss.ts')
 
   it('says what is missing where there is nothing of one’s own', async () => {
-    const nowhere = await workbench(['lww-demo', '--mine'], { cwd: folder })
+    const nowhere = await runWorkbench(['lww-demo', '--mine'], { cwd: folder })
     expect(nowhere).toMatchObject({ code: 2, stdout: '' })
     expect(nowhere.stderr).toContain('no workspace')
-    await workbench(['start'], { cwd: folder })
-    const begun = await workbench(['lww-demo', '--mine'], { cwd: own })
+    await runWorkbench(['start'], { cwd: folder })
+    const begun = await runWorkbench(['lww-demo', '--mine'], { cwd: own })
     expect(begun).toMatchObject({ code: 2, stdout: '' })
     expect(begun.stderr).toContain('neither 4.3 nor 4.4')
   })
@@ -122,7 +122,7 @@ describe('workbench lww-demo --mine', () => {
 
   it('says in a sentence that it cannot be shown', async () => {
     writeFileSync(file, 'export default function (node) { throw new Error("not today") }')
-    const ended = await workbench(['lww-demo', '--mine'], { cwd: own })
+    const ended = await runWorkbench(['lww-demo', '--mine'], { cwd: own })
     expect(ended).toMatchObject({ code: 2, stdout: '' })
     expect(ended.stderr).toMatch(/^Your 4\.4, .*4-lww-data-loss\.ts, cannot be shown: /)
     expect(ended.stderr.trim().split('\n')).toHaveLength(1)

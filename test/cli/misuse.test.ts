@@ -1,14 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { workbench } from './in-process.ts'
-import { type Ended, newFolder, program } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import { type CommandResult, createTempDir, solutionPath } from './workbench.ts'
 
-const folder = newFolder()
+const folder = createTempDir()
 mkdirSync(path.join(folder, 'folder.ts'))
 writeFileSync(path.join(folder, 'empty.ts'), '\n')
 writeFileSync(path.join(folder, 'notes.txt'), 'none\n')
-const solution = program('solution.ts')
+const solution = solutionPath('solution.ts')
 
 /** What was typed, and what the sentence about it must say. */
 const misuses: [string, RegExp][] = [
@@ -48,13 +48,13 @@ const misuses: [string, RegExp][] = [
   ['status', /^There is no workspace/],
 ]
 
-const answers = new Map<string, Ended>()
+const answers = new Map<string, CommandResult>()
 
 beforeAll(async () => {
   const waiting = misuses.map(([typed]) => typed)
   const work = async () => {
     for (let typed = waiting.pop(); typed !== undefined; typed = waiting.pop()) {
-      answers.set(typed, await workbench(typed.split(' '), { cwd: folder }))
+      answers.set(typed, await runWorkbench(typed.split(' '), { cwd: folder }))
     }
   }
   await Promise.all([work(), work(), work()])
@@ -62,7 +62,7 @@ beforeAll(async () => {
 
 describe('a command that makes no sense', () => {
   it.each(misuses)('is answered with one sentence, and exit code 2: %s', (typed, sentence) => {
-    const { code, stdout, stderr } = answers.get(typed) as Ended
+    const { code, stdout, stderr } = answers.get(typed) as CommandResult
     expect(stderr.trimEnd()).toMatch(sentence)
     expect(stderr.trimEnd().split('\n')).toHaveLength(1)
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' })

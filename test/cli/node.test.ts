@@ -1,14 +1,14 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { type Ended, ending, newFolder, program, startWorkbench } from './workbench.ts'
+import { type CommandResult, createTempDir, solutionPath, startWorkbench, waitForExit } from './workbench.ts'
 
 type Line = { src: string; dest: string; body: { [field: string]: unknown } }
 
 /** What a program says as node n1 of two to these bodies, which come from c1 after `init`, until its input ends. */
-async function said(file: string, ...bodies: object[]): Promise<Ended & { lines: Line[] }> {
+async function said(file: string, ...bodies: object[]): Promise<CommandResult & { lines: Line[] }> {
   const child = startWorkbench(['node', '1.1', '--file', file], { stdio: 'pipe' })
-  const ended = ending(child)
+  const ended = waitForExit(child)
   const init = { type: 'init', node_id: 'n1', node_ids: ['n1', 'n2'] }
   const lines = [init, ...bodies].map((body, index) =>
     JSON.stringify({ id: index, src: 'c1', dest: 'n1', body: { ...body, msg_id: index } }),
@@ -20,14 +20,14 @@ async function said(file: string, ...bodies: object[]): Promise<Ended & { lines:
 }
 
 function written(text: string): string {
-  const file = join(newFolder(), 'mine.ts')
+  const file = join(createTempDir(), 'mine.ts')
   writeFileSync(file, text)
   return file
 }
 
 it('speaks the protocol of Maelstrom for a program, until its input ends', async () => {
   const { lines, stderr, code } = await said(
-    program('solution.ts'),
+    solutionPath('solution.ts'),
     { type: 'topology', topology: { n1: ['n2'], n2: ['n1'] } },
     { type: 'broadcast', message: 'ü' },
     { type: 'read' },
@@ -62,7 +62,7 @@ it('sends requests, waits in real time, and logs to standard error', async () =>
   node.rpc('n2', { type: 'hello' }, { timeoutMs: 5 }).catch(({ code }) => node.send('n2', { type: 'late', code }))
 }`)
   const child = startWorkbench(['node', '1.1', '--file', file], { stdio: 'pipe' })
-  const ended = ending(child)
+  const ended = waitForExit(child)
   child.stdin?.write(
     `${JSON.stringify({ src: 'c1', dest: 'n1', body: { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1', 'n2'] } })}\n`,
   )
@@ -81,7 +81,7 @@ it.each([
 ])('ends with a sentence that names the line when %s throws', async (_where, code, during) => {
   const file = written(`export default function (node) {\n  ${code}\n}`)
   const child = startWorkbench(['node', '1.1', '--file', file], { stdio: 'pipe' })
-  const ended = ending(child)
+  const ended = waitForExit(child)
   for (const body of [
     { type: 'init', node_id: 'n1', node_ids: ['n1'] },
     { type: 'topology', topology: {} },

@@ -3,10 +3,10 @@ import { mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
-import { isInShard } from '../../lib/class/shard.ts'
-import { packageRoot } from '../../lib/track/root.ts'
-import { installed } from '../support/installed.ts'
-import { executable, newFolder, plainEnvironment } from './workbench.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { isInShard } from '../../lib/grading/class/shard.ts'
+import { findExecutable } from '../support/find-executable.ts'
+import { createCleanEnv, createTempDir, executable } from './workbench.ts'
 
 const parts = [1, 2, 3, 4, 5, 6, 7, 8]
 
@@ -27,10 +27,10 @@ it.for([
   ['gitlab-ci.yml', 'check-jsonschema', '--builtin-schema=vendor.gitlab-ci', 'parallel'],
   ['kubernetes.yaml', 'kubernetes-validate', '--strict', 'completionMode'],
 ] as const)('%s fits its schema, which a typo would not', async ([file, checker, flag, key], { skip }) => {
-  skip(installed(checker) === undefined)
-  const text = readFileSync(join(packageRoot(), 'docs', 'pipelines', file), 'utf8')
+  skip(findExecutable(checker) === undefined)
+  const text = readFileSync(join(findPackageRoot(), 'docs', 'pipelines', file), 'utf8')
   const check = (text: string) =>
-    promisify(execFile)(checker, [flag, file], { cwd: newFolder({ [file]: text }) })
+    promisify(execFile)(checker, [flag, file], { cwd: createTempDir({ [file]: text }) })
   await check(text)
   await expect(check(text.replace(`${key}:`, `${key}x:`))).rejects.toMatchObject({ code: 1 })
 })
@@ -38,12 +38,12 @@ it.for([
 it.each(Object.entries(pipelines))(
   'the commands of %s grade a class in parts, and put them together',
   async (file, jobOf) => {
-    const text = readFileSync(join(packageRoot(), 'docs', 'pipelines', file), 'utf8')
+    const text = readFileSync(join(findPackageRoot(), 'docs', 'pipelines', file), 'utf8')
     const [grade = '', merge = ''] = [
       /(?:- |run: )((?:npx )?workbench class submissions .*)/,
       /(npx workbench class merge .*)/,
     ].map((pattern) => pattern.exec(text)?.[1])
-    const folder = newFolder({ [`submissions/${learner}/1.1.ts`]: 'export default (' })
+    const folder = createTempDir({ [`submissions/${learner}/1.1.ts`]: 'export default (' })
     const bin = join(folder, 'node_modules', '.bin')
     mkdirSync(bin, { recursive: true })
     symlinkSync(executable, join(bin, 'workbench'))
@@ -51,7 +51,7 @@ it.each(Object.entries(pipelines))(
       const path = `${bin}${delimiter}${process.env.PATH}`
       return promisify(execFile)('sh', ['-c', command], {
         cwd: folder,
-        env: { ...plainEnvironment(), PATH: path, ...env },
+        env: { ...createCleanEnv(), PATH: path, ...env },
       })
     }
     await Promise.all(

@@ -1,22 +1,28 @@
 import { copyFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { workbench } from './in-process.ts'
-import { newFolder, ownProgram, program, startedFolder, words } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import {
+  collapseWhitespace,
+  createDirWithWorkspace,
+  createTempDir,
+  learnerProgramPath,
+  solutionPath,
+} from './workbench.ts'
 
 /**
  * Grades a program that keeps values to itself. Returns the arguments that name its smallest run, in the folder where it
  * was graded, and how to put another program in its place.
  */
 async function gradedKeeper(folder: string, { file }: { file?: string } = {}) {
-  const own = join(folder, file ?? ownProgram)
-  const become = (name: string) => copyFileSync(program(name), own)
+  const own = join(folder, file ?? learnerProgramPath)
+  const become = (name: string) => copyFileSync(solutionPath(name), own)
   const named = file === undefined ? [] : ['--file', file]
   become('mistakes/never-forwards.ts')
-  const { stdout } = await workbench(['grade', '1.1', ...named], { cwd: folder })
+  const { stdout } = await runWorkbench(['grade', '1.1', ...named], { cwd: folder })
   const [, id = ''] = /npx workbench replay (\S+-min)/.exec(stdout) ?? []
   expect(id).toMatch(/^1\.1-/)
-  return { id, become, ask: (command: string) => workbench([command, id, ...named], { cwd: folder }) }
+  return { id, become, ask: (command: string) => runWorkbench([command, id, ...named], { cwd: folder }) }
 }
 
 const changed = /^The program has changed since this run was kept\./
@@ -26,7 +32,7 @@ describe.concurrent('a run that was made smaller', () => {
     ['the learner’s own program', {}],
     ['another file', { file: 'tour.ts' }],
   ])('is the same run for %s when that has changed, and says so', async (_, named) => {
-    const { become, ask } = await gradedKeeper(await startedFolder(), named)
+    const { become, ask } = await gradedKeeper(await createDirWithWorkspace(), named)
     const before = await ask('trace')
     expect(before).toMatchObject({ code: 0, stderr: '' })
     become('solution.ts')
@@ -37,11 +43,11 @@ describe.concurrent('a run that was made smaller', () => {
     expect(after.stdout).toContain(network)
     const replayed = await ask('replay')
     expect(replayed).toMatchObject({ code: 0, stderr: after.stderr })
-    expect(words(replayed.stdout)).toMatch(/2 of 2 nodes know .* Nothing is wrong in this run/)
+    expect(collapseWhitespace(replayed.stdout)).toMatch(/2 of 2 nodes know .* Nothing is wrong in this run/)
   })
 
   it('is made anew where nothing is kept of it, and says so', async () => {
-    const folder = await startedFolder()
+    const folder = await createDirWithWorkspace()
     const { id, ask } = await gradedKeeper(folder)
     const before = await ask('trace')
     rmSync(join(folder, 'gossip-workspace', '.workbench', 'runs'), { recursive: true })
@@ -51,7 +57,7 @@ describe.concurrent('a run that was made smaller', () => {
   })
 
   it('says outside a workspace how to have one kept', async () => {
-    const { ask } = await gradedKeeper(newFolder(), { file: 'tour.ts' })
+    const { ask } = await gradedKeeper(createTempDir(), { file: 'tour.ts' })
     expect((await ask('replay')).stderr).toContain('`npx workbench start`')
   })
 })

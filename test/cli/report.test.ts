@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { installed } from '../support/installed.ts'
-import { workbench } from './in-process.ts'
-import { type Ended, newFolder, startedFolder } from './workbench.ts'
+import { findExecutable } from '../support/find-executable.ts'
+import { runWorkbench } from './in-process.ts'
+import { type CommandResult, createDirWithWorkspace, createTempDir } from './workbench.ts'
 
 /** Stores a value, forwards none, and logs what would be markup. */
 const program = `export default (node) => {
@@ -20,12 +20,12 @@ const program = `export default (node) => {
 }
 `
 const run = '1.1-line-of-5-s1001'
-const folder = newFolder({ 'mine.js': program })
+const folder = createTempDir({ 'mine.js': program })
 const file = join(folder, 'pages', 'why.html')
-let ended: Ended
+let ended: CommandResult
 
 beforeAll(async () => {
-  ended = await workbench(['report', run, '--file', 'mine.js', '--out', 'pages/why.html'], { cwd: folder })
+  ended = await runWorkbench(['report', run, '--file', 'mine.js', '--out', 'pages/why.html'], { cwd: folder })
 })
 
 describe('the page of a run', () => {
@@ -35,19 +35,19 @@ describe('the page of a run', () => {
   })
 
   it('replaces an earlier report, but not an unrelated page', async () => {
-    const cwd = newFolder({
+    const cwd = createTempDir({
       'mine.js': program,
       'old.html': readFileSync(file, 'utf8'),
       [`${run}.html`]: 'mine',
     })
     const args = ['report', run, '--file', 'mine.js']
-    expect((await workbench([...args, '--out', 'old.html'], { cwd })).code).toBe(0)
-    expect((await workbench(args, { cwd })).code).toBe(2)
+    expect((await runWorkbench([...args, '--out', 'old.html'], { cwd })).code).toBe(0)
+    expect((await runWorkbench(args, { cwd })).code).toBe(2)
     expect(readFileSync(join(cwd, `${run}.html`), 'utf8')).toBe('mine')
   })
 
   it('is not put in the place of a program', async () => {
-    const { code, stderr } = await workbench(['report', run, '--file', 'mine.js', '--out', 'mine.js'], {
+    const { code, stderr } = await runWorkbench(['report', run, '--file', 'mine.js', '--out', 'mine.js'], {
       cwd: folder,
     })
     expect({ code, stderr }).toEqual({
@@ -58,7 +58,7 @@ describe('the page of a run', () => {
   })
 
   it('waits for a grading where there is none', async () => {
-    const { code, stderr } = await workbench(['report'], { cwd: await startedFolder() })
+    const { code, stderr } = await runWorkbench(['report'], { cwd: await createDirWithWorkspace() })
     expect({ code, stderr }).toEqual({
       code: 2,
       stderr: 'There is no grading to show yet. Grade your program first: npx workbench grade 1.1\n',
@@ -66,7 +66,12 @@ describe('the page of a run', () => {
   })
 })
 
-const executablePath = installed('chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome')
+const executablePath = findExecutable(
+  'chromium-headless-shell',
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+)
 
 describe.skipIf(executablePath === undefined)('in a browser, the page', () => {
   let browser: Browser

@@ -1,16 +1,16 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { packageRoot } from '../../lib/track/root.ts'
-import { workbench } from './in-process.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { runWorkbench } from './in-process.ts'
 
 const scale = (folder: string, file: string) =>
-  workbench([
+  runWorkbench([
     'scale',
     '5.1',
     '--nodes',
     '10',
     '--file',
-    join(packageRoot(), folder, '5-beyond-the-track/1-swim', file),
+    join(findPackageRoot(), folder, '5-beyond-the-track/1-swim', file),
   ])
 
 it('charts SWIM, whose news takes time to spread, beside heartbeats, which cost more', async () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { workbench } from './in-process.ts'
+import { runWorkbench } from './in-process.ts'
 
 async function simulate(line: string): Promise<string> {
-  const { code, stdout } = await workbench(['simulate', ...line.split(' ')])
+  const { code, stdout } = await runWorkbench(['simulate', ...line.split(' ')])
   expect(code).toBe(0)
   return stdout
 }
@@ -107,7 +107,7 @@ describe('workbench simulate', () => {
     ['--nodes 5 --trials 5', /^--trials goes with --reproduce/],
     ['--reproduce turing', /Allowed choices are demers/],
   ])('refuses "%s" in one line', async (line, sentence) => {
-    const { code, stdout, stderr } = await workbench(['simulate', ...line.split(' ').filter(Boolean)])
+    const { code, stdout, stderr } = await runWorkbench(['simulate', ...line.split(' ').filter(Boolean)])
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
     expect(stderr.trimEnd().split('\n')).toHaveLength(1)
     expect(stderr.trimEnd()).toMatch(sentence)

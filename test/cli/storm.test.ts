@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { workbench } from './in-process.ts'
-import { newFolder, words } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import { collapseWhitespace, createTempDir } from './workbench.ts'
 
 /** Tests a node that keeps values, and hands each one that a client gives it to `spread`. */
 function tested(rest: string, ...flags: string[]) {
@@ -11,8 +11,8 @@ function tested(rest: string, ...flags: string[]) {
     node.on('broadcast', ({ message }) => { known.add(message); spread(message); return { type: 'broadcast_ok' } })
     ${rest}
   }`
-  return workbench(['test', '-w', 'broadcast', '--bin', 'node.js', ...flags], {
-    cwd: newFolder({ 'node.js': program }),
+  return runWorkbench(['test', '-w', 'broadcast', '--bin', 'node.js', ...flags], {
+    cwd: createTempDir({ 'node.js': program }),
   })
 }
 
@@ -31,7 +31,7 @@ it.each([
   ],
 ])('cuts off a node that %s, and shows the loop', async (_, program, flags) => {
   const { stdout, code } = await tested(program, ...flags)
-  expect(words(stdout)).toMatch(
+  expect(collapseWhitespace(stdout)).toMatch(
     /No verdict.* causing the next: 1\. (n\d) sent .* \1 sent \S+ to n\d\. If .*--real/,
   )
   expect(code).toBe(1)
@@ -74,7 +74,7 @@ it('says so when a slow queue is why values are missing', async () => {
     node.every(700, () => { if (queue.length > 0) node.send(...queue.shift()) })`,
     ...['--rate', '30'],
   )
-  expect(words(stdout)).toMatch(
+  expect(collapseWhitespace(stdout)).toMatch(
     /invalid.* still spreading at the last reads.* too late: it arrived at 20.3 s/,
   )
 })

@@ -2,13 +2,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { allTasks } from '../../lib/track/load.ts'
-import { packageRoot } from '../../lib/track/root.ts'
-import { loadKeyMistakes } from '../../lib/track/study/key-mistakes.ts'
-import { loadPrerequisites } from '../../lib/track/study/prerequisites.ts'
-import { needlesslyWide } from '../view/copied.ts'
-import { workbench } from './in-process.ts'
-import { escapeSequence, newFolder, track, words } from './workbench.ts'
+import { allTasks } from '../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { loadKeyMistakes } from '../../lib/course/track/study/key-mistakes.ts'
+import { loadPrerequisites } from '../../lib/course/track/study/prerequisites.ts'
+import { needlesslyWide } from '../ui/text/copied.ts'
+import { runWorkbench } from './in-process.ts'
+import { collapseWhitespace, createTempDir, escapeSequence, track } from './workbench.ts'
 
 const link = z.object({ text: z.string().min(1), url: z.url() })
 const text = z.string().min(1)
@@ -41,14 +41,14 @@ const reading = z.strictObject({
 })
 
 async function json<Entry>(schema: z.ZodType<Entry>, ...args: string[]): Promise<Entry[]> {
-  const { code, stdout, stderr } = await workbench([...args, '--json'])
+  const { code, stdout, stderr } = await runWorkbench([...args, '--json'])
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
   return z.array(schema).min(1).parse(JSON.parse(stdout))
 }
 
 describe.concurrent('interview', () => {
   it('asks one question and answers it, as plain text of 80 columns', async () => {
-    const { code, stdout, stderr } = await workbench(['interview'])
+    const { code, stdout, stderr } = await runWorkbench(['interview'])
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(stdout.match(/^Model answer$/gm)).toHaveLength(1)
     expect(stdout).not.toMatch(escapeSequence)
@@ -67,13 +67,13 @@ describe.concurrent('interview', () => {
   })
 
   it('practises on a terminal alone', async () => {
-    const { code, stdout, stderr } = await workbench(['interview', '--practice'])
+    const { code, stdout, stderr } = await runWorkbench(['interview', '--practice'])
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
     expect(stderr).toContain('needs a terminal')
   })
 
   it('says what is wrong with a task that is not there', async () => {
-    const { code, stderr } = await workbench(['interview', '--task', '9.9'])
+    const { code, stderr } = await runWorkbench(['interview', '--task', '9.9'])
     expect({ code, stderr }).toEqual({
       code: 2,
       stderr: 'There is no task "9.9". `npx workbench list` names them all.\n',
@@ -82,10 +82,10 @@ describe.concurrent('interview', () => {
 })
 
 describe.concurrent('mistakes', () => {
-  const worst = loadKeyMistakes(packageRoot(), track).length
+  const worst = loadKeyMistakes(findPackageRoot(), track).length
 
   it('names those that matter most, then all under their tasks, nearly each in a line', async () => {
-    const { code, stdout } = await workbench(['mistakes'])
+    const { code, stdout } = await runWorkbench(['mistakes'])
     expect(code).toBe(0)
     expect(stdout).toMatch(
       new RegExp(`^The ${worst} mistakes that matter most\n(  \\S.* \\(task \\d\\.\\d\\)\n){${worst}}\n`),
@@ -100,7 +100,7 @@ describe.concurrent('mistakes', () => {
   })
 
   it('tells all of a task’s in full', async () => {
-    const { stdout } = await workbench(['mistakes', '--task', '1.2'])
+    const { stdout } = await runWorkbench(['mistakes', '--task', '1.2'])
     const all = await json(mistake, 'mistakes', '--task', '1.2')
     expect(stdout.match(/^Cause$/gm)).toHaveLength(all.length)
   })
@@ -117,14 +117,14 @@ describe.concurrent('mistakes', () => {
   })
 
   it('tells of one, with the command that shows it', async () => {
-    const { code, stdout } = await workbench(['mistakes', 'never-forwards'])
+    const { code, stdout } = await runWorkbench(['mistakes', 'never-forwards'])
     expect(code).toBe(0)
     expect(stdout).toMatch(/^Values stay where they were broadcast\nnever-forwards · Task 1\.1 /)
     expect(stdout).toMatch(/See it fail: npx workbench mistakes never-forwards --task 1\.1 --run\n$/)
   })
 
   it('suggests a name that was nearly typed', async () => {
-    const { code, stderr } = await workbench(['mistakes', 'no-dedupe'])
+    const { code, stderr } = await runWorkbench(['mistakes', 'no-dedupe'])
     expect({ code, stderr }).toEqual({
       code: 2,
       stderr: 'No grader knows a mistake "no-dedupe". Did you mean no-dedup?\n',
@@ -132,25 +132,28 @@ describe.concurrent('mistakes', () => {
   })
 
   it('asks which task is meant when several know the name', async () => {
-    const { code, stderr } = await workbench(['mistakes', 'with-replacement', '--run'])
+    const { code, stderr } = await runWorkbench(['mistakes', 'with-replacement', '--run'])
     expect(code).toBe(2)
     expect(stderr).toContain('Say in which with --task 1.3 or 2.1.')
   })
 
   it('grades the program that makes one, and names it', async () => {
-    const { code, stdout } = await workbench(['mistakes', 'never-forwards', '--run'], { cwd: newFolder() })
+    const { code, stdout } = await runWorkbench(['mistakes', 'never-forwards', '--run'], {
+      cwd: createTempDir(),
+    })
     expect(code).toBe(0)
     expect(stdout).toMatch(/^✗ 1\.1 Not yet: /m)
     expect(stdout).toMatch(/^Mistake {2}Values stay where they were broadcast \(never-forwards\)$/m)
-    const [, replay = ''] = /Replay it: npx workbench (replay .*?) ?(?=Mistake)/.exec(words(stdout)) ?? []
+    const [, replay = ''] =
+      /Replay it: npx workbench (replay .*?) ?(?=Mistake)/.exec(collapseWhitespace(stdout)) ?? []
     expect(replay).toMatch(/^replay 1\.1-\S+ --file /)
   })
 
   it('says first that the program is an example, and where it is', async () => {
-    const cwd = newFolder()
-    const { stdout } = await workbench(['mistakes', 'never-forwards', '--run'], { cwd })
+    const cwd = createTempDir()
+    const { stdout } = await runWorkbench(['mistakes', 'never-forwards', '--run'], { cwd })
     const [before = ''] = stdout.split(/^✗ 1\.1 /m)
-    expect(words(before)).toMatch(
+    expect(collapseWhitespace(before)).toMatch(
       /^This is not your program, but an example for task 1\.1 .* \(never-forwards\): /,
     )
     const [, file = ''] = /^ {2}(\S+)$/m.exec(before) ?? []
@@ -166,19 +169,19 @@ describe.concurrent('mistakes', () => {
 
 describe.concurrent('concepts', () => {
   it('lists all terms with their tasks', async () => {
-    const { code, stdout } = await workbench(['concepts'])
+    const { code, stdout } = await runWorkbench(['concepts'])
     expect(code).toBe(0)
     expect(stdout).toMatch(/^Anti-entropy +\d\.\d/im)
   })
 
   it('tells what a term means, however it is written', async () => {
-    const { stdout } = await workbench(['concepts', 'g', 'set'])
+    const { stdout } = await runWorkbench(['concepts', 'g', 'set'])
     expect(stdout).toMatch(/^G-Set\n/)
     expect(stdout).toMatch(/https:\S+\n$/)
   })
 
   it('suggests a term that was nearly typed', async () => {
-    const { code, stderr } = await workbench(['concepts', 'fanuot'])
+    const { code, stderr } = await runWorkbench(['concepts', 'fanuot'])
     expect(code).toBe(2)
     expect(stderr).toMatch(/^There is no concept "fanuot"\. Did you mean Fanout/)
   })
@@ -187,12 +190,12 @@ describe.concurrent('concepts', () => {
     [['version', 'vector'], 'Version vectors'],
     [['conflict-free', 'replicated', 'data', 'types'], 'CRDT'],
   ])('finds what %j is short for, or one of', async (asked, term) => {
-    const { stdout } = await workbench(['concepts', ...asked])
+    const { stdout } = await runWorkbench(['concepts', ...asked])
     expect(stdout.split('\n')[0]).toBe(term)
   })
 
   it('lists the terms that a word is in, in text and in JSON', async () => {
-    const { code, stdout, stderr } = await workbench(['concepts', 'LWW'])
+    const { code, stdout, stderr } = await runWorkbench(['concepts', 'LWW'])
     expect(code).toBe(0)
     expect(stdout).toMatch(/^There is no concept "LWW" alone, .*\n\nLWW register .*\nLWW limitation .*\n$/)
     expect(stderr).toBe('\nWhat one means: npx workbench concepts lww register\n')
@@ -201,7 +204,7 @@ describe.concurrent('concepts', () => {
   })
 
   it('says where a word is spoken of that is no term', async () => {
-    const { code, stdout, stderr } = await workbench(['concepts', 'disease'])
+    const { code, stdout, stderr } = await runWorkbench(['concepts', 'disease'])
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
     expect(stderr).toBe(
       'There is no concept "disease". It is spoken of under Epidemic. `npx workbench concepts` lists them all.\n',
@@ -218,16 +221,18 @@ describe.concurrent('concepts', () => {
 describe.concurrent('prerequisites', () => {
   const list = z.strictObject({ prerequisites: z.array(prerequisite).min(1), tasks: z.array(order).min(1) })
   const asked = async (...args: string[]) => {
-    const { code, stdout, stderr } = await workbench(['prerequisites', '--json', ...args])
+    const { code, stdout, stderr } = await runWorkbench(['prerequisites', '--json', ...args])
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     return list.parse(JSON.parse(stdout))
   }
 
   it('says what to know and who may skip it, and then how the tasks build on each other', async () => {
-    const { code, stdout, stderr } = await workbench(['prerequisites'])
+    const { code, stdout, stderr } = await runWorkbench(['prerequisites'])
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(stdout).toMatch(/^Reading TypeScript\n/)
-    expect(stdout.match(/^Who may skip this$/gm)).toHaveLength(loadPrerequisites(packageRoot(), track).length)
+    expect(stdout.match(/^Who may skip this$/gm)).toHaveLength(
+      loadPrerequisites(findPackageRoot(), track).length,
+    )
     expect(stdout).toMatch(
       /^How the tasks build on each other\n[\s\S]*\n {2}4\.5 kv-benchmark +4\.3; and so /m,
     )
@@ -236,7 +241,7 @@ describe.concurrent('prerequisites', () => {
   })
 
   it('says of one task what it needs and which come before it', async () => {
-    const { stdout } = await workbench(['prerequisites', '--task', 'fanout-probability'])
+    const { stdout } = await runWorkbench(['prerequisites', '--task', 'fanout-probability'])
     expect(stdout).toContain('A little probability\n')
     expect(stdout).not.toContain('Logical clocks')
     expect(stdout).toMatch(/\nWhat 2\.2 .* builds on\n\n {2}1\.1 .*\n {2}1\.3 .*\n {2}2\.1 .*\n$/)
@@ -262,7 +267,7 @@ describe.concurrent('prerequisites', () => {
 
 describe.concurrent('reading', () => {
   it('says what to look for in each work', async () => {
-    const { code, stdout } = await workbench(['reading'])
+    const { code, stdout } = await runWorkbench(['reading'])
     expect(code).toBe(0)
     expect((stdout.match(/^What to look for$/gm) ?? []).length).toBeGreaterThanOrEqual(4)
   })
@@ -273,7 +278,7 @@ describe.concurrent('reading', () => {
 })
 
 describe.concurrent('a command that a text names', () => {
-  const exercises = join(packageRoot(), 'exercises')
+  const exercises = join(findPackageRoot(), 'exercises')
   const texts = readdirSync(exercises, { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith('.md'),
   )
@@ -285,7 +290,7 @@ describe.concurrent('a command that a text names', () => {
   it.each([...new Set(named)])('runs as it stands: %s', async (line = '') => {
     // Few runs of the tables of 1987 tell as much here as all of them, sooner.
     const fewer = line.includes('--reproduce') ? ['--trials', '5'] : []
-    const { code, stderr } = await workbench([...line.split(' '), ...fewer])
+    const { code, stderr } = await runWorkbench([...line.split(' '), ...fewer])
     expect({ code, said: stderr.replace(/^Simulating.*\n?/, '') }).toEqual({ code: 0, said: '' })
   })
 })

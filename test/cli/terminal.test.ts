@@ -3,17 +3,17 @@ import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { spawn } from '@lydell/node-pty'
 import { describe, expect, it } from 'vitest'
-import { type Size, startInTerminal } from '../tui/harness/terminal.ts'
-import { workbench } from './in-process.ts'
+import { type Size, startInTerminal } from '../ui/terminal/harness/terminal.ts'
+import { runWorkbench } from './in-process.ts'
 import {
+  collapseWhitespace,
+  createCleanEnv,
+  createDirWithWorkspace,
+  createTempDir,
   escapeSequence,
   executable,
-  newFolder,
-  ownProgram,
-  plainEnvironment,
-  program,
-  startedFolder,
-  words,
+  learnerProgramPath,
+  solutionPath,
 } from './workbench.ts'
 
 type InTerminal = { code: number; text: string }
@@ -27,10 +27,10 @@ function inTerminal(
     onText?: (text: string, type: (keys: string) => void) => void
   },
 ): Promise<InTerminal> {
-  const { cwd = newFolder(), env = {}, onText = () => {} } = given
+  const { cwd = createTempDir(), env = {}, onText = () => {} } = given
   const terminal = spawn(process.execPath, [executable, ...args], {
     ...{ cwd, cols: 100, rows: 30, name: env.TERM ?? 'xterm-256color' },
-    env: { ...plainEnvironment(), ...env } as { [name: string]: string },
+    env: { ...createCleanEnv(), ...env } as { [name: string]: string },
   })
   let text = ''
   terminal.onData((data) => {
@@ -42,8 +42,8 @@ function inTerminal(
 
 /** Grades a program that keeps all to itself: what was shown before the report, and the screen at the end. */
 async function gradeWrongly(size: Size): Promise<{ before: string; screen: string[] }> {
-  const args = [executable, 'grade', '1.1', '--file', program('mistakes/never-forwards.ts')]
-  const terminal = startInTerminal(process.execPath, args, size, plainEnvironment())
+  const args = [executable, 'grade', '1.1', '--file', solutionPath('mistakes/never-forwards.ts')]
+  const terminal = startInTerminal(process.execPath, args, size, createCleanEnv())
   expect(await terminal.exited).toMatchObject({ exitCode: 1 })
   const [before = ''] = stripVTControlCharacters(terminal.output()).split('1.1 Not yet')
   return { before, screen: terminal.screen() }
@@ -68,7 +68,7 @@ describe.concurrent('in a terminal', () => {
   })
 
   it('a grading shows how far it is, and Ctrl-C ends it with 130', async () => {
-    const folder = newFolder({ 'stuck.ts': 'export default function () {\n  while (true) {}\n}\n' })
+    const folder = createTempDir({ 'stuck.ts': 'export default function () {\n  while (true) {}\n}\n' })
     let typed = false
     const { code, text } = await inTerminal(['grade', '1.1', '--file', join(folder, 'stuck.ts')], {
       onText(shown, type) {
@@ -83,7 +83,7 @@ describe.concurrent('in a terminal', () => {
 
   it('a grading tells and draws the first failure at once, and then the report in its place', async () => {
     const { before, screen } = await gradeWrongly({ columns: 80, rows: 80 })
-    expect(words(before)).toMatch(
+    expect(collapseWhitespace(before)).toMatch(
       /✗ Every value reaches every node \d+ was acknowledged by n1 .* do not know it\. Network: .* c\* n1 .* broadcast \d+; n1 learns \d+ .* \d+ of \d+ runs done/,
     )
     expect(before).toMatch(/Making it smaller: 5 → 2 nodes, 8 → 1 request/)
@@ -98,7 +98,7 @@ describe.concurrent('in a terminal', () => {
 
   it('a grading asked for JSON counts its runs and tells no failure before', async () => {
     const { text } = await inTerminal(
-      ['grade', '1.1', '--json', '--file', program('mistakes/never-forwards.ts')],
+      ['grade', '1.1', '--json', '--file', solutionPath('mistakes/never-forwards.ts')],
       {},
     )
     const [before = ''] = text.split('"version"')
@@ -122,11 +122,11 @@ describe.concurrent('in a terminal', () => {
   })
 
   it('the screens show what is graded in another terminal, and at the end what is still true', async () => {
-    const cwd = await startedFolder()
-    const grade = () => workbench(['grade', '1.1'], { cwd })
-    copyFileSync(program('solution.ts'), join(cwd, ownProgram))
+    const cwd = await createDirWithWorkspace()
+    const grade = () => runWorkbench(['grade', '1.1'], { cwd })
+    copyFileSync(solutionPath('solution.ts'), join(cwd, learnerProgramPath))
     const size = { columns: 80, rows: 24 }
-    const terminal = startInTerminal(process.execPath, [executable], size, plainEnvironment(), cwd)
+    const terminal = startInTerminal(process.execPath, [executable], size, createCleanEnv(), cwd)
     await terminal.shows(/0 of \d+ passed/)
     await grade()
     await terminal.shows(/1 of \d+ passed/)
@@ -134,7 +134,7 @@ describe.concurrent('in a terminal', () => {
     await terminal.shows('basic-broadcast.ts')
     terminal.press('g')
     await terminal.shows(/✓ passed/)
-    copyFileSync(program('mistakes/never-forwards.ts'), join(cwd, ownProgram))
+    copyFileSync(solutionPath('mistakes/never-forwards.ts'), join(cwd, learnerProgramPath))
     terminal.press('q')
     await terminal.exited
     expect(terminal.screen().join('\n')).toMatch(

@@ -1,28 +1,32 @@
 import { expect, it } from 'vitest'
-import { workbench } from './in-process.ts'
-import { newFolder, program, words } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import { collapseWhitespace, createTempDir, solutionPath } from './workbench.ts'
 
-const flood = ['test', '-w', 'broadcast', '--bin', program('solution.ts'), '--rate', '20']
+const flood = ['test', '-w', 'broadcast', '--bin', solutionPath('solution.ts'), '--rate', '20']
 
 it("prints the results under Maelstrom's names", async () => {
-  const { stdout, code } = await workbench(flood)
-  expect(words(stdout)).toMatch(/Everything looks good.* lost-count 0 .* stable-latencies .* msgs-per-op/)
+  const { stdout, code } = await runWorkbench(flood)
+  expect(collapseWhitespace(stdout)).toMatch(
+    /Everything looks good.* lost-count 0 .* stable-latencies .* msgs-per-op/,
+  )
   expect(code).toBe(0)
 })
 
 it('has a partition even in a short test, and says where a lost value stopped', async () => {
-  const { stdout, code } = await workbench([...flood, '--nemesis', 'partition', '--topology', 'line'])
-  expect(words(stdout)).toMatch(/missing from the last read of n\d.* the partition "cut-\d+" dropped it/)
+  const { stdout, code } = await runWorkbench([...flood, '--nemesis', 'partition', '--topology', 'line'])
+  expect(collapseWhitespace(stdout)).toMatch(
+    /missing from the last read of n\d.* the partition "cut-\d+" dropped it/,
+  )
   expect(code).toBe(1)
 })
 
 it('holds a program to --availability', async () => {
-  const cwd = newFolder({
+  const cwd = createTempDir({
     'some.js': `export default (node) => node.on('echo', ({ echo }) =>
       node.id === 'n0' ? { type: 'error', code: 11, text: 'not here' } : { type: 'echo_ok', echo })`,
   })
   const tested = (share: string) =>
-    workbench(['test', '-w', 'echo', '--bin', 'some.js', '--availability', share], { cwd })
+    runWorkbench(['test', '-w', 'echo', '--bin', 'some.js', '--availability', share], { cwd })
   expect((await tested('0.7')).code).toBe(0)
   expect(await tested('total')).toMatchObject({
     code: 1,
@@ -31,19 +35,19 @@ it('holds a program to --availability', async () => {
 })
 
 it('builds TypeScript for --real, and runs it as a process', async () => {
-  const cwd = newFolder({ 'node.ts': 'const code: number = 7\nprocess.exit(code)' })
-  const { stdout } = await workbench(
+  const cwd = createTempDir({ 'node.ts': 'const code: number = 7\nprocess.exit(code)' })
+  const { stdout } = await runWorkbench(
     ['test', '-w', 'echo', '--bin', 'node.ts', '--real', '--node-count', '1'],
     { cwd },
   )
-  expect(words(stdout)).toMatch(
+  expect(collapseWhitespace(stdout)).toMatch(
     /in real time.* n0 ended with exit code 7 and said nothing on standard error\.\s*$/,
   )
 })
 
 const counted = (program: string, ...more: string[]) =>
-  workbench(['test', '-w', 'g-counter', '--bin', 'node.js', '--rate', '20', ...more], {
-    cwd: newFolder({ 'node.js': program }),
+  runWorkbench(['test', '-w', 'g-counter', '--bin', 'node.js', '--rate', '20', ...more], {
+    cwd: createTempDir({ 'node.js': program }),
   })
 
 it("doesn't pass a node that refuses every write, and shows its error and its log", async () => {
@@ -54,7 +58,7 @@ it("doesn't pass a node that refuses every write, and shows its error and its lo
     }`,
     '--log-stderr',
   )
-  expect(words(stdout)).toMatch(/requests didn't succeed.* answered error 11: try later/)
+  expect(collapseWhitespace(stdout)).toMatch(/requests didn't succeed.* answered error 11: try later/)
   expect(stderr).toContain('n0: no luck\n')
   expect(code).toBe(1)
 })
@@ -78,7 +82,7 @@ const counter = (first: string) => `let id, sum = 0
     })`
 
 it('seq-kv gives stale reads, unless a node writes first', async () => {
-  expect(words((await counted(counter(''))).stdout)).toMatch(
+  expect(collapseWhitespace((await counted(counter(''))).stdout)).toMatch(
     /invalid.* read "sum" from seq-kv and got \d+, though it was/,
   )
   expect((await counted(counter("await kv({ type: 'write', key: id, value: waiting.length })"))).code).toBe(0)

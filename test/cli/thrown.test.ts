@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { workbench } from './in-process.ts'
-import { newFolder } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import { createTempDir } from './workbench.ts'
 
 it('an error is told with its line, the message in hand, what was special in the run, and how to run it again', async () => {
-  const file = join(newFolder(), 'mine.ts')
+  const file = join(createTempDir(), 'mine.ts')
   writeFileSync(
     file,
     `export default function (node) {
@@ -15,7 +15,7 @@ it('an error is told with its line, the message in hand, what was special in the
 }
 `,
   )
-  const { code, stdout } = await workbench(['grade', '1.1', '--file', file], { env: { COLUMNS: '300' } })
+  const { code, stdout } = await runWorkbench(['grade', '1.1', '--file', file], { env: { COLUMNS: '300' } })
   expect(code).toBe(1)
   expect(stdout).toContain(
     'mine.ts:3:29: TypeError: Cannot read properties of undefined (reading \'trim\'). It was thrown in the handler of "broadcast" on n1 at 0 ms of simulated time and nothing caught it. It was handling {"type":"broadcast","message":0,"msg_id":2} from c1. n1 is alone in this run: it has no peers.',

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { ending, newFolder, startWorkbench, workbench } from './workbench.ts'
+import { createTempDir, runWorkbench, startWorkbench, waitForExit } from './workbench.ts'
 
 const hostile = 'x\n::stop::\r::stop::\n \u200b::stop:: ##[stop] \u001b[2J\u001b]0;title\u0007\u009b2J'
 const file = `${hostile}.js`
-const cwd = newFolder({
+const cwd = createTempDir({
   [file]: `export default (node) => node.on('echo', () => {
     console.log(${JSON.stringify(hostile)})
     throw new Error(${JSON.stringify(hostile + ' ::stop::'.repeat(20))})
@@ -24,13 +24,13 @@ it.each([
   ['logs', ['test', '-w', 'echo', '--bin', file, '--log-stderr'], /^n\d: x/m],
   ['errors', ['grade', '0.1', '--file', `missing${file}`], /missing/],
 ])('escapes workflow commands and control characters in %s', async (_, args, expected) => {
-  const { stdout, stderr } = await workbench(args, { cwd })
+  const { stdout, stderr } = await runWorkbench(args, { cwd })
   expect(stdout + stderr).toMatch(expected)
   expect(stdout + stderr).not.toMatch(unsafe)
 })
 
 it('escapes JSON without changing its data', async () => {
-  const { stdout } = await workbench([...grade, '--json'], { cwd })
+  const { stdout } = await runWorkbench([...grade, '--json'], { cwd })
   expect(stdout).not.toMatch(unsafe)
   expect(JSON.parse(stdout).reports[0].file).toContain(file)
 })
@@ -42,7 +42,7 @@ it('escapes the logs of `workbench node`, but not its messages', async () => {
     { type: 'echo', msg_id: 2, echo: hostile },
   ]
   child.stdin?.end(bodies.map((body) => `${JSON.stringify({ src: 'c1', dest: 'n1', body })}\n`).join(''))
-  const { stdout, stderr } = await ending(child)
+  const { stdout, stderr } = await waitForExit(child)
   expect(stdout).toContain(JSON.stringify(hostile))
   expect(stderr).toContain('stop')
   expect(stderr).not.toMatch(unsafe)

@@ -1,60 +1,60 @@
 import { copyFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { packageRoot } from '../../lib/track/root.ts'
-import { workbench } from './in-process.ts'
-import { newFolder, startedFolder, track } from './workbench.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { runWorkbench } from './in-process.ts'
+import { createDirWithWorkspace, createTempDir, track } from './workbench.ts'
 
-const solutions = join(packageRoot(), 'solutions', '0-warm-up', '1-echo')
+const solutions = join(findPackageRoot(), 'solutions', '0-warm-up', '1-echo')
 const program = join('gossip-workspace', '0-warm-up', '1-echo.ts')
 
 describe.concurrent('the warm-up', () => {
   it.each(['0.1', 'echo'])('is shown, and hinted at, as %s', async (name) => {
-    const cwd = newFolder()
-    const shown = await workbench(['show', name], { cwd })
+    const cwd = createTempDir()
+    const shown = await runWorkbench(['show', name], { cwd })
     expect(shown.stdout).toMatch(/^0\.1 Echo What You Are Sent \(beginner\)\n/)
-    const hint = await workbench(['hint', name], { cwd })
+    const hint = await runWorkbench(['hint', name], { cwd })
     expect(hint.stdout).toMatch(/^Hint 1 of \d+ for 0\.1 Echo/)
   })
 
   it('is passed like a task, and counts for nothing', async () => {
-    const cwd = await startedFolder()
+    const cwd = await createDirWithWorkspace()
     copyFileSync(join(solutions, 'solution.ts'), join(cwd, program))
-    const graded = await workbench(['grade', '0.1'], { cwd })
+    const graded = await runWorkbench(['grade', '0.1'], { cwd })
     expect(graded.code).toBe(0)
     expect(graded.stdout).toMatch(/^✓ 0\.1 Passed: all \d+ checks hold\./)
-    const { stdout: list } = await workbench(['list'], { cwd })
+    const { stdout: list } = await runWorkbench(['list'], { cwd })
     expect(list).toMatch(/^ {2}✓ 0\.1 Echo What You Are Sent .* passed$/m)
     const nonePassed = `\n0 of ${track.tasks.length} tasks passed.\n`
     expect(list.endsWith(nonePassed)).toBe(true)
-    const { stdout: status } = await workbench(['status'], { cwd })
+    const { stdout: status } = await runWorkbench(['status'], { cwd })
     expect(status).toContain(nonePassed)
     expect(status).toMatch(/\nNext: npx workbench show 1\.1\n$/)
-    const { stdout: solution } = await workbench(['solution', 'echo'], { cwd })
+    const { stdout: solution } = await runWorkbench(['solution', 'echo'], { cwd })
     expect(solution).toContain("type: 'echo_ok'")
   })
 
   it('is put back by reset, and its runs are replayed', async () => {
-    const cwd = await startedFolder()
+    const cwd = await createDirWithWorkspace()
     copyFileSync(join(solutions, 'mistakes', 'same-type.ts'), join(cwd, program))
-    const { code, stdout } = await workbench(['grade', 'echo'], { cwd })
+    const { code, stdout } = await runWorkbench(['grade', 'echo'], { cwd })
     expect(code).toBe(1)
     expect(stdout).toContain('(same-type)')
     const [, id = ''] = /npx workbench replay (\S+)/.exec(stdout) ?? []
     expect(id).toMatch(/^0\.1-/)
-    expect((await workbench(['replay', id], { cwd })).stdout).toMatch(/^✗ 0\.1 /m)
-    await workbench(['reset', 'echo'], { cwd })
+    expect((await runWorkbench(['replay', id], { cwd })).stdout).toMatch(/^✗ 0\.1 /m)
+    await runWorkbench(['reset', 'echo'], { cwd })
     expect(existsSync(join(cwd, `${program}.backup-1`))).toBe(true)
   })
 
   it('has its mistakes among those that the graders know', async () => {
-    const { code, stdout } = await workbench(['mistakes', 'last-request'])
+    const { code, stdout } = await runWorkbench(['mistakes', 'last-request'])
     expect(code).toBe(0)
     expect(stdout).toContain('npx workbench mistakes last-request --task 0.1 --run')
   })
 
   it('has a question to go on with', async () => {
-    const { code, stdout } = await workbench(['interview', '--task', 'echo'])
+    const { code, stdout } = await runWorkbench(['interview', '--task', 'echo'])
     expect(code).toBe(0)
     expect(stdout).toMatch(/^Tasks? .*0\.1/m)
   })

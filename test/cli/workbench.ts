@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { inject } from 'vitest'
-import { loadTrack } from '../../lib/track/load.ts'
-import { createWorkspace } from '../../lib/workspace/create.ts'
-import { addFiles } from '../track/exercises.ts'
+import { loadTrack } from '../../lib/course/track/load.ts'
+import { createWorkspace } from '../../lib/course/workspace/create.ts'
+import { addFiles } from '../course/track/exercises.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -19,38 +19,43 @@ export const executable = path.join(repository, 'dist', 'workbench.js')
 export const { version } = JSON.parse(readFileSync(path.join(repository, 'package.json'), 'utf8'))
 
 /** A program of task 1.1 by its name below `solutions/`, such as "mistakes/no-dedup.ts". */
-export function program(name: string): string {
+export function solutionPath(name: string): string {
   return path.join(repository, 'solutions', '1-naive-broadcast', '1-basic-broadcast', name)
 }
 
 /** Where `start` puts the learner's program for task 1.1, seen from the folder it was started in. */
-export const ownProgram = path.join('gossip-workspace', '1-naive-broadcast', '1-basic-broadcast.ts')
+export const learnerProgramPath = path.join('gossip-workspace', '1-naive-broadcast', '1-basic-broadcast.ts')
 
 /** How a command ended. `code` is null when a signal ended it. */
-export type Ended = { code: number | null; stdout: string; stderr: string }
+export type CommandResult = { code: number | null; stdout: string; stderr: string }
 
 /** `from` is the folder of the workbench itself, if it isn't this one. */
-type Where = { from?: string; cwd?: string; env?: NodeJS.ProcessEnv; stdio?: SpawnOptions['stdio'] }
+type LaunchOptions = {
+  installDir?: string
+  cwd?: string
+  env?: NodeJS.ProcessEnv
+  stdio?: SpawnOptions['stdio']
+}
 
 /** Runs the built command as a script would: without a terminal. */
-export function workbench(args: string[], where: Where = {}): Promise<Ended> {
-  return ending(startWorkbench(args, where))
+export function runWorkbench(args: string[], where: LaunchOptions = {}): Promise<CommandResult> {
+  return waitForExit(startWorkbench(args, where))
 }
 
 export function startWorkbench(
   args: string[],
-  { from = repository, cwd = tmpdir(), env = {}, stdio }: Where = {},
+  { installDir = repository, cwd = tmpdir(), env = {}, stdio }: LaunchOptions = {},
 ): ChildProcess {
-  return spawn(process.execPath, [path.join(from, 'dist', 'workbench.js'), ...args], {
+  return spawn(process.execPath, [path.join(installDir, 'dist', 'workbench.js'), ...args], {
     cwd,
-    env: { ...plainEnvironment(), ...env },
+    env: { ...createCleanEnv(), ...env },
     stdio: stdio ?? ['ignore', 'pipe', 'pipe'],
   })
 }
 
 /** Collects what a command says until it ends. */
-export function ending(child: ChildProcess): Promise<Ended> {
-  const ended: Ended = { code: null, stdout: '', stderr: '' }
+export function waitForExit(child: ChildProcess): Promise<CommandResult> {
+  const ended: CommandResult = { code: null, stdout: '', stderr: '' }
   child.stdout?.setEncoding('utf8').on('data', (text: string) => {
     ended.stdout += text
   })
@@ -61,7 +66,7 @@ export function ending(child: ChildProcess): Promise<Ended> {
 }
 
 /** Resolves when the command has said something like this on standard error. */
-export function hearing({ stderr }: ChildProcess, pattern: RegExp): Promise<void> {
+export function waitForStderr({ stderr }: ChildProcess, pattern: RegExp): Promise<void> {
   let heard = ''
   return new Promise((resolve, reject) => {
     stderr?.on('data', (text: string) => {
@@ -73,7 +78,7 @@ export function hearing({ stderr }: ChildProcess, pattern: RegExp): Promise<void
 }
 
 /** The environment of these tests, without what decides about colour, width and screens. */
-export function plainEnvironment(): NodeJS.ProcessEnv {
+export function createCleanEnv(): NodeJS.ProcessEnv {
   const telling =
     /^(CI|COLUMNS|NO_COLOR|FORCE_COLOR|COLORTERM|TERM|LANG|LC_.*|DEV|NODE_ENV|NODE_OPTIONS|VITEST.*)$/
   const others = Object.entries(process.env).filter(([name]) => !telling.test(name))
@@ -81,15 +86,15 @@ export function plainEnvironment(): NodeJS.ProcessEnv {
 }
 
 /** A folder with these files, until all tests are done. */
-export function newFolder(files: { [path: string]: string } = {}): string {
+export function createTempDir(files: { [path: string]: string } = {}): string {
   const folder = mkdtempSync(path.join(inject('folders'), 'folder-'))
   addFiles(folder, files)
   return folder
 }
 
 /** A folder in which somebody has started the workbench before. */
-export async function startedFolder(files: { [path: string]: string } = {}): Promise<string> {
-  const folder = newFolder(files)
+export async function createDirWithWorkspace(files: { [path: string]: string } = {}): Promise<string> {
+  const folder = createTempDir(files)
   const types = path.join(repository, 'dist', 'types', 'gossip-workbench.d.ts')
   createWorkspace(path.join(folder, 'gossip-workspace'), track, { types })
   return folder
@@ -99,6 +104,6 @@ export async function startedFolder(files: { [path: string]: string } = {}): Pro
 export const escapeSequence = /\u001b/
 
 /** A text without the line breaks and indents that made it fit. */
-export function words(text: string): string {
+export function collapseWhitespace(text: string): string {
   return text.split(/\s+/).join(' ')
 }

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { createRandom } from '../../lib/random/random.ts'
-import { packageRoot } from '../../lib/track/root.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { createRng } from '../../lib/simulator/random.ts'
 
 // By hand: KILLS=200 npx vitest run test/e2e/killed-grading.test.ts
 const kills = Number(process.env.KILLS ?? 5)
-const root = packageRoot()
+const root = findPackageRoot()
 const workbench = path.join(root, 'dist/workbench.js')
 const home = mkdtempSync(path.join(tmpdir(), 'gossip-killed-'))
 const workspace = path.join(home, 'gossip-workspace')
@@ -69,7 +69,7 @@ afterAll(() => rmSync(home, { recursive: true, force: true }))
 test(`grade, killed at ${kills} random moments, loses no recorded attempt and leaves no half-written file`, {
   timeout: 60_000 + kills * 8_000,
 }, async () => {
-  const random = createRandom(1, 'kills')
+  const random = createRng(1, 'kills')
   let recorded = attempts()
   let wereKilled = 0
   expect(recorded).toBe(1)

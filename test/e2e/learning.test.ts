@@ -1,20 +1,20 @@
 import { copyFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { packageRoot } from '../../lib/track/root.ts'
-import { executable, newFolder, plainEnvironment } from '../cli/workbench.ts'
-import { atEverySize } from '../tui/harness/sizes.ts'
-import { endAll, startInTerminal, type Terminal } from '../tui/harness/terminal.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { createCleanEnv, createTempDir, executable } from '../cli/workbench.ts'
+import { atEverySize } from '../ui/terminal/harness/sizes.ts'
+import { endAll, startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
 
-/** Somebody learns in a real terminal, with real gradings. What needs none of those is tested in `test/tui`. */
+/** Somebody learns in a real terminal, with real gradings. What needs none of those is tested in `test/ui/terminal`. */
 
 afterAll(endAll)
 
 /** The workbench, and an editor that saves the program that was `written` last. */
 async function start(): Promise<{ terminal: Terminal; write(program: string): void }> {
-  const folder = newFolder()
+  const folder = createTempDir()
   const next = path.join(folder, 'next.ts')
-  const env = { ...plainEnvironment(), EDITOR: `cp ${next}`, VISUAL: '' }
+  const env = { ...createCleanEnv(), EDITOR: `cp ${next}`, VISUAL: '' }
   const terminal = startInTerminal(process.execPath, [executable], { columns: 80, rows: 24 }, env, folder)
   await terminal.shows(/0 of \d+ passed/)
   return { terminal, write: (program) => copyFileSync(solution(program), next) }
@@ -26,7 +26,7 @@ function solution(program: string): string {
   const inside = (folder: string, start: string | undefined) =>
     path.join(folder, readdirSync(folder).find((entry) => entry.startsWith(`${start}-`)) ?? '')
   const [part, task] = number.split('.')
-  return path.join(inside(inside(path.join(packageRoot(), 'solutions'), part), task), `${name}.ts`)
+  return path.join(inside(inside(path.join(findPackageRoot(), 'solutions'), part), task), `${name}.ts`)
 }
 
 const stories = [

@@ -2,20 +2,20 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import type { Grader } from '../../lib/grade/grader.ts'
-import { diagnose, isRequiredFailure, judge } from '../../lib/grade/judge.ts'
-import { bundleProgram } from '../../lib/sandbox/bundle.ts'
-import { Sandbox } from '../../lib/sandbox/sandbox.ts'
-import { gatherFacts } from '../../lib/trace/facts.ts'
-import { defaultCaps } from '../../lib/trace/plan.ts'
-import type { Trace } from '../../lib/trace/trace.ts'
-import { allTasks, loadTrack } from '../../lib/track/load.ts'
-import { packageRoot } from '../../lib/track/root.ts'
-import { solutionsFolder } from '../../lib/track/solutions.ts'
-import { planOf } from '../support/graded.ts'
+import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { solutionsFolder } from '../../lib/course/track/solutions.ts'
+import { diagnose, evaluateRun, isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
+import type { Grader } from '../../lib/grading/grade/grader.ts'
+import { bundleProgram } from '../../lib/runtime/sandbox/bundle.ts'
+import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import { defaultCaps } from '../../lib/simulator/trace/plan.ts'
+import type { Trace } from '../../lib/simulator/trace/trace.ts'
+import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
+import { buildScenarioPlan } from '../support/task-grading.ts'
 
-const tasks = allTasks(loadTrack(packageRoot()))
-const sandbox = new Sandbox(path.join(packageRoot(), 'dist'), 1)
+const tasks = allTasks(loadTrack(findPackageRoot()))
+const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
 const folder = mkdtempSync(path.join(tmpdir(), 'slips-'))
 
 afterAll(async () => {
@@ -37,12 +37,12 @@ async function load(number: string) {
     if (bundled.kind !== 'built') throw new Error(bundled.problem.message)
     const plans = runs.split(' ').map((run) => {
       const [scenario = '', seed = 1001] = run.split(':')
-      return planOf(grader, scenario, Number(seed))
+      return buildScenarioPlan(grader, scenario, Number(seed))
     })
     const traces: Trace[] = []
     await sandbox.run(bundled.bundle, plans, (trace) => traces.push(trace))
     expect(traces.map(({ end }) => end.kind)).toEqual(plans.map(() => 'finished'))
-    return traces.map((trace) => judge(grader, { trace, facts: gatherFacts(trace) }))
+    return traces.map((trace) => evaluateRun(grader, { trace, index: indexTrace(trace) }))
   }
   return { grader, judgeEdited }
 }
@@ -122,7 +122,7 @@ describe('what is no slip', () => {
   it('1.3 has room in every run for 18 forwards a second, each with its answer', async () => {
     const { grader } = await load('1.3')
     for (const { name } of grader.scenarios) {
-      const { nodes, until, caps } = planOf(grader, name)
+      const { nodes, until, caps } = buildScenarioPlan(grader, name)
       expect({ ...defaultCaps, ...caps }.messages, name).toBeGreaterThan(
         nodes.length * 18 * 2 * (until / 1000),
       )

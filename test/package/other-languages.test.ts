@@ -3,15 +3,15 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { loadGrader } from '../../lib/grade/load-grader.ts'
-import { Processes } from '../../lib/process/processes.ts'
-import { gatherFacts } from '../../lib/trace/facts.ts'
-import { loadTrack } from '../../lib/track/load.ts'
-import { packageRoot } from '../../lib/track/root.ts'
-import { failedChecks, planOf } from '../support/graded.ts'
+import { loadTrack } from '../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { loadGrader } from '../../lib/grading/grade/load-grader.ts'
+import { RealTimeRunner } from '../../lib/runtime/process/real-time-runner.ts'
+import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
 import { realTime } from '../support/real-time.ts'
+import { buildScenarioPlan, findFailedChecks } from '../support/task-grading.ts'
 
-const root = packageRoot()
+const root = findPackageRoot()
 const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-languages-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -53,9 +53,9 @@ it.skipIf(!isThere('python3', '-c', 'match 1:\n  case 1: pass'))('the node in Py
   writeFileSync(join(folder, 'node.py'), block('docs/other-languages.md', 'python'))
   const [task] = loadTrack(root).tasks
   const grader = await loadGrader(root, task as NonNullable<typeof task>)
-  const processes = new Processes({ program: 'python3', args: ['node.py'], cwd: folder }, realTime)
-  const runs = await processes.run([planOf(grader, 'one-node', 1001)], { isGraded: true })
+  const processes = new RealTimeRunner({ program: 'python3', args: ['node.py'], cwd: folder }, realTime)
+  const runs = await processes.run([buildScenarioPlan(grader, 'one-node', 1001)], { isGraded: true })
   expect(
-    runs.map(({ trace }) => [trace.end.kind, failedChecks(grader, { trace, facts: gatherFacts(trace) })]),
+    runs.map(({ trace }) => [trace.end.kind, findFailedChecks(grader, { trace, index: indexTrace(trace) })]),
   ).toEqual([['finished', []]])
 })

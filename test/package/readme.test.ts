@@ -3,13 +3,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { packageRoot } from '../../lib/track/root.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-readme-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
 function block(language: string): string {
-  const readme = readFileSync(join(packageRoot(), 'README.md'), 'utf8')
+  const readme = readFileSync(join(findPackageRoot(), 'README.md'), 'utf8')
   const [, text] = new RegExp(`\n\`\`\`${language}\\n(.*?)\n\`\`\``, 's').exec(readme) ?? []
   if (text === undefined) throw new Error(`README.md has no block of ${language}`)
   return text
@@ -20,7 +20,7 @@ const untimed = (text: string) => text.replace(/failed\. \(.*?\)/, 'failed.')
 
 it('the grade that the README shows is what its program gets', () => {
   writeFileSync(join(folder, 'tour.ts'), `${block('ts')}\n`)
-  const workbench = join(packageRoot(), 'dist', 'workbench.js')
+  const workbench = join(findPackageRoot(), 'dist', 'workbench.js')
   const args = [workbench, 'grade', '1.1', '--file', 'tour.ts']
   let printed = ''
   try {

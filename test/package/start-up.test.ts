@@ -2,7 +2,7 @@ import { isBuiltin } from 'node:module'
 import type { Metafile } from 'esbuild'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { buildCommandLine, buildRunner } from '../../bin/build/bundles.mjs'
-import { bundledPackages } from '../../bin/build/licences.mjs'
+import { listBundledPackages } from '../../bin/build/licenses.mjs'
 
 let commandLine: Metafile
 let runner: Metafile
@@ -63,6 +63,6 @@ function externalImports({ outputs }: Metafile, files: string[]): string[] {
 
 function packagesIn({ inputs, outputs }: Metafile, files: string[]): string[] {
   const chosen = Object.entries(outputs).filter(([file]) => files.includes(file))
-  const folders = bundledPackages({ inputs, outputs: Object.fromEntries(chosen) })
+  const folders = listBundledPackages({ inputs, outputs: Object.fromEntries(chosen) })
   return [...new Set(folders)].map((folder) => folder.replace('node_modules/', '')).sort()
 }

@@ -1,13 +1,13 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { packageRoot } from '../../lib/track/root.ts'
-import { startInTerminal } from '../tui/harness/terminal.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { startInTerminal } from '../ui/terminal/harness/terminal.ts'
 import { svgOf } from './svg.ts'
 
 /** Goes through the main screens as a learner does, and puts a picture of each into docs/pictures/. */
 
-const root = packageRoot()
+const root = findPackageRoot()
 const pictures = path.join(root, 'docs', 'pictures')
 mkdirSync(pictures, { recursive: true })
 const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-pictures-'))

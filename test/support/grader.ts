@@ -1,60 +1,60 @@
-import { fallsSilent } from '../../lib/check/network/silence.ts'
-import type { Run } from '../../lib/check/run.ts'
-import { nothingLost } from '../../lib/check/values/set-full.ts'
-import type { Check, Grader, Mistake, Scenario } from '../../lib/grade/grader.ts'
-import { sizeOf } from '../../lib/grade/judge.ts'
-import { line, ring } from '../../lib/scenario/topologies.ts'
-import type { Plan } from '../../lib/trace/plan.ts'
-import type { Main } from './plain-program.ts'
-import { broadcast, planned, run, workload } from './run.ts'
+import { checkQuiescence } from '../../lib/grading/checks/network/quiescence.ts'
+import type { Run } from '../../lib/grading/checks/run.ts'
+import { checkNoLostValues } from '../../lib/grading/checks/values/set-workload.ts'
+import { getRunSize } from '../../lib/grading/grade/evaluate.ts'
+import type { Check, Grader, Mistake, Scenario } from '../../lib/grading/grade/grader.ts'
+import { lineTopology, ringTopology } from '../../lib/grading/scenarios/topologies.ts'
+import type { Plan } from '../../lib/simulator/trace/plan.ts'
+import type { ProgramMain } from './in-process-program.ts'
+import { broadcast, createPlan, simulateProgram, workload } from './run.ts'
 
 // A grader of two checks and two scenarios, real ones but small.
 
-export const lost: Check = {
+export const lostValuesCheck: Check = {
   id: 'nothing-lost',
   name: 'Nothing is lost',
   scenarios: ['small', 'large'],
-  judge: (ran) => nothingLost(ran, workload),
+  evaluate: (ran) => checkNoLostValues(ran, workload),
 }
 
 const silence: Check = {
   id: 'silence',
   name: 'Silence falls',
   scenarios: ['large'],
-  judgesPartial: true,
-  judge: (ran) => fallsSilent(ran, 2000),
+  acceptsPartialRuns: true,
+  evaluate: (ran) => checkQuiescence(ran, 2000),
 }
 
 const plans: { [name: string]: (seed: number) => Partial<Plan> } = {
-  small: (seed) => ({ seed, topology: line(2), operations: [broadcast(100, 'n1', 42)], until: 1000 }),
+  small: (seed) => ({ seed, topology: lineTopology(2), operations: [broadcast(100, 'n1', 42)], until: 1000 }),
   large: (seed) => ({
-    ...{ seed, topology: ring(6), operations: [broadcast(100, 'n1', 42)], until: 8000 },
+    ...{ seed, topology: ringTopology(6), operations: [broadcast(100, 'n1', 42)], until: 8000 },
     caps: { messages: 200 },
   }),
 }
 
-export function graderOf(mistakes: Mistake[] = [], changes: Partial<Grader> = {}): Grader {
+export function createTestGrader(mistakes: Mistake[] = [], changes: Partial<Grader> = {}): Grader {
   const scenarios = Object.keys(plans).map(
-    (name): Scenario => ({ name, title: name, seeds: 1, plan: (_, seed) => planned(planOf(name, seed)) }),
+    (name): Scenario => ({ name, title: name, seeds: 1, plan: (_, seed) => createPlan(planOf(name, seed)) }),
   )
   return {
     contract: {},
-    exhibit: 'small',
-    writes: 'broadcast',
+    featuredScenario: 'small',
+    writeType: 'broadcast',
     scenarios,
-    checks: [lost, silence],
+    checks: [lostValuesCheck, silence],
     mistakes,
     ...changes,
   }
 }
 
 /** A run of one of the two scenarios. */
-export function small(main: Main, seed = 1) {
-  return run(main, planOf('small', seed))
+export function runSmallScenario(main: ProgramMain, seed = 1) {
+  return simulateProgram(main, planOf('small', seed))
 }
 
-export function large(main: Main, seed = 1) {
-  return run(main, planOf('large', seed))
+export function runLargeScenario(main: ProgramMain, seed = 1) {
+  return simulateProgram(main, planOf('large', seed))
 }
 
 function planOf(name: string, seed: number): Partial<Plan> {
@@ -62,6 +62,6 @@ function planOf(name: string, seed: number): Partial<Plan> {
 }
 
 /** The run as if it had been made of a larger one by leaving things out. */
-export function madeFrom(larger: Run, { trace, facts }: Run): Run {
-  return { trace: { ...trace, plan: { ...trace.plan, shrunkFrom: sizeOf(larger) } }, facts }
+export function markShrunkFrom(larger: Run, { trace, index }: Run): Run {
+  return { trace: { ...trace, plan: { ...trace.plan, shrunkFrom: getRunSize(larger) } }, index }
 }

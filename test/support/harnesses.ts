@@ -21,7 +21,7 @@ export default async function setup(project: TestProject): Promise<() => void> {
   await build({
     ...commandLineOptions,
     ...{ outdir, write: true, outExtension: { '.js': '.mjs' } },
-    entryPoints: { cli: 'test/cli/harness/main.ts', tui: 'test/tui/harness/main.ts' },
+    entryPoints: { cli: 'test/cli/harness/main.ts', tui: 'test/ui/terminal/harness/main.ts' },
     plugins: [...commandLineOptions.plugins, sharedSandbox],
   })
   project.provide('harnesses', outdir)

@@ -1,30 +1,35 @@
-import type { Run } from '../../lib/check/run.ts'
-import type { Node, Timer } from '../../lib/node/api.ts'
-import type { Value } from '../../lib/protocol/message.ts'
-import { between } from '../../lib/scenario/partitions.ts'
-import type { Fault, Plan } from '../../lib/trace/plan.ts'
-import type { Main } from './plain-program.ts'
-import { broadcaster } from './programs.ts'
-import { broadcast, run } from './run.ts'
+import type { Run } from '../../lib/grading/checks/run.ts'
+import { partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
+import type { Node, Timer } from '../../lib/simulator/node/api.ts'
+import type { Value } from '../../lib/simulator/protocol/message.ts'
+import type { Fault, Plan } from '../../lib/simulator/trace/plan.ts'
+import type { ProgramMain } from './in-process-program.ts'
+import { installBroadcastHandlers } from './programs.ts'
+import { broadcast, simulateProgram } from './run.ts'
 
 /** Two nodes, cut from each other from 1 s to 6 s. */
-export const halves: Fault = {
+export const twoNodePartition: Fault = {
   kind: 'partition',
   name: 'halves',
   from: 1000,
   to: 6000,
-  links: between(['n1'], ['n2']),
+  links: partitionBetween(['n1'], ['n2']),
 }
 
 /** Two nodes, the cut, and a value broadcast at n1 while it stands. */
-export function partitioned(main: Main, plan: Partial<Plan> = {}): Run {
-  return run(main, { faults: [halves], operations: [broadcast(2000, 'n1', 4711)], until: 14_000, ...plan })
+export function runPartitioned(main: ProgramMain, plan: Partial<Plan> = {}): Run {
+  return simulateProgram(main, {
+    faults: [twoNodePartition],
+    operations: [broadcast(2000, 'n1', 4711)],
+    until: 14_000,
+    ...plan,
+  })
 }
 
 /** Sends a new value to all other nodes, and again every `everyMs`, `times` times in all. */
-export function retrier(everyMs: number, times = Number.POSITIVE_INFINITY): Main {
+export function createRetryingProgram(everyMs: number, times = Number.POSITIVE_INFINITY): ProgramMain {
   return (node: Node) => {
-    broadcaster(node, (message, src) => {
+    installBroadcastHandlers(node, (message, src) => {
       for (const peer of node.peers) if (peer !== src) repeat(node, peer, message)
     })
   }
@@ -41,9 +46,9 @@ export function retrier(everyMs: number, times = Number.POSITIVE_INFINITY): Main
 }
 
 /** Answers its client only when a message of type "stored" comes back, and tells the others every second until then. */
-export function blocker(node: Node): void {
+export function blockingProgram(node: Node): void {
   const waiting = new Map<Value, () => void>()
-  const seen = broadcaster(node)
+  const seen = installBroadcastHandlers(node)
   node.on('broadcast', ({ message }, request) => {
     seen.add(message)
     const tell = () => {

@@ -1,8 +1,8 @@
-import type { Node } from '../../lib/node/api.ts'
-import type { Value } from '../../lib/protocol/message.ts'
+import type { Node } from '../../lib/simulator/node/api.ts'
+import type { Value } from '../../lib/simulator/protocol/message.ts'
 
 /** Answers every kind of request as documented; `spread` says what else to do with a value that is new. */
-export function broadcaster(
+export function installBroadcastHandlers(
   node: Node,
   spread: (message: Value, src: string) => void = () => {},
 ): Set<Value> {
@@ -20,13 +20,13 @@ export function broadcaster(
 }
 
 /** Keeps what it is told, and tells nobody. */
-export function keeper(node: Node): void {
-  broadcaster(node)
+export function storeOnlyProgram(node: Node): void {
+  installBroadcastHandlers(node)
 }
 
 /** Tells all other nodes, once, and trusts the network. */
-export function teller(node: Node): void {
-  broadcaster(node, (message, src) => {
+export function sendOnceProgram(node: Node): void {
+  installBroadcastHandlers(node, (message, src) => {
     for (const peer of node.peers) if (peer !== src) node.send(peer, { type: 'broadcast', message })
   })
 }

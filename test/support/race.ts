@@ -1,19 +1,23 @@
-import type { Mode } from '../../lib/check/versions/versions.ts'
-import type { Demo } from '../../lib/lww/demo.ts'
-import { type Outcome, outcomeOf } from '../../lib/lww/outcome.ts'
-import { raceOf } from '../../lib/lww/race.ts'
-import { type Setting, usual } from '../../lib/lww/setting.ts'
+import { defaultRaceConfig, type RaceConfig } from '../../lib/demos/lww/config.ts'
+import type { LwwDemo } from '../../lib/demos/lww/demo.ts'
+import { analyzeRace, type RaceOutcome } from '../../lib/demos/lww/outcome.ts'
+import { planRace } from '../../lib/demos/lww/race.ts'
+import type { ConflictMode } from '../../lib/grading/checks/versions/versions.ts'
 import store from '../../solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
-import type { Main } from './plain-program.ts'
-import { run } from './run.ts'
+import type { ProgramMain } from './in-process-program.ts'
+import { simulateProgram } from './run.ts'
 
 /** The race of both rules on our own store, without a sandbox. */
-export function raceInPlain(changes: Partial<Setting> = {}): Demo {
-  const setting = { ...usual, ...changes }
-  const outcome = (mode: Mode): Outcome => {
-    const planned = raceOf(setting, mode)
-    return outcomeOf(planned, run(store as Main, planned.plan))
+export function runRaceInProcess(changes: Partial<RaceConfig> = {}): LwwDemo {
+  const setting = { ...defaultRaceConfig, ...changes }
+  const outcome = (mode: ConflictMode): RaceOutcome => {
+    const planned = planRace(setting, mode)
+    return analyzeRace(planned, simulateProgram(store as ProgramMain, planned.plan))
   }
-  const ours = { file: 'solution.ts', speaks: 'versions' as const, isLearners: false }
-  return { setting, stores: { lww: ours, vv: ours }, outcomes: { lww: outcome('lww'), vv: outcome('vv') } }
+  const ours = { file: 'solution.ts', protocol: 'versions' as const, isSubmission: false }
+  return {
+    config: setting,
+    stores: { lww: ours, vv: ours },
+    outcomes: { lww: outcome('lww'), vv: outcome('vv') },
+  }
 }

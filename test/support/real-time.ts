@@ -1,3 +1,8 @@
-import type { RealTime } from '../../lib/process/real-run.ts'
+import type { RealTimeHost } from '../../lib/runtime/process/real-time-run.ts'
 
-export const realTime: RealTime = { now: () => performance.now(), date: Date.now, started() {}, ended() {} }
+export const realTime: RealTimeHost = {
+  now: () => performance.now(),
+  date: Date.now,
+  onSpawn() {},
+  onExit() {},
+}

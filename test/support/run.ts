@@ -1,28 +1,28 @@
-import type { Run } from '../../lib/check/run.ts'
-import type { SetWorkload } from '../../lib/check/values/set-full.ts'
-import { createMemoryRecorder } from '../../lib/sim/recorder.ts'
-import { simulate } from '../../lib/sim/simulate.ts'
-import type { EventOf, TraceKind } from '../../lib/trace/event.ts'
-import { gatherFacts } from '../../lib/trace/facts.ts'
-import type { Plan, PlannedOperation } from '../../lib/trace/plan.ts'
-import { type Main, plainProgram } from './plain-program.ts'
+import type { Run } from '../../lib/grading/checks/run.ts'
+import type { SetWorkload } from '../../lib/grading/checks/values/set-workload.ts'
+import { createMemoryRecorder } from '../../lib/simulator/cluster/recorder.ts'
+import { simulate } from '../../lib/simulator/cluster/simulate.ts'
+import type { EventOf, TraceEventKind } from '../../lib/simulator/trace/event.ts'
+import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
+import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
+import { createInProcessProgram, type ProgramMain } from './in-process-program.ts'
 
 /** How values enter and are read in the runs that tests judge. */
 export const workload: SetWorkload = { write: 'broadcast', field: 'message', read: 'read', list: 'messages' }
 
 /** Runs a program on the simulator: two nodes, 10 ms apart, watched by their `read`, unless the plan says otherwise. */
-export function run(main: Main, changes: Partial<Plan> = {}): Run {
-  return runPlan(main, planned(changes))
+export function simulateProgram(main: ProgramMain, changes: Partial<Plan> = {}): Run {
+  return runPlan(main, createPlan(changes))
 }
 
-export function runPlan(main: Main, plan: Plan): Run {
+export function runPlan(main: ProgramMain, plan: Plan): Run {
   const recorder = createMemoryRecorder()
-  const end = simulate(plan, plainProgram(main), recorder)
+  const end = simulate(plan, createInProcessProgram(main), recorder)
   const trace = { version: 1 as const, plan, events: recorder.events, end }
-  return { trace, facts: gatherFacts(trace) }
+  return { trace, index: indexTrace(trace) }
 }
 
-export function planned(changes: Partial<Plan> = {}): Plan {
+export function createPlan(changes: Partial<Plan> = {}): Plan {
   return {
     scenario: 'test',
     seed: 1,
@@ -55,20 +55,20 @@ export function request(at: number, node: string, type: string, client = 'c1'): 
   return { at, client, node, body: { type } }
 }
 
-export function eventsOf<K extends TraceKind>({ trace }: Run, kind: K): EventOf<K>[] {
+export function eventsOfKind<K extends TraceEventKind>({ trace }: Run, kind: K): EventOf<K>[] {
   return trace.events.filter((event): event is EventOf<K> => event.kind === kind)
 }
 
 /** When each message of this type between two nodes was delivered, in milliseconds. */
-export function arrivals(ran: Run, src: string, dest: string): number[] {
-  return eventsOf(ran, 'deliver')
+export function deliveryTimes(ran: Run, src: string, dest: string): number[] {
+  return eventsOfKind(ran, 'deliver')
     .filter((event) => event.src === src && event.dest === dest)
     .map(({ at }) => at)
 }
 
 /** What a node logged: the way for a program under test to tell what it saw. */
-export function logsOf(ran: Run, node = 'n1'): string[] {
-  return eventsOf(ran, 'log')
+export function getLogs(ran: Run, node = 'n1'): string[] {
+  return eventsOfKind(ran, 'log')
     .filter((event) => event.node === node)
     .map(({ text }) => text)
 }

@@ -1,4 +1,4 @@
-import type { Reach, Spread } from '../../lib/theory/spread.ts'
+import type { GossipParams, ReachStats } from '../../lib/theory/gossip-params.ts'
 
 /** The informed, and those of them who are to send: one bit a node, node 0 being the source. */
 type State = { informed: number; fresh: number }
@@ -7,7 +7,7 @@ type State = { informed: number; fresh: number }
  * The reach after some rounds, by going through every choice of targets and every loss of messages, one sender after
  * the other. Nothing of the theory is in it but the rules. The nodes with the highest numbers are the crashed.
  */
-export function enumerate(spread: Spread, rounds: number, model: 'forever' | 'once'): Reach {
+export function enumerate(spread: GossipParams, rounds: number, model: 'forever' | 'once'): ReachStats {
   const live = (1 << (spread.nodes - spread.crashed)) - 1
   let states = new Map([[keyOf({ informed: 1, fresh: 1 }), 1]])
   for (let round = 0; round < rounds; round++) {
@@ -31,7 +31,12 @@ export function enumerate(spread: Spread, rounds: number, model: 'forever' | 'on
   return reach
 }
 
-function afterRound(informed: number, senders: number, spread: Spread, live: number): Map<number, number> {
+function afterRound(
+  informed: number,
+  senders: number,
+  spread: GossipParams,
+  live: number,
+): Map<number, number> {
   let now = new Map([[informed, 1]])
   for (let sender = 0; sender < spread.nodes; sender++) {
     if (((senders >> sender) & 1) === 0) continue
@@ -48,7 +53,7 @@ function afterRound(informed: number, senders: number, spread: Spread, live: num
 }
 
 /** Every set of nodes that messages of a sender can arrive at, with its chance. */
-function hits(sender: number, { nodes, fanout, loss }: Spread): Map<number, number> {
+function hits(sender: number, { nodes, fanout, loss }: GossipParams): Map<number, number> {
   const others = ((1 << nodes) - 1) & ~(1 << sender)
   const choices = subsets(others).filter((set) => bits(set) === fanout)
   const found = new Map<number, number>()

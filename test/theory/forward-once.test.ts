@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { reachOfWave } from '../../lib/theory/forward-once.ts'
-import { toExtinction } from '../../lib/theory/to-extinction.ts'
+import { solveToExtinction } from '../../lib/theory/extinction.ts'
+import { computeReachDistribution } from '../../lib/theory/forward-once.ts'
 
 /** Every wave there can be, one draw after the other, each with its chance: who sends next, whom it tells. */
 function enumerated(nodes: number, fanout: number, excludesSource: boolean): number[] {
@@ -51,7 +51,7 @@ describe('the reach of a wave that forwards once', () => {
     [6, 1, false],
   ])('on %i nodes with fanout %i, source excluded: %s, is what all possible draws give', (n, k, excludes) => {
     const wanted = enumerated(n, k, excludes)
-    const reach = reachOfWave({ nodes: n, fanout: k, excludesSource: excludes })
+    const reach = computeReachDistribution({ nodes: n, fanout: k, excludesSource: excludes })
     expect(reach.length).toBe(n + 1)
     for (const [nodes, p] of wanted.entries()) expect(reach[nodes]).toBeCloseTo(p, 12)
   })
@@ -63,7 +63,7 @@ describe('the reach of a wave that forwards once', () => {
   ])(
     'on 25 nodes with fanout %i is %f percent on average, and everybody in %f percent of waves',
     (fanout, share, all) => {
-      const reach = reachOfWave({ nodes: 25, fanout, excludesSource: true })
+      const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource: true })
       expect(100 * (mean(reach) / 25)).toBeCloseTo(share, 2)
       expect(100 * (reach[25] ?? 0)).toBeCloseTo(all, 2)
     },
@@ -74,7 +74,7 @@ describe('the reach of a wave that forwards once', () => {
     [3, 95.45, 33.96],
     [5, 99.64, 91.45],
   ])('with the source in the draw and fanout %i it is less: %f and %f percent', (fanout, share, all) => {
-    const reach = reachOfWave({ nodes: 25, fanout, excludesSource: false })
+    const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource: false })
     expect(100 * (mean(reach) / 25)).toBeCloseTo(share, 2)
     expect(100 * (reach[25] ?? 0)).toBeCloseTo(all, 2)
   })
@@ -84,17 +84,16 @@ describe('the reach of a wave that forwards once', () => {
     [25, 3],
     [100, 4],
   ])('with the source in the draw is what the chain over rounds comes to: %i nodes, fanout %i', (n, k) => {
-    const reach = reachOfWave({ nodes: n, fanout: k, excludesSource: false })
-    const chain = toExtinction({ nodes: n, fanout: k, loss: 0, crashed: 0 })
+    const reach = computeReachDistribution({ nodes: n, fanout: k, excludesSource: false })
+    const chain = solveToExtinction({ nodes: n, fanout: k, loss: 0, crashed: 0 })
     expect(reach[n]).toBeCloseTo(chain.pAll, 12)
     expect(n - mean(reach)).toBeCloseTo(chain.missed, 10)
   })
 
   it('sums to 1, and more peers than there are is all of them', () => {
-    expect(reachOfWave({ nodes: 25, fanout: 2, excludesSource: true }).reduce((a, b) => a + b)).toBeCloseTo(
-      1,
-      13,
-    )
-    expect(reachOfWave({ nodes: 4, fanout: 10, excludesSource: true })).toEqual([0, 0, 0, 0, 1])
+    expect(
+      computeReachDistribution({ nodes: 25, fanout: 2, excludesSource: true }).reduce((a, b) => a + b),
+    ).toBeCloseTo(1, 13)
+    expect(computeReachDistribution({ nodes: 4, fanout: 10, excludesSource: true })).toEqual([0, 0, 0, 0, 1])
   })
 })

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest'
-import { accuracyOf } from '../../lib/theory/accuracy.ts'
-import { deliver, type Model, type Rounds } from '../../lib/theory/deliver.ts'
-import { infectAndDie } from '../../lib/theory/infect-and-die.ts'
-import { infectForever } from '../../lib/theory/infect-forever.ts'
-import type { Reach, Spread } from '../../lib/theory/spread.ts'
-import { toExtinction } from '../../lib/theory/to-extinction.ts'
+import { getErrorBounds } from '../../lib/theory/accuracy.ts'
+import { computeDelivery, type InfectionModel, type RoundLimit } from '../../lib/theory/delivery.ts'
+import { solveToExtinction } from '../../lib/theory/extinction.ts'
+import type { GossipParams, ReachStats } from '../../lib/theory/gossip-params.ts'
+import { solveInfectAndDie } from '../../lib/theory/infect-and-die.ts'
+import { solveInfectForever } from '../../lib/theory/infect-forever.ts'
 
 const patiently = Number.POSITIVE_INFINITY
 
-function exactly(spread: Spread, model: Model, rounds: Rounds): Reach | undefined {
-  if (rounds === 'inf') return toExtinction(spread)
-  if (model === 'forever') return infectForever(spread, rounds).at(-1)
-  return infectAndDie(spread, rounds, patiently)?.at(-1)
+function exactly(spread: GossipParams, model: InfectionModel, rounds: RoundLimit): ReachStats | undefined {
+  if (rounds === 'inf') return solveToExtinction(spread)
+  if (model === 'forever') return solveInfectForever(spread, rounds).at(-1)
+  return solveInfectAndDie(spread, rounds, patiently)?.at(-1)
 }
 
-const compared: [Model, Rounds, Spread][] = [
+const compared: [InfectionModel, RoundLimit, GossipParams][] = [
   ['forever', 14, { nodes: 2000, fanout: 2, loss: 0, crashed: 0 }],
   ['forever', 8, { nodes: 2000, fanout: 4, loss: 0, crashed: 200 }],
   ['forever', 9, { nodes: 2000, fanout: 4, loss: 0.1, crashed: 0 }],
@@ -31,8 +31,8 @@ const compared: [Model, Rounds, Spread][] = [
 describe('the hybrid', () => {
   it.each(compared)('keeps its promise: %s, %s rounds, %o', (model, rounds, spread) => {
     const exact = exactly(spread, model, rounds)
-    const { reach } = deliver(spread, model, rounds, 'hybrid')
-    const promise = accuracyOf(spread, 'hybrid', 12)
+    const { reach } = computeDelivery(spread, model, rounds, 'hybrid')
+    const promise = getErrorBounds(spread, 'hybrid', 12)
     if (exact === undefined || promise === undefined) throw new Error('nothing to compare with')
     expect(Math.abs(reach.pAll - exact.pAll)).toBeLessThan(promise.pAll)
     expect(Math.abs(reach.pMiss / exact.pMiss - 1)).toBeLessThan(promise.pMiss)
@@ -41,7 +41,12 @@ describe('the hybrid', () => {
   })
 
   it('counts a million nodes, and does not lose the digits of a small chance', () => {
-    const { reach } = deliver({ nodes: 1_000_000, fanout: 8, loss: 0, crashed: 0 }, 'forever', 12, 'hybrid')
+    const { reach } = computeDelivery(
+      { nodes: 1_000_000, fanout: 8, loss: 0, crashed: 0 },
+      'forever',
+      12,
+      'hybrid',
+    )
     expect(reach.pMiss).toBeGreaterThan(0)
     // So few are missed that two at once are out of the question.
     expect(reach.pMiss / reach.missed).toBeCloseTo(1, 6)
@@ -49,10 +54,10 @@ describe('the hybrid', () => {
 
   it('promises more where there are more nodes, and nothing for a fanout that was never tried', () => {
     const spread = { nodes: 100_000, fanout: 6, loss: 0, crashed: 0 }
-    expect(accuracyOf(spread, 'hybrid', 12)).toEqual({ pAll: 5 / 100_000, pMiss: 10 / 100_000 })
-    expect(accuracyOf({ ...spread, nodes: 1e9 }, 'hybrid', 'inf')).toEqual({ pAll: 5e-6, pMiss: 1e-5 })
-    expect(accuracyOf({ ...spread, fanout: 21 }, 'hybrid', 12)).toBeUndefined()
-    expect(accuracyOf(spread, 'hybrid', 201)).toBeUndefined()
+    expect(getErrorBounds(spread, 'hybrid', 12)).toEqual({ pAll: 5 / 100_000, pMiss: 10 / 100_000 })
+    expect(getErrorBounds({ ...spread, nodes: 1e9 }, 'hybrid', 'inf')).toEqual({ pAll: 5e-6, pMiss: 1e-5 })
+    expect(getErrorBounds({ ...spread, fanout: 21 }, 'hybrid', 12)).toBeUndefined()
+    expect(getErrorBounds(spread, 'hybrid', 201)).toBeUndefined()
   })
 })
 
@@ -60,8 +65,8 @@ describe('messages', () => {
   it('are what the informed of each round send, or everybody informed once', () => {
     const four = { nodes: 4, fanout: 2, loss: 0, crashed: 0 }
     // The source sends 2, then three send 2 each; once: the source 2, and the two that it reached 2 each.
-    expect(deliver(four, 'forever', 2, 'exact')?.messages).toBeCloseTo(8, 12)
-    expect(deliver(four, 'once', 2, 'exact')?.messages).toBeCloseTo(6, 12)
-    expect(deliver({ ...four, fanout: 3 }, 'once', 'inf', 'exact')?.messages).toBeCloseTo(12, 12)
+    expect(computeDelivery(four, 'forever', 2, 'exact')?.messages).toBeCloseTo(8, 12)
+    expect(computeDelivery(four, 'once', 2, 'exact')?.messages).toBeCloseTo(6, 12)
+    expect(computeDelivery({ ...four, fanout: 3 }, 'once', 'inf', 'exact')?.messages).toBeCloseTo(12, 12)
   })
 })

@@ -1,6 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { fanoutByOne, meetsExactly, missByOne } from '../../lib/theory/independent-fanout.ts'
+import {
+  computeSingleSenderMiss,
+  findSingleSenderFanout,
+  meetsTargetExactly,
+} from '../../lib/theory/independent-fanout.ts'
 
 describe('the fanout with which one node misses a given other', () => {
   it.each([
@@ -9,11 +13,11 @@ describe('the fanout with which one node misses a given other', () => {
     [10, 0.99, 5, 6],
     [25, 0.99, 10, 9],
   ])('is for %i nodes, %f and %i rounds: %i', (nodes, target, rounds, fanout) => {
-    expect(fanoutByOne({ nodes, rounds }, target)).toBe(fanout)
+    expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
   })
 
   it('misses 0.007416 for the first of them', () => {
-    expect(missByOne({ nodes: 25, rounds: 5 }, 15)).toBeCloseTo(0.007416, 6)
+    expect(computeSingleSenderMiss({ nodes: 25, rounds: 5 }, 15)).toBeCloseTo(0.007416, 6)
   })
 
   it.each([
@@ -26,7 +30,7 @@ describe('the fanout with which one node misses a given other', () => {
     [25, 5e-324, 1, 1],
     [3, 1 - 2 ** -53, 53, 2],
   ])('is at the ends for %i nodes, %f and %i rounds: %i', (nodes, target, rounds, fanout) => {
-    expect(fanoutByOne({ nodes, rounds }, target)).toBe(fanout)
+    expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
   })
 
   it.each([
@@ -37,9 +41,9 @@ describe('the fanout with which one node misses a given other', () => {
   ])(
     'takes a target that is met exactly for met: %i nodes, %f, %i rounds',
     (nodes, target, rounds, fanout) => {
-      expect(fanoutByOne({ nodes, rounds }, target)).toBe(fanout)
-      expect(meetsExactly({ nodes, rounds }, fanout, target)).toBe(true)
-      expect(meetsExactly({ nodes, rounds }, fanout, target + 1e-15)).toBe(false)
+      expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
+      expect(meetsTargetExactly({ nodes, rounds }, fanout, target)).toBe(true)
+      expect(meetsTargetExactly({ nodes, rounds }, fanout, target + 1e-15)).toBe(false)
     },
   )
 
@@ -49,9 +53,10 @@ describe('the fanout with which one node misses a given other', () => {
     const target = fc.double({ min: 0.001, max: 0.999, noNaN: true })
     fc.assert(
       fc.property(nodes, rounds, target, (nodes, rounds, target) => {
-        const fanout = fanoutByOne({ nodes, rounds }, target)
-        expect(missByOne({ nodes, rounds }, fanout)).toBeLessThanOrEqual(1 - target + 1e-14)
-        if (fanout > 1) expect(missByOne({ nodes, rounds }, fanout - 1)).toBeGreaterThan(1 - target - 1e-14)
+        const fanout = findSingleSenderFanout({ nodes, rounds }, target)
+        expect(computeSingleSenderMiss({ nodes, rounds }, fanout)).toBeLessThanOrEqual(1 - target + 1e-14)
+        if (fanout > 1)
+          expect(computeSingleSenderMiss({ nodes, rounds }, fanout - 1)).toBeGreaterThan(1 - target - 1e-14)
       }),
       { seed: 1, numRuns: 300 },
     )

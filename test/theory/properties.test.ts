@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { infectAndDie } from '../../lib/theory/infect-and-die.ts'
-import { infectForever } from '../../lib/theory/infect-forever.ts'
-import type { Reach, Spread } from '../../lib/theory/spread.ts'
-import { toExtinction } from '../../lib/theory/to-extinction.ts'
+import { solveToExtinction } from '../../lib/theory/extinction.ts'
+import type { GossipParams, ReachStats } from '../../lib/theory/gossip-params.ts'
+import { solveInfectAndDie } from '../../lib/theory/infect-and-die.ts'
+import { solveInfectForever } from '../../lib/theory/infect-forever.ts'
 import { enumerate } from './enumeration.ts'
 
 const seed = 20_260_101
@@ -23,17 +23,20 @@ const spreads = fc
 const models = fc.constantFrom('forever' as const, 'once' as const)
 const someRounds = fc.integer({ min: 1, max: 7 })
 
-function reach(spread: Spread, rounds: number, model: 'forever' | 'once'): Reach {
+function reach(spread: GossipParams, rounds: number, model: 'forever' | 'once'): ReachStats {
   const byRound =
     model === 'forever'
-      ? infectForever(spread, rounds)
-      : infectAndDie(spread, rounds, Number.POSITIVE_INFINITY)
+      ? solveInfectForever(spread, rounds)
+      : solveInfectAndDie(spread, rounds, Number.POSITIVE_INFINITY)
   const last = byRound?.at(-1)
   if (last === undefined) throw new Error('no chain')
   return last
 }
 
-function holds(property: (spread: Spread, rounds: number, model: 'forever' | 'once') => void, numRuns = 150) {
+function holds(
+  property: (spread: GossipParams, rounds: number, model: 'forever' | 'once') => void,
+  numRuns = 150,
+) {
   fc.assert(fc.property(spreads, someRounds, models, property), { seed, numRuns })
 }
 
@@ -78,7 +81,7 @@ describe('P(everybody is informed)', () => {
 
   it('is the same to the end as after more rounds than there are nodes', () => {
     holds((spread) => {
-      expect(toExtinction(spread).pAll).toBeCloseTo(reach(spread, spread.nodes, 'once').pAll, 11)
+      expect(solveToExtinction(spread).pAll).toBeCloseTo(reach(spread, spread.nodes, 'once').pAll, 11)
     }, 60)
   })
 })
@@ -87,9 +90,10 @@ describe('the expected share of live nodes informed', () => {
   it('does not rise when one of them crashes', () => {
     holds((spread, rounds) => {
       fc.pre(spread.crashed < spread.nodes - 2)
-      const share = (one: Spread) => 1 - reach(one, rounds, 'forever').missed / (one.nodes - one.crashed)
+      const share = (one: GossipParams) =>
+        1 - reach(one, rounds, 'forever').missed / (one.nodes - one.crashed)
       // The source always knows, so shares are of the others.
-      const others = (one: Spread) => {
+      const others = (one: GossipParams) => {
         const alive = one.nodes - one.crashed
         return (share(one) * alive - 1) / (alive - 1)
       }

@@ -1,12 +1,12 @@
-import type { Model, Rounds } from '../../lib/theory/deliver.ts'
-import type { Spread } from '../../lib/theory/spread.ts'
+import type { InfectionModel, RoundLimit } from '../../lib/theory/delivery.ts'
+import type { GossipParams } from '../../lib/theory/gossip-params.ts'
 import reference from './reference.json'
 
 /** A case that another program has worked out, with other arithmetic. */
 export type Case = {
-  spread: Spread
-  model: Model
-  rounds: Rounds
+  spread: GossipParams
+  model: InfectionModel
+  rounds: RoundLimit
   pAll: number
   pMiss: number
   informedShare: number
@@ -19,7 +19,7 @@ export const cases: Case[] = (reference.cases as CaseRow[]).map(
   }),
 )
 
-type CaseRow = [number, number, Rounds, number, number, Model, number, number, number]
+type CaseRow = [number, number, RoundLimit, number, number, InfectionModel, number, number, number]
 
 const targets = [0.9, 0.99, 0.999, 0.9999]
 
@@ -32,4 +32,4 @@ export const minima = (reference.minimalFanout as MinimumRow[]).map(
 )
 
 type Least = number | null
-type MinimumRow = [number, Rounds, number, number, Model, Least, Least, Least, Least]
+type MinimumRow = [number, RoundLimit, number, number, InfectionModel, Least, Least, Least, Least]

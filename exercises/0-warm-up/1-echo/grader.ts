@@ -1,5 +1,4 @@
-import { type AnswerShapes, answersAsDocumented } from '../../../lib/check/requests/answers.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
+import { type Check, checkReplies, type Grader, type Mistake, type ReplySchemas } from '#checks'
 import { echoesWhatCame, onlyAnswers } from './checks/echo-answers.ts'
 import { answersNothing } from './mistakes/answers-nothing.ts'
 import { emptyValues } from './mistakes/empty-values.ts'
@@ -9,7 +8,7 @@ import { sameType } from './mistakes/same-type.ts'
 import { valueAsText } from './mistakes/value-as-text.ts'
 import { contract, scenarios } from './scenarios.ts'
 
-const answers: AnswerShapes = { echo: { type: 'echo_ok', fields: ['echo'] } }
+const answers: ReplySchemas = { echo: { type: 'echo_ok', fields: ['echo'] } }
 const everywhere = scenarios.map(({ name }) => name)
 const together = everywhere.filter((name) => name !== 'one-client')
 
@@ -18,32 +17,32 @@ const checks: Check[] = [
     id: 'answers',
     name: 'Every request gets its answer',
     scenarios: everywhere,
-    judge: (run) => answersAsDocumented(run, answers),
+    evaluate: (run) => checkReplies(run, answers),
   },
   {
     id: 'values',
     name: 'Every value comes back as it was sent',
     scenarios: ['one-client'],
-    judge: echoesWhatCame,
+    evaluate: echoesWhatCame,
   },
   {
     id: 'own-values',
     name: 'Each client gets back its own value',
     scenarios: together,
-    judge: echoesWhatCame,
+    evaluate: echoesWhatCame,
   },
   {
     id: 'only-answers',
     name: 'Nodes send answers and nothing else',
     scenarios: everywhere,
-    judgesPartial: true,
-    judge: onlyAnswers,
+    acceptsPartialRuns: true,
+    evaluate: onlyAnswers,
   },
 ]
 
 /** In the order in which they are tried. */
 const mistakes: Mistake[] = [noInReplyTo, answersNothing, sameType, valueAsText, emptyValues, lastRequest]
 
-const grader: Grader = { contract, exhibit: 'five-nodes', scenarios, checks, mistakes }
+const grader: Grader = { contract, featuredScenario: 'five-nodes', scenarios, checks, mistakes }
 
 export default grader

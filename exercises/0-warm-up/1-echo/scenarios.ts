@@ -1,11 +1,6 @@
-import type { Run } from '../../../lib/check/run.ts'
-import type { Scenario, Sometimes } from '../../../lib/grade/grader.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import type { Json } from '../../../lib/protocol/message.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft, PlannedOperation } from '../../../lib/trace/plan.ts'
+import type { CoverageGoal, Run, Scenario } from '#checks'
+import { nodeIds, pickRandom, type Rng, toShuffled } from '#scenarios'
+import type { Contract, Json, PlanDraft, PlannedOperation } from '#trace'
 
 export const contract: Contract = { echo: { echo: 'any' } }
 
@@ -43,7 +38,7 @@ const again: Json[] = ['hello', 0, 'hello']
 const patienceMs = 6000
 
 /** A client makes its requests one after the other, each when its time has come and the one before was answered. */
-function plan(nodes: string[], operations: PlannedOperation[]): Draft {
+function plan(nodes: string[], operations: PlannedOperation[]): PlanDraft {
   const clients = new Set(operations.map(({ client }) => client)).size
   return {
     nodes,
@@ -60,24 +55,24 @@ function ask(at: number, client: number, node: string, echo: Json): PlannedOpera
 }
 
 /** Clients that ask at the same moments, each of them in each round, at nodes drawn for each request. */
-function crowd(random: Random, nodes: string[], clients: number, rounds: number): PlannedOperation[] {
+function crowd(random: Rng, nodes: string[], clients: number, rounds: number): PlannedOperation[] {
   return Array.from({ length: clients * rounds }, (_, index): PlannedOperation => {
     const client = (index % clients) + 1
     const round = Math.floor(index / clients) + 1
-    return ask(50 * round, client, pick(random, nodes), ownValue(random, client, round))
+    return ask(50 * round, client, pickRandom(random, nodes), ownValue(random, client, round))
   })
 }
 
 /** A value that tells whose it is, and of which request. */
-function ownValue(random: Random, client: number, round: number): Json {
+function ownValue(random: Rng, client: number, round: number): Json {
   const text = `c${client}, ${round}`
-  return pick(random, [text, [text], { client, round }, 100 * client + round])
+  return pickRandom(random, [text, [text], { client, round }, 100 * client + round])
 }
 
-const together: Sometimes = {
+const together: CoverageGoal = {
   name: 'requests of two clients reach a node at the same moment',
-  happened: ({ facts }: Run) => {
-    const arrivals = facts.operations.map(({ node, sent }) => `${node} ${sent.deliveries[0]?.at}`)
+  isMet: ({ index }: Run) => {
+    const arrivals = index.operations.map(({ node, sent }) => `${node} ${sent.deliveries[0]?.at}`)
     return new Set(arrivals).size < arrivals.length
   },
 }
@@ -88,7 +83,7 @@ export const scenarios: Scenario[] = [
     title: 'One node, and one client that sends it all kinds of values.',
     seeds: 1,
     plan(random) {
-      const values = [...shuffled(random, awkwardValues), ...again]
+      const values = [...toShuffled(random, awkwardValues), ...again]
       const operations = values.map((value) => ask(0, 1, 'n1', value))
       return plan(['n1'], operations)
     },
@@ -98,7 +93,7 @@ export const scenarios: Scenario[] = [
     title: 'One node, and ten clients that ask it at the same moments.',
     seeds: 3,
     plan: (random) => plan(['n1'], crowd(random, ['n1'], 10, 3)),
-    sometimes: [together],
+    coverageGoals: [together],
   },
   {
     name: 'five-nodes',
@@ -108,6 +103,6 @@ export const scenarios: Scenario[] = [
       const nodes = nodeIds(5)
       return plan(nodes, crowd(random, nodes, 15, 4))
     },
-    sometimes: [together],
+    coverageGoals: [together],
   },
 ]

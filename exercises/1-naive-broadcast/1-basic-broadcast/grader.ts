@@ -1,19 +1,19 @@
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
+import type { Check, Grader, Mistake } from '#checks'
 import {
-  broadcastAnswers as answers,
+  broadcastReplySchemas as answers,
   broadcastContract as contract,
   broadcastWorkload as workload,
-} from '../../../lib/scenario/broadcast.ts'
+} from '#scenarios'
 import {
-  everyRequestIsAnswered,
-  loneNodeKeepsValues,
-  networkFallsSilent,
-  noValueIsLost,
-  noValueIsPhantom,
-  onlyNeighboursTalk,
-  readsAreTrue,
-} from '../../usual-checks.ts'
-import { floodSchedules as schedules } from '../../usual-schedules.ts'
+  neighborsOnlyCheck,
+  noLostValuesCheck,
+  noPhantomValuesCheck,
+  quiescenceCheck,
+  repliesCheck,
+  singleNodeValuesCheck,
+  validReadsCheck,
+} from '../../shared-checks.ts'
+import { floodSchedules as schedules } from '../../shared-schedules.ts'
 import { neverBackToSender, withinFloodBudget } from './checks/forwards.ts'
 import { acksTheAck } from './mistakes/acks-the-ack.ts'
 import { forgetsValues } from './mistakes/forgets-values.ts'
@@ -31,26 +31,26 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = everywhere.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  loneNodeKeepsValues(script),
-  readsAreTrue(everywhere, workload),
-  noValueIsLost(everywhere, workload),
-  noValueIsPhantom(everywhere, workload),
-  networkFallsSilent(everywhere, quietAfterMs),
-  onlyNeighboursTalk(clusters),
+  repliesCheck(everywhere, answers),
+  singleNodeValuesCheck(script),
+  validReadsCheck(everywhere, workload),
+  noLostValuesCheck(everywhere, workload),
+  noPhantomValuesCheck(everywhere, workload),
+  quiescenceCheck(everywhere, quietAfterMs),
+  neighborsOnlyCheck(clusters),
   {
     id: 'forwards',
     name: 'At most 2E forwards for each value',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: (run) => withinFloodBudget(run, workload),
+    acceptsPartialRuns: true,
+    evaluate: (run) => withinFloodBudget(run, workload),
   },
   {
     id: 'no-echo',
     name: 'No value goes back to its sender',
     gold: true,
     scenarios: clusters,
-    judge: (run) => neverBackToSender(run, workload),
+    evaluate: (run) => neverBackToSender(run, workload),
   },
 ]
 
@@ -68,8 +68,8 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
-  exhibit: 'grid-5x5',
-  writes: 'broadcast',
+  featuredScenario: 'grid-5x5',
+  writeType: 'broadcast',
   scenarios,
   checks,
   mistakes,

@@ -1,39 +1,42 @@
-import type { Step } from '../../../lib/check/requests/conversation.ts'
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Value } from '../../../lib/protocol/message.ts'
+import type { Scenario, ScriptStep } from '#checks'
 import {
-  awkwardValues as awkward,
+  edgeCaseValues as awkward,
+  type BroadcastWorkloadRequest,
   broadcastContract,
-  broadcastPlan,
-  keepsValues,
-  type Request,
-  shows,
-} from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, pick } from '../../../lib/scenario/dice.ts'
-import { complete, grid, line, ring } from '../../../lib/scenario/topologies.ts'
-import { oneNode } from '../../usual-scenarios.ts'
-import { anyScheduleOf, floodSchedules } from '../../usual-schedules.ts'
+  buildBroadcastPlan,
+  buildStorageScript,
+  fullMeshTopology,
+  gridTopology,
+  lineTopology,
+  pickRandom,
+  randomDistinctValues,
+  readStep,
+  ringTopology,
+} from '#scenarios'
+import type { Value } from '#trace'
+import { singleNodeScenario } from '../../shared-scenarios.ts'
+import { floodSchedules, searchScenario } from '../../shared-schedules.ts'
 
-export const script: Step[] = [
-  ...keepsValues(1),
+export const script: ScriptStep[] = [
+  ...buildStorageScript(1),
   // Reading twice changes nothing either.
-  shows(awkward),
+  readStep(awkward),
 ]
 
 /** The largest flood here takes 1,200 messages with all its echoes; a storm is cut off well above it. */
 const caps = { messages: 20_000 }
 
 export const scenarios: Scenario[] = [
-  oneNode(script, broadcastContract, { caps }),
+  singleNodeScenario(script, broadcastContract, { caps }),
   {
     name: 'line-of-5',
     title: 'Five nodes in a line; values from an end and from the middle, among them 1 and "1".',
     seeds: 2,
     plan(random) {
-      const [value = 0] = distinctValues(random, 1)
-      const node = pick(random, ['n2', 'n3', 'n4'])
-      return broadcastPlan(
-        line(5),
+      const [value = 0] = randomDistinctValues(random, 1)
+      const node = pickRandom(random, ['n2', 'n3', 'n4'])
+      return buildBroadcastPlan(
+        lineTopology(5),
         [
           { at: 100, node: 'n1', message: value },
           { at: 300, node, message: 1 },
@@ -48,13 +51,13 @@ export const scenarios: Scenario[] = [
     title: 'Six nodes in a ring: a value can come round again.',
     seeds: 2,
     plan(random) {
-      const [first = 0, second = 0] = distinctValues(random, 2)
-      const nodes = Object.keys(ring(6))
-      return broadcastPlan(
-        ring(6),
+      const [first = 0, second = 0] = randomDistinctValues(random, 2)
+      const nodes = Object.keys(ringTopology(6))
+      return buildBroadcastPlan(
+        ringTopology(6),
         [
-          { at: 100, node: pick(random, nodes), message: first },
-          { at: 115, node: pick(random, nodes), message: second },
+          { at: 100, node: pickRandom(random, nodes), message: first },
+          { at: 115, node: pickRandom(random, nodes), message: second },
         ],
         { caps },
       )
@@ -65,9 +68,9 @@ export const scenarios: Scenario[] = [
     title: 'Six nodes in a ring; two clients broadcast the same value at two nodes at once.',
     seeds: 2,
     plan(random) {
-      const [far = 0, near = 0] = distinctValues(random, 2)
-      return broadcastPlan(
-        ring(6),
+      const [far = 0, near = 0] = randomDistinctValues(random, 2)
+      return buildBroadcastPlan(
+        ringTopology(6),
         [
           { at: 100, node: 'n1', message: far },
           { at: 100, node: 'n4', message: far },
@@ -77,10 +80,10 @@ export const scenarios: Scenario[] = [
         { caps },
       )
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'one value enters at two nodes before either hears of it from the other',
-        happened: ({ trace }) =>
+        isMet: ({ trace }) =>
           trace.events.filter((event) => event.kind === 'learn' && (event.at === 100 || event.at === 300))
             .length >= 4,
       },
@@ -92,11 +95,15 @@ export const scenarios: Scenario[] = [
       'Six nodes in a ring; one value is broadcast four times within a minute, and many others in between.',
     seeds: 2,
     plan(random) {
-      const nodes = Object.keys(ring(6))
-      const [again = 0, ...others] = distinctValues(random, 25)
-      const at = (ms: number, message: Value): Request => ({ at: ms, node: pick(random, nodes), message })
-      return broadcastPlan(
-        ring(6),
+      const nodes = Object.keys(ringTopology(6))
+      const [again = 0, ...others] = randomDistinctValues(random, 25)
+      const at = (ms: number, message: Value): BroadcastWorkloadRequest => ({
+        at: ms,
+        node: pickRandom(random, nodes),
+        message,
+      })
+      return buildBroadcastPlan(
+        ringTopology(6),
         [
           // Whoever forgets after a while, or when much has come since, floods it once more.
           ...[100, 1000, 10_000].map((ms) => at(ms, again)),
@@ -112,18 +119,20 @@ export const scenarios: Scenario[] = [
     title: 'Twenty-five nodes in a square grid; twenty values from random nodes, and as many reads.',
     seeds: 4,
     plan(random) {
-      const topology = grid(5)
+      const topology = gridTopology(5)
       const nodes = Object.keys(topology)
-      const requests = distinctValues(random, 20).flatMap((message, index): Request[] => [
-        { at: 100 + 30 * index, node: pick(random, nodes), message },
-        { at: 115 + 30 * index, node: pick(random, nodes) },
-      ])
-      return broadcastPlan(topology, requests, { caps })
+      const requests = randomDistinctValues(random, 20).flatMap(
+        (message, index): BroadcastWorkloadRequest[] => [
+          { at: 100 + 30 * index, node: pickRandom(random, nodes), message },
+          { at: 115 + 30 * index, node: pickRandom(random, nodes) },
+        ],
+      )
+      return buildBroadcastPlan(topology, requests, { caps })
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'several values are on their way at once',
-        happened: ({ facts }) => [...facts.knowledge.values()].length > 1,
+        isMet: ({ index }) => [...index.replicaState.values()].length > 1,
       },
     ],
   },
@@ -132,17 +141,17 @@ export const scenarios: Scenario[] = [
     title: 'Twenty-five nodes, everybody a neighbour of everybody.',
     seeds: 2,
     plan(random) {
-      const topology = complete(25)
-      const [first = 0, second = 0] = distinctValues(random, 2)
-      return broadcastPlan(
+      const topology = fullMeshTopology(25)
+      const [first = 0, second = 0] = randomDistinctValues(random, 2)
+      return buildBroadcastPlan(
         topology,
         [
-          { at: 100, node: pick(random, Object.keys(topology)), message: first },
-          { at: 200, node: pick(random, Object.keys(topology)), message: second },
+          { at: 100, node: pickRandom(random, Object.keys(topology)), message: first },
+          { at: 200, node: pickRandom(random, Object.keys(topology)), message: second },
         ],
         { caps },
       )
     },
   },
-  anyScheduleOf(floodSchedules),
+  searchScenario(floodSchedules),
 ]

@@ -1,20 +1,19 @@
-import { neverBackToParent } from '../../../lib/check/network/echoes.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
+import { type Check, checkNoEchoes, type Grader, type Mistake } from '#checks'
 import {
-  broadcastAnswers as answers,
+  broadcastReplySchemas as answers,
   broadcastContract as contract,
   broadcastWorkload as workload,
-} from '../../../lib/scenario/broadcast.ts'
+} from '#scenarios'
 import {
-  everyRequestIsAnswered,
-  loneNodeKeepsValues,
-  networkFallsSilent,
-  noValueIsLost,
-  noValueIsPhantom,
-  onlyNeighboursTalk,
-  readsAreTrueOnceAcknowledged,
-} from '../../usual-checks.ts'
-import { floodSchedules as schedules } from '../../usual-schedules.ts'
+  neighborsOnlyCheck,
+  noLostValuesCheck,
+  noPhantomValuesCheck,
+  quiescenceCheck,
+  readYourWritesCheck,
+  repliesCheck,
+  singleNodeValuesCheck,
+} from '../../shared-checks.ts'
+import { floodSchedules as schedules } from '../../shared-schedules.ts'
 import { withinTwiceRadius } from './checks/hops-to-all.ts'
 import { oncePerTreeEdge, oneTreeForAll } from './checks/spanning-tree.ts'
 import { echoesToParent } from './mistakes/echoes-to-parent.ts'
@@ -31,21 +30,21 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = everywhere.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  loneNodeKeepsValues(script),
-  readsAreTrueOnceAcknowledged(everywhere, workload),
-  noValueIsLost(everywhere, workload),
-  noValueIsPhantom(everywhere, workload),
-  networkFallsSilent(everywhere, quietAfterMs),
-  onlyNeighboursTalk(clusters),
+  repliesCheck(everywhere, answers),
+  singleNodeValuesCheck(script),
+  readYourWritesCheck(everywhere, workload),
+  noLostValuesCheck(everywhere, workload),
+  noPhantomValuesCheck(everywhere, workload),
+  quiescenceCheck(everywhere, quietAfterMs),
+  neighborsOnlyCheck(clusters),
   {
     id: 'forwards',
     name: 'n − 1 forwards for each value',
     scenarios: clusters,
-    judgesPartial: true,
-    judge(run) {
+    acceptsPartialRuns: true,
+    evaluate(run) {
       // A value that goes back is one forward too many, and the sentence about it says more.
-      const back = neverBackToParent(run, workload)
+      const back = checkNoEchoes(run, workload)
       return back.kind === 'fails' ? back : oncePerTreeEdge(run, workload)
     },
   },
@@ -53,15 +52,15 @@ const checks: Check[] = [
     id: 'one-tree',
     name: 'All messages cross one tree',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: (run) => oneTreeForAll(run, workload),
+    acceptsPartialRuns: true,
+    evaluate: (run) => oneTreeForAll(run, workload),
   },
   {
     id: 'hops',
     name: 'At most 2 × radius hops to anybody',
     gold: true,
     scenarios: clusters,
-    judge: (run) => withinTwiceRadius(run, workload),
+    evaluate: (run) => withinTwiceRadius(run, workload),
   },
 ]
 
@@ -77,8 +76,8 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
-  exhibit: 'grid-5x5',
-  writes: 'broadcast',
+  featuredScenario: 'grid-5x5',
+  writeType: 'broadcast',
   scenarios,
   checks,
   mistakes,

@@ -1,20 +1,23 @@
-import { countEdges } from '../../../lib/check/network/edges.ts'
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Random } from '../../../lib/random/random.ts'
+import { countEdges, type Scenario } from '#checks'
 import {
+  type BroadcastWorkloadRequest,
   broadcastContract,
-  broadcastPlan,
-  keepsValues,
-  type Request,
-} from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, integer, shuffled } from '../../../lib/scenario/dice.ts'
-import { randomGraph, randomTree } from '../../../lib/scenario/random-graph.ts'
-import { complete, grid } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Topology } from '../../../lib/trace/plan.ts'
-import { oneNode } from '../../usual-scenarios.ts'
-import { anyScheduleOf, floodSchedules } from '../../usual-schedules.ts'
+  buildBroadcastPlan,
+  buildStorageScript,
+  fullMeshTopology,
+  gridTopology,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  randomGraph,
+  randomTree,
+  toShuffled,
+} from '#scenarios'
+import type { PlanDraft, Topology } from '#trace'
+import { singleNodeScenario } from '../../shared-scenarios.ts'
+import { floodSchedules, searchScenario } from '../../shared-schedules.ts'
 
-export const script = keepsValues('')
+export const script = buildStorageScript('')
 
 /** Flooding all values through the complete graph takes 7,200 messages; what goes well beyond it is a storm. */
 const caps = { messages: 20_000 }
@@ -25,20 +28,20 @@ const apartMs = 7
 /** Clients wait this long after the last broadcast; a program with a ticking timer makes every second dear. */
 const lingerMs = 4000
 
-function treePlan(topology: Topology, requests: Request[]): Draft {
+function treePlan(topology: Topology, requests: BroadcastWorkloadRequest[]): PlanDraft {
   const until = Math.max(...requests.map(({ at }) => at)) + lingerMs
-  return broadcastPlan(topology, requests, { until, caps })
+  return buildBroadcastPlan(topology, requests, { until, caps })
 }
 
 /** One value from each of these many nodes, in random order: trees that differ anywhere show somewhere. */
-function fromManyNodes(random: Random, topology: Topology, origins: number): Request[] {
-  const nodes = shuffled(random, Object.keys(topology)).slice(0, origins)
-  const values = distinctValues(random, nodes.length)
+function fromManyNodes(random: Rng, topology: Topology, origins: number): BroadcastWorkloadRequest[] {
+  const nodes = toShuffled(random, Object.keys(topology)).slice(0, origins)
+  const values = randomDistinctValues(random, nodes.length)
   return nodes.map((node, index) => ({ at: 100 + apartMs * index, node, message: values[index] as number }))
 }
 
 export const scenarios: Scenario[] = [
-  oneNode(script, broadcastContract, { caps }),
+  singleNodeScenario(script, broadcastContract, { caps }),
   {
     name: 'already-a-tree',
     title:
@@ -47,7 +50,11 @@ export const scenarios: Scenario[] = [
     plan(random) {
       const topology = randomTree(random, 20)
       const requests = fromManyNodes(random, topology, 20)
-      const [first, second, third] = requests as [Request, Request, Request]
+      const [first, second, third] = requests as [
+        BroadcastWorkloadRequest,
+        BroadcastWorkloadRequest,
+        BroadcastWorkloadRequest,
+      ]
       // Sooner than a hop and back: nothing that the node asked another can have been answered yet.
       const atOnce = { ...third, at: third.at + apartMs }
       const twin = { at: 500, node: second.node, message: String(first.message) }
@@ -64,7 +71,7 @@ export const scenarios: Scenario[] = [
     title: 'Twenty-five nodes in a square grid; a value from each of them.',
     seeds: 1,
     plan(random) {
-      const topology = grid(5)
+      const topology = gridTopology(5)
       return treePlan(topology, fromManyNodes(random, topology, 25))
     },
   },
@@ -73,7 +80,7 @@ export const scenarios: Scenario[] = [
     title: 'Twenty-five nodes, everybody a neighbour of everybody; values from twelve of them.',
     seeds: 1,
     plan(random) {
-      const topology = complete(25)
+      const topology = fullMeshTopology(25)
       return treePlan(topology, fromManyNodes(random, topology, 12))
     },
   },
@@ -83,18 +90,18 @@ export const scenarios: Scenario[] = [
     seeds: 10,
     plan(random) {
       // 29 edges make a tree; with 10 to 50 more, a node has between two and a half and five neighbours.
-      const topology = randomGraph(random, 30, integer(random, 10, 50))
+      const topology = randomGraph(random, 30, randInt(random, 10, 50))
       return treePlan(topology, fromManyNodes(random, topology, 15))
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'there is more than one tree to choose from',
-        happened: ({ trace: { plan } }) => countEdges(plan) >= plan.nodes.length,
+        isMet: ({ trace: { plan } }) => countEdges(plan) >= plan.nodes.length,
       },
       {
         name: 'several values are on their way at once',
-        happened: ({ facts }) => {
-          const times = [...facts.knowledge.values()].map(({ learned }) =>
+        isMet: ({ index }) => {
+          const times = [...index.replicaState.values()].map(({ learned }) =>
             [...learned.values()].map(({ at }) => at),
           )
           return times.some((one, index) => {
@@ -105,5 +112,5 @@ export const scenarios: Scenario[] = [
       },
     ],
   },
-  anyScheduleOf(floodSchedules),
+  searchScenario(floodSchedules),
 ]

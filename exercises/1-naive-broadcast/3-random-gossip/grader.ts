@@ -1,19 +1,24 @@
-import { type Finding, holds } from '../../../lib/check/finding.ts'
-import type { Run } from '../../../lib/check/run.ts'
-import { knownInTime } from '../../../lib/check/values/known-in-time.ts'
-import { nothingLost } from '../../../lib/check/values/set-full.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
 import {
-  broadcastAnswers as answers,
+  type Check,
+  checkConvergenceDeadline,
+  checkNoLostValues,
+  type Finding,
+  type Grader,
+  holds,
+  type Mistake,
+  type Run,
+} from '#checks'
+import {
+  broadcastReplySchemas as answers,
   broadcastContract as contract,
   broadcastWorkload as workload,
-} from '../../../lib/scenario/broadcast.ts'
+} from '#scenarios'
 import {
-  everyRequestIsAnswered,
-  loneNodeKeepsValues,
-  noValueIsPhantom,
-  readsAreTrue,
-} from '../../usual-checks.ts'
+  noPhantomValuesCheck,
+  repliesCheck,
+  singleNodeValuesCheck,
+  validReadsCheck,
+} from '../../shared-checks.ts'
 import { withinRate } from './checks/forward-rate.ts'
 import { isQuiet } from './checks/idle-traffic.ts'
 import { onlyToNeighbours } from './checks/only-to-neighbours.ts'
@@ -38,8 +43,8 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = everywhere.filter((name) => name !== 'one-node')
 
 function inTime(run: Run): Finding {
-  const known = knownInTime(run, workload, withinMs)
-  return known.kind === 'fails' ? known : nothingLost(run, workload)
+  const known = checkConvergenceDeadline(run, workload, withinMs)
+  return known.kind === 'fails' ? known : checkNoLostValues(run, workload)
 }
 
 /** Long enough after the last value, or the last restart, for every node to know that all are up to date. */
@@ -49,36 +54,36 @@ function quietFrom(run: Run): number {
 }
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  loneNodeKeepsValues(script),
-  readsAreTrue(everywhere, workload),
+  repliesCheck(everywhere, answers),
+  singleNodeValuesCheck(script),
+  validReadsCheck(everywhere, workload),
   {
     id: 'neighbours',
     name: 'Nodes talk only to their neighbours',
     scenarios: everywhere,
-    judgesPartial: true,
-    judge: onlyToNeighbours,
+    acceptsPartialRuns: true,
+    evaluate: onlyToNeighbours,
   },
   {
     id: 'in-time',
     name: 'In 5 s every live node knows all',
     scenarios: clusters.filter((name) => name !== 'restart'),
-    judge: inTime,
+    evaluate: inTime,
   },
   {
     id: 'relearns',
     name: 'A restarted node learns all in 5 s',
     scenarios: ['restart'],
-    judge: inTime,
+    evaluate: inTime,
   },
-  noValueIsPhantom(everywhere, workload),
+  noPhantomValuesCheck(everywhere, workload),
   {
     id: 'rounds',
-    byExactTime: true,
+    needsExactTiming: true,
     name: '2 or 3 neighbours in every round',
     scenarios: clusters,
-    judgesPartial: true,
-    judge(run) {
+    acceptsPartialRuns: true,
+    evaluate(run) {
       const once = withoutReplacement(run)
       return once.kind === 'fails' ? once : roundsOfSize(run, round.least, round.most)
     },
@@ -86,25 +91,25 @@ const checks: Check[] = [
   {
     id: 'pace',
     name: 'A round at least every 200 ms',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: clusters,
-    judge: (run) => keepsPace(run, round.everyMs),
+    evaluate: (run) => keepsPace(run, round.everyMs),
   },
   {
     id: 'rate',
     name: 'At most 18 forwards in any second',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: (run) => withinRate(run, rate.most, rate.windowMs),
+    acceptsPartialRuns: true,
+    evaluate: (run) => withinRate(run, rate.most, rate.windowMs),
   },
   {
     id: 'even-choice',
-    byExactTime: true,
+    needsExactTiming: true,
     name: 'All neighbours are equally likely',
     scenarios: ['steady-load', 'few-neighbours'],
     // A smaller load is weaker evidence: what is left over would look like bad luck.
-    shrinks: false,
-    judge(run) {
+    shrinkable: false,
+    evaluate(run) {
       // Nodes that share their dice draw some places more often, too: what is the cause speaks first.
       for (const judge of [drawsEvenly, drawsIndependently, drawsPlacesEvenly]) {
         const finding = judge(run, loadOf(run), falseAlarm)
@@ -118,7 +123,7 @@ const checks: Check[] = [
     name: 'Quiet once all know all',
     gold: true,
     scenarios: ['grid-5x5', 'complete-25', 'restart'],
-    judge: (run) => isQuiet(run, quietFrom(run), quietFrom(run) + quietForMs, 1),
+    evaluate: (run) => isQuiet(run, quietFrom(run), quietFrom(run) + quietForMs, 1),
   },
 ]
 
@@ -133,6 +138,13 @@ const mistakes: Mistake[] = [
   newestOnly,
 ]
 
-const grader: Grader = { contract, exhibit: 'grid-5x5', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'grid-5x5',
+  writeType: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+}
 
 export default grader

@@ -1,15 +1,20 @@
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Random } from '../../../lib/random/random.ts'
+import type { Scenario } from '#checks'
 import {
+  type BroadcastWorkloadRequest,
   broadcastContract,
-  broadcastPlan,
-  keepsValues,
-  type Request,
-} from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { complete, grid, ring } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Latency, Topology } from '../../../lib/trace/plan.ts'
-import { losesMessages, oneNode } from '../../usual-scenarios.ts'
+  buildBroadcastPlan,
+  buildStorageScript,
+  fullMeshTopology,
+  gridTopology,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  ringTopology,
+  toShuffled,
+} from '#scenarios'
+import type { Latency, PlanDraft, Topology } from '#trace'
+import { messageLossGoal, singleNodeScenario } from '../../shared-scenarios.ts'
 
 /** The values must be everywhere so long after the last one. */
 export const withinMs = 5000
@@ -17,7 +22,7 @@ export const withinMs = 5000
 export const quietAfterMs = 10_000
 export const quietForMs = 5000
 
-export const script = keepsValues(1)
+export const script = buildStorageScript(1)
 
 const latency: Latency = { kind: 'uniform', min: 5, max: 20 }
 /** The rate that the task allows. Answers are free. */
@@ -31,16 +36,16 @@ const bytesPerValue = 16
 
 /** Values at random nodes, about five a second or as told; the last comes 20 ms after the one before, at the same node. */
 function spread(
-  random: Random,
+  random: Rng,
   nodes: string[],
   values: (number | string)[],
   from: number,
   everyMs = 200,
-): Request[] {
+): BroadcastWorkloadRequest[] {
   const requests = values.map(
-    (message, index): Request => ({
-      at: from + everyMs * index + integer(random, 1, 99),
-      node: pick(random, nodes),
+    (message, index): BroadcastWorkloadRequest => ({
+      at: from + everyMs * index + randInt(random, 1, 99),
+      node: pickRandom(random, nodes),
       message,
     }),
   )
@@ -51,15 +56,15 @@ function spread(
 }
 
 export const scenarios: Scenario[] = [
-  oneNode(script, broadcastContract, { caps }),
+  singleNodeScenario(script, broadcastContract, { caps }),
   {
     name: 'pair',
     title: 'Two nodes, and a fifth of all messages lost; twelve values.',
     seeds: 2,
     plan(random) {
-      const topology = complete(2)
-      const requests = spread(random, Object.keys(topology), distinctValues(random, 12), 300)
-      return broadcastPlan(topology, requests, { ...shared, loss })
+      const topology = fullMeshTopology(2)
+      const requests = spread(random, Object.keys(topology), randomDistinctValues(random, 12), 300)
+      return buildBroadcastPlan(topology, requests, { ...shared, loss })
     },
   },
   {
@@ -68,9 +73,9 @@ export const scenarios: Scenario[] = [
       'Five nodes, everybody a neighbour of everybody, and a fifth of all messages lost; two values in a row.',
     seeds: 4,
     plan(random) {
-      const topology = complete(5)
-      const requests = spread(random, Object.keys(topology), distinctValues(random, 2), 300)
-      return broadcastPlan(topology, requests, { ...shared, loss })
+      const topology = fullMeshTopology(5)
+      const requests = spread(random, Object.keys(topology), randomDistinctValues(random, 2), 300)
+      return buildBroadcastPlan(topology, requests, { ...shared, loss })
     },
   },
   {
@@ -78,8 +83,8 @@ export const scenarios: Scenario[] = [
     title: 'Twenty-five nodes in a square grid, and a fifth of all messages lost.',
     seeds: 3,
     plan(random) {
-      const topology = grid(5)
-      const values = distinctValues(random, 6)
+      const topology = gridTopology(5)
+      const values = randomDistinctValues(random, 6)
       const [last = 0, ...others] = values
       const lastAt = 4301
       const requests = [
@@ -90,47 +95,47 @@ export const scenarios: Scenario[] = [
         ...['n1', 'n5', 'n21', 'n25'].map((node) => ({ at: lastAt, node, message: last })),
       ]
       const until = lastAt + quietAfterMs + quietForMs + 1
-      return broadcastPlan(topology, requests, { ...shared, loss, until })
+      return buildBroadcastPlan(topology, requests, { ...shared, loss, until })
     },
-    sometimes: [losesMessages],
+    coverageGoals: [messageLossGoal],
   },
   {
     name: 'complete-25',
     title: 'Twenty-five nodes, everybody a neighbour of everybody, and a fifth of all messages lost.',
     seeds: 2,
     plan(random) {
-      const topology = complete(25)
-      const [first = 0, ...numbers] = distinctValues(random, 3)
+      const topology = fullMeshTopology(25)
+      const [first = 0, ...numbers] = randomDistinctValues(random, 3)
       const values = [...numbers, first, String(first), '', '__proto__']
-      const requests = spread(random, Object.keys(topology), shuffled(random, values), 300)
+      const requests = spread(random, Object.keys(topology), toShuffled(random, values), 300)
       const until = 1600 + quietAfterMs + quietForMs
-      return broadcastPlan(topology, requests, { ...shared, loss, until })
+      return buildBroadcastPlan(topology, requests, { ...shared, loss, until })
     },
-    sometimes: [losesMessages],
+    coverageGoals: [messageLossGoal],
   },
   {
     name: 'crashed-5',
     title: 'Twenty-five nodes, everybody a neighbour of everybody; five of them crash and stay down.',
     seeds: 2,
     plan(random) {
-      const topology = complete(25)
-      const nodes = shuffled(random, Object.keys(topology))
+      const topology = fullMeshTopology(25)
+      const nodes = toShuffled(random, Object.keys(topology))
       const [dead, alive] = [nodes.slice(0, 5), nodes.slice(5)]
-      const values = distinctValues(random, 6)
+      const values = randomDistinctValues(random, 6)
       const requests = [
         ...spread(random, nodes, values.slice(0, 4), 300),
         ...spread(random, alive, values.slice(4), 2600),
       ]
       const faults = dead.map((node) => ({ kind: 'crash' as const, node, at: 2550 }))
-      const plan = broadcastPlan(topology, requests, { ...shared, faults })
+      const plan = buildBroadcastPlan(topology, requests, { ...shared, faults })
       // Nobody reads what is down.
       const operations = plan.operations.filter(({ at, node }) => at < 2550 || !dead.includes(node))
       return { ...plan, operations }
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'a node that crashes has learned something before',
-        happened({ trace }) {
+        isMet({ trace }) {
           const crashed = new Set(
             trace.plan.faults.map((fault) => (fault.kind === 'crash' ? fault.node : '')),
           )
@@ -144,25 +149,25 @@ export const scenarios: Scenario[] = [
     title: 'Nine nodes in a square grid; when all is settled one crashes and comes back with nothing.',
     seeds: 3,
     plan(random) {
-      const topology = grid(3)
+      const topology = gridTopology(3)
       const nodes = Object.keys(topology)
-      const node = pick(random, nodes)
+      const node = pickRandom(random, nodes)
       // So many that it is not enough to repeat the newest few to the one that has lost them all.
-      const [own = 0, ...others] = distinctValues(random, 40)
+      const [own = 0, ...others] = randomDistinctValues(random, 40)
       const requests = [{ at: 251, node, message: own }, ...spread(random, nodes, others, 300, 100)]
       const restartAt = 9801
       const until = restartAt + quietAfterMs + quietForMs
-      return broadcastPlan(topology, requests, {
+      return buildBroadcastPlan(topology, requests, {
         ...shared,
         settleMs: restartAt + withinMs,
         faults: [{ kind: 'crash', node, at: restartAt - 500, restartAt }],
         until,
       })
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'the node that restarts has known something before',
-        happened({ trace }) {
+        isMet({ trace }) {
           const crash = trace.events.find((event) => event.kind === 'crash')
           return trace.events.some(
             (event) => event.kind === 'learn' && event.node === crash?.node && event.id < crash.id,
@@ -175,13 +180,13 @@ export const scenarios: Scenario[] = [
     name: 'steady-load',
     title: 'Fifty nodes, everybody a neighbour of everybody; ten values a second for twelve seconds.',
     seeds: 1,
-    plan: (random) => steadyLoad(random, complete(50), 12),
+    plan: (random) => steadyLoad(random, fullMeshTopology(50), 12),
   },
   {
     name: 'few-neighbours',
     title: 'Twenty-five nodes with eight neighbours each; ten values a second for ten seconds.',
     seeds: 1,
-    plan: (random) => steadyLoad(random, ring(25, 4), 10),
+    plan: (random) => steadyLoad(random, ringTopology(25, 4), 10),
   },
 ]
 
@@ -189,14 +194,14 @@ export const scenarios: Scenario[] = [
  * Under it every neighbour always lacks something, so all are drawn from. Of many neighbours a careless shuffle favours
  * some a little, which takes many forwards to show; of few, a draw that is off by one place slights one of them a lot.
  */
-function steadyLoad(random: Random, topology: Topology, seconds: number): Draft {
+function steadyLoad(random: Rng, topology: Topology, seconds: number): PlanDraft {
   const nodes = Object.keys(topology)
-  const requests = distinctValues(random, 10 * seconds).map((message, index) => ({
+  const requests = randomDistinctValues(random, 10 * seconds).map((message, index) => ({
     at: 301 + 100 * index,
-    node: pick(random, nodes),
+    node: pickRandom(random, nodes),
     message,
   }))
-  const plan = broadcastPlan(topology, requests, shared)
+  const plan = buildBroadcastPlan(topology, requests, shared)
   // Room for the full rate, with every forward answered and all values in every message.
   const messages = Math.max(
     caps.messages,

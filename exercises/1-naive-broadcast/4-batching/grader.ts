@@ -1,16 +1,20 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import { readsTruly } from '../../../lib/check/values/reads.ts'
-import { nothingLost } from '../../../lib/check/values/set-full.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { broadcastAnswers, broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
 import {
-  everyRequestIsAnswered,
-  loneNodeKeepsValues,
-  noValueIsLost,
-  noValueIsPhantom,
-  onlyNeighboursTalk,
-  readsAreTrue,
-} from '../../usual-checks.ts'
+  type Check,
+  checkNoLostValues,
+  checkReads,
+  type Grader,
+  type Mistake,
+  type ReplySchemas,
+} from '#checks'
+import { broadcastReplySchemas, broadcastWorkload as workload } from '#scenarios'
+import {
+  neighborsOnlyCheck,
+  noLostValuesCheck,
+  noPhantomValuesCheck,
+  repliesCheck,
+  singleNodeValuesCheck,
+  validReadsCheck,
+} from '../../shared-checks.ts'
 import { acknowledgedSurvive } from './checks/acknowledged-survive.ts'
 import { batchesFit, learnedFromBatches, noEmptyBatch } from './checks/batches.ts'
 import { fewerThanFlooding } from './checks/fewer-than-flooding.ts'
@@ -28,7 +32,7 @@ import { timerKept } from './mistakes/timer-kept.ts'
 import { timerResetStarvation } from './mistakes/timer-reset-starvation.ts'
 import { contract, scenarios, script } from './scenarios.ts'
 
-const answers: AnswerShapes = { ...broadcastAnswers, configure: { type: 'configure_ok', fields: [] } }
+const answers: ReplySchemas = { ...broadcastReplySchemas, configure: { type: 'configure_ok', fields: [] } }
 
 /** With the usual limits; the slowest way over four hops, one neighbour told after the other, takes half of it. */
 const everywhereWithinMs = 1000
@@ -52,31 +56,31 @@ const faultless = scenarios.map(({ name }) => name).filter((name) => !crashes.in
 const clusters = faultless.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(faultless, answers),
-  loneNodeKeepsValues(script),
+  repliesCheck(faultless, answers),
+  singleNodeValuesCheck(script),
   {
-    ...readsAreTrue(faultless, workload),
-    judge(run) {
-      const shown = readsTruly(run, workload)
+    ...validReadsCheck(faultless, workload),
+    evaluate(run) {
+      const shown = checkReads(run, workload)
       return shown.kind === 'fails' ? shown : showsAtOnce(run, workload)
     },
   },
   {
-    ...noValueIsLost(faultless, workload),
-    judge(run) {
-      const lost = nothingLost(run, workload)
+    ...noLostValuesCheck(faultless, workload),
+    evaluate(run) {
+      const lost = checkNoLostValues(run, workload)
       // Other limits may be long ones, and then a value takes its time.
-      const isConfigured = run.facts.operations.some(({ request }) => request.type === 'configure')
+      const isConfigured = run.index.operations.some(({ request }) => request.type === 'configure')
       return lost.kind === 'fails' || isConfigured ? lost : reachesAllWithin(run, everywhereWithinMs)
     },
   },
-  noValueIsPhantom(faultless, workload),
+  noPhantomValuesCheck(faultless, workload),
   {
     id: 'batches',
     name: '1 to max_batch values in a batch',
     scenarios: clusters,
-    judgesPartial: true,
-    judge(run) {
+    acceptsPartialRuns: true,
+    evaluate(run) {
       for (const finding of [batchesFit(run), noEmptyBatch(run)]) if (finding.kind === 'fails') return finding
       return learnedFromBatches(run)
     },
@@ -84,40 +88,40 @@ const checks: Check[] = [
   {
     id: 'full-at-once',
     name: 'A full buffer leaves at once',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: [...bursts, 'configured'],
-    judge: fullLeavesAtOnce,
+    evaluate: fullLeavesAtOnce,
   },
   {
     id: 'in-time',
     name: 'No value waits over max_delay_ms',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: clusters.filter((name) => name !== 'same-value-twice'),
-    judge: leavesInTime,
+    evaluate: leavesInTime,
   },
-  onlyNeighboursTalk(clusters),
+  neighborsOnlyCheck(clusters),
   {
     id: 'forwards',
     name: `${timesFewer} times fewer forwards than a flood`,
     scenarios: ['complete-5'],
     // A flood makes the machine late by itself. Nodes that are too slow to fill batches also miss the deadline for values.
     slackMs: 250,
-    judgesPartial: true,
-    judge: (run) => fewerThanFlooding(run, workload, timesFewer),
+    acceptsPartialRuns: true,
+    evaluate: (run) => fewerThanFlooding(run, workload, timesFewer),
   },
   {
     id: 'few-forwards',
     name: `${timesFewerForGold} times fewer forwards than a flood`,
     gold: true,
     scenarios: ['complete-5'],
-    judge: (run) => fewerThanFlooding(run, workload, timesFewerForGold),
+    evaluate: (run) => fewerThanFlooding(run, workload, timesFewerForGold),
   },
   {
     id: 'survives-crash',
     name: 'Acknowledged values survive a crash',
     gold: true,
     scenarios: crashes,
-    judge: (run) => acknowledgedSurvive(run, workload),
+    evaluate: (run) => acknowledgedSurvive(run, workload),
   },
 ]
 
@@ -134,6 +138,13 @@ const mistakes: Mistake[] = [
   emptyFlushes,
 ]
 
-const grader: Grader = { contract, exhibit: 'complete-5', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'complete-5',
+  writeType: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+}
 
 export default grader

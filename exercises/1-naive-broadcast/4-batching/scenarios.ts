@@ -1,20 +1,21 @@
-import type { Step } from '../../../lib/check/requests/conversation.ts'
-import type { Scenario, Sometimes } from '../../../lib/grade/grader.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import type { Random } from '../../../lib/random/random.ts'
+import type { CoverageGoal, Scenario, ScriptStep } from '#checks'
 import {
-  awkwardValues as awkward,
+  edgeCaseValues as awkward,
+  type BroadcastWorkloadRequest,
   broadcastContract,
-  broadcastPlan,
-  keepsAwkwardValues,
-  type Request,
-  shows,
-  takes,
-} from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, integer, pick } from '../../../lib/scenario/dice.ts'
-import { complete, line } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Latency, Plan, PlannedOperation, Topology } from '../../../lib/trace/plan.ts'
-import { oneNode } from '../../usual-scenarios.ts'
+  broadcastStep,
+  buildBroadcastPlan,
+  edgeCaseScript,
+  fullMeshTopology,
+  lineTopology,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  readStep,
+} from '#scenarios'
+import type { Contract, Latency, Plan, PlanDraft, PlannedOperation, Topology } from '#trace'
+import { singleNodeScenario } from '../../shared-scenarios.ts'
 import { defaultLimits, type Limits } from './checks/batch-limits.ts'
 
 export const contract: Contract = {
@@ -33,18 +34,18 @@ const caps = { messages: 20_000 }
 
 const configured: Limits = { maxBatch: 3, maxDelayMs: 100 }
 
-export const script: Step[] = [
-  shows([]),
+export const script: ScriptStep[] = [
+  readStep([]),
   { request: configureBody(configured), expect: { type: 'configure_ok' } },
-  ...keepsAwkwardValues,
+  ...edgeCaseScript,
   // Neither the same value again nor other limits change what is known.
-  takes(1),
+  broadcastStep(1),
   { request: configureBody(defaultLimits), expect: { type: 'configure_ok' } },
-  shows(awkward),
-  shows(awkward),
+  readStep(awkward),
+  readStep(awkward),
 ]
 
-const alone = oneNode(script, contract, { caps })
+const alone = singleNodeScenario(script, contract, { caps })
 
 export const scenarios: Scenario[] = [
   {
@@ -58,21 +59,21 @@ export const scenarios: Scenario[] = [
     name: 'complete-5',
     title: 'Five nodes, everybody a neighbour of everybody; 200 values in one second, at random nodes.',
     seeds: 3,
-    plan: (random) => steadyPlan(random, complete(5)),
-    sometimes: [meetsCompany()],
+    plan: (random) => steadyPlan(random, fullMeshTopology(5)),
+    coverageGoals: [meetsCompany()],
   },
   {
     name: 'line-of-5',
     title: 'Five nodes in a line; 200 values in one second, at random nodes.',
     seeds: 2,
-    plan: (random) => steadyPlan(random, line(5)),
-    sometimes: [meetsCompany()],
+    plan: (random) => steadyPlan(random, lineTopology(5)),
+    coverageGoals: [meetsCompany()],
   },
   {
     name: 'single-value',
     title: 'Three nodes, each a neighbour of the other two; one value, and then nothing more.',
     seeds: 2,
-    plan: (random) => burstPlan(random, complete(3), 1),
+    plan: (random) => burstPlan(random, fullMeshTopology(3), 1),
   },
   {
     name: 'steady-drip',
@@ -80,22 +81,22 @@ export const scenarios: Scenario[] = [
       'Five nodes in a line; one of them gets eight values, each before the one before has waited 50 ms.',
     seeds: 3,
     plan(random) {
-      const node = pick(random, Object.keys(line(5)))
+      const node = pickRandom(random, Object.keys(lineTopology(5)))
       let at = 100
-      const requests = distinctValues(random, 8).map((message): Request => {
-        at += integer(random, 25, 45)
+      const requests = randomDistinctValues(random, 8).map((message): BroadcastWorkloadRequest => {
+        at += randInt(random, 25, 45)
         return { at, node, message }
       })
-      return batchingPlan(line(5), requests)
+      return batchingPlan(lineTopology(5), requests)
     },
-    sometimes: [meetsCompany()],
+    coverageGoals: [meetsCompany()],
   },
   ...[9, 10, 11].map(
     (size): Scenario => ({
       name: `burst-of-${size}`,
       title: `Five nodes, everybody a neighbour of everybody; ${size} values at once at one of them, and then nothing more.`,
       seeds: 2,
-      plan: (random) => burstPlan(random, complete(5), size),
+      plan: (random) => burstPlan(random, fullMeshTopology(5), size),
     }),
   ),
   {
@@ -110,13 +111,13 @@ export const scenarios: Scenario[] = [
     title: 'Five nodes in a line; the same value is broadcast twice at one node, and once at another.',
     seeds: 2,
     plan(random) {
-      const [message = 0] = distinctValues(random, 1)
+      const [message = 0] = randomDistinctValues(random, 1)
       const [first, ...later] = [
         { at: 100, node: 'n2', message },
-        { at: 100 + integer(random, 1, 40), node: 'n2', message },
-        { at: 100 + integer(random, 1, 40), node: 'n4', message },
+        { at: 100 + randInt(random, 1, 40), node: 'n2', message },
+        { at: 100 + randInt(random, 1, 40), node: 'n4', message },
       ]
-      return batchingPlan(line(5), [first as Request, ...later])
+      return batchingPlan(lineTopology(5), [first as BroadcastWorkloadRequest, ...later])
     },
   },
   {
@@ -124,8 +125,8 @@ export const scenarios: Scenario[] = [
     title: 'Five nodes, everybody a neighbour of everybody; a node crashes 1 ms after a value came to it.',
     seeds: 1,
     plan(random) {
-      const [message = 0] = distinctValues(random, 1)
-      const node = pick(random, Object.keys(complete(5)))
+      const [message = 0] = randomDistinctValues(random, 1)
+      const node = pickRandom(random, Object.keys(fullMeshTopology(5)))
       return crashPlan([{ at: 100, node, message }], 101)
     },
   },
@@ -135,19 +136,19 @@ export const scenarios: Scenario[] = [
       'Five nodes, everybody a neighbour of everybody; a node gets a value every 10 ms, and crashes in the middle of it.',
     seeds: 3,
     plan(random) {
-      const node = pick(random, Object.keys(complete(5)))
-      const at = 1250 + integer(random, 0, 99)
+      const node = pickRandom(random, Object.keys(fullMeshTopology(5)))
+      const at = 1250 + randInt(random, 0, 99)
       const count = Math.floor((at - 100) / 10) + 1
-      const requests = distinctValues(random, count).map(
-        (message, index): Request => ({ at: 100 + 10 * index, node, message }),
+      const requests = randomDistinctValues(random, count).map(
+        (message, index): BroadcastWorkloadRequest => ({ at: 100 + 10 * index, node, message }),
       )
       return crashPlan(requests, at + 1)
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'the node acknowledged values before it crashed',
         // Every right program does: the first values came more than the second before that it may take.
-        happened: ({ facts }) => facts.operations.some(({ answer }) => answer?.body.type === 'broadcast_ok'),
+        isMet: ({ index }) => index.operations.some(({ reply }) => reply?.body.type === 'broadcast_ok'),
       },
     ],
   },
@@ -156,11 +157,11 @@ export const scenarios: Scenario[] = [
 /** The broadcast workload with clients that wait a second, preceded by what `configure` asks for. */
 function batchingPlan(
   topology: Topology,
-  requests: Request[],
+  requests: BroadcastWorkloadRequest[],
   { configure = [], ...more }: { configure?: PlannedOperation[] } & Partial<Plan> = {},
-): Draft {
+): PlanDraft {
   const until = Math.max(...requests.map(({ at }) => at)) + settleMs + lingerMs
-  const plan = broadcastPlan(topology, requests, {
+  const plan = buildBroadcastPlan(topology, requests, {
     settleMs,
     until,
     latency,
@@ -176,34 +177,40 @@ function impatient(operation: PlannedOperation): PlannedOperation {
 }
 
 /** A value every 5 ms for a second. */
-function steadyPlan(random: Random, topology: Topology): Draft {
+function steadyPlan(random: Rng, topology: Topology): PlanDraft {
   const nodes = Object.keys(topology)
-  const requests = distinctValues(random, 200).map(
-    (message, index): Request => ({ at: 100 + 5 * index, node: pick(random, nodes), message }),
+  const requests = randomDistinctValues(random, 200).map(
+    (message, index): BroadcastWorkloadRequest => ({
+      at: 100 + 5 * index,
+      node: pickRandom(random, nodes),
+      message,
+    }),
   )
   return batchingPlan(topology, requests)
 }
 
-function burstPlan(random: Random, topology: Topology, size: number): Draft {
-  const node = pick(random, Object.keys(topology))
-  const requests = distinctValues(random, size).map((message): Request => ({ at: 100, node, message }))
+function burstPlan(random: Rng, topology: Topology, size: number): PlanDraft {
+  const node = pickRandom(random, Object.keys(topology))
+  const requests = randomDistinctValues(random, size).map(
+    (message): BroadcastWorkloadRequest => ({ at: 100, node, message }),
+  )
   return batchingPlan(topology, requests)
 }
 
 /** First every node has limits of its own, below the usual ones; then all have the same, above them. */
-function configuredPlan(random: Random): Draft {
-  const topology = line(5)
+function configuredPlan(random: Rng): PlanDraft {
+  const topology = lineTopology(5)
   const nodes = Object.keys(topology)
-  const high: Limits = { maxBatch: integer(random, 12, 16), maxDelayMs: integer(random, 80, 200) }
+  const high: Limits = { maxBatch: randInt(random, 12, 16), maxDelayMs: randInt(random, 80, 200) }
   const own = nodes.map((node, index) =>
     configureAt(50, node, admin(index), {
-      maxBatch: integer(random, 2, 5),
-      maxDelayMs: integer(random, 10, 40),
+      maxBatch: randInt(random, 2, 5),
+      maxDelayMs: randInt(random, 10, 40),
     }),
   )
   const same = nodes.map((node, index) => configureAt(1000, node, admin(index), high))
-  const values = distinctValues(random, 9 + high.maxBatch + 1)
-  const requests = values.map((message, index): Request => {
+  const values = randomDistinctValues(random, 9 + high.maxBatch + 1)
+  const requests = values.map((message, index): BroadcastWorkloadRequest => {
     if (index < 8) return { at: 200, node: 'n1', message }
     if (index === 8) return { at: 230, node: 'n5', message }
     return { at: index < 9 + high.maxBatch ? 1200 : 2000, node: 'n2', message }
@@ -215,9 +222,9 @@ function configuredPlan(random: Random): Draft {
  * The node stays down. The run ends before a request to it, sent as late as the crash, would time out: a program
  * that reckons with no fault must not be ended by one that no required check is about.
  */
-function crashPlan(requests: Request[], at: number): Draft {
+function crashPlan(requests: BroadcastWorkloadRequest[], at: number): PlanDraft {
   const [{ node } = { node: '' }] = requests
-  const plan = batchingPlan(complete(5), requests, { faults: [{ kind: 'crash', node, at }] })
+  const plan = batchingPlan(fullMeshTopology(5), requests, { faults: [{ kind: 'crash', node, at }] })
   const until = at + 900
   return { ...plan, until, operations: plan.operations.filter((operation) => operation.at < at) }
 }
@@ -236,12 +243,12 @@ function configureAt(at: number, node: string, client: string, limits: Limits): 
 }
 
 /** Two values come to one node while the first may still wait. */
-function meetsCompany(): Sometimes {
+function meetsCompany(): CoverageGoal {
   return {
     name: 'a node gets a second value before the first must leave',
-    happened({ facts }) {
+    isMet({ index }) {
       const lastAt = new Map<string, number>()
-      return facts.operations.some(({ node, request, invokedAt }) => {
+      return index.operations.some(({ node, request, invokedAt }) => {
         if (request.type !== 'broadcast') return false
         const before = lastAt.get(node)
         lastAt.set(node, invokedAt)

@@ -1,18 +1,17 @@
-import { allKnownAfterHeal } from '../../../lib/check/values/known-after-heal.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
+import { type Check, checkConvergenceAfterHeal, type Grader, type Mistake } from '#checks'
 import {
-  broadcastAnswers as answers,
+  broadcastReplySchemas as answers,
   broadcastContract as contract,
   broadcastWorkload as workload,
-} from '../../../lib/scenario/broadcast.ts'
+} from '#scenarios'
 import {
-  cutOffNodesAnswer,
-  everyRequestIsAnswered,
-  loneNodeKeepsValues,
-  noValueIsPhantom,
-  readsAreTrue,
-} from '../../usual-checks.ts'
-import { noScheduleBreaksIt } from '../../usual-schedules.ts'
+  availabilityCheck,
+  noPhantomValuesCheck,
+  repliesCheck,
+  singleNodeValuesCheck,
+  validReadsCheck,
+} from '../../shared-checks.ts'
+import { scheduleSearchCheck } from '../../shared-schedules.ts'
 import { answerWithinMs, calm, healWithinMs, intoCut, settled } from './bounds.ts'
 import { boundedIntoCuts } from './checks/sends-into-cuts.ts'
 import { settlesAfterHeal } from './checks/traffic-after-heal.ts'
@@ -29,39 +28,39 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = everywhere.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  cutOffNodesAnswer(clusters, answers, answerWithinMs),
-  everyRequestIsAnswered(everywhere, answers),
-  loneNodeKeepsValues(script),
-  readsAreTrue(everywhere, workload),
+  availabilityCheck(clusters, answers, answerWithinMs),
+  repliesCheck(everywhere, answers),
+  singleNodeValuesCheck(script),
+  validReadsCheck(everywhere, workload),
   {
     id: 'healed',
     name: '5 s after the heal all know all',
     scenarios: clusters,
-    judge: (run) => allKnownAfterHeal(run, workload, healWithinMs),
+    evaluate: (run) => checkConvergenceAfterHeal(run, workload, healWithinMs),
   },
-  noValueIsPhantom(everywhere, workload),
+  noPhantomValuesCheck(everywhere, workload),
   {
     id: 'into-the-cut',
     name: 'At most 3 tries a second into a cut',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: (run) => boundedIntoCuts(run, workload, intoCut),
+    acceptsPartialRuns: true,
+    evaluate: (run) => boundedIntoCuts(run, workload, intoCut),
   },
   {
     id: 'calm',
     name: 'Few messages while a cut stands',
     gold: true,
     scenarios: clusters,
-    judge: (run) => calmWhileCut(run, workload, calm),
+    evaluate: (run) => calmWhileCut(run, workload, calm),
   },
   {
     id: 'settled',
     name: 'Few bytes once it has healed',
     gold: true,
     scenarios: ['long-values'],
-    judge: (run) => settlesAfterHeal(run, settled),
+    evaluate: (run) => settlesAfterHeal(run, settled),
   },
-  noScheduleBreaksIt,
+  scheduleSearchCheck,
 ]
 
 /** In the order in which they are tried. */
@@ -69,8 +68,8 @@ const mistakes: Mistake[] = [blocksUntilAcked, retryStorm, pushOnlyToOneSide, gi
 
 const grader: Grader = {
   contract,
-  exhibit: 'line-in-two',
-  writes: 'broadcast',
+  featuredScenario: 'line-in-two',
+  writeType: 'broadcast',
   scenarios,
   checks,
   mistakes,

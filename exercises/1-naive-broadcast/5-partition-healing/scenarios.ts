@@ -1,21 +1,30 @@
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { broadcastContract as contract, keepsValues } from '../../../lib/scenario/broadcast.ts'
-import { integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { isolate, majoritiesRing, oneWay } from '../../../lib/scenario/partitions.ts'
-import { complete, grid, line } from '../../../lib/scenario/topologies.ts'
-import type { Fault } from '../../../lib/trace/plan.ts'
-import { oneNode } from '../../usual-scenarios.ts'
-import { anyScheduleOf } from '../../usual-schedules.ts'
+import type { Scenario } from '#checks'
+import {
+  buildStorageScript,
+  broadcastContract as contract,
+  fullMeshTopology,
+  gridTopology,
+  isolateNode,
+  lineTopology,
+  majoritiesRing,
+  partitionOneWay,
+  pickRandom,
+  type Rng,
+  randInt,
+  toShuffled,
+} from '#scenarios'
+import type { Fault } from '#trace'
+import { singleNodeScenario } from '../../shared-scenarios.ts'
+import { searchScenario } from '../../shared-schedules.ts'
 import { schedules } from './scenarios/schedules.ts'
 import { bothDiverged, diverged, everyNodeWrites } from './scenarios/sometimes.ts'
 import { healingPlan, inHalves, inTwo, longTexts, numbersAndATwin, twoWay } from './scenarios/story.ts'
 
-export const script = keepsValues(1)
+export const script = buildStorageScript(1)
 
 /** The usual cut lasts ten seconds. It begins at any moment, so that no timer of a program meets its end by luck. */
-function usual(random: Random): [from: number, to: number] {
-  const from = integer(random, 1000, 2999)
+function usual(random: Rng): [from: number, to: number] {
+  const from = randInt(random, 1000, 2999)
   return [from, from + 10_000]
 }
 
@@ -36,20 +45,20 @@ function fifthLost(to: number): Fault {
   return { kind: 'loss', from: 0, to, probability: 0.2 }
 }
 
-const five = Object.keys(line(5))
-const twentyFive = Object.keys(grid(5))
+const five = Object.keys(lineTopology(5))
+const twentyFive = Object.keys(gridTopology(5))
 
 export const scenarios: Scenario[] = [
-  oneNode(script, contract),
+  singleNodeScenario(script, contract),
   {
     name: 'line-in-two',
     title: 'Five nodes in a line, cut in two for ten seconds; both sides take writes.',
     seeds: 2,
-    sometimes: [bothDiverged],
+    coverageGoals: [bothDiverged],
     plan: (random) =>
       healingPlan(random, {
-        topology: line(5),
-        acts: [twoWay('halves', ...usual(random), inTwo(five, integer(random, 2, 3)))],
+        topology: lineTopology(5),
+        acts: [twoWay('halves', ...usual(random), inTwo(five, randInt(random, 2, 3)))],
         writes: 24,
         writesAroundHeal: true,
         values: numbersAndATwin,
@@ -59,11 +68,11 @@ export const scenarios: Scenario[] = [
     name: 'complete-in-two',
     title: 'Five nodes, all of them neighbours, cut in two for ten seconds.',
     seeds: 2,
-    sometimes: [bothDiverged],
+    coverageGoals: [bothDiverged],
     plan: (random) =>
       healingPlan(random, {
-        topology: complete(5),
-        acts: [inHalves('halves', ...usual(random), shuffled(random, five))],
+        topology: fullMeshTopology(5),
+        acts: [inHalves('halves', ...usual(random), toShuffled(random, five))],
         // So many wait on each side that no list of a few dozen holds them.
         writes: 60,
         writesAroundHeal: true,
@@ -73,11 +82,11 @@ export const scenarios: Scenario[] = [
     name: 'grid-in-two',
     title: 'Twenty-five nodes in a square grid, cut in two for ten seconds.',
     seeds: 2,
-    sometimes: [bothDiverged],
+    coverageGoals: [bothDiverged],
     plan: (random) =>
       healingPlan(random, {
-        topology: grid(5),
-        acts: [twoWay('halves', ...usual(random), inTwo(twentyFive, integer(random, 10, 15)))],
+        topology: gridTopology(5),
+        acts: [twoWay('halves', ...usual(random), inTwo(twentyFive, randInt(random, 10, 15)))],
         writes: 24,
       }),
   },
@@ -85,13 +94,13 @@ export const scenarios: Scenario[] = [
     name: 'one-alone',
     title: 'Five nodes, all of them neighbours; one of them is alone for ten seconds.',
     seeds: 2,
-    sometimes: [bothDiverged],
+    coverageGoals: [bothDiverged],
     plan(random) {
-      const [alone = '', ...others] = shuffled(random, five)
+      const [alone = '', ...others] = toShuffled(random, five)
       const [from, to] = usual(random)
-      const links = isolate(five, alone)
+      const links = isolateNode(five, alone)
       return healingPlan(random, {
-        topology: complete(5),
+        topology: fullMeshTopology(5),
         acts: [{ name: 'isolated', from, to, links, sides: [[alone], others] }],
         writes: 20,
         writesAroundHeal: true,
@@ -102,14 +111,14 @@ export const scenarios: Scenario[] = [
     name: 'one-way',
     title: 'Five nodes in a line; for ten seconds nothing passes the cut in one direction.',
     seeds: 2,
-    sometimes: [diverged],
+    coverageGoals: [diverged],
     plan(random) {
-      const sides = inTwo(five, integer(random, 2, 3))
+      const sides = inTwo(five, randInt(random, 2, 3))
       const [source, target] = random() < 0.5 ? sides : [sides[1], sides[0]]
       const [from, to] = usual(random)
       return healingPlan(random, {
-        topology: line(5),
-        acts: [{ name: 'one-way', from, to, links: oneWay(source, target), sides }],
+        topology: lineTopology(5),
+        acts: [{ name: 'one-way', from, to, links: partitionOneWay(source, target), sides }],
         writes: 20,
         writesAroundHeal: true,
       })
@@ -120,14 +129,14 @@ export const scenarios: Scenario[] = [
     title:
       'Five nodes in a line; three cuts of three seconds in different places, the last when all has long been quiet.',
     seeds: 2,
-    sometimes: [bothDiverged],
+    coverageGoals: [bothDiverged],
     plan(random) {
-      const places = shuffled(random, [1, 2, 3, 4])
-      const first = integer(random, 1000, 2999)
+      const places = toShuffled(random, [1, 2, 3, 4])
+      const first = randInt(random, 1000, 2999)
       // Who has taken the second heal for the last one, or works by a timetable, has gone home by the third.
-      const begins = [first, first + 4000, first + integer(random, 20_000, 29_999)]
+      const begins = [first, first + 4000, first + randInt(random, 20_000, 29_999)]
       return healingPlan(random, {
-        topology: line(5),
+        topology: lineTopology(5),
         acts: begins.map((from, act) =>
           twoWay(`cut ${act + 1}`, from, from + 3000, inTwo(five, places[act] ?? 2)),
         ),
@@ -141,12 +150,12 @@ export const scenarios: Scenario[] = [
     title:
       'Five nodes, all of them neighbours; for ten seconds each sees a majority, and no two the same one.',
     seeds: 2,
-    sometimes: [everyNodeWrites],
+    coverageGoals: [everyNodeWrites],
     plan(random) {
-      const circle = shuffled(random, five)
+      const circle = toShuffled(random, five)
       const [from, to] = usual(random)
       return healingPlan(random, {
-        topology: complete(5),
+        topology: fullMeshTopology(5),
         acts: [{ name: 'majorities', from, to, links: majoritiesRing(circle), sides: inTwo(circle, 2) }],
         writes: 20,
       })
@@ -156,11 +165,11 @@ export const scenarios: Scenario[] = [
     name: 'cut-from-the-start',
     title: 'Five nodes in a line that are cut in two before anybody has said a word, for two to six seconds.',
     seeds: 2,
-    sometimes: [bothDiverged],
+    coverageGoals: [bothDiverged],
     plan: (random) =>
       healingPlan(random, {
-        topology: line(5),
-        acts: [twoWay('halves', 0, integer(random, 2000, 5999), inTwo(five, integer(random, 1, 4)))],
+        topology: lineTopology(5),
+        acts: [twoWay('halves', 0, randInt(random, 2000, 5999), inTwo(five, randInt(random, 1, 4)))],
         writes: 20,
       }),
   },
@@ -168,12 +177,12 @@ export const scenarios: Scenario[] = [
     name: 'lossy-complete',
     title: 'Five nodes, all of them neighbours, cut in two; and a fifth of all messages is lost besides.',
     seeds: 2,
-    sometimes: [bothDiverged],
+    coverageGoals: [bothDiverged],
     plan(random) {
       const [from, to] = usual(random)
       return healingPlan(random, {
-        topology: complete(5),
-        acts: [inHalves('halves', from, to, shuffled(random, five))],
+        topology: fullMeshTopology(5),
+        acts: [inHalves('halves', from, to, toShuffled(random, five))],
         writes: 20,
         faults: [fifthLost(to + 1000)],
       })
@@ -184,12 +193,12 @@ export const scenarios: Scenario[] = [
     title:
       'Twenty-five nodes in a square grid, cut in two; while clients write, a fifth of all messages is lost.',
     seeds: 1,
-    sometimes: [bothDiverged],
+    coverageGoals: [bothDiverged],
     plan(random) {
       const [from, to] = usual(random)
       return healingPlan(random, {
-        topology: grid(5),
-        acts: [twoWay('halves', from, to, inTwo(twentyFive, pick(random, [10, 15])))],
+        topology: gridTopology(5),
+        acts: [twoWay('halves', from, to, inTwo(twentyFive, pickRandom(random, [10, 15])))],
         writes: 16,
         faults: [fifthLost(to - 3500)],
       })
@@ -199,15 +208,15 @@ export const scenarios: Scenario[] = [
     name: 'long-values',
     title: 'Five nodes in a line, cut in two for ten seconds; each value is a text of a thousand characters.',
     seeds: 1,
-    sometimes: [bothDiverged],
+    coverageGoals: [bothDiverged],
     plan: (random) =>
       healingPlan(random, {
-        topology: line(5),
-        acts: [twoWay('halves', ...usual(random), inTwo(five, integer(random, 2, 3)))],
+        topology: lineTopology(5),
+        acts: [twoWay('halves', ...usual(random), inTwo(five, randInt(random, 2, 3)))],
         writes: 24,
         values: longTexts,
         lingerMs: 6000,
       }),
   },
-  anyScheduleOf(schedules),
+  searchScenario(schedules),
 ]

@@ -1,6 +1,6 @@
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
-import { everyRequestIsAnswered, loneNodeKeepsValues, readsAreTrue } from '../../usual-checks.ts'
+import type { Check, Grader, Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { repliesCheck, singleNodeValuesCheck, validReadsCheck } from '../../shared-checks.ts'
 import { coverageOf, coversAsTheory } from './checks/coverage.ts'
 import { showsWhatCame } from './checks/shows-what-came.ts'
 import { drawsEvenly } from './checks/wave-draws.ts'
@@ -26,56 +26,56 @@ const clusters = everywhere.filter((name) => name !== 'one-node')
 const observed = everywhere.filter((name) => name !== 'many-waves')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  readsAreTrue(observed, workload),
+  repliesCheck(everywhere, answers),
+  validReadsCheck(observed, workload),
   {
     id: 'only-gossip',
     name: 'Nodes send each other only gossip',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: onlyGossip,
+    acceptsPartialRuns: true,
+    evaluate: onlyGossip,
   },
   {
     id: 'waves',
     name: 'A new value goes to K peers, once',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: everywhere,
-    judgesPartial: true,
-    judge: (run) => wavesGoOnce(run, withinMs),
+    acceptsPartialRuns: true,
+    evaluate: (run) => wavesGoOnce(run, withinMs),
   },
   {
     id: 'stats',
     name: 'gossip_stats tells the truth',
     scenarios: everywhere,
-    judge: statsAgree,
+    evaluate: statsAgree,
   },
-  loneNodeKeepsValues(script),
+  singleNodeValuesCheck(script),
   {
     id: 'knows',
     name: 'A node shows what reached it',
     scenarios: everywhere,
-    judge: showsWhatCame,
+    evaluate: showsWhatCame,
   },
   {
     id: 'draws',
     name: 'All peers are equally likely',
     scenarios: ['five-nodes', 'many-waves'],
-    judge: (run) => drawsEvenly(run, falseAlarm.draws),
+    evaluate: (run) => drawsEvenly(run, falseAlarm.draws),
   },
   {
     id: 'pairs',
     name: 'All pairs are equally likely',
     scenarios: ['many-waves'],
     // Fewer waves are weaker evidence, and fewer reads see less of them.
-    shrinks: false,
-    judge: (run) => pairsEvenly(run, falseAlarm.draws),
+    shrinkable: false,
+    evaluate: (run) => pairsEvenly(run, falseAlarm.draws),
   },
   {
     id: 'coverage',
     name: '2,000 values spread as theory says',
     scenarios: ['many-waves'],
-    shrinks: false,
-    judge: (run) => coversAsTheory(coverageOf(run), falseAlarm.coverage),
+    shrinkable: false,
+    evaluate: (run) => coversAsTheory(coverageOf(run), falseAlarm.coverage),
   },
 ]
 
@@ -92,6 +92,13 @@ const mistakes: Mistake[] = [
   biasedShuffle,
 ]
 
-const grader: Grader = { contract, exhibit: 'ten-nodes', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'ten-nodes',
+  writeType: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+}
 
 export default grader

@@ -1,19 +1,22 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Step } from '../../../lib/check/requests/conversation.ts'
-import type { Run } from '../../../lib/check/run.ts'
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
+import type { ReplySchemas, Run, Scenario, ScriptStep } from '#checks'
 import {
-  awkwardValues as awkward,
-  keepsAwkwardValues,
-  shows,
-  takes,
-} from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { type Asked, broadcasted, broadcasts, periodicPlan } from '../../../lib/scenario/periodic.ts'
-import { complete, nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft } from '../../../lib/trace/plan.ts'
-import { oneNode } from '../../usual-scenarios.ts'
+  edgeCaseValues as awkward,
+  broadcastRequest,
+  broadcastStep,
+  buildPeriodicPlan,
+  edgeCaseScript,
+  fullMeshTopology,
+  nodeIds,
+  pickRandom,
+  randInt,
+  randomBroadcasts,
+  randomDistinctValues,
+  readStep,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
+import type { Contract, PlanDraft } from '#trace'
+import { singleNodeScenario } from '../../shared-scenarios.ts'
 import { sizeOf, wavesOf } from './checks/waves.ts'
 
 export const contract: Contract = {
@@ -23,7 +26,7 @@ export const contract: Contract = {
   gossip_stats: {},
 }
 
-export const answers: AnswerShapes = {
+export const answers: ReplySchemas = {
   configure: { type: 'configure_ok', fields: [] },
   broadcast: { type: 'broadcast_ok', fields: [] },
   read: { type: 'read_ok', fields: ['messages'] },
@@ -37,38 +40,38 @@ const quietMs = 2000
 
 const noStats = { type: 'gossip_stats_ok', received: 0, forwarded: 0, duplicates: 0 }
 
-export const script: Step[] = [
-  shows([]),
+export const script: ScriptStep[] = [
+  readStep([]),
   { request: { type: 'gossip_stats' }, expect: noStats },
-  ...keepsAwkwardValues,
+  ...edgeCaseScript,
   { request: { type: 'configure', fanout: 3 }, expect: { type: 'configure_ok' } },
   // The same value again changes nothing.
-  takes(1),
-  takes(7),
-  shows([...awkward, 7]),
+  broadcastStep(1),
+  broadcastStep(7),
+  readStep([...awkward, 7]),
   // There is nobody to send to, and what clients say is no gossip.
   { request: { type: 'gossip_stats' }, expect: noStats },
   { request: { type: 'gossip_stats' }, expect: noStats },
 ]
 
 /** Requests to nodes that are all each other's peers, and when all is quiet every node is asked what it knows. */
-function wavePlan(size: number, requests: Asked[]): Draft {
+function wavePlan(size: number, requests: TimedRequest[]): PlanDraft {
   const nodes = nodeIds(size)
   const finalAt = Math.max(...requests.map(({ at }) => at)) + quietMs
-  const final = nodes.flatMap((node): Asked[] => [
+  const final = nodes.flatMap((node): TimedRequest[] => [
     { at: finalAt, node, body: { type: 'read' } },
     { at: finalAt, node, body: { type: 'gossip_stats' } },
     { at: finalAt + 100, node, body: { type: 'gossip_stats' } },
   ])
-  return periodicPlan(nodes, [...requests, ...final], {
-    topology: complete(size),
+  return buildPeriodicPlan(nodes, [...requests, ...final], {
+    topology: fullMeshTopology(size),
     until: finalAt + 6000,
     contract,
     caps: { messages: 5000 },
   })
 }
 
-function configure(at: number, node: string, fanout: number): Asked {
+function configure(at: number, node: string, fanout: number): TimedRequest {
   return { at, node, body: { type: 'configure', fanout } }
 }
 
@@ -87,32 +90,32 @@ export const scenarios: Scenario[] = [
     seeds: 3,
     plan(random) {
       const nodes = nodeIds(3)
-      const values = distinctValues(random, 12)
+      const values = randomDistinctValues(random, 12)
       const requests = [1, 2, 3, 10].flatMap((fanout, phase) => [
         ...nodes.map((node) => configure(100 + 3000 * phase, node, fanout)),
         ...values
           .slice(3 * phase, 3 * phase + 3)
           .map((message, index) =>
-            broadcasted(300 + 3000 * phase + 200 * index, pick(random, nodes), message),
+            broadcastRequest(300 + 3000 * phase + 200 * index, pickRandom(random, nodes), message),
           ),
-        { at: 2900 + 3000 * phase, node: pick(random, nodes), body: { type: 'gossip_stats' } },
+        { at: 2900 + 3000 * phase, node: pickRandom(random, nodes), body: { type: 'gossip_stats' } },
       ])
       return wavePlan(3, requests)
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'a node has fewer peers left to tell than its fanout says',
-        happened: (run) => hears(run, (size, { fanout, from }) => size < fanout && from !== undefined),
+        isMet: (run) => hears(run, (size, { fanout, from }) => size < fanout && from !== undefined),
       },
     ],
   },
-  oneNode(script, contract),
+  singleNodeScenario(script, contract),
   {
     name: 'pair',
     title: 'Two nodes and the default fanout: whoever is told has nobody left to tell.',
     seeds: 1,
     plan(random) {
-      const requests = broadcasts(random, ['n1', 'n2'], { count: 4, from: 100, everyMs: 200 })
+      const requests = randomBroadcasts(random, ['n1', 'n2'], { count: 4, from: 100, everyMs: 200 })
       return wavePlan(2, requests)
     },
   },
@@ -122,22 +125,22 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(5)
-      const values = [...shuffled(random, awkward), ...distinctValues(random, 70)]
+      const values = [...toShuffled(random, awkward), ...randomDistinctValues(random, 70)]
       const requests = values.map((message, index) =>
-        broadcasted(100 + 100 * index, pick(random, nodes), message),
+        broadcastRequest(100 + 100 * index, pickRandom(random, nodes), message),
       )
       const again = values.slice(0, 20).flatMap((message, index) => [
         // At the same moment at another node, or much later, when it has gone round.
-        broadcasted(100 + 100 * index + (index % 2) * 1500, pick(random, nodes), message),
+        broadcastRequest(100 + 100 * index + (index % 2) * 1500, pickRandom(random, nodes), message),
       ])
       return wavePlan(5, [...requests, ...again])
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'a client broadcasts a value that the node knows',
-        happened: ({ facts }) =>
-          facts.operations.some(({ request, node, sent }) => {
-            const known = facts.knowledge.get(JSON.stringify(request.message))?.learned.get(node)
+        isMet: ({ index }) =>
+          index.operations.some(({ request, node, sent }) => {
+            const known = index.replicaState.get(JSON.stringify(request.message))?.learned.get(node)
             return request.type === 'broadcast' && known !== undefined && known.id < sent.event.id
           }),
       },
@@ -149,18 +152,21 @@ export const scenarios: Scenario[] = [
     seeds: 3,
     plan(random) {
       const nodes = nodeIds(10)
-      const values = distinctValues(random, 16)
+      const values = randomDistinctValues(random, 16)
       const phase = (from: number, some: number[]) => [
-        ...nodes.map((node) => configure(from, node, integer(random, 1, 4))),
-        ...some.map((message, index) => broadcasted(from + 100 + 50 * index, pick(random, nodes), message)),
+        ...nodes.map((node) => configure(from, node, randInt(random, 1, 4))),
+        ...some.map((message, index) =>
+          broadcastRequest(from + 100 + 50 * index, pickRandom(random, nodes), message),
+        ),
       ]
       return wavePlan(10, [...phase(100, values.slice(0, 8)), ...phase(4000, values.slice(8))])
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'a node is told a value that it knows',
-        happened: ({ facts }) =>
-          facts.serverMessages.length > [...facts.knowledge.values()].reduce((n, k) => n + k.learned.size, 0),
+        isMet: ({ index }) =>
+          index.serverMessages.length >
+          [...index.replicaState.values()].reduce((n, k) => n + k.learned.size, 0),
       },
     ],
   },
@@ -170,15 +176,15 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan(random) {
       const nodes = nodeIds(25)
-      const requests = broadcasts(random, nodes, { count: 2000, from: 100, everyMs: 10 })
+      const requests = randomBroadcasts(random, nodes, { count: 2000, from: 100, everyMs: 10 })
       // Nobody is asked after every step here: it would cost more than the waves.
       const { observe: _, ...plan } = wavePlan(25, requests)
       return { ...plan, caps: { messages: 200_000, events: 800_000 } }
     },
-    sometimes: [
+    coverageGoals: [
       {
         name: 'a wave dies out before it has reached everybody',
-        happened: (run) => wavesOf(run).waves.length < 2000 * 25,
+        isMet: (run) => wavesOf(run).waves.length < 2000 * 25,
       },
     ],
   },

@@ -1,4 +1,4 @@
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
+import type { Check, Grader, Mistake } from '#checks'
 import { answersFanout } from './checks/fanout-answers.ts'
 import { calculatesEpidemic, calculatesIndependent } from './checks/fanout-calculated.ts'
 import { simulatesAnew, simulatesAsTheory } from './checks/gossip-simulated.ts'
@@ -26,59 +26,59 @@ const checks: Check[] = [
     id: 'answers',
     name: 'Every request gets its answer',
     scenarios: withoutEpidemic,
-    judge: (run) => answersFanout(run, 'independent'),
+    evaluate: (run) => answersFanout(run, 'independent'),
   },
   {
     id: 'known',
     name: 'Known questions come out right',
     scenarios: ['known'],
-    judge: calculatesIndependent,
+    evaluate: calculatesIndependent,
   },
   {
     id: 'fanouts',
     name: 'The fanout is the smallest',
     scenarios: ['many'],
-    judge: calculatesIndependent,
+    evaluate: calculatesIndependent,
   },
   {
     id: 'edges',
     name: 'One node, and a target of 1',
     scenarios: ['edges'],
-    judge: calculatesIndependent,
+    evaluate: calculatesIndependent,
   },
   {
     id: 'close',
     name: 'A target met exactly is met',
     scenarios: ['close'],
-    judge: calculatesIndependent,
+    evaluate: calculatesIndependent,
   },
   // First: the same dice again and again look like wrong ones.
   {
     id: 'anew',
     name: 'Every simulation throws new dice',
     scenarios: ['simulations'],
-    judge: simulatesAnew,
+    evaluate: simulatesAnew,
   },
   {
     id: 'simulations',
     name: 'Simulations agree with the theory',
     scenarios: ['simulations'],
-    judge: (run) => simulatesAsTheory(run, falseAlarm),
+    evaluate: (run) => simulatesAsTheory(run, falseAlarm),
   },
   {
     id: 'trials',
     name: 'All trials are made',
     scenarios: ['simulations'],
     // It takes many answers to tell.
-    shrinks: false,
-    judge: (run) => throwsAllTrials(run, falseAlarm),
+    shrinkable: false,
+    evaluate: (run) => throwsAllTrials(run, falseAlarm),
   },
   {
     id: 'epidemic',
     name: 'The fanout that reaches everybody',
     gold: true,
     scenarios: ['epidemic'],
-    judge(run) {
+    evaluate(run) {
       const answered = answersFanout(run, 'epidemic')
       return answered.kind === 'fails' ? answered : calculatesEpidemic(run)
     },
@@ -96,6 +96,13 @@ const mistakes: Mistake[] = [
   countsFailedTrialsInAverage,
 ]
 
-const grader: Grader = { contract, exhibit: 'known', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'known',
+  writeType: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+}
 
 export default grader

@@ -1,10 +1,7 @@
-import type { Scenario, Sometimes } from '../../../lib/grade/grader.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import type { Body } from '../../../lib/protocol/message.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { conversationPlan } from '../../../lib/scenario/conversation.ts'
-import { integer, shuffled } from '../../../lib/scenario/dice.ts'
-import { fanoutByOne, meetsExactly } from '../../../lib/theory/independent-fanout.ts'
+import type { CoverageGoal, Scenario } from '#checks'
+import { buildScriptPlan, type Rng, randInt, toShuffled } from '#scenarios'
+import { findSingleSenderFanout, meetsTargetExactly } from '#theory'
+import type { Body, Contract } from '#trace'
 import { calculationsIn } from './checks/fanout-requests.ts'
 import { reachesAll } from './checks/gossip-simulated.ts'
 import { calculation, epidemics, met, mixed, near, ordinary, simulation } from './scenarios/cases.ts'
@@ -54,7 +51,7 @@ const certain: Body[] = [
 ]
 
 function talk(requests: Body[]) {
-  return conversationPlan(
+  return buildScriptPlan(
     requests.map((request) => ({ request })),
     { contract },
   )
@@ -65,21 +62,21 @@ function repeated(times: number, request: Body): Body[] {
 }
 
 /** With so many trials that some deliver to all, so that there is an average: without one the dice are thrown again. */
-function anySpread(random: Random): Body {
+function anySpread(random: Rng): Body {
   const question = {
-    nodes: integer(random, 4, 15),
-    fanout: integer(random, 1, 3),
-    rounds: integer(random, 2, 6),
+    nodes: randInt(random, 4, 15),
+    fanout: randInt(random, 1, 3),
+    rounds: randInt(random, 2, 6),
     trials: 100,
   }
   return reachesAll(question) > 0.3 ? simulation(question) : anySpread(random)
 }
 
-const isMetExactly: Sometimes = {
+const isMetExactly: CoverageGoal = {
   name: 'a target is met exactly',
-  happened: (run) =>
+  isMet: (run) =>
     calculationsIn(run, 'independent').some(({ question }) =>
-      meetsExactly(question, fanoutByOne(question, question.target), question.target),
+      meetsTargetExactly(question, findSingleSenderFanout(question, question.target), question.target),
     ),
 }
 
@@ -94,7 +91,7 @@ export const scenarios: Scenario[] = [
     name: 'edges',
     title: 'One node, asked for the ends of what makes sense.',
     seeds: 1,
-    plan: (random) => talk(shuffled(random, edges)),
+    plan: (random) => talk(toShuffled(random, edges)),
   },
   {
     name: 'many',
@@ -113,7 +110,7 @@ export const scenarios: Scenario[] = [
       const questions = mixed(random, met(random, 40), near(random, 20))
       return talk(questions.map((question) => calculation(question)))
     },
-    sometimes: [isMetExactly],
+    coverageGoals: [isMetExactly],
   },
   {
     name: 'simulations',
@@ -136,7 +133,7 @@ export const scenarios: Scenario[] = [
         calculation({ nodes: 25, target: 1, rounds: 5 }, 'epidemic'),
         ...epidemics(random, 16).map((question) => calculation(question, 'epidemic')),
       ]
-      return talk(shuffled(random, some))
+      return talk(toShuffled(random, some))
     },
   },
 ]

@@ -1,12 +1,11 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Settings } from '../../../lib/check/rounds/gossip-settings.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import { periodicAnswers, periodicContract } from '../../../lib/scenario/periodic.ts'
-import { infectForever } from '../../../lib/theory/infect-forever.ts'
+import type { GossipSettings, ReplySchemas } from '#checks'
+import { periodicContract, periodicReplySchemas } from '#scenarios'
+import { solveInfectForever } from '#theory'
+import type { Contract } from '#trace'
 import { tolerance } from './checks/round-interval.ts'
 
 /** Until a client says otherwise. */
-export const defaults: Settings = { fanout: 2, intervalMs: 200 }
+export const defaults: GossipSettings = { fanout: 2, intervalMs: 200 }
 
 /** Of all messages between nodes, in the scenarios with loss. */
 export const loss = 0.3
@@ -20,8 +19,8 @@ export const contract: Contract = {
   gossip_sync: { messages: 'values' },
 }
 
-export const answers: AnswerShapes = {
-  ...periodicAnswers,
+export const answers: ReplySchemas = {
+  ...periodicReplySchemas,
   gossip_round: { type: 'gossip_round_ok', fields: ['peers_contacted', 'messages_sent'] },
 }
 
@@ -45,7 +44,7 @@ export function withinMs(spread: { nodes: number; loss: number } | { nodes: numb
 export function roundsUntil(nodes: number, loss: number, miss: number): number {
   const fanout = Math.min(defaults.fanout, nodes - 1)
   for (let most = 16; ; most *= 2) {
-    const rounds = infectForever({ nodes, fanout, loss, crashed: 0 }, most).findIndex(
+    const rounds = solveInfectForever({ nodes, fanout, loss, crashed: 0 }, most).findIndex(
       ({ pMiss }) => pMiss <= miss,
     )
     if (rounds >= 0) return rounds

@@ -1,14 +1,18 @@
-import { knownAfterHeal } from '../../../lib/check/values/known-after-heal.ts'
-import { knownInTime } from '../../../lib/check/values/known-in-time.ts'
-import { nothingLost } from '../../../lib/check/values/set-full.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
 import {
-  everyRequestIsAnswered,
-  noValueIsPhantom,
-  oneNodeTalksAsScripted,
-  readsAreTrue,
-} from '../../usual-checks.ts'
+  type Check,
+  checkAckedValuesAfterHeal,
+  checkConvergenceDeadline,
+  checkNoLostValues,
+  type Grader,
+  type Mistake,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import {
+  noPhantomValuesCheck,
+  repliesCheck,
+  singleNodeScriptCheck,
+  validReadsCheck,
+} from '../../shared-checks.ts'
 import { answers, contract, defaults, loss, withinMs } from './bounds.ts'
 import { onlyRounds } from './checks/only-rounds.ts'
 import { roundsAsAnswered } from './checks/round-answers.ts'
@@ -26,76 +30,76 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = everywhere.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  oneNodeTalksAsScripted(script),
-  readsAreTrue(everywhere, workload),
+  repliesCheck(everywhere, answers),
+  singleNodeScriptCheck(script),
+  validReadsCheck(everywhere, workload),
   {
     id: 'new-count',
     name: 'new_count counts only what was new',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: everywhere,
-    judge: newCountsAreRight,
+    evaluate: newCountsAreRight,
   },
   {
     id: 'idle',
     name: 'Without news, K requests a round',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: clusters,
-    judgesPartial: true,
-    judge: (run) => onlyRounds(run, defaults, 'gossip_sync'),
+    acceptsPartialRuns: true,
+    evaluate: (run) => onlyRounds(run, defaults, 'gossip_sync'),
   },
   {
     id: 'asked-rounds',
     name: 'A round that is asked for is made',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: everywhere,
-    judge: roundsAsAnswered,
+    evaluate: roundsAsAnswered,
   },
   {
     id: 'rhythm',
     name: 'Rounds come each interval, ±10 %',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: everywhere.filter((name) => name !== 'one-active'),
-    judgesPartial: true,
-    judge: (run) => keepsRhythm(run, defaults, 'gossip_sync'),
+    acceptsPartialRuns: true,
+    evaluate: (run) => keepsRhythm(run, defaults, 'gossip_sync'),
   },
   {
     id: 'timer-alone',
     name: 'The timer alone spreads values',
     scenarios: ['timer-alone'],
-    judge(run) {
+    evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
-      return knownAfterHeal(run, workload, withinMs({ nodes, loss: 0 }))
+      return checkAckedValuesAfterHeal(run, workload, withinMs({ nodes, loss: 0 }))
     },
   },
   {
     id: 'in-time',
     name: 'Values spread in spite of losses',
     scenarios: ['lossy-2', 'lossy-25'],
-    judge(run) {
+    evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
-      const known = knownInTime(run, workload, withinMs({ nodes, loss }))
-      return known.kind === 'fails' ? known : nothingLost(run, workload)
+      const known = checkConvergenceDeadline(run, workload, withinMs({ nodes, loss }))
+      return known.kind === 'fails' ? known : checkNoLostValues(run, workload)
     },
   },
   {
     id: 'late-join',
     name: 'Who starts late learns everything',
     scenarios: ['late-join'],
-    judge(run) {
+    evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
-      return knownInTime(run, workload, withinMs({ nodes, loss: 0 }))
+      return checkConvergenceDeadline(run, workload, withinMs({ nodes, loss: 0 }))
     },
   },
-  noValueIsPhantom(clusters, workload),
+  noPhantomValuesCheck(clusters, workload),
   {
     id: 'pull',
     name: 'Who is never told learns by asking',
     gold: true,
     scenarios: ['one-active'],
-    judge(run) {
+    evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
-      return knownAfterHeal(run, workload, withinMs({ nodes, active: 1 }))
+      return checkAckedValuesAfterHeal(run, workload, withinMs({ nodes, active: 1 }))
     },
   },
 ]
@@ -110,6 +114,13 @@ const mistakes: Mistake[] = [
   newCountCountsAll,
 ]
 
-const grader: Grader = { contract, exhibit: 'lossy-25', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'lossy-25',
+  writeType: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+}
 
 export default grader

@@ -1,16 +1,29 @@
-import { cutsOf, lastHeal } from '../../../lib/check/network/partitions.ts'
-import type { Step } from '../../../lib/check/requests/conversation.ts'
-import type { Run } from '../../../lib/check/run.ts'
-import type { Scenario, Sometimes } from '../../../lib/grade/grader.ts'
-import type { Body } from '../../../lib/protocol/message.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { shows, takes } from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { oneWay } from '../../../lib/scenario/partitions.ts'
-import { type Asked, broadcasted, configured, periodicPlan, readAll } from '../../../lib/scenario/periodic.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault, Plan } from '../../../lib/trace/plan.ts'
-import { losesMessages } from '../../usual-scenarios.ts'
+import {
+  type CoverageGoal,
+  findPartitions,
+  lastHealTime,
+  type Run,
+  type Scenario,
+  type ScriptStep,
+} from '#checks'
+import {
+  broadcastRequest,
+  broadcastStep,
+  buildPeriodicPlan,
+  configureRequest,
+  nodeIds,
+  partitionOneWay,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  readAllNodes,
+  readStep,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
+import type { Body, Fault, Plan, PlanDraft } from '#trace'
+import { messageLossGoal } from '../../shared-scenarios.ts'
 import { contract, loss, withinMs } from './bounds.ts'
 
 /** The largest honest run takes some 4,000 messages. */
@@ -25,25 +38,25 @@ const syncTells = (newCount: number) => (answer: Body) => {
   return new_count === newCount ? undefined : `expected new_count ${newCount}`
 }
 
-const sync = (messages: (number | string)[], newCount: number): Step => ({
+const sync = (messages: (number | string)[], newCount: number): ScriptStep => ({
   request: { type: 'gossip_sync', messages },
   expect: syncTells(newCount),
 })
 /** What it sent is judged by the run. */
-const round = (peers: number): Step => ({
+const round = (peers: number): ScriptStep => ({
   request: { type: 'gossip_round' },
   expect: ({ peers_contacted }) =>
     peers_contacted === peers ? undefined : `expected peers_contacted ${peers}`,
 })
-const configure = (fanout: number, intervalMs: number): Step => ({
+const configure = (fanout: number, intervalMs: number): ScriptStep => ({
   request: { type: 'configure', fanout, gossip_interval_ms: intervalMs },
   expect: { type: 'configure_ok' },
 })
 const known = [7, '7', '', 0, 8, 9, '__proto__', 10]
 
 /** With n1, which has two peers. All values come from here, so n1 knows neither more nor less. */
-export const script: Step[] = [
-  shows([]),
+export const script: ScriptStep[] = [
+  readStep([]),
   round(2),
   configure(1, 300),
   round(1),
@@ -52,20 +65,20 @@ export const script: Step[] = [
   sync([], 0),
   sync([9, 9], 1),
   sync(['__proto__'], 1),
-  takes(10),
+  broadcastStep(10),
   sync([10], 0),
   round(1),
   configure(9, 200),
   round(2),
-  takes(10),
-  shows(known),
+  broadcastStep(10),
+  readStep(known),
 ]
 
-const comesLater: Sometimes = {
+const comesLater: CoverageGoal = {
   name: 'a node starts when all values are known to the others',
-  happened({ trace, facts }) {
+  isMet({ trace, index }) {
     const restart = trace.events.find((event) => event.kind === 'start' && event.again)
-    return [...facts.knowledge.values()].every(({ learned }) =>
+    return [...index.replicaState.values()].every(({ learned }) =>
       [...learned.values()].every(
         ({ at, node }) => restart?.kind === 'start' && (at < restart.at || node === restart.node),
       ),
@@ -74,28 +87,28 @@ const comesLater: Sometimes = {
 }
 
 /** Nobody could tell anybody: what spreads after that, spreads by itself. */
-const heldBack: Sometimes = {
+const heldBack: CoverageGoal = {
   name: 'when the cut ends every value is on one node alone',
-  happened(run: Run) {
-    const healedAt = lastHeal(cutsOf(run)) ?? 0
-    return [...run.facts.knowledge.values()].every(
+  isMet(run: Run) {
+    const healedAt = lastHealTime(findPartitions(run)) ?? 0
+    return [...run.index.replicaState.values()].every(
       ({ learned }) => [...learned.values()].filter(({ at }) => at < healedAt).length <= 1,
     )
   },
 }
 
 /** Values at random among these nodes, one in each tenth of a second or so. */
-function values(random: Random, nodes: string[], count: number, from: number): Asked[] {
-  return distinctValues(random, count).map((message, index) =>
-    broadcasted(from + 150 * index + integer(random, 0, 99), pick(random, nodes), message),
+function values(random: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
+  return randomDistinctValues(random, count).map((message, index) =>
+    broadcastRequest(from + 150 * index + randInt(random, 0, 99), pickRandom(random, nodes), message),
   )
 }
 
 /** Rounds to be made at random nodes, one in each fifth of a second. */
-function rounds(random: Random, nodes: string[], count: number, from: number): Asked[] {
+function rounds(random: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
   return Array.from({ length: count }, (_, index) => ({
-    at: from + 200 * index + integer(random, 0, 199),
-    node: pick(random, nodes),
+    at: from + 200 * index + randInt(random, 0, 199),
+    node: pickRandom(random, nodes),
     body: { type: 'gossip_round' },
   }))
 }
@@ -103,7 +116,7 @@ function rounds(random: Random, nodes: string[], count: number, from: number): A
 /** Each node is cut off from all others. */
 function everyoneAlone(nodes: string[], from: number, to: number): Fault {
   const links = nodes.flatMap((node) =>
-    oneWay(
+    partitionOneWay(
       [node],
       nodes.filter((other) => other !== node),
     ),
@@ -111,11 +124,11 @@ function everyoneAlone(nodes: string[], from: number, to: number): Fault {
   return { kind: 'partition', name: 'everybody alone', from, to, links }
 }
 
-type Story = { requests: Asked[]; lastAt: number; settleMs: number; lingerMs?: number } & Partial<Plan>
+type Story = { requests: TimedRequest[]; lastAt: number; settleMs: number; lingerMs?: number } & Partial<Plan>
 
-function planOf(nodes: string[], { requests, lastAt, settleMs, lingerMs = 2500, ...more }: Story): Draft {
+function planOf(nodes: string[], { requests, lastAt, settleMs, lingerMs = 2500, ...more }: Story): PlanDraft {
   const readAt = lastAt + settleMs + 20
-  return periodicPlan(nodes, [...requests, ...readAll(readAt, nodes)], {
+  return buildPeriodicPlan(nodes, [...requests, ...readAllNodes(readAt, nodes)], {
     contract,
     caps,
     until: readAt + lingerMs,
@@ -136,7 +149,7 @@ const lossy = (name: string, size: number, title: string): Scenario => ({
       loss,
     })
   },
-  sometimes: [losesMessages],
+  coverageGoals: [messageLossGoal],
 })
 
 export const scenarios: Scenario[] = [
@@ -146,7 +159,7 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan() {
       const requests = script.map(({ request }) => ({ at: 0, node: 'n1', body: request }))
-      const plan = periodicPlan(nodeIds(3), requests, {
+      const plan = buildPeriodicPlan(nodeIds(3), requests, {
         ...{ contract, caps, until: 9000 },
         latency: { kind: 'constant', ms: 10 },
       })
@@ -172,7 +185,7 @@ export const scenarios: Scenario[] = [
         faults: [everyoneAlone(nodes, 251, 1301)],
       })
     },
-    sometimes: [heldBack],
+    coverageGoals: [heldBack],
   },
   {
     name: 'late-join',
@@ -180,7 +193,7 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(9)
-      const [late = '', ...early] = shuffled(random, nodes)
+      const [late = '', ...early] = toShuffled(random, nodes)
       return planOf(nodes, {
         requests: values(random, early, 4, 300),
         lastAt: 4500,
@@ -188,7 +201,7 @@ export const scenarios: Scenario[] = [
         faults: [{ kind: 'crash', node: late, at: 1, restartAt: 4500 }],
       })
     },
-    sometimes: [comesLater],
+    coverageGoals: [comesLater],
   },
   {
     name: 'reconfigured',
@@ -196,22 +209,22 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(6)
-      const [a = '', b = '', c = '', d = '', e = ''] = shuffled(random, nodes)
-      const soon = () => integer(random, 0, 199)
-      const ask = (at: number, node: string): Asked => ({ at, node, body: { type: 'gossip_round' } })
+      const [a = '', b = '', c = '', d = '', e = ''] = toShuffled(random, nodes)
+      const soon = () => randInt(random, 0, 199)
+      const ask = (at: number, node: string): TimedRequest => ({ at, node, body: { type: 'gossip_round' } })
       return planOf(nodes, {
         requests: [
           ...values(random, nodes, 2, 300),
-          configured(50, e, 2, 500),
+          configureRequest(50, e, 2, 500),
           ...[4100, 4700, 5300].map((at) => ask(at + soon(), a)),
-          configured(4000 + soon(), b, 3, 100),
-          configured(4000 + soon(), c, 1, 1000),
-          configured(4000 + soon(), d, 2, 200),
-          configured(4600 + soon(), d, 2, 200),
+          configureRequest(4000 + soon(), b, 3, 100),
+          configureRequest(4000 + soon(), c, 1, 1000),
+          configureRequest(4000 + soon(), d, 2, 200),
+          configureRequest(4600 + soon(), d, 2, 200),
           ask(6500 + soon(), c),
-          configured(8000 + soon(), c, 3, 100),
-          configured(8000 + soon(), b, 4, 700),
-          configured(8000 + soon(), e, 9, 200),
+          configureRequest(8000 + soon(), c, 3, 100),
+          configureRequest(8000 + soon(), b, 4, 700),
+          configureRequest(8000 + soon(), e, 9, 200),
         ],
         lastAt: 8200,
         settleMs: 3000,
@@ -225,10 +238,10 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(5)
-      const [, ...quiet] = shuffled(random, nodes)
+      const [, ...quiet] = toShuffled(random, nodes)
       return planOf(nodes, {
         requests: [
-          ...quiet.map((node, index) => configured(11 + index, node, 2, 60_000)),
+          ...quiet.map((node, index) => configureRequest(11 + index, node, 2, 60_000)),
           ...values(random, quiet, 4, 350),
         ],
         lastAt: 1301,
@@ -237,6 +250,6 @@ export const scenarios: Scenario[] = [
         lingerMs: 500,
       })
     },
-    sometimes: [heldBack],
+    coverageGoals: [heldBack],
   },
 ]

@@ -1,9 +1,9 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import { broadcastAnswers, broadcastContract } from '../../../lib/scenario/broadcast.ts'
+import type { ReplySchemas } from '#checks'
+import { broadcastContract, broadcastReplySchemas } from '#scenarios'
+import type { Contract } from '#trace'
 
 const { topology: _map, ...valuesContract } = broadcastContract
-const { topology: _told, ...valuesAnswers } = broadcastAnswers
+const { topology: _told, ...valuesAnswers } = broadcastReplySchemas
 
 export const contract: Contract = {
   ...valuesContract,
@@ -12,7 +12,7 @@ export const contract: Contract = {
 }
 
 /** The answers to `digest_sync` are of two shapes; the talk looks at both. */
-export const answers: AnswerShapes = {
+export const answers: ReplySchemas = {
   ...valuesAnswers,
   digest: { type: 'digest_ok', fields: ['digest', 'count'] },
 }

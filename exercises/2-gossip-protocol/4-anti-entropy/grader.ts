@@ -1,12 +1,6 @@
-import { allKnownAfterHeal } from '../../../lib/check/values/known-after-heal.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
-import {
-  everyRequestIsAnswered,
-  noValueIsPhantom,
-  readsAreTrue,
-  talkGoesAsScripted,
-} from '../../usual-checks.ts'
+import { type Check, checkConvergenceAfterHeal, type Grader, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { noPhantomValuesCheck, repliesCheck, scriptCheck, validReadsCheck } from '../../shared-checks.ts'
 import { answers, contract, differenceShare, equalWithinMs, everyMs, inSync } from './bounds.ts'
 import { costsByDifference } from './checks/cost-by-difference.ts'
 import { digestsTellSets } from './checks/digests.ts'
@@ -30,63 +24,63 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = ['few', 'halves', 'many', 'three-differ']
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  readsAreTrue(everywhere, workload),
+  repliesCheck(everywhere, answers),
+  validReadsCheck(everywhere, workload),
   {
     id: 'digests',
     name: 'Equal digests mean equal sets',
     scenarios: ['digests', 'talk'],
-    judge: digestsTellSets,
+    evaluate: digestsTellSets,
   },
-  talkGoesAsScripted(script),
+  scriptCheck(script),
   // Before what comes of it: where nobody asks, nobody learns.
   {
     id: 'pace',
     name: 'An exchange begins every 500 ms',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: clusters,
-    judge: (run) => beginsOften(run, everyMs),
+    evaluate: (run) => beginsOften(run, everyMs),
   },
   {
     id: 'equal',
     name: 'After 5 s all nodes hold the same',
     scenarios: clusters,
-    judge: (run) => allKnownAfterHeal(run, workload, equalWithinMs),
+    evaluate: (run) => checkConvergenceAfterHeal(run, workload, equalWithinMs),
   },
   {
     id: 'digests-agree',
     name: 'In the end all digests agree',
     scenarios: clusters,
-    judge: digestsTellSets,
+    evaluate: digestsTellSets,
   },
   {
     id: 'both-ways',
-    byExactTime: true,
+    needsExactTiming: true,
     name: 'Both sides learn in an exchange',
     scenarios: ['halves', 'many'],
-    judge: learnsBothWays,
+    evaluate: learnsBothWays,
   },
   {
     id: 'full-state',
     name: 'Values travel only on a mismatch',
     scenarios: ['few', 'many'],
-    judge: (run) => stateOnlyOnMismatch(run, workload),
+    evaluate: (run) => stateOnlyOnMismatch(run, workload),
   },
   {
     id: 'in-sync',
     name: 'In sync, 2,000 bytes a second',
     scenarios: ['few', 'many'],
     // With fewer values it would be a few bytes too many, and look like a trifle.
-    shrinks: false,
-    judge: (run) => cheapInSync(run, inSync),
+    shrinkable: false,
+    evaluate: (run) => cheapInSync(run, inSync),
   },
-  noValueIsPhantom(clusters, workload),
+  noPhantomValuesCheck(clusters, workload),
   {
     id: 'difference',
     name: 'A small difference costs little',
     gold: true,
     scenarios: ['three-differ'],
-    judge: (run) => costsByDifference(run, differenceShare),
+    evaluate: (run) => costsByDifference(run, differenceShare),
   },
 ]
 
@@ -104,6 +98,13 @@ const mistakes: Mistake[] = [
   alwaysFullState,
 ]
 
-const grader: Grader = { contract, exhibit: 'halves', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'halves',
+  writeType: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+}
 
 export default grader

@@ -1,20 +1,28 @@
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Body, Value } from '../../../lib/protocol/message.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { broadcastObserve } from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { between, halves } from '../../../lib/scenario/partitions.ts'
-import { type Asked, broadcasted, periodicPlan, readAll } from '../../../lib/scenario/periodic.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault, PlannedOperation } from '../../../lib/trace/plan.ts'
-import { bothDiverged } from '../../usual-scenarios.ts'
+import type { Scenario } from '#checks'
+import {
+  broadcastObserver,
+  broadcastRequest,
+  buildPeriodicPlan,
+  nodeIds,
+  partitionBetween,
+  partitionInHalf,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  readAllNodes,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
+import type { Body, Fault, PlanDraft, PlannedOperation, Value } from '#trace'
+import { divergenceGoal } from '../../shared-scenarios.ts'
 import { contract, equalWithinMs, inSync } from './bounds.ts'
 import { settledAfterMs } from './checks/traffic-in-sync.ts'
 import { script, talkers } from './scenarios/talk.ts'
 
 /** Room for programs that tell each of 2,000 values to everybody at once, and for bulky messages. */
 const caps = { messages: 60_000, events: 600_000, bytes: 64_000_000 }
-const plain = { contract, caps, observe: broadcastObserve }
+const plain = { contract, caps, observe: broadcastObserver }
 
 const oneToThirty = Array.from({ length: 30 }, (_, index) => index + 1)
 
@@ -63,21 +71,21 @@ const sets: Value[][] = [
 ]
 
 /** Each value at one node, all of them in a tenth of a second, every node the same number. */
-function loaded(nodes: string[], values: Value[], from = 0): Asked[] {
+function loaded(nodes: string[], values: Value[], from = 0): TimedRequest[] {
   return values.map((message, index) =>
-    broadcasted(from + 10 + (index % 90), nodes[index % nodes.length] ?? '', message),
+    broadcastRequest(from + 10 + (index % 90), nodes[index % nodes.length] ?? '', message),
   )
 }
 
-type Story = { requests: Asked[]; until: number; faults?: Fault[] }
+type Story = { requests: TimedRequest[]; until: number; faults?: Fault[] }
 
-function planOf(nodes: string[], { requests, ...more }: Story): Draft {
-  return periodicPlan(nodes, requests, { ...plain, ...more })
+function planOf(nodes: string[], { requests, ...more }: Story): PlanDraft {
+  return buildPeriodicPlan(nodes, requests, { ...plain, ...more })
 }
 
 /** Every node is asked for its digest, and for its values. */
-function inspected(at: number, nodes: string[]): Asked[] {
-  return [...nodes.map((node) => ({ at, node, body: { type: 'digest' } })), ...readAll(at, nodes)]
+function inspected(at: number, nodes: string[]): TimedRequest[] {
+  return [...nodes.map((node) => ({ at, node, body: { type: 'digest' } })), ...readAllNodes(at, nodes)]
 }
 
 /** One client makes these requests, one every hundredth of a second if it need not wait. */
@@ -91,8 +99,8 @@ function inTurn(
 }
 
 /** Values that are texts of some length, so that telling them all costs much more than asking. */
-function longTexts(random: Random, count: number, length: number): Value[] {
-  return distinctValues(random, count).map((value) => `value ${value} `.padEnd(length, '.'))
+function longTexts(random: Rng, count: number, length: number): Value[] {
+  return randomDistinctValues(random, count).map((value) => `value ${value} `.padEnd(length, '.'))
 }
 
 /** Until then nobody is told anything, and yet every node begins exchanges. */
@@ -113,9 +121,9 @@ export const scenarios: Scenario[] = [
         name: 'apart',
         from: 0,
         to: until,
-        links: between([node], [other]),
+        links: partitionBetween([node], [other]),
       }
-      const plan = periodicPlan([node, other], [], {
+      const plan = buildPeriodicPlan([node, other], [], {
         ...plain,
         until,
         faults: [apart],
@@ -141,11 +149,11 @@ export const scenarios: Scenario[] = [
       const requests = sets.flatMap((values, index) => {
         const node = nodes[index] as string
         return [
-          ...values.map((message) => broadcasted(10, node, message)),
+          ...values.map((message) => broadcastRequest(10, node, message)),
           { at: 100, node, body: { type: 'digest' } },
         ]
       })
-      return periodicPlan(nodes, requests, { ...plain, faults: [alone], until: 1000 })
+      return buildPeriodicPlan(nodes, requests, { ...plain, faults: [alone], until: 1000 })
     },
   },
   {
@@ -158,7 +166,7 @@ export const scenarios: Scenario[] = [
       const equalBy = toldAt + 100 + equalWithinMs
       return planOf(nodes, {
         requests: [
-          ...loaded(shuffled(random, nodes).slice(1), values, toldAt),
+          ...loaded(toShuffled(random, nodes).slice(1), values, toldAt),
           ...inspected(equalBy + 100, nodes),
         ],
         until: equalBy + settledAfterMs + inSync.forMs + 500,
@@ -171,14 +179,14 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(10)
-      const from = 3000 + integer(random, 0, 499)
-      const order = shuffled(random, nodes)
+      const from = 3000 + randInt(random, 0, 499)
+      const order = toShuffled(random, nodes)
       const sides = [order.slice(0, 5), order.slice(5)]
-      const values = distinctValues(random, 42)
+      const values = randomDistinctValues(random, 42)
       const late = values
         .slice(30)
         .map((message, index) =>
-          broadcasted(from + 300 * index + 50, pick(random, sides[index % 2] ?? nodes), message),
+          broadcastRequest(from + 300 * index + 50, pickRandom(random, sides[index % 2] ?? nodes), message),
         )
       const to = from + 5000
       return planOf(nodes, {
@@ -187,11 +195,11 @@ export const scenarios: Scenario[] = [
           ...late,
           ...inspected(to + equalWithinMs + 100, nodes),
         ],
-        faults: [{ kind: 'partition', name: 'halves', from, to, links: halves(order) }],
+        faults: [{ kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }],
         until: to + equalWithinMs + 1000,
       })
     },
-    sometimes: [bothDiverged],
+    coverageGoals: [divergenceGoal],
   },
   {
     name: 'many',
@@ -199,11 +207,11 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan(random) {
       const nodes = nodeIds(10)
-      const values = distinctValues(random, common + 3)
+      const values = randomDistinctValues(random, common + 3)
       const newAt = settledMs + inSync.forMs
-      const late = shuffled(random, nodes)
+      const late = toShuffled(random, nodes)
         .slice(0, 5)
-        .flatMap((node) => values.slice(common).map((message) => broadcasted(newAt, node, message)))
+        .flatMap((node) => values.slice(common).map((message) => broadcastRequest(newAt, node, message)))
       return planOf(nodes, {
         requests: [
           ...loaded(nodes, values.slice(0, common)),
@@ -222,19 +230,23 @@ export const scenarios: Scenario[] = [
     plan(random) {
       const nodes = nodeIds(2)
       const values = longTexts(random, common + 3, 40)
-      const [one = '', other = ''] = shuffled(random, nodes)
+      const [one = '', other = ''] = toShuffled(random, nodes)
       const [a = '', b = '', c = ''] = values.slice(common)
-      const cut = { from: 6000 + integer(random, 0, 499), to: 9000 + integer(random, 0, 499) }
+      const cut = { from: 6000 + randInt(random, 0, 499), to: 9000 + randInt(random, 0, 499) }
       return planOf(nodes, {
         requests: [
           ...loaded(nodes, values.slice(0, common)),
-          ...[broadcasted(7000, one, a), broadcasted(7300, one, b), broadcasted(7600, other, c)],
+          ...[
+            broadcastRequest(7000, one, a),
+            broadcastRequest(7300, one, b),
+            broadcastRequest(7600, other, c),
+          ],
           ...inspected(cut.to + equalWithinMs + 100, nodes),
         ],
-        faults: [{ kind: 'partition', name: 'apart', ...cut, links: halves(nodes) }],
+        faults: [{ kind: 'partition', name: 'apart', ...cut, links: partitionInHalf(nodes) }],
         until: cut.to + equalWithinMs + 500,
       })
     },
-    sometimes: [bothDiverged],
+    coverageGoals: [divergenceGoal],
   },
 ]

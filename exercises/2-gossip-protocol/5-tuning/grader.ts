@@ -1,13 +1,12 @@
-import { allKnownAfterHeal } from '../../../lib/check/values/known-after-heal.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
+import { type Check, checkConvergenceAfterHeal, type Grader, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import {
-  everyRequestIsAnswered,
-  noValueIsLost,
-  noValueIsPhantom,
-  oneNodeTalksAsScripted,
-  readsAreTrue,
-} from '../../usual-checks.ts'
+  noLostValuesCheck,
+  noPhantomValuesCheck,
+  repliesCheck,
+  singleNodeScriptCheck,
+  validReadsCheck,
+} from '../../shared-checks.ts'
 import { answers, contract, gold, healWithinMs, knobFactor, relaxed, required } from './bounds.ts'
 import { knobTurns } from './checks/configured-traffic.ts'
 import { statsAgree } from './checks/gossip-stats.ts'
@@ -24,51 +23,51 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = everywhere.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  oneNodeTalksAsScripted(script),
-  readsAreTrue(['talk', 'few', 'knob'], workload),
+  repliesCheck(everywhere, answers),
+  singleNodeScriptCheck(script),
+  validReadsCheck(['talk', 'few', 'knob'], workload),
   {
     id: 'stats',
     name: 'gossip_stats tells the truth',
     scenarios: ['few', 'cut-5', 'partitions', 'knob'],
-    judge: statsAgree,
+    evaluate: statsAgree,
   },
   {
     id: 'messages',
     name: 'Under 30 messages a request',
     scenarios: ['load'],
-    shrinks: false,
-    judgesPartial: true,
-    judge: (run) => fewMessages(run, workload, required.perOp),
+    shrinkable: false,
+    acceptsPartialRuns: true,
+    evaluate: (run) => fewMessages(run, workload, required.perOp),
   },
   {
     id: 'latency',
     name: 'Median under 400 ms, all under 600',
     scenarios: ['load'],
-    shrinks: false,
-    judge: (run) => spreadsFast(run, workload, required),
+    shrinkable: false,
+    evaluate: (run) => spreadsFast(run, workload, required),
   },
-  noValueIsLost(['few', 'load'], workload),
+  noLostValuesCheck(['few', 'load'], workload),
   {
     id: 'healed',
     name: '5 s after a cut all know all',
     scenarios: ['cut-5', 'partitions'],
-    judge: (run) => allKnownAfterHeal(run, workload, healWithinMs),
+    evaluate: (run) => checkConvergenceAfterHeal(run, workload, healWithinMs),
   },
   {
     id: 'knob',
     name: 'configure sets the traffic',
     scenarios: ['knob'],
-    shrinks: false,
-    judge: (run) => knobTurns(run, knobFactor),
+    shrinkable: false,
+    evaluate: (run) => knobTurns(run, knobFactor),
   },
-  noValueIsPhantom(clusters, workload),
+  noPhantomValuesCheck(clusters, workload),
   {
     id: 'gold',
     name: 'Under 5 messages a request',
     gold: true,
     scenarios: ['load'],
-    judge(run) {
+    evaluate(run) {
       const few = fewMessages(run, workload, gold.perOp)
       return few.kind === 'fails' ? few : spreadsFast(run, workload, gold)
     },
@@ -87,8 +86,8 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
-  exhibit: 'load',
-  writes: 'broadcast',
+  featuredScenario: 'load',
+  writeType: 'broadcast',
   scenarios,
   checks,
   mistakes,

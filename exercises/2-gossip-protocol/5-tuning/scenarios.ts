@@ -1,16 +1,33 @@
-import { cutsOf, standingAt } from '../../../lib/check/network/partitions.ts'
-import type { Step } from '../../../lib/check/requests/conversation.ts'
-import type { Run } from '../../../lib/check/run.ts'
-import type { Scenario, Sometimes } from '../../../lib/grade/grader.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { broadcastObserve, shows, takes } from '../../../lib/scenario/broadcast.ts'
-import { conversationPlan } from '../../../lib/scenario/conversation.ts'
-import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { halves, isolate } from '../../../lib/scenario/partitions.ts'
-import { type Asked, broadcasted, configured, periodicPlan, readAll } from '../../../lib/scenario/periodic.ts'
-import { complete, grid } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault, Plan, Topology } from '../../../lib/trace/plan.ts'
-import { losesMessages } from '../../usual-scenarios.ts'
+import {
+  activePartitionAt,
+  type CoverageGoal,
+  findPartitions,
+  type Run,
+  type Scenario,
+  type ScriptStep,
+} from '#checks'
+import {
+  broadcastObserver,
+  broadcastRequest,
+  broadcastStep,
+  buildPeriodicPlan,
+  buildScriptPlan,
+  configureRequest,
+  fullMeshTopology,
+  gridTopology,
+  isolateNode,
+  partitionInHalf,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  readAllNodes,
+  readStep,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
+import type { Fault, Plan, PlanDraft, Topology } from '#trace'
+import { messageLossGoal } from '../../shared-scenarios.ts'
 import { contract, fast, healWithinMs, slow } from './bounds.ts'
 import { evenLoad } from './checks/configured-traffic.ts'
 import { steadyLoad } from './scenarios/load.ts'
@@ -24,7 +41,7 @@ const loaded = { from: 1000, to: 21_000, perSecond }
 /** The load with partitions: long enough for three of them. */
 const cutLoad = { from: 1000, to: 13_000, perSecond }
 
-const stats = (received: number, unique: number): Step => ({
+const stats = (received: number, unique: number): ScriptStep => ({
   request: { type: 'gossip_stats' },
   expect: {
     type: 'gossip_stats_ok',
@@ -36,60 +53,60 @@ const stats = (received: number, unique: number): Step => ({
 })
 
 /** With a node that has no peers: it sends nothing to anybody. */
-export const script: Step[] = [
-  shows([]),
+export const script: ScriptStep[] = [
+  readStep([]),
   stats(0, 0),
-  takes(1),
+  broadcastStep(1),
   stats(1, 1),
-  takes('1'),
-  takes(1),
+  broadcastStep('1'),
+  broadcastStep(1),
   stats(3, 2),
   { request: { type: 'configure', fanout: 3, gossip_interval_ms: 150 }, expect: { type: 'configure_ok' } },
-  shows([1, '1']),
+  readStep([1, '1']),
   stats(3, 2),
 ]
 
-const everyStats = (at: number, nodes: readonly string[]) => readAll(at, nodes, 'gossip_stats')
+const everyStats = (at: number, nodes: readonly string[]) => readAllNodes(at, nodes, 'gossip_stats')
 
 function planOf(
   topology: Topology,
-  { requests, ...more }: { requests: Asked[]; until: number } & Partial<Plan>,
-): Draft {
-  return periodicPlan(Object.keys(topology), requests, { ...plain, topology, ...more })
+  { requests, ...more }: { requests: TimedRequest[]; until: number } & Partial<Plan>,
+): PlanDraft {
+  return buildPeriodicPlan(Object.keys(topology), requests, { ...plain, topology, ...more })
 }
 
 /** The load without faults, and two seconds more. */
-function loadPlan(random: Random, { from, to }: { from: number; to: number }): Draft {
-  const topology = grid(5)
+function loadPlan(random: Rng, { from, to }: { from: number; to: number }): PlanDraft {
+  const topology = gridTopology(5)
   const requests = steadyLoad(random, Object.keys(topology), { from, to, perSecond })
   return planOf(topology, { requests, until: to + 2000 })
 }
 
 /** Three seconds of the load: enough to set programs side by side. */
-export function glance(random: Random): Draft {
+export function glance(random: Rng): PlanDraft {
   return loadPlan(random, { from: loaded.from, to: loaded.from + 3000 })
 }
 
 const turnedAt = 5000
 
 /** One load in a hundred is too uneven to compare its halves, and would let any program pass. */
-function knobLoad(random: Random, nodes: string[]): Asked[] {
+function knobLoad(random: Rng, nodes: string[]): TimedRequest[] {
   const load = steadyLoad(random, nodes, { from: 1000, to: 9000, perSecond })
   return evenLoad(load, turnedAt) === undefined ? knobLoad(random, nodes) : load
 }
 
-function cut(name: string, from: number, links: ReturnType<typeof halves>): Fault {
+function cut(name: string, from: number, links: ReturnType<typeof partitionInHalf>): Fault {
   return { kind: 'partition', name, from, to: from + 3000, links }
 }
 
-const writesIntoCuts: Sometimes = {
+const writesIntoCuts: CoverageGoal = {
   name: 'in each cut a value is acknowledged that cannot be everywhere',
-  happened(run: Run) {
-    const cuts = cutsOf(run)
+  isMet(run: Run) {
+    const cuts = findPartitions(run)
     const met = new Set(
-      run.facts.operations.flatMap(({ request, answer, invokedAt }) => {
-        const standing = standingAt(cuts, invokedAt)
-        return request.type === 'broadcast' && answer !== undefined && standing !== undefined
+      run.index.operations.flatMap(({ request, reply, invokedAt }) => {
+        const standing = activePartitionAt(cuts, invokedAt)
+        return request.type === 'broadcast' && reply !== undefined && standing !== undefined
           ? [standing.name]
           : []
       }),
@@ -104,8 +121,8 @@ export const scenarios: Scenario[] = [
     title: 'One node without peers, and a client that talks to it.',
     seeds: 1,
     plan() {
-      const shared = { contract, observe: broadcastObserve }
-      return conversationPlan(script, shared, { caps, until: 20_000 })
+      const shared = { contract, observe: broadcastObserver }
+      return buildScriptPlan(script, shared, { caps, until: 20_000 })
     },
   },
   {
@@ -113,18 +130,20 @@ export const scenarios: Scenario[] = [
     title: 'Five nodes, all of them neighbours; twenty values, and many questions for statistics.',
     seeds: 2,
     plan(random) {
-      const topology = complete(5)
+      const topology = fullMeshTopology(5)
       const nodes = Object.keys(topology)
-      const values = distinctValues(random, 20)
+      const values = randomDistinctValues(random, 20)
       return planOf(topology, {
         requests: [
           ...everyStats(7, nodes),
-          ...values.map((message, index) => broadcasted(500 + 101 * index, pick(random, nodes), message)),
+          ...values.map((message, index) =>
+            broadcastRequest(500 + 101 * index, pickRandom(random, nodes), message),
+          ),
           ...Array.from({ length: 12 }, (_, index) =>
-            everyStats(600 + 203 * index + integer(random, 0, 99), [pick(random, nodes)]),
+            everyStats(600 + 203 * index + randInt(random, 0, 99), [pickRandom(random, nodes)]),
           ).flat(),
           ...everyStats(8000, nodes),
-          ...readAll(8000, nodes),
+          ...readAllNodes(8000, nodes),
         ],
         until: 8500,
       })
@@ -135,26 +154,26 @@ export const scenarios: Scenario[] = [
     title: 'Five nodes, cut in two for twelve seconds; in the last three both sides take values.',
     seeds: 2,
     plan(random) {
-      const topology = complete(5)
+      const topology = fullMeshTopology(5)
       const nodes = Object.keys(topology)
-      const order = shuffled(random, nodes)
+      const order = toShuffled(random, nodes)
       const sides = [order.slice(0, 2), order.slice(2)]
-      const values = distinctValues(random, 10)
+      const values = randomDistinctValues(random, 10)
       // Long enough for whoever strikes off a peer that does not answer to strike off all on the other side.
       const to = 13_000
       return planOf(topology, {
         requests: [
           ...values.map((message, index) =>
-            broadcasted(to - 3000 + 150 * index, pick(random, sides[index % 2] ?? nodes), message),
+            broadcastRequest(to - 3000 + 150 * index, pickRandom(random, sides[index % 2] ?? nodes), message),
           ),
           ...everyStats(to + healWithinMs + 100, nodes),
-          ...readAll(to + healWithinMs + 100, nodes),
+          ...readAllNodes(to + healWithinMs + 100, nodes),
         ],
-        faults: [{ kind: 'partition', name: 'two halves', from: 1000, to, links: halves(order) }],
+        faults: [{ kind: 'partition', name: 'two halves', from: 1000, to, links: partitionInHalf(order) }],
         until: to + healWithinMs + 1500,
       })
     },
-    sometimes: [writesIntoCuts],
+    coverageGoals: [writesIntoCuts],
   },
   {
     name: 'load',
@@ -167,25 +186,25 @@ export const scenarios: Scenario[] = [
     title: 'The same load for twelve seconds; three times something is cut off for three.',
     seeds: 1,
     plan(random) {
-      const topology = grid(5)
+      const topology = gridTopology(5)
       const nodes = Object.keys(topology)
-      const at = (ms: number) => ms + integer(random, 0, 499)
+      const at = (ms: number) => ms + randInt(random, 0, 499)
       const until = cutLoad.to + healWithinMs
       return planOf(topology, {
         requests: [
           ...steadyLoad(random, nodes, cutLoad),
           ...everyStats(until + 100, nodes),
-          ...readAll(until + 100, nodes),
+          ...readAllNodes(until + 100, nodes),
         ],
         faults: [
-          cut('two halves', at(2000), halves(shuffled(random, nodes))),
-          cut('one alone', at(5600), isolate(nodes, pick(random, nodes))),
-          cut('two others', at(9200), halves(shuffled(random, nodes))),
+          cut('two halves', at(2000), partitionInHalf(toShuffled(random, nodes))),
+          cut('one alone', at(5600), isolateNode(nodes, pickRandom(random, nodes))),
+          cut('two others', at(9200), partitionInHalf(toShuffled(random, nodes))),
         ],
         until: until + 500,
       })
     },
-    sometimes: [writesIntoCuts],
+    coverageGoals: [writesIntoCuts],
   },
   {
     name: 'knob',
@@ -193,19 +212,19 @@ export const scenarios: Scenario[] = [
       'The same load for eight seconds, a tenth of all messages lost; halfway all nodes are told to gossip more.',
     seeds: 1,
     plan(random) {
-      const topology = grid(5)
+      const topology = gridTopology(5)
       const nodes = Object.keys(topology)
       return planOf(topology, {
         requests: [
-          ...nodes.map((node) => configured(500, node, slow.fanout, slow.intervalMs)),
+          ...nodes.map((node) => configureRequest(500, node, slow.fanout, slow.intervalMs)),
           ...knobLoad(random, nodes),
-          ...nodes.map((node) => configured(turnedAt, node, fast.fanout, fast.intervalMs)),
+          ...nodes.map((node) => configureRequest(turnedAt, node, fast.fanout, fast.intervalMs)),
           ...everyStats(9050, nodes),
         ],
         loss: 0.1,
         until: 9500,
       })
     },
-    sometimes: [losesMessages],
+    coverageGoals: [messageLossGoal],
   },
 ]

@@ -1,13 +1,19 @@
-import { hasDegreeWithin, isOneTree, isShallow } from '../../../lib/check/overlay/overlay.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
 import {
-  everyRequestIsAnswered,
-  loneNodeKeepsValues,
-  noValueIsLost,
-  noValueIsPhantom,
-  readsAreTrueOnceAcknowledged,
-} from '../../usual-checks.ts'
+  type Check,
+  checkDiameter,
+  checkMaxDegree,
+  checkSpanningTree,
+  type Grader,
+  type Mistake,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import {
+  noLostValuesCheck,
+  noPhantomValuesCheck,
+  readYourWritesCheck,
+  repliesCheck,
+  singleNodeValuesCheck,
+} from '../../shared-checks.ts'
 import { mostNeighbours } from './bounds.ts'
 import { alongNamedEdges, countsAgree, oneCopyEach } from './checks/copies.ts'
 import { asymmetricNeighbours } from './mistakes/asymmetric-neighbours.ts'
@@ -31,52 +37,52 @@ const clusters = everywhere.filter((name) => name !== 'one-node')
 const counted = clusters.filter((name) => name !== 'odd-values')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  loneNodeKeepsValues(script),
-  readsAreTrueOnceAcknowledged(everywhere, workload),
+  repliesCheck(everywhere, answers),
+  singleNodeValuesCheck(script),
+  readYourWritesCheck(everywhere, workload),
   {
     id: 'tree',
     name: 'The neighbours make one tree',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: isOneTree,
+    acceptsPartialRuns: true,
+    evaluate: checkSpanningTree,
   },
   {
     id: 'degree',
     name: `No node has more than ${mostNeighbours} neighbours`,
     scenarios: clusters,
-    judgesPartial: true,
-    judge: (run) => hasDegreeWithin(run, mostNeighbours),
+    acceptsPartialRuns: true,
+    evaluate: (run) => checkMaxDegree(run, mostNeighbours),
   },
   {
     id: 'path',
     name: 'No way is longer than 4 · ⌈log₂ n⌉',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: isShallow,
+    acceptsPartialRuns: true,
+    evaluate: checkDiameter,
   },
   {
     id: 'copies',
     name: 'Each node gets one copy of a value',
     scenarios: counted,
-    judgesPartial: true,
-    judge: (run) => oneCopyEach(run, workload),
+    acceptsPartialRuns: true,
+    evaluate: (run) => oneCopyEach(run, workload),
   },
   {
     id: 'edges',
     name: 'Values keep to the tree',
     scenarios: counted,
-    judgesPartial: true,
-    judge: (run) => alongNamedEdges(run, workload),
+    acceptsPartialRuns: true,
+    evaluate: (run) => alongNamedEdges(run, workload),
   },
   {
     id: 'count',
     name: 'message_count counts copies sent',
     scenarios: counted,
-    judge: (run) => countsAgree(run, workload),
+    evaluate: (run) => countsAgree(run, workload),
   },
-  noValueIsLost(everywhere, workload),
-  noValueIsPhantom(everywhere, workload),
+  noLostValuesCheck(everywhere, workload),
+  noPhantomValuesCheck(everywhere, workload),
 ]
 
 /** In the order in which they are tried. */
@@ -96,6 +102,13 @@ const mistakes: Mistake[] = [
   countsValues,
 ]
 
-const grader: Grader = { contract, exhibit: 'grid-25', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'grid-25',
+  writeType: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+}
 
 export default grader

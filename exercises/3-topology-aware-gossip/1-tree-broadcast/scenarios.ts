@@ -1,29 +1,39 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Step } from '../../../lib/check/requests/conversation.ts'
-import type { Scenario, Sometimes } from '../../../lib/grade/grader.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import type { Value } from '../../../lib/protocol/message.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { broadcastAnswers, broadcastContract, keepsValues } from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { type Asked, broadcasted, periodicPlan, readAll } from '../../../lib/scenario/periodic.ts'
-import { randomTree } from '../../../lib/scenario/random-graph.ts'
-import { complete, grid, line, ring, star } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Topology } from '../../../lib/trace/plan.ts'
-import { oneNode } from '../../usual-scenarios.ts'
+import type { CoverageGoal, ReplySchemas, Scenario, ScriptStep } from '#checks'
+import {
+  broadcastContract,
+  broadcastReplySchemas,
+  broadcastRequest,
+  buildPeriodicPlan,
+  buildStorageScript,
+  fullMeshTopology,
+  gridTopology,
+  lineTopology,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  randomTree,
+  readAllNodes,
+  ringTopology,
+  starTopology,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
+import type { Contract, PlanDraft, Topology, Value } from '#trace'
+import { singleNodeScenario } from '../../shared-scenarios.ts'
 
 export const contract: Contract = { ...broadcastContract, tree_info: {} }
 
-export const answers: AnswerShapes = {
-  ...broadcastAnswers,
+export const answers: ReplySchemas = {
+  ...broadcastReplySchemas,
   tree_info: { type: 'tree_info_ok', fields: ['neighbors', 'message_count'] },
 }
 
 const alone = { type: 'tree_info_ok', neighbors: [], message_count: 0 }
 
-export const script: Step[] = [
+export const script: ScriptStep[] = [
   { request: { type: 'tree_info' }, expect: alone },
-  ...keepsValues(''),
+  ...buildStorageScript(''),
   { request: { type: 'tree_info' }, expect: alone },
 ]
 
@@ -36,19 +46,21 @@ const lingerMs = 5100
 /** Flooding all values through the largest of the networks would take some 120,000. */
 const caps = { messages: 30_000 }
 
-const infos = (at: number, nodes: readonly string[]) => readAll(at, nodes, 'tree_info')
+const infos = (at: number, nodes: readonly string[]) => readAllNodes(at, nodes, 'tree_info')
 
 /** The same network with its names dealt out anew, so that neither names nor their order tell a node's place in it. */
-function renamed(random: Random, topology: Topology): Topology {
+function renamed(random: Rng, topology: Topology): Topology {
   const ids = Object.keys(topology)
-  const dealt = shuffled(random, ids)
+  const dealt = toShuffled(random, ids)
   const names = new Map(ids.map((id, index) => [id, dealt[index] as string]))
   const nameOf = (id: string) => names.get(id) as string
-  return Object.fromEntries(shuffled(random, ids).map((id) => [nameOf(id), (topology[id] ?? []).map(nameOf)]))
+  return Object.fromEntries(
+    toShuffled(random, ids).map((id) => [nameOf(id), (topology[id] ?? []).map(nameOf)]),
+  )
 }
 
 /** Every node is asked for its tree before the values and after them; meanwhile some of them, when values are on their way. */
-function overlayPlan(topology: Topology, values: Asked[], asks: Asked[]): Draft {
+function overlayPlan(topology: Topology, values: TimedRequest[], asks: TimedRequest[]): PlanDraft {
   const nodes = Object.keys(topology)
   const finalAt = Math.max(...values.map(({ at }) => at)) + settleMs
   const requests = [
@@ -56,43 +68,47 @@ function overlayPlan(topology: Topology, values: Asked[], asks: Asked[]): Draft 
     ...values,
     ...asks,
     ...infos(finalAt, nodes),
-    ...readAll(finalAt, nodes),
+    ...readAllNodes(finalAt, nodes),
   ]
-  return periodicPlan(nodes, requests, { contract, topology, caps, until: finalAt + lingerMs })
+  return buildPeriodicPlan(nodes, requests, { contract, topology, caps, until: finalAt + lingerMs })
 }
 
 /** Values from these many nodes, one each, less than a hop apart; some of them once more, there and elsewhere. */
-function story(random: Random, topology: Topology, origins: number): { values: Asked[]; asks: Asked[] } {
+function story(
+  random: Rng,
+  topology: Topology,
+  origins: number,
+): { values: TimedRequest[]; asks: TimedRequest[] } {
   const nodes = Object.keys(topology)
-  const from = shuffled(random, nodes).slice(0, origins)
-  const values = distinctValues(random, origins).map((message, index) =>
-    broadcasted(firstAt + 100 + 7 * index, from[index] as string, message),
+  const from = toShuffled(random, nodes).slice(0, origins)
+  const values = randomDistinctValues(random, origins).map((message, index) =>
+    broadcastRequest(firstAt + 100 + 7 * index, from[index] as string, message),
   )
-  const [first, second] = [values[0], values.at(-1)] as [Asked, Asked]
+  const [first, second] = [values[0], values.at(-1)] as [TimedRequest, TimedRequest]
   const endAt = second.at + 1000
   const repeats = [
     // While the value is on its way, at the node where it started.
     { ...first, at: first.at + 3 },
     { ...first, at: endAt },
-    { ...second, at: endAt + 20, node: pick(random, nodes) },
+    { ...second, at: endAt + 20, node: pickRandom(random, nodes) },
     // A text beside the number that reads the same.
-    broadcasted(endAt + 40, pick(random, nodes), String(first.body.message)),
+    broadcastRequest(endAt + 40, pickRandom(random, nodes), String(first.body.message)),
   ]
   const asks = Array.from({ length: 2 * Math.min(nodes.length, 12) }, (_, index) =>
-    infos(firstAt + 110 + 11 * index + integer(random, 0, 9), [pick(random, nodes)]),
+    infos(firstAt + 110 + 11 * index + randInt(random, 0, 9), [pickRandom(random, nodes)]),
   ).flat()
   return { values: [...values, ...repeats], asks }
 }
 
-function planOf(random: Random, topology: Topology, origins: number): Draft {
+function planOf(random: Rng, topology: Topology, origins: number): PlanDraft {
   const { values, asks } = story(random, topology, Math.min(origins, Object.keys(topology).length))
   return overlayPlan(topology, values, asks)
 }
 
 /** Two networks with no way between them, for whoever relies on the map. */
-function islands(random: Random, size: number): Topology {
+function islands(random: Rng, size: number): Topology {
   const topology = randomTree(random, size)
-  const inland = new Set(shuffled(random, Object.keys(topology)).slice(0, Math.floor(size / 2)))
+  const inland = new Set(toShuffled(random, Object.keys(topology)).slice(0, Math.floor(size / 2)))
   return Object.fromEntries(
     Object.entries(topology).map(([id, others]) => [
       id,
@@ -101,22 +117,22 @@ function islands(random: Random, size: number): Topology {
   )
 }
 
-const maps: ((random: Random, size: number) => Topology)[] = [
-  (_, size) => line(size),
-  (_, size) => star(size),
+const maps: ((random: Rng, size: number) => Topology)[] = [
+  (_, size) => lineTopology(size),
+  (_, size) => starTopology(size),
   (random, size) => randomTree(random, size),
-  (_, size) => complete(size),
+  (_, size) => fullMeshTopology(size),
 ]
 
-const asksOnTheWay: Sometimes = {
+const asksOnTheWay: CoverageGoal = {
   name: 'a node is asked for its tree between the first copy that it sends and the last',
-  happened({ facts }) {
+  isMet({ index }) {
     const sends = new Map<string, number[]>()
-    for (const { event } of facts.serverMessages)
+    for (const { event } of index.serverMessages)
       sends.set(event.src, [...(sends.get(event.src) ?? []), event.at])
     // A program that sends nothing exercises nothing, and is found out by what is missing.
     if (sends.size === 0) return true
-    return facts.operations.some(({ request, node, sent }) => {
+    return index.operations.some(({ request, node, sent }) => {
       const at = sent.deliveries[0]?.at ?? 0
       const its = sends.get(node) ?? []
       return request.type === 'tree_info' && (its[0] ?? at) < at && at < (its.at(-1) ?? 0)
@@ -127,27 +143,27 @@ const asksOnTheWay: Sometimes = {
 const oddValues: Value[] = [0, '', 'constructor', '__proto__', 'ü', -1, 2.5, '0']
 
 export const scenarios: Scenario[] = [
-  oneNode(script, contract),
+  singleNodeScenario(script, contract),
   {
     name: 'pair',
     title: 'Two nodes; a value from each.',
     seeds: 1,
-    plan: (random) => planOf(random, renamed(random, line(2)), 2),
+    plan: (random) => planOf(random, renamed(random, lineTopology(2)), 2),
   },
   {
     name: 'three',
     title: 'Three nodes, all of them neighbours on the map; a value from each.',
     seeds: 1,
-    plan: (random) => planOf(random, renamed(random, ring(3)), 3),
+    plan: (random) => planOf(random, renamed(random, ringTopology(3)), 3),
   },
   {
     name: 'odd-values',
     title: 'Four nodes; values such as 0, "" and "__proto__" from all of them.',
     seeds: 1,
     plan(random) {
-      const topology = line(4)
-      const values = shuffled(random, oddValues).map((message, index) =>
-        broadcasted(firstAt + 100 + 20 * index, `n${1 + (index % 4)}`, message),
+      const topology = lineTopology(4)
+      const values = toShuffled(random, oddValues).map((message, index) =>
+        broadcastRequest(firstAt + 100 + 20 * index, `n${1 + (index % 4)}`, message),
       )
       return overlayPlan(topology, values, [])
     },
@@ -162,15 +178,15 @@ export const scenarios: Scenario[] = [
     name: 'grid-25',
     title: 'Twenty-five nodes, on the map a square grid; a value from each.',
     seeds: 1,
-    plan: (random) => planOf(random, grid(5), 25),
-    sometimes: [asksOnTheWay],
+    plan: (random) => planOf(random, gridTopology(5), 25),
+    coverageGoals: [asksOnTheWay],
   },
   {
     name: 'line-25',
     title: 'Twenty-five nodes, named in no order, on the map a line; a value from each.',
     seeds: 1,
-    plan: (random) => planOf(random, renamed(random, line(25)), 25),
-    sometimes: [asksOnTheWay],
+    plan: (random) => planOf(random, renamed(random, lineTopology(25)), 25),
+    coverageGoals: [asksOnTheWay],
   },
   {
     name: 'any-size',
@@ -179,15 +195,15 @@ export const scenarios: Scenario[] = [
     plan(random, seed) {
       // The seeds of a grading count up, so that each sort of map is among any four.
       const map = maps[seed % maps.length] as (typeof maps)[number]
-      return planOf(random, renamed(random, map(random, integer(random, 4, 40))), 12)
+      return planOf(random, renamed(random, map(random, randInt(random, 4, 40))), 12)
     },
   },
   {
     name: 'star-100',
     title: 'A hundred nodes, named in no order, on the map all around one; values from twenty of them.',
     seeds: 1,
-    plan: (random) => planOf(random, renamed(random, star(100)), 20),
-    sometimes: [asksOnTheWay],
+    plan: (random) => planOf(random, renamed(random, starTopology(100)), 20),
+    coverageGoals: [asksOnTheWay],
   },
   {
     name: 'any-100',

@@ -1,11 +1,11 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import { broadcastAnswers, broadcastContract } from '../../../lib/scenario/broadcast.ts'
+import type { ReplySchemas } from '#checks'
+import { broadcastContract, broadcastReplySchemas } from '#scenarios'
+import type { Contract } from '#trace'
 
 export const contract: Contract = { ...broadcastContract, tree_info: {}, check_acks: {}, failure_stats: {} }
 
-export const answers: AnswerShapes = {
-  ...broadcastAnswers,
+export const answers: ReplySchemas = {
+  ...broadcastReplySchemas,
   tree_info: { type: 'tree_info_ok', fields: ['neighbors', 'message_count'] },
   check_acks: { type: 'check_acks_ok', fields: ['pending', 'timed_out', 'direct_sent'] },
   failure_stats: { type: 'failure_stats_ok', fields: ['total_failures', 'direct_deliveries'] },

@@ -1,12 +1,11 @@
-import { isFlatTree } from '../../../lib/check/overlay/overlay.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
+import { type Check, checkBalancedTree, type Grader, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import {
-  everyRequestIsAnswered,
-  loneNodeKeepsValues,
-  noValueIsPhantom,
-  readsAreTrueOnceAcknowledged,
-} from '../../usual-checks.ts'
+  noPhantomValuesCheck,
+  readYourWritesCheck,
+  repliesCheck,
+  singleNodeValuesCheck,
+} from '../../shared-checks.ts'
 import { answers, contract, mostNeighbours, reachedWithinMs } from './bounds.ts'
 import { ackCountsAgree } from './checks/ack-counts.ts'
 import { acknowledgesInTime } from './checks/acks-in-time.ts'
@@ -35,35 +34,35 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = everywhere.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  loneNodeKeepsValues(script),
-  readsAreTrueOnceAcknowledged(everywhere, workload),
+  repliesCheck(everywhere, answers),
+  singleNodeValuesCheck(script),
+  readYourWritesCheck(everywhere, workload),
   {
     id: 'tree',
     name: 'The tree stays, whoever fails',
     scenarios: clusters,
-    judge: (run) => isFlatTree(run, mostNeighbours),
+    evaluate: (run) => checkBalancedTree(run, mostNeighbours),
   },
   {
     id: 'acks',
     name: 'Values are acknowledged in 500 ms',
     scenarios: clusters,
-    judge: (run) => acknowledgesInTime(run, workload),
+    evaluate: (run) => acknowledgesInTime(run, workload),
   },
   {
     id: 'in-plain-sight',
     name: 'Values travel as themselves',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: (run) => learnsInPlainSight(run, workload),
+    acceptsPartialRuns: true,
+    evaluate: (run) => learnsInPlainSight(run, workload),
   },
   {
     id: 'cost',
     name: 'n − 1 messages, 2n per silent node',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: clusters,
-    judgesPartial: true,
-    judge(run) {
+    acceptsPartialRuns: true,
+    evaluate(run) {
       const undisturbed = oncePerEdgeWhileNothingFails(run, workload)
       return undisturbed.kind === 'fails' ? undisturbed : boundedFallback(run, workload)
     },
@@ -72,29 +71,29 @@ const checks: Check[] = [
     id: 'reached',
     name: 'After 2 s all living nodes have it',
     scenarios: clusters,
-    judge: (run) => reachesTheLiving(run, workload, reachedWithinMs),
+    evaluate: (run) => reachesTheLiving(run, workload, reachedWithinMs),
   },
   {
     id: 'settled',
     name: 'After 2 s nobody sends it again',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: (run) => settlesForGood(run, workload, reachedWithinMs),
+    acceptsPartialRuns: true,
+    evaluate: (run) => settlesForGood(run, workload, reachedWithinMs),
   },
   {
     id: 'counts',
     name: 'The counts say what happened',
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: clusters,
-    judge: (run) => ackCountsAgree(run, workload),
+    evaluate: (run) => ackCountsAgree(run, workload),
   },
-  noValueIsPhantom(everywhere, workload),
+  noPhantomValuesCheck(everywhere, workload),
   {
     id: 'caught-up',
     name: 'Who comes back learns old values',
     gold: true,
     scenarios: ['comes-back'],
-    judge: (run) => caughtUpAfterReturn(run, workload, reachedWithinMs),
+    evaluate: (run) => caughtUpAfterReturn(run, workload, reachedWithinMs),
   },
 ]
 
@@ -118,6 +117,13 @@ const mistakes: Mistake[] = [
   trustsTheAck,
 ]
 
-const grader: Grader = { contract, exhibit: 'one-dies', writes: 'broadcast', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'one-dies',
+  writeType: 'broadcast',
+  scenarios,
+  checks,
+  mistakes,
+}
 
 export default grader

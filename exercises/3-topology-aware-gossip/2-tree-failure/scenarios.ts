@@ -1,15 +1,18 @@
-import type { Step } from '../../../lib/check/requests/conversation.ts'
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { keepsValues } from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Fault } from '../../../lib/trace/plan.ts'
-import { oneNode } from '../../usual-scenarios.ts'
+import type { Scenario, ScriptStep } from '#checks'
+import {
+  buildStorageScript,
+  nodeIds,
+  pickRandom,
+  type Rng,
+  randomDistinctValues,
+  toShuffled,
+} from '#scenarios'
+import type { Fault } from '#trace'
+import { singleNodeScenario } from '../../shared-scenarios.ts'
 import { contract } from './bounds.ts'
 import { failurePlan, type Story, tens, told } from './scenarios/story.ts'
 
-const nothingWaits: Step[] = [
+const nothingWaits: ScriptStep[] = [
   {
     request: { type: 'check_acks' },
     expect: { type: 'check_acks_ok', pending: 0, timed_out: 0, direct_sent: 0 },
@@ -21,7 +24,7 @@ const nothingWaits: Step[] = [
   { request: { type: 'tree_info' }, expect: { type: 'tree_info_ok', neighbors: [], message_count: 0 } },
 ]
 
-export const script: Step[] = [...nothingWaits, ...keepsValues(0), ...nothingWaits]
+export const script: ScriptStep[] = [...nothingWaits, ...buildStorageScript(0), ...nothingWaits]
 
 /** With ten nodes and at most eight neighbours there is a node between others beside the root, whatever the tree. */
 const few = 10
@@ -33,12 +36,12 @@ function inTurn(seed: number, nodes: string[]): string {
 }
 
 /** The victim, and the others in random order. */
-function cast(random: Random, seed: number, nodes: string[]): { victim: string; others: string[] } {
+function cast(random: Rng, seed: number, nodes: string[]): { victim: string; others: string[] } {
   const victim = inTurn(seed, nodes)
-  return { victim, others: shuffled(random, nodes).filter((node) => node !== victim) }
+  return { victim, others: toShuffled(random, nodes).filter((node) => node !== victim) }
 }
 
-type Telling = (random: Random, nodes: string[], seed: number) => Story
+type Telling = (random: Rng, nodes: string[], seed: number) => Story
 
 function scenario(name: string, title: string, seeds: number, size: number, tell: Telling): Scenario {
   return {
@@ -53,9 +56,9 @@ function scenario(name: string, title: string, seeds: number, size: number, tell
 }
 
 export const scenarios: Scenario[] = [
-  oneNode(script, contract),
+  singleNodeScenario(script, contract),
   scenario('pair', 'Two nodes, of which one is down, and clients that talk to the other.', 1, 2, (random) => {
-    const [value, other] = distinctValues(random, 2)
+    const [value, other] = randomDistinctValues(random, 2)
     return {
       values: told(
         [1100, 'n1', value],
@@ -76,8 +79,8 @@ export const scenarios: Scenario[] = [
     2,
     many,
     (random, nodes) => {
-      const from = shuffled(random, nodes)
-      const [a, b, c, d] = distinctValues(random, 4)
+      const from = toShuffled(random, nodes)
+      const [a, b, c, d] = randomDistinctValues(random, 4)
       return {
         values: told(
           [1100, from[0], a],
@@ -101,7 +104,7 @@ export const scenarios: Scenario[] = [
     few,
     (random, nodes, seed) => {
       const { victim, others } = cast(random, seed, nodes)
-      const values = distinctValues(random, 3)
+      const values = randomDistinctValues(random, 3)
       return {
         values: told(
           [1510, others[0], values[0]],
@@ -120,7 +123,7 @@ export const scenarios: Scenario[] = [
     few,
     (random, nodes, seed) => {
       const { victim, others } = cast(random, seed, nodes)
-      const [a, b, c, d, e, f, g] = distinctValues(random, 7)
+      const [a, b, c, d, e, f, g] = randomDistinctValues(random, 7)
       const at = 2000 + tens(random, 0, 490)
       return {
         values: told(
@@ -139,8 +142,8 @@ export const scenarios: Scenario[] = [
     },
   ),
   scenario('two-die', 'Fifteen nodes, two of which crash at the same moment.', 3, many, (random, nodes) => {
-    const [one = '', other = '', ...others] = shuffled(random, nodes)
-    const [a, b, c] = distinctValues(random, 3)
+    const [one = '', other = '', ...others] = toShuffled(random, nodes)
+    const [a, b, c] = randomDistinctValues(random, 3)
     const at = 2000 + tens(random, 0, 490)
     const crash = (node: string): Fault => ({ kind: 'crash', node, at: at + 5 })
     return {
@@ -159,7 +162,7 @@ export const scenarios: Scenario[] = [
     few,
     (random, nodes, seed) => {
       const { victim, others } = cast(random, seed, nodes)
-      const [a, b, c] = distinctValues(random, 3)
+      const [a, b, c] = randomDistinctValues(random, 3)
       return {
         values: told(
           [1100, others[0], a],
@@ -177,7 +180,7 @@ export const scenarios: Scenario[] = [
     few,
     (random, nodes, seed) => {
       const { victim, others } = cast(random, seed, nodes)
-      const [a, b, c] = distinctValues(random, 3)
+      const [a, b, c] = randomDistinctValues(random, 3)
       return {
         values: told(
           [2000 + tens(random, 20, 200), others[0], a],
@@ -196,14 +199,14 @@ export const scenarios: Scenario[] = [
     few,
     (random, nodes, seed) => {
       const { victim, others } = cast(random, 3 * seed, nodes)
-      const [a, b, c, d, e] = distinctValues(random, 5)
+      const [a, b, c, d, e] = randomDistinctValues(random, 5)
       return {
         values: told(
           [1100, others[0], a],
           [2400, others[1], b],
-          [5500, pick(random, others), c],
+          [5500, pickRandom(random, others), c],
           [5600, victim, d],
-          [5700, pick(random, others), e],
+          [5700, pickRandom(random, others), e],
         ),
         faults: [{ kind: 'crash', node: victim, at: 2205, restartAt: 4205 }],
         lingerMs: 3000,

@@ -1,6 +1,6 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import { broadcastAnswers, broadcastContract } from '../../../lib/scenario/broadcast.ts'
+import type { ReplySchemas } from '#checks'
+import { broadcastContract, broadcastReplySchemas } from '#scenarios'
+import type { Contract } from '#trace'
 import type { Allowance } from './checks/hybrid-cost.ts'
 
 // The numbers that the task text promises.
@@ -12,8 +12,8 @@ export const contract: Contract = {
 }
 
 /** `delivery_info` is judged by itself: error 20 is a right answer to it. */
-export const answers: AnswerShapes = {
-  ...broadcastAnswers,
+export const answers: ReplySchemas = {
+  ...broadcastReplySchemas,
   hybrid_stats: {
     type: 'hybrid_stats_ok',
     fields: ['tree_deliveries', 'gossip_deliveries', 'total'],

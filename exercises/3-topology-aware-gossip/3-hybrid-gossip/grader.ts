@@ -1,15 +1,19 @@
-import { answersAsDocumented } from '../../../lib/check/requests/answers.ts'
-import { knownAfterHeal } from '../../../lib/check/values/known-after-heal.ts'
-import { knownInTime } from '../../../lib/check/values/known-in-time.ts'
-import { nothingLost } from '../../../lib/check/values/set-full.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
 import {
-  loneNodeKeepsValues,
-  noValueIsLost,
-  noValueIsPhantom,
-  readsAreTrueOnceAcknowledged,
-} from '../../usual-checks.ts'
+  type Check,
+  checkAckedValuesAfterHeal,
+  checkConvergenceDeadline,
+  checkNoLostValues,
+  checkReplies,
+  type Grader,
+  type Mistake,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import {
+  noLostValuesCheck,
+  noPhantomValuesCheck,
+  readYourWritesCheck,
+  singleNodeValuesCheck,
+} from '../../shared-checks.ts'
 import { allowance, answers, contract, hopMs, lazyFactor, repairMs, treeFactor, treeShare } from './bounds.ts'
 import { deliveriesAgree, deliveriesAnswered } from './checks/delivery-info.ts'
 import { arrivesByTree, costsLittle, fastAsTree, payloadWithin, treeIsTree } from './checks/hybrid-cost.ts'
@@ -39,25 +43,25 @@ const checks: Check[] = [
     id: 'answers',
     name: 'Every request gets its answer',
     scenarios: everywhere,
-    judge(run) {
-      const answered = answersAsDocumented(run, answers)
+    evaluate(run) {
+      const answered = checkReplies(run, answers)
       return answered.kind === 'fails' ? answered : deliveriesAnswered(run)
     },
   },
-  loneNodeKeepsValues(script),
-  readsAreTrueOnceAcknowledged(everywhere, workload),
-  noValueIsLost(calm, workload),
+  singleNodeValuesCheck(script),
+  readYourWritesCheck(everywhere, workload),
+  noLostValuesCheck(calm, workload),
   {
     id: 'speed',
     name: 'Values arrive as fast as in a tree',
     scenarios: ['three', 'long-values', 'calm-25'],
-    judge: (run) => fastAsTree(run, workload, hopMs),
+    evaluate: (run) => fastAsTree(run, workload, hopMs),
   },
   {
     id: 'share',
     name: '95 % of values come by the tree',
     scenarios: ['long-values', 'calm-25'],
-    judge(run) {
+    evaluate(run) {
       const arrived = arrivesByTree(run, workload, treeShare)
       return arrived.kind === 'holds' ? treeIsTree(run, workload, treeFactor) : arrived
     },
@@ -67,40 +71,40 @@ const checks: Check[] = [
     name: 'Faults are repaired within 15 s',
     scenarios: failing,
     slackMs: 250,
-    judge(run) {
+    evaluate(run) {
       const known = run.trace.plan.faults.some(({ kind }) => kind === 'partition')
-        ? knownAfterHeal(run, workload, repairMs)
-        : knownInTime(run, workload, repairMs)
-      return known.kind === 'fails' ? known : nothingLost(run, workload)
+        ? checkAckedValuesAfterHeal(run, workload, repairMs)
+        : checkConvergenceDeadline(run, workload, repairMs)
+      return known.kind === 'fails' ? known : checkNoLostValues(run, workload)
     },
   },
   {
     id: 'delivery',
     name: 'delivery_info says how a value came',
     scenarios: clusters,
-    judge: deliveriesAgree,
+    evaluate: deliveriesAgree,
   },
   {
     id: 'stats',
     name: 'hybrid_stats counts both ways',
     scenarios: clusters,
-    judge: hybridStatsAgree,
+    evaluate: hybridStatsAgree,
   },
   {
     id: 'cost',
     name: 'All forwards stay within budget',
     scenarios: clusters,
-    shrinks: false,
-    judgesPartial: true,
-    judge: (run) => costsLittle(run, workload, allowance),
+    shrinkable: false,
+    acceptsPartialRuns: true,
+    evaluate: (run) => costsLittle(run, workload, allowance),
   },
-  noValueIsPhantom(everywhere, workload),
+  noPhantomValuesCheck(everywhere, workload),
   {
     id: 'lazy',
     name: 'Gossip sends no value needlessly',
     gold: true,
     scenarios: ['long-values'],
-    judge: (run) => payloadWithin(run, workload, lazyFactor),
+    evaluate: (run) => payloadWithin(run, workload, lazyFactor),
   },
 ]
 
@@ -123,8 +127,8 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
-  exhibit: 'calm-25',
-  writes: 'broadcast',
+  featuredScenario: 'calm-25',
+  writeType: 'broadcast',
   scenarios,
   checks,
   mistakes,

@@ -1,11 +1,6 @@
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
-import {
-  everyRequestIsAnswered,
-  noValueIsPhantom,
-  readsAreTrue,
-  talkGoesAsScripted,
-} from '../../usual-checks.ts'
+import type { Check, Grader, Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { noPhantomValuesCheck, repliesCheck, scriptCheck, validReadsCheck } from '../../shared-checks.ts'
 import { countsDrops } from './checks/block-counts.ts'
 import { statusTellsBlocks } from './checks/block-status.ts'
 import { hearsNothingFromBlocked, sendsNothingToBlocked } from './checks/blocked-messages.ts'
@@ -32,51 +27,51 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = everywhere.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  talkGoesAsScripted(script),
-  readsAreTrue(everywhere, workload),
+  repliesCheck(everywhere, answers),
+  scriptCheck(script),
+  validReadsCheck(everywhere, workload),
   {
     id: 'status',
     name: 'The status tells the last list',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: statusTellsBlocks,
+    acceptsPartialRuns: true,
+    evaluate: statusTellsBlocks,
   },
   {
     id: 'not-sent',
     name: 'A blocked peer is sent nothing',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: sendsNothingToBlocked,
+    acceptsPartialRuns: true,
+    evaluate: sendsNothingToBlocked,
   },
   {
     id: 'not-heard',
     name: "A blocked peer isn't heard",
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: clusters,
-    judgesPartial: true,
-    judge: hearsNothingFromBlocked,
+    acceptsPartialRuns: true,
+    evaluate: hearsNothingFromBlocked,
   },
   {
     id: 'dropped',
     name: 'Every dropped message counts once',
     scenarios: clusters,
-    judgesPartial: true,
-    judge: countsDrops,
+    acceptsPartialRuns: true,
+    evaluate: countsDrops,
   },
   {
     id: 'groups',
     name: 'Both sides go on gossiping',
     scenarios: ['two-groups', 'deaf-and-mute', 'replaced'],
-    judge: (run) => groupsAgree(run, workload, equalWithinMs, 'parts'),
+    evaluate: (run) => groupsAgree(run, workload, equalWithinMs, 'parts'),
   },
   {
     id: 'merged',
     name: 'After the heal all know everything',
     scenarios: clusters,
-    judge: (run) => groupsAgree(run, workload, equalWithinMs, 'whole'),
+    evaluate: (run) => groupsAgree(run, workload, equalWithinMs, 'whole'),
   },
-  noValueIsPhantom(everywhere, workload),
+  noPhantomValuesCheck(everywhere, workload),
 ]
 
 /** In the order in which they are tried. */
@@ -99,8 +94,8 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
-  exhibit: 'two-groups',
-  writes: 'broadcast',
+  featuredScenario: 'two-groups',
+  writeType: 'broadcast',
   scenarios,
   checks,
   mistakes,

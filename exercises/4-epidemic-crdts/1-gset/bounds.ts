@@ -1,6 +1,5 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { SetWorkload } from '../../../lib/check/values/set-full.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
+import type { ReplySchemas, SetWorkload } from '#checks'
+import type { Contract } from '#trace'
 
 export const contract: Contract = {
   add: { element: 'value' },
@@ -8,7 +7,7 @@ export const contract: Contract = {
   read: {},
 }
 
-export const answers: AnswerShapes = {
+export const answers: ReplySchemas = {
   add: { type: 'add_ok', fields: [] },
   merge: { type: 'merge_ok', fields: ['new_count'] },
   read: { type: 'read_ok', fields: ['elements'] },

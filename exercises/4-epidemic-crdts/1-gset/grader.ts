@@ -1,17 +1,15 @@
-import { allKnownAfterHeal } from '../../../lib/check/values/known-after-heal.ts'
-import { countsWhatWasNew } from '../../../lib/check/values/merges.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { answerWithinMs, equalWithinMs } from '../../../lib/scenario/replicas.ts'
+import { type Check, checkConvergenceAfterHeal, checkNewCount, type Grader, type Mistake } from '#checks'
+import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import {
-  cutOffNodesAnswer,
-  everyRequestIsAnswered,
-  mergingLeavesNoTrace,
-  noElementIsPhantom,
-  readsAreTrue,
-  replicasShowTheAcknowledged,
-  talkGoesAsScripted,
-} from '../../usual-checks.ts'
-import { noScheduleBreaksIt } from '../../usual-schedules.ts'
+  ackedWritesVisibleCheck,
+  availabilityCheck,
+  mergeLawsCheck,
+  noPhantomElementsCheck,
+  repliesCheck,
+  scriptCheck,
+  validReadsCheck,
+} from '../../shared-checks.ts'
+import { scheduleSearchCheck } from '../../shared-schedules.ts'
 import { answers, contract, workload } from './bounds.ts'
 import { acksWithoutNumber } from './mistakes/acks-without-number.ts'
 import { intersection } from './mistakes/intersection.ts'
@@ -35,30 +33,30 @@ const isolated = ['orders', 'handed-on']
 const clusters = everywhere.filter((name) => name !== 'talk' && !isolated.includes(name))
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  cutOffNodesAnswer(everywhere, answers, answerWithinMs),
+  repliesCheck(everywhere, answers),
+  availabilityCheck(everywhere, answers, replyWithinMs),
   {
-    ...readsAreTrue(everywhere, workload),
+    ...validReadsCheck(everywhere, workload),
     id: 'grows',
     name: 'Reads are true, nothing vanishes',
   },
-  mergingLeavesNoTrace(isolated, laws),
-  talkGoesAsScripted(script),
-  noElementIsPhantom(everywhere, workload),
-  replicasShowTheAcknowledged(everywhere, workload),
+  mergeLawsCheck(isolated, laws),
+  scriptCheck(script),
+  noPhantomElementsCheck(everywhere, workload),
+  ackedWritesVisibleCheck(everywhere, workload),
   {
     id: 'new-count',
     name: 'new_count counts what was new',
     scenarios: everywhere,
-    judge: (run) => countsWhatWasNew(run, workload),
+    evaluate: (run) => checkNewCount(run, workload),
   },
   {
     id: 'equal',
     name: 'After 5 s all nodes hold the same',
     scenarios: clusters,
-    judge: (run) => allKnownAfterHeal(run, workload, equalWithinMs),
+    evaluate: (run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs),
   },
-  noScheduleBreaksIt,
+  scheduleSearchCheck,
 ]
 
 /** In the order in which they are tried. */
@@ -77,6 +75,14 @@ const mistakes: Mistake[] = [
   noTimer,
 ]
 
-const grader: Grader = { contract, exhibit: 'halves', writes: 'add', scenarios, checks, mistakes, schedules }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'halves',
+  writeType: 'add',
+  scenarios,
+  checks,
+  mistakes,
+  schedules,
+}
 
 export default grader

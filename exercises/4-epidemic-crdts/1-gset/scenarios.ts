@@ -1,23 +1,27 @@
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Value } from '../../../lib/protocol/message.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { awkwardValues } from '../../../lib/scenario/broadcast.ts'
-import { conversationPlan } from '../../../lib/scenario/conversation.ts'
-import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { isolatedPlan } from '../../../lib/scenario/isolated.ts'
-import { halves, isolate, majoritiesRing } from '../../../lib/scenario/partitions.ts'
-import { type Asked, steadily } from '../../../lib/scenario/periodic.ts'
+import type { Scenario } from '#checks'
 import {
-  caps,
-  loss,
-  replicas as nodes,
-  elementsObserve as observe,
-  replicasPlan,
-} from '../../../lib/scenario/replicas.ts'
-import type { Links } from '../../../lib/trace/event.ts'
-import type { Draft } from '../../../lib/trace/plan.ts'
-import { bothDiverged, losesMessages, writesInFlight } from '../../usual-scenarios.ts'
-import { anyScheduleOf, staleAck } from '../../usual-schedules.ts'
+  buildIsolatedPlan,
+  buildReplicaPlan,
+  buildScriptPlan,
+  edgeCaseValues,
+  evenlySpacedTimes,
+  isolateNode,
+  majoritiesRing,
+  replicaIds as nodes,
+  elementsObserver as observe,
+  partitionInHalf,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  replicaCaps,
+  replicaLossRate,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
+import type { PartitionLinks, PlanDraft, Value } from '#trace'
+import { divergenceGoal, inFlightWritesScenario, messageLossGoal } from '../../shared-scenarios.ts'
+import { searchScenario, staleAckScenario } from '../../shared-schedules.ts'
 import { contract } from './bounds.ts'
 import { added, everyHistory, handedOn, isolatedUntil, merged } from './scenarios/histories.ts'
 import { schedules } from './scenarios/schedules.ts'
@@ -27,17 +31,17 @@ const shared = { contract, observe }
 
 /** Values handed in between two moments, at some of these nodes: one by an add, the next two by a merge, and so on. */
 function writes(
-  random: Random,
+  random: Rng,
   values: Value[],
   from: number,
   to: number,
   at: readonly string[] = nodes,
-): Asked[] {
-  const requests: Asked[] = []
+): TimedRequest[] {
+  const requests: TimedRequest[] = []
   const left = [...values]
   while (left.length > 0) {
     const body = requests.length % 2 === 0 ? added(left.shift() as Value) : merged(left.splice(0, 2))
-    requests.push({ at: integer(random, from, to), node: pick(random, at), body })
+    requests.push({ at: randInt(random, from, to), node: pickRandom(random, at), body })
   }
   return requests
 }
@@ -57,22 +61,27 @@ const atOnce = 15
  * Cut for eight seconds, with writes before, meanwhile and, if need be, just after the heal. In a cut the first two of
  * the nodes take as many elements as all others: so where these are a side, both sides hold equally many.
  */
-function cutPlan(random: Random, name: string, linksOf: (order: string[]) => Links, after = 0): Draft {
-  const from = 1000 + integer(random, 0, 299)
+function cutPlan(
+  random: Rng,
+  name: string,
+  linksOf: (order: string[]) => PartitionLinks,
+  after = 0,
+): PlanDraft {
+  const from = 1000 + randInt(random, 0, 299)
   const to = from + cutMs
-  const order = shuffled(random, nodes)
-  const values = distinctValues(random, 18 + after)
+  const order = toShuffled(random, nodes)
+  const values = randomDistinctValues(random, 18 + after)
   const sides = [order.slice(0, 2), order.slice(2)]
-  return replicasPlan(contract, {
+  return buildReplicaPlan(contract, {
     requests: [
       ...writes(random, values.slice(0, 6), 50, 900),
       ...writes(random, values.slice(6, 12), from + 100, to - 200, sides[0]),
       ...writes(random, values.slice(12, 18), from + 100, to - 200, sides[1]),
       ...writes(random, values.slice(18), to + 50, to + 300),
       ...sides.map((side) => ({
-        at: integer(random, from + 100, to - 200),
-        node: pick(random, side),
-        body: merged(distinctValues(random, atOnce)),
+        at: randInt(random, from + 100, to - 200),
+        node: pickRandom(random, side),
+        body: merged(randomDistinctValues(random, atOnce)),
       })),
     ],
     lastAt: after === 0 ? to : to + 300,
@@ -85,7 +94,7 @@ export const scenarios: Scenario[] = [
     name: 'talk',
     title: 'One node and one client.',
     seeds: 1,
-    plan: () => conversationPlan(script, shared),
+    plan: () => buildScriptPlan(script, shared),
   },
   {
     name: 'orders',
@@ -94,7 +103,7 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan(random) {
       const histories = everyHistory(random)
-      return isolatedPlan(histories, shared, { caps, until: isolatedUntil.orders })
+      return buildIsolatedPlan(histories, shared, { caps: replicaCaps, until: isolatedUntil.orders })
     },
   },
   {
@@ -103,7 +112,7 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const histories = handedOn(random)
-      return isolatedPlan(histories, shared, { caps, until: isolatedUntil.handedOn })
+      return buildIsolatedPlan(histories, shared, { caps: replicaCaps, until: isolatedUntil.handedOn })
     },
   },
   {
@@ -113,14 +122,14 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan(random) {
       // By the pause all know these, and whoever notes as text what others know takes the second for the first.
-      const [number = 0, text = 0] = distinctValues(random, 2)
+      const [number = 0, text = 0] = randomDistinctValues(random, 2)
       const pausedAt = 7000
-      return replicasPlan(contract, {
+      return buildReplicaPlan(contract, {
         requests: [
-          ...writes(random, shuffled(random, [...awkwardValues, number, String(text)]), 50, 900),
-          ...writes(random, shuffled(random, awkwardValues).slice(0, 4), 50, 900),
-          { at: pausedAt, node: pick(random, nodes), body: merged([String(number)]) },
-          { at: pausedAt, node: pick(random, nodes), body: added(text) },
+          ...writes(random, toShuffled(random, [...edgeCaseValues, number, String(text)]), 50, 900),
+          ...writes(random, toShuffled(random, edgeCaseValues).slice(0, 4), 50, 900),
+          { at: pausedAt, node: pickRandom(random, nodes), body: merged([String(number)]) },
+          { at: pausedAt, node: pickRandom(random, nodes), body: added(text) },
         ],
         lastAt: pausedAt,
       })
@@ -132,11 +141,11 @@ export const scenarios: Scenario[] = [
       'Five replicas; one takes an element every 9 ms for a second and a half, and then nobody any more.',
     seeds: 1,
     plan(random) {
-      const node = pick(random, nodes)
-      const times = steadily(busy)
-      const values = distinctValues(random, times.length)
+      const node = pickRandom(random, nodes)
+      const times = evenlySpacedTimes(busy)
+      const values = randomDistinctValues(random, times.length)
       const requests = times.map((at, index) => ({ at, node, body: added(values[index] as Value) }))
-      return replicasPlan(contract, { requests, lastAt: busy.to })
+      return buildReplicaPlan(contract, { requests, lastAt: busy.to })
     },
   },
   {
@@ -144,27 +153,27 @@ export const scenarios: Scenario[] = [
     title: 'Five replicas; a fifth of all messages is lost, others come twice, late or out of order.',
     seeds: 2,
     plan: (random) =>
-      replicasPlan(contract, {
-        requests: writes(random, distinctValues(random, 20), 50, 3000),
+      buildReplicaPlan(contract, {
+        requests: writes(random, randomDistinctValues(random, 20), 50, 3000),
         lastAt: 3000,
-        ...{ loss, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
+        ...{ loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
       }),
-    sometimes: [losesMessages],
+    coverageGoals: [messageLossGoal],
   },
   {
     name: 'halves',
     title: 'Five replicas, cut in two for eight seconds; both sides take equally many elements.',
     seeds: 2,
-    plan: (random) => cutPlan(random, 'halves', halves),
-    sometimes: [bothDiverged],
+    plan: (random) => cutPlan(random, 'halves', partitionInHalf),
+    coverageGoals: [divergenceGoal],
   },
   {
     name: 'alone',
     title:
       'Five replicas, one of them cut off from the others for eight seconds; all take elements, then and just after.',
     seeds: 1,
-    plan: (random) => cutPlan(random, 'alone', (order) => isolate(order, order[0] as string), 3),
-    sometimes: [bothDiverged],
+    plan: (random) => cutPlan(random, 'alone', (order) => isolateNode(order, order[0] as string), 3),
+    coverageGoals: [divergenceGoal],
   },
   {
     name: 'ring',
@@ -172,10 +181,10 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan: (random) => cutPlan(random, 'ring', majoritiesRing),
   },
-  writesInFlight(({ nodes, writes, lastAt }) => {
+  inFlightWritesScenario(({ nodes, writes, lastAt }) => {
     const requests = writes.map(({ at, node, value }) => ({ at, node, body: added(value) }))
-    return replicasPlan(contract, { nodes, requests, lastAt })
+    return buildReplicaPlan(contract, { nodes, requests, lastAt })
   }),
-  staleAck(schedules, added),
-  anyScheduleOf(schedules),
+  staleAckScenario(schedules, added),
+  searchScenario(schedules),
 ]

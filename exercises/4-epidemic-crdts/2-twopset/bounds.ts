@@ -1,6 +1,5 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { SetWorkload } from '../../../lib/check/values/set-full.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
+import type { ReplySchemas, SetWorkload } from '#checks'
+import type { Contract } from '#trace'
 
 export const contract: Contract = {
   add: { element: 'value' },
@@ -9,7 +8,7 @@ export const contract: Contract = {
   read: {},
 }
 
-export const answers: AnswerShapes = {
+export const answers: ReplySchemas = {
   add: { type: 'add_ok', fields: [] },
   // Whether there is anything to remove is judged by what the node showed.
   remove: { type: 'remove_ok', fields: [], errors: [20] },

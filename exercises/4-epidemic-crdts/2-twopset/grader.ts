@@ -1,18 +1,17 @@
-import { allKnownAfterHeal } from '../../../lib/check/values/known-after-heal.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { answerWithinMs, equalWithinMs } from '../../../lib/scenario/replicas.ts'
+import { type Check, checkConvergenceAfterHeal, type Grader, type Mistake } from '#checks'
+import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import {
-  cutOffNodesAnswer,
-  everyRequestIsAnswered,
-  mergingLeavesNoTrace,
-  noElementIsPhantom,
-  readsAreTrue,
-  replicasShowTheAcknowledged,
-  talkGoesAsScripted,
-} from '../../usual-checks.ts'
-import { noScheduleBreaksIt } from '../../usual-schedules.ts'
+  ackedWritesVisibleCheck,
+  availabilityCheck,
+  mergeLawsCheck,
+  noPhantomElementsCheck,
+  repliesCheck,
+  scriptCheck,
+  validReadsCheck,
+} from '../../shared-checks.ts'
+import { scheduleSearchCheck } from '../../shared-schedules.ts'
 import { answers, contract, workload } from './bounds.ts'
-import { removedEverywhere, removesTruly, staysRemoved } from './checks/removals.ts'
+import { checkRemovedEverywhere, checkRemoveReplies, checkStaysRemoved } from './checks/removals.ts'
 import { actsAsTwoPhaseSet } from './checks/two-phase-set.ts'
 import { addWins } from './mistakes/add-wins.ts'
 import { dropsEarlyTombstones } from './mistakes/drops-early-tombstones.ts'
@@ -34,44 +33,44 @@ const isolated = ['orders', 'any-history']
 const clusters = everywhere.filter((name) => name !== 'talk' && !isolated.includes(name))
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
+  repliesCheck(everywhere, answers),
   {
     id: 'removes',
     name: 'Only what is shown can be removed',
     scenarios: everywhere,
-    judge: (run) => removesTruly(run, workload),
+    evaluate: (run) => checkRemoveReplies(run, workload),
   },
-  cutOffNodesAnswer(everywhere, answers, answerWithinMs),
-  readsAreTrue(everywhere, workload),
-  mergingLeavesNoTrace(['orders'], laws),
-  talkGoesAsScripted(script),
+  availabilityCheck(everywhere, answers, replyWithinMs),
+  validReadsCheck(everywhere, workload),
+  mergeLawsCheck(['orders'], laws),
+  scriptCheck(script),
   {
     id: 'any-history',
     name: 'Random requests give the right set',
     scenarios: isolated,
-    judge: actsAsTwoPhaseSet,
+    evaluate: actsAsTwoPhaseSet,
   },
-  noElementIsPhantom(everywhere, workload),
-  replicasShowTheAcknowledged(everywhere, workload),
+  noPhantomElementsCheck(everywhere, workload),
+  ackedWritesVisibleCheck(everywhere, workload),
   {
     id: 'stays-removed',
     name: 'What was removed stays away',
     scenarios: everywhere,
-    judge: (run) => staysRemoved(run, workload),
+    evaluate: (run) => checkStaysRemoved(run, workload),
   },
   {
     id: 'equal-removed',
     name: 'After 5 s removals are everywhere',
     scenarios: clusters,
-    judge: (run) => removedEverywhere(run, workload, equalWithinMs),
+    evaluate: (run) => checkRemovedEverywhere(run, workload, convergeWithinMs),
   },
   {
     id: 'equal-added',
     name: 'After 5 s additions are everywhere',
     scenarios: clusters,
-    judge: (run) => allKnownAfterHeal(run, workload, equalWithinMs),
+    evaluate: (run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs),
   },
-  noScheduleBreaksIt,
+  scheduleSearchCheck,
 ]
 
 /** In the order in which they are tried. */
@@ -88,6 +87,14 @@ const mistakes: Mistake[] = [
   noTimer,
 ]
 
-const grader: Grader = { contract, exhibit: 'halves', writes: 'add', scenarios, checks, mistakes, schedules }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'halves',
+  writeType: 'add',
+  scenarios,
+  checks,
+  mistakes,
+  schedules,
+}
 
 export default grader

@@ -1,29 +1,36 @@
-import { cutsOf, standingAt } from '../../../lib/check/network/partitions.ts'
-import type { Run } from '../../../lib/check/run.ts'
-import { knowingOf } from '../../../lib/check/values/knowledge.ts'
-import { isAcknowledged, removalsOf } from '../../../lib/check/values/set-full.ts'
-import type { Scenario, Sometimes } from '../../../lib/grade/grader.ts'
-import type { Body, Value } from '../../../lib/protocol/message.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { awkwardValues } from '../../../lib/scenario/broadcast.ts'
-import { conversationPlan } from '../../../lib/scenario/conversation.ts'
-import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { isolatedPlan } from '../../../lib/scenario/isolated.ts'
-import { halves, isolate } from '../../../lib/scenario/partitions.ts'
-import type { Asked } from '../../../lib/scenario/periodic.ts'
 import {
-  answerWithinMs,
-  caps,
-  equalWithinMs,
-  loss,
-  replicas as nodes,
-  elementsObserve as observe,
-  replicasPlan,
-} from '../../../lib/scenario/replicas.ts'
-import type { Links } from '../../../lib/trace/event.ts'
-import type { Draft } from '../../../lib/trace/plan.ts'
-import { losesMessages, writesInFlight } from '../../usual-scenarios.ts'
-import { anyScheduleOf, staleAck } from '../../usual-schedules.ts'
+  activePartitionAt,
+  type CoverageGoal,
+  findPartitions,
+  getRemovalsByValue,
+  getReplicaHistory,
+  isAcknowledged,
+  type Run,
+  type Scenario,
+} from '#checks'
+import {
+  buildIsolatedPlan,
+  buildReplicaPlan,
+  buildScriptPlan,
+  convergeWithinMs,
+  edgeCaseValues,
+  isolateNode,
+  replicaIds as nodes,
+  elementsObserver as observe,
+  partitionInHalf,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  replicaCaps,
+  replicaLossRate,
+  replyWithinMs,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
+import type { Body, PartitionLinks, PlanDraft, Value } from '#trace'
+import { inFlightWritesScenario, messageLossGoal } from '../../shared-scenarios.ts'
+import { searchScenario, staleAckScenario } from '../../shared-schedules.ts'
 import { contract, workload } from './bounds.ts'
 import { added, anyHistory, everyHistory, longest, merged, removed } from './scenarios/histories.ts'
 import { schedules } from './scenarios/schedules.ts'
@@ -33,34 +40,34 @@ const shared = { contract, observe }
 
 /** The removals that clients had acknowledged, by key. */
 function acknowledgedRemovals(run: Run) {
-  return [...removalsOf(run, workload)].flatMap(([key, removals]) =>
+  return [...getRemovalsByValue(run, workload)].flatMap(([key, removals]) =>
     removals.filter(isAcknowledged).map((removal) => ({ key, removal })),
   )
 }
 
-const removedInCut: Sometimes = {
+const removedInCut: CoverageGoal = {
   name: 'an element is removed at one node while another, that is cut off from it, still shows it',
-  happened(run) {
-    const knowing = knowingOf(run)
-    return acknowledgedRemovals(run).some(({ key, removal: { node, answer, invokedAt, sent } }) => {
-      const cut = standingAt(cutsOf(run), invokedAt)
+  isMet(run) {
+    const knowing = getReplicaHistory(run)
+    return acknowledgedRemovals(run).some(({ key, removal: { node, reply, invokedAt, sent } }) => {
+      const cut = activePartitionAt(findPartitions(run), invokedAt)
       const [arrival] = sent.deliveries
       return nodes.some(
         (other) =>
           cut?.links.has(`${node}>${other}`) === true &&
-          answer !== undefined &&
+          reply !== undefined &&
           arrival !== undefined &&
-          knowing.knew(other, key, arrival),
+          knowing.hadValue(other, key, arrival),
       )
     })
   },
 }
 
-const removedElsewhere: Sometimes = {
+const removedElsewhere: CoverageGoal = {
   name: 'an element is removed at another node than it was added at',
-  happened: (run) =>
+  isMet: (run) =>
     acknowledgedRemovals(run).some(({ key, removal }) =>
-      run.facts.operations.some(
+      run.index.operations.some(
         ({ request, node }) =>
           request.type === 'add' && JSON.stringify(request.element) === key && node !== removal.node,
       ),
@@ -70,10 +77,10 @@ const removedElsewhere: Sometimes = {
 /** An update for each value, at a node drawn for it. */
 const updating =
   (bodyOf: (value: Value, index: number) => Body) =>
-  (random: Random, values: Value[], from: number, to: number, at: readonly string[] = nodes): Asked[] =>
+  (random: Rng, values: Value[], from: number, to: number, at: readonly string[] = nodes): TimedRequest[] =>
     values.map((value, index) => ({
-      at: integer(random, from, to),
-      node: pick(random, at),
+      at: randInt(random, from, to),
+      node: pickRandom(random, at),
       body: bodyOf(value, index),
     }))
 
@@ -84,7 +91,7 @@ const adds = updating((value, index) => (index % 3 === 2 ? merged([value], []) :
 const removes = updating((value, index) => (index % 4 === 3 ? merged([], [value]) : removed(value)))
 
 /** By then what was added first is everywhere. */
-const spreadAt = 1000 + equalWithinMs
+const spreadAt = 1000 + convergeWithinMs
 const cutMs = 8000
 
 /**
@@ -93,19 +100,19 @@ const cutMs = 8000
  * for what `after` says.
  */
 function cutPlan(
-  random: Random,
+  random: Rng,
   name: string,
-  linksOf: (order: string[]) => Links,
-  after?: (values: Value[]) => Asked[],
-): Draft {
-  const from = spreadAt + integer(random, 0, 299)
+  linksOf: (order: string[]) => PartitionLinks,
+  after?: (values: Value[]) => TimedRequest[],
+): PlanDraft {
+  const from = spreadAt + randInt(random, 0, 299)
   const to = from + cutMs
-  const order = shuffled(random, nodes)
+  const order = toShuffled(random, nodes)
   const sides = [order.slice(0, 2), order.slice(2)] as const
-  const values = distinctValues(random, 20)
+  const values = randomDistinctValues(random, 20)
   const [common, one, other] = [values.slice(0, 16), values.slice(0, 5), values.slice(4, 9)]
   const [early, late] = [from + 100, to - 200]
-  return replicasPlan(contract, {
+  return buildReplicaPlan(contract, {
     requests: [
       ...adds(random, common, 50, 900),
       ...removes(random, one, early, early + 2000, sides[0]),
@@ -124,14 +131,14 @@ export const scenarios: Scenario[] = [
     name: 'talk',
     title: 'One node and one client.',
     seeds: 1,
-    plan: () => conversationPlan(script, shared),
+    plan: () => buildScriptPlan(script, shared),
   },
   {
     name: 'orders',
     title:
       'Replicas that are cut off from each other are told the same, in every order and with repetitions.',
     seeds: 1,
-    plan: (random) => isolatedPlan(everyHistory(random), shared, { caps, until: 600 }),
+    plan: (random) => buildIsolatedPlan(everyHistory(random), shared, { caps: replicaCaps, until: 600 }),
   },
   {
     name: 'any-history',
@@ -140,8 +147,8 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const histories = anyHistory(random)
-      const until = longest * answerWithinMs + 200
-      return isolatedPlan(histories, shared, { caps, until })
+      const until = longest * replyWithinMs + 200
+      return buildIsolatedPlan(histories, shared, { caps: replicaCaps, until })
     },
   },
   {
@@ -150,20 +157,20 @@ export const scenarios: Scenario[] = [
       'Five replicas; elements of all sorts are added, and some removed elsewhere; a tombstone comes first; then what is removed is to be removed elsewhere again.',
     seeds: 1,
     plan(random) {
-      const values = shuffled(random, awkwardValues)
-      const [early = 0, ...others] = distinctValues(random, 5)
+      const values = toShuffled(random, edgeCaseValues)
+      const [early = 0, ...others] = randomDistinctValues(random, 5)
       const gone = [...values.slice(0, 4), ...others.slice(0, 2)]
-      const [first = '', second = ''] = shuffled(random, nodes)
+      const [first = '', second = ''] = toShuffled(random, nodes)
       const brought = adds(random, [...values, ...others], 50, 900)
       const removals = removes(random, gone, spreadAt, spreadAt + 200)
-      const elsewhere = ({ node }: Asked) =>
-        pick(
+      const elsewhere = ({ node }: TimedRequest) =>
+        pickRandom(
           random,
           nodes.filter((other) => other !== node),
         )
       const [kept, keptToo] = others.slice(2)
-      const allKnowAt = spreadAt + 710 + equalWithinMs + 100
-      return replicasPlan(contract, {
+      const allKnowAt = spreadAt + 710 + convergeWithinMs + 100
+      return buildReplicaPlan(contract, {
         requests: [
           ...brought,
           ...removals,
@@ -185,7 +192,7 @@ export const scenarios: Scenario[] = [
         lastAt: allKnowAt + 110,
       })
     },
-    sometimes: [removedElsewhere],
+    coverageGoals: [removedElsewhere],
   },
   {
     name: 'lossy',
@@ -193,10 +200,10 @@ export const scenarios: Scenario[] = [
       'Five replicas add and remove; a fifth of all messages is lost, others come twice, late or out of order.',
     seeds: 2,
     plan(random) {
-      const values = distinctValues(random, 32)
+      const values = randomDistinctValues(random, 32)
       const gone = values.slice(0, 20)
       const [from, to] = [spreadAt, spreadAt + 2000]
-      return replicasPlan(contract, {
+      return buildReplicaPlan(contract, {
         requests: [
           ...adds(random, values.slice(0, 27), 50, 900),
           ...removes(random, gone, from, to),
@@ -205,18 +212,18 @@ export const scenarios: Scenario[] = [
           ...adds(random, gone, to + 300, to + 900),
         ],
         lastAt: to + 900,
-        ...{ loss, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
+        ...{ loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
       })
     },
-    sometimes: [losesMessages, removedElsewhere],
+    coverageGoals: [messageLossGoal, removedElsewhere],
   },
   {
     name: 'halves',
     title:
       'Five replicas, cut in two for eight seconds; each side removes, and adds what the other has removed.',
     seeds: 2,
-    plan: (random) => cutPlan(random, 'halves', halves),
-    sometimes: [removedInCut],
+    plan: (random) => cutPlan(random, 'halves', partitionInHalf),
+    coverageGoals: [removedInCut],
   },
   {
     name: 'alone',
@@ -227,23 +234,23 @@ export const scenarios: Scenario[] = [
       cutPlan(
         random,
         'alone',
-        (order) => order.slice(0, 2).flatMap((node) => isolate(order, node)),
+        (order) => order.slice(0, 2).flatMap((node) => isolateNode(order, node)),
         (values) => [
           { at: 100, node: 'n1', body: added(values[0] as Value) },
           { at: 200, node: 'n2', body: removed(values[12] as Value) },
           { at: 300, node: 'n3', body: merged([values[13] as Value], [values[14] as Value]) },
         ],
       ),
-    sometimes: [removedInCut],
+    coverageGoals: [removedInCut],
   },
-  writesInFlight(({ nodes, writes, lastAt }) => {
+  inFlightWritesScenario(({ nodes, writes, lastAt }) => {
     const requests = writes.map(({ at, node, value, replaces }) => ({
       at,
       node,
       body: replaces === undefined ? added(value) : removed(replaces),
     }))
-    return replicasPlan(contract, { nodes, requests, lastAt })
+    return buildReplicaPlan(contract, { nodes, requests, lastAt })
   }),
-  staleAck(schedules, added),
-  anyScheduleOf(schedules),
+  staleAckScenario(schedules, added),
+  searchScenario(schedules),
 ]

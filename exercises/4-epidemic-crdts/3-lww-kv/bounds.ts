@@ -1,6 +1,5 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import type { Observe } from '../../../lib/trace/plan.ts'
+import type { ReplySchemas } from '#checks'
+import type { Contract, ObserverConfig } from '#trace'
 
 export const contract: Contract = {
   write: { key: 'string', value: 'any' },
@@ -9,13 +8,13 @@ export const contract: Contract = {
 }
 
 /** What a `kv_read` is answered where something is held; where nothing is, error 20. */
-export const answers: AnswerShapes = {
+export const answers: ReplySchemas = {
   write: { type: 'write_ok', fields: ['ts'] },
   kv_read: { type: 'kv_read_ok', fields: ['key', 'value', 'ts'] },
   kv_merge: { type: 'kv_merge_ok', fields: ['updated'] },
 }
 
-export function observed(keys: string[]): Observe {
+export function observed(keys: string[]): ObserverConfig {
   return { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys }
 }
 

@@ -1,6 +1,5 @@
-import { type Laws, mergesLawfully } from '../../../lib/check/values/merge-laws.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { canonicalJson } from '../../../lib/protocol/canonical-json.ts'
+import { type Check, checkMergeLaws, type Grader, type MergeLawsSpec, type Mistake } from '#checks'
+import { canonicalJson } from '#trace'
 import { answers, answerWithinMs, contract, equalWithinMs } from './bounds.ts'
 import { allHoldTheLatest } from './checks/all-hold-latest.ts'
 import { answersInOrder, entriesBy } from './checks/answers-alone.ts'
@@ -31,15 +30,15 @@ const alone = ['talk', 'step-back']
 const cutApart = ['pairs', 'orders']
 const clusters = everywhere.filter((name) => !alone.includes(name) && !cutApart.includes(name))
 
-const laws: Laws = {
-  parts(request, answer) {
+const laws: MergeLawsSpec = {
+  splitUpdate(request, answer) {
     if (request.type === 'kv_read') return undefined
     return entriesBy('', request, answer).map((part) => canonicalJson(part))
   },
-  told: ({ type, entries, key, value }) =>
+  formatUpdate: ({ type, entries, key, value }) =>
     type === 'write' ? `write ${JSON.stringify({ key, value })}` : `kv_merge ${JSON.stringify(entries)}`,
   // The observer's own words: x = "a".
-  shown: (values) => (values.length === 0 ? 'nothing' : values.join(', ')),
+  formatState: (values) => (values.length === 0 ? 'nothing' : values.join(', ')),
 }
 
 const checks: Check[] = [
@@ -47,63 +46,63 @@ const checks: Check[] = [
     id: 'answers',
     name: 'Every request gets its answer',
     scenarios: everywhere,
-    judge: (run) => storeAnswers(run, answers, answerWithinMs),
+    evaluate: (run) => storeAnswers(run, answers, answerWithinMs),
   },
   {
     id: 'reads',
     name: 'Reads are true and change nothing',
-    reads: true,
+    validatesReads: true,
     scenarios: everywhere,
-    judge: storeReadsTruly,
+    evaluate: storeReadsTruly,
   },
   {
     id: 'alone',
     name: 'One node alone answers as it should',
     scenarios: alone,
-    judge: answersInOrder,
+    evaluate: answersInOrder,
   },
   {
     id: 'clock',
     name: 'The ts of a write follows the clock',
     scenarios: [...alone, ...clusters],
-    judge: followsClock,
+    evaluate: followsClock,
   },
   {
     id: 'laws',
     name: 'Merging in any order gives the same',
     scenarios: cutApart,
-    judge: (run) => mergesLawfully(run, laws),
+    evaluate: (run) => checkMergeLaws(run, laws),
   },
   {
     id: 'order',
     name: 'The right entry wins',
     scenarios: cutApart,
-    judge: answersInOrder,
+    evaluate: answersInOrder,
   },
   {
     id: 'never-older',
     name: 'Only a winner replaces what is held',
     scenarios: clusters,
-    judge: neverOlder,
+    evaluate: neverOlder,
   },
   {
     id: 'writes-win',
     name: 'A write wins over what its node saw',
-    isBasis: true,
+    isPrerequisite: true,
     scenarios: ['step-back', ...clusters],
-    judge: writesWin,
+    evaluate: writesWin,
   },
   {
     id: 'equal',
     name: 'After 5 s all nodes hold the same',
     scenarios: clusters,
-    judge: (run) => allHoldTheLatest(run, equalWithinMs),
+    evaluate: (run) => allHoldTheLatest(run, equalWithinMs),
   },
   {
     id: 'nothing-foreign',
     name: 'No node holds what nobody brought',
     scenarios: clusters,
-    judge: onlyWhatWasWritten,
+    evaluate: onlyWhatWasWritten,
   },
 ]
 
@@ -126,6 +125,14 @@ const mistakes: Mistake[] = [
   sentOnce,
 ]
 
-const grader: Grader = { contract, exhibit: 'halves', writes: 'write', scenarios, checks, mistakes, redated }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'halves',
+  writeType: 'write',
+  scenarios,
+  checks,
+  mistakes,
+  shiftTimestamps: redated,
+}
 
 export default grader

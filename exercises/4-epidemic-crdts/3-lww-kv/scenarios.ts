@@ -1,9 +1,14 @@
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import { distinctValues, integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { isolatedPlan } from '../../../lib/scenario/isolated.ts'
-import { halves } from '../../../lib/scenario/partitions.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import { writesInFlight } from '../../usual-scenarios.ts'
+import type { Scenario } from '#checks'
+import {
+  buildIsolatedPlan,
+  nodeIds,
+  partitionInHalf,
+  pickRandom,
+  randInt,
+  randomDistinctValues,
+  toShuffled,
+} from '#scenarios'
+import { inFlightWritesScenario } from '../../shared-scenarios.ts'
 import { contract, equalWithinMs, observed, skewMs } from './bounds.ts'
 import { diverged, seenAhead } from './scenarios/sometimes.ts'
 import { asked, keys, skewed, steppedBack, storePlan, writes } from './scenarios/story.ts'
@@ -15,7 +20,7 @@ export const scenarios: Scenario[] = [
     name: 'talk',
     title: 'One node and a client: writes, reads and merges, one after another.',
     seeds: 1,
-    plan: () => isolatedPlan([script], { contract, observe: observed(['x']) }, { until: 2000 }),
+    plan: () => buildIsolatedPlan([script], { contract, observe: observed(['x']) }, { until: 2000 }),
   },
   {
     name: 'step-back',
@@ -33,8 +38,8 @@ export const scenarios: Scenario[] = [
         write('x', 'last'),
         read('x'),
       ]
-      const stepMs = -integer(random, 1000, 5000)
-      const plan = isolatedPlan([told], { contract, observe: observed(['x', 'y']) }, { until: 2500 })
+      const stepMs = -randInt(random, 1000, 5000)
+      const plan = buildIsolatedPlan([told], { contract, observe: observed(['x', 'y']) }, { until: 2500 })
       return { ...plan, faults: [...plan.faults, { kind: 'clock-step', node: 'n1', at: 1200, stepMs }] }
     },
   },
@@ -44,7 +49,11 @@ export const scenarios: Scenario[] = [
       'Two nodes that are cut apart are given pairs of tied entries, one in this order, the other in that.',
     seeds: 1,
     plan: (random) =>
-      isolatedPlan(oppositeHistories(random, 'x'), { contract, observe: observed(['x']) }, { until: 2500 }),
+      buildIsolatedPlan(
+        oppositeHistories(random, 'x'),
+        { contract, observe: observed(['x']) },
+        { until: 2500 },
+      ),
   },
   {
     name: 'orders',
@@ -52,7 +61,7 @@ export const scenarios: Scenario[] = [
       'Twenty-four nodes that are cut apart are given four updates, each in another order, one of them twice.',
     seeds: 1,
     plan: (random) =>
-      isolatedPlan(everyHistory(random), { contract, observe: observed(orderKeys) }, { until: 500 }),
+      buildIsolatedPlan(everyHistory(random), { contract, observe: observed(orderKeys) }, { until: 500 }),
   },
   {
     name: 'three',
@@ -60,8 +69,8 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(3)
-      const numbers = distinctValues(random, 32)
-      const back = steppedBack(random, pick(random, nodes), 2500, numbers.slice(24))
+      const numbers = randomDistinctValues(random, 32)
+      const back = steppedBack(random, pickRandom(random, nodes), 2500, numbers.slice(24))
       return storePlan(nodes, {
         requests: [...writes(random, nodes, numbers.slice(0, 24), 100, 4000), ...back.requests],
         faults: [back.fault],
@@ -75,8 +84,8 @@ export const scenarios: Scenario[] = [
       'A node whose clock is far behind writes over what it has long seen of another, whose clock is ahead.',
     seeds: 1,
     plan(random) {
-      const [fast = '', slow = ''] = shuffled(random, nodeIds(2))
-      const values = distinctValues(random, 2 * keys.length)
+      const [fast = '', slow = ''] = toShuffled(random, nodeIds(2))
+      const values = randomDistinctValues(random, 2 * keys.length)
       const at = 500 + equalWithinMs + 200
       return storePlan(nodeIds(2), {
         requests: keys.flatMap((key, place) => [
@@ -87,7 +96,7 @@ export const scenarios: Scenario[] = [
         skew: { [fast]: skewMs, [slow]: -skewMs },
       })
     },
-    sometimes: [seenAhead],
+    coverageGoals: [seenAhead],
   },
   {
     name: 'same-moment',
@@ -96,9 +105,9 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan(random) {
       const nodes = nodeIds(4)
-      const [x = 0, y = 0] = distinctValues(random, 2)
+      const [x = 0, y = 0] = randomDistinctValues(random, 2)
       // The entries under the other two keys have equal ts as well, and come from four nodes.
-      const tied = shuffled(random, nodes).map((node, place) =>
+      const tied = toShuffled(random, nodes).map((node, place) =>
         asked(
           600,
           node,
@@ -109,8 +118,8 @@ export const scenarios: Scenario[] = [
         ),
       )
       const together = nodes.flatMap((node, place) => [
-        asked(400, node, write('x', 1000 * (place + 2) + integer(random, 0, 999))),
-        asked(500, node, write('y', `text ${integer(random, 1000, 9999)} of ${place}`)),
+        asked(400, node, write('x', 1000 * (place + 2) + randInt(random, 0, 999))),
+        asked(500, node, write('y', `text ${randInt(random, 1000, 9999)} of ${place}`)),
       ])
       return storePlan(nodes, { requests: [...together, ...tied] })
     },
@@ -121,14 +130,14 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(5)
-      const order = shuffled(random, nodes)
-      const from = 1000 + integer(random, 0, 499)
+      const order = toShuffled(random, nodes)
+      const from = 1000 + randInt(random, 0, 499)
       const to = from + 5000
       const [one = '', other = ''] = [order[0], order[4]]
-      const numbers = distinctValues(random, 30)
-      const back = steppedBack(random, pick(random, nodes), from + 2000, numbers.slice(22))
+      const numbers = randomDistinctValues(random, 30)
+      const back = steppedBack(random, pickRandom(random, nodes), from + 2000, numbers.slice(22))
       // Under each key of these somebody writes last, in the cut, on this side or on that.
-      const late = shuffled(random, ['x', 'y']).map((key, place) =>
+      const late = toShuffled(random, ['x', 'y']).map((key, place) =>
         asked(
           to - 200 + place,
           place === 0 ? one : other,
@@ -137,11 +146,11 @@ export const scenarios: Scenario[] = [
       )
       return storePlan(nodes, {
         requests: [...writes(random, nodes, numbers.slice(0, 20), 100, to - 500), ...back.requests, ...late],
-        faults: [back.fault, { kind: 'partition', name: 'halves', from, to, links: halves(order) }],
+        faults: [back.fault, { kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }],
         skew: skewed(random, nodes),
       })
     },
-    sometimes: [diverged],
+    coverageGoals: [diverged],
   },
   {
     name: 'lossy',
@@ -149,8 +158,8 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(5)
-      const numbers = distinctValues(random, 32)
-      const back = steppedBack(random, pick(random, nodes), 1500, numbers.slice(24))
+      const numbers = randomDistinctValues(random, 32)
+      const back = steppedBack(random, pickRandom(random, nodes), 1500, numbers.slice(24))
       return storePlan(nodes, {
         requests: [...writes(random, nodes, numbers.slice(0, 24), 100, 3000), ...back.requests],
         faults: [back.fault],
@@ -159,7 +168,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
-  writesInFlight(({ nodes, writes, keys }) => {
+  inFlightWritesScenario(({ nodes, writes, keys }) => {
     const requests = writes.map(({ at, node, key, value }) => asked(at, node, write(key, value)))
     return storePlan(nodes, { requests, watched: keys })
   }),

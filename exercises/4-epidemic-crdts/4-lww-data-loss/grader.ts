@@ -1,9 +1,6 @@
-import { answersAsDocumented } from '../../../lib/check/requests/answers.ts'
-import { staysAvailable } from '../../../lib/check/requests/availability.ts'
-import type { Run } from '../../../lib/check/run.ts'
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { versionsAnswers as answers, versionsContract as contract } from '../../../lib/scenario/versions.ts'
-import { noScheduleBreaksIt } from '../../usual-schedules.ts'
+import { type Check, checkAvailability, checkReplies, type Grader, type Mistake, type Run } from '#checks'
+import { versionsReplySchemas as answers, versionsContract as contract } from '#scenarios'
+import { scheduleSearchCheck } from '../../shared-schedules.ts'
 import { answeredWithinMs, settledWithinMs } from './bounds.ts'
 import { vectorsAsDocumented } from './checks/answered-vectors.ts'
 import { losesOnlyCovered } from './checks/dropped-versions.ts'
@@ -47,20 +44,20 @@ const checks: Check[] = [
     id: 'answers',
     name: 'Every request gets its answer',
     scenarios: everywhere,
-    judge: (run) => answersAsDocumented(withoutFailedReads(run), answers),
+    evaluate: (run) => checkReplies(withoutFailedReads(run), answers),
   },
   {
     id: 'available',
     name: 'Who is cut off goes on answering',
     scenarios: ['halves-vv', 'halves-lww', 'orders', schedules.scenario],
-    judge: (run) => staysAvailable(run, writeAnswer, answeredWithinMs),
+    evaluate: (run) => checkAvailability(run, writeAnswer, answeredWithinMs),
   },
   {
     id: 'reads',
     name: 'Reads show siblings and conflicts',
-    reads: true,
+    validatesReads: true,
     scenarios: everywhere,
-    judge(run) {
+    evaluate(run) {
       const read = readsSiblings(run)
       return read.kind === 'fails' ? read : showsItsWrites(run)
     },
@@ -68,68 +65,68 @@ const checks: Check[] = [
   {
     id: 'vectors',
     name: 'Every write gets its own vector',
-    isBasis: true,
+    isPrerequisite: true,
     scenarios: inVvMode,
-    judge: vectorsAsDocumented,
+    evaluate: vectorsAsDocumented,
   },
   {
     id: 'kept',
     name: 'Only what is covered disappears',
     scenarios: inVvMode,
-    judge: losesOnlyCovered,
+    evaluate: losesOnlyCovered,
   },
   {
     id: 'race',
     name: 'A race in vv mode leaves both',
     scenarios: ['race-vv'],
-    judge: (run) => settles(run, settledWithinMs, 'several'),
+    evaluate: (run) => settles(run, settledWithinMs, 'several'),
   },
   {
     id: 'resolved',
     name: 'Who read all siblings settles them',
     scenarios: ['race-vv', 'halves-vv'],
-    judge: (run) => settles(run, settledWithinMs, 'one'),
+    evaluate: (run) => settles(run, settledWithinMs, 'one'),
   },
   {
     id: 'loss',
     name: 'A race in lww mode leaves one',
     scenarios: ['race-lww'],
-    judge: (run) => settles(run, settledWithinMs),
+    evaluate: (run) => settles(run, settledWithinMs),
   },
   {
     id: 'healed',
     name: 'In vv mode all end up equal',
     scenarios: ['halves-vv', 'orders', 'in-flight', schedules.scenario],
-    judge: (run) => settles(run, settledWithinMs),
+    evaluate: (run) => settles(run, settledWithinMs),
   },
   {
     id: 'healed-lww',
     name: 'In lww mode all end up equal',
     scenarios: ['halves-lww'],
-    judge: (run) => settles(run, settledWithinMs),
+    evaluate: (run) => settles(run, settledWithinMs),
   },
   {
     id: 'truly',
     name: 'Reads are true and change nothing',
     scenarios: everywhere,
-    judge: versionsReadTruly,
+    evaluate: versionsReadTruly,
   },
   {
     id: 'context',
     name: 'Reads hand out the context',
     gold: true,
     scenarios: everywhere,
-    judge: handsOutContext,
+    evaluate: handsOutContext,
   },
-  noScheduleBreaksIt,
+  scheduleSearchCheck,
 ]
 
 /** Whether a read should have been answered with an error, and with which, is judged with what it should show. */
-function withoutFailedReads({ trace, facts }: Run): Run {
-  const operations = facts.operations.filter(
-    ({ request, answer }) => request.type !== 'vv_read' || answer?.body.type !== 'error',
+function withoutFailedReads({ trace, index }: Run): Run {
+  const operations = index.operations.filter(
+    ({ request, reply }) => request.type !== 'vv_read' || reply?.body.type !== 'error',
   )
-  return { trace, facts: { ...facts, operations } }
+  return { trace, index: { ...index, operations } }
 }
 
 /** In the order in which they are tried. */
@@ -160,8 +157,8 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
-  exhibit: 'race-vv',
-  writes: 'vv_write',
+  featuredScenario: 'race-vv',
+  writeType: 'vv_write',
   scenarios,
   checks,
   mistakes,

@@ -1,14 +1,18 @@
-import type { Run } from '../../../lib/check/run.ts'
-import { type Mode, versionsOf } from '../../../lib/check/versions/versions.ts'
-import type { Scenario, Sometimes } from '../../../lib/grade/grader.ts'
-import { createRandom, type Random } from '../../../lib/random/random.ts'
-import { integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { between } from '../../../lib/scenario/partitions.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import { Story, versionsPlan } from '../../../lib/scenario/versions.ts'
-import type { Draft } from '../../../lib/trace/plan.ts'
-import { bothDiverged, writesInFlight } from '../../usual-scenarios.ts'
-import { anyScheduleOf } from '../../usual-schedules.ts'
+import { type ConflictMode, type CoverageGoal, findVersionedWrites, type Run, type Scenario } from '#checks'
+import {
+  buildVersionsPlan,
+  createRng,
+  nodeIds,
+  partitionBetween,
+  pickRandom,
+  type Rng,
+  randInt,
+  toShuffled,
+  VersionedWorkload,
+} from '#scenarios'
+import type { PlanDraft } from '#trace'
+import { divergenceGoal, inFlightWritesScenario } from '../../shared-scenarios.ts'
+import { searchScenario } from '../../shared-schedules.ts'
 import { settledWithinMs } from './bounds.ts'
 import { meetings, pairs } from './scenarios/meetings.ts'
 import { schedules } from './scenarios/schedules.ts'
@@ -33,34 +37,34 @@ const clientOf = (node: string) => node.replace('n', 'c')
  * The same in both modes: nothing but the mode depends on the mode. With odd seeds clocks disagree, and the first write bears
  * the later one; with even ones they agree, and the race is a tie.
  */
-function race(mode: Mode, seed: number): Draft {
-  const random = createRandom(seed, 'race')
+function race(mode: ConflictMode, seed: number): PlanDraft {
+  const random = createRng(seed, 'race')
   const nodes = nodeIds(3)
-  const story = new Story(nodes)
-  const [one = '', other = ''] = shuffled(random, nodes)
-  const [at, isTie] = [200 + integer(random, 0, 99), seed % 2 === 0]
+  const story = new VersionedWorkload(nodes)
+  const [one = '', other = ''] = toShuffled(random, nodes)
+  const [at, isTie] = [200 + randInt(random, 0, 99), seed % 2 === 0]
   const skewOf = (node: string) => {
     const { least, most } = node === one ? ahead.first : ahead.others
-    return integer(random, least, most)
+    return randInt(random, least, most)
   }
   const skew = isTie ? {} : Object.fromEntries(nodes.map((node) => [node, skewOf(node)]))
   const note = { key: 'note', client: clientOf(one), node: one }
   const cart = { key: 'cart', at, client: clientOf(one), node: one }
-  story.mode(mode)
+  story.setMode(mode)
   story.write({ ...cart, value: 'milk' })
-  const later = isTie ? at : at + integer(random, 1, raceMs)
+  const later = isTie ? at : at + randInt(random, 1, raceMs)
   story.write({ ...cart, at: later, client: clientOf(other), node: other, value: 'bread' })
   story.write({ ...note, at: at + 50, value: 'call Ann' })
   const draft = { key: 'draft', at: at + 100, client: clientOf(one), node: one }
   const seen = story.write({ ...draft, value: 'Dear Ann' })
   const covering = { ...draft, at: later + 100, client: clientOf(other), node: other }
   story.write({ ...covering, value: 'Dear Ann, dear Bob', context: seen })
-  story.meet()
+  story.assumeSynced()
   const readAt = at + 100 + settledMs
   story.readAll(readAt)
-  const both = story.merged(one, 'cart')
+  const both = story.contextAt(one, 'cart')
   story.write({ ...cart, at: readAt + 100, value: 'milk and bread', context: both })
-  const heard = story.merged(other, 'note')
+  const heard = story.contextAt(other, 'note')
   story.write({
     ...note,
     at: readAt + 100,
@@ -71,7 +75,7 @@ function race(mode: Mode, seed: number): Draft {
   })
   story.readAll(readAt + 100 + settledMs)
   const until = readAt + 100 + settledMs + spareMs
-  return versionsPlan(story, { skew, until })
+  return buildVersionsPlan(story, { skew, until })
 }
 
 /** One of two clocks is so much behind; within this time its node's clients write so often. */
@@ -81,12 +85,12 @@ const behind = { ms: 900, writes: 8, everyMs: 100 }
  * In lww mode a node whose clock is behind takes write after write, while the other's comes to it, and each is read at
  * once. Who takes the clock of a write from what is there keeps the last of them; so the other node has the last word.
  */
-function late(random: Random): Draft {
+function late(random: Rng): PlanDraft {
   const nodes = nodeIds(2)
-  const [slow = '', fast = ''] = shuffled(random, nodes)
-  const story = new Story(nodes)
-  story.mode('lww')
-  const at = 200 + integer(random, 0, 99)
+  const [slow = '', fast = ''] = toShuffled(random, nodes)
+  const story = new VersionedWorkload(nodes)
+  story.setMode('lww')
+  const at = 200 + randInt(random, 0, 99)
   const ahead = { key: 'x', client: clientOf(fast), node: fast }
   story.write({ ...ahead, at, value: 'ahead' })
   for (let count = 1; count <= behind.writes; count++) {
@@ -97,7 +101,7 @@ function late(random: Random): Draft {
   const lastAt = at + 2 * behind.ms
   story.write({ ...ahead, at: lastAt, value: 'last' })
   story.readAll(lastAt + settledMs)
-  return versionsPlan(story, {
+  return buildVersionsPlan(story, {
     skew: { [fast]: behind.ms },
     until: lastAt + settledMs + spareMs,
   })
@@ -106,35 +110,35 @@ function late(random: Random): Draft {
 const keysInHalves = ['', '__proto__', 'cart']
 
 /** Five nodes that know the same are cut in two; both sides write. After the heal somebody settles what there is. */
-function halves(mode: Mode, seed: number): Draft {
-  const random = createRandom(seed, 'halves')
+function halves(mode: ConflictMode, seed: number): PlanDraft {
+  const random = createRng(seed, 'halves')
   const nodes = nodeIds(5)
-  const story = new Story(nodes)
-  const order = shuffled(random, nodes)
+  const story = new VersionedWorkload(nodes)
+  const order = toShuffled(random, nodes)
   const sides = [order.slice(0, 2), order.slice(2)]
-  story.mode(mode)
+  story.setMode(mode)
   const known = new Map(
     keysInHalves.map((key, index) => {
-      const node = pick(random, nodes)
+      const node = pickRandom(random, nodes)
       return [
         key,
         story.write({ at: 100 + 50 * index, client: clientOf(node), node, key, value: `${key} at first` }),
       ]
     }),
   )
-  story.meet()
+  story.assumeSynced()
   const from = 100 + 50 * keysInHalves.length + settledMs
   const to = from + 3000
   const values = new Map(keysInHalves.map((key) => [key, awkwardValues(random, key)]))
   for (let index = 0; index < 4 * keysInHalves.length; index++) {
     const key = keysInHalves[index % keysInHalves.length] as string
     const round = Math.floor(index / keysInHalves.length)
-    const node = pick(random, sides[round % 2] ?? nodes)
+    const node = pickRandom(random, sides[round % 2] ?? nodes)
     // Every key gets a write on each side that builds on what all know, and then others that may be blind.
     const context = round < 2 || random() < 0.5 ? (known.get(key) ?? {}) : {}
     const value = values.get(key)?.[round] ?? round
     story.write({
-      at: from + 100 + 150 * index + integer(random, 0, 49),
+      at: from + 100 + 150 * index + randInt(random, 0, 49),
       client: clientOf(node),
       node,
       key,
@@ -142,12 +146,12 @@ function halves(mode: Mode, seed: number): Draft {
       context,
     })
   }
-  story.meet()
+  story.assumeSynced()
   story.readAll(to + settledMs)
   for (const [index, key] of keysInHalves.slice(1).entries()) {
-    const node = pick(random, nodes)
+    const node = pickRandom(random, nodes)
     const at = to + settledMs + 100 + 50 * index
-    const context = story.merged(node, key)
+    const context = story.contextAt(node, key)
     story.write({ at, client: clientOf(node), node, key, value: `${key} at last`, context })
   }
   const readAt = to + 2 * settledMs + 200
@@ -157,14 +161,14 @@ function halves(mode: Mode, seed: number): Draft {
     name: 'halves',
     from,
     to,
-    links: between(order.slice(0, 2), order.slice(2)),
+    links: partitionBetween(order.slice(0, 2), order.slice(2)),
   }
-  return versionsPlan(story, { faults: [cut], until: readAt + spareMs })
+  return buildVersionsPlan(story, { faults: [cut], until: readAt + spareMs })
 }
 
 /** One of them is as good as nothing to a careless program. */
-function awkwardValues(random: Random, key: string) {
-  return shuffled(random, [0, { a: [1], b: '1' }, `${key} in words`, ['1', 1]])
+function awkwardValues(random: Rng, key: string) {
+  return toShuffled(random, [0, { a: [1], b: '1' }, `${key} in words`, ['1', 1]])
 }
 
 const historyKeys = Array.from({ length: 8 }, (_, index) => `k${index + 1}`)
@@ -174,18 +178,18 @@ const phaseMs = 1500
  * Three nodes that meet two at a time, in any order, while their clients write; messages are lost, doubled and
  * overtake each other until all may meet. Every key has a history of its own: four writes, anywhere, blind or not.
  */
-function orders(random: Random): Draft {
+function orders(random: Rng): PlanDraft {
   const nodes = nodeIds(3)
-  const story = new Story(nodes)
-  const phases = [[], ...shuffled(random, pairs(nodes))]
+  const story = new VersionedWorkload(nodes)
+  const phases = [[], ...toShuffled(random, pairs(nodes))]
   const end = phases.length * phaseMs
-  story.mode('vv')
+  story.setMode('vv')
   const writes = historyKeys.flatMap((key) =>
-    [0, 1, 2, 3].map((step) => ({ key, step, at: integer(random, 50, end - 100) })),
+    [0, 1, 2, 3].map((step) => ({ key, step, at: randInt(random, 50, end - 100) })),
   )
   for (const { key, step, at } of writes.toSorted((a, b) => a.at - b.at)) {
-    const node = pick(random, nodes)
-    const context = random() < 0.5 ? {} : story.merged(node, key)
+    const node = pickRandom(random, nodes)
+    const context = random() < 0.5 ? {} : story.contextAt(node, key)
     story.write({
       at,
       client: clientOf(node),
@@ -196,18 +200,18 @@ function orders(random: Random): Draft {
     })
   }
   story.readAll(end + settledMs)
-  return versionsPlan(story, {
+  return buildVersionsPlan(story, {
     faults: [...meetings(nodes, phases, phaseMs), { kind: 'loss', from: 0, to: end, probability: 0.1 }],
     ...{ duplicate: 0.1, reorder: 0.2, reorderMs: 200, until: end + settledMs + spareMs },
   })
 }
 
 /** Neither writer's node showed what the other had written when it took its own. */
-const raced: Sometimes = {
+const raced: CoverageGoal = {
   name: 'two nodes take a write of one key, and neither knows of the other',
-  happened(run: Run) {
-    const [one, other] = versionsOf(run).filter(({ key }) => key === 'cart')
-    const learned = one && run.facts.knowledge.get(JSON.stringify(one.text))?.learned
+  isMet(run: Run) {
+    const [one, other] = findVersionedWrites(run).filter(({ key }) => key === 'cart')
+    const learned = one && run.index.replicaState.get(JSON.stringify(one.label))?.learned
     return (
       one !== undefined &&
       other !== undefined &&
@@ -216,9 +220,9 @@ const raced: Sometimes = {
   },
 }
 
-function talkPlan(mode: Mode): Draft {
+function talkPlan(mode: ConflictMode): PlanDraft {
   const story = talk(mode)
-  return versionsPlan(story, {
+  return buildVersionsPlan(story, {
     until: story.until,
     latency: { kind: 'constant', ms: 10 },
   })
@@ -243,20 +247,20 @@ export const scenarios: Scenario[] = [
       'Three nodes in vv mode; two clients write one key at two of them at once, and later one settles it.',
     seeds: 2,
     plan: (_, seed) => race('vv', seed),
-    sometimes: [raced],
+    coverageGoals: [raced],
   },
   {
     name: 'race-lww',
     title: 'The very same race in lww mode.',
     seeds: 2,
     plan: (_, seed) => race('lww', seed),
-    sometimes: [raced],
+    coverageGoals: [raced],
   },
   {
     name: 'behind-lww',
     title: 'Two nodes in lww mode; one whose clock is behind takes writes of what the other has written.',
     seeds: 1,
-    plan: (_, seed) => late(createRandom(seed, 'behind')),
+    plan: (_, seed) => late(createRng(seed, 'behind')),
   },
   {
     name: 'orders',
@@ -270,22 +274,22 @@ export const scenarios: Scenario[] = [
     title: 'Five nodes in vv mode, cut in two while both sides write.',
     seeds: 2,
     plan: (_, seed) => halves('vv', seed),
-    sometimes: [bothDiverged],
+    coverageGoals: [divergenceGoal],
   },
   {
     name: 'halves-lww',
     title: 'The same cut in lww mode.',
     seeds: 1,
     plan: (_, seed) => halves('lww', seed),
-    sometimes: [bothDiverged],
+    coverageGoals: [divergenceGoal],
   },
-  writesInFlight(({ nodes, writes, lastAt }) => {
-    const story = new Story(nodes)
-    story.mode('vv')
+  inFlightWritesScenario(({ nodes, writes, lastAt }) => {
+    const story = new VersionedWorkload(nodes)
+    story.setMode('vv')
     for (const { at, node, key, value } of writes)
-      story.write({ at, node, key, value, client: clientOf(node), context: story.merged(node, key) })
+      story.write({ at, node, key, value, client: clientOf(node), context: story.contextAt(node, key) })
     story.readAll(lastAt + settledMs)
-    return versionsPlan(story, { until: lastAt + settledMs + spareMs })
+    return buildVersionsPlan(story, { until: lastAt + settledMs + spareMs })
   }),
-  anyScheduleOf(schedules),
+  searchScenario(schedules),
 ]

@@ -1,6 +1,5 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import type { StoreRequests } from '../../../lib/trace/writes.ts'
+import type { ReplySchemas } from '#checks'
+import type { Contract, StoreRequestTypes } from '#trace'
 
 // The numbers that the task text promises.
 
@@ -11,7 +10,7 @@ export const contract: Contract = {
 }
 
 /** A `bench_read` may be answered with an error; the check of reads looks at both. */
-export const answers: AnswerShapes = {
+export const answers: ReplySchemas = {
   bench_write: { type: 'bench_write_ok', fields: ['write_id'] },
   bench_report: {
     type: 'bench_report_ok',
@@ -19,7 +18,7 @@ export const answers: AnswerShapes = {
   },
 }
 
-export const requests: StoreRequests = { write: 'bench_write', read: 'bench_read' }
+export const requests: StoreRequestTypes = { write: 'bench_write', read: 'bench_read' }
 export const report = 'bench_report'
 
 /** After the last write, or the heal where that is later, all replicas are equal within this time. */

@@ -1,5 +1,5 @@
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { everyRequestIsAnswered, oneNodeTalksAsScripted } from '../../usual-checks.ts'
+import type { Check, Grader, Mistake } from '#checks'
+import { repliesCheck, singleNodeScriptCheck } from '../../shared-checks.ts'
 import { answers, contract, equalWithinMs, lagToleranceMs, report, requests } from './bounds.ts'
 import { writesTaken } from './checks/acknowledged-writes.ts'
 import { reportsAgree } from './checks/cost-reports.ts'
@@ -28,47 +28,47 @@ const everywhere = scenarios.map(({ name }) => name)
 const clusters = everywhere.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  oneNodeTalksAsScripted(script),
+  repliesCheck(everywhere, answers),
+  singleNodeScriptCheck(script),
   {
     id: 'reads',
     name: 'Reads are true and change nothing',
-    reads: true,
+    validatesReads: true,
     scenarios: clusters,
-    judge: (run) => storeReadTruly(run, requests),
+    evaluate: (run) => storeReadTruly(run, requests),
   },
   {
     id: 'writes',
     name: 'A write shows at once, numbered',
-    isBasis: true,
+    isPrerequisite: true,
     scenarios: clusters,
-    judge: (run) => writesTaken(run, requests),
+    evaluate: (run) => writesTaken(run, requests),
   },
   {
     id: 'converges',
     name: 'After 5 s all nodes hold the same',
     scenarios: clusters,
-    judge: (run) => replicasAgree(run, requests, equalWithinMs),
+    evaluate: (run) => replicasAgree(run, requests, equalWithinMs),
   },
   {
     id: 'newest',
     name: 'What was replaced stays away',
     scenarios: clusters,
-    judge: (run) => newestKept(run, requests, equalWithinMs),
+    evaluate: (run) => newestKept(run, requests, equalWithinMs),
   },
   {
     id: 'reports',
     name: 'Reports agree with what happened',
     scenarios: clusters,
     slackMs: 150,
-    judge: (run) => reportsAgree(run, report, requests),
+    evaluate: (run) => reportsAgree(run, report, requests),
   },
   {
     id: 'gold',
     name: 'Reports say how long writes took',
     gold: true,
     scenarios: clusters,
-    judge: (run) => lagsAgree(run, report, requests, lagToleranceMs),
+    evaluate: (run) => lagsAgree(run, report, requests, lagToleranceMs),
   },
 ]
 
@@ -92,8 +92,8 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
-  exhibit: 'replicas-5-loss',
-  writes: requests.write,
+  featuredScenario: 'replicas-5-loss',
+  writeType: requests.write,
   scenarios,
   checks,
   mistakes,

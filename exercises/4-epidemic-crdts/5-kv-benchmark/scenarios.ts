@@ -1,15 +1,17 @@
-import { cutsOf, standingAt } from '../../../lib/check/network/partitions.ts'
-import type { Run } from '../../../lib/check/run.ts'
-import type { Scenario, Sometimes } from '../../../lib/grade/grader.ts'
-import type { Json } from '../../../lib/protocol/message.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { conversationPlan } from '../../../lib/scenario/conversation.ts'
-import { pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { halves, isolate } from '../../../lib/scenario/partitions.ts'
-import { type Asked, periodicPlan } from '../../../lib/scenario/periodic.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault, Observe, Plan } from '../../../lib/trace/plan.ts'
-import { writesInFlight } from '../../usual-scenarios.ts'
+import { activePartitionAt, type CoverageGoal, findPartitions, type Run, type Scenario } from '#checks'
+import {
+  buildPeriodicPlan,
+  buildScriptPlan,
+  isolateNode,
+  nodeIds,
+  partitionInHalf,
+  pickRandom,
+  type Rng,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
+import type { Fault, Json, ObserverConfig, Plan, PlanDraft } from '#trace'
+import { inFlightWritesScenario } from '../../shared-scenarios.ts'
 import { contract, equalWithinMs, faults, mostMessages, report, requests, sizes } from './bounds.ts'
 import { askedApart, storeLoad } from './scenarios/store-load.ts'
 import { awkward, script } from './scenarios/talk.ts'
@@ -22,12 +24,12 @@ const load = { from: 300, to: 2500 }
 const cut = { from: 700, to: 2500 }
 const dueAt = load.to + equalWithinMs
 
-function observing(watched: string[]): Observe {
+function observing(watched: string[]): ObserverConfig {
   return { request: { type: read }, reply: `${read}_ok`, field: 'value', keys: watched }
 }
 
-function planOf(nodes: string[], asked: Asked[], more: Partial<Plan>): Draft {
-  return periodicPlan(nodes, asked, {
+function planOf(nodes: string[], asked: TimedRequest[], more: Partial<Plan>): PlanDraft {
+  return buildPeriodicPlan(nodes, asked, {
     until: dueAt + 300,
     observe: observing(keys),
     contract,
@@ -56,10 +58,10 @@ const crossingsFrom = 1810
 const crossingsApartMs = 30
 
 /** Three replicas, keys and values that trip programs, and writes in the same millisecond. */
-function trickyPlan(random: Random): Draft {
+function trickyPlan(random: Rng): PlanDraft {
   const nodes = nodeIds(3)
-  const [one, other, third] = shuffled(random, nodes) as [string, string, string]
-  const at = (ms: number, node: string, body: Asked['body']): Asked => ({ at: ms, node, body })
+  const [one, other, third] = toShuffled(random, nodes) as [string, string, string]
+  const at = (ms: number, node: string, body: TimedRequest['body']): TimedRequest => ({ at: ms, node, body })
   const writing = (key: string, value: (typeof awkward)[number]['value']) => ({ type: write, key, value })
   const reporting = (ms: number) => nodes.map((node) => at(ms, node, { type: report }))
   const tied = [
@@ -76,7 +78,7 @@ function trickyPlan(random: Random): Draft {
     ]),
   ]
   const crossed = crossings.flatMap(({ key, values: [a, b, instead] }, index) => {
-    const [here, there] = shuffled(random, nodes) as [string, string]
+    const [here, there] = toShuffled(random, nodes) as [string, string]
     const from = crossingsFrom + index * crossingsApartMs
     return [
       at(from, here, writing(key, a)),
@@ -87,7 +89,7 @@ function trickyPlan(random: Random): Draft {
   const asked = [
     ...reporting(20),
     ...awkward.map(({ key, value }, index) =>
-      at(500 + 100 * index, pick(random, [one, other]), writing(key, value)),
+      at(500 + 100 * index, pickRandom(random, [one, other]), writing(key, value)),
     ),
     at(600, one, writing('later', 4001)),
     at(1700, other, writing('later', 4002)),
@@ -117,7 +119,7 @@ function trickyPlan(random: Random): Draft {
 type Fate = (typeof faults)[number]
 
 /** One of the nine: so many replicas under a load, and what the network does to them. */
-function loadPlan(random: Random, size: number, fault: Fate): Draft {
+function loadPlan(random: Rng, size: number, fault: Fate): PlanDraft {
   const nodes = nodeIds(size)
   const asked = [
     ...askedApart(random, nodes, { type: report }, { from: 1, to: load.from }),
@@ -125,7 +127,7 @@ function loadPlan(random: Random, size: number, fault: Fate): Draft {
     ...askedApart(random, nodes, { type: report }, load),
     ...askedApart(random, nodes, { type: report }, { from: load.from, to: load.to + 1000 }),
     ...nodes.map((node) => ({ at: dueAt + 100, node, body: { type: report } })),
-    ...nodes.map((node) => ({ at: dueAt + 100, node, body: { type: read, key: pick(random, keys) } })),
+    ...nodes.map((node) => ({ at: dueAt + 100, node, body: { type: read, key: pickRandom(random, keys) } })),
   ]
   switch (fault) {
     case 'normal':
@@ -133,12 +135,12 @@ function loadPlan(random: Random, size: number, fault: Fate): Draft {
     case 'loss':
       return planOf(nodes, asked, { loss: 0.1 })
     case 'partition': {
-      const order = shuffled(random, nodes)
+      const order = toShuffled(random, nodes)
       const alone = order.at(-1) ?? ''
       const split: Fault =
         size === 10
-          ? { kind: 'partition', name: 'one alone', ...cut, links: isolate(nodes, alone) }
-          : { kind: 'partition', name: 'two halves', ...cut, links: halves(order) }
+          ? { kind: 'partition', name: 'one alone', ...cut, links: isolateNode(nodes, alone) }
+          : { kind: 'partition', name: 'two halves', ...cut, links: partitionInHalf(order) }
       return planOf(nodes, asked, { faults: [split] })
     }
   }
@@ -148,13 +150,13 @@ function nameOf(size: number, fault: Fate): string {
   return fault === 'normal' ? `replicas-${size}` : `replicas-${size}-${fault}`
 }
 
-const writesIntoCuts: Sometimes = {
+const writesIntoCuts: CoverageGoal = {
   name: 'a write is acknowledged while a partition stands',
-  happened: (run: Run) => {
-    const cuts = cutsOf(run)
-    return run.facts.operations.some(
-      ({ request, answer }) =>
-        request.type === write && answer !== undefined && standingAt(cuts, answer.at) !== undefined,
+  isMet: (run: Run) => {
+    const cuts = findPartitions(run)
+    return run.index.operations.some(
+      ({ request, reply }) =>
+        request.type === write && reply !== undefined && activePartitionAt(cuts, reply.at) !== undefined,
     )
   },
 }
@@ -170,7 +172,7 @@ export const scenarios: Scenario[] = [
     name: 'talk',
     title: 'One node without peers, asked in turn.',
     seeds: 1,
-    plan: () => conversationPlan(script, { contract }),
+    plan: () => buildScriptPlan(script, { contract }),
   },
   {
     name: 'tricky',
@@ -178,7 +180,7 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan: trickyPlan,
   },
-  writesInFlight(({ nodes, writes, keys, lastAt }) => {
+  inFlightWritesScenario(({ nodes, writes, keys, lastAt }) => {
     const asked = writes.map(({ at, node, key, value }) => ({ at, node, body: { type: write, key, value } }))
     return planOf(nodes, asked, { observe: observing(keys), until: lastAt + equalWithinMs + 300 })
   }),
@@ -189,7 +191,7 @@ export const scenarios: Scenario[] = [
         title: `${size} replicas under a load of writes and reads; ${whatHappens[fault]}.`,
         seeds: 1,
         plan: (random) => loadPlan(random, size, fault),
-        sometimes: fault === 'partition' ? [writesIntoCuts] : [],
+        coverageGoals: fault === 'partition' ? [writesIntoCuts] : [],
       }),
     ),
   ),

@@ -1,16 +1,15 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import type { Observe } from '../../../lib/trace/plan.ts'
+import type { ReplySchemas } from '#checks'
+import type { Contract, ObserverConfig } from '#trace'
 
 export const contract: Contract = { members: {} }
 
 const columns = ['node', 'state', 'incarnation']
 
-export const answers: AnswerShapes = {
+export const answers: ReplySchemas = {
   members: { type: 'members_ok', fields: ['members'], items: { members: columns } },
 }
 
-export const observe: Observe = {
+export const observe: ObserverConfig = {
   request: { type: 'members' },
   reply: 'members_ok',
   field: 'members',

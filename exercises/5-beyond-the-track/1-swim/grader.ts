@@ -1,5 +1,5 @@
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { everyRequestIsAnswered } from '../../usual-checks.ts'
+import type { Check, Grader, Mistake } from '#checks'
+import { repliesCheck } from '../../shared-checks.ts'
 import { answers, contract } from './bounds.ts'
 import { keepsTheLiving, onlyOwnersRaise, suspectsNobody } from './checks/accuracy.ts'
 import { dropsTheCrashed, dropsTogether, listsTheReturned } from './checks/deadlines.ts'
@@ -22,54 +22,54 @@ const crashes = ['lossy', 'crash']
 
 /** These are about the whole group, which the chart shows at any size. With fewer nodes it's another run altogether. */
 const groupChecks: Check[] = [
-  { id: 'kept', name: 'Nobody who is up is dropped', scenarios: everywhere, judge: keepsTheLiving },
+  { id: 'kept', name: 'Nobody who is up is dropped', scenarios: everywhere, evaluate: keepsTheLiving },
   {
     id: 'suspected',
     name: 'A bad link makes no suspect',
     scenarios: ['calm', 'bad-link'],
-    judge: suspectsNobody,
+    evaluate: suspectsNobody,
   },
-  { id: 'dropped', name: 'A crashed node is dropped', scenarios: crashes, judge: dropsTheCrashed },
-  { id: 'together', name: 'Once one drops it, all do', scenarios: crashes, judge: dropsTogether },
+  { id: 'dropped', name: 'A crashed node is dropped', scenarios: crashes, evaluate: dropsTheCrashed },
+  { id: 'together', name: 'Once one drops it, all do', scenarios: crashes, evaluate: dropsTogether },
   {
     id: 'back',
     name: 'A node that returns is listed',
     scenarios: ['join', 'crash'],
-    judge: listsTheReturned,
+    evaluate: listsTheReturned,
   },
   {
     id: 'incarnations',
     name: 'Only you raise your number',
     scenarios: everywhere,
-    byExactTime: true,
-    judge: onlyOwnersRaise,
+    needsExactTiming: true,
+    evaluate: onlyOwnersRaise,
   },
   {
     id: 'load',
     name: 'At most 5 messages a second',
     scenarios: ['calm'],
-    judgesPartial: true,
-    judge: loadIsLow,
+    acceptsPartialRuns: true,
+    evaluate: loadIsLow,
   },
   {
     id: 'small',
     name: 'A message names at most 8 nodes',
     gold: true,
     scenarios: ['calm', ...crashes],
-    judge: messagesAreSmall,
+    evaluate: messagesAreSmall,
   },
 ]
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
+  repliesCheck(everywhere, answers),
   {
     id: 'lists',
     name: 'Lists start with everybody',
-    isBasis: true,
+    isPrerequisite: true,
     scenarios: everywhere,
-    judge: listsAreSound,
+    evaluate: listsAreSound,
   },
-  ...groupChecks.map((check) => ({ ...check, shrinks: false })),
+  ...groupChecks.map((check) => ({ ...check, shrinkable: false })),
 ]
 
 /** In the order in which they are tried. Lists that are malformed prove none of them. */
@@ -95,6 +95,14 @@ const takeaways = [
   'Why only the accused raises its number: a crashed node can\'t, so a higher number is its own word, and newer than the one that was suspected. Another node\'s "I saw it alive" could be older than the crash.',
 ]
 
-const grader: Grader = { contract, exhibit: 'stall', scenarios, checks, mistakes, scaling, takeaways }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'stall',
+  scenarios,
+  checks,
+  mistakes,
+  scaling,
+  takeaways,
+}
 
 export default grader

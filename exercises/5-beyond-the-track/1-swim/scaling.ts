@@ -1,10 +1,6 @@
-import { beliefsAbout } from '../../../lib/check/membership.ts'
-import type { Run } from '../../../lib/check/run.ts'
-import type { Scaling } from '../../../lib/grade/grader.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { shuffled } from '../../../lib/scenario/dice.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault } from '../../../lib/trace/plan.ts'
+import { getMemberHistory, type Run, type ScalingSpec } from '#checks'
+import { nodeIds, type Rng, toShuffled } from '#scenarios'
+import type { Fault, PlanDraft } from '#trace'
 import { observe } from './bounds.ts'
 import { group } from './scenarios.ts'
 
@@ -12,8 +8,8 @@ import { group } from './scenarios.ts'
 const crashesAmong = (size: number) => Math.min(4, Math.ceil(size / 10))
 
 /** Nodes crash at moments that are spread evenly over the first second. */
-function crashRun(random: Random, size: number, until: number): Draft {
-  const crashed = shuffled(random, nodeIds(size)).slice(0, crashesAmong(size))
+function crashRun(random: Rng, size: number, until: number): PlanDraft {
+  const crashed = toShuffled(random, nodeIds(size)).slice(0, crashesAmong(size))
   const faults = crashed.map(
     (node, place): Fault => ({ kind: 'crash', node, at: (1000 * (place + 0.5)) / crashed.length }),
   )
@@ -31,17 +27,18 @@ function detections(run: Run) {
   return run.trace.plan.faults
     .filter((fault) => fault.kind === 'crash')
     .map((crash) => {
-      const doubts = beliefsAbout(run, crash.node).filter(
+      const doubts = getMemberHistory(run, crash.node).filter(
         ({ state, at }) => state !== 'alive' && at >= crash.at,
       )
-      const delays = [...run.facts.live].map(
-        (node) => (doubts.find(({ holder }) => holder === node)?.at ?? Number.POSITIVE_INFINITY) - crash.at,
+      const delays = [...run.index.liveNodes].map(
+        (node) =>
+          (doubts.find(({ observer }) => observer === node)?.at ?? Number.POSITIVE_INFINITY) - crash.at,
       )
       return { firstMs: Math.min(...delays), allMs: Math.max(...delays) }
     })
 }
 
-export const scaling: Scaling = {
+export const scaling: ScalingSpec = {
   sizes: [10, 20, 50, 100, 200],
   // Small groups are cheap, so they get more crashes.
   plans: (random, size) =>

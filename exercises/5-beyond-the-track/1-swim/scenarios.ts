@@ -1,16 +1,21 @@
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import { integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { between } from '../../../lib/scenario/partitions.ts'
-import { periodicPlan, readAll } from '../../../lib/scenario/periodic.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault } from '../../../lib/trace/plan.ts'
-import { losesMessages } from '../../usual-scenarios.ts'
+import type { Scenario } from '#checks'
+import {
+  buildPeriodicPlan,
+  nodeIds,
+  partitionBetween,
+  pickRandom,
+  randInt,
+  readAllNodes,
+  toShuffled,
+} from '#scenarios'
+import type { Fault, PlanDraft } from '#trace'
+import { messageLossGoal } from '../../shared-scenarios.ts'
 import { backWithinMs, contract, droppedWithinMs, observe, suspicionMs } from './bounds.ts'
 
 /** A run that ends just after every node was asked for its list, at `readAt`. */
-export function group(size: number, readAt: number, faults: Fault[]): Draft {
+export function group(size: number, readAt: number, faults: Fault[]): PlanDraft {
   const nodes = nodeIds(size)
-  return periodicPlan(nodes, readAll(readAt, nodes, 'members'), {
+  return buildPeriodicPlan(nodes, readAllNodes(readAt, nodes, 'members'), {
     latency: { kind: 'uniform', min: 10, max: 50 },
     chart: { kind: 'members' },
     ...{ contract, observe, faults, until: readAt + 200 },
@@ -28,8 +33,8 @@ export const scenarios: Scenario[] = [
     title: "Eight nodes, two of which can't hear each other.",
     seeds: 2,
     plan(random) {
-      const order = shuffled(random, nodeIds(8))
-      const links = between(order.slice(0, 1), order.slice(1, 2))
+      const order = toShuffled(random, nodeIds(8))
+      const links = partitionBetween(order.slice(0, 1), order.slice(1, 2))
       // That neither pings the other in both runs has a chance of (6/7)^116, about 2·10⁻⁸.
       return group(8, 30_000, [{ kind: 'partition', name: 'one link', from: 0, to: 31_000, links }])
     },
@@ -39,8 +44,8 @@ export const scenarios: Scenario[] = [
     title: 'Twelve nodes; one stalls for 4 s, later another.',
     seeds: 2,
     plan(random) {
-      const first = integer(random, 2000, 3000)
-      const stalls = shuffled(random, nodeIds(12))
+      const first = randInt(random, 2000, 3000)
+      const stalls = toShuffled(random, nodeIds(12))
         .slice(0, 2)
         .map((node, place): Fault => {
           const from = first + place * stallOverMs
@@ -56,7 +61,7 @@ export const scenarios: Scenario[] = [
     plan(random) {
       const restartAt = 25_000
       return group(8, restartAt + backWithinMs, [
-        { kind: 'crash', node: pick(random, nodeIds(8)), at: 0, restartAt },
+        { kind: 'crash', node: pickRandom(random, nodeIds(8)), at: 0, restartAt },
       ])
     },
   },
@@ -65,23 +70,23 @@ export const scenarios: Scenario[] = [
     title: 'Twelve nodes; 5 % of messages are lost, and one node crashes.',
     seeds: 2,
     plan(random) {
-      const at = integer(random, 2000, 5000)
+      const at = randInt(random, 2000, 5000)
       return {
-        ...group(12, at + droppedWithinMs, [{ kind: 'crash', node: pick(random, nodeIds(12)), at }]),
+        ...group(12, at + droppedWithinMs, [{ kind: 'crash', node: pickRandom(random, nodeIds(12)), at }]),
         loss: 0.05,
       }
     },
-    sometimes: [losesMessages],
+    coverageGoals: [messageLossGoal],
   },
   {
     name: 'crash',
     title: '20 nodes; one crashes and is back 35 s later.',
     seeds: 2,
     plan(random) {
-      const at = integer(random, 2000, 6000)
+      const at = randInt(random, 2000, 6000)
       const restartAt = at + 35_000
       return group(20, restartAt + backWithinMs, [
-        { kind: 'crash', node: pick(random, nodeIds(20)), at, restartAt },
+        { kind: 'crash', node: pickRandom(random, nodeIds(20)), at, restartAt },
       ])
     },
   },

@@ -1,9 +1,9 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
+import type { ReplySchemas } from '#checks'
+import type { Contract } from '#trace'
 
 export const contract: Contract = { suspicion: { threshold: 'number', 'model?': 'string' } }
 
-export const answers: AnswerShapes = { suspicion: { type: 'suspicion_ok', fields: ['phi', 'suspects'] } }
+export const answers: ReplySchemas = { suspicion: { type: 'suspicion_ok', fields: ['phi', 'suspects'] } }
 
 export const thresholds = [1, 3, 8]
 

@@ -1,5 +1,5 @@
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { everyRequestIsAnswered } from '../../usual-checks.ts'
+import type { Check, Grader, Mistake } from '#checks'
+import { repliesCheck } from '../../shared-checks.ts'
 import { answers, contract } from './bounds.ts'
 import { beatsOnceASecond, entriesRise } from './checks/heartbeats.ts'
 import { newsIsPassedOn, normalPhiFits, phiFits, suspectsFit } from './checks/phi.ts'
@@ -16,27 +16,33 @@ const required = scenarios.map(({ name }) => name).filter((name) => name !== 'no
 
 /** Nothing shrinks: the runs have no requests to leave out, and the first have only two or three nodes. */
 const checks: Check[] = [
-  everyRequestIsAnswered(required, answers),
-  { id: 'pace', name: 'One heartbeat a second', scenarios: ['clock', 'calm'], judge: beatsOnceASecond },
+  repliesCheck(required, answers),
+  { id: 'pace', name: 'One heartbeat a second', scenarios: ['clock', 'calm'], evaluate: beatsOnceASecond },
   {
     id: 'entries',
     name: 'Your own entry keeps rising',
-    isBasis: true,
+    isPrerequisite: true,
     scenarios: required,
-    judge: entriesRise,
+    evaluate: entriesRise,
   },
-  { id: 'phi', name: 'φ fits the news that arrived', byExactTime: true, scenarios: required, judge: phiFits },
-  { id: 'suspects', name: 'Suspects are over the threshold', scenarios: required, judge: suspectsFit },
-  { id: 'passed-on', name: 'News is passed on', scenarios: ['calm'], judge: newsIsPassedOn },
+  {
+    id: 'phi',
+    name: 'φ fits the news that arrived',
+    needsExactTiming: true,
+    scenarios: required,
+    evaluate: phiFits,
+  },
+  { id: 'suspects', name: 'Suspects are over the threshold', scenarios: required, evaluate: suspectsFit },
+  { id: 'passed-on', name: 'News is passed on', scenarios: ['calm'], evaluate: newsIsPassedOn },
   {
     id: 'normal',
     name: "The paper's φ on request",
     gold: true,
-    byExactTime: true,
+    needsExactTiming: true,
     scenarios: ['normal'],
-    judge: normalPhiFits,
+    evaluate: normalPhiFits,
   },
-].map((check) => ({ ...check, shrinks: false }))
+].map((check) => ({ ...check, shrinkable: false }))
 
 /** In the order in which they are tried. */
 const mistakes: Mistake[] = [
@@ -49,6 +55,6 @@ const mistakes: Mistake[] = [
   ownEntryOnly,
 ]
 
-const grader: Grader = { contract, exhibit: 'far', scenarios, checks, mistakes }
+const grader: Grader = { contract, featuredScenario: 'far', scenarios, checks, mistakes }
 
 export default grader

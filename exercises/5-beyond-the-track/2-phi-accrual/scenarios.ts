@@ -1,14 +1,11 @@
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { integer, pick } from '../../../lib/scenario/dice.ts'
-import { between } from '../../../lib/scenario/partitions.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault } from '../../../lib/trace/plan.ts'
-import { losesMessages } from '../../usual-scenarios.ts'
+import type { Scenario } from '#checks'
+import { nodeIds, partitionBetween, pickRandom, type Rng, randInt } from '#scenarios'
+import type { Fault, PlanDraft } from '#trace'
+import { messageLossGoal } from '../../shared-scenarios.ts'
 import { contract, thresholds } from './bounds.ts'
 
 /** Every node is asked again and again, with each threshold in turn. Small clusters are asked often, for the chart. */
-function watched(size: number, until: number, faults: Fault[], model?: string): Draft {
+function watched(size: number, until: number, faults: Fault[], model?: string): PlanDraft {
   const rounds = thresholds.map((threshold) => [{ type: 'suspicion', threshold, ...(model && { model }) }])
   return {
     nodes: nodeIds(size),
@@ -21,11 +18,11 @@ function watched(size: number, until: number, faults: Fault[], model?: string): 
 }
 
 /** Before the crash and after the return there's time for five gaps. */
-function outage(random: Random, size: number, settleMs: number): Draft {
-  const at = settleMs + integer(random, 0, 3000)
+function outage(random: Rng, size: number, settleMs: number): PlanDraft {
+  const at = settleMs + randInt(random, 0, 3000)
   const restartAt = at + 25_000
   return watched(size, restartAt + settleMs, [
-    { kind: 'crash', node: pick(random, nodeIds(size)), at, restartAt },
+    { kind: 'crash', node: pickRandom(random, nodeIds(size)), at, restartAt },
   ])
 }
 
@@ -42,8 +39,8 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan: (random) =>
       watched(3, 90_000, [
-        { kind: 'crash', node: 'n3', at: integer(random, 36_000, 40_000) },
-        { kind: 'partition', name: 'n2-n3', from: 0, to: 90_000, links: between(['n2'], ['n3']) },
+        { kind: 'crash', node: 'n3', at: randInt(random, 36_000, 40_000) },
+        { kind: 'partition', name: 'n2-n3', from: 0, to: 90_000, links: partitionBetween(['n2'], ['n3']) },
       ]),
   },
   {
@@ -54,8 +51,8 @@ export const scenarios: Scenario[] = [
       watched(4, 35_000, [
         {
           kind: 'clock-step',
-          node: pick(random, nodeIds(4)),
-          at: integer(random, 20_000, 25_000),
+          node: pickRandom(random, nodeIds(4)),
+          at: randInt(random, 20_000, 25_000),
           stepMs: 60_000,
         },
       ]),
@@ -72,13 +69,13 @@ export const scenarios: Scenario[] = [
     title: 'Eight nodes; from 35 s on, 60 % of messages are lost.',
     seeds: 1,
     plan: () => watched(8, 70_000, [{ kind: 'loss', from: 35_000, to: 70_000, probability: 0.6 }]),
-    sometimes: [losesMessages],
+    coverageGoals: [messageLossGoal],
   },
   {
     name: 'normal',
     title: 'Three nodes, asked for the normal model; one crashes.',
     seeds: 1,
     plan: (random) =>
-      watched(3, 40_000, [{ kind: 'crash', node: 'n3', at: integer(random, 24_000, 27_000) }], 'normal'),
+      watched(3, 40_000, [{ kind: 'crash', node: 'n3', at: randInt(random, 24_000, 27_000) }], 'normal'),
   },
 ]

@@ -1,7 +1,7 @@
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { answerWithinMs } from '../../../lib/scenario/replicas.ts'
-import { removesTruly } from '../../4-epidemic-crdts/2-twopset/checks/removals.ts'
-import { cutOffNodesAnswer, everyRequestIsAnswered, readsAreTrue } from '../../usual-checks.ts'
+import type { Check, Grader, Mistake } from '#checks'
+import { replyWithinMs } from '#scenarios'
+import { checkRemoveReplies } from '../../4-epidemic-crdts/2-twopset/checks/removals.ts'
+import { availabilityCheck, repliesCheck, validReadsCheck } from '../../shared-checks.ts'
 import { answers, contract, workload } from './bounds.ts'
 import { messagesStayShort } from './checks/message-growth.ts'
 import { showsWhatIsLeft } from './checks/what-is-left.ts'
@@ -17,28 +17,28 @@ import { scenarios } from './scenarios.ts'
 const everywhere = scenarios.map(({ name }) => name)
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
-  cutOffNodesAnswer(['cut'], answers, answerWithinMs),
-  readsAreTrue(everywhere, workload),
+  repliesCheck(everywhere, answers),
+  availabilityCheck(['cut'], answers, replyWithinMs),
+  validReadsCheck(everywhere, workload),
   {
     id: 'removes',
     name: 'Only what is shown can be removed',
     scenarios: everywhere,
-    judge: (run) => removesTruly(run, workload),
+    evaluate: (run) => checkRemoveReplies(run, workload),
   },
   {
     id: 'left',
     name: 'After 5 s all show what is left',
     scenarios: everywhere,
-    judge: showsWhatIsLeft,
+    evaluate: showsWhatIsLeft,
   },
   {
     id: 'short',
     name: 'Old removals cost nothing',
     gold: true,
     scenarios: ['churn'],
-    shrinks: false,
-    judge: messagesStayShort,
+    shrinkable: false,
+    evaluate: messagesStayShort,
   },
 ]
 
@@ -53,6 +53,6 @@ const mistakes: Mistake[] = [
   removesByName,
 ]
 
-const grader: Grader = { contract, exhibit: 'cut', writes: 'add', scenarios, checks, mistakes }
+const grader: Grader = { contract, featuredScenario: 'cut', writeType: 'add', scenarios, checks, mistakes }
 
 export default grader

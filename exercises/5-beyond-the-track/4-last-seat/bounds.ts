@@ -1,10 +1,9 @@
-import type { AnswerShapes } from '../../../lib/check/requests/answers.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import type { Observe } from '../../../lib/trace/plan.ts'
+import type { ReplySchemas } from '#checks'
+import type { Contract, ObserverConfig } from '#trace'
 
 export const contract: Contract = { open: { seats: 'integer' }, buy: {}, left: {} }
 
-export const answers: AnswerShapes = {
+export const replySchemas: ReplySchemas = {
   open: { type: 'open_ok', fields: [] },
   // Whether a buyer may be refused is judged by what is left.
   buy: { type: 'buy_ok', fields: [], errors: [22] },
@@ -12,15 +11,20 @@ export const answers: AnswerShapes = {
 }
 
 /** A buyer goes away after this time. Nobody else is waited for so long. */
-export const patienceMs = 1000
+export const buyerTimeoutMs = 1000
 
 /** What a node has to sell, as the observer tells it: "left = 10". */
 const held = 'left'
 
-export const observe: Observe = { request: { type: 'left' }, reply: 'left_ok', field: 'left', keys: [held] }
+export const observe: ObserverConfig = {
+  request: { type: 'left' },
+  reply: 'left_ok',
+  field: 'left',
+  keys: [held],
+}
 
 /** The number in such a text; undefined where the node answered something else. */
-export function amountIn(text: string | number): number | undefined {
+export function parseSeatsLeft(text: string | number): number | undefined {
   const amount = Number(String(text).slice(`${held} = `.length))
   return Number.isFinite(amount) ? amount : undefined
 }

@@ -1,6 +1,6 @@
-import type { Check, Grader, Mistake } from '../../../lib/grade/grader.ts'
-import { everyRequestIsAnswered, talkGoesAsScripted } from '../../usual-checks.ts'
-import { answers, contract } from './bounds.ts'
+import type { Check, Grader, Mistake } from '#checks'
+import { repliesCheck, scriptCheck } from '../../shared-checks.ts'
+import { contract, replySchemas } from './bounds.ts'
 import { leftIsTold, neverOverdrawn } from './checks/left.ts'
 import { neverOversells, refusesNobody, sellsOut, sidesSell } from './checks/sales.ts'
 import { countsEachGift } from './mistakes/counts-each-gift.ts'
@@ -17,20 +17,20 @@ const everywhere = scenarios.map(({ name }) => name).filter((name) => name !== '
 const clusters = everywhere.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
-  everyRequestIsAnswered(everywhere, answers),
+  repliesCheck(everywhere, replySchemas),
   {
     id: 'left',
     name: 'Asking what is left changes nothing',
-    reads: true,
+    validatesReads: true,
     scenarios: everywhere,
-    judge: leftIsTold,
+    evaluate: leftIsTold,
   },
-  talkGoesAsScripted(script),
+  scriptCheck(script),
   {
     id: 'oversold',
     name: 'No more is sold than there is',
     scenarios: [...clusters, 'rush'],
-    judge(run) {
+    evaluate(run) {
       const sold = neverOversells(run)
       return sold.kind === 'fails' ? sold : neverOverdrawn(run)
     },
@@ -39,28 +39,28 @@ const checks: Check[] = [
     id: 'cut-off',
     name: 'Who is cut off sells its share',
     scenarios: ['cut', 'cut-doors'],
-    judge: (run) => sidesSell(run, 'where buyers come'),
+    evaluate: (run) => sidesSell(run, 'where buyers come'),
   },
   {
     id: 'refused',
     name: 'Nobody is refused a free seat',
     scenarios: ['one-door', 'three-seats'],
-    judge: refusesNobody,
+    evaluate: refusesNobody,
   },
   {
     id: 'sold-out',
     name: 'In the end every seat is sold',
     scenarios: clusters,
     // Smaller, it would be a run to which fewer buyers come than there are seats.
-    shrinks: false,
-    judge: sellsOut,
+    shrinkable: false,
+    evaluate: sellsOut,
   },
   {
     id: 'whole-side',
     name: 'A side sells all that it has',
     gold: true,
     scenarios: ['cut-doors'],
-    judge: (run) => sidesSell(run, 'all'),
+    evaluate: (run) => sidesSell(run, 'all'),
   },
 ]
 
@@ -75,6 +75,13 @@ const mistakes: Mistake[] = [
   sharesStay,
 ]
 
-const grader: Grader = { contract, exhibit: 'cut-doors', scenarios, checks, mistakes, stubFails: 'oversold' }
+const grader: Grader = {
+  contract,
+  featuredScenario: 'cut-doors',
+  scenarios,
+  checks,
+  mistakes,
+  expectedStubFailure: 'oversold',
+}
 
 export default grader

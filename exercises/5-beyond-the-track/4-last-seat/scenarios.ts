@@ -1,31 +1,37 @@
-import type { Step } from '../../../lib/check/requests/conversation.ts'
-import type { Scenario } from '../../../lib/grade/grader.ts'
-import type { Random } from '../../../lib/random/random.ts'
-import { conversationPlan } from '../../../lib/scenario/conversation.ts'
-import { integer, pick, shuffled } from '../../../lib/scenario/dice.ts'
-import { halves } from '../../../lib/scenario/partitions.ts'
-import { type Asked, periodicPlan, steadily } from '../../../lib/scenario/periodic.ts'
-import { loss, replicas as nodes } from '../../../lib/scenario/replicas.ts'
-import type { Draft, Plan } from '../../../lib/trace/plan.ts'
-import { losesMessages } from '../../usual-scenarios.ts'
-import { contract, observe, patienceMs } from './bounds.ts'
+import type { Scenario, ScriptStep } from '#checks'
+import {
+  buildPeriodicPlan,
+  buildScriptPlan,
+  evenlySpacedTimes,
+  replicaIds as nodes,
+  partitionInHalf,
+  pickRandom,
+  type Rng,
+  randInt,
+  replicaLossRate,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
+import type { Plan, PlanDraft } from '#trace'
+import { messageLossGoal } from '../../shared-scenarios.ts'
+import { buyerTimeoutMs, contract, observe } from './bounds.ts'
 
 const buy = { type: 'buy' }
 
-const left = (amount: number): Step => ({
+const left = (amount: number): ScriptStep => ({
   request: { type: 'left' },
   expect: { type: 'left_ok', left: amount },
 })
-const sold: Step = { request: buy, expect: { type: 'buy_ok' } }
+const sold: ScriptStep = { request: buy, expect: { type: 'buy_ok' } }
 /** The text of an error is the learner's own. */
-const refused: Step = {
+const refused: ScriptStep = {
   request: buy,
   expect: ({ type, code }) =>
     type === 'error' && code === 22 ? undefined : 'all three seats are sold, so expected error 22',
 }
 
 /** Three seats and five buyers. */
-export const script: Step[] = [
+export const script: ScriptStep[] = [
   { request: { type: 'open', seats: 3 }, expect: { type: 'open_ok' } },
   left(3),
   sold,
@@ -39,17 +45,23 @@ export const script: Step[] = [
 ]
 
 /** Every node is told how many seats there are before anything else happens, and every buyer waits as long as buyers do. */
-function show(seats: number, buyers: Asked[], more: Partial<Plan> = {}): Draft {
+function show(seats: number, buyers: TimedRequest[], more: Partial<Plan> = {}): PlanDraft {
   const opening = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
-  const until = Math.max(...buyers.map(({ at }) => at)) + patienceMs + 500
+  const until = Math.max(...buyers.map(({ at }) => at)) + buyerTimeoutMs + 500
   const chart = { kind: 'count', reply: 'buy_ok', limit: seats, caption: 'seats sold' } as const
-  const draft = periodicPlan(nodes, [...opening, ...buyers], { contract, observe, chart, until, ...more })
-  return { ...draft, operations: draft.operations.map((one) => ({ ...one, timeoutMs: patienceMs })) }
+  const draft = buildPeriodicPlan(nodes, [...opening, ...buyers], {
+    contract,
+    observe,
+    chart,
+    until,
+    ...more,
+  })
+  return { ...draft, operations: draft.operations.map((one) => ({ ...one, timeoutMs: buyerTimeoutMs })) }
 }
 
 /** One buyer after the other, at the node that is named for each moment. */
-function buyers(from: number, to: number, everyMs: number, nodeAt: (at: number) => string): Asked[] {
-  return steadily({ from, to, everyMs }).map((at) => ({ at, node: nodeAt(at), body: buy }))
+function buyers(from: number, to: number, everyMs: number, nodeAt: (at: number) => string): TimedRequest[] {
+  return evenlySpacedTimes({ from, to, everyMs }).map((at) => ({ at, node: nodeAt(at), body: buy }))
 }
 
 const cut = { from: 1000, to: 11_000 }
@@ -58,18 +70,18 @@ const afterMs = 4000
 
 /** Two nodes are cut off from the three others. Each of the doors has a queue of its own. */
 function cutShow(
-  random: Random,
+  random: Rng,
   seats: number,
   doorsOf: (side: string[]) => string[],
   everyMs: number,
-): Draft {
-  const order = shuffled(random, nodes)
+): PlanDraft {
+  const order = toShuffled(random, nodes)
   const doors = [order.slice(0, 2), order.slice(2)].flatMap(doorsOf)
   const queues = doors.flatMap((door) =>
-    buyers(cut.from + integer(random, 50, 50 + everyMs), cut.to + afterMs, everyMs, () => door),
+    buyers(cut.from + randInt(random, 50, 50 + everyMs), cut.to + afterMs, everyMs, () => door),
   )
   return show(seats, queues, {
-    faults: [{ kind: 'partition', name: 'halves', ...cut, links: halves(order) }],
+    faults: [{ kind: 'partition', name: 'halves', ...cut, links: partitionInHalf(order) }],
   })
 }
 
@@ -78,14 +90,14 @@ export const scenarios: Scenario[] = [
     name: 'talk',
     title: 'One node, three seats and five buyers.',
     seeds: 1,
-    plan: () => conversationPlan(script, { contract, observe }),
+    plan: () => buildScriptPlan(script, { contract, observe }),
   },
   {
     name: 'one-door',
     title: 'Five nodes and 50 seats; all 200 buyers come to one node, one every 100 ms.',
     seeds: 2,
     plan(random) {
-      const door = pick(random, nodes)
+      const door = pickRandom(random, nodes)
       return show(
         50,
         buyers(100, 20_000, 100, () => door),
@@ -97,9 +109,9 @@ export const scenarios: Scenario[] = [
     title: 'Five nodes and three seats; one buyer after the other, each at another node.',
     seeds: 2,
     plan(random) {
-      const order = shuffled(random, nodes)
+      const order = toShuffled(random, nodes)
       // The one before has gone, whatever the answer was.
-      const everyMs = patienceMs + 200
+      const everyMs = buyerTimeoutMs + 200
       return show(
         3,
         buyers(100, 100 + 9 * everyMs, everyMs, (at) => order[Math.floor(at / everyMs) % 5] as string),
@@ -124,16 +136,16 @@ export const scenarios: Scenario[] = [
       'Five nodes and 100 seats; the crowd moves from node to node; a fifth of all messages is lost, others come twice or late.',
     seeds: 4,
     plan(random) {
-      const order = shuffled(random, nodes)
+      const order = toShuffled(random, nodes)
       // Long enough for twice a node's share to be bought there.
       const staysMs = 3000
       return show(
         100,
         buyers(100, 18_000, 75, (at) => order[Math.floor(at / staysMs) % 5] as string),
-        { loss, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
+        { loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
       )
     },
-    sometimes: [losesMessages],
+    coverageGoals: [messageLossGoal],
   },
   {
     name: 'rush',
@@ -143,8 +155,8 @@ export const scenarios: Scenario[] = [
     // Only about one run in three shows a program that believes it.
     seeds: 14,
     plan(random) {
-      const doors = shuffled(random, nodes).slice(0, 2)
-      const from = integer(random, 100, 600)
+      const doors = toShuffled(random, nodes).slice(0, 2)
+      const from = randInt(random, 100, 600)
       const queues = doors.flatMap((door) => buyers(from, from + 1800, 50, () => door))
       return show(60, queues, { duplicate: 0.5, reorder: 0.5, reorderMs: 200 })
     },

@@ -1,18 +1,26 @@
-import type { Comparison } from '../../../lib/compare/comparison.ts'
-import { bytes, equal, lost, maximum, median, messages } from '../../../lib/compare/figures.ts'
-import { createRandom } from '../../../lib/random/random.ts'
 import {
+  bytesPerValueMetric,
+  type Comparison,
+  convergenceTimeMetric,
+  lostValuesMetric,
+  maxLatencyMetric,
+  medianLatencyMetric,
+  messagesPerValueMetric,
+} from '#demos'
+import {
+  buildPeriodicPlan,
   broadcastContract as contract,
+  createRng,
+  gridTopology,
+  partitionInHalf,
+  pickRandom,
+  randomBroadcasts,
   broadcastWorkload as workload,
-} from '../../../lib/scenario/broadcast.ts'
-import { pick } from '../../../lib/scenario/dice.ts'
-import { halves } from '../../../lib/scenario/partitions.ts'
-import { broadcasts, periodicPlan } from '../../../lib/scenario/periodic.ts'
-import { grid } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault } from '../../../lib/trace/plan.ts'
+} from '#scenarios'
+import type { Fault, PlanDraft } from '#trace'
 
 const programs = 'solutions/2-gossip-protocol/5-tuning/references'
-const topology = grid(5)
+const topology = gridTopology(5)
 const nodes = Object.keys(topology)
 const values = 40
 const writes = { from: 100, everyMs: 50 }
@@ -26,10 +34,10 @@ const lastWriteAt = writes.from + (values - 1) * writes.everyMs
 const halfwayAt = writes.from + (values / 2) * writes.everyMs
 
 /** Values at random nodes; `lingerMs` after the last of them, or of the faults, it is over. */
-function plan(seed: number, lingerMs: number, faults: Fault[] = [], faultsEndAt = 0): Draft {
-  const random = createRandom(seed, 'spreading')
-  const requests = broadcasts(random, nodes, { count: values, ...writes })
-  return periodicPlan(nodes, requests, {
+function plan(seed: number, lingerMs: number, faults: Fault[] = [], faultsEndAt = 0): PlanDraft {
+  const random = createRng(seed, 'spreading')
+  const requests = randomBroadcasts(random, nodes, { count: values, ...writes })
+  return buildPeriodicPlan(nodes, requests, {
     ...{ topology, contract, faults },
     latency: { kind: 'constant', ms: latencyMs },
     until: Math.max(lastWriteAt, faultsEndAt) + lingerMs,
@@ -38,7 +46,7 @@ function plan(seed: number, lingerMs: number, faults: Fault[] = [], faultsEndAt 
 
 /** A node with children in the tree of the programs: n1 is its root, and n2 to n6 are the root's children. */
 function inner(seed: number): string {
-  return pick(createRandom(seed, 'crash'), ['n2', 'n3', 'n4', 'n5', 'n6'])
+  return pickRandom(createRng(seed, 'crash'), ['n2', 'n3', 'n4', 'n5', 'n6'])
 }
 
 const comparison: Comparison = {
@@ -72,13 +80,18 @@ const comparison: Comparison = {
       name: 'calm',
       title: `Nothing goes wrong. Counted until ${calmMs / 1000} s after the last value.`,
       plan: (seed) => plan(seed, calmMs),
-      figures: [messages(workload), bytes(workload), median(workload), maximum(workload)],
+      metrics: [
+        messagesPerValueMetric(workload),
+        bytesPerValueMetric(workload),
+        medianLatencyMetric(workload),
+        maxLatencyMetric(workload),
+      ],
     },
     {
       name: 'crash',
       title: 'As half of the values are out, a node that has children in the tree crashes for good.',
       plan: (seed) => plan(seed, repairMs, [{ kind: 'crash', node: inner(seed), at: halfwayAt }]),
-      figures: [lost(workload), equal(workload)],
+      metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
     },
     {
       name: 'restart',
@@ -88,16 +101,16 @@ const comparison: Comparison = {
         const crash: Fault = { kind: 'crash', node: inner(seed), at: halfwayAt, restartAt }
         return plan(seed, repairMs, [crash])
       },
-      figures: [lost(workload), equal(workload)],
+      metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
     },
     {
       name: 'partition',
       title: `The network is cut in two halves for ${(cut.to - cut.from) / 1000} s, and both take values.`,
       plan(seed) {
-        const faults: Fault[] = [{ kind: 'partition', name: 'halves', ...cut, links: halves(nodes) }]
+        const faults: Fault[] = [{ kind: 'partition', name: 'halves', ...cut, links: partitionInHalf(nodes) }]
         return plan(seed, repairMs, faults, cut.to)
       },
-      figures: [lost(workload), equal(workload)],
+      metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
     },
   ],
 }

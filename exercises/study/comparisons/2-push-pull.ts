@@ -1,14 +1,25 @@
-import type { Comparison } from '../../../lib/compare/comparison.ts'
-import { bytes, equal, half, lost, maximum, median, messages } from '../../../lib/compare/figures.ts'
-import { createRandom } from '../../../lib/random/random.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
-import { pick } from '../../../lib/scenario/dice.ts'
-import { broadcasts, periodicPlan } from '../../../lib/scenario/periodic.ts'
-import { grid } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Plan } from '../../../lib/trace/plan.ts'
+import {
+  bytesPerValueMetric,
+  type Comparison,
+  convergenceTimeMetric,
+  halfCoverageTimeMetric,
+  lostValuesMetric,
+  maxLatencyMetric,
+  medianLatencyMetric,
+  messagesPerValueMetric,
+} from '#demos'
+import {
+  buildPeriodicPlan,
+  createRng,
+  gridTopology,
+  pickRandom,
+  randomBroadcasts,
+  broadcastWorkload as workload,
+} from '#scenarios'
+import type { Plan, PlanDraft } from '#trace'
 
 const programs = 'solutions/2-gossip-protocol/3-gossip-timer/references'
-const nodes = Object.keys(grid(5))
+const nodes = Object.keys(gridTopology(5))
 const values = 20
 const everyMs = 150
 const latencyMs = 10
@@ -17,17 +28,17 @@ const awayMs = 1000
 const loss = 0.3
 const lastWriteAt = 50 + (values - 1) * everyMs
 
-function plan(seed: number, lingerMs: number, more: Partial<Plan> = {}): Draft {
-  const random = createRandom(seed, 'push-pull')
-  const requests = broadcasts(random, nodes, { count: values, from: 50, everyMs })
-  return periodicPlan(nodes, requests, {
+function plan(seed: number, lingerMs: number, more: Partial<Plan> = {}): PlanDraft {
+  const random = createRng(seed, 'push-pull')
+  const requests = randomBroadcasts(random, nodes, { count: values, from: 50, everyMs })
+  return buildPeriodicPlan(nodes, requests, {
     latency: { kind: 'constant', ms: latencyMs },
     until: lastWriteAt + lingerMs,
     ...more,
   })
 }
 
-const soonness = [half(workload), median(workload), maximum(workload)]
+const soonness = [halfCoverageTimeMetric(workload), medianLatencyMetric(workload), maxLatencyMetric(workload)]
 
 const comparison: Comparison = {
   slug: 'push-pull',
@@ -43,23 +54,23 @@ const comparison: Comparison = {
       name: 'calm',
       title: `Nothing goes wrong. Counted until ${calmMs / 1000} s after the last value.`,
       plan: (seed) => plan(seed, calmMs),
-      figures: [messages(workload), bytes(workload), ...soonness],
+      metrics: [messagesPerValueMetric(workload), bytesPerValueMetric(workload), ...soonness],
     },
     {
       name: 'loss',
       title: `Of all messages ${100 * loss} % are lost.`,
       plan: (seed) => plan(seed, 3000, { loss }),
-      figures: soonness,
+      metrics: soonness,
     },
     {
       name: 'restart',
       title: `After the last value one node crashes, and is back ${awayMs / 1000} s later with an empty memory.`,
       plan(seed) {
         const at = lastWriteAt + 1500
-        const node = pick(createRandom(seed, 'crash'), nodes)
+        const node = pickRandom(createRng(seed, 'crash'), nodes)
         return plan(seed, 5000, { faults: [{ kind: 'crash', node, at, restartAt: at + awayMs }] })
       },
-      figures: [lost(workload), equal(workload)],
+      metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
     },
   ],
 }

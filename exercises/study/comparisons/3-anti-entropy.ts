@@ -1,40 +1,50 @@
-import type { Comparison } from '../../../lib/compare/comparison.ts'
-import { bytesToEqual, equal } from '../../../lib/compare/figures.ts'
-import { bytesPerNodeSecond } from '../../../lib/compare/measures.ts'
-import { createRandom, type Random } from '../../../lib/random/random.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
-import { distinctValues, pick } from '../../../lib/scenario/dice.ts'
-import { halves } from '../../../lib/scenario/partitions.ts'
-import { type Asked, broadcasted, periodicPlan } from '../../../lib/scenario/periodic.ts'
-import { complete } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault } from '../../../lib/trace/plan.ts'
+import { bytesPerNodeSecond, bytesToConvergeMetric, type Comparison, convergenceTimeMetric } from '#demos'
+import {
+  broadcastRequest,
+  buildPeriodicPlan,
+  createRng,
+  fullMeshTopology,
+  partitionInHalf,
+  pickRandom,
+  type Rng,
+  randomDistinctValues,
+  type TimedRequest,
+  broadcastWorkload as workload,
+} from '#scenarios'
+import type { Fault, PlanDraft } from '#trace'
 
 const task = 'solutions/2-gossip-protocol/4-anti-entropy'
-const nodes = Object.keys(complete(10))
+const nodes = Object.keys(fullMeshTopology(10))
 const common = 200
 const fresh = { few: 3, many: 20 }
 /** By then all have had the common values for long. */
 const settledAt = 5000
 const differAt = 7000
 const endAt = 13_000
-const cut: Fault = { kind: 'partition', name: 'halves', from: settledAt, to: 7500, links: halves(nodes) }
+const cut: Fault = {
+  kind: 'partition',
+  name: 'halves',
+  from: settledAt,
+  to: 7500,
+  links: partitionInHalf(nodes),
+}
 
 /** The common values in the first 100 ms, at nodes by turns, and what else comes later. */
 function plan(
   seed: number,
   until: number,
-  later: (random: Random, values: number[]) => Asked[],
+  later: (random: Rng, values: number[]) => TimedRequest[],
   faults: Fault[] = [],
-): Draft {
-  const random = createRandom(seed, 'anti-entropy')
-  const values = distinctValues(random, common + fresh.many)
+): PlanDraft {
+  const random = createRng(seed, 'anti-entropy')
+  const values = randomDistinctValues(random, common + fresh.many)
   const load = values
     .slice(0, common)
     .map((message, index) =>
-      broadcasted((100 * index) / common, nodes[index % nodes.length] ?? 'n1', message),
+      broadcastRequest((100 * index) / common, nodes[index % nodes.length] ?? 'n1', message),
     )
   const requests = [...load, ...later(random, values.slice(common))]
-  return periodicPlan(nodes, requests, { faults, until })
+  return buildPeriodicPlan(nodes, requests, { faults, until })
 }
 
 const comparison: Comparison = {
@@ -64,18 +74,20 @@ const comparison: Comparison = {
       title: `First all hold the same for ${(differAt - settledAt) / 1000} s; then ${fresh.few} new values come at once.`,
       plan: (seed) =>
         plan(seed, endAt, (random, added) =>
-          added.slice(0, fresh.few).map((message) => broadcasted(differAt, pick(random, nodes), message)),
+          added
+            .slice(0, fresh.few)
+            .map((message) => broadcastRequest(differAt, pickRandom(random, nodes), message)),
         ),
-      figures: [
+      metrics: [
         {
           id: 'idleBytesPerNodeSecond',
           head: 'in sync, bytes/node/s',
           unit: 'bytes',
-          best: 'fewest bytes in sync',
+          winnerLabel: 'fewest bytes in sync',
           measure: (run) => bytesPerNodeSecond(run, settledAt, differAt),
         },
-        bytesToEqual(workload, differAt),
-        equal(workload),
+        bytesToConvergeMetric(workload, differAt),
+        convergenceTimeMetric(workload),
       ],
     },
     {
@@ -87,11 +99,11 @@ const comparison: Comparison = {
           endAt,
           (random, added) =>
             added.map((message, index) =>
-              broadcasted(cut.from + 50 + 100 * index, pick(random, nodes), message),
+              broadcastRequest(cut.from + 50 + 100 * index, pickRandom(random, nodes), message),
             ),
           [cut],
         ),
-      figures: [bytesToEqual(workload, cut.to), equal(workload)],
+      metrics: [bytesToConvergeMetric(workload, cut.to), convergenceTimeMetric(workload)],
     },
   ],
 }

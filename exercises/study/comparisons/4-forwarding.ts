@@ -1,14 +1,26 @@
-import type { Comparison, Contender } from '../../../lib/compare/comparison.ts'
-import { bytes, lost, median, messages, missing } from '../../../lib/compare/figures.ts'
-import { createRandom } from '../../../lib/random/random.ts'
-import { broadcastWorkload as workload } from '../../../lib/scenario/broadcast.ts'
-import { type Asked, broadcasts, periodicContract, periodicPlan } from '../../../lib/scenario/periodic.ts'
-import { grid } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Plan } from '../../../lib/trace/plan.ts'
+import {
+  bytesPerValueMetric,
+  type Comparison,
+  type Contender,
+  lostValuesMetric,
+  medianLatencyMetric,
+  messagesPerValueMetric,
+  missingCopiesMetric,
+} from '#demos'
+import {
+  buildPeriodicPlan,
+  createRng,
+  gridTopology,
+  periodicContract,
+  randomBroadcasts,
+  type TimedRequest,
+  broadcastWorkload as workload,
+} from '#scenarios'
+import type { Plan, PlanDraft } from '#trace'
 
 const once = 'solutions/2-gossip-protocol/1-gossip-fanout/solution.ts'
 const forever = 'solutions/2-gossip-protocol/5-tuning/references/periodic.ts'
-const nodes = Object.keys(grid(5))
+const nodes = Object.keys(gridTopology(5))
 const values = 60
 const everyMs = 40
 const lingerMs = 2000
@@ -16,12 +28,12 @@ const loss = 0.2
 /** How many peers the programs that forward once are told to draw. */
 const fanouts: { [contender: string]: number } = { 'once to 2': 2, 'once to 5': 5 }
 
-function plan(seed: number, { name: contender }: Contender, more: Partial<Plan> = {}): Draft {
-  const random = createRandom(seed, 'forwarding')
+function plan(seed: number, { name: contender }: Contender, more: Partial<Plan> = {}): PlanDraft {
+  const random = createRng(seed, 'forwarding')
   const fanout = fanouts[contender]
   const told = fanout === undefined ? [] : nodes.map((node) => configured(node, fanout))
-  const writes = broadcasts(random, nodes, { count: values, from: 50, everyMs })
-  return periodicPlan(nodes, [...told, ...writes], {
+  const writes = randomBroadcasts(random, nodes, { count: values, from: 50, everyMs })
+  return buildPeriodicPlan(nodes, [...told, ...writes], {
     contract: { ...periodicContract, configure: { fanout: 'integer' } },
     latency: { kind: 'constant', ms: 10 },
     until: 50 + values * everyMs + lingerMs,
@@ -29,11 +41,17 @@ function plan(seed: number, { name: contender }: Contender, more: Partial<Plan> 
   })
 }
 
-function configured(node: string, fanout: number): Asked {
+function configured(node: string, fanout: number): TimedRequest {
   return { at: 0, node, body: { type: 'configure', fanout } }
 }
 
-const figures = [messages(workload), bytes(workload), lost(workload), missing(workload), median(workload)]
+const figures = [
+  messagesPerValueMetric(workload),
+  bytesPerValueMetric(workload),
+  lostValuesMetric(workload),
+  missingCopiesMetric(workload),
+  medianLatencyMetric(workload),
+]
 
 const comparison: Comparison = {
   slug: 'forwarding',
@@ -49,13 +67,13 @@ const comparison: Comparison = {
       name: 'calm',
       title: `No message is lost. Counted until ${lingerMs / 1000} s after the last value.`,
       plan: (seed, contender) => plan(seed, contender),
-      figures,
+      metrics: figures,
     },
     {
       name: 'loss',
       title: `Of all messages ${100 * loss} % are lost.`,
       plan: (seed, contender) => plan(seed, contender, { loss }),
-      figures,
+      metrics: figures,
     },
   ],
 }

@@ -1,12 +1,22 @@
-import type { Comparison } from '../../../lib/compare/comparison.ts'
-import { asked, gone, messageBytes, stillThere } from '../../../lib/compare/set-elements.ts'
-import type { Contract } from '../../../lib/protocol/contract.ts'
-import { createRandom, type Random } from '../../../lib/random/random.ts'
-import { distinctValues, integer, pick } from '../../../lib/scenario/dice.ts'
-import { halves } from '../../../lib/scenario/partitions.ts'
-import { type Asked, periodicPlan } from '../../../lib/scenario/periodic.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault } from '../../../lib/trace/plan.ts'
+import {
+  type Comparison,
+  findRequestedElements,
+  lingeringElementsMetric,
+  messageSizeMetric,
+  missingElementsMetric,
+} from '#demos'
+import {
+  buildPeriodicPlan,
+  createRng,
+  nodeIds,
+  partitionInHalf,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  type TimedRequest,
+} from '#scenarios'
+import type { Contract, Fault, PlanDraft } from '#trace'
 
 const task = 'solutions/4-epidemic-crdts/2-twopset'
 const nodes = nodeIds(5)
@@ -22,34 +32,34 @@ const skewMs = 1000
 const phases = { add: 100, remove: 2100, addAgain: 4100 }
 const phaseMs = 1000
 const endsAt = 7100
-const cut: Fault = { kind: 'partition', name: 'halves', from: 2000, to: 4000, links: halves(nodes) }
+const cut: Fault = { kind: 'partition', name: 'halves', from: 2000, to: 4000, links: partitionInHalf(nodes) }
 
 const contract: Contract = { add: { element: 'value' }, remove: { element: 'value' }, read: {} }
 
 function phase(
-  random: Random,
+  random: Rng,
   type: 'add' | 'remove',
   from: number,
   chosen: readonly (number | string)[],
   where: readonly string[] = nodes,
-): Asked[] {
+): TimedRequest[] {
   return chosen.map((element) => ({
-    at: from + integer(random, 0, phaseMs),
-    node: pick(random, where),
+    at: from + randInt(random, 0, phaseMs),
+    node: pickRandom(random, where),
     body: { type, element },
   }))
 }
 
 function plan(
   seed: number,
-  later: (random: Random, values: number[]) => Asked[],
+  later: (random: Rng, values: number[]) => TimedRequest[],
   faults: Fault[] = [],
-): Draft {
-  const random = createRandom(seed, 'crdt-sets')
-  const values = distinctValues(random, elements)
-  const skew = Object.fromEntries(nodes.map((node) => [node, integer(random, 0, skewMs)]))
+): PlanDraft {
+  const random = createRng(seed, 'crdt-sets')
+  const values = randomDistinctValues(random, elements)
+  const skew = Object.fromEntries(nodes.map((node) => [node, randInt(random, 0, skewMs)]))
   const requests = [...phase(random, 'add', phases.add, values), ...later(random, values.slice(0, churned))]
-  return periodicPlan(nodes, requests, {
+  return buildPeriodicPlan(nodes, requests, {
     ...{ contract, skew, faults, until: endsAt },
     observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
   })
@@ -86,13 +96,15 @@ const comparison: Comparison = {
           ...phase(random, 'remove', phases.remove, values),
           ...phase(random, 'add', phases.addAgain, values.slice(0, readded)),
         ]),
-      figures: [
-        stillThere((run) => {
-          const back = new Set(asked(run, 'add', phases.addAgain))
-          return asked(run, 'remove').filter((element) => !back.has(element))
+      metrics: [
+        lingeringElementsMetric((run) => {
+          const back = new Set(findRequestedElements(run, 'add', phases.addAgain))
+          return findRequestedElements(run, 'remove').filter((element) => !back.has(element))
         }),
-        gone('added again, gone', (run) => asked(run, 'add', phases.addAgain)),
-        messageBytes(phases.addAgain + 2 * phaseMs),
+        missingElementsMetric('added again, gone', (run) =>
+          findRequestedElements(run, 'add', phases.addAgain),
+        ),
+        messageSizeMetric(phases.addAgain + 2 * phaseMs),
       ],
     },
     {
@@ -107,9 +119,11 @@ const comparison: Comparison = {
           ],
           [cut],
         ),
-      figures: [
-        gone('added at once, gone', (run) => asked(run, 'add', phases.remove)),
-        messageBytes(phases.addAgain + 2 * phaseMs),
+      metrics: [
+        missingElementsMetric('added at once, gone', (run) =>
+          findRequestedElements(run, 'add', phases.remove),
+        ),
+        messageSizeMetric(phases.addAgain + 2 * phaseMs),
       ],
     },
   ],

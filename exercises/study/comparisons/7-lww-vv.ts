@@ -1,34 +1,42 @@
-import type { Mode } from '../../../lib/check/versions/versions.ts'
-import type { Comparison, Figure, Trial } from '../../../lib/compare/comparison.ts'
-import { messageBytes } from '../../../lib/compare/set-elements.ts'
-import { type Cell, lossesIn, lossPlan, valuesShown } from '../../../lib/lww/losses.ts'
+import type { ConflictMode } from '#checks'
+import {
+  buildLostWritePlan,
+  type Comparison,
+  type ComparisonMetric,
+  type ComparisonTrial,
+  countFinalValues,
+  countLostWrites,
+  type LostWriteParams,
+  messageSizeMetric,
+} from '#demos'
 
 const program = 'solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
 const replicas = 3
 const writes = 4
-const modes: { [contender: string]: Mode } = { 'last writer wins': 'lww', 'version vectors': 'vv' }
+const modes: { [contender: string]: ConflictMode } = { 'last writer wins': 'lww', 'version vectors': 'vv' }
 
-const figures: Figure[] = [
+const figures: ComparisonMetric[] = [
   {
     id: 'writesLost',
     head: 'writes lost',
     unit: 'count',
-    best: 'fewest writes lost',
-    measure: (run) => lossesIn(run).lost,
+    winnerLabel: 'fewest writes lost',
+    measure: (run) => countLostWrites(run).lost,
   },
   {
     id: 'valuesToSettle',
     head: 'values at the end',
     unit: 'count',
-    measure: valuesShown,
+    measure: countFinalValues,
   },
-  messageBytes(0),
+  messageSizeMetric(0),
 ]
 
-function trial(name: string, title: string, cell: Cell): Trial {
+function trial(name: string, title: string, cell: LostWriteParams): ComparisonTrial {
   return {
-    ...{ name, title, figures },
-    plan: (seed, contender) => lossPlan(cell, replicas, writes, seed, modes[contender.name] ?? 'vv'),
+    ...{ name, title, metrics: figures },
+    plan: (seed, contender) =>
+      buildLostWritePlan(cell, replicas, writes, seed, modes[contender.name] ?? 'vv'),
   }
 }
 

@@ -1,58 +1,71 @@
-import type { Comparison, Figure } from '../../../lib/compare/comparison.ts'
-import { createRandom } from '../../../lib/random/random.ts'
-import { pick } from '../../../lib/scenario/dice.ts'
-import { halves } from '../../../lib/scenario/partitions.ts'
-import { periodicPlan, steadily } from '../../../lib/scenario/periodic.ts'
-import { nodeIds } from '../../../lib/scenario/topologies.ts'
-import type { Draft, Fault } from '../../../lib/trace/plan.ts'
+import type { Comparison, ComparisonMetric } from '#demos'
+import {
+  buildPeriodicPlan,
+  createRng,
+  evenlySpacedTimes,
+  nodeIds,
+  partitionInHalf,
+  pickRandom,
+} from '#scenarios'
+import type { Fault, PlanDraft } from '#trace'
 import { contract, observe } from '../../5-beyond-the-track/4-last-seat/bounds.ts'
-import { buysOf, salesOf } from '../../5-beyond-the-track/4-last-seat/checks/seats.ts'
+import { findBuyRequests, findSales } from '../../5-beyond-the-track/4-last-seat/checks/seats.ts'
 
 const task = 'solutions/5-beyond-the-track/4-last-seat'
 const nodes = nodeIds(5)
 const seats = 50
 const buyers = { from: 100, to: 14_000, everyMs: 100 }
 const cut = { from: 1000, to: 10_000 }
-const halved: Fault = { kind: 'partition', name: 'halves', ...cut, links: halves(nodes) }
+const halved: Fault = { kind: 'partition', name: 'halves', ...cut, links: partitionInHalf(nodes) }
 
-function plan(seed: number, faults: Fault[] = []): Draft {
-  const random = createRandom(seed, 'seats')
+function plan(seed: number, faults: Fault[] = []): PlanDraft {
+  const random = createRng(seed, 'seats')
   const opening = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
-  const buying = steadily(buyers).map((at) => ({ at, node: pick(random, nodes), body: { type: 'buy' } }))
-  return periodicPlan(nodes, [...opening, ...buying], {
+  const buying = evenlySpacedTimes(buyers).map((at) => ({
+    at,
+    node: pickRandom(random, nodes),
+    body: { type: 'buy' },
+  }))
+  return buildPeriodicPlan(nodes, [...opening, ...buying], {
     ...{ contract, observe, faults, until: buyers.to + 1500 },
   })
 }
 
-const tooMany: Figure = {
+const tooMany: ComparisonMetric = {
   id: 'soldTooMany',
   head: 'too many',
   unit: 'count',
-  best: 'never too many',
-  measure: (run) => Math.max(0, salesOf(run).length - seats),
+  winnerLabel: 'never too many',
+  measure: (run) => Math.max(0, findSales(run).length - seats),
 }
 
-const sold: Figure = { id: 'sold', head: 'sold', unit: 'count', measure: (run) => salesOf(run).length }
+const sold: ComparisonMetric = {
+  id: 'sold',
+  head: 'sold',
+  unit: 'count',
+  measure: (run) => findSales(run).length,
+}
 
 /** Who came while seats were left, and got none. */
-const inVain: Figure = {
+const inVain: ComparisonMetric = {
   id: 'refusedInVain',
   head: 'refused too soon',
   unit: 'count',
-  best: 'fewest refused while seats were left',
+  winnerLabel: 'fewest refused while seats were left',
   measure(run) {
-    const last = salesOf(run)[seats - 1]?.answeredAt ?? Number.POSITIVE_INFINITY
-    return buysOf(run).filter(({ outcome, answeredAt }) => outcome === 'refused' && answeredAt < last).length
+    const last = findSales(run)[seats - 1]?.repliedAt ?? Number.POSITIVE_INFINITY
+    return findBuyRequests(run).filter(({ outcome, repliedAt }) => outcome === 'refused' && repliedAt < last)
+      .length
   },
 }
 
-const wait: Figure = {
+const wait: ComparisonMetric = {
   id: 'meanWaitMs',
   head: 'mean wait',
   unit: 'ms',
-  best: 'soonest served',
+  winnerLabel: 'soonest served',
   measure(run) {
-    const waits = salesOf(run).map(({ invokedAt, answeredAt }) => answeredAt - invokedAt)
+    const waits = findSales(run).map(({ invokedAt, repliedAt }) => repliedAt - invokedAt)
     return waits.length === 0 ? undefined : waits.reduce((sum, one) => sum + one, 0) / waits.length
   },
 }
@@ -81,16 +94,16 @@ const comparison: Comparison = {
     },
   ],
   trials: [
-    { name: 'whole', title: 'Nothing goes wrong.', plan: (seed) => plan(seed), figures },
+    { name: 'whole', title: 'Nothing goes wrong.', plan: (seed) => plan(seed), metrics: figures },
     {
       name: 'cut',
       title: `Two nodes are cut off from the three others, from ${cut.from / 1000} to ${cut.to / 1000} s.`,
       plan: (seed) => plan(seed, [halved]),
-      figures,
+      metrics: figures,
       chart: {
         caption: 'seats sold',
         limit: seats,
-        moments: (run) => salesOf(run).map(({ answeredAt }) => answeredAt),
+        moments: (run) => findSales(run).map(({ repliedAt }) => repliedAt),
       },
     },
   ],

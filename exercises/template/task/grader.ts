@@ -1,5 +1,5 @@
-import type { Grader } from '../../../lib/grade/grader.ts'
-import { everyRequestIsAnswered } from '../../usual-checks.ts'
+import type { Grader } from '#checks'
+import { repliesCheck } from '../../shared-checks.ts'
 import { namesItself } from './checks/names-itself.ts'
 import { alwaysFirstNode } from './mistakes/always-first-node.ts'
 import { contract, scenarios } from './scenarios.ts'
@@ -8,16 +8,16 @@ const everywhere = scenarios.map(({ name }) => name)
 
 const grader: Grader = {
   contract,
-  exhibit: 'two-nodes',
-  writes: 'hello',
+  featuredScenario: 'two-nodes',
+  writeType: 'hello',
   scenarios,
   checks: [
-    everyRequestIsAnswered(everywhere, { hello: { type: 'hello_ok', fields: ['node'] } }),
+    repliesCheck(everywhere, { hello: { type: 'hello_ok', fields: ['node'] } }),
     {
       id: 'names-itself',
       name: 'A node answers with its own name',
       scenarios: everywhere,
-      judge: namesItself,
+      evaluate: namesItself,
     },
   ],
   // In the order in which they are tried.

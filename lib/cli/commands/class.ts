@@ -2,30 +2,30 @@ import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { version } from '../../../package.json'
-import { type ClassJob, gradeClass } from '../../class/grade-class.ts'
-import { readMapping } from '../../class/mapping.ts'
-import { mergeShards } from '../../class/merge.ts'
-import { planClass } from '../../class/plan-class.ts'
-import type { ClassManifest } from '../../class/records.ts'
-import { ReportFolder } from '../../class/report-folder.ts'
-import { parseShard } from '../../class/shard.ts'
-import { writeClassReport } from '../../page/class-report.ts'
-import { section } from '../../page/section.ts'
-import { UserError } from '../../protocol/user-error.ts'
-import { ConfinedBuilder } from '../../sandbox/confined/builder.ts'
-import { hasGoToolchain } from '../../sandbox/go/build.ts'
-import { loadTrack } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import { classText } from '../../view/class/class-text.ts'
-import { clip, showPath } from '../../view/text.ts'
-import type { Call } from '../command.ts'
-import type { Context } from '../context.ts'
+import { loadTrack } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { type ClassJob, gradeClass } from '../../grading/class/grade-class.ts'
+import { readMapping } from '../../grading/class/mapping.ts'
+import { mergeShards } from '../../grading/class/merge.ts'
+import { planClass } from '../../grading/class/plan-class.ts'
+import type { ClassManifest } from '../../grading/class/records.ts'
+import { ReportFolder } from '../../grading/class/report-folder.ts'
+import { parseShard } from '../../grading/class/shard.ts'
+import { ConfinedBuilder } from '../../runtime/sandbox/confined/builder.ts'
+import { hasGoToolchain } from '../../runtime/sandbox/go/build.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { writeClassReport } from '../../ui/html/class-report.ts'
+import { renderReportSection } from '../../ui/html/report-section.ts'
+import { classText } from '../../ui/text/class/class-text.ts'
+import { formatPath, truncate } from '../../ui/text/text.ts'
+import type { Invocation } from '../command.ts'
+import type { CliContext } from '../context.ts'
 import { defaultSeed } from '../grading.ts'
 import { openSandbox } from '../open-sandbox.ts'
-import { requireTask } from '../requested-task.ts'
-import { blamedLines } from '../results-for-programs.ts'
+import { findFailureLines } from '../reporter.ts'
+import { requireTask } from '../resolve-task.ts'
 
-export async function run({ args, options, context }: Call): Promise<number> {
+export async function run({ args, options, context }: Invocation): Promise<number> {
   const { cwd, signal } = context
   const openReport = (name: string) => new ReportFolder(resolveSymlinks(resolve(cwd, name)))
   const report = openReport(options.report ?? 'class-report')
@@ -40,7 +40,7 @@ export async function run({ args, options, context }: Call): Promise<number> {
       `"${options.shard}" isn't a shard. For the third of eight, use --shard 3/8.`,
     )
 
-  const track = loadTrack(packageRoot())
+  const track = loadTrack(findPackageRoot())
   const findTask = (name: string) => requireTask(track, name, cwd)
   const tempFolder = createTempFolder(context)
   const { manifest, submissions } = await planClass({
@@ -55,8 +55,8 @@ export async function run({ args, options, context }: Call): Promise<number> {
     shard,
   })
   report.begin(manifest)
-  const builder = new ConfinedBuilder(join(packageRoot(), 'dist'), tempFolder)
-  context.atEnd(() => builder.close())
+  const builder = new ConfinedBuilder(join(findPackageRoot(), 'dist'), tempFolder)
+  context.onExit(() => builder.close())
   const sandbox = openSandbox(context)
   const onProgress = showProgress(submissions.length, context)
   await gradeClass(submissions, { manifest, report, builder, sandbox, signal, render, onProgress })
@@ -71,18 +71,18 @@ export async function run({ args, options, context }: Call): Promise<number> {
 }
 
 /** Writes and prints the report, and returns the exit code. */
-function publish(report: ReportFolder, manifest: ClassManifest, context: Context): number {
+function publish(report: ReportFolder, manifest: ClassManifest, context: CliContext): number {
   const overview = writeClassReport(report, manifest)
-  context.print(...classText(overview, context.pen), '')
-  context.print(`Report: ${showPath(join(report.path, 'index.html'), context.cwd)}`)
+  context.print(...classText(overview, context.style), '')
+  context.print(`Report: ${formatPath(join(report.path, 'index.html'), context.cwd)}`)
   return overview.learners.some(({ standings }) => standings.some(({ kind }) => kind === 'broke')) ? 3 : 0
 }
 
 const render: ClassJob['render'] = async (graded, title, file) => {
-  const exhibit = graded.report.verdict === 'passed' ? undefined : graded.exhibit
+  const exhibit = graded.report.verdict === 'passed' ? undefined : graded.featuredRun
   return {
-    lines: await blamedLines(graded),
-    section: section({ title, report: { ...graded.report, file }, exhibit }),
+    lines: await findFailureLines(graded),
+    section: renderReportSection({ title, report: { ...graded.report, file }, featuredRun: exhibit }),
   }
 }
 
@@ -92,27 +92,27 @@ function resolveSymlinks(path: string): string {
   return dirname(path) === path ? path : join(resolveSymlinks(dirname(path)), basename(path))
 }
 
-function createTempFolder({ atEnd }: Context): string {
+function createTempFolder({ onExit }: CliContext): string {
   try {
     const folder = realpathSync.native(mkdtempSync(join(tmpdir(), 'workbench-class-')))
-    atEnd(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }))
+    onExit(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }))
     return folder
   } catch {
     throw new UserError('no-temp-folder', `Can't write to ${tmpdir()}. Set TMPDIR to a writable folder.`, 3)
   }
 }
 
-function showProgress(total: number, { messagesOnTerminal, pen, tell, atEnd }: Context): () => void {
-  if (!messagesOnTerminal || total === 0) return () => {}
+function showProgress(total: number, { stderrIsTty, style, writeStderr, onExit }: CliContext): () => void {
+  if (!stderrIsTty || total === 0) return () => {}
   let done = 0
   const show = () => {
     const filled = Math.round((done / total) * barLength)
-    const bar = pen.symbols.bar.done.repeat(filled) + pen.symbols.bar.left.repeat(barLength - filled)
-    const line = clip(`${bar} ${done} of ${total} graded`, pen.width - 1, pen.symbols.ellipsis)
-    tell(clearLine + (done < total ? line : ''))
+    const bar = style.symbols.bar.done.repeat(filled) + style.symbols.bar.left.repeat(barLength - filled)
+    const line = truncate(`${bar} ${done} of ${total} graded`, style.width - 1, style.symbols.ellipsis)
+    writeStderr(clearLine + (done < total ? line : ''))
   }
   show()
-  atEnd(() => tell(clearLine))
+  onExit(() => writeStderr(clearLine))
   return () => {
     done++
     show()

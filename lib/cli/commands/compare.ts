@@ -1,45 +1,46 @@
-import { compare } from '../../compare/compare.ts'
-import type { Compared, Comparison } from '../../compare/comparison.ts'
-import { loadComparisons } from '../../compare/load.ts'
-import { UserError } from '../../protocol/user-error.ts'
-import { nearest } from '../../track/nearest.ts'
-import { packageRoot } from '../../track/root.ts'
-import { comparisonList } from '../../view/comparison/comparison-list.ts'
-import { comparisonText } from '../../view/comparison/comparison-text.ts'
-import type { Call } from '../command.ts'
+import { findClosestMatches } from '../../course/track/closest-matches.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { runComparison } from '../../demos/compare/compare.ts'
+import type { Comparison, ComparisonResult } from '../../demos/compare/comparison.ts'
+import { loadComparisons } from '../../demos/compare/load.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { renderComparisonList } from '../../ui/text/comparison/comparison-list.ts'
+import { renderComparison } from '../../ui/text/comparison/comparison-text.ts'
+import type { Invocation } from '../command.ts'
 import { didYouMean } from '../did-you-mean.ts'
 import { openSandbox } from '../open-sandbox.ts'
 
 /** Unless another is asked for. */
 const usualSeed = 1
 
-export async function run(call: Call): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const { options, context } = call
   const { seed = usualSeed, json = false } = options
-  const root = packageRoot()
+  const root = findPackageRoot()
   const all = await loadComparisons(root)
   const wanted = wantedOf(all, call)
   if (wanted.length === 0) {
-    context.print(...comparisonList(all, context.pen))
-    context.say(howToGoOn(all))
+    context.print(...renderComparisonList(all, context.style))
+    context.notify(howToGoOn(all))
     return 0
   }
   const sandbox = openSandbox(context)
-  const entries: Compared[] = []
+  const entries: ComparisonResult[] = []
   for (const comparison of wanted) {
-    const compared = await compare({ comparison, root, seed, sandbox })
+    const compared = await runComparison({ comparison, root, seed, sandbox })
     context.signal.throwIfAborted()
     entries.push(compared)
     if (json) continue
-    const between = entries.length === 1 ? [] : ['', context.pen.symbols.rule.repeat(context.pen.width), '']
-    context.print(...between, ...comparisonText(compared, context.pen))
+    const between =
+      entries.length === 1 ? [] : ['', context.style.symbols.rule.repeat(context.style.width), '']
+    context.print(...between, ...renderComparison(compared, context.style))
   }
   if (json) context.print(JSON.stringify(entries.map(entryOf), null, 2))
   return 0
 }
 
 /** None when none was asked for: all take a while. A program that asks has no use for a list of names. */
-function wantedOf(all: Comparison[], { args, options }: Call): Comparison[] {
+function wantedOf(all: Comparison[], { args, options }: Invocation): Comparison[] {
   if (options.all && args.length > 0) throw new UserError('names-and-all', namesAndAll)
   if (args.length === 0) return options.all || options.json ? all : []
   return [...new Set(args)].map((name) => named(all, name))
@@ -53,15 +54,15 @@ function named(all: Comparison[], name: string): Comparison {
 }
 
 /** What `--json` prints of a comparison: figures by their names, null where it never came to that. */
-function entryOf({ slug, title, question, seed, contenders, trials }: Compared) {
+function entryOf({ slug, title, question, seed, contenders, trials }: ComparisonResult) {
   return {
     ...{ slug, title, question, seed, contenders },
-    trials: trials.map(({ name, title: story, figures, rows, chart }) => ({
+    trials: trials.map(({ name, title: story, metrics, rows, chart }) => ({
       ...{ name, title: story },
-      figures: figures.map(({ id, head, unit }) => ({ id, head, unit })),
+      figures: metrics.map(({ id, head, unit }) => ({ id, head, unit })),
       results: rows.map((row, index) => ({
         contender: contenders[index]?.name,
-        ...Object.fromEntries(figures.map(({ id }, column) => [id, row[column] ?? null])),
+        ...Object.fromEntries(metrics.map(({ id }, column) => [id, row[column] ?? null])),
       })),
       ...(chart === undefined ? {} : { chart }),
     })),
@@ -75,6 +76,6 @@ Measure them all, one after the other: npx workbench compare --all`
 
 function unknown(name: string, asked: string, all: Comparison[]): string {
   const slugs = all.map(({ slug }) => slug)
-  const near = nearest(asked, slugs, (slug) => [slug]).slice(0, 1)
+  const near = findClosestMatches(asked, slugs, (slug) => [slug]).slice(0, 1)
   return `There is no comparison "${name}". ${didYouMean(near, `There are ${slugs.join(', ')}.`)}`
 }

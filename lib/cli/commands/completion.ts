@@ -1,22 +1,25 @@
 import { basename, join } from 'node:path'
-import { UserError } from '../../protocol/user-error.ts'
-import { packageRoot } from '../../track/root.ts'
-import type { Call } from '../command.ts'
-import { install, uninstall } from '../completion/install.ts'
-import { completionScript, shells } from '../completion/scripts.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Invocation } from '../command.ts'
+import { installCompletion, uninstallCompletion } from '../completion/install.ts'
+import { buildCompletionScript, shells } from '../completion/scripts.ts'
 
-export async function run({ args: [named], options, context }: Call): Promise<number> {
+export async function run({ args: [named], options, context }: Invocation): Promise<number> {
   const { env, print } = context
   const asked = named ?? basename(env.SHELL ?? '')
   const shell = shells.find((name) => name === asked)
   if (shell === undefined) throw new UserError('unknown-shell', whichShell(asked))
   if (options.uninstall) {
-    const changes = uninstall(shell, env)
+    const changes = uninstallCompletion(shell, env)
     print(...(changes.length === 0 ? [nothingThere(shell)] : changes))
     return 0
   }
-  const script = completionScript(shell, [process.execPath, join(packageRoot(), 'dist', 'workbench.js')])
-  if (options.install) print(...install(shell, script, env), tryIt(shell))
+  const script = buildCompletionScript(shell, [
+    process.execPath,
+    join(findPackageRoot(), 'dist', 'workbench.js'),
+  ])
+  if (options.install) print(...installCompletion(shell, script, env), tryIt(shell))
   else print(script)
   return 0
 }

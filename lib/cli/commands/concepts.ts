@@ -1,48 +1,48 @@
-import { UserError } from '../../protocol/user-error.ts'
-import { type Concept, loadConcepts } from '../../track/study/concepts.ts'
-import { type FoundConcept, findConcept } from '../../track/study/find-concept.ts'
-import { conceptList, conceptText } from '../../view/study/concept-text.ts'
-import { wrap } from '../../view/text.ts'
-import type { Call } from '../command.ts'
+import { type Concept, loadConcepts } from '../../course/track/study/concepts.ts'
+import { type ConceptLookup, findConcept } from '../../course/track/study/find-concept.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { renderConcept, renderConceptList } from '../../ui/text/study/concept-text.ts'
+import { wrap } from '../../ui/text/text.ts'
+import type { Invocation } from '../command.ts'
 import { didYouMean } from '../did-you-mean.ts'
-import { about, openStudy, printEntries, studyPen } from '../study.ts'
+import { filterByTask, loadStudyStyle, printEntries, resolveStudyScope } from '../study.ts'
 
-export async function run(call: Call): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const { args, options, context } = call
-  const study = openStudy(call)
+  const study = resolveStudyScope(call)
   const all = loadConcepts(study.root, study.track)
   if (args.length > 0) await lookUp(all, args.join(' '), call)
   else if (study.task !== undefined || options.all || options.json)
-    await printEntries(about(all, study), conceptText, call)
+    await printEntries(filterByTask(all, study), renderConcept, call)
   else {
-    context.print(...conceptList(all, await studyPen(context)))
-    context.say(howToGoOn(all))
+    context.print(...renderConceptList(all, await loadStudyStyle(context)))
+    context.notify(howToGoOn(all))
   }
   return 0
 }
 
-async function lookUp(all: Concept[], name: string, call: Call): Promise<void> {
+async function lookUp(all: Concept[], name: string, call: Invocation): Promise<void> {
   const { options, context } = call
   const found = findConcept(all, name)
   switch (found.kind) {
     case 'found':
-      return printEntries([found.concept], conceptText, call)
+      return printEntries([found.concept], renderConcept, call)
     case 'several': {
-      if (options.json) return printEntries(found.concepts, conceptText, call)
-      const pen = await studyPen(context)
+      if (options.json) return printEntries(found.concepts, renderConcept, call)
+      const pen = await loadStudyStyle(context)
       context.print(
         ...wrap(haveToDo(name, found.concepts.length), pen.width),
         '',
-        ...conceptList(found.concepts, pen),
+        ...renderConceptList(found.concepts, pen),
       )
-      return context.say(whatOneMeans(found.concepts))
+      return context.notify(whatOneMeans(found.concepts))
     }
     case 'unknown':
       throw new UserError('unknown-concept', unknown(name, found))
   }
 }
 
-type Unknown = Extract<FoundConcept, { kind: 'unknown' }>
+type Unknown = Extract<ConceptLookup, { kind: 'unknown' }>
 
 function unknown(name: string, { suggestions, mentions }: Unknown): string {
   const there = `There is no concept "${name}".`

@@ -1,37 +1,37 @@
 import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
-import { type DevReport, devCheck } from '../../grade/dev-check.ts'
-import { graderFile } from '../../grade/load-grader.ts'
-import { UserError } from '../../protocol/user-error.ts'
-import { allTasks, loadTrack } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import type { Task } from '../../track/task.ts'
-import { confusionLines } from '../../view/confusion-text.ts'
-import { count, hang } from '../../view/text.ts'
-import type { Call } from '../command.ts'
-import type { Context } from '../context.ts'
+import { allTasks, loadTrack } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import type { Task } from '../../course/track/task.ts'
+import { type DevCheckReport, runDevCheck } from '../../grading/grade/dev-check.ts'
+import { graderFile } from '../../grading/grade/load-grader.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { renderConfusionMatrix } from '../../ui/text/confusion-matrix.ts'
+import { pluralize, wrapIndented } from '../../ui/text/text.ts'
+import type { Invocation } from '../command.ts'
+import type { CliContext } from '../context.ts'
 import { openSandbox } from '../open-sandbox.ts'
-import { requireTask } from '../requested-task.ts'
+import { requireTask } from '../resolve-task.ts'
 
 /** Enough to catch what usually goes wrong while one writes a task. */
 const fewSeeds = 3
 
-export async function run({ options, context }: Call): Promise<number> {
-  const { cwd, now, say, print, signal } = context
-  const root = packageRoot()
+export async function run({ options, context }: Invocation): Promise<number> {
+  const { cwd, now, notify, print, signal } = context
+  const root = findPackageRoot()
   const track = loadTrack(root)
   const tasks = options.task === undefined ? allTasks(track) : [requireTask(track, options.task, cwd)]
   const { seeds = fewSeeds } = options
   const unbuilt = tasks.find((task) => !existsSync(graderFile(root, task)))
   if (unbuilt !== undefined) throw new UserError('not-built', notBuilt(unbuilt))
-  const report = await devCheck({
+  const report = await runDevCheck({
     root,
     sandbox: openSandbox(context),
     track,
     tasks,
     seeds,
     now,
-    onProgram: (program) => say(`Tried ${program}.`),
+    onProgram: (program) => notify(`Tried ${program}.`),
   })
   signal.throwIfAborted()
   if (options.json) print(JSON.stringify(report, null, 2))
@@ -42,27 +42,27 @@ export async function run({ options, context }: Call): Promise<number> {
 /** A claim about a program, and whether it was proved. */
 type Proof = { proved: boolean; claim: string; message: string }
 
-function linesOf(report: DevReport, root: string, { pen }: Context): string[] {
-  const { symbols, paint, width } = pen
+function linesOf(report: DevCheckReport, root: string, { style }: CliContext): string[] {
+  const { symbols, paint, width } = style
   const proofs = proofsOf(report, root)
   const lines = proofs.flatMap(({ proved, claim, message }) => {
     const sign = proved ? paint('good', symbols.passed) : paint('bad', symbols.failed)
     return [
-      ...hang(`${sign} `, claim, width),
-      ...(proved || message === '' ? [] : hang('    ', message, width)),
+      ...wrapIndented(`${sign} `, claim, width),
+      ...(proved || message === '' ? [] : wrapIndented('    ', message, width)),
     ]
   })
   const proved = proofs.filter((proof) => proof.proved).length
-  const matrices = report.confusion.flatMap((confusion) => ['', ...confusionLines(confusion)])
+  const matrices = report.confusion.flatMap((confusion) => ['', ...renderConfusionMatrix(confusion)])
   const hasSecondNames = report.confusion.some(({ rows }) => rows.some(({ named }) => named.length > 1))
-  const legend = hasSecondNames ? ['', ...hang('', secondNames, width)] : []
+  const legend = hasSecondNames ? ['', ...wrapIndented('', secondNames, width)] : []
   return [...lines, ...matrices, ...legend, '', `${proved} of ${proofs.length} proved.`]
 }
 
 const secondNames =
   'A 2 is a second name, which a learner reads as well. If the first explains it, list it in the "instead" of the first.'
 
-function proofsOf(report: DevReport, root: string): Proof[] {
+function proofsOf(report: DevCheckReport, root: string): Proof[] {
   const { tasks, stubs, solutions, variants, mistakes, confusion } = report
   return [
     ...tasks.flatMap(({ task, complete, gaps }) =>
@@ -77,7 +77,7 @@ function proofsOf(report: DevReport, root: string): Proof[] {
     })),
     ...[...solutions, ...variants].map(({ task, file, passed, seeds, message }) => ({
       proved: passed,
-      claim: `${task}: ${relative(root, file)} passes with ${count(seeds, 'seed')}`,
+      claim: `${task}: ${relative(root, file)} passes with ${pluralize(seeds, 'seed')}`,
       message,
     })),
     ...mistakes.map(({ task, slug, failed, named, named_as, message }) => ({

@@ -1,16 +1,16 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { UserError } from '../../protocol/user-error.ts'
-import { allTasks, loadTrack, type Track } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import { skeletonOf } from '../../track/skeleton.ts'
-import type { Task } from '../../track/task.ts'
-import type { Call } from '../command.ts'
+import { allTasks, loadTrack, type Track } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { buildTaskScaffold } from '../../course/track/scaffold.ts'
+import type { Task } from '../../course/track/task.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Invocation } from '../command.ts'
 
-export async function run({ args: [number = '', slug = ''], context }: Call): Promise<number> {
-  const root = packageRoot()
+export async function run({ args: [number = '', slug = ''], context }: Invocation): Promise<number> {
+  const root = findPackageRoot()
   const folder = folderFor(root, loadTrack(root), number, slug)
-  const files = skeletonOf(root, { folder, number, title: titleOf(slug) })
+  const files = buildTaskScaffold(root, { folder, number, title: titleOf(slug) })
   if (files.size === 0) throw new UserError('no-template', noTemplate)
   const there = [...files.keys()].find((file) => existsSync(file))
   if (there !== undefined) throw new UserError('file-exists', fileExists(path.relative(root, there)))

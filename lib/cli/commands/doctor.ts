@@ -1,23 +1,23 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { UserError } from '../../protocol/user-error.ts'
-import type { RunEnd } from '../../trace/event.ts'
-import { loadTrack } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import { solutionFile } from '../../track/solutions.ts'
-import { hang } from '../../view/text.ts'
-import { replaceFile } from '../../workspace/replace-file.ts'
-import { kept } from '../../workspace/workspace.ts'
-import type { Call } from '../command.ts'
-import type { Context } from '../context.ts'
-import { findEditor, noEditor } from '../editor.ts'
-import { workspaceOf } from '../learner.ts'
+import { loadTrack } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { solutionFile } from '../../course/track/solutions.ts'
+import { statePath } from '../../course/workspace/workspace.ts'
+import { writeFileAtomic } from '../../course/workspace/write-file-atomic.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { RunEnd } from '../../simulator/trace/event.ts'
+import { wrapIndented } from '../../ui/text/text.ts'
+import type { Invocation } from '../command.ts'
+import type { CliContext } from '../context.ts'
+import { findEditor, noEditorMessage } from '../editor.ts'
+import { locateWorkspace } from '../learner.ts'
 import { openSandbox } from '../open-sandbox.ts'
 
 /** What was found out about something. A `note` is worth knowing, and nothing fails for it. */
 type Finding = { kind: 'ok' | 'note' | 'bad'; text: string }
 
-export async function run({ context }: Call): Promise<number> {
+export async function run({ context }: Invocation): Promise<number> {
   const examinations = [node, build, sandbox, workspace, editor, terminal, colour, signs]
   const findings: Finding[] = []
   for (const examine of examinations) {
@@ -30,19 +30,19 @@ export async function run({ context }: Call): Promise<number> {
   return bad === 0 ? 0 : 3
 }
 
-function linesOf({ kind, text }: Finding, { pen: { width, paint } }: Context): string[] {
+function linesOf({ kind, text }: Finding, { style: { width, paint } }: CliContext): string[] {
   switch (kind) {
     case 'ok':
-      return hang(`${paint('good', 'ok    ')}  `, text, width)
+      return wrapIndented(`${paint('good', 'ok    ')}  `, text, width)
     case 'note':
-      return hang(`${paint('warn', 'note  ')}  `, text, width)
+      return wrapIndented(`${paint('warn', 'note  ')}  `, text, width)
     case 'bad':
-      return hang(`${paint('bad', 'not ok')}  `, text, width)
+      return wrapIndented(`${paint('bad', 'not ok')}  `, text, width)
   }
 }
 
 async function node(): Promise<Finding> {
-  const { engines } = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8'))
+  const { engines } = JSON.parse(readFileSync(join(findPackageRoot(), 'package.json'), 'utf8'))
   const needed = engines.node.replace('>=', '')
   const newEnough = process.versions.node.localeCompare(needed, 'en', { numeric: true }) >= 0
   return newEnough
@@ -51,16 +51,16 @@ async function node(): Promise<Finding> {
 }
 
 async function build(): Promise<Finding> {
-  const dist = join(packageRoot(), 'dist')
+  const dist = join(findPackageRoot(), 'dist')
   const needed = ['runner.cjs', join('types', 'gossip-workbench.d.ts')]
   const missing = needed.find((file) => !existsSync(join(dist, file)))
   return missing === undefined
-    ? { kind: 'ok', text: `The workbench in ${packageRoot()} is whole.` }
+    ? { kind: 'ok', text: `The workbench in ${findPackageRoot()} is whole.` }
     : { kind: 'bad', text: `${join(dist, missing)} is missing. Install the workbench again.` }
 }
 
 /** Runs a program of ours as a learner's is run. */
-async function sandbox(context: Context): Promise<Finding> {
+async function sandbox(context: CliContext): Promise<Finding> {
   const startedAt = context.now()
   try {
     const end = await runOnce(context)
@@ -73,12 +73,12 @@ async function sandbox(context: Context): Promise<Finding> {
   }
 }
 
-async function runOnce(context: Context): Promise<RunEnd> {
-  const [root, sandbox] = [packageRoot(), openSandbox(context)]
-  const [{ bundleProgram }, { loadGrader }, { seededPlan }] = await Promise.all([
-    import('../../sandbox/bundle.ts'),
-    import('../../grade/load-grader.ts'),
-    import('../../grade/planned-runs.ts'),
+async function runOnce(context: CliContext): Promise<RunEnd> {
+  const [root, sandbox] = [findPackageRoot(), openSandbox(context)]
+  const [{ bundleProgram }, { loadGrader }, { buildSeededPlan }] = await Promise.all([
+    import('../../runtime/sandbox/bundle.ts'),
+    import('../../grading/grade/load-grader.ts'),
+    import('../../grading/grade/planned-runs.ts'),
   ])
   const [task] = loadTrack(root).tasks
   if (task === undefined) throw new Error('there is no task')
@@ -87,17 +87,17 @@ async function runOnce(context: Context): Promise<RunEnd> {
   const [scenario] = (await loadGrader(root, task)).scenarios
   if (scenario === undefined) throw new Error(`task ${task.number} has no scenario`)
   const ends: RunEnd[] = []
-  await sandbox.run(bundled.bundle, [seededPlan(scenario, 1)], ({ end }) => ends.push(end))
+  await sandbox.run(bundled.bundle, [buildSeededPlan(scenario, 1)], ({ end }) => ends.push(end))
   const [end] = ends
   if (end === undefined) throw new Error('nothing came back')
   return end
 }
 
-async function workspace({ cwd }: Context): Promise<Finding> {
-  const found = workspaceOf(cwd)
+async function workspace({ cwd }: CliContext): Promise<Finding> {
+  const found = locateWorkspace(cwd)
   if (found === undefined) return { kind: 'note', text: noWorkspace }
   try {
-    replaceFile(found, kept(found, 'tmp', 'doctor'), '', { durable: true })
+    writeFileAtomic(found, statePath(found, 'tmp', 'doctor'), '', { durable: true })
     return { kind: 'ok', text: `The workspace ${found.folder} can be written to.` }
   } catch (error) {
     if (error instanceof UserError) return { kind: 'bad', text: error.message }
@@ -105,14 +105,14 @@ async function workspace({ cwd }: Context): Promise<Finding> {
   }
 }
 
-async function editor({ env }: Context): Promise<Finding> {
+async function editor({ env }: CliContext): Promise<Finding> {
   const found = findEditor(env, process.platform)
   return found === undefined
-    ? { kind: 'note', text: noEditor }
+    ? { kind: 'note', text: noEditorMessage }
     : { kind: 'ok', text: `Your editor is opened with: ${found}` }
 }
 
-async function terminal({ interactive, env }: Context): Promise<Finding> {
+async function terminal({ interactive, env }: CliContext): Promise<Finding> {
   if (!interactive) return { kind: 'note', text: env.CI ? underCi : noTerminal }
   const { columns, rows } = process.stdout
   const size = `The terminal has ${columns} columns and ${rows} lines.`
@@ -123,14 +123,14 @@ async function terminal({ interactive, env }: Context): Promise<Finding> {
 
 const smallest = { columns: 40, rows: 12 }
 
-async function colour({ pen, env }: Context): Promise<Finding> {
-  if (pen.paint('good', 'x') !== 'x') return { kind: 'ok', text: 'Colour is on.' }
+async function colour({ style, env }: CliContext): Promise<Finding> {
+  if (style.paint('good', 'x') !== 'x') return { kind: 'ok', text: 'Colour is on.' }
   const why =
     env.NO_COLOR || env.TERM === 'dumb' ? 'because you asked for none' : 'because this is no terminal'
   return { kind: 'ok', text: `Colour is off, ${why}.` }
 }
 
-async function signs({ pen: { symbols } }: Context): Promise<Finding> {
+async function signs({ style: { symbols } }: CliContext): Promise<Finding> {
   const { passed, failed, star } = symbols
   return {
     kind: 'ok',

@@ -1,36 +1,42 @@
-import type { ExploredProgram } from '../../grade/explore-program.ts'
-import { idOfRun } from '../../grade/run-id.ts'
-import { explorationText, searchingText } from '../../view/exploration-text.ts'
-import type { Call } from '../command.ts'
-import { explorableGrader, exploreSubmission } from '../exploring.ts'
+import type { ProgramExploration } from '../../grading/grade/explore-program.ts'
+import { runIdForPlan } from '../../grading/grade/run-id.ts'
+import { formatSearchProgress, renderExploration } from '../../ui/text/exploration-text.ts'
+import type { Invocation } from '../command.ts'
+import { exploreSubmission, loadExplorableGrader } from '../explore-submission.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { printReport } from '../print-report.ts'
-import { requestedTask } from '../requested-task.ts'
-import { statusLine } from '../status-line.ts'
-import { type Submission, submissionOf } from '../submission.ts'
+import { resolveTask } from '../resolve-task.ts'
+import { createStatusLine } from '../status-line.ts'
+import { resolveSubmission, type TaskSubmission } from '../submission.ts'
 
-export async function run({ args: [name = ''], options, context }: Call): Promise<number> {
-  const task = requestedTask(name, context)
+export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+  const task = resolveTask(name, context)
   // Before asking for a file that would be of no use.
-  await explorableGrader(task)
-  const submission = submissionOf(task, options.file, context)
-  const showStatus = statusLine(context)
+  await loadExplorableGrader(task)
+  const submission = resolveSubmission(task, options.file, context)
+  const showStatus = createStatusLine(context)
   const found = await exploreSubmission(openSandbox(context), submission, context, options, (searching) =>
-    showStatus(searchingText(searching)),
+    showStatus(formatSearchProgress(searching)),
   ).finally(() => showStatus(''))
-  const { explored, graded } = found
+  const { exploration, gradeResult } = found
   if (options.json) context.print(JSON.stringify(resultOf(submission, found), null, 2))
   else {
-    if (explored)
-      context.print(...explorationText(task.number, explored, context.pen), ...(graded ? [''] : []))
-    if (graded) await printReport(graded.report, graded.exhibit, options.file, context)
+    if (exploration)
+      context.print(
+        ...renderExploration(task.number, exploration, context.style),
+        ...(gradeResult ? [''] : []),
+      )
+    if (gradeResult) await printReport(gradeResult.report, gradeResult.featuredRun, options.file, context)
   }
-  return graded !== undefined || explored?.end.kind === 'broken' ? 1 : 0
+  return gradeResult !== undefined || exploration?.end.kind === 'broken' ? 1 : 0
 }
 
 /** What `--json` prints. `found` is null where nothing was. */
-function resultOf({ task: { number }, file }: Submission, { explored, graded }: ExploredProgram) {
-  const { finished = [], end, model } = explored ?? {}
+function resultOf(
+  { task: { number }, file }: TaskSubmission,
+  { exploration, gradeResult }: ProgramExploration,
+) {
+  const { finished = [], end, model } = exploration ?? {}
   const result = {
     version: 1,
     task: number,
@@ -38,13 +44,13 @@ function resultOf({ task: { number }, file }: Submission, { explored, graded }: 
     model,
     finished,
     end: end?.kind ?? 'build-error',
-    report: graded?.report,
+    report: gradeResult?.report,
   }
   if (end?.kind !== 'breaks')
     return { ...result, found: null, ...(end?.kind === 'broken' && { problem: end.how }) }
-  const { plan } = end.judgement.run.trace
+  const { plan } = end.evaluation.run.trace
   return {
     ...result,
-    found: { ...end.size, steps: end.steps, replay: idOfRun(number, plan), schedule: plan },
+    found: { ...end.size, steps: end.steps, replay: runIdForPlan(number, plan), schedule: plan },
   }
 }

@@ -1,58 +1,58 @@
-import type { Epidemic } from '../../epidemic/epidemic.ts'
-import { accuracyOf } from '../../theory/accuracy.ts'
-import type { Delivery, Rounds } from '../../theory/deliver.ts'
-import { type Answer, minimumFanout } from '../../theory/minimum-fanout.ts'
-import { type FewestRounds, minimumRounds } from '../../theory/minimum-rounds.ts'
-import { reachCurves } from '../../theory/reach-curves.ts'
-import { independent } from '../../theory/textbook.ts'
-import type { Call } from '../command.ts'
-import { assumed, type FanoutQuestion, fanoutQuestion } from '../fanout-question.ts'
-import type { MonteCarlo } from '../monte-carlo.ts'
+import { getErrorBounds } from '../../theory/accuracy.ts'
+import type { DeliveryStats, RoundLimit } from '../../theory/delivery.ts'
+import type { EpidemicConfig } from '../../theory/epidemic/epidemic.ts'
+import { findMinFanout, type MinFanoutResult } from '../../theory/minimum-fanout.ts'
+import { findMinRounds, type MinRoundsResult } from '../../theory/minimum-rounds.ts'
+import { computeReachCurves } from '../../theory/reach-curves.ts'
+import { computeIndependentMiss } from '../../theory/textbook.ts'
+import type { Invocation } from '../command.ts'
+import { describeAssumedDefaults, type FanoutQuery, parseFanoutQuery } from '../fanout-query.ts'
+import type { MonteCarloResult } from '../monte-carlo.ts'
 
-type ForFanout = Extract<FanoutQuestion, { solve: 'fanout' }>
-type ForRounds = Extract<FanoutQuestion, { solve: 'rounds' }>
+type ForFanout = Extract<FanoutQuery, { solve: 'fanout' }>
+type ForRounds = Extract<FanoutQuery, { solve: 'rounds' }>
 
-export async function run(call: Call): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const { guess } = call.options
   if (guess !== undefined) {
-    const { guessText } = await import('../../view/epidemic/guess-text.ts')
-    call.context.print(...guessText(reachCurves(), guess, call.context.pen))
+    const { renderFanoutQuiz } = await import('../../ui/text/epidemic/fanout-quiz.ts')
+    call.context.print(...renderFanoutQuiz(computeReachCurves(), guess, call.context.style))
     return 0
   }
-  const question = fanoutQuestion(call.options)
-  const open = assumed(call.options)
-  if (open !== undefined) call.context.say(open)
+  const question = parseFanoutQuery(call.options)
+  const open = describeAssumedDefaults(call.options)
+  if (open !== undefined) call.context.notify(open)
   if (question.solve === 'rounds') await solveRounds(question, call)
   else await solveFanout(question, call)
   return 0
 }
 
-async function solveFanout(question: ForFanout, call: Call): Promise<void> {
+async function solveFanout(question: ForFanout, call: Invocation): Promise<void> {
   const { options, context } = call
-  const answer = minimumFanout(question)
+  const answer = findMinFanout(question)
   const fanout = answer.minFanout ?? question.nodes - 1
-  const rows = rowsAround(fanout, question.nodes).map((k) => ({ fanout: k, delivery: answer.at(k) }))
+  const rows = rowsAround(fanout, question.nodes).map((k) => ({ fanout: k, delivery: answer.deliveryAt(k) }))
   const trials = await trialsOf({ ...question, fanout }, question.rounds, call)
   if (options.json) {
     context.print(JSON.stringify(jsonFanout(question, answer, rows, trials), null, 2))
     return
   }
-  const { fanoutText } = await import('../../view/epidemic/fanout-text.ts')
-  const delivery = answer.at(fanout)
+  const { renderFanoutReport } = await import('../../ui/text/epidemic/fanout-text.ts')
+  const delivery = answer.deliveryAt(fanout)
   const fraction = await fractionOf({ ...question, fanout }, question.rounds)
-  context.print(...fanoutText({ question, answer, rows, delivery, fraction, trials }, context.pen))
+  context.print(...renderFanoutReport({ question, answer, rows, delivery, fraction, trials }, context.style))
 }
 
-async function solveRounds(question: ForRounds, call: Call): Promise<void> {
+async function solveRounds(question: ForRounds, call: Invocation): Promise<void> {
   const { options, context } = call
-  const found = minimumRounds(question, question.mostRounds)
+  const found = findMinRounds(question, question.maxRounds)
   const trials = await trialsOf(question, found.minRounds ?? found.delivery.byRound.length - 1, call)
   if (options.json) {
     context.print(JSON.stringify(jsonRounds(question, found, trials), null, 2))
     return
   }
-  const { roundsText } = await import('../../view/epidemic/rounds-text.ts')
-  context.print(...roundsText({ question, found, trials }, context.pen))
+  const { renderRoundsReport } = await import('../../ui/text/epidemic/rounds-text.ts')
+  context.print(...renderRoundsReport({ question, found, trials }, context.style))
 }
 
 /** Two fanouts on either side. */
@@ -63,38 +63,38 @@ function rowsAround(fanout: number, nodes: number): number[] {
 }
 
 async function trialsOf(
-  { nodes, fanout, loss, crashed, model }: FanoutQuestion & { fanout: number },
-  rounds: Rounds,
-  { options, context }: Call,
-): Promise<MonteCarlo | undefined> {
+  { nodes, fanout, loss, crashed, model }: FanoutQuery & { fanout: number },
+  rounds: RoundLimit,
+  { options, context }: Invocation,
+): Promise<MonteCarloResult | undefined> {
   if (options.trials === undefined) return undefined
-  const { monteCarlo } = await import('../monte-carlo.ts')
-  const epidemic: Epidemic = {
+  const { runMonteCarlo } = await import('../monte-carlo.ts')
+  const epidemic: EpidemicConfig = {
     ...{ nodes, fanout, loss, crashed },
-    calls: model === 'forever' ? 'push' : 'once',
+    mode: model === 'forever' ? 'push' : 'once',
     rounds: rounds === 'inf' ? Number.POSITIVE_INFINITY : rounds,
   }
-  return monteCarlo(epidemic, options.trials, options.seed ?? 1, context)
+  return runMonteCarlo(epidemic, options.trials, options.seed ?? 1, context)
 }
 
 /** For a few nodes and rounds the chance is a fraction that can be read. Bringing in the package takes a moment. */
 async function fractionOf(
   question: ForFanout & { fanout: number },
-  rounds: Rounds,
+  rounds: RoundLimit,
 ): Promise<string | undefined> {
   if (question.nodes > 10 || question.model !== 'forever' || rounds === 'inf') return undefined
-  const { asFraction } = await import('../../theory/fraction.ts')
-  return asFraction(question, rounds)
+  const { computeExactFraction } = await import('../../theory/fraction.ts')
+  return computeExactFraction(question, rounds)
 }
 
 function jsonFanout(
   question: ForFanout,
-  { minFanout, method }: Answer,
-  rows: { fanout: number; delivery: Delivery }[],
-  trials: MonteCarlo | undefined,
+  { minFanout, method }: MinFanoutResult,
+  rows: { fanout: number; delivery: DeliveryStats }[],
+  trials: MonteCarloResult | undefined,
 ) {
   const { nodes, target, rounds, loss, crashed, model } = question
-  const promise = accuracyOf({ ...question, fanout: minFanout ?? nodes - 1 }, method, rounds)
+  const promise = getErrorBounds({ ...question, fanout: minFanout ?? nodes - 1 }, method, rounds)
   return {
     ...{ nodes, target, rounds, loss, crashed, model, method, promise: promise ?? null, minFanout },
     table: rows.map(({ fanout, delivery: { reach, messages } }) => ({
@@ -103,7 +103,7 @@ function jsonFanout(
       pMiss: reach.pMiss,
       coverage: 1 - reach.missed / (nodes - crashed),
       messages,
-      independent: independent({ ...question, fanout }, rounds),
+      independent: computeIndependentMiss({ ...question, fanout }, rounds),
     })),
     ...(trials && { trials }),
   }
@@ -111,16 +111,16 @@ function jsonFanout(
 
 function jsonRounds(
   question: ForRounds,
-  { minRounds, method, delivery }: FewestRounds,
-  trials: MonteCarlo | undefined,
+  { minRounds, method, delivery }: MinRoundsResult,
+  trials: MonteCarloResult | undefined,
 ) {
   const { nodes, target, fanout, loss, crashed, model } = question
   return {
     ...{ nodes, target, fanout, loss, crashed, model, method },
-    ...{ promise: accuracyOf(question, method, delivery.byRound.length - 1) ?? null, minRounds },
+    ...{ promise: getErrorBounds(question, method, delivery.byRound.length - 1) ?? null, minRounds },
     table: delivery.byRound.map(({ pAll, pMiss, missed }, rounds) => ({
       ...{ rounds, pAll, pMiss, coverage: 1 - missed / (nodes - crashed) },
-      independent: independent(question, rounds),
+      independent: computeIndependentMiss(question, rounds),
     })),
     ...(trials && { trials }),
   }

@@ -1,39 +1,40 @@
-import type { Graded } from '../../grade/grade.ts'
-import { mapInOrder } from '../../grade/map-in-order.ts'
-import type { GradeEvent } from '../../grade/progress.ts'
-import type { Report } from '../../grade/report.ts'
-import { UserError } from '../../protocol/user-error.ts'
-import type { Runner } from '../../sandbox/sandbox.ts'
-import type { Plan } from '../../trace/plan.ts'
-import { loadTrack, type Track } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import type { Task } from '../../track/task.ts'
-import { againText } from '../../view/report/again-text.ts'
-import type { Call } from '../command.ts'
-import type { Context } from '../context.ts'
-import { type ExtraMeasurements, extrasText, measureExtras } from '../extra-measurements.ts'
+import { loadTrack, type Track } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import type { Task } from '../../course/track/task.ts'
+import type { GradeResult } from '../../grading/grade/grade.ts'
+import type { GradeEvent } from '../../grading/grade/grade-event.ts'
+import { mapInOrder } from '../../grading/grade/map-in-order.ts'
+import type { Report } from '../../grading/grade/report.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { renderRerunResult } from '../../ui/text/report/rerun-text.ts'
+import type { Invocation } from '../command.ts'
+import type { CliContext } from '../context.ts'
+import { type ExtraMeasurements, measureExtras, renderExtras } from '../extra-measurements.ts'
 import { defaultSeed, gradeSubmission, isPassed, recordGrading } from '../grading.ts'
 import { showProgress } from '../grading-progress.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { printReport } from '../print-report.ts'
-import { requireTask } from '../requested-task.ts'
-import { resultsFor } from '../results-for-programs.ts'
-import { type Submission, submissionOf } from '../submission.ts'
-import { changesOf } from '../watch.ts'
+import { createReporter } from '../reporter.ts'
+import { requireTask } from '../resolve-task.ts'
+import { resolveSubmission, type TaskSubmission } from '../submission.ts'
+import { watchChanges } from '../watch.ts'
 
-export async function run(call: Call): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const { options, context } = call
   const { seed = defaultSeed } = options
-  if (options.bin !== undefined) return (await import('../grade-command.ts')).gradeCommand(call, options.bin)
+  if (options.bin !== undefined)
+    return (await import('../grade-executable.ts')).gradeExecutable(call, options.bin)
   const submissions = submissionsOf(call)
   const sandbox = openSandbox(context)
   if (options.watch) return watchAndGrade(sandbox, submissions, options.file, seed, context)
-  const results = resultsFor(call)
+  const results = createReporter(call)
   const reports: Report[] = []
   const unrecorded: unknown[] = []
   const progress = showProgress(context, { silent: results !== undefined })
   const gradings = mapInOrder(submissions, tasksAhead, async (submission) => {
-    const [own, behind] = [sandbox.reserved(), sandbox.reserved()]
+    const [own, behind] = [sandbox.reserve(), sandbox.reserve()]
     let extras: Promise<ExtraMeasurements> | undefined
     const onEvent = (event: GradeEvent) => {
       // Whoever ends in the first run has no place beside others; the rest is measured while the last runs go on.
@@ -53,14 +54,14 @@ export async function run(call: Call): Promise<number> {
   for await (const { submission, graded, extras } of gradings) {
     const problem = tryToRecord(submission, graded, seed, context)
     if (problem !== undefined) unrecorded.push(problem)
-    const { report, exhibit } = graded
+    const { report, featuredRun } = graded
     if (results === undefined) {
-      if (reports.length > 0) context.print('', context.pen.symbols.rule.repeat(context.pen.width), '')
-      await printReport(report, exhibit, options.file, context)
-      context.print(...(await extrasText(extras, context)))
+      if (reports.length > 0) context.print('', context.style.symbols.rule.repeat(context.style.width), '')
+      await printReport(report, featuredRun, options.file, context)
+      context.print(...(await renderExtras(extras, context)))
     }
     reports.push(report)
-    await results?.take(graded, extras)
+    await results?.add(graded, extras)
   }
   await results?.print()
   // Only now, so that a full disk does not cost the learner the verdict.
@@ -68,14 +69,14 @@ export async function run(call: Call): Promise<number> {
   return reports.every(isPassed) ? 0 : 1
 }
 
-function submissionsOf({ args, options, context }: Call): Submission[] {
-  const tasks = tasksOf(loadTrack(packageRoot()), args, options.all === true, context)
+function submissionsOf({ args, options, context }: Invocation): TaskSubmission[] {
+  const tasks = tasksOf(loadTrack(findPackageRoot()), args, options.all === true, context)
   if (tasks.length !== 1 && options.file !== undefined) throw new UserError('one-task', oneTaskPerFile)
   if (tasks.length !== 1 && options.watch) throw new UserError('one-task', oneTaskToWatch)
-  return tasks.map((task) => submissionOf(task, options.file, context))
+  return tasks.map((task) => resolveSubmission(task, options.file, context))
 }
 
-function tasksOf(track: Track, names: string[], all: boolean, { cwd }: Context): Task[] {
+function tasksOf(track: Track, names: string[], all: boolean, { cwd }: CliContext): Task[] {
   if (all && names.length > 0) throw new UserError('tasks-and-all', tasksAndAll)
   if (all) return track.tasks
   if (names.length === 0) throw new UserError('no-task', noTask)
@@ -83,17 +84,17 @@ function tasksOf(track: Track, names: string[], all: boolean, { cwd }: Context):
 }
 
 async function gradeWhole(
-  sandbox: Runner,
-  submission: Submission,
+  sandbox: ProgramRunner,
+  submission: TaskSubmission,
   seed: number,
-  context: Context,
+  context: CliContext,
   onEvent: (event: GradeEvent) => void,
   again?: Plan,
-): Promise<Graded> {
+): Promise<GradeResult> {
   const graded = await gradeSubmission(sandbox, submission, context, {
     seed,
     onEvent,
-    ...(again && { again }),
+    ...(again && { rerunPlan: again }),
   })
   // Runs that were cut short by whatever interrupted us prove nothing.
   context.signal.throwIfAborted()
@@ -101,7 +102,12 @@ async function gradeWhole(
 }
 
 /** Returns why it could not be recorded, if it could not. */
-function tryToRecord(submission: Submission, graded: Graded, seed: number, context: Context): unknown {
+function tryToRecord(
+  submission: TaskSubmission,
+  graded: GradeResult,
+  seed: number,
+  context: CliContext,
+): unknown {
   try {
     recordGrading(submission, graded, seed, context)
     return undefined
@@ -115,11 +121,11 @@ const tasksAhead = 2
 
 /** Until it is interrupted, or nobody reads any more. A file that cannot be graded now may be mended. */
 async function watchAndGrade(
-  sandbox: Runner,
-  submissions: Submission[],
+  sandbox: ProgramRunner,
+  submissions: TaskSubmission[],
   named: string | undefined,
   seed: number,
-  context: Context,
+  context: CliContext,
 ): Promise<number> {
   const [submission] = submissions
   if (submission === undefined) return 0
@@ -130,25 +136,25 @@ async function watchAndGrade(
   let failing: Plan | undefined
   const hear = (event: GradeEvent) => {
     progress(event)
-    if (event.kind === 'again') context.print(...againText(event, context.pen))
+    if (event.kind === 'again') context.print(...renderRerunResult(event, context.style))
   }
-  for await (const _ of changesOf(submission.file)) {
-    context.say(first ? watching(submission.file) : savedAgain)
+  for await (const _ of watchChanges(submission.file)) {
+    context.notify(first ? watching(submission.file) : savedAgain)
     first = false
     try {
-      submissionOf(submission.task, submission.file, context)
+      resolveSubmission(submission.task, submission.file, context)
       const graded = await gradeWhole(sandbox, submission, seed, context, hear, failing)
       const problem = tryToRecord(submission, graded, seed, context)
-      const { report, exhibit } = graded
-      await printReport(report, exhibit, named, context)
+      const { report, featuredRun } = graded
+      await printReport(report, featuredRun, named, context)
       passed = isPassed(report)
-      failing = passed ? undefined : (exhibit?.plan ?? failing)
+      failing = passed ? undefined : (featuredRun?.plan ?? failing)
       if (problem !== undefined) throw problem
     } catch (error) {
       if (!(error instanceof UserError)) throw error
-      context.say(error.message)
+      context.notify(error.message)
     }
-    if (context.abandoned()) break
+    if (context.isStdoutClosed()) break
   }
   return passed ? 0 : 1
 }

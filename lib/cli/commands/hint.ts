@@ -1,32 +1,32 @@
-import type { CheckResult } from '../../grade/report.ts'
-import { UserError } from '../../protocol/user-error.ts'
-import { nextHint } from '../../track/next-hint.ts'
-import type { Task } from '../../track/task.ts'
-import { type Hint, taskHints } from '../../track/task-text.ts'
-import { loadMarkdown } from '../../view/markdown.ts'
-import { hang, wrap } from '../../view/text.ts'
-import { progressOf } from '../../workspace/progress.ts'
-import { recordHint } from '../../workspace/record.ts'
-import type { Call } from '../command.ts'
-import type { Context } from '../context.ts'
-import { keptResult } from '../kept-runs.ts'
+import { pickNextHint } from '../../course/track/next-hint.ts'
+import type { Task } from '../../course/track/task.ts'
+import { type Hint, readTaskHints } from '../../course/track/task-text.ts'
+import { getTaskProgress } from '../../course/workspace/progress.ts'
+import { recordHint } from '../../course/workspace/record.ts'
+import type { CheckResult } from '../../grading/grade/report.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { loadMarkdownRenderer } from '../../ui/text/markdown.ts'
+import { wrap, wrapIndented } from '../../ui/text/text.ts'
+import type { Invocation } from '../command.ts'
+import type { CliContext } from '../context.ts'
 import { findLearner, type Learner } from '../learner.ts'
-import { requestedTask } from '../requested-task.ts'
+import { resolveTask } from '../resolve-task.ts'
+import { loadLastResult } from '../saved-runs.ts'
 
-export async function run({ args: [name = ''], options, context }: Call): Promise<number> {
-  const task = requestedTask(name, context)
-  const hints = taskHints(task)
+export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+  const task = resolveTask(name, context)
+  const hints = readTaskHints(task)
   const learner = findLearner(context)
-  const seen = learner === undefined ? [] : progressOf(learner.progress, task).hintsSeen
+  const seen = learner === undefined ? [] : getTaskProgress(learner.progress, task).hintsSeen
   const failed = failedLast(task, learner)
-  const hint = hintOf(task, hints, options.level ?? nextHint(hints, seen, failed)?.level ?? 1)
+  const hint = hintOf(task, hints, options.level ?? pickNextHint(hints, seen, failed)?.level ?? 1)
   if (options.json) context.print(jsonHint(task, hint, hints))
   else {
     const about = failed.find(({ id }) => hint.checks.includes(id))
     await printHint(task, hint, hints, about, context)
     const known = [...seen, hint.level]
     const isLast = hints.every(({ level }) => known.includes(level))
-    context.say(isLast ? last : more(task, nextHint(hints, known, failed)))
+    context.notify(isLast ? last : more(task, pickNextHint(hints, known, failed)))
   }
   if (learner !== undefined) {
     recordHint(learner.workspace, { task: task.number, at: context.date(), level: hint.level })
@@ -36,7 +36,7 @@ export async function run({ args: [name = ''], options, context }: Call): Promis
 
 /** The checks that the learner's last attempt failed. */
 function failedLast({ number }: Task, learner: Learner | undefined): CheckResult[] {
-  const last = learner && keptResult(number, learner.workspace)
+  const last = learner && loadLastResult(number, learner.workspace)
   return last?.report.checks.filter(({ status }) => status === 'failed') ?? []
 }
 
@@ -55,13 +55,13 @@ async function printHint(
   { level, text }: Hint,
   hints: Hint[],
   about: CheckResult | undefined,
-  { pen, print }: Context,
+  { style, print }: CliContext,
 ): Promise<void> {
-  const render = await loadMarkdown()
+  const render = await loadMarkdownRenderer()
   const heading = `Hint ${level} of ${hints.length} for ${task.number} ${task.title}`
-  print(...wrap(pen.paint('title', heading), pen.width))
-  if (about !== undefined) print(...hang(`For ${pen.symbols.failed} `, about.name, pen.width))
-  print('', ...render(text, pen))
+  print(...wrap(style.paint('title', heading), style.width))
+  if (about !== undefined) print(...wrapIndented(`For ${style.symbols.failed} `, about.name, style.width))
+  print('', ...render(text, style))
 }
 
 const noSuchHint = ({ number }: Task, count: number) =>

@@ -1,27 +1,31 @@
-import { UserError } from '../../protocol/user-error.ts'
-import { createRandom, type Random } from '../../random/random.ts'
-import { loadInterview, type Question } from '../../track/study/interview.ts'
-import { questionText } from '../../view/study/question-text.ts'
-import type { Call } from '../command.ts'
-import { about, openStudy, printEntries } from '../study.ts'
+import { type InterviewQuestion, loadInterviewQuestions } from '../../course/track/study/interview.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { createRng, type Rng } from '../../simulator/random.ts'
+import { renderQuestionWithAnswer } from '../../ui/text/study/question-text.ts'
+import type { Invocation } from '../command.ts'
+import { filterByTask, printEntries, resolveStudyScope } from '../study.ts'
 
-export async function run(call: Call): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const { options, context } = call
-  const study = openStudy(call)
-  const questions = about(loadInterview(study.root, study.track), study)
-  const random = createRandom(Date.parse(context.date()), 'interview')
+  const study = resolveStudyScope(call)
+  const questions = filterByTask(loadInterviewQuestions(study.root, study.track), study)
+  const random = createRng(Date.parse(context.date()), 'interview')
   if (options.practice) {
     if (!context.interactive) throw new UserError('no-terminal', noTerminal)
-    const { practise } = await import('../practice.ts')
-    await practise(shuffled(questions, random), context)
+    const { runPracticeSession } = await import('../practice.ts')
+    await runPracticeSession(shuffled(questions, random), context)
     return 0
   }
   const isOne = study.task === undefined && !options.all
-  await printEntries(isOne ? shuffled(questions, random).slice(0, 1) : questions, questionText, call)
+  await printEntries(
+    isOne ? shuffled(questions, random).slice(0, 1) : questions,
+    renderQuestionWithAnswer,
+    call,
+  )
   return 0
 }
 
-function shuffled(questions: Question[], random: Random): Question[] {
+function shuffled(questions: InterviewQuestion[], random: Rng): InterviewQuestion[] {
   const rest = [...questions]
   return questions.flatMap(() => rest.splice(Math.floor(random() * rest.length), 1))
 }

@@ -1,24 +1,24 @@
-import { allTasks, loadTrack, type Track } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import { trackText } from '../../view/track-text.ts'
-import { fileOf } from '../../workspace/workspace.ts'
-import type { Call } from '../command.ts'
-import { entriesOf, findLearner, type Learner } from '../learner.ts'
+import { allTasks, loadTrack, type Track } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { taskFilePath } from '../../course/workspace/workspace.ts'
+import { renderTrack } from '../../ui/text/track-text.ts'
+import type { Invocation } from '../command.ts'
+import { buildTrackEntries, findLearner, type Learner } from '../learner.ts'
 
-export async function run({ options, context }: Call): Promise<number> {
-  const track = loadTrack(packageRoot())
+export async function run({ options, context }: Invocation): Promise<number> {
+  const track = loadTrack(findPackageRoot())
   const learner = findLearner(context)
   if (options.json) context.print(JSON.stringify(jsonList(track, learner), null, 2))
   else {
-    context.print(...trackText(track, entriesOf(allTasks(track), learner), context.pen))
-    if (learner === undefined) context.say(noWorkspace)
+    context.print(...renderTrack(track, buildTrackEntries(allTasks(track), learner), context.style))
+    if (learner === undefined) context.notify(noWorkspace)
   }
   return 0
 }
 
 /** `file` is null outside of a workspace. */
 function jsonList(track: Track, learner: Learner | undefined) {
-  return entriesOf(track.tasks, learner).map(({ task, status, stars }) => ({
+  return buildTrackEntries(track.tasks, learner).map(({ task, status, stars }) => ({
     task: task.number,
     slug: task.slug,
     title: task.title,
@@ -26,7 +26,7 @@ function jsonList(track: Track, learner: Learner | undefined) {
     level: task.level,
     status,
     stars,
-    file: learner === undefined ? null : fileOf(learner.workspace, task),
+    file: learner === undefined ? null : taskFilePath(learner.workspace, task),
   }))
 }
 

@@ -1,15 +1,15 @@
-import { type Demo, losses, race, StoreFailed } from '../../lww/demo.ts'
-import type { Loss } from '../../lww/losses.ts'
-import { type Setting, usual } from '../../lww/setting.ts'
-import { UserError } from '../../protocol/user-error.ts'
-import { loadTrack } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import { lossesText, lwwText } from '../../view/lww/lww-text.ts'
-import type { Call } from '../command.ts'
+import { loadTrack } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { defaultRaceConfig, type RaceConfig } from '../../demos/lww/config.ts'
+import { type LwwDemo, measureLostWrites, runRace, StoreFailedError } from '../../demos/lww/demo.ts'
+import type { LostWriteStats } from '../../demos/lww/lost-writes.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { renderLossRates, renderLwwDemo } from '../../ui/text/lww/lww-text.ts'
+import type { Invocation } from '../command.ts'
 import { requireLearner } from '../learner.ts'
-import { modelStore, ownStores, valuesTask, versionsTask } from '../lww-stores.ts'
+import { getLearnerStores, getReferenceStore, lwwTask, versionVectorTask } from '../lww-stores.ts'
 import { openSandbox } from '../open-sandbox.ts'
-import type { Options } from '../options.ts'
+import type { CliOptions } from '../options.ts'
 
 /** Runs for each number of clients and each skew, unless more are asked for: their shares are within a few percent then. */
 const usualTrials = 10
@@ -17,18 +17,18 @@ const usualTrials = 10
 const lossReplicas = 3
 const lossWrites = 4
 
-export async function run({ options, context }: Call): Promise<number> {
+export async function run({ options, context }: Invocation): Promise<number> {
   const { trials = usualTrials, json = false, mine = false } = options
   const setting = settingOf(options)
   const sandbox = openSandbox(context)
-  const track = loadTrack(packageRoot())
-  const model = modelStore(track)
-  const stores = mine ? ownStores(track, model, requireLearner(context)) : { lww: model, vv: model }
+  const track = loadTrack(findPackageRoot())
+  const model = getReferenceStore(track)
+  const stores = mine ? getLearnerStores(track, model, requireLearner(context)) : { lww: model, vv: model }
   try {
-    const demo = await race(setting, stores, sandbox)
+    const demo = await runRace(setting, stores, sandbox)
     context.signal.throwIfAborted()
-    if (!json) context.print(...lwwText(demo, context.pen), '')
-    const often = await losses(
+    if (!json) context.print(...renderLwwDemo(demo, context.style), '')
+    const often = await measureLostWrites(
       { replicas: lossReplicas, writes: lossWrites, seed: setting.seed },
       trials,
       model,
@@ -36,35 +36,35 @@ export async function run({ options, context }: Call): Promise<number> {
     )
     context.signal.throwIfAborted()
     if (json) context.print(JSON.stringify(jsonDemo(demo, often, trials), null, 2))
-    else context.print(...lossesText(often, trials, lossReplicas, context.pen))
+    else context.print(...renderLossRates(often, trials, lossReplicas, context.style))
   } catch (error) {
-    if (error instanceof StoreFailed && error.store.isLearners)
+    if (error instanceof StoreFailedError && error.store.isSubmission)
       throw new UserError('store-failed', failed(error))
     throw error
   }
   return 0
 }
 
-function settingOf({ clients, writes, replicas, skew, seed }: Options): Setting {
+function settingOf({ clients, writes, replicas, skew, seed }: CliOptions): RaceConfig {
   return {
-    clients: clients ?? usual.clients,
-    writes: writes ?? usual.writes,
-    replicas: replicas ?? usual.replicas,
-    skewMs: skew ?? usual.skewMs,
-    seed: seed ?? usual.seed,
+    clients: clients ?? defaultRaceConfig.clients,
+    writes: writes ?? defaultRaceConfig.writes,
+    replicas: replicas ?? defaultRaceConfig.replicas,
+    skewMs: skew ?? defaultRaceConfig.skewMs,
+    seed: seed ?? defaultRaceConfig.seed,
   }
 }
 
 /** What `--json` prints; times are simulated milliseconds. */
-function jsonDemo({ setting, stores, outcomes }: Demo, often: Loss[], trials: number) {
+function jsonDemo({ config, stores, outcomes }: LwwDemo, often: LostWriteStats[], trials: number) {
   const { lww, vv } = outcomes
   return {
-    ...setting,
+    ...config,
     files: { lww: stores.lww.file, vv: stores.vv.file },
     race: { lww, vv },
     losses: { trials, replicas: lossReplicas, writesPerClient: lossWrites, cells: often },
   }
 }
 
-const failed = ({ store, message }: StoreFailed) =>
-  `Your ${store.speaks === 'versions' ? versionsTask : valuesTask}, ${store.file}, cannot be shown: ${message}. \`npx workbench grade ${store.speaks === 'versions' ? versionsTask : valuesTask}\` says more.`
+const failed = ({ store, message }: StoreFailedError) =>
+  `Your ${store.protocol === 'versions' ? versionVectorTask : lwwTask}, ${store.file}, cannot be shown: ${message}. \`npx workbench grade ${store.protocol === 'versions' ? versionVectorTask : lwwTask}\` says more.`

@@ -1,45 +1,49 @@
 import path from 'node:path'
-import { type KnownMistake, knownMistakes } from '../../grade/known-mistakes.ts'
-import { UserError } from '../../protocol/user-error.ts'
-import { allTasks } from '../../track/load.ts'
-import { nearest } from '../../track/nearest.ts'
-import { loadKeyMistakes } from '../../track/study/key-mistakes.ts'
-import type { Task } from '../../track/task.ts'
-import { exampleText, mistakeOverview, mistakeText } from '../../view/study/mistake-text.ts'
-import type { Call } from '../command.ts'
-import { didYouMean, oneOf } from '../did-you-mean.ts'
+import { findClosestMatches } from '../../course/track/closest-matches.ts'
+import { allTasks } from '../../course/track/load.ts'
+import { loadKeyMistakes } from '../../course/track/study/key-mistakes.ts'
+import type { Task } from '../../course/track/task.ts'
+import { type KnownMistake, loadKnownMistakes } from '../../grading/grade/known-mistakes.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import {
+  renderExampleNotice,
+  renderMistake,
+  renderMistakeOverview,
+} from '../../ui/text/study/mistake-text.ts'
+import type { Invocation } from '../command.ts'
+import { didYouMean, formatAlternatives } from '../did-you-mean.ts'
 import { gradeMistake } from '../grade-mistake.ts'
-import { openStudy, printEntries, studyPen } from '../study.ts'
+import { loadStudyStyle, printEntries, resolveStudyScope } from '../study.ts'
 
-export async function run(call: Call): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const { args, options, context } = call
-  const { root, track, task } = openStudy(call)
+  const { root, track, task } = resolveStudyScope(call)
   const tasks = task === undefined ? allTasks(track) : [task]
-  const all = await knownMistakes(root, tasks, loadKeyMistakes(root, track))
+  const all = await loadKnownMistakes(root, tasks, loadKeyMistakes(root, track))
   const [slug] = args
   const shown = slug === undefined ? all : named(all, slug, task)
   if (options.run) await runAndPrint(onlyOne(shown, slug), call)
   else if (options.json) context.print(JSON.stringify(shown.map(jsonMistake), null, 2))
-  else if (slug !== undefined || task !== undefined) await printEntries(shown, mistakeText, call)
+  else if (slug !== undefined || task !== undefined) await printEntries(shown, renderMistake, call)
   else {
-    context.print(...mistakeOverview(all, await studyPen(context)))
-    context.say(howToGoOn)
+    context.print(...renderMistakeOverview(all, await loadStudyStyle(context)))
+    context.notify(howToGoOn)
   }
   return 0
 }
 
-async function runAndPrint(mistake: KnownMistake, call: Call): Promise<void> {
-  const { pen, cwd, print } = call.context
+async function runAndPrint(mistake: KnownMistake, call: Invocation): Promise<void> {
+  const { style, cwd, print } = call.context
   const program = path.relative(cwd, mistake.program)
   if (call.options.json) {
     const report = await gradeMistake(mistake, call)
     return print(JSON.stringify([{ ...jsonMistake(mistake), report }], null, 2))
   }
   // Before its report, which speaks to whoever wrote the program.
-  print(...exampleText({ ...mistake, program }, pen), '')
+  print(...renderExampleNotice({ ...mistake, program }, style), '')
   const report = await gradeMistake(mistake, call)
-  const { reportText } = await import('../../view/report/report-text.ts')
-  print(...reportText(report, { ...pen, base: cwd, named: program }))
+  const { renderReport } = await import('../../ui/text/report/report-text.ts')
+  print(...renderReport(report, { ...style, base: cwd, fileArg: program }))
 }
 
 function named(all: KnownMistake[], name: string, task: Task | undefined): KnownMistake[] {
@@ -52,7 +56,7 @@ function named(all: KnownMistake[], name: string, task: Task | undefined): Known
     unknown(
       name,
       task,
-      nearest(asked, [...slugs], (slug) => [slug]),
+      findClosestMatches(asked, [...slugs], (slug) => [slug]),
     ),
   )
 }
@@ -77,4 +81,4 @@ const unknown = (name: string, task: Task | undefined, near: string[]) =>
 const seeList = '`npx workbench mistakes` lists them all.'
 const noMistake = 'Say which mistake to run, such as `npx workbench mistakes no-dedup --run`.'
 const several = (slug: string, shown: KnownMistake[]) =>
-  `${slug} is a mistake in several tasks. Say in which with --task ${oneOf(shown.map(({ task }) => task.number))}.`
+  `${slug} is a mistake in several tasks. Say in which with --task ${formatAlternatives(shown.map(({ task }) => task.number))}.`

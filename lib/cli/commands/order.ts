@@ -1,44 +1,47 @@
-import { UserError } from '../../protocol/user-error.ts'
-import { createRandom } from '../../random/random.ts'
-import { type Order, orderOf, orderQuestion } from '../../trace/causality.ts'
-import { allTasks, loadTrack } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import { orderAnswered, orderAsked } from '../../view/order/answer.ts'
-import { orderPicture } from '../../view/order/picture.ts'
-import { hang } from '../../view/text.ts'
-import type { Call } from '../command.ts'
-import { lastRun } from '../kept-runs.ts'
+import { allTasks, loadTrack } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { createRng } from '../../simulator/random.ts'
+import { type CausalOrder, getCausalOrder, pickOrderQuestion } from '../../simulator/trace/causality.ts'
+import { formatOrderAnswer, orderPrompt } from '../../ui/text/order/answer.ts'
+import { renderOrderDiagram } from '../../ui/text/order/render.ts'
+import { wrapIndented } from '../../ui/text/text.ts'
+import type { Invocation } from '../command.ts'
 import { requireWorkspace } from '../learner.ts'
-import { typedLines } from '../typed-lines.ts'
+import { createLineReader } from '../line-reader.ts'
+import { loadLastRun } from '../saved-runs.ts'
 
 /** On a terminal it waits for what the learner says, question after question; elsewhere it answers the first itself. */
-export async function run({ options, context }: Call): Promise<number> {
-  const { pen, print, say, interactive } = context
-  const trace = lastRun(allTasks(loadTrack(packageRoot())), requireWorkspace(context))
+export async function run({ options, context }: Invocation): Promise<number> {
+  const { style, print, notify, interactive } = context
+  const trace = loadLastRun(allTasks(loadTrack(findPackageRoot())), requireWorkspace(context))
   if (trace === undefined) throw new UserError('no-run', noRun)
-  const lines = interactive ? typedLines(context) : undefined
+  const lines = interactive ? createLineReader(context) : undefined
   for (let seed = options.seed ?? 1; ; seed++) {
-    const question = orderQuestion(trace.events, createRandom(seed, 'order'))
+    const question = pickOrderQuestion(trace.events, createRng(seed, 'order'))
     if (question === undefined) throw new UserError('nothing-to-order', nothingToOrder)
     const { scenario, seed: dice } = trace.plan
     print(
-      pen.paint('quiet', `Your last run: ${scenario}, seed ${dice}`),
-      ...orderPicture(question, false, { ...pen, height: 16 }),
+      style.paint('quiet', `Your last run: ${scenario}, seed ${dice}`),
+      ...renderOrderDiagram(question, false, { ...style, height: 16 }),
       '',
-      orderAsked,
+      orderPrompt,
     )
-    const answer = lines === undefined ? undefined : await heard(lines, () => say(howToAnswer))
+    const answer = lines === undefined ? undefined : await heard(lines, () => notify(howToAnswer))
     if (answer === 'quit') return 0
-    const verdict = answer === undefined ? '' : answer === orderOf(question) ? 'Right. ' : 'No. '
-    print('', ...hang('', verdict + orderAnswered(question, pen.symbols), pen.width))
+    const verdict = answer === undefined ? '' : answer === getCausalOrder(question) ? 'Right. ' : 'No. '
+    print('', ...wrapIndented('', verdict + formatOrderAnswer(question, style.symbols), style.width))
     if (lines === undefined) return 0
-    say(`\n${forTheNext}`)
+    notify(`\n${forTheNext}`)
     if ((await lines()) === undefined) return 0
   }
 }
 
 /** What was typed, as soon as it is an answer. */
-async function heard(lines: () => Promise<string | undefined>, ask: () => void): Promise<Order | 'quit'> {
+async function heard(
+  lines: () => Promise<string | undefined>,
+  ask: () => void,
+): Promise<CausalOrder | 'quit'> {
   for (;;) {
     ask()
     const line = await lines()

@@ -1,15 +1,15 @@
-import { UserError } from '../../protocol/user-error.ts'
-import { loadReading } from '../../track/study/reading.ts'
-import type { Task } from '../../track/task.ts'
-import { readingText } from '../../view/study/reading-text.ts'
-import type { Call } from '../command.ts'
-import { about, openStudy, printEntries } from '../study.ts'
+import { loadReadingList } from '../../course/track/study/reading.ts'
+import type { Task } from '../../course/track/task.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { renderReading } from '../../ui/text/study/reading-text.ts'
+import type { Invocation } from '../command.ts'
+import { filterByTask, printEntries, resolveStudyScope } from '../study.ts'
 
-export async function run(call: Call): Promise<number> {
-  const study = openStudy(call)
-  const works = about(loadReading(study.root, study.track), study)
+export async function run(call: Invocation): Promise<number> {
+  const study = resolveStudyScope(call)
+  const works = filterByTask(loadReadingList(study.root, study.track), study)
   if (works.length === 0 && study.task !== undefined) throw new UserError('no-reading', nothing(study.task))
-  await printEntries(works, readingText, call)
+  await printEntries(works, renderReading, call)
   return 0
 }
 

@@ -1,48 +1,50 @@
 import { resolve } from 'node:path'
-import type { Graded } from '../../grade/grade.ts'
-import { parseRunId } from '../../grade/run-id.ts'
-import { page } from '../../page/page.ts'
-import { section } from '../../page/section.ts'
-import { UserError } from '../../protocol/user-error.ts'
-import { bundleProgram, hashOf } from '../../sandbox/bundle.ts'
-import { loadTrack } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import { showPath } from '../../view/text.ts'
-import type { Call } from '../command.ts'
-import { keptResult, lastGraded } from '../kept-runs.ts'
+import { loadTrack } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import type { GradeResult } from '../../grading/grade/grade.ts'
+import { parseRunId } from '../../grading/grade/run-id.ts'
+import { bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { renderPage } from '../../ui/html/page.ts'
+import { renderReportSection } from '../../ui/html/report-section.ts'
+import { formatPath } from '../../ui/text/text.ts'
+import type { Invocation } from '../command.ts'
 import { requireWorkspace } from '../learner.ts'
-import { requestedRun } from '../requested-run.ts'
-import { requestedTask } from '../requested-task.ts'
+import { resolveRun } from '../resolve-run.ts'
+import { resolveTask } from '../resolve-task.ts'
+import { findLastGradedTask, loadLastResult } from '../saved-runs.ts'
 import { writeGeneratedFile } from '../user-files.ts'
 
-export async function run(call: Call): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const { options, context } = call
   const { out } = options
   if (out !== undefined && !/\.html?$/i.test(out)) throw new UserError('no-page', notAPage(out))
-  const { report, exhibit } = await requested(call)
-  const { title } = requestedTask(report.task, context)
-  const html = page(pageTitle, [section({ title, report, exhibit, named: options.file })])
+  const { report, featuredRun } = await requested(call)
+  const { title } = resolveTask(report.task, context)
+  const html = renderPage(pageTitle, [
+    renderReportSection({ title, report, featuredRun, fileArg: options.file }),
+  ])
   const file = resolve(context.cwd, out ?? `${idOf(call.args) ?? report.task}.html`)
   writeGeneratedFile(file, html, marker)
-  context.print(`Wrote ${showPath(file, context.cwd)}.`)
+  context.print(`Wrote ${formatPath(file, context.cwd)}.`)
   return 0
 }
 
 /** A run is run again for its verdict; of a task it is what the last grading kept. */
-async function requested(call: Call): Promise<Pick<Graded, 'report' | 'exhibit'>> {
+async function requested(call: Invocation): Promise<Pick<GradeResult, 'report' | 'featuredRun'>> {
   const { args, options, context } = call
   const [name] = args
-  if (idOf(args) !== undefined) return (await requestedRun(call)).runAgain()
+  if (idOf(args) !== undefined) return (await resolveRun(call)).rerun()
   if (options.file !== undefined) throw new UserError('no-run', whichRun(options.file))
   const workspace = requireWorkspace(context)
   const task =
     name === undefined
-      ? lastGraded(loadTrack(packageRoot()).tasks, workspace)
-      : requestedTask(name, context).number
-  const result = task === undefined ? undefined : keptResult(task, workspace)
+      ? findLastGradedTask(loadTrack(findPackageRoot()).tasks, workspace)
+      : resolveTask(name, context).number
+  const result = task === undefined ? undefined : loadLastResult(task, workspace)
   if (result === undefined) throw new UserError('not-graded', notGraded(task))
   const { file, programHash } = result.report
-  if (hashOf(await bundleProgram(file)) !== programHash) context.say(hasChanged)
+  if (hashBundle(await bundleProgram(file)) !== programHash) context.notify(hasChanged)
   return result
 }
 

@@ -1,14 +1,14 @@
-import { showPath } from '../../view/text.ts'
-import { resetTask } from '../../workspace/reset.ts'
-import type { Call } from '../command.ts'
+import { resetTask } from '../../course/workspace/reset.ts'
+import { formatPath } from '../../ui/text/text.ts'
+import type { Invocation } from '../command.ts'
 import { requireWorkspace } from '../learner.ts'
-import { requestedTask } from '../requested-task.ts'
+import { resolveTask } from '../resolve-task.ts'
 
-export async function run({ args: [name = ''], context }: Call): Promise<number> {
+export async function run({ args: [name = ''], context }: Invocation): Promise<number> {
   const { cwd, print } = context
-  const task = requestedTask(name, context)
+  const task = resolveTask(name, context)
   const { file, backup } = resetTask(requireWorkspace(context), task)
-  print(`${showPath(file, cwd)} is the stub again.`)
-  if (backup !== undefined) print(`What you had is kept in ${showPath(backup, cwd)}.`)
+  print(`${formatPath(file, cwd)} is the stub again.`)
+  if (backup !== undefined) print(`What you had is kept in ${formatPath(backup, cwd)}.`)
   return 0
 }

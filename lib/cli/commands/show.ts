@@ -1,20 +1,20 @@
-import type { Task } from '../../track/task.ts'
-import { taskParts } from '../../track/task-parts.ts'
-import { loadMarkdown } from '../../view/markdown.ts'
-import { overviewText } from '../../view/overview-text.ts'
-import { wrap } from '../../view/text.ts'
-import type { Call } from '../command.ts'
-import { requestedTask } from '../requested-task.ts'
+import type { Task } from '../../course/track/task.ts'
+import { readTaskSections } from '../../course/track/task-sections.ts'
+import { loadMarkdownRenderer } from '../../ui/text/markdown.ts'
+import { renderTaskOverview } from '../../ui/text/task-overview.ts'
+import { wrap } from '../../ui/text/text.ts'
+import type { Invocation } from '../command.ts'
+import { resolveTask } from '../resolve-task.ts'
 
-export async function run({ args: [name = ''], options, context }: Call): Promise<number> {
-  const { pen, print, say } = context
-  const task = requestedTask(name, context)
-  const text = taskParts(task)
-  const render = await loadMarkdown()
-  print(...wrap(pen.paint('title', `${task.number} ${task.title} (${task.level})`), pen.width), '')
-  print(...overviewText(text, render, pen))
-  if (options.all) print('', ...render(text.details, pen))
-  else say(more(task))
+export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+  const { style, print, notify } = context
+  const task = resolveTask(name, context)
+  const text = readTaskSections(task)
+  const render = await loadMarkdownRenderer()
+  print(...wrap(style.paint('title', `${task.number} ${task.title} (${task.level})`), style.width), '')
+  print(...renderTaskOverview(text, render, style))
+  if (options.all) print('', ...render(text.details, style))
+  else notify(more(task))
   return 0
 }
 

@@ -1,21 +1,21 @@
 import { setImmediate } from 'node:timers/promises'
-import type { Course, Epidemic } from '../../epidemic/epidemic.ts'
-import type { Rumor } from '../../epidemic/rumor.ts'
-import { epidemicRounds } from '../../epidemic/run-epidemic.ts'
-import { RumorSimulation } from '../../epidemic/run-rumor.ts'
-import { createRandom } from '../../random/random.ts'
-import type { Call } from '../command.ts'
-import type { Context } from '../context.ts'
+import { createRng } from '../../simulator/random.ts'
+import type { EpidemicConfig, EpidemicResult } from '../../theory/epidemic/epidemic.ts'
+import type { RumorConfig } from '../../theory/epidemic/rumor.ts'
+import { iterateEpidemic } from '../../theory/epidemic/run-epidemic.ts'
+import { RumorSimulation } from '../../theory/epidemic/run-rumor.ts'
+import type { Invocation } from '../command.ts'
+import type { CliContext } from '../context.ts'
 import { reproduceDemers } from '../reproduce-demers.ts'
-import { requestedSimulation } from '../requested-simulation.ts'
+import { parseSimulationRequest } from '../simulation-request.ts'
 
 /** Unless another is asked for. */
 const usualSeed = 1
 /** Beyond, nobody reads who learned from whom. */
 const mostListed = 1000
 
-export async function run({ options, context }: Call): Promise<number> {
-  const simulation = requestedSimulation(options)
+export async function run({ options, context }: Invocation): Promise<number> {
+  const simulation = parseSimulationRequest(options)
   const { seed = usualSeed, json = false } = options
   switch (simulation.kind) {
     case 'epidemic':
@@ -31,26 +31,36 @@ export async function run({ options, context }: Call): Promise<number> {
   return 0
 }
 
-async function spread(epidemic: Epidemic, seed: number, json: boolean, context: Context): Promise<void> {
-  const course = await finish(epidemicRounds(epidemic, createRandom(seed, 'epidemic')), context)
+async function spread(
+  epidemic: EpidemicConfig,
+  seed: number,
+  json: boolean,
+  context: CliContext,
+): Promise<void> {
+  const course = await finish(iterateEpidemic(epidemic, createRng(seed, 'epidemic')), context)
   if (json) context.print(JSON.stringify(jsonEpidemic(epidemic, seed, course), null, 2))
   else {
-    const { epidemicText } = await import('../../view/epidemic/epidemic-text.ts')
-    context.print(...epidemicText(epidemic, seed, course, context.pen))
+    const { renderEpidemic } = await import('../../ui/text/epidemic/epidemic-text.ts')
+    context.print(...renderEpidemic(epidemic, seed, course, context.style))
   }
 }
 
-async function spreadRumor(rumor: Rumor, seed: number, json: boolean, context: Context): Promise<void> {
-  const course = await finish(new RumorSimulation(rumor).cycles(createRandom(seed, 'rumor')), context)
+async function spreadRumor(
+  rumor: RumorConfig,
+  seed: number,
+  json: boolean,
+  context: CliContext,
+): Promise<void> {
+  const course = await finish(new RumorSimulation(rumor).cycles(createRng(seed, 'rumor')), context)
   if (json) context.print(JSON.stringify({ ...rumor, seed, ...course }, null, 2))
   else {
-    const { rumorText } = await import('../../view/epidemic/rumor-text.ts')
-    context.print(...rumorText(rumor, seed, course, context.pen))
+    const { renderRumor } = await import('../../ui/text/epidemic/rumor-text.ts')
+    context.print(...renderRumor(rumor, seed, course, context.style))
   }
 }
 
 /** Goes on to the end, looking after each step whether somebody has interrupted. */
-async function finish<Result>(steps: Generator<void, Result>, { signal }: Context): Promise<Result> {
+async function finish<Result>(steps: Generator<void, Result>, { signal }: CliContext): Promise<Result> {
   for (;;) {
     const { done, value } = steps.next()
     if (done) return value
@@ -59,11 +69,15 @@ async function finish<Result>(steps: Generator<void, Result>, { signal }: Contex
   }
 }
 
-function jsonEpidemic({ rounds: _, calls, ...epidemic }: Epidemic, seed: number, course: Course) {
+function jsonEpidemic(
+  { rounds: _, mode, ...epidemic }: EpidemicConfig,
+  seed: number,
+  course: EpidemicResult,
+) {
   const { informed, messages } = course
   const alive = epidemic.nodes - epidemic.crashed
   return {
-    ...{ model: calls, ...epidemic, seed, rounds: informed.length - 1 },
+    ...{ model: mode, ...epidemic, seed, rounds: informed.length - 1 },
     informed: informed.at(-1),
     coverage: (informed.at(-1) ?? 0) / alive,
     messages: messages.at(-1),
@@ -73,7 +87,7 @@ function jsonEpidemic({ rounds: _, calls, ...epidemic }: Epidemic, seed: number,
 }
 
 /** By node, in which round it learned and from whom; the source from nobody. */
-function learnedBy({ learnedIn, from }: Course) {
+function learnedBy({ learnedIn, from }: EpidemicResult) {
   return Array.from(learnedIn, (round, node) => ({
     node,
     round,

@@ -1,24 +1,24 @@
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
-import { UserError } from '../../protocol/user-error.ts'
-import { packageRoot } from '../../track/root.ts'
-import { programsIn, solutionFile } from '../../track/solutions.ts'
-import type { Task } from '../../track/task.ts'
-import { progressOf } from '../../workspace/progress.ts'
-import { recordSolution } from '../../workspace/record.ts'
-import type { Call } from '../command.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { listPrograms, solutionFile } from '../../course/track/solutions.ts'
+import type { Task } from '../../course/track/task.ts'
+import { getTaskProgress } from '../../course/workspace/progress.ts'
+import { recordSolution } from '../../course/workspace/record.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Invocation } from '../command.ts'
 import { findLearner } from '../learner.ts'
-import { requestedTask } from '../requested-task.ts'
+import { resolveTask } from '../resolve-task.ts'
 
-export async function run({ args: [name = ''], options, context }: Call): Promise<number> {
-  const task = requestedTask(name, context)
+export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+  const task = resolveTask(name, context)
   const learner = findLearner(context)
-  const passed = learner !== undefined && progressOf(learner.progress, task).status === 'passed'
+  const passed = learner !== undefined && getTaskProgress(learner.progress, task).status === 'passed'
   if (!passed && !options.spoil) throw new UserError('not-passed', notPassed(task))
-  const files = [solutionFile(task), ...(options.variants ? programsIn(task, 'variants') : [])]
+  const files = [solutionFile(task), ...(options.variants ? listPrograms(task, 'variants') : [])]
   for (const [index, file] of files.entries()) {
     if (index > 0) context.print('')
-    context.print(header(task, relative(packageRoot(), file)), '', readFileSync(file, 'utf8').trimEnd())
+    context.print(header(task, relative(findPackageRoot(), file)), '', readFileSync(file, 'utf8').trimEnd())
   }
   if (learner !== undefined) {
     recordSolution(learner.workspace, { task: task.number, at: context.date() })

@@ -1,40 +1,41 @@
-import { loadTrack } from '../../track/load.ts'
-import { packageRoot } from '../../track/root.ts'
-import type { Task } from '../../track/task.ts'
-import { taskHints } from '../../track/task-text.ts'
-import { verdictName } from '../../view/report/verdict-name.ts'
-import { count, hang, showPath } from '../../view/text.ts'
-import { type TrackEntry, taskLine, trackSummary } from '../../view/track-text.ts'
-import { progressOf } from '../../workspace/progress.ts'
-import { readAttempts } from '../../workspace/record.ts'
-import { fileOf } from '../../workspace/workspace.ts'
-import type { Call } from '../command.ts'
-import type { Context } from '../context.ts'
-import { entriesOf, type Learner, requireLearner } from '../learner.ts'
+import { loadTrack } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import type { Task } from '../../course/track/task.ts'
+import { readTaskHints } from '../../course/track/task-text.ts'
+import { getTaskProgress } from '../../course/workspace/progress.ts'
+import { readAttempts } from '../../course/workspace/record.ts'
+import { taskFilePath } from '../../course/workspace/workspace.ts'
+import { formatVerdictLabel } from '../../ui/text/report/verdict-label.ts'
+import { formatPath, pluralize, wrapIndented } from '../../ui/text/text.ts'
+import { formatTrackSummary, renderTaskLine, type TrackEntry } from '../../ui/text/track-text.ts'
+import type { Invocation } from '../command.ts'
+import type { CliContext } from '../context.ts'
+import { buildTrackEntries, type Learner, requireLearner } from '../learner.ts'
 
-export async function run({ context }: Call): Promise<number> {
-  const { pen, print } = context
-  const track = loadTrack(packageRoot())
+export async function run({ context }: Invocation): Promise<number> {
+  const { style, print } = context
+  const track = loadTrack(findPackageRoot())
   const learner = requireLearner(context)
-  const entries = entriesOf(track.tasks, learner)
-  print(...hang('Workspace: ', learner.workspace.folder, pen.width))
-  print(...hang('', trackSummary(entries), pen.width), '')
+  const entries = buildTrackEntries(track.tasks, learner)
+  print(...wrapIndented('Workspace: ', learner.workspace.folder, style.width))
+  print(...wrapIndented('', formatTrackSummary(entries), style.width), '')
   for (const entry of entries) {
-    print(taskLine(entry, pen))
-    for (const line of details(entry.task, learner, context)) print(...hang('      ', line, pen.width))
+    print(renderTaskLine(entry, style))
+    for (const line of details(entry.task, learner, context))
+      print(...wrapIndented('      ', line, style.width))
   }
   const next = entries.find(({ status }) => status !== 'passed')
-  print('', ...hang('Next: ', next === undefined ? allPassed : nextStep(next), pen.width))
+  print('', ...wrapIndented('Next: ', next === undefined ? allPassed : nextStep(next), style.width))
   return 0
 }
 
-function details(task: Task, { workspace, progress }: Learner, { cwd }: Context): string[] {
-  const { attempts, hintsSeen } = progressOf(progress, task)
+function details(task: Task, { workspace, progress }: Learner, { cwd }: CliContext): string[] {
+  const { attempts, hintsSeen } = getTaskProgress(progress, task)
   const last = readAttempts(workspace, task.number).at(-1)
-  const outcome = last === undefined ? '' : `, the last: ${verdictName(last.verdict)}`
+  const outcome = last === undefined ? '' : `, the last: ${formatVerdictLabel(last.verdict)}`
   return [
-    showPath(fileOf(workspace, task), cwd),
-    `${count(attempts, 'attempt')}${outcome}; ${hintsSeen.length} of ${count(taskHints(task).length, 'hint')} seen`,
+    formatPath(taskFilePath(workspace, task), cwd),
+    `${pluralize(attempts, 'attempt')}${outcome}; ${hintsSeen.length} of ${pluralize(readTaskHints(task).length, 'hint')} seen`,
   ]
 }
 

@@ -1,44 +1,45 @@
-import { endingOf, inRealTime } from '../../grade/ending.ts'
-import { UserError } from '../../protocol/user-error.ts'
-import type { Latency } from '../../trace/plan.ts'
-import { clean } from '../../view/text.ts'
-import { resultsText } from '../../view/workload/results-text.ts'
-import { explained } from '../../workload/explained.ts'
-import { testPlan } from '../../workload/plan.ts'
-import { resultsOf } from '../../workload/results.ts'
+import { getExitReason, rewordForRealTime } from '../../grading/grade/exit-reason.ts'
+import { explainTestRun } from '../../grading/workloads/explain.ts'
+import { buildTestPlan } from '../../grading/workloads/plan.ts'
+import { computeTestResults } from '../../grading/workloads/results.ts'
 import {
   type NemesisName,
   nemesisNames,
-  type Settings,
+  type TestSettings,
   type TopologyName,
   type WorkloadName,
-} from '../../workload/settings.ts'
-import type { Call } from '../command.ts'
-import type { Options } from '../options.ts'
+} from '../../grading/workloads/settings.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Latency } from '../../simulator/trace/plan.ts'
+import { sanitize } from '../../ui/text/text.ts'
+import { renderTestResults } from '../../ui/text/workload/results-text.ts'
+import type { Invocation } from '../command.ts'
+import type { CliOptions } from '../options.ts'
 import { runTest } from '../run-test.ts'
 
-export async function run({ args, options, context }: Call): Promise<number> {
+export async function run({ args, options, context }: Invocation): Promise<number> {
   const { bin = [], json, real = false, open } = options
   if (bin.length === 0) throw new UserError('no-program', noProgram)
   if (open && !context.interactive) throw new UserError('no-terminal', noTerminal)
   const settings = settingsOf(options)
   const availability = availabilityOf(options.availability)
   const startedAt = context.now()
-  const { trace, lateMs, file } = await runTest([...bin, ...args], testPlan(settings), real, context)
+  const { trace, lateMs, file } = await runTest([...bin, ...args], buildTestPlan(settings), real, context)
   context.signal.throwIfAborted()
   for (const event of options.logStderr ? trace.events : [])
-    if (event.kind === 'log') context.tell(`${event.node}: ${clean(event.text)}\n`)
-  const results = resultsOf(trace, availability)
+    if (event.kind === 'log') context.writeStderr(`${event.node}: ${sanitize(event.text)}\n`)
+  const results = computeTestResults(trace, availability)
   const took = context.now() - startedAt
-  const ending = endingOf(trace.end, file)
-  if (ending && lateMs) ending.problem = inRealTime(ending.problem)
-  const shown = open || results.valid !== true ? explained(trace, results, lateMs !== undefined) : { trace }
+  const ending = getExitReason(trace.end, file)
+  if (ending && lateMs) ending.problem = rewordForRealTime(ending.problem)
+  const shown =
+    open || results.valid !== true ? explainTestRun(trace, results, lateMs !== undefined) : { trace }
   const code = open
-    ? await (await import('../open-test.ts')).openTest({ ...shown, results, ending }, context)
+    ? await (await import('../open-test-run.ts')).openTestRun({ ...shown, results, ending }, context)
     : 0
   const found = { problem: ending?.problem, reason: shown.reason, lateMs }
   if (json) context.print(JSON.stringify({ ...results, ...found }, null, 2))
-  else context.print(...resultsText(results, { ...found, settings, took }, context.pen))
+  else context.print(...renderTestResults(results, { ...found, settings, elapsedMs: took }, context.style))
   if (context.interactive && !open && !json) context.print('', seeIt)
   return code || (results.valid === true ? 0 : 1)
 }
@@ -50,7 +51,7 @@ function availabilityOf(text: string | undefined): number | undefined {
   throw new UserError('bad-availability', badAvailability(text))
 }
 
-function settingsOf(options: Options): Settings {
+function settingsOf(options: CliOptions): TestSettings {
   const { workload, nodeCount = 5, timeLimit = 10, rate = 5, latency = 0, latencyDist = 'constant' } = options
   const { topology = 'grid', nemesis = '', nemesisInterval = 10, seed = 1, loss = 0, duplicate = 0 } = options
   if (workload === undefined) throw new UserError('no-workload', noWorkload)
@@ -64,7 +65,7 @@ function settingsOf(options: Options): Settings {
       duplicate,
       seed,
     },
-    ...{ limitMs: timeLimit * 1000, nemesisMs: nemesisInterval * 1000 },
+    ...{ timeLimitMs: timeLimit * 1000, nemesisIntervalMs: nemesisInterval * 1000 },
     latency: latencyOf(latencyDist, latency),
     nemesis: nemesis
       .split(',')

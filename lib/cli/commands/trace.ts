@@ -1,14 +1,16 @@
-import { UserError } from '../../protocol/user-error.ts'
-import { spaceTime } from '../../view/space-time/diagram.ts'
-import type { Call } from '../command.ts'
-import { requestedRun } from '../requested-run.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { renderSpaceTime } from '../../ui/text/space-time/diagram.ts'
+import type { Invocation } from '../command.ts'
+import { resolveRun } from '../resolve-run.ts'
 
 /** A run that a grading of this very program kept is shown as it was; any other is run again. */
-export async function run(call: Call): Promise<number> {
-  const { id, kept, runAgain } = await requestedRun(call)
-  const trace = kept ?? (await runAgain()).exhibit
+export async function run(call: Invocation): Promise<number> {
+  const { id, savedTrace, rerun } = await resolveRun(call)
+  const trace = savedTrace ?? (await rerun()).featuredRun
   if (trace === undefined) throw new UserError('no-run', didNotRun(id))
-  call.context.print(...spaceTime(trace, { ...call.context.pen, most: Number.POSITIVE_INFINITY }))
+  call.context.print(
+    ...renderSpaceTime(trace, { ...call.context.style, maxEvents: Number.POSITIVE_INFINITY }),
+  )
   return 0
 }
 

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { onDisk } from '../../workspace/disk-error.ts'
+import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import type { Environment } from '../context.ts'
 import { isGeneratedFile, writeAtomically, writeGeneratedFile } from '../user-files.ts'
 import type { Shell } from './scripts.ts'
@@ -10,7 +10,7 @@ import type { Shell } from './scripts.ts'
 type Places = { script: string; startUp?: string }
 
 /** Puts a script where the shell reads it whenever it starts. Returns what was changed, a sentence each. */
-export function install(shell: Shell, text: string, env: Environment): string[] {
+export function installCompletion(shell: Shell, text: string, env: Environment): string[] {
   const { script, startUp } = placesOf(shell, env)
   writeGeneratedFile(script, text, marker)
   const changes = [`Wrote ${script}.`]
@@ -19,23 +19,23 @@ export function install(shell: Shell, text: string, env: Environment): string[] 
   const line = lineFor(script)
   if (lines.includes(toLatin1(line))) return changes
   // A missing final newline stays missing, so that uninstalling restores the exact bytes.
-  onDisk(startUp, () => appendOrRollBack(startUp, lines.at(-1) === '' ? `${line}\n` : `\n${line}`))
+  withDiskErrors(startUp, () => appendOrRollBack(startUp, lines.at(-1) === '' ? `${line}\n` : `\n${line}`))
   return [...changes, `Added a line to ${startUp}, which reads it: ${line}`]
 }
 
 /** Takes back what \`install\` did; returns what was changed, which may be nothing. */
-export function uninstall(shell: Shell, env: Environment): string[] {
+export function uninstallCompletion(shell: Shell, env: Environment): string[] {
   const { script, startUp } = placesOf(shell, env)
   const changes: string[] = []
   const lines = startUp === undefined ? [] : readLines(startUp)
   const line = toLatin1(lineFor(script))
   if (startUp !== undefined && lines.includes(line)) {
     const rest = lines.filter((other) => other !== line).join('\n')
-    onDisk(startUp, () => writeAtomically(startUp, Buffer.from(rest, 'latin1')))
+    withDiskErrors(startUp, () => writeAtomically(startUp, Buffer.from(rest, 'latin1')))
     changes.push(`Took the line out of ${startUp}.`)
   }
   if (isGeneratedFile(script, marker)) {
-    onDisk(script, () => rmSync(script))
+    withDiskErrors(script, () => rmSync(script))
     changes.push(`Removed ${script}.`)
   }
   return changes
@@ -60,7 +60,7 @@ function placesOf(
 
 /** Latin-1 maps each byte to one character, so a file in any encoding survives the round trip. */
 function readLines(file: string): string[] {
-  return onDisk(file, () => (existsSync(file) ? readFileSync(file, 'latin1') : '')).split('\n')
+  return withDiskErrors(file, () => (existsSync(file) ? readFileSync(file, 'latin1') : '')).split('\n')
 }
 
 const toLatin1 = (text: string) => Buffer.from(text).toString('latin1')

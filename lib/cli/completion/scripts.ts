@@ -1,5 +1,5 @@
 import { script } from '@bomb.sh/tab'
-import { printedBy } from './printed.ts'
+import { captureConsoleLog } from './capture-console.ts'
 
 export const shells = ['bash', 'zsh', 'fish'] as const
 export type Shell = (typeof shells)[number]
@@ -8,11 +8,11 @@ export type Shell = (typeof shells)[number]
  * What a shell has to read so that it completes "workbench" and "npx workbench". `program` is how to start the
  * workbench: npx itself would take longer than anybody waits for a word.
  */
-export function completionScript(shell: Shell, program: string[]): string {
+export function buildCompletionScript(shell: Shell, program: string[]): string {
   const command = program.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ')
   const own = { bash: forBash, zsh: forZsh, fish: forFish }[shell].replace('WORKBENCH', () => command)
   // The library's bash and zsh scripts pass typed text to `eval`, so only its fish script is safe to use.
-  const library = shell === 'fish' ? printedBy(() => script(shell, 'workbench', command)) : []
+  const library = shell === 'fish' ? captureConsoleLog(() => script(shell, 'workbench', command)) : []
   return [...library, own].join('\n')
 }
 

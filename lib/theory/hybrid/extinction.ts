@@ -1,12 +1,12 @@
-import { hitsOfOneSender } from '../hits.ts'
-import { standstill } from '../infect-forever.ts'
-import { aliveIn, type Reach, type Spread } from '../spread.ts'
-import { Uninformed } from '../uninformed.ts'
-import { type Cloud, reachOfCloud } from './cloud.ts'
-import { type Escape, escapeFrom } from './escape.ts'
-import { frontSize } from './front.ts'
-import { Gathering } from './gather.ts'
-import { beginning } from './rounds.ts'
+import { countLiveNodes, type GossipParams, type ReachStats } from '../gossip-params.ts'
+import { createConstantReach } from '../infect-forever.ts'
+import { buildTransitionMatrix } from '../transition-matrix.ts'
+import { UninformedDistribution } from '../uninformed-distribution.ts'
+import { computeEscapeProbabilities, type EscapeProbabilities } from './escape.ts'
+import { getExactPhaseLimit } from './exact-phase.ts'
+import { MomentAccumulator } from './moment-accumulator.ts'
+import { estimateReach, type StateMoments } from './moments.ts'
+import { createInitialMoments } from './rounds.ts'
 
 const negligible = 1e-30
 
@@ -18,62 +18,80 @@ const negligible = 1e-30
  * the factorial moments of escape.ts. Everybody is informed if w = 0 by then; that it came to an end before, and would
  * have got there all the same, has a chance of the order (K ÷ N)².
  */
-export function hybridExtinction(spread: Spread): Reach {
-  const alive = aliveIn(spread)
-  if (alive === 1 || spread.fanout === 0) return standstill(alive, 0)[0] as Reach
-  const sent = Math.min(alive - 1, frontSize(spread.fanout, spread.loss))
+export function solveHybridExtinction(spread: GossipParams): ReachStats {
+  const alive = countLiveNodes(spread)
+  if (alive === 1 || spread.fanout === 0) return createConstantReach(alive, 0)[0] as ReachStats
+  const sent = Math.min(alive - 1, getExactPhaseLimit(spread.fanout, spread.loss))
   const { ended, clouds } = exactly(spread, alive, sent)
-  const luck = escapeFrom(spread)
+  const luck = computeEscapeProbabilities(spread)
   return clouds.reduce((total, cloud) => {
-    const { pAll, pMiss } = reachOfCloud(after(alive - 1 - sent, cloud, luck))
+    const { pAll, pMiss } = estimateReach(after(alive - 1 - sent, cloud, luck))
     return {
       pAll: total.pAll + pAll,
       pMiss: total.pMiss + pMiss,
-      missed: total.missed + cloud.chance * finallyMissed(alive - sent, cloud, luck),
+      missed: total.missed + cloud.probability * finallyMissed(alive - sent, cloud, luck),
     }
   }, ended)
 }
 
 /** What has ended when `sent` have sent, and what goes on. */
-function exactly(spread: Spread, alive: number, sent: number): { ended: Reach; clouds: Cloud[] } {
-  if (sent === 0) return { ended: { pAll: 0, pMiss: 0, missed: 0 }, clouds: [beginning(alive)] }
+function exactly(
+  spread: GossipParams,
+  alive: number,
+  sent: number,
+): { ended: ReachStats; clouds: StateMoments[] } {
+  if (sent === 0) return { ended: { pAll: 0, pMiss: 0, missed: 0 }, clouds: [createInitialMoments(alive)] }
   const from = Math.max(0, alive - 1 - sent * spread.fanout - 1)
-  const hits = hitsOfOneSender(spread, from, alive - 1)
-  const wave = new Uninformed(alive - 1 - from, hits, negligible)
+  const hits = buildTransitionMatrix(spread, from, alive - 1)
+  const wave = new UninformedDistribution(alive - 1 - from, hits, negligible)
   wave.add(alive - 1 - from, 1)
   const ended = { pAll: 0, pMiss: 0, missed: 0 }
   for (let senders = 1; senders <= sent; senders++) {
-    wave.send()
+    wave.applySender()
     const stuck = alive - senders
     if (stuck - from > wave.high) continue
     const chance = wave.take(stuck - from)
     ended.pMiss += chance
     ended.missed += chance * stuck
   }
-  const gathering = new Gathering(alive)
+  const gathering = new MomentAccumulator(alive)
   gathering.add(wave.take(0), from, 1)
   // The senders are counted from here on, so they are not part of a cloud.
   for (let w = wave.low; w <= wave.high; w++) gathering.add(wave.take(w), from + w, 1)
-  return { ended, clouds: gathering.take() }
+  return { ended, clouds: gathering.drain() }
 }
 
-function after(senders: number, cloud: Cloud, { log1, log2 }: Escape): Cloud {
-  const { chance, w, ww } = cloud
-  const escaped = Math.exp(log1 * senders)
+function after(
+  senders: number,
+  cloud: StateMoments,
+  { logSingle, logPairRatio }: EscapeProbabilities,
+): StateMoments {
+  const { probability, uninformed, uninformedVariance } = cloud
+  const escaped = Math.exp(logSingle * senders)
   const added =
-    w * w * escaped ** 2 * Math.expm1(log2 * senders) + w * escaped * (1 - escaped * Math.exp(log2 * senders))
-  return { ...cloud, chance, w: w * escaped, ww: escaped ** 2 * ww + added }
+    uninformed * uninformed * escaped ** 2 * Math.expm1(logPairRatio * senders) +
+    uninformed * escaped * (1 - escaped * Math.exp(logPairRatio * senders))
+  return {
+    ...cloud,
+    probability,
+    uninformed: uninformed * escaped,
+    uninformedVariance: escaped ** 2 * uninformedVariance + added,
+  }
 }
 
 /**
  * The expected w at the end, which comes when as many have sent as are informed: w = w0 · q1^(left − w), by Newton's
  * method from below, where the curve is convex and nothing is overshot.
  */
-function finallyMissed(left: number, { w: start }: Cloud, { log1 }: Escape): number {
+function finallyMissed(
+  left: number,
+  { uninformed: start }: StateMoments,
+  { logSingle }: EscapeProbabilities,
+): number {
   let w = 0
   for (let step = 0; step < 100; step++) {
-    const value = start * Math.exp(log1 * (left - w))
-    const next = w + (value - w) / (1 + log1 * value)
+    const value = start * Math.exp(logSingle * (left - w))
+    const next = w + (value - w) / (1 + logSingle * value)
     if (!(next > w) || next >= left) break
     w = next
   }

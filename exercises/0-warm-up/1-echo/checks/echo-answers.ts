@@ -1,9 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import { canonicalJson } from '../../../../lib/protocol/canonical-json.ts'
-import { type Body, isClient, type Json } from '../../../../lib/protocol/message.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import { type Finding, formatTime, formatValue, holds, type Run } from '#checks'
+import { type Body, canonicalJson, isClient, type Json, type Operation } from '#trace'
 
 /** A request to echo a value, and what came back for it. */
 export type Echoed = {
@@ -15,12 +11,12 @@ export type Echoed = {
 }
 
 /** In the order in which clients asked. */
-export function echoedIn({ facts }: Run): Echoed[] {
-  return facts.operations
+export function echoedIn({ index }: Run): Echoed[] {
+  return index.operations
     .filter(({ request }) => request.type === 'echo')
     .map((operation): Echoed => {
       const value = operation.request.echo as Json
-      const body = operation.answer?.body
+      const body = operation.reply?.body
       const answer = body && { body, back: body.echo }
       return { operation, value, answer, isSame: answer !== undefined && sameJson(value, answer.back) }
     })
@@ -45,8 +41,8 @@ export function echoesWhatCame(run: Run): Finding {
     )
     return {
       kind: 'fails',
-      at: operation.answer?.at ?? invokedAt,
-      message: `${client} sent ${node} ${show(value)} at ${time(invokedAt)} and got back ${show(answer.back)}.`,
+      at: operation.reply?.at ?? invokedAt,
+      message: `${client} sent ${node} ${formatValue(value)} at ${formatTime(invokedAt)} and got back ${formatValue(answer.back)}.`,
       chain: owner === undefined ? [differenceOf(value, answer.back)] : [whoseItIs(owner, operation)],
     }
   }
@@ -57,7 +53,7 @@ function whoseItIs({ operation: owner, value }: Echoed, { request, sent }: Opera
   const { msg_id } = owner.request
   const isSameNumber = msg_id === request.msg_id && owner.sent.event.id < sent.event.id
   const number = isSameNumber ? ` Both requests have msg_id ${msg_id}: each client counts its own.` : ''
-  return `${show(value)} is what ${owner.client} sent ${owner.node}, at ${time(owner.invokedAt)}.${number}`
+  return `${formatValue(value)} is what ${owner.client} sent ${owner.node}, at ${formatTime(owner.invokedAt)}.${number}`
 }
 
 function differenceOf(value: Json, back: Json): string {
@@ -82,14 +78,14 @@ function kindOf(value: Json): string {
 }
 
 /** Nodes send nothing but answers: each message of theirs is the first for a request that somebody made of them. */
-export function onlyAnswers({ facts }: Run): Finding {
-  const stray = facts.sent.find(({ event: { src }, isAnswer }) => !isAnswer && !isClient(src))
+export function onlyAnswers({ index }: Run): Finding {
+  const stray = index.sent.find(({ event: { src }, isReply }) => !isReply && !isClient(src))
   if (stray === undefined) return holds
   const { src, dest, body, at } = stray.event
   return {
     kind: 'fails',
     at,
-    message: `${src} sent ${dest} a message "${body.type}" at ${time(at)}, which answers no request: ${show(body)}.`,
+    message: `${src} sent ${dest} a message "${body.type}" at ${formatTime(at)}, which answers no request: ${formatValue(body)}.`,
     chain: body.in_reply_to === undefined ? [noId] : [alreadyAnswered(dest, body.in_reply_to)],
   }
 }

@@ -1,5 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
+import { formatTime, formatValue, type Run } from '#checks'
 import { type Echoed, echoedIn } from './echo-answers.ts'
 
 export function answeredIn(run: Run): Echoed[] {
@@ -7,6 +6,6 @@ export function answeredIn(run: Run): Echoed[] {
 }
 
 export function toldOf({ operation: { client, node, invokedAt }, value, answer }: Echoed): string {
-  const back = answer?.back === undefined ? 'never got it back' : `got back ${show(answer.back)}`
-  return `${client} sent ${node} ${show(value)} at ${time(invokedAt)} and ${back}`
+  const back = answer?.back === undefined ? 'never got it back' : `got back ${formatValue(answer.back)}`
+  return `${client} sent ${node} ${formatValue(value)} at ${formatTime(invokedAt)} and ${back}`
 }

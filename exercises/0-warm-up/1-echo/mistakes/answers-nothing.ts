@@ -1,5 +1,5 @@
-import { leavesUnanswered } from '../../../../lib/check/mistakes/leaves-unanswered.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectMissingReply } from '#mistakes'
 import { echoedIn } from '../checks/echo-answers.ts'
 
 export const answersNothing: Mistake = {
@@ -12,6 +12,6 @@ export const answersNothing: Mistake = {
   evidence(run) {
     return echoedIn(run).some(({ answer }) => answer !== undefined)
       ? undefined
-      : leavesUnanswered(run, ['echo'])
+      : detectMissingReply(run, ['echo'])
   },
 }

@@ -1,5 +1,4 @@
-import { names } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, type Mistake } from '#checks'
 import { type Echoed, echoedIn } from '../checks/echo-answers.ts'
 import { answeredIn, toldOf } from '../checks/echo-values.ts'
 
@@ -17,6 +16,6 @@ export const emptyValues: Mistake = {
     if (first === undefined || !judged.every((echoed) => isEmpty(echoed) !== echoed.isSame)) return undefined
     const kinds = new Set([first, ...others].map(({ value }) => JSON.stringify(value)))
     if (kinds.size < 2) return undefined
-    return `${toldOf(first)}. In a test for truth ${names([...kinds])} count as false, and these are the values that did not come back; all others did.`
+    return `${toldOf(first)}. In a test for truth ${formatList([...kinds])} count as false, and these are the values that did not come back; all others did.`
   },
 }

@@ -1,5 +1,4 @@
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake } from '#checks'
 import { type Echoed, echoedIn, sameJson } from '../checks/echo-answers.ts'
 import { toldOf } from '../checks/echo-values.ts'
 
@@ -22,12 +21,12 @@ export const lastRequest: Mistake = {
           other.operation.node === operation.node &&
           other.operation.client !== operation.client &&
           arrival.id > own.id &&
-          arrival.at <= (operation.answer?.at ?? 0) &&
+          arrival.at <= (operation.reply?.at ?? 0) &&
           sameJson(other.value, answer.back)
         )
       })
       if (taken !== undefined)
-        return `${toldOf(one)}, which had come to ${operation.node} from ${taken.operation.client} at ${time(arrivalOf(taken).at)}, before ${operation.client} was answered.`
+        return `${toldOf(one)}, which had come to ${operation.node} from ${taken.operation.client} at ${formatTime(arrivalOf(taken).at)}, before ${operation.client} was answered.`
     }
     return undefined
   },

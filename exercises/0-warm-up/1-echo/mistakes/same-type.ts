@@ -1,5 +1,4 @@
-import { aType, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatType, type Mistake } from '#checks'
 import { echoedIn } from '../checks/echo-answers.ts'
 
 export const sameType: Mistake = {
@@ -12,6 +11,6 @@ export const sameType: Mistake = {
     const found = echoedIn(run).find(({ operation, answer }) => answer?.body.type === operation.request.type)
     if (found === undefined) return undefined
     const { client, node, invokedAt, request } = found.operation
-    return `${client} sent ${node} ${aType(request.type)} at ${time(invokedAt)}. The answer was ${aType(request.type)} too.`
+    return `${client} sent ${node} ${formatType(request.type)} at ${formatTime(invokedAt)}. The answer was ${formatType(request.type)} too.`
   },
 }

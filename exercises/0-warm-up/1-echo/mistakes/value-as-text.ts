@@ -1,6 +1,5 @@
-import { all } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
+import { formatAllOf, type Mistake } from '#checks'
+import type { Json } from '#trace'
 import type { Echoed } from '../checks/echo-answers.ts'
 import { answeredIn, toldOf } from '../checks/echo-values.ts'
 
@@ -17,7 +16,7 @@ export const valueAsText: Mistake = {
     const [first] = changed
     if (first === undefined || !changed.every(isTextOfValue)) return undefined
     if (answered.some(({ value, isSame }) => isSame && typeof value !== 'string')) return undefined
-    return `${toldOf(first)}: its text, and so it was with ${all(changed.length, 'value')} that ${changed.length === 1 ? 'was no string' : 'were no strings'}.`
+    return `${toldOf(first)}: its text, and so it was with ${formatAllOf(changed.length, 'value')} that ${changed.length === 1 ? 'was no string' : 'were no strings'}.`
   },
 }
 

@@ -1,16 +1,28 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { countEdges } from '../../../../lib/check/network/edges.ts'
-import { byType } from '../../../../lib/check/network/message-types.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { type SetWorkload, writesOf } from '../../../../lib/check/values/set-full.ts'
-import { count, number, often, show, time } from '../../../../lib/check/words.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
-import { carries, isForward, type Sent } from '../../../../lib/trace/facts.ts'
+import {
+  countEdges,
+  describeMessageTypes,
+  type Finding,
+  formatNumber,
+  formatOccurrences,
+  formatTime,
+  formatValue,
+  getWritesByValue,
+  holds,
+  pluralize,
+  type Run,
+  type SetWorkload,
+} from '#checks'
+import { containsValue, isClient, isForward, type SentMessage } from '#trace'
 
 /** Flooding's ceiling: each value crosses each edge at most once in each direction, 2E forwards. */
 export function withinFloodBudget(run: Run, workload: SetWorkload): Finding {
   const edges = countEdges(run.trace.plan)
-  return withinBudget(run, workload, () => 2 * edges, `2E for the ${count(edges, 'edge')} of this network`)
+  return withinBudget(
+    run,
+    workload,
+    () => 2 * edges,
+    `2E for the ${pluralize(edges, 'edge')} of this network`,
+  )
 }
 
 /**
@@ -25,7 +37,7 @@ export function neverBackToSender(run: Run, workload: SetWorkload): Finding {
     run,
     workload,
     budget,
-    `2E − (n − 1) for ${count(edges, 'edge')} and ${count(nodes, 'node')}`,
+    `2E − (n − 1) for ${pluralize(edges, 'edge')} and ${pluralize(nodes, 'node')}`,
   )
 }
 
@@ -39,15 +51,15 @@ function withinBudget(
   budget: (key: string) => number,
   formula: string,
 ): Finding {
-  const values = [...writesOf(run, workload)].map(([key, [operation]]) => ({
+  const values = [...getWritesByValue(run, workload)].map(([key, [operation]]) => ({
     key,
     value: operation?.request[workload.field],
   }))
   if (values.length === 0) return holds
-  const forwards = run.facts.serverMessages.filter(isForward)
+  const forwards = run.index.serverMessages.filter(isForward)
   if (forwards.length === 0) return { kind: 'idle', why: noneSent }
   const named = forwards.map((forward) =>
-    values.filter(({ value }) => carries(forward.event.body, value as never)),
+    values.filter(({ value }) => containsValue(forward.event.body, value as never)),
   )
   if (named.every(({ length }) => length === 1)) {
     for (const { key, value } of values) {
@@ -56,8 +68,8 @@ function withinBudget(
       return {
         kind: 'fails',
         at: its[budget(key)]?.event.at ?? 0,
-        message: `${show(value)} was forwarded ${often(its.length)}. At most ${number(budget(key))} are needed: ${formula}.`,
-        chain: [...byType(its), ...waste(its)],
+        message: `${formatValue(value)} was forwarded ${formatOccurrences(its.length)}. At most ${formatNumber(budget(key))} are needed: ${formula}.`,
+        chain: [...describeMessageTypes(its), ...waste(its)],
       }
     }
     return holds
@@ -67,16 +79,16 @@ function withinBudget(
   return {
     kind: 'fails',
     at: forwards[limit]?.event.at ?? 0,
-    message: `${count(values.length, 'value')} took ${count(forwards.length, 'forward')}. At most ${number(limit)} are needed: ${formula}, for each value.`,
-    chain: [...byType(forwards), ...waste(forwards)],
+    message: `${pluralize(values.length, 'value')} took ${pluralize(forwards.length, 'forward')}. At most ${formatNumber(limit)} are needed: ${formula}, for each value.`,
+    chain: [...describeMessageTypes(forwards), ...waste(forwards)],
   }
 }
 
 const noneSent = 'Not judged: no message went between nodes.'
 
 /** The first forward that was for nothing, and why. */
-function waste(forwards: Sent[]): string[] {
-  const crossed = new Map<string, Sent>()
+function waste(forwards: SentMessage[]): string[] {
+  const crossed = new Map<string, SentMessage>()
   for (const forward of forwards) {
     const { src, dest, at, body, cause } = forward.event
     // Two requests that say the same have numbers of their own.
@@ -84,7 +96,7 @@ function waste(forwards: Sent[]): string[] {
     const before = crossed.get(`${src}>${dest} ${said}`)
     if (before !== undefined)
       return [
-        `${src} sent ${dest} the same "${body.type}" at ${time(before.event.at)} and again at ${time(at)}.`,
+        `${src} sent ${dest} the same "${body.type}" at ${formatTime(before.event.at)} and again at ${formatTime(at)}.`,
       ]
     const back = crossed.get(`${dest}>${src} ${said}`)
     const cameFrom = back?.deliveries[0]
@@ -97,8 +109,8 @@ function waste(forwards: Sent[]): string[] {
 }
 
 /** How many nodes learned a value from a client rather than from another node. */
-function originsOf({ trace, facts }: Run, key: string): number {
-  const learned = facts.knowledge.get(key)?.learned ?? new Map()
+function originsOf({ trace, index }: Run, key: string): number {
+  const learned = index.replicaState.get(key)?.learned ?? new Map()
   let origins = 0
   for (const { cause } of learned.values()) {
     const event = trace.events[cause ?? -1]

@@ -1,11 +1,6 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient, type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
-import { isForward } from '../../../../lib/trace/facts.ts'
+import { findValuesInBody, formatTime, formatValue, getWrittenValues, type Mistake, type Run } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { isClient, isForward, type Value, valueKey } from '#trace'
 
 export const forgetsValues: Mistake = {
   slug: 'forgets-values',
@@ -13,7 +8,7 @@ export const forgetsValues: Mistake = {
   cause:
     'The node forgets which values it has seen, after a while or when others have come. When such a value comes again, it goes round the whole network once more.',
   fix: 'Remember every value that was ever seen, for the whole run, and pass on only what is not among them.',
-  instead: ['no-dedup'],
+  supersedes: ['no-dedup'],
   /**
    * A node passed a value on that a neighbour had sent, later took it for known, and later still passed it on again. Who
    * passes on every receipt never does the second.
@@ -26,8 +21,8 @@ export const forgetsValues: Mistake = {
       const known = receipts.findIndex(({ at }, index) => index > first && !isNewAt.has(at))
       const again = receipts.find(({ isPassedOn }, index) => index > known && isPassedOn)
       if (first < 0 || known < 0 || again === undefined) continue
-      const [firstAt, knownAt] = [first, known].map((index) => time(receipts[index]?.at ?? 0))
-      return `${node} got ${show(value)} at ${firstAt} and passed it on. When it came again, at ${knownAt}, ${node} knew it; when it came at ${time(again.at)}, ${node} passed it on as if it were new.`
+      const [firstAt, knownAt] = [first, known].map((index) => formatTime(receipts[index]?.at ?? 0))
+      return `${node} got ${formatValue(value)} at ${firstAt} and passed it on. When it came again, at ${knownAt}, ${node} knew it; when it came at ${formatTime(again.at)}, ${node} passed it on as if it were new.`
     }
     return undefined
   },
@@ -37,20 +32,20 @@ export const forgetsValues: Mistake = {
 type Receipts = { node: string; value: Value; receipts: { at: number; isPassedOn: boolean }[] }
 
 function receiptsOf(run: Run): Receipts[] {
-  const { trace, facts } = run
+  const { trace, index } = run
   const { topology = {} } = trace.plan
-  const values = valuesOf(run, workload)
+  const values = getWrittenValues(run, workload)
   const passedOn = new Map<number | undefined, Set<Value>>()
-  for (const sent of facts.serverMessages) {
-    if (isForward(sent)) passedOn.set(sent.event.cause, valuesIn(sent.event.body, values))
+  for (const sent of index.serverMessages) {
+    if (isForward(sent)) passedOn.set(sent.event.cause, findValuesInBody(sent.event.body, values))
   }
   const found = new Map<string, Receipts>()
   for (const event of trace.events) {
     if (event.kind !== 'deliver' || isClient(event.dest) || isClient(event.src)) continue
     const { id, at, src, dest: node } = event
-    const body = facts.sent[event.message]?.event.body
+    const body = index.sent[event.message]?.event.body
     if (body === undefined || topology[node]?.every((neighbour) => neighbour === src) !== false) continue
-    for (const value of valuesIn(body, values)) {
+    for (const value of findValuesInBody(body, values)) {
       const key = `${node} ${valueKey(value)}`
       const its = found.get(key) ?? { node, value, receipts: [] }
       found.set(key, its)

@@ -1,6 +1,6 @@
-import { resendsEveryReceipt } from '../../../../lib/check/mistakes/resends-every-receipt.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import type { Mistake } from '#checks'
+import { detectMissingDeduplication } from '#mistakes'
+import { broadcastWorkload as workload } from '#scenarios'
 
 export const noDedup: Mistake = {
   slug: 'no-dedup',
@@ -8,5 +8,5 @@ export const noDedup: Mistake = {
   cause:
     'The node passes a value on each time it arrives, known or not. Wherever the network has a cycle the value comes back and sets off again.',
   fix: 'Keep what was seen in a Set, put a value in it before anything that waits, and pass it on only when it was new.',
-  evidence: (run) => resendsEveryReceipt(run, workload),
+  evidence: (run) => detectMissingDeduplication(run, workload),
 }

@@ -1,7 +1,5 @@
-import { writesOf } from '../../../../lib/check/values/set-full.ts'
-import { count, show } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatValue, getWritesByValue, type Mistake, pluralize } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 
 export const readDropsOwnWrites: Mistake = {
   slug: 'read-drops-own-writes',
@@ -10,12 +8,12 @@ export const readDropsOwnWrites: Mistake = {
   fix: 'Store a value wherever it comes from, before passing it on.',
   /** A node acknowledged and spread a value, others show it, and the node itself does not. */
   evidence(run) {
-    for (const [key, operations] of writesOf(run, workload)) {
-      for (const { node, request, answer } of operations) {
-        const known = run.facts.knowledge.get(key)
-        if (answer?.body.type !== `${workload.write}_ok` || known === undefined || known.learned.has(node))
+    for (const [key, operations] of getWritesByValue(run, workload)) {
+      for (const { node, request, reply } of operations) {
+        const known = run.index.replicaState.get(key)
+        if (reply?.body.type !== `${workload.write}_ok` || known === undefined || known.learned.has(node))
           continue
-        return `${node} acknowledged ${show(request[workload.field])} and passed it on; ${count(known.holders.size, 'other node')} came to show it, ${node} itself never did.`
+        return `${node} acknowledged ${formatValue(request[workload.field])} and passed it on; ${pluralize(known.holders.size, 'other node')} came to show it, ${node} itself never did.`
       }
     }
     return undefined

@@ -1,13 +1,21 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { centresOf, Forest } from '../../../../lib/check/network/graph.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { carriages, valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { type SetWorkload, writesOf } from '../../../../lib/check/values/set-full.ts'
-import { carriedBy } from '../../../../lib/check/values/values-in-message.ts'
-import { count, names, number, show, time } from '../../../../lib/check/words.ts'
-import { isClient, type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
-import type { Knowledge } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  Forest,
+  findCenters,
+  findPayloadValues,
+  findValueForwards,
+  formatList,
+  formatNumber,
+  formatTime,
+  formatValue,
+  getWritesByValue,
+  getWrittenValues,
+  holds,
+  pluralize,
+  type Run,
+  type SetWorkload,
+} from '#checks'
+import { type EventOf, isClient, type Value, type ValueReplicas, valueKey } from '#trace'
 
 /**
  * Every value reaches every node in at most twice the radius in hops: as far as from anywhere to a centre of the
@@ -15,20 +23,20 @@ import type { Knowledge } from '../../../../lib/trace/facts.ts'
  */
 export function withinTwiceRadius(run: Run, workload: SetWorkload): Finding {
   const { topology = {} } = run.trace.plan
-  const { radius, centres } = centresOf(topology)
-  const values = valuesOf(run, workload)
+  const { radius, centers } = findCenters(topology)
+  const values = getWrittenValues(run, workload)
   const arrivals = arrivalsOf(run, values)
   const tree = new Forest()
-  for (const { forward } of carriages(run, workload)) tree.add(forward.event.src, forward.event.dest)
+  for (const { forward } of findValueForwards(run, workload)) tree.add(forward.event.src, forward.event.dest)
   for (const value of values) {
-    const known = run.facts.knowledge.get(valueKey(value))
+    const known = run.index.replicaState.get(valueKey(value))
     if (known === undefined) continue
-    const origins = (writesOf(run, workload).get(valueKey(value)) ?? []).map(({ node }) => node)
+    const origins = (getWritesByValue(run, workload).get(valueKey(value)) ?? []).map(({ node }) => node)
     // Where messages do not show the value, the edges in use do, if they form a tree: it has one way only.
     const fromOrigin = ([first = '', ...rest]: string[]) =>
       origins.includes(first)
         ? [first, ...rest]
-        : [...(tree.way(origins[0] ?? first, first) ?? [first]), ...rest]
+        : [...(tree.findPath(origins[0] ?? first, first) ?? [first]), ...rest]
     const ways = [...known.learned].map(([node, learn]) => ({
       way: fromOrigin(wayTo(run, node, known, arrivals)),
       learn,
@@ -39,10 +47,10 @@ export function withinTwiceRadius(run: Run, workload: SetWorkload): Finding {
     return {
       kind: 'fails',
       at: learn.at,
-      message: `${show(value)} took ${count(way.length - 1, 'hop')} from ${way[0]} to ${learn.node}, which had it at ${time(learn.at)}. ${number(2 * radius)} are enough for anybody: twice the radius of this graph, ${number(radius)}, by a tree of shortest ways from a centre.`,
+      message: `${formatValue(value)} took ${pluralize(way.length - 1, 'hop')} from ${way[0]} to ${learn.node}, which had it at ${formatTime(learn.at)}. ${formatNumber(2 * radius)} are enough for anybody: twice the radius of this graph, ${formatNumber(radius)}, by a tree of shortest ways from a centre.`,
       chain: [
         `The way it took: ${way.join(' → ')}.`,
-        `${centres.length === 1 ? 'The centre is' : 'The centres are'} ${names(centres)}: from there no node is farther than ${count(radius, 'hop')}.`,
+        `${centers.length === 1 ? 'The centre is' : 'The centres are'} ${formatList(centers)}: from there no node is farther than ${pluralize(radius, 'hop')}.`,
       ],
     }
   }
@@ -52,12 +60,12 @@ export function withinTwiceRadius(run: Run, workload: SetWorkload): Finding {
 /** By node and value, the first message between nodes that brought it. */
 type Arrivals = Map<string, EventOf<'deliver'>>
 
-function arrivalsOf({ facts }: Run, values: ReadonlySet<Value>): Arrivals {
+function arrivalsOf({ index }: Run, values: ReadonlySet<Value>): Arrivals {
   const arrivals: Arrivals = new Map()
-  for (const { event, deliveries } of facts.serverMessages) {
+  for (const { event, deliveries } of index.serverMessages) {
     const [delivery] = deliveries
     if (delivery === undefined) continue
-    for (const value of carriedBy(event.body, values)) {
+    for (const value of findPayloadValues(event.body, values)) {
       const key = `${event.dest} ${valueKey(value)}`
       if ((arrivals.get(key)?.id ?? Number.POSITIVE_INFINITY) > delivery.id) arrivals.set(key, delivery)
     }
@@ -66,7 +74,7 @@ function arrivalsOf({ facts }: Run, values: ReadonlySet<Value>): Arrivals {
 }
 
 /** The nodes a value passed on its way to one of them, the one that had it from a client first. */
-function wayTo(run: Run, node: string, known: Knowledge, arrivals: Arrivals): string[] {
+function wayTo(run: Run, node: string, known: ValueReplicas, arrivals: Arrivals): string[] {
   const way = [node]
   for (;;) {
     const learn = known.learned.get(way[0] as string)

@@ -1,12 +1,23 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { Forest } from '../../../../lib/check/network/graph.ts'
-import { byType } from '../../../../lib/check/network/message-types.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { type Carriage, carriages, valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { type SetWorkload, writesOf } from '../../../../lib/check/values/set-full.ts'
-import { aType, count, names, number, often, show, time } from '../../../../lib/check/words.ts'
-import { isClient, type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
+import {
+  describeMessageTypes,
+  type Finding,
+  Forest,
+  findValueForwards,
+  formatList,
+  formatNumber,
+  formatOccurrences,
+  formatTime,
+  formatType,
+  formatValue,
+  getWritesByValue,
+  getWrittenValues,
+  holds,
+  pluralize,
+  type Run,
+  type SetWorkload,
+  type ValueForward,
+} from '#checks'
+import { type EventOf, isClient, type Value, valueKey } from '#trace'
 
 /**
  * A value crosses each edge of a spanning tree once: n − 1 forwards, where it enters the network at one node. Fewer
@@ -14,16 +25,19 @@ import type { EventOf } from '../../../../lib/trace/event.ts'
  */
 export function oncePerTreeEdge(run: Run, workload: SetWorkload): Finding {
   const { length: nodes } = run.trace.plan.nodes
-  const all = carriages(run, workload)
-  const values = [...valuesOf(run, workload)]
+  const all = findValueForwards(run, workload)
+  const values = [...getWrittenValues(run, workload)]
   for (const value of values) {
     const its = all.filter((carriage) => carriage.values.includes(value))
     if (its.length < nodes) continue
     return {
       kind: 'fails',
       at: its[nodes - 1]?.forward.event.at ?? 0,
-      message: `${show(value)} was forwarded ${often(its.length)}. ${exactly(nodes - 1)} needed: n − 1 for ${count(nodes, 'node')}, one for each edge of a spanning tree.`,
-      chain: [...byType(its.map(({ forward }) => forward)), ...firstWaste(run, workload, value, its)],
+      message: `${formatValue(value)} was forwarded ${formatOccurrences(its.length)}. ${exactly(nodes - 1)} needed: n − 1 for ${pluralize(nodes, 'node')}, one for each edge of a spanning tree.`,
+      chain: [
+        ...describeMessageTypes(its.map(({ forward }) => forward)),
+        ...firstWaste(run, workload, value, its),
+      ],
     }
   }
   const limit = values.length * (nodes - 1)
@@ -31,7 +45,7 @@ export function oncePerTreeEdge(run: Run, workload: SetWorkload): Finding {
   return {
     kind: 'fails',
     at: all[limit]?.forward.event.at ?? 0,
-    message: `${count(values.length, 'value')} took ${count(all.length, 'forward')}. ${exactly(limit)} needed: n − 1 for each value, with ${count(nodes, 'node')}.`,
+    message: `${pluralize(values.length, 'value')} took ${pluralize(all.length, 'forward')}. ${exactly(limit)} needed: n − 1 for each value, with ${pluralize(nodes, 'node')}.`,
     chain: firstIdle(all),
   }
 }
@@ -39,8 +53,8 @@ export function oncePerTreeEdge(run: Run, workload: SetWorkload): Finding {
 /** All values, and whatever else nodes say, cross the edges of one tree: no edge in use closes a cycle. */
 export function oneTreeForAll(run: Run, workload: SetWorkload): Finding {
   const forest = new Forest()
-  const firsts = new Map<string, Carriage>()
-  for (const carriage of carriages(run, workload)) {
+  const firsts = new Map<string, ValueForward>()
+  for (const carriage of findValueForwards(run, workload)) {
     const { event } = carriage.forward
     const { src, dest, at } = event
     const way = forest.add(src, dest)
@@ -48,7 +62,7 @@ export function oneTreeForAll(run: Run, workload: SetWorkload): Finding {
       return {
         kind: 'fails',
         at,
-        message: `All messages between nodes should cross the same ${number(run.trace.plan.nodes.length - 1)} edges, those of one spanning tree. At ${time(at)} ${src} sent ${contentsOf(carriage)} to ${dest}, though the edges in use joined the two already, as ${way.join('–')}: the edge ${src}–${dest} closes a cycle, and a tree has none.`,
+        message: `All messages between nodes should cross the same ${formatNumber(run.trace.plan.nodes.length - 1)} edges, those of one spanning tree. At ${formatTime(at)} ${src} sent ${contentsOf(carriage)} to ${dest}, though the edges in use joined the two already, as ${way.join('–')}: the edge ${src}–${dest} closes a cycle, and a tree has none.`,
         chain: crossings(way, firsts),
       }
     }
@@ -59,8 +73,8 @@ export function oneTreeForAll(run: Run, workload: SetWorkload): Finding {
 }
 
 /** The first message that went to a node which had the value, or was about to. */
-function firstWaste(run: Run, workload: SetWorkload, value: Value, its: Carriage[]): string[] {
-  const [write] = writesOf(run, workload).get(valueKey(value)) ?? []
+function firstWaste(run: Run, workload: SetWorkload, value: Value, its: ValueForward[]): string[] {
+  const [write] = getWritesByValue(run, workload).get(valueKey(value)) ?? []
   const told = new Map<string, EventOf<'send'>>()
   if (write !== undefined) told.set(write.node, write.sent.event)
   for (const { forward } of its) {
@@ -76,49 +90,51 @@ function firstWaste(run: Run, workload: SetWorkload, value: Value, its: Carriage
         ? [`${trigger.src} had broadcast the same value once more, at ${src}.`]
         : []
     const had = isClient(before.src)
-      ? `A client, ${before.src}, had broadcast ${show(value)} at ${dest} at ${time(before.at)}`
-      : `${before.src} sent ${show(value)} to ${dest} at ${time(before.at)}`
-    const as = before.body.type === body.type ? '' : `, in ${aType(body.type)}`
+      ? `A client, ${before.src}, had broadcast ${formatValue(value)} at ${dest} at ${formatTime(before.at)}`
+      : `${before.src} sent ${formatValue(value)} to ${dest} at ${formatTime(before.at)}`
+    const as = before.body.type === body.type ? '' : `, in ${formatType(body.type)}`
     const wasted =
       before.src === src
-        ? `${had}, and again at ${time(at)}${as}.`
-        : `${had}; ${src} sent it there too, at ${time(at)}${as}.`
+        ? `${had}, and again at ${formatTime(at)}${as}.`
+        : `${had}; ${src} sent it there too, at ${formatTime(at)}${as}.`
     return [wasted, ...isAgain]
   }
   return []
 }
 
 /** The first forward without a value in it, where every value by itself kept to its number. */
-function firstIdle(all: Carriage[]): string[] {
+function firstIdle(all: ValueForward[]): string[] {
   const idle = all.filter(({ values }) => values.length === 0)
   const [first] = idle
   if (first === undefined) return []
   const { src, dest, at, body } = first.forward.event
-  const one = `${aType(body.type)} from ${src} to ${dest} at ${time(at)}`
+  const one = `${formatType(body.type)} from ${src} to ${dest} at ${formatTime(at)}`
   return [
     idle.length === 1
       ? `One forward carried no value: ${one}.`
-      : `${count(idle.length, 'forward')} carried no value, the first ${one}.`,
+      : `${pluralize(idle.length, 'forward')} carried no value, the first ${one}.`,
     'Every message between nodes that is no answer to a request counts.',
   ]
 }
 
 /** Who went along each edge of a way first. */
-function crossings(way: string[], firsts: Map<string, Carriage>): string[] {
+function crossings(way: string[], firsts: Map<string, ValueForward>): string[] {
   return way.slice(1, 5).flatMap((node, index) => {
     const carriage = firsts.get(edgeOf(way[index] as string, node))
     if (carriage === undefined) return []
     const { src, dest, at } = carriage.forward.event
-    return [`${src} sent ${contentsOf(carriage)} to ${dest} at ${time(at)}.`]
+    return [`${src} sent ${contentsOf(carriage)} to ${dest} at ${formatTime(at)}.`]
   })
 }
 
-function contentsOf({ forward, values }: Carriage): string {
-  return values.length === 0 ? `${aType(forward.event.body.type)}` : names(values.map((value) => show(value)))
+function contentsOf({ forward, values }: ValueForward): string {
+  return values.length === 0
+    ? `${formatType(forward.event.body.type)}`
+    : formatList(values.map((value) => formatValue(value)))
 }
 
 function exactly(amount: number): string {
-  return `Exactly ${number(amount)} ${amount === 1 ? 'is' : 'are'}`
+  return `Exactly ${formatNumber(amount)} ${amount === 1 ? 'is' : 'are'}`
 }
 
 function edgeOf(a: string, b: string): string {

@@ -1,6 +1,6 @@
-import { sendsBack } from '../../../../lib/check/mistakes/sends-back.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import type { Mistake } from '#checks'
+import { detectEchoToSender } from '#mistakes'
+import { broadcastWorkload as workload } from '#scenarios'
 
 export const echoesToParent: Mistake = {
   slug: 'echoes-to-parent',
@@ -8,5 +8,5 @@ export const echoesToParent: Mistake = {
   cause:
     'A node passes a value to all its neighbours in the tree, and so also to the one that had just sent it.',
   fix: "Leave out the sender: it is src, on the handler's second parameter.",
-  evidence: (run) => sendsBack(run, workload),
+  evidence: (run) => detectEchoToSender(run, workload),
 }

@@ -1,9 +1,13 @@
-import { countEdges } from '../../../../lib/check/network/edges.ts'
-import { type Carriage, carriages } from '../../../../lib/check/values/carried-values.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import {
+  countEdges,
+  findValueForwards,
+  formatTime,
+  formatValue,
+  type Mistake,
+  type ValueForward,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { type Value, valueKey } from '#trace'
 
 export const inconsistentTrees: Mistake = {
   slug: 'inconsistent-trees',
@@ -19,8 +23,8 @@ export const inconsistentTrees: Mistake = {
   evidence(run) {
     const { plan } = run.trace
     if (countEdges(plan) < plan.nodes.length) return undefined
-    const all = carriages(run, workload)
-    const links = new Map<string, Carriage>()
+    const all = findValueForwards(run, workload)
+    const links = new Map<string, ValueForward>()
     for (const carriage of all) {
       const { src, dest } = carriage.forward.event
       if (!links.has(`${src} ${dest}`)) links.set(`${src} ${dest}`, carriage)
@@ -30,7 +34,7 @@ export const inconsistentTrees: Mistake = {
       const [delivery] = forward.deliveries
       const { src, dest } = forward.event
       for (const value of values) {
-        const learned = run.facts.knowledge.get(valueKey(value))?.learned.get(dest)
+        const learned = run.index.replicaState.get(valueKey(value))?.learned.get(dest)
         if (delivery === undefined || learned === undefined || learned.cause !== delivery.id) continue
         const had = fromNodes.get(dest) ?? []
         fromNodes.set(dest, [...had, { from: src, value, at: delivery.at }])
@@ -48,7 +52,7 @@ export const inconsistentTrees: Mistake = {
       if (links.has(`${b} ${a}`) || values.length === 0) continue
       const other = fromNodes.get(b)?.find(({ from }) => from !== a)
       if (other === undefined || !relays.has(b)) continue
-      return `${a} sends to ${b} (${show(values[0])} at ${time(at)}), and ${b} never to ${a}: it had ${show(other.value)} from ${other.from} at ${time(other.at)} and kept it from ${a}. For ${a} the edge between them is in the tree, for ${b} it is not.`
+      return `${a} sends to ${b} (${formatValue(values[0])} at ${formatTime(at)}), and ${b} never to ${a}: it had ${formatValue(other.value)} from ${other.from} at ${formatTime(other.at)} and kept it from ${a}. For ${a} the edge between them is in the tree, for ${b} it is not.`
     }
     return undefined
   },

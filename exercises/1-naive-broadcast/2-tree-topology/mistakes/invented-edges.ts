@@ -1,8 +1,5 @@
-import { Forest } from '../../../../lib/check/network/graph.ts'
-import { carriages } from '../../../../lib/check/values/carried-values.ts'
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { Forest, findValueForwards, formatTime, type Mistake, pluralize } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 
 export const inventedEdges: Mistake = {
   slug: 'invented-edges',
@@ -16,7 +13,7 @@ export const inventedEdges: Mistake = {
     const forest = new Forest()
     const edges = new Set<string>()
     const invented = new Map<string, { src: string; dest: string; at: number }>()
-    for (const { forward } of carriages(run, workload)) {
+    for (const { forward } of findValueForwards(run, workload)) {
       const { src, dest } = forward.event
       if (forest.add(src, dest) !== undefined) return undefined
       const edge = [src, dest].sort().join(' ')
@@ -27,6 +24,6 @@ export const inventedEdges: Mistake = {
     const [first] = invented.values()
     if (first === undefined) return undefined
     const { src, dest, at } = first
-    return `The values cross a tree of ${count(edges.size, 'edge')}, and ${invented.size} of them ${invented.size === 1 ? 'is' : 'are'} not in the topology: the first is ${src}–${dest}, used at ${time(at)}.`
+    return `The values cross a tree of ${pluralize(edges.size, 'edge')}, and ${invented.size} of them ${invented.size === 1 ? 'is' : 'are'} not in the topology: the first is ${src}–${dest}, used at ${formatTime(at)}.`
   },
 }

@@ -1,9 +1,14 @@
-import { countEdges } from '../../../../lib/check/network/edges.ts'
-import { carriages, valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { count, number, show } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { valueKey } from '../../../../lib/protocol/message.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import {
+  countEdges,
+  findValueForwards,
+  formatNumber,
+  formatValue,
+  getWrittenValues,
+  type Mistake,
+  pluralize,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { valueKey } from '#trace'
 
 export const plainFlooding: Mistake = {
   slug: 'plain-flooding',
@@ -17,8 +22,8 @@ export const plainFlooding: Mistake = {
     const edges = countEdges(run.trace.plan)
     // In a tree all neighbours are neighbours in the tree.
     if (edges < nodes.length) return undefined
-    const all = carriages(run, workload)
-    for (const value of valuesOf(run, workload)) {
+    const all = findValueForwards(run, workload)
+    for (const value of getWrittenValues(run, workload)) {
       const its = all.filter(({ values }) => values.includes(value)).map(({ forward }) => forward)
       if (its.length < nodes.length) continue
       const sent = new Set(its.map(({ event }) => `${event.src} ${event.dest}`))
@@ -29,7 +34,7 @@ export const plainFlooding: Mistake = {
         const before = first.get(delivery.dest)
         if (before === undefined || delivery.id < before.id) first.set(delivery.dest, delivery)
       }
-      const learned = run.facts.knowledge.get(valueKey(value))?.learned ?? new Map()
+      const learned = run.index.replicaState.get(valueKey(value))?.learned ?? new Map()
       if (learned.size < nodes.length) continue
       const flooded = [...learned.keys()].every((node) =>
         (topology[node] ?? []).every(
@@ -37,7 +42,7 @@ export const plainFlooding: Mistake = {
         ),
       )
       if (!flooded) continue
-      return `Each of ${count(learned.size, 'node')} passed ${show(value)} to all its neighbours but the one it had it from: ${count(its.length, 'forward')} over ${count(edges, 'edge')}, where a tree has ${number(nodes.length - 1)}.`
+      return `Each of ${pluralize(learned.size, 'node')} passed ${formatValue(value)} to all its neighbours but the one it had it from: ${pluralize(its.length, 'forward')} over ${pluralize(edges, 'edge')}, where a tree has ${formatNumber(nodes.length - 1)}.`
     }
     return undefined
   },

@@ -1,9 +1,13 @@
-import { type Carriage, carriages } from '../../../../lib/check/values/carried-values.ts'
-import { writesOf } from '../../../../lib/check/values/set-full.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import {
+  findValueForwards,
+  formatTime,
+  formatValue,
+  getWritesByValue,
+  type Mistake,
+  type ValueForward,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import type { Value } from '#trace'
 
 export const storedLate: Mistake = {
   slug: 'stored-late',
@@ -16,16 +20,16 @@ export const storedLate: Mistake = {
    * it is by what it shows that a node tells a new value.
    */
   evidence(run) {
-    const all = carriages(run, workload)
+    const all = findValueForwards(run, workload)
     let sentence: string | undefined
     let isKnownKept = false
-    for (const [key, [first, ...repeats]] of writesOf(run, workload)) {
+    for (const [key, [first, ...repeats]] of getWritesByValue(run, workload)) {
       if (first === undefined) continue
       const value = first.request[workload.field] as Value
       for (const repeat of repeats) {
         const { node } = repeat
         const [arrival] = repeat.sent.deliveries
-        const learned = run.facts.knowledge.get(key)?.learned.get(node)
+        const learned = run.index.replicaState.get(key)?.learned.get(node)
         if (arrival === undefined || learned === undefined) return undefined
         const again = all.find(
           ({ forward, values }) => values.includes(value) && forward.event.cause === arrival.id,
@@ -33,7 +37,7 @@ export const storedLate: Mistake = {
         const isShown = learned.id < arrival.id
         if (isShown === (again !== undefined)) return undefined
         if (isShown) isKnownKept = true
-        else sentence ??= sentTwice(all, value, again, `${time(learned.at)}`)
+        else sentence ??= sentTwice(all, value, again, `${formatTime(learned.at)}`)
       }
     }
     return isKnownKept ? sentence : undefined
@@ -41,9 +45,9 @@ export const storedLate: Mistake = {
 }
 
 function sentTwice(
-  all: Carriage[],
+  all: ValueForward[],
   value: Value,
-  again: Carriage | undefined,
+  again: ValueForward | undefined,
   shownAt: string,
 ): string | undefined {
   if (again === undefined) return undefined
@@ -52,5 +56,5 @@ function sentTwice(
     ({ forward: { event }, values }) => event.src === src && event.dest === dest && values.includes(value),
   )
   if (before === undefined || before === again) return undefined
-  return `${src} sent ${show(value)} to ${dest} at ${time(before.forward.event.at)}, and again at ${time(at)}, when a client broadcast it once more. It did not show the value before ${shownAt}; values that it showed it did not send again.`
+  return `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(before.forward.event.at)}, and again at ${formatTime(at)}, when a client broadcast it once more. It did not show the value before ${shownAt}; values that it showed it did not send again.`
 }

@@ -1,15 +1,13 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, time } from '../../../../lib/check/words.ts'
-import { isForward, type Sent } from '../../../../lib/trace/facts.ts'
+import { type Finding, formatTime, holds, pluralize, type Run } from '#checks'
+import { isForward, type SentMessage } from '#trace'
 
 /** No node sends more than `most` forwards in any window [t, t + `windowMs`), wherever it begins. */
 export function withinRate(run: Run, most: number, windowMs: number): Finding {
-  const bySender = new Map<string, Sent[]>(run.trace.plan.nodes.map((node) => [node, []]))
-  for (const sent of run.facts.serverMessages) {
+  const bySender = new Map<string, SentMessage[]>(run.trace.plan.nodes.map((node) => [node, []]))
+  for (const sent of run.index.serverMessages) {
     if (isForward(sent)) bySender.get(sent.event.src)?.push(sent)
   }
-  let earliest: { node: string; window: Sent[]; at: number } | undefined
+  let earliest: { node: string; window: SentMessage[]; at: number } | undefined
   for (const [node, forwards] of bySender) {
     // A window that is too full stays so when it is moved to begin with its first forward.
     const over = forwards.findIndex(({ event }, index) => {
@@ -29,13 +27,13 @@ export function withinRate(run: Run, most: number, windowMs: number): Finding {
   return {
     kind: 'fails',
     at,
-    message: `From ${time(from)} to ${time(from + windowMs)} ${node} sent ${count(window.length, 'forward')}. At most ${most} are allowed in any ${time(windowMs)}.`,
+    message: `From ${formatTime(from)} to ${formatTime(from + windowMs)} ${node} sent ${pluralize(window.length, 'forward')}. At most ${most} are allowed in any ${formatTime(windowMs)}.`,
     chain: [origins(run, node, window)],
   }
 }
 
 /** What made the node send, in how many goes and how far apart: where the excess comes from. */
-function origins({ trace }: Run, node: string, window: Sent[]): string {
+function origins({ trace }: Run, node: string, window: SentMessage[]): string {
   const kinds = new Map<string, number>()
   const goes = new Map<number | undefined, number>()
   for (const { event } of window) {
@@ -57,6 +55,6 @@ function origins({ trace }: Run, node: string, window: Sent[]): string {
 function spacing(times: number[]): string {
   if (times.length === 1) return ', in one go'
   const gaps = times.slice(1).map((at, index) => at - (times[index] ?? at))
-  const [least, most] = [time(Math.min(...gaps)), time(Math.max(...gaps))]
+  const [least, most] = [formatTime(Math.min(...gaps)), formatTime(Math.max(...gaps))]
   return `, in ${times.length} goes ${least === most ? least : `${least} to ${most}`} apart`
 }

@@ -1,12 +1,18 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, number, often, time } from '../../../../lib/check/words.ts'
-import { isForward } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  formatNumber,
+  formatOccurrences,
+  formatTime,
+  holds,
+  pluralize,
+  type Run,
+} from '#checks'
+import { isForward } from '#trace'
 
 /** Node-to-node messages of any kind, answers included, come to fewer than `perSecond` for each node in [from, to). */
-export function isQuiet({ trace, facts }: Run, from: number, to: number, perSecond: number): Finding {
-  const late = facts.serverMessages.filter(({ event }) => event.at >= from && event.at < to)
-  const { size: nodes } = facts.live
+export function isQuiet({ trace, index }: Run, from: number, to: number, perSecond: number): Finding {
+  const late = index.serverMessages.filter(({ event }) => event.at >= from && event.at < to)
+  const { size: nodes } = index.liveNodes
   const rate = late.length / nodes / ((to - from) / 1000)
   if (rate < perSecond || trace.end.at < from) return holds
   const senders = new Map<string, number>()
@@ -19,7 +25,7 @@ export function isQuiet({ trace, facts }: Run, from: number, to: number, perSeco
   return {
     kind: 'fails',
     at: from,
-    message: `Nothing new had come for a long time, and still from ${time(from)} to ${time(to)} ${count(nodes, 'node')} sent ${count(late.length, 'message')}: ${number(rate)} per node and second, where fewer than ${number(perSecond)} will do.`,
-    chain: busiest === undefined ? [] : [`${busiest[0]} ${often(busiest[1])}.`],
+    message: `Nothing new had come for a long time, and still from ${formatTime(from)} to ${formatTime(to)} ${pluralize(nodes, 'node')} sent ${pluralize(late.length, 'message')}: ${formatNumber(rate)} per node and second, where fewer than ${formatNumber(perSecond)} will do.`,
+    chain: busiest === undefined ? [] : [`${busiest[0]} ${formatOccurrences(busiest[1])}.`],
   }
 }

@@ -1,10 +1,19 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { drawnFor, type Round, roundsOf } from '../../../../lib/check/rounds/rounds.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { chiSquareBound } from '../../../../lib/check/statistics/chi-square-bound.ts'
-import { chiSquareTail } from '../../../../lib/check/statistics/chi-square-tail.ts'
-import { pearson } from '../../../../lib/check/statistics/pearson.ts'
-import { count, names, number, often, time } from '../../../../lib/check/words.ts'
+import {
+  chiSquareCriticalValue,
+  chiSquareTail,
+  type Finding,
+  findGossipRounds,
+  formatList,
+  formatNumber,
+  formatOccurrences,
+  formatTime,
+  type GossipRound,
+  getSelectedPeers,
+  holds,
+  pearsonChiSquare,
+  pluralize,
+  type Run,
+} from '#checks'
 
 /** Nothing is concluded from a row of choices that holds fewer for each of its cells. */
 const leastExpected = 2
@@ -21,9 +30,9 @@ export type Window = { from: number; to: number }
 export function choicesBySender(run: Run, window: Window): Row[] {
   const { topology = {}, nodes } = run.trace.plan
   const drawn = new Map<string, number>()
-  for (const round of roundsOf(run)) {
+  for (const round of findGossipRounds(run)) {
     if (!isWithin(round, window)) continue
-    for (const peer of drawnFor(round)) {
+    for (const peer of getSelectedPeers(round)) {
       const link = `${round.node}>${peer}`
       drawn.set(link, (drawn.get(link) ?? 0) + 1)
     }
@@ -47,7 +56,7 @@ export function choicesByRound(run: Run, window: Window): Row[] {
   const most = Math.max(0, ...nodes.map((node) => topology[node]?.length ?? 0))
   const made = new Map<string, number>()
   const rows: { times: number[]; at: number }[] = []
-  for (const round of roundsOf(run)) {
+  for (const round of findGossipRounds(run)) {
     const neighbours = topology[round.node] ?? []
     if (neighbours.length < most) continue
     const index = made.get(round.node) ?? 0
@@ -55,7 +64,7 @@ export function choicesByRound(run: Run, window: Window): Row[] {
     if (!isWithin(round, window)) continue
     rows[index] ??= { times: new Array<number>(most).fill(0), at: round.at }
     const { times } = rows[index]
-    for (const peer of drawnFor(round)) {
+    for (const peer of getSelectedPeers(round)) {
       const position = neighbours.indexOf(peer)
       if (position >= 0) times[position] = (times[position] ?? 0) + 1
     }
@@ -104,7 +113,7 @@ export function drawsPlacesEvenly(run: Run, window: Window, falseAlarm: number):
     kind: 'fails',
     message: `The places of the list of neighbours are not drawn evenly. ${sentence(evenness, falseAlarm)}`,
     chain: [
-      `Drawing evenly, all nodes together would draw each place about ${number(Math.round(total / cells.length))} times. For ${cells[times.indexOf(most)]} it was ${often(most)}, for ${cells[times.indexOf(least)]} only ${often(least)}.`,
+      `Drawing evenly, all nodes together would draw each place about ${formatNumber(Math.round(total / cells.length))} times. For ${cells[times.indexOf(most)]} it was ${formatOccurrences(most)}, for ${cells[times.indexOf(least)]} only ${formatOccurrences(least)}.`,
     ],
   }
 }
@@ -117,12 +126,12 @@ export function drawsEvenly(run: Run, window: Window, falseAlarm: number): Findi
   const never = cells.filter((_, index) => times[index] === 0)
   const most = Math.max(...times)
   const favourites = cells.filter((_, index) => times[index] === most)
-  const omitted = never.length === 0 ? '' : ` and none to ${names(never)}`
+  const omitted = never.length === 0 ? '' : ` and none to ${formatList(never)}`
   return {
     kind: 'fails',
     message: `The peers are not drawn evenly. ${sentence(evenness, falseAlarm)}`,
     chain: [
-      `${who} sent ${count(total, 'forward')}, about ${number(total / cells.length)} for each neighbour if it drew evenly. It sent ${number(most)} to ${names(favourites)}${omitted}.`,
+      `${who} sent ${pluralize(total, 'forward')}, about ${formatNumber(total / cells.length)} for each neighbour if it drew evenly. It sent ${formatNumber(most)} to ${formatList(favourites)}${omitted}.`,
     ],
   }
 }
@@ -138,17 +147,17 @@ export function drawsIndependently(run: Run, window: Window, falseAlarm: number)
     kind: 'fails',
     message: `The nodes do not draw at random, each for itself: in the same round they draw the same places of their lists. ${sentence(evenness, falseAlarm)}`,
     chain: [
-      `In ${who}, the nodes sent ${count(total, 'forward')}: ${number(most)} ${favourites.length === 1 ? 'of them' : 'each'} to ${names(favourites)} of their lists.`,
+      `In ${who}, the nodes sent ${pluralize(total, 'forward')}: ${formatNumber(most)} ${favourites.length === 1 ? 'of them' : 'each'} to ${formatList(favourites)} of their lists.`,
     ],
   }
 }
 
 /** Rounds are numbered for each node from its own first one on. */
 function roundName(index: number, at: number): string {
-  return `each node's round ${index + 1}, at about ${time(at)}`
+  return `each node's round ${index + 1}, at about ${formatTime(at)}`
 }
 
-function isWithin({ at }: Round, { from, to }: Window): boolean {
+function isWithin({ at }: GossipRound, { from, to }: Window): boolean {
   return at >= from && at < to
 }
 
@@ -157,7 +166,7 @@ function row(who: string, cells: string[], times: number[]): Row {
 }
 
 function unevenness({ times, total }: Row): number {
-  return pearson(
+  return pearsonChiSquare(
     times,
     times.map(() => total / times.length),
   )
@@ -172,6 +181,6 @@ function worstOf({ rows }: Evenness): Row {
 
 function sentence({ rows, statistic, freedom }: Evenness, falseAlarm: number): string {
   const total = rows.reduce((sum, each) => sum + each.total, 0)
-  const bound = chiSquareBound(freedom, falseAlarm)
-  return `Over ${count(total, 'forward')} χ² is ${number(Math.round(statistic))}; where all neighbours are equally likely, it exceeds ${number(Math.round(bound))} less than once in ${number(Math.round(1 / falseAlarm))} times.`
+  const bound = chiSquareCriticalValue(freedom, falseAlarm)
+  return `Over ${pluralize(total, 'forward')} χ² is ${formatNumber(Math.round(statistic))}; where all neighbours are equally likely, it exceeds ${formatNumber(Math.round(bound))} less than once in ${formatNumber(Math.round(1 / falseAlarm))} times.`
 }

@@ -1,8 +1,15 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { roundsOf } from '../../../../lib/check/rounds/rounds.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { type Knowing, knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { count, show, time } from '../../../../lib/check/words.ts'
+import {
+  type Finding,
+  findGossipRounds,
+  formatTime,
+  formatValue,
+  getReplicaHistory,
+  holds,
+  pluralize,
+  type ReplicaHistory,
+  type Run,
+  runEndTime,
+} from '#checks'
 
 /** Clocks here are exact; this forgives sums of fractions of a millisecond. */
 const slackMs = 1
@@ -14,11 +21,11 @@ const slackMs = 1
  */
 export function keepsPace(run: Run, everyMs: number): Finding {
   const { trace } = run
-  const knowing = knowingOf(run)
+  const knowing = getReplicaHistory(run)
   const rounds = new Map<string, number[]>(trace.plan.nodes.map((node) => [node, []]))
-  for (const { node, at } of roundsOf(run)) rounds.get(node)?.push(at)
+  for (const { node, at } of findGossipRounds(run)) rounds.get(node)?.push(at)
   const crashed = new Set(trace.events.flatMap((event) => (event.kind === 'crash' ? [event.node] : [])))
-  const horizon = untilOf(run)
+  const horizon = runEndTime(run)
   const { nodes } = trace.plan
   const learned = [...knowing.values.keys()].map((key) => ({
     key,
@@ -44,23 +51,23 @@ export function keepsPace(run: Run, everyMs: number): Finding {
   }
   if (worst === undefined) return holds
   const { node, key, peer, from, to, learnedAt } = worst
-  const value = show(knowing.values.get(key))
+  const value = formatValue(knowing.values.get(key))
   const made = (rounds.get(node) ?? []).filter((at) => at > learnedAt && at <= from)
   return {
     kind: 'fails',
     at: from + everyMs,
-    message: `${node} knew ${value} from ${time(learnedAt)} on, and ${peer}, its neighbour, did not know it. Yet ${node} made no round between ${time(from)} and ${time(to)}. While a neighbour lacks something, a round is due at least every ${everyMs} ms.`,
+    message: `${node} knew ${value} from ${formatTime(learnedAt)} on, and ${peer}, its neighbour, did not know it. Yet ${node} made no round between ${formatTime(from)} and ${formatTime(to)}. While a neighbour lacks something, a round is due at least every ${everyMs} ms.`,
     chain: [
       made.length === 0
         ? `${node} has made no round since it learned ${value}.`
-        : `Since it learned ${value}, ${node} has made ${count(made.length, 'round')}, the last at ${time(made.at(-1) ?? 0)}.`,
+        : `Since it learned ${value}, ${node} has made ${pluralize(made.length, 'round')}, the last at ${formatTime(made.at(-1) ?? 0)}.`,
     ],
   }
 }
 
 /** When each node learned a value, or the horizon if it never did. */
 function latestFirst(
-  knowing: Knowing,
+  knowing: ReplicaHistory,
   nodes: string[],
   key: string,
   horizon: number,

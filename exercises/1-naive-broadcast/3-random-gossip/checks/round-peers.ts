@@ -1,23 +1,32 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { drawnFor, type Round, roundsOf } from '../../../../lib/check/rounds/rounds.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { type Knowing, knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { count, names, show, time } from '../../../../lib/check/words.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
+import {
+  type Finding,
+  findGossipRounds,
+  formatList,
+  formatTime,
+  formatValue,
+  type GossipRound,
+  getReplicaHistory,
+  getSelectedPeers,
+  holds,
+  pluralize,
+  type ReplicaHistory,
+  type Run,
+} from '#checks'
+import type { Json } from '#trace'
 
 /** No round sends the same to the same node twice: its peers are drawn without replacement. */
 export function withoutReplacement(run: Run): Finding {
-  for (const round of roundsOf(run)) {
+  for (const round of findGossipRounds(run)) {
     const twice = sentTwice(round)
     if (twice === undefined) continue
     const { node, at, sends } = round
     return {
       kind: 'fails',
       at,
-      message: `At ${time(at)} ${node} sent the same message to ${twice} twice. The peers of a round are different neighbours, one message each.`,
+      message: `At ${formatTime(at)} ${node} sent the same message to ${twice} twice. The peers of a round are different neighbours, one message each.`,
       chain: [
         `The round went to ${sends.map(({ event }) => event.dest).join(', ')}.`,
-        `Its message: ${show(sends.find(({ event }) => event.dest === twice)?.event.body)}`,
+        `Its message: ${formatValue(sends.find(({ event }) => event.dest === twice)?.event.body)}`,
       ],
     }
   }
@@ -25,11 +34,11 @@ export function withoutReplacement(run: Run): Finding {
 }
 
 /** The node that got one and the same message twice in a round. Requests that say the same have numbers of their own. */
-export function sentTwice({ sends, peers, from }: Round): string | undefined {
+export function sentTwice({ sends, peers, triggeredBy }: GossipRound): string | undefined {
   if (sends.length === peers.length) return undefined
   const said = new Set<string>()
   for (const { event } of sends) {
-    if (event.dest === from) continue
+    if (event.dest === triggeredBy) continue
     const text = `${event.dest} ${JSON.stringify({ ...event.body, msg_id: undefined })}`
     if (said.has(text)) return event.dest
     said.add(text)
@@ -44,9 +53,9 @@ export function sentTwice({ sends, peers, from }: Round): string | undefined {
  * message is being handled may be counted or not, told or not.
  */
 export function roundsOfSize(run: Run, least: number, most: number): Finding {
-  let knowing: Knowing | undefined
-  for (const round of roundsOf(run)) {
-    const drawn = drawnFor(round)
+  let knowing: ReplicaHistory | undefined
+  for (const round of findGossipRounds(run)) {
+    const drawn = getSelectedPeers(round)
     const fits = (size: number) => size >= least && size <= most
     if (fits(drawn.length) || fits(round.peers.length)) continue
     const { node, at } = round
@@ -54,17 +63,17 @@ export function roundsOfSize(run: Run, least: number, most: number): Finding {
       return {
         kind: 'fails',
         at,
-        message: `At ${time(at)} ${node} sent to ${count(drawn.length, 'neighbour')} at once: ${names(drawn)}. A round goes to ${range(least, most)}.`,
+        message: `At ${formatTime(at)} ${node} sent to ${pluralize(drawn.length, 'neighbour')} at once: ${formatList(drawn)}. A round goes to ${range(least, most)}.`,
         chain: different(round),
       }
     }
-    knowing ??= knowingOf(run)
+    knowing ??= getReplicaHistory(run)
     const lacking = leftOut(run, knowing, round)
     if (lacking === undefined) continue
     return {
       kind: 'fails',
       at,
-      message: `At ${time(at)} ${node} sent to ${names(drawn)} alone, though ${lacking.peer}, another neighbour, did not know ${show(lacking.value)} either. A round goes to ${range(least, most)}, at one instant.`,
+      message: `At ${formatTime(at)} ${node} sent to ${formatList(drawn)} alone, though ${lacking.peer}, another neighbour, did not know ${formatValue(lacking.value)} either. A round goes to ${range(least, most)}, at one instant.`,
       chain: ways(run, round),
     }
   }
@@ -72,28 +81,28 @@ export function roundsOfSize(run: Run, least: number, most: number): Finding {
 }
 
 /** That what went out in one go was not one message, but several with peers of their own. */
-function different({ node, sends }: Round): string[] {
+function different({ node, sends }: GossipRound): string[] {
   const said = new Set(sends.map(({ event }) => JSON.stringify({ ...event.body, msg_id: undefined })))
   if (said.size === 1) return []
   const [first, second] = [...said]
   return [
-    `${node} sent ${count(sends.length, 'message')} in this one go, and not all the same, such as ${show(JSON.parse(first ?? ''))} and ${show(JSON.parse(second ?? ''))}. All that it sends in one go is one round.`,
+    `${node} sent ${pluralize(sends.length, 'message')} in this one go, and not all the same, such as ${formatValue(JSON.parse(first ?? ''))} and ${formatValue(JSON.parse(second ?? ''))}. All that it sends in one go is one round.`,
   ]
 }
 
 /** A neighbour that a round did not go to, and a value that it lacked. */
 function leftOut(
-  { trace, facts }: Run,
-  knowing: Knowing,
-  round: Round,
+  { trace, index }: Run,
+  knowing: ReplicaHistory,
+  round: GossipRound,
 ): { peer: string; value: Json } | undefined {
-  const { node, peers, from, sends } = round
+  const { node, peers, triggeredBy, sends } = round
   const [first] = sends
   if (first === undefined) return undefined
-  const carried = new Set(sends.flatMap(({ event }) => [...knowing.carriedBy(event.body)]))
-  const keys = carried.size > 0 ? carried : knowing.knownBy(node, first.event)
+  const carried = new Set(sends.flatMap(({ event }) => [...knowing.keysInMessage(event.body)]))
+  const keys = carried.size > 0 ? carried : knowing.keysAt(node, first.event)
   for (const peer of trace.plan.topology?.[node] ?? []) {
-    if (peer === node || peer === from || peers.includes(peer) || !facts.live.has(peer)) continue
+    if (peer === node || peer === triggeredBy || peers.includes(peer) || !index.liveNodes.has(peer)) continue
     for (const key of keys) {
       // What it knew in an earlier life, others may rightly believe that it knows.
       const spans = knowing.spans(peer, key)
@@ -105,11 +114,13 @@ function leftOut(
 }
 
 /** What the same node sent shortly before and after: the rest of the round, perhaps, at other instants. */
-function ways(run: Run, round: Round): string[] {
-  const near = roundsOf(run).filter(
+function ways(run: Run, round: GossipRound): string[] {
+  const near = findGossipRounds(run).filter(
     ({ node, at }) => node === round.node && at !== round.at && Math.abs(at - round.at) < 100,
   )
-  return near.map(({ at, peers }) => `${round.node} sent to ${names(peers)} at ${time(at)}.`).slice(0, 3)
+  return near
+    .map(({ at, peers }) => `${round.node} sent to ${formatList(peers)} at ${formatTime(at)}.`)
+    .slice(0, 3)
 }
 
 function range(least: number, most: number): string {

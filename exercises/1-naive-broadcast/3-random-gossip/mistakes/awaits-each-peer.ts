@@ -1,4 +1,4 @@
-import { awaitingEachPeer } from '../../../../lib/check/mistakes/awaits-each-peer.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { sequentialRpcsMistake } from '#mistakes'
 
-export const awaitsEachPeer: Mistake = awaitingEachPeer
+export const awaitsEachPeer: Mistake = sequentialRpcsMistake

@@ -1,22 +1,22 @@
-import { byChance, favoursPlaces, unevenShuffle } from '../../../../lib/check/mistakes/favours-places.ts'
-import { chiSquareTail } from '../../../../lib/check/statistics/chi-square-tail.ts'
-import { pearson } from '../../../../lib/check/statistics/pearson.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { chiSquareTail, type Mistake, pearsonChiSquare } from '#checks'
+import { biasedShuffleMistake, detectPositionBias, significanceLevel } from '#mistakes'
 import { choicesByPlace, choicesByRound } from '../checks/peer-choice.ts'
 import { loadOf } from '../scenarios/load.ts'
 
 export const biasedShuffle: Mistake = {
-  ...unevenShuffle,
+  ...biasedShuffleMistake,
   /** Some places are favoured, and so in every round alike: where the rounds differ, the nodes share their dice or draw by rote. */
   evidence(run) {
     const window = loadOf(run)
     const [sum] = choicesByPlace(run, window)
     if (sum === undefined) return undefined
-    const seen = favoursPlaces(sum.times)
+    const seen = detectPositionBias(sum.times)
     if (seen === undefined) return undefined
     const rounds = choicesByRound(run, window)
     const unlike = rounds.reduce((all, round) => all + deviation(round, sum), 0)
-    return chiSquareTail(unlike, rounds.length * (sum.cells.length - 1)) < byChance ? undefined : seen
+    return chiSquareTail(unlike, rounds.length * (sum.cells.length - 1)) < significanceLevel
+      ? undefined
+      : seen
   },
 }
 
@@ -25,7 +25,7 @@ type Drawn = { times: number[]; total: number }
 /** How much one round is unlike all of them together. */
 function deviation(round: Drawn, { times, total }: Drawn): number {
   if (round.total === 0) return 0
-  return pearson(
+  return pearsonChiSquare(
     round.times,
     times.map((amount) => (round.total * amount) / total),
   )

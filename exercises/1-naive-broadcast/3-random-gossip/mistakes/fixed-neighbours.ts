@@ -1,6 +1,4 @@
-import { drawnFor, roundsOf } from '../../../../lib/check/rounds/rounds.ts'
-import { count, names } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { findGossipRounds, formatList, getSelectedPeers, type Mistake, pluralize } from '#checks'
 
 export const fixedNeighbours: Mistake = {
   slug: 'fixed-neighbours',
@@ -14,24 +12,24 @@ export const fixedNeighbours: Mistake = {
    */
   evidence(run) {
     const { topology = {}, nodes } = run.trace.plan
-    const rounds = roundsOf(run)
-    const { live } = run.facts
+    const rounds = findGossipRounds(run)
+    const { liveNodes } = run.index
     for (const node of nodes) {
-      const drawn = rounds.filter((round) => round.node === node).map(drawnFor)
+      const drawn = rounds.filter((round) => round.node === node).map(getSelectedPeers)
       const [first] = drawn
       const neighbours = topology[node] ?? []
       if (first === undefined || first.length < 2 || first.length >= neighbours.length) continue
-      if (!first.every((peer) => live.has(peer))) continue
+      if (!first.every((peer) => liveNodes.has(peer))) continue
       if (
         !drawn.every((peers) => peers.length === first.length && peers.every((peer) => first.includes(peer)))
       )
         continue
       // Each round after the first meets the same peers by chance once in (d over k) times.
       if (nodes.length * ways(neighbours.length, first.length) ** (1 - drawn.length) > byChance) continue
-      const left = neighbours.filter((peer) => !first.includes(peer) && live.has(peer))
+      const left = neighbours.filter((peer) => !first.includes(peer) && liveNodes.has(peer))
       if (left.length === 0) continue
       const others = left.length === 1 ? 'also a neighbour' : 'also neighbours'
-      return `${node} made ${count(drawn.length, 'round')}, every one to ${names(first)}; to ${names(left)}, ${others}, it never sent anything.`
+      return `${node} made ${pluralize(drawn.length, 'round')}, every one to ${formatList(first)}; to ${formatList(left)}, ${others}, it never sent anything.`
     }
     return undefined
   },

@@ -1,5 +1,5 @@
-import { messageToSelf } from '../../../../lib/check/mistakes/message-to-self.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectMessageToSelf } from '#mistakes'
 
 export const gossipsToSelf: Mistake = {
   slug: 'gossips-to-self',
@@ -7,5 +7,5 @@ export const gossipsToSelf: Mistake = {
   cause:
     'The node is in the list that it draws its peers from, so a part of its messages is spent on telling itself what it knows.',
   fix: "Draw from topology[node.id], which does not hold the node's own id, or leave node.id out of the list you draw from.",
-  evidence: messageToSelf,
+  evidence: detectMessageToSelf,
 }

@@ -1,9 +1,12 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { often, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { valueKey } from '../../../../lib/protocol/message.ts'
-import { isForward } from '../../../../lib/trace/facts.ts'
+import {
+  formatOccurrences,
+  formatTime,
+  formatValue,
+  getReplicaHistory,
+  type Mistake,
+  type Run,
+} from '#checks'
+import { isForward, valueKey } from '#trace'
 
 export const newestOnly: Mistake = {
   slug: 'newest-only',
@@ -13,10 +16,10 @@ export const newestOnly: Mistake = {
   fix: 'Send all the values that you know, as a list, or all that this neighbour may lack.',
   /** Nodes that knew several values sent only the one they had learned last, over and over, in the whole run. */
   evidence(run) {
-    const { facts, trace } = run
-    const knowing = knowingOf(run)
+    const { index, trace } = run
+    const knowing = getReplicaHistory(run)
     const newest = new Map<string, string>()
-    const sends = new Map(facts.serverMessages.filter(isForward).map((sent) => [sent.event.id, sent]))
+    const sends = new Map(index.serverMessages.filter(isForward).map((sent) => [sent.event.id, sent]))
     const missed = new Set([...knowing.values.keys()].filter((key) => isMissed(run, key)))
     const repeated = new Map<string, Repeated>()
     let judged = 0
@@ -25,8 +28,8 @@ export const newestOnly: Mistake = {
       const sent = sends.get(event.id)
       if (sent === undefined) continue
       const { src, body } = sent.event
-      const known = knowing.knownBy(src, event)
-      const carried = [...knowing.carriedBy(body)]
+      const known = knowing.keysAt(src, event)
+      const carried = [...knowing.keysInMessage(body)]
       const [only] = carried
       if (only === undefined || known.length < 2) continue
       // What a node learns in a step it may send in the same step, before the observer looks.
@@ -51,8 +54,8 @@ export const newestOnly: Mistake = {
       .sort((a, b) => b.times - a.times)
     if (clearest === undefined || judged < leastForwards) return undefined
     const { node, from, times } = clearest
-    const value = (key: string) => show(knowing.values.get(key))
-    return `From ${time(from)} on ${node} knew ${value(clearest.older)} and ${value(clearest.newest)}. It sent ${value(clearest.newest)} ${often(times)} and ${value(clearest.older)} not once more, though a node still lacks that one.`
+    const value = (key: string) => formatValue(knowing.values.get(key))
+    return `From ${formatTime(from)} on ${node} knew ${value(clearest.older)} and ${value(clearest.newest)}. It sent ${value(clearest.newest)} ${formatOccurrences(times)} and ${value(clearest.older)} not once more, though a node still lacks that one.`
   },
 }
 
@@ -72,7 +75,7 @@ type Repeated = {
   instants: Set<number>
 }
 
-function isMissed({ facts }: Run, key: string): boolean {
-  const holders = facts.knowledge.get(key)?.holders
-  return holders !== undefined && [...facts.live].some((node) => !holders.has(node))
+function isMissed({ index }: Run, key: string): boolean {
+  const holders = index.replicaState.get(key)?.holders
+  return holders !== undefined && [...index.liveNodes].some((node) => !holders.has(node))
 }

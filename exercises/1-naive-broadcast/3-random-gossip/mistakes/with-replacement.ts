@@ -1,6 +1,4 @@
-import { roundsOf } from '../../../../lib/check/rounds/rounds.ts'
-import { number, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { findGossipRounds, formatNumber, formatTime, type Mistake } from '#checks'
 import { sentTwice } from '../checks/round-peers.ts'
 
 export const withReplacement: Mistake = {
@@ -9,14 +7,14 @@ export const withReplacement: Mistake = {
   cause:
     'Each peer of a round is drawn from all neighbours anew, so the same one may come up again, and the round reaches fewer nodes than it has messages.',
   fix: 'Draw without replacement: shuffle a copy of the list and take its first three, or take each drawn peer out of the copy.',
-  byExactTime: true,
+  needsExactTiming: true,
   /** Rounds in which one and the same message went twice to one and the same node. */
   evidence(run) {
-    const rounds = roundsOf(run)
+    const rounds = findGossipRounds(run)
     const double = rounds.filter((round) => sentTwice(round) !== undefined)
     const [first] = double
     if (first === undefined) return undefined
     const dests = first.sends.map(({ event }) => event.dest)
-    return `In ${number(double.length)} of ${number(rounds.length)} rounds a node was drawn more than once; at ${time(first.at)} ${first.node} drew ${dests.join(', ')}.`
+    return `In ${formatNumber(double.length)} of ${formatNumber(rounds.length)} rounds a node was drawn more than once; at ${formatTime(first.at)} ${first.node} drew ${dests.join(', ')}.`
   },
 }

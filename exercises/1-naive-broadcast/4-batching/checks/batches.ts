@@ -1,15 +1,12 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { aType, count, show, time } from '../../../../lib/check/words.ts'
-import { type Body, isClient, type Json, type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import { carries, type Sent } from '../../../../lib/trace/facts.ts'
+import { type Finding, formatTime, formatType, formatValue, holds, pluralize, type Run } from '#checks'
+import { type Body, containsValue, isClient, type Json, type SentMessage, type Value, valueKey } from '#trace'
 import { limitsIn } from './batch-limits.ts'
 
 /** A `batch` that one node sent another, and the values in it; undefined where it holds no list of values. */
-export type Batch = { sent: Sent; values: Value[] | undefined }
+export type Batch = { sent: SentMessage; values: Value[] | undefined }
 
-export function batchesOf({ facts }: Run): Batch[] {
-  return facts.serverMessages
+export function batchesOf({ index }: Run): Batch[] {
+  return index.serverMessages
     .filter(({ event }) => event.body.type === 'batch')
     .map((sent) => ({ sent, values: valuesIn(sent.event.body.messages) }))
 }
@@ -19,12 +16,12 @@ export function batchesFit(run: Run): Finding {
   const limitsAt = limitsIn(run)
   for (const { sent, values } of batchesOf(run)) {
     const { id, at, src, dest, body } = sent.event
-    const what = `At ${time(at)} ${src} sent ${dest} a batch`
+    const what = `At ${formatTime(at)} ${src} sent ${dest} a batch`
     if (values === undefined) {
       return {
         kind: 'fails',
         at,
-        message: `${what} without a list of values in its field "messages": ${show(body)}.`,
+        message: `${what} without a list of values in its field "messages": ${formatValue(body)}.`,
       }
     }
     const { maxBatch } = limitsAt(src, id)
@@ -32,7 +29,7 @@ export function batchesFit(run: Run): Finding {
       return {
         kind: 'fails',
         at,
-        message: `${what} of ${count(values.length, 'value')}. The max_batch of ${src} was ${maxBatch} then.`,
+        message: `${what} of ${pluralize(values.length, 'value')}. The max_batch of ${src} was ${maxBatch} then.`,
       }
     }
     const twice = values.find((value, index) => values.indexOf(value) !== index)
@@ -40,7 +37,7 @@ export function batchesFit(run: Run): Finding {
       return {
         kind: 'fails',
         at,
-        message: `${what} with ${show(twice)} in it more than once: ${show(body)}.`,
+        message: `${what} with ${formatValue(twice)} in it more than once: ${formatValue(body)}.`,
       }
     }
   }
@@ -56,29 +53,29 @@ export function noEmptyBatch(run: Run): Finding {
   const others =
     empty.length === 1
       ? ''
-      : ` It was the first of ${count(empty.length, 'empty batch', 'empty batches')} in this run.`
+      : ` It was the first of ${pluralize(empty.length, 'empty batch', 'empty batches')} in this run.`
   return {
     kind: 'fails',
     at,
-    message: `At ${time(at)} ${src} sent ${dest} a batch with nothing in it. Where nothing waits, nothing is to be sent.${others}`,
+    message: `At ${formatTime(at)} ${src} sent ${dest} a batch with nothing in it. Where nothing waits, nothing is to be sent.${others}`,
   }
 }
 
 /** What a node knows, a client told it or another node's batch, and nothing else did. */
 export function learnedFromBatches(run: Run): Finding {
-  const { trace, facts } = run
+  const { trace, index } = run
   const arrived = firstArrivals(run)
-  for (const [key, { value, learned }] of facts.knowledge) {
+  for (const [key, { value, learned }] of index.replicaState) {
     for (const [node, { id, at, cause }] of learned) {
       if ((arrived.get(`${node} ${key}`) ?? id) < id) continue
       const delivery = trace.events[cause ?? -1]
       // What nobody told it at all is a phantom, and told as such.
       if (delivery?.kind !== 'deliver' || isClient(delivery.src)) continue
-      const body = facts.sent[delivery.message]?.event.body
+      const body = index.sent[delivery.message]?.event.body
       return {
         kind: 'fails',
         at,
-        message: `At ${time(at)} ${node} learned ${show(value)} from ${aType(body?.type)} of ${delivery.src}${whereIn(body, value)}. Between nodes values travel in the list "messages" of a "batch".`,
+        message: `At ${formatTime(at)} ${node} learned ${formatValue(value)} from ${formatType(body?.type)} of ${delivery.src}${whereIn(body, value)}. Between nodes values travel in the list "messages" of a "batch".`,
       }
     }
   }
@@ -87,14 +84,14 @@ export function learnedFromBatches(run: Run): Finding {
 
 /** The field of a message in which a value stands; the message itself where it stands in none. */
 function whereIn(body: Body | undefined, value: Value): string {
-  const field = Object.keys(body ?? {}).find((name) => carries(body?.[name] ?? null, value))
-  return field === undefined ? `: ${show(body)}` : `, in its field "${field}"`
+  const field = Object.keys(body ?? {}).find((name) => containsValue(body?.[name] ?? null, value))
+  return field === undefined ? `: ${formatValue(body)}` : `, in its field "${field}"`
 }
 
 /** By node and value, the event that first brought the value there, by a client's `broadcast` or a batch. */
 function firstArrivals(run: Run): Map<string, number> {
   const first = new Map<string, number>()
-  for (const { event, deliveries } of run.facts.sent) {
+  for (const { event, deliveries } of run.index.sent) {
     for (const { id } of deliveries) {
       for (const value of broughtBy(event.body)) {
         const key = `${event.dest} ${valueKey(value)}`
@@ -112,8 +109,8 @@ export function broughtBy({ type, message, messages }: Body): Value[] {
 }
 
 /** By sender and value, the first batch in which the value left that node. */
-export function departures(run: Run): (node: string, value: Value) => Sent | undefined {
-  const first = new Map<string, Sent>()
+export function departures(run: Run): (node: string, value: Value) => SentMessage | undefined {
+  const first = new Map<string, SentMessage>()
   for (const { sent, values = [] } of batchesOf(run)) {
     for (const value of values) {
       const key = `${sent.event.src} ${valueKey(value)}`

@@ -1,9 +1,14 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { aType, count, show, time } from '../../../../lib/check/words.ts'
-import { isClient, type Value } from '../../../../lib/protocol/message.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
-import { carries, type Sent } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  formatTime,
+  formatType,
+  formatValue,
+  holds,
+  pluralize,
+  type Run,
+  runEndTime,
+} from '#checks'
+import { containsValue, type EventOf, isClient, type SentMessage, type Value } from '#trace'
 import { type Limits, limitsIn, slackMs } from './batch-limits.ts'
 import { broughtBy, departures } from './batches.ts'
 
@@ -12,7 +17,7 @@ export type Stay = {
   node: string
   value: Value
   learned: EventOf<'learn'>
-  left: Sent | undefined
+  left: SentMessage | undefined
   /** True where a client brought the value to this node. */
   isOwn: boolean
   limits: Limits
@@ -23,7 +28,7 @@ export function staysOf(run: Run): Stay[] {
   const leftIn = departures(run)
   const limitsAt = limitsIn(run)
   const stays: Stay[] = []
-  for (const { value, learned: byNode } of run.facts.knowledge.values()) {
+  for (const { value, learned: byNode } of run.index.replicaState.values()) {
     for (const [node, learned] of byNode) {
       const cause = run.trace.events[learned.cause ?? -1]
       const isOwn = cause?.kind === 'deliver' && isClient(cause.src)
@@ -48,7 +53,7 @@ export function leavesInTime(run: Run): Finding {
     return {
       kind: 'fails',
       at: due,
-      message: `${node} learned ${show(value)} at ${time(learned.at)}. With a max_delay_ms of ${limits.maxDelayMs} it should have left in a batch by ${time(due)}; the first batch with it left at ${time(left.event.at)}.`,
+      message: `${node} learned ${formatValue(value)} at ${formatTime(learned.at)}. With a max_delay_ms of ${limits.maxDelayMs} it should have left in a batch by ${formatTime(due)}; the first batch with it left at ${formatTime(left.event.at)}.`,
       chain: meanwhile(run, stay, left),
     }
   }
@@ -60,14 +65,14 @@ export function fullLeavesAtOnce(run: Run): Finding {
   const stays = staysOf(run).filter(({ isOwn }) => isOwn)
   for (const node of run.trace.plan.nodes) {
     const own = stays.filter((stay) => stay.node === node)
-    const full = firstFull(own, untilOf(run))
+    const full = firstFull(own, runEndTime(run))
     if (full === undefined) continue
     const { from, to, waiting, maxBatch } = full
-    const until = to === undefined ? 'No batch ever took them.' : `It was full until ${time(to)}.`
+    const until = to === undefined ? 'No batch ever took them.' : `It was full until ${formatTime(to)}.`
     return {
       kind: 'fails',
       at: from,
-      message: `At ${time(from)} ${count(waiting, 'value')} waited on ${node}, whose max_batch was ${maxBatch}. A full buffer should leave within ${slackMs} ms. ${until}`,
+      message: `At ${formatTime(from)} ${pluralize(waiting, 'value')} waited on ${node}, whose max_batch was ${maxBatch}. A full buffer should leave within ${slackMs} ms. ${until}`,
       ...(to === undefined ? { chain: otherwise(run, node, own) } : {}),
     }
   }
@@ -75,15 +80,15 @@ export function fullLeavesAtOnce(run: Run): Finding {
 }
 
 /** What took values away that no batch did. */
-function otherwise({ facts }: Run, node: string, stays: Stay[]): string[] {
+function otherwise({ index }: Run, node: string, stays: Stay[]): string[] {
   const kept = stays.filter(({ left }) => left === undefined).map(({ value }) => value)
-  const sent = facts.serverMessages.find(
-    ({ event }) => event.src === node && kept.some((value) => carries(event.body, value)),
+  const sent = index.serverMessages.find(
+    ({ event }) => event.src === node && kept.some((value) => containsValue(event.body, value)),
   )
   if (sent === undefined) return []
   const { at, dest, body } = sent.event
   return [
-    `${node} did send ${dest} such values in ${aType(body.type)} at ${time(at)}, but only those in the list "messages" of a "batch" count as sent.`,
+    `${node} did send ${dest} such values in ${formatType(body.type)} at ${formatTime(at)}, but only those in the list "messages" of a "batch" count as sent.`,
   ]
 }
 
@@ -105,15 +110,15 @@ function firstFull(stays: Stay[], endAt: number): Full | undefined {
 }
 
 /** Whether somebody learned the value from this very message. */
-function taught({ facts }: Run, { event, deliveries }: Sent, value: Value): boolean {
-  const learned = [...facts.knowledge.values()]
+function taught({ index }: Run, { event, deliveries }: SentMessage, value: Value): boolean {
+  const learned = [...index.replicaState.values()]
     .find((known) => known.value === value)
     ?.learned.get(event.dest)
   return deliveries.some(({ id }) => id === learned?.cause)
 }
 
 /** What happened on the node while the value waited, and what ended the wait. */
-function meanwhile(run: Run, { node, learned }: Stay, left: Sent): string[] {
+function meanwhile(run: Run, { node, learned }: Stay, left: SentMessage): string[] {
   const others = arrivalsAt(run, node).filter(({ id, at }) => id > learned.id && at < left.event.at)
   const last = others.at(-1)
   const cause = run.trace.events[left.event.cause ?? -1]
@@ -126,16 +131,16 @@ function meanwhile(run: Run, { node, learned }: Stay, left: Sent): string[] {
   return [
     last === undefined
       ? `Nothing else arrived at ${node} in between.`
-      : `In between ${count(others.length, 'message')} with values arrived at ${node}, the last at ${time(last.at)}.`,
+      : `In between ${pluralize(others.length, 'message')} with values arrived at ${node}, the last at ${formatTime(last.at)}.`,
     ...(trigger === undefined ? [] : [`It left when ${trigger}.`]),
   ]
 }
 
 /** Every time a client or another node brought a node values, known or not. */
-function arrivalsAt({ trace, facts }: Run, node: string): EventOf<'deliver'>[] {
+function arrivalsAt({ trace, index }: Run, node: string): EventOf<'deliver'>[] {
   return trace.events.filter((event): event is EventOf<'deliver'> => {
     if (event.kind !== 'deliver' || event.dest !== node) return false
-    const body = facts.sent[event.message]?.event.body
+    const body = index.sent[event.message]?.event.body
     return body !== undefined && broughtBy(body).length > 0
   })
 }

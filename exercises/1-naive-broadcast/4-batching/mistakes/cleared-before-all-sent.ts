@@ -1,5 +1,4 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
 import { type Batch, batchesOf } from '../checks/batches.ts'
 import { staysOf } from '../checks/time-in-buffer.ts'
 
@@ -26,7 +25,7 @@ export const clearedBeforeAllSent: Mistake = {
       }
     }
     const { at: endAt } = run.trace.end
-    const holders = new Map([...run.facts.knowledge.values()].map((known) => [known.value, known.holders]))
+    const holders = new Map([...run.index.replicaState.values()].map((known) => [known.value, known.holders]))
     for (const { node, value, left, isOwn } of staysOf(run)) {
       if (!isOwn || left === undefined) continue
       const empty = batches.find(
@@ -35,7 +34,7 @@ export const clearedBeforeAllSent: Mistake = {
       )
       if (empty === undefined) continue
       const { dest } = empty.sent.event
-      return `At ${time(left.event.at)} ${node} sent ${show(value)} to ${left.event.dest}, and next an empty batch to ${dest}, which lacked ${show(value)} to the end at ${time(endAt)}.`
+      return `At ${formatTime(left.event.at)} ${node} sent ${formatValue(value)} to ${left.event.dest}, and next an empty batch to ${dest}, which lacked ${formatValue(value)} to the end at ${formatTime(endAt)}.`
     }
     return undefined
   },

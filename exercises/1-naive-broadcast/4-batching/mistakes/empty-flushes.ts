@@ -1,5 +1,4 @@
-import { count, number, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatNumber, formatTime, type Mistake, pluralize } from '#checks'
 import { batchesOf } from '../checks/batches.ts'
 
 export const emptyFlushes: Mistake = {
@@ -8,7 +7,7 @@ export const emptyFlushes: Mistake = {
   cause:
     'A batch is sent without a look at what is in it. The buffer may be empty when the timer fires, or nothing is left of it for a neighbour once the values that came from there are taken out.',
   fix: 'Look at the very list that is to go to a neighbour, and send it only if something is in it.',
-  byExactTime: true,
+  needsExactTiming: true,
   /** A node sent batches with nothing in them at moments when it sent nothing to anybody. */
   evidence(run) {
     const batches = batchesOf(run)
@@ -22,6 +21,6 @@ export const emptyFlushes: Mistake = {
     const idle = empty.find(({ sent: { event } }) => !filled.has(`${event.src} ${event.at}`))
     if (idle === undefined) return undefined
     const { src, dest, at } = idle.sent.event
-    return `At ${time(at)} ${src} had nothing to send to ${dest} and sent it; ${number(empty.length)} of the ${count(batches.length, 'batch', 'batches')} in this run were empty.`
+    return `At ${formatTime(at)} ${src} had nothing to send to ${dest} and sent it; ${formatNumber(empty.length)} of the ${pluralize(batches.length, 'batch', 'batches')} in this run were empty.`
   },
 }

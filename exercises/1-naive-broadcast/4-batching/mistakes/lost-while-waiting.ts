@@ -1,6 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
 import { batchesOf } from '../checks/batches.ts'
 import { type Stay, staysOf } from '../checks/time-in-buffer.ts'
 
@@ -31,7 +29,7 @@ export const lostWhileWaiting: Mistake = {
     const [first] = lost
     if (first === undefined || lost.length < enough) return undefined
     const { node, value, learned } = first.stay
-    return `${show(value)} came to ${node} at ${time(learned.at)}, while ${node} waited from ${time(first.wait.from)} to ${time(first.wait.to)} for answers to a batch, and never left it. So it went with ${count(lost.length, 'value')}, all of which came during such a wait; what came at other times left.`
+    return `${formatValue(value)} came to ${node} at ${formatTime(learned.at)}, while ${node} waited from ${formatTime(first.wait.from)} to ${formatTime(first.wait.to)} for answers to a batch, and never left it. So it went with ${pluralize(lost.length, 'value')}, all of which came during such a wait; what came at other times left.`
   },
 }
 
@@ -42,8 +40,8 @@ const enough = 3
 
 /** From each batch that asks for an answer to that answer. */
 function waitsOf(run: Run): Wait[] {
-  return batchesOf(run).flatMap(({ sent: { event, answer } }) => {
-    const [arrival] = answer?.deliveries ?? []
+  return batchesOf(run).flatMap(({ sent: { event, reply } }) => {
+    const [arrival] = reply?.deliveries ?? []
     return arrival === undefined ? [] : [{ node: event.src, from: event.at, to: arrival.at }]
   })
 }

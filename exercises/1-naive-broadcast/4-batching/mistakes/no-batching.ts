@@ -1,5 +1,4 @@
-import { count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { batchesOf } from '../checks/batches.ts'
 import { staysOf } from '../checks/time-in-buffer.ts'
 
@@ -18,7 +17,7 @@ export const noBatching: Mistake = {
     for (const [index, stay] of passing.entries()) {
       const next = passing.slice(index + 1).find(({ node }) => node === stay.node)
       if (next === undefined || next.learned.at > stay.learned.at + stay.limits.maxDelayMs) continue
-      return `${show(stay.value)} left ${stay.node} the moment it came, at ${time(stay.learned.at)}, and so did ${show(next.value)} at ${time(next.learned.at)}; each of the ${count(batches.length, 'batch', 'batches')} in this run carried a single value.`
+      return `${formatValue(stay.value)} left ${stay.node} the moment it came, at ${formatTime(stay.learned.at)}, and so did ${formatValue(next.value)} at ${formatTime(next.learned.at)}; each of the ${pluralize(batches.length, 'batch', 'batches')} in this run carried a single value.`
     }
     return undefined
   },

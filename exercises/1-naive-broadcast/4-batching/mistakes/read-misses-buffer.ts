@@ -1,8 +1,6 @@
-import { writesOf } from '../../../../lib/check/values/set-full.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient, type Value } from '../../../../lib/protocol/message.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatTime, formatValue, getWritesByValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { isClient, type Value } from '#trace'
 import { departures } from '../checks/batches.ts'
 
 export const readMissesBuffer: Mistake = {
@@ -14,15 +12,15 @@ export const readMissesBuffer: Mistake = {
   /** A value that a client brought showed in the node's `read` at the moment it was sent on, and not before. */
   evidence(run) {
     const leftIn = departures(run)
-    for (const [key, operations] of writesOf(run, workload)) {
+    for (const [key, operations] of getWritesByValue(run, workload)) {
       for (const { node, request, sent } of operations) {
         const [arrival] = sent.deliveries
         const value = request[workload.field] as Value
-        const learned = run.facts.knowledge.get(key)?.learned.get(node)
+        const learned = run.index.replicaState.get(key)?.learned.get(node)
         const left = leftIn(node, value)
         if (arrival === undefined || learned === undefined || left === undefined) continue
         if (!isClient(arrival.src) || learned.at <= arrival.at || learned.at !== left.event.at) continue
-        return `${node} received ${show(value)} at ${time(arrival.at)}; its "${workload.read}" showed it from ${time(learned.at)} on, the very moment a batch took it to ${left.event.dest}.`
+        return `${node} received ${formatValue(value)} at ${formatTime(arrival.at)}; its "${workload.read}" showed it from ${formatTime(learned.at)} on, the very moment a batch took it to ${left.event.dest}.`
       }
     }
     return undefined

@@ -1,7 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
+import { formatTime, formatValue, type Mistake, type Run } from '#checks'
+import { type Value, valueKey } from '#trace'
 import { type Batch, batchesOf } from '../checks/batches.ts'
 
 export const sendersLeftOut: Mistake = {
@@ -37,7 +35,7 @@ export const sendersLeftOut: Mistake = {
       const lacks = values.find((value) => sourceOf(run, src, value) !== from && !holds(run, from, value))
       if (lacks === undefined) continue
       missed.push(
-        `At ${time(at)} ${src} sent a batch with ${show(lacks)} and ${show(last)}, and none to ${from}, from which it had ${show(last)}. It had ${show(lacks)} from elsewhere, and ${from} lacked it to the end at ${time(run.trace.end.at)}.`,
+        `At ${formatTime(at)} ${src} sent a batch with ${formatValue(lacks)} and ${formatValue(last)}, and none to ${from}, from which it had ${formatValue(last)}. It had ${formatValue(lacks)} from elsewhere, and ${from} lacked it to the end at ${formatTime(run.trace.end.at)}.`,
       )
     }
     return missed.length < enough ? undefined : missed[0]
@@ -48,12 +46,12 @@ export const sendersLeftOut: Mistake = {
 const enough = 3
 
 /** The client or node from which a node learned a value. */
-function sourceOf({ trace, facts }: Run, node: string, value: Value): string | undefined {
-  const cause = facts.knowledge.get(valueKey(value))?.learned.get(node)?.cause
+function sourceOf({ trace, index }: Run, node: string, value: Value): string | undefined {
+  const cause = index.replicaState.get(valueKey(value))?.learned.get(node)?.cause
   const event = trace.events[cause ?? -1]
   return event?.kind === 'deliver' ? event.src : undefined
 }
 
-function holds({ facts }: Run, node: string, value: Value): boolean {
-  return facts.knowledge.get(valueKey(value))?.holders.has(node) ?? false
+function holds({ index }: Run, node: string, value: Value): boolean {
+  return index.replicaState.get(valueKey(value))?.holders.has(node) ?? false
 }

@@ -1,6 +1,5 @@
-import { count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { carries } from '../../../../lib/trace/facts.ts'
+import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import { containsValue } from '#trace'
 import { limitsIn } from '../checks/batch-limits.ts'
 import { type Batch, batchesOf } from '../checks/batches.ts'
 import { type Stay, staysOf } from '../checks/time-in-buffer.ts'
@@ -30,13 +29,13 @@ export const sizeOnlyFlush: Mistake = {
         isOwn &&
         left === undefined &&
         endAt > learned.at + 10 * limits.maxDelayMs &&
-        !run.facts.serverMessages.some(({ event }) => event.src === node && carries(event.body, value)),
+        !run.index.serverMessages.some(({ event }) => event.src === node && containsValue(event.body, value)),
     )
     // Where the first batch was in time there may be a timer, if one that has stopped since.
     if (!batches.some((batch) => isFirstAndLate(batches, stays, batch))) return undefined
     const [first] = stuck
     if (first === undefined) return undefined
-    return `${first.node} learned ${show(first.value)} at ${time(first.learned.at)} and still had it in its buffer at the end, ${time(endAt)}. All ${count(batches.length, 'batch', 'batches')} of this run left full, with ${first.limits.maxBatch} values; ${count(stuck.length, 'value')} never found enough company.`
+    return `${first.node} learned ${formatValue(first.value)} at ${formatTime(first.learned.at)} and still had it in its buffer at the end, ${formatTime(endAt)}. All ${pluralize(batches.length, 'batch', 'batches')} of this run left full, with ${first.limits.maxBatch} values; ${pluralize(stuck.length, 'value')} never found enough company.`
   },
 }
 

@@ -1,6 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { type Batch, batchesOf } from '../checks/batches.ts'
 import { staysOf } from '../checks/time-in-buffer.ts'
 
@@ -37,8 +35,10 @@ export const timerKept: Mistake = {
     if (first === undefined || stuck.length < enough) return undefined
     const { node, value, learned, left } = first
     const end =
-      left === undefined ? `was still there at the end, ${time(endAt)}` : `left at ${time(left.event.at)}`
-    return `A timer of ${node} sent what waited at ${time(flushed.get(node) ?? 0)}. ${show(value)} came after that, at ${time(learned.at)}, and ${end}: no timer sent anything from ${node} to the same neighbour again.`
+      left === undefined
+        ? `was still there at the end, ${formatTime(endAt)}`
+        : `left at ${formatTime(left.event.at)}`
+    return `A timer of ${node} sent what waited at ${formatTime(flushed.get(node) ?? 0)}. ${formatValue(value)} came after that, at ${formatTime(learned.at)}, and ${end}: no timer sent anything from ${node} to the same neighbour again.`
   },
 }
 

@@ -1,5 +1,4 @@
-import { often, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
 import { slackMs } from '../checks/batch-limits.ts'
 import { type Stay, staysOf } from '../checks/time-in-buffer.ts'
 
@@ -28,7 +27,7 @@ export const timerResetStarvation: Mistake = {
     if (first === undefined) return undefined
     const { stay, leftAt, restartAt, arrivals } = first
     const { node, value, learned, limits } = stay
-    return `${show(value)} waited on ${node} from ${time(learned.at)} to ${time(leftAt)}, while something new came ${often(arrivals)} more: it left ${limits.maxDelayMs} ms after the one at ${time(restartAt)}, the last of them, not after its own.`
+    return `${formatValue(value)} waited on ${node} from ${formatTime(learned.at)} to ${formatTime(leftAt)}, while something new came ${formatOccurrences(arrivals)} more: it left ${limits.maxDelayMs} ms after the one at ${formatTime(restartAt)}, the last of them, not after its own.`
   },
 }
 

@@ -1,20 +1,16 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import type { Sent } from '../../../../lib/trace/facts.ts'
+import { findValuesInBody, getWrittenValues, type Run, type SetWorkload } from '#checks'
+import type { SentMessage, Value } from '#trace'
 
 /** All that carried one value over one directed link, answers included, in order. */
-export type Carriers = { src: string; dest: string; value: Value; messages: Sent[] }
+export type Carriers = { src: string; dest: string; value: Value; messages: SentMessage[] }
 
 export function carriersOf(run: Run, workload: SetWorkload): Carriers[] {
-  const values = valuesOf(run, workload)
+  const values = getWrittenValues(run, workload)
   const links = new Map<string, Map<Value, Carriers>>()
-  for (const sent of run.facts.serverMessages) {
+  for (const sent of run.index.serverMessages) {
     const { src, dest, body } = sent.event
     const link = `${src}>${dest}`
-    for (const value of valuesIn(body, values)) {
+    for (const value of findValuesInBody(body, values)) {
       const onLink = links.get(link) ?? new Map<Value, Carriers>()
       links.set(link, onLink)
       const before = onLink.get(value)

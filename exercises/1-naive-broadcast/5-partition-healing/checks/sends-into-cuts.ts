@@ -1,12 +1,20 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Cut, cutOn, cutsOf } from '../../../../lib/check/network/partitions.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import { aType, count, often, show, time } from '../../../../lib/check/words.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { isForward, type Sent } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  findPartitionOnLink,
+  findPartitions,
+  findValuesInBody,
+  formatOccurrences,
+  formatTime,
+  formatType,
+  formatValue,
+  getWrittenValues,
+  holds,
+  type PartitionInterval,
+  pluralize,
+  type Run,
+  type SetWorkload,
+} from '#checks'
+import { isForward, type SentMessage, type Value } from '#trace'
 import { busiestWindow } from './busiest-window.ts'
 
 /** How many forwards may leave in a second over one directed link while it is cut. */
@@ -18,7 +26,13 @@ export type CutLimits = {
 }
 
 /** Too much on one link within a second; `value` is undefined where the messages name none. */
-export type Excess = { cut: Cut; value: Value | undefined; from: number; limit: number; messages: Sent[] }
+export type Excess = {
+  cut: PartitionInterval
+  value: Value | undefined
+  from: number
+  limit: number
+  messages: SentMessage[]
+}
 
 const second = 1000
 
@@ -31,18 +45,18 @@ export function boundedIntoCuts(run: Run, workload: SetWorkload, limits: CutLimi
   const { src = '', dest = '' } = first?.event ?? {}
   const types = new Set(messages.map(({ event }) => event.body.type))
   const listed = messages.slice(0, 4).map(({ event }, index) => {
-    const kind = index === 0 || types.size > 1 ? `${aType(event.body.type)} ` : ''
-    return `${kind}at ${time(event.at)}`
+    const kind = index === 0 || types.size > 1 ? `${formatType(event.body.type)} ` : ''
+    return `${kind}at ${formatTime(event.at)}`
   })
   const what =
     value === undefined
-      ? `${src} sent ${dest} ${count(messages.length, 'message')} that name no value`
-      : `${src} sent ${show(value)} to ${dest} ${often(messages.length)}`
+      ? `${src} sent ${dest} ${pluralize(messages.length, 'message')} that name no value`
+      : `${src} sent ${formatValue(value)} to ${dest} ${formatOccurrences(messages.length)}`
   const allowed = value === undefined ? 'messages without a value' : 'sends of one value'
   return {
     kind: 'fails',
     at: messages[limit]?.event.at ?? from,
-    message: `While the partition "${cut.name}" cut the way from ${src} to ${dest}, ${what} in the second from ${time(from)} on. At most ${limit} ${allowed} may go into a cut each second.`,
+    message: `While the partition "${cut.name}" cut the way from ${src} to ${dest}, ${what} in the second from ${formatTime(from)} on. At most ${limit} ${allowed} may go into a cut each second.`,
     chain: [
       `It sent ${listed.join(', ')}${messages.length > listed.length ? ' and so on' : ''}; the partition dropped ${messages.length === 1 ? 'it' : 'them all'}.`,
     ],
@@ -54,7 +68,7 @@ export function excessIntoCut(
   run: Run,
   workload: SetWorkload,
   limits: CutLimits,
-  counts: (sent: Sent) => boolean = () => true,
+  counts: (sent: SentMessage) => boolean = () => true,
 ): Excess | undefined {
   // A search shifts messages by microseconds to order them. That mustn't pull the next second's try into this one.
   const width = run.trace.plan.calmAt === undefined ? second : second - 0.5
@@ -72,14 +86,14 @@ export function excessIntoCut(
   return first
 }
 
-type Lane = { cut: Cut; value: Value | undefined; messages: Sent[] }
+type Lane = { cut: PartitionInterval; value: Value | undefined; messages: SentMessage[] }
 
 /** The forwards sent while their link was cut, by link and by the value they name. */
-function lanesIntoCuts(run: Run, workload: SetWorkload, counts: (sent: Sent) => boolean): Lane[] {
-  const cuts = cutsOf(run)
-  const values = valuesOf(run, workload)
+function lanesIntoCuts(run: Run, workload: SetWorkload, counts: (sent: SentMessage) => boolean): Lane[] {
+  const cuts = findPartitions(run)
+  const values = getWrittenValues(run, workload)
   const links = new Map<string, Map<Value | undefined, Lane>>()
-  const put = (sent: Sent, cut: Cut, value: Value | undefined) => {
+  const put = (sent: SentMessage, cut: PartitionInterval, value: Value | undefined) => {
     const link = `${sent.event.src}>${sent.event.dest}`
     const onLink = links.get(link) ?? new Map<Value | undefined, Lane>()
     links.set(link, onLink)
@@ -87,11 +101,11 @@ function lanesIntoCuts(run: Run, workload: SetWorkload, counts: (sent: Sent) => 
     if (lane === undefined) onLink.set(value, { cut, value, messages: [sent] })
     else lane.messages.push(sent)
   }
-  for (const sent of run.facts.serverMessages) {
+  for (const sent of run.index.serverMessages) {
     const { src, dest, at, body } = sent.event
-    const cut = isForward(sent) && counts(sent) ? cutOn(cuts, src, dest, at) : undefined
+    const cut = isForward(sent) && counts(sent) ? findPartitionOnLink(cuts, src, dest, at) : undefined
     if (cut === undefined) continue
-    const named = valuesIn(body, values)
+    const named = findValuesInBody(body, values)
     if (named.size === 0) put(sent, cut, undefined)
     for (const value of named) put(sent, cut, value)
   }

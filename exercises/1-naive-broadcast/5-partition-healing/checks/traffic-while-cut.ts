@@ -1,8 +1,16 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Cut, cutsOf } from '../../../../lib/check/network/partitions.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { type SetWorkload, writesOf } from '../../../../lib/check/values/set-full.ts'
-import { count, often, time } from '../../../../lib/check/words.ts'
+import {
+  type Finding,
+  findPartitions,
+  formatOccurrences,
+  formatTime,
+  getWritesByValue,
+  holds,
+  type PartitionInterval,
+  pluralize,
+  type Run,
+  runEndTime,
+  type SetWorkload,
+} from '#checks'
 import { busiestWindow } from './busiest-window.ts'
 
 const second = 1000
@@ -16,12 +24,12 @@ export function calmWhileCut(
   workload: SetWorkload,
   { limit, settleMs }: { limit: number; settleMs: number },
 ): Finding {
-  const values = [...writesOf(run, workload).values()]
+  const values = [...getWritesByValue(run, workload).values()]
   const writes = values.flat().map(({ invokedAt }) => invokedAt)
-  for (const cut of cutsOf(run)) {
-    for (const { from, to } of quietStretches(cut, untilOf(run), writes, settleMs)) {
+  for (const cut of findPartitions(run)) {
+    for (const { from, to } of quietStretches(cut, runEndTime(run), writes, settleMs)) {
       for (const node of run.trace.plan.nodes) {
-        const sent = run.facts.serverMessages.filter(
+        const sent = run.index.serverMessages.filter(
           ({ event }) => event.src === node && event.at >= from && event.at < to,
         )
         const busiest = busiestWindow(
@@ -36,9 +44,9 @@ export function calmWhileCut(
         return {
           kind: 'fails',
           at: busiest.from,
-          message: `While the partition "${cut.name}" stood and nothing new had come in since ${time(from - settleMs)}, ${node} sent ${count(busiest.items, 'message')} in the second from ${time(busiest.from)} on. At most ${limit} are allowed, however many values wait.`,
+          message: `While the partition "${cut.name}" stood and nothing new had come in since ${formatTime(from - settleMs)}, ${node} sent ${pluralize(busiest.items, 'message')} in the second from ${formatTime(busiest.from)} on. At most ${limit} are allowed, however many values wait.`,
           chain: [
-            `${count(known, 'value')} had been broadcast by then.`,
+            `${pluralize(known, 'value')} had been broadcast by then.`,
             `Most of it: ${mostCommon(within.map(({ event }) => `"${event.body.type}" to ${event.dest}`))}.`,
           ],
         }
@@ -49,7 +57,7 @@ export function calmWhileCut(
 }
 
 /** The parts of a cut in which the last write is at least `settleMs` past. */
-function quietStretches(cut: Cut, endAt: number, writes: number[], settleMs: number) {
+function quietStretches(cut: PartitionInterval, endAt: number, writes: number[], settleMs: number) {
   const last = Math.min(cut.to, endAt)
   const inside = writes.filter((at) => at < last).sort((a, b) => a - b)
   const starts = [cut.from - settleMs, ...inside]
@@ -65,5 +73,5 @@ function mostCommon(texts: string[]): string {
   const counts = new Map<string, number>()
   for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1)
   const [most] = [...counts].sort(([, a], [, b]) => b - a)
-  return most === undefined ? 'nothing' : `${most[0]}, ${often(most[1])}`
+  return most === undefined ? 'nothing' : `${most[0]}, ${formatOccurrences(most[1])}`
 }

@@ -1,9 +1,14 @@
-import { cutsOf, standingAt } from '../../../../lib/check/network/partitions.ts'
-import { finalAnswer } from '../../../../lib/check/requests/availability.ts'
-import { names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
-import { carries, type Operation } from '../../../../lib/trace/facts.ts'
+import {
+  activePartitionAt,
+  findEventualReply,
+  findPartitions,
+  formatList,
+  formatTime,
+  formatValue,
+  type Mistake,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { containsValue, type Operation } from '#trace'
 
 export const blocksUntilAcked: Mistake = {
   slug: 'blocks-until-acked',
@@ -16,25 +21,25 @@ export const blocksUntilAcked: Mistake = {
    * though it does answer such requests where nothing is cut off.
    */
   evidence(run) {
-    const cuts = cutsOf(run)
-    const writes = run.facts.operations.filter(({ request }) => request.type === workload.write)
+    const cuts = findPartitions(run)
+    const writes = run.index.operations.filter(({ request }) => request.type === workload.write)
     for (const write of writes) {
       const { node, client, request, invokedAt } = write
-      if (standingAt(cuts, invokedAt) === undefined || isPrompt(write)) continue
+      if (activePartitionAt(cuts, invokedAt) === undefined || isPrompt(write)) continue
       const value = request[workload.field] ?? null
-      const cutOff = run.facts.serverMessages.filter(
+      const cutOff = run.index.serverMessages.filter(
         ({ event, drops }) =>
           event.src === node &&
           event.at >= invokedAt &&
-          carries(event.body, value as number | string) &&
+          containsValue(event.body, value as number | string) &&
           drops.some(({ reason }) => reason === 'cut'),
       )
       if (cutOff.length === 0) continue
-      const answer = finalAnswer(write)
+      const answer = findEventualReply(write)
       if (answer === undefined && !writes.some(isPrompt)) continue
-      const when = answer === undefined ? 'never' : `only at ${time(answer.at)}`
-      const unheard = names([...new Set(cutOff.map(({ event }) => event.dest))])
-      return `${client} sent ${node} ${show(value)} at ${time(invokedAt)}; ${node} passed it on to ${unheard}, behind the partition, and answered ${client} ${when}.`
+      const when = answer === undefined ? 'never' : `only at ${formatTime(answer.at)}`
+      const unheard = formatList([...new Set(cutOff.map(({ event }) => event.dest))])
+      return `${client} sent ${node} ${formatValue(value)} at ${formatTime(invokedAt)}; ${node} passed it on to ${unheard}, behind the partition, and answered ${client} ${when}.`
     }
     return undefined
   },
@@ -43,6 +48,6 @@ export const blocksUntilAcked: Mistake = {
 /** Slower than any node that answers before it has heard from others, with time to spare for timers of its own. */
 const promptMs = 500
 
-function isPrompt({ answer, invokedAt }: Operation): boolean {
-  return answer !== undefined && answer.body.type !== 'error' && answer.at - invokedAt <= promptMs
+function isPrompt({ reply, invokedAt }: Operation): boolean {
+  return reply !== undefined && reply.body.type !== 'error' && reply.at - invokedAt <= promptMs
 }

@@ -1,7 +1,6 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
-import { isForward } from '../../../../lib/trace/facts.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { isForward } from '#trace'
 import { carriersOf } from '../checks/carriers.ts'
 
 export const fireAndForget: Mistake = {
@@ -18,14 +17,14 @@ export const fireAndForget: Mistake = {
     const carriers = carriersOf(run, workload)
     if (carriers.some(({ messages }) => messages.length > 1)) return undefined
     const carrying = new Set(carriers.flatMap(({ messages }) => messages))
-    if (run.facts.serverMessages.some((sent) => isForward(sent) && !carrying.has(sent))) return undefined
+    if (run.index.serverMessages.some((sent) => isForward(sent) && !carrying.has(sent))) return undefined
     for (const { src, dest, value, messages } of carriers) {
       const [only] = messages
       const drop = only?.drops.find(({ reason }) => reason === 'cut' || reason === 'loss')
       if (only === undefined || drop === undefined || !isForward(only)) continue
-      if (run.facts.knowledge.get(JSON.stringify(value))?.learned.has(dest) === true) continue
+      if (run.index.replicaState.get(JSON.stringify(value))?.learned.has(dest) === true) continue
       const by = drop.reason === 'cut' ? `the partition "${drop.by}" dropped it` : 'the network lost it'
-      return `${src} sent ${show(value)} to ${dest} at ${time(only.event.at)}; ${by}, and it was not sent again. In the whole run no node sent a value to the same node twice.`
+      return `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(only.event.at)}; ${by}, and it was not sent again. In the whole run no node sent a value to the same node twice.`
     }
     return undefined
   },

@@ -1,10 +1,15 @@
-import { type Cut, cutsOf, lastHeal } from '../../../../lib/check/network/partitions.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
-import { isForward } from '../../../../lib/trace/facts.ts'
+import {
+  findPartitions,
+  formatTime,
+  formatValue,
+  lastHealTime,
+  type Mistake,
+  type PartitionInterval,
+  type Run,
+  type SetWorkload,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { isForward } from '#trace'
 import { type Carriers, carriersOf } from '../checks/carriers.ts'
 
 export const pushOnlyToOneSide: Mistake = {
@@ -13,7 +18,7 @@ export const pushOnlyToOneSide: Mistake = {
   cause:
     'Of two neighbours only one sends again what the other missed. Both sides took writes, so what the other one knows never comes back over that link.',
   fix: 'Let both ends of every link do the same: each sends what its neighbour lacks. Or, when you are told what a neighbour has, send back what was not in it.',
-  instead: ['gives-up-retrying', 'fire-and-forget'],
+  supersedes: ['gives-up-retrying', 'fire-and-forget'],
   /**
    * After the heal one node told another again what it had missed; the other, which had something for the first, now
    * sends no value at all, and never in the run sent it one for a second time. So it is over every link that was cut both
@@ -21,8 +26,8 @@ export const pushOnlyToOneSide: Mistake = {
    * is another: tries that end, or a digest that misleads.
    */
   evidence(run) {
-    const cuts = cutsOf(run)
-    const healedAt = lastHeal(cuts)
+    const cuts = findPartitions(run)
+    const healedAt = lastHealTime(cuts)
     if (healedAt === undefined || run.trace.end.kind !== 'finished') return undefined
     const links = linksOf(carriersOf(run, workload), cuts)
     const repeats = (link: string) => links.get(link)?.some(({ messages }) => messages.length > 1) === true
@@ -38,10 +43,10 @@ export const pushOnlyToOneSide: Mistake = {
       const at = crossed(push?.messages ?? [], healedAt)
       if (push === undefined || at === undefined) continue
       const { src, dest, value } = push
-      for (const [key, { value: other, holders, learned }] of run.facts.knowledge) {
+      for (const [key, { value: other, holders, learned }] of run.index.replicaState) {
         if (!holders.has(dest) || holders.has(src) || (learned.get(dest)?.at ?? at) >= healedAt) continue
         if (!isAcknowledged(run, workload, key)) continue
-        return `The last partition healed at ${time(healedAt)}. At ${time(at)} ${src} sent ${dest} again what it had missed, such as ${show(value)}. ${dest} had ${show(other)} by then, which ${src} lacks, and sent no value back; in the whole run it sent ${src} no value twice.`
+        return `The last partition healed at ${formatTime(healedAt)}. At ${formatTime(at)} ${src} sent ${dest} again what it had missed, such as ${formatValue(value)}. ${dest} had ${formatValue(other)} by then, which ${src} lacks, and sent no value back; in the whole run it sent ${src} no value twice.`
       }
     }
     return undefined
@@ -49,7 +54,7 @@ export const pushOnlyToOneSide: Mistake = {
 }
 
 /** What was told over each directed link that was cut in both directions. */
-function linksOf(carriers: Carriers[], cuts: Cut[]): Map<string, Carriers[]> {
+function linksOf(carriers: Carriers[], cuts: PartitionInterval[]): Map<string, Carriers[]> {
   const links = new Map<string, Carriers[]>()
   for (const told of carriers) {
     const link = `${told.src}>${told.dest}`
@@ -68,9 +73,9 @@ function crossed(messages: Carriers['messages'], healedAt: number): number | und
   return messages.find(({ event, deliveries }) => event.at >= healedAt && deliveries.length > 0)?.event.at
 }
 
-function isAcknowledged({ facts }: Run, { write, field }: SetWorkload, key: string): boolean {
-  return facts.operations.some(
-    ({ request, answer }) =>
-      request.type === write && JSON.stringify(request[field]) === key && answer?.body.type === `${write}_ok`,
+function isAcknowledged({ index }: Run, { write, field }: SetWorkload, key: string): boolean {
+  return index.operations.some(
+    ({ request, reply }) =>
+      request.type === write && JSON.stringify(request[field]) === key && reply?.body.type === `${write}_ok`,
   )
 }

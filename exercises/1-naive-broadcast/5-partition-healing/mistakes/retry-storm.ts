@@ -1,6 +1,5 @@
-import { often, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { intoCut } from '../bounds.ts'
 import { excessIntoCut } from '../checks/sends-into-cuts.ts'
 
@@ -22,6 +21,6 @@ export const retryStorm: Mistake = {
     const [first, next] = excess?.messages ?? []
     if (excess === undefined || first === undefined || next === undefined) return undefined
     const { src, dest } = first.event
-    return `${src} sent ${show(excess.value)} to ${dest} ${often(excess.messages.length)} in the second from ${time(excess.from)} on, at ${time(first.event.at)}, again at ${time(next.event.at)} and so on, each time by a timer and each time into the cut.`
+    return `${src} sent ${formatValue(excess.value)} to ${dest} ${formatOccurrences(excess.messages.length)} in the second from ${formatTime(excess.from)} on, at ${formatTime(first.event.at)}, again at ${formatTime(next.event.at)} and so on, each time by a timer and each time into the cut.`
   },
 }

@@ -1,19 +1,29 @@
-import type { Value } from '../../../../lib/protocol/message.ts'
-import type { Random } from '../../../../lib/random/random.ts'
-import { broadcastPlan, type Request } from '../../../../lib/scenario/broadcast.ts'
-import { distinctValues, integer, pick } from '../../../../lib/scenario/dice.ts'
-import { between, halves } from '../../../../lib/scenario/partitions.ts'
-import type { Links } from '../../../../lib/trace/event.ts'
-import type { Draft, Fault, Topology } from '../../../../lib/trace/plan.ts'
+import {
+  type BroadcastWorkloadRequest,
+  buildBroadcastPlan,
+  partitionBetween,
+  partitionInHalf,
+  pickRandom,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+} from '#scenarios'
+import type { Fault, PartitionLinks, PlanDraft, Topology, Value } from '#trace'
 
 /** A part of the story: from when to when, what is cut, and the two groups of nodes that take writes meanwhile. */
-export type Act = { name: string; from: number; to: number; links: Links; sides: [string[], string[]] }
+export type Act = {
+  name: string
+  from: number
+  to: number
+  links: PartitionLinks
+  sides: [string[], string[]]
+}
 
 export type Story = {
   topology: Topology
   acts: Act[]
   writes: number
-  values?: (random: Random, count: number) => Value[]
+  values?: (random: Rng, count: number) => Value[]
   faults?: Fault[]
   /** Whether one node takes a write just before the last heal and one just after it. */
   writesAroundHeal?: boolean
@@ -36,7 +46,7 @@ const aroundHealMs = { least: 15, most: 90 }
  * One value before the first cut; in each cut `writes` values, on its two sides by turns, and half as many reads;
  * after the last heal nothing, or one value at once, so that whatever moves then was waiting.
  */
-export function healingPlan(random: Random, story: Story): Draft {
+export function healingPlan(random: Rng, story: Story): PlanDraft {
   const {
     topology,
     acts,
@@ -48,22 +58,24 @@ export function healingPlan(random: Random, story: Story): Draft {
   } = story
   const nodes = Object.keys(topology)
   const [first, beforeHeal, afterHeal, ...rest] = values(random, 3 + writes * acts.length)
-  const requests: Request[] = [{ at: 50, node: pick(random, nodes), message: first as Value }]
+  const requests: BroadcastWorkloadRequest[] = [
+    { at: 50, node: pickRandom(random, nodes), message: first as Value },
+  ]
   for (const [act, { from, to, sides }] of acts.entries()) {
     const step = Math.floor(((to - from) * writingShare) / writes)
     for (let index = 0; index < writes; index++) {
       const side = sides[index % 2] ?? nodes
       // Every node of a side in its turn, so that none is left without a write of its own while there are enough.
-      const node = side[Math.floor(index / 2) % side.length] ?? pick(random, nodes)
-      const at = from + 100 + index * step + integer(random, 0, Math.floor(step / 2))
+      const node = side[Math.floor(index / 2) % side.length] ?? pickRandom(random, nodes)
+      const at = from + 100 + index * step + randInt(random, 0, Math.floor(step / 2))
       requests.push({ at, node, message: rest[act * writes + index] as Value })
-      if (index % 2 === 1) requests.push({ at: at + Math.floor(step / 3), node: pick(random, nodes) })
+      if (index % 2 === 1) requests.push({ at: at + Math.floor(step / 3), node: pickRandom(random, nodes) })
     }
   }
   const healedAt = Math.max(...acts.map(({ to }) => to))
   if (writesAroundHeal) {
-    const node = pick(random, nodes)
-    const apart = () => integer(random, aroundHealMs.least, aroundHealMs.most)
+    const node = pickRandom(random, nodes)
+    const apart = () => randInt(random, aroundHealMs.least, aroundHealMs.most)
     requests.push({ at: healedAt - apart(), node, message: beforeHeal as Value })
     requests.push({ at: healedAt + apart(), node, message: afterHeal as Value })
   }
@@ -72,7 +84,7 @@ export function healingPlan(random: Random, story: Story): Draft {
   const partitions = acts.map(
     ({ name, from, to, links }): Fault => ({ kind: 'partition', name, from, to, links }),
   )
-  return broadcastPlan(topology, requests, {
+  return buildBroadcastPlan(topology, requests, {
     settleMs,
     faults: [...partitions, ...faults],
     until: healedAt + finalReadsMs + lingerMs,
@@ -80,28 +92,28 @@ export function healingPlan(random: Random, story: Story): Draft {
 }
 
 /** Larger than any count, sequence number or time of these runs in milliseconds, so that nothing else looks like them. */
-function largeNumbers(random: Random, count: number): Value[] {
-  return distinctValues(random, count).map((value) => value + 1_000_000)
+function largeNumbers(random: Rng, count: number): Value[] {
+  return randomDistinctValues(random, count).map((value) => value + 1_000_000)
 }
 
 /** The last is the first as a text: two values. */
-export function numbersAndATwin(random: Random, count: number): Value[] {
+export function numbersAndATwin(random: Rng, count: number): Value[] {
   const values = largeNumbers(random, count - 1)
   return [...values, String(values[0])]
 }
 
 /** A thousand characters each, so that telling a value costs much more than asking for one. */
-export function longTexts(random: Random, count: number): Value[] {
-  return distinctValues(random, count).map((value) => `text ${value} `.padEnd(1000, '.'))
+export function longTexts(random: Rng, count: number): Value[] {
+  return randomDistinctValues(random, count).map((value) => `text ${value} `.padEnd(1000, '.'))
 }
 
 export function twoWay(name: string, from: number, to: number, sides: [string[], string[]]): Act {
-  return { name, from, to, links: between(...sides), sides }
+  return { name, from, to, links: partitionBetween(...sides), sides }
 }
 
 /** These nodes cut in the middle of their order. */
 export function inHalves(name: string, from: number, to: number, nodes: string[]): Act {
-  return { name, from, to, links: halves(nodes), sides: inTwo(nodes, Math.floor(nodes.length / 2)) }
+  return { name, from, to, links: partitionInHalf(nodes), sides: inTwo(nodes, Math.floor(nodes.length / 2)) }
 }
 
 /** The first so many, and the rest. */

@@ -1,10 +1,6 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { meanTail } from '../../../../lib/check/statistics/mean-tail.ts'
-import { plausibleCounts } from '../../../../lib/check/statistics/plausible-counts.ts'
-import { count } from '../../../../lib/check/words.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
-import { reachOfWave } from '../../../../lib/theory/forward-once.ts'
+import { binomialBounds, chernoffBound, type Finding, holds, pluralize, type Run } from '#checks'
+import { computeReachDistribution } from '#theory'
+import type { Json } from '#trace'
 import { fanoutIn } from './fanout-in-force.ts'
 import { gapBound, largestGap } from './largest-gap.ts'
 
@@ -13,16 +9,16 @@ export type Coverage = { nodes: number; fanout: number; reached: number[] }
 
 /** By the last read of each node that a client was answered. */
 export function coverageOf(run: Run): Coverage {
-  const { trace, facts } = run
+  const { trace, index } = run
   const shown = new Map<string, Set<Json>>()
   const reached = new Map<Json | undefined, number>()
   let last = 0
-  for (const { request, node, answer, sent } of facts.operations) {
+  for (const { request, node, reply, sent } of index.operations) {
     if (request.type === 'broadcast') {
       reached.set(request.message, 0)
       last = sent.event.id
-    } else if (request.type === 'read' && Array.isArray(answer?.body.messages)) {
-      shown.set(node, new Set(answer.body.messages))
+    } else if (request.type === 'read' && Array.isArray(reply?.body.messages)) {
+      shown.set(node, new Set(reply.body.messages))
     }
   }
   for (const values of shown.values()) {
@@ -38,7 +34,7 @@ export function coverageOf(run: Run): Coverage {
 /**
  * The reach of many values, each by a wave of its own, is distributed as the exact theory says: on average, in the share
  * of values that reach everybody, and as a whole. Every value is an independent draw from the distribution of
- * `reachOfWave`, so with `error` as the chance of all three together to refuse a right program, a third each:
+ * `computeReachDistribution`, so with `error` as the chance of all three together to refuse a right program, a third each:
  *
  * - the mean stays within Chernoff's bound;
  * - the number that reach all is binomial, and stays within that distribution's own tails;
@@ -49,14 +45,14 @@ export function coverageOf(run: Run): Coverage {
  * 2.0 % less, nearly 4 times the spread of the mean beyond that bound: it passes once in some 20,000 times. The tests measure it.
  */
 export function coversAsTheory({ nodes, fanout, reached }: Coverage, error: number): Finding {
-  const theory = reachOfWave({ nodes, fanout, excludesSource: true })
+  const theory = computeReachDistribution({ nodes, fanout, excludesSource: true })
   const n = reached.length
   const third = error / 3
   const mean = reached.reduce((sum, amount) => sum + amount, 0) / n
   const expected = theory.reduce((sum, p, amount) => sum + p * amount, 0)
-  const setting = `${count(n, 'value')} were broadcast on ${count(nodes, 'node')} with a fanout of ${fanout}.`
+  const setting = `${pluralize(n, 'value')} were broadcast on ${pluralize(nodes, 'node')} with a fanout of ${fanout}.`
   // On either side half of it.
-  if (2 * meanTail(mean, n, theory) < third) {
+  if (2 * chernoffBound(mean, n, theory) < third) {
     return fails(
       `${setting} By theory they reach ${percent(expected / nodes)} of the nodes on average; they reached ${percent(mean / nodes)}.`,
       `So far off, or further, are dice less than once in ${odds(third)} times.`,
@@ -64,10 +60,10 @@ export function coversAsTheory({ nodes, fanout, reached }: Coverage, error: numb
   }
   const all = reached.filter((amount) => amount === nodes).length
   const chance = theory[nodes] ?? 0
-  const { least, most } = plausibleCounts(n, chance, third)
-  if (all < least || all > most) {
+  const { min, max } = binomialBounds(n, chance, third)
+  if (all < min || all > max) {
     return fails(
-      `${setting} By theory ${percent(chance)} of them reach every node, here ${least} to ${most}; ${all} did.`,
+      `${setting} By theory ${percent(chance)} of them reach every node, here ${min} to ${max}; ${all} did.`,
       `By dice it is fewer or more less than once in ${odds(third)} times.`,
     )
   }

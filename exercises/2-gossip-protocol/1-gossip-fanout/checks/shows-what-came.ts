@@ -1,7 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Json, Value } from '../../../../lib/protocol/message.ts'
+import { type Finding, formatTime, formatValue, holds, type Run } from '#checks'
+import type { Json, Value } from '#trace'
 import { wavesOf } from './waves.ts'
 
 /**
@@ -15,21 +13,21 @@ export function showsWhatCame(run: Run): Finding {
     came.set(node, list)
     list.push({ at: heard.at, id: heard.id, from: heard.src, value })
   }
-  for (const { request, node, client, answer, sent } of run.facts.operations) {
+  for (const { request, node, client, reply, sent } of run.index.operations) {
     const [asked] = sent.deliveries
-    const messages = answer?.body.messages
+    const messages = reply?.body.messages
     if (request.type !== 'read' || asked === undefined || !Array.isArray(messages)) continue
     const shown = new Set<Json>(messages)
     const due = (came.get(node) ?? []).filter(({ id }) => id < asked.id)
     const reached = new Set<Json>(due.map(({ value }) => value))
-    const question = `At ${time(asked.at)} ${node} answered ${client}'s "read"`
+    const question = `At ${formatTime(asked.at)} ${node} answered ${client}'s "read"`
     const missing = due.find(({ value }) => !shown.has(value))
     if (missing !== undefined) {
       const { value, from, at } = missing
       return {
         kind: 'fails',
         at: asked.at,
-        message: `${question} without ${show(value)}, which had reached it at ${time(at)} from ${from}. What a node has heard, it knows and shows.`,
+        message: `${question} without ${formatValue(value)}, which had reached it at ${formatTime(at)} from ${from}. What a node has heard, it knows and shows.`,
       }
     }
     const extra = messages.find((value) => !reached.has(value))
@@ -37,7 +35,7 @@ export function showsWhatCame(run: Run): Finding {
       return {
         kind: 'fails',
         at: asked.at,
-        message: `${question} with ${show(extra)}, which had not reached it: no client had broadcast it there, and no "gossip" brought it as its "message".`,
+        message: `${question} with ${formatValue(extra)}, which had not reached it: no client had broadcast it there, and no "gossip" brought it as its "message".`,
       }
     }
     if (shown.size === messages.length) continue
@@ -45,7 +43,7 @@ export function showsWhatCame(run: Run): Finding {
     return {
       kind: 'fails',
       at: asked.at,
-      message: `${question} with ${show(twice)} in the list more than once. Each value belongs in it once.`,
+      message: `${question} with ${formatValue(twice)} in the list more than once. Each value belongs in it once.`,
     }
   }
   return holds

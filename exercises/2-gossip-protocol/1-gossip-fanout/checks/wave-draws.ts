@@ -1,9 +1,14 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { chiSquareBound } from '../../../../lib/check/statistics/chi-square-bound.ts'
-import { chiSquareTail } from '../../../../lib/check/statistics/chi-square-tail.ts'
-import { pearson } from '../../../../lib/check/statistics/pearson.ts'
-import { count, names, number } from '../../../../lib/check/words.ts'
+import {
+  chiSquareCriticalValue,
+  chiSquareTail,
+  type Finding,
+  formatList,
+  formatNumber,
+  holds,
+  pearsonChiSquare,
+  pluralize,
+  type Run,
+} from '#checks'
 import { isRegular, sizeOf, wavesOf } from './waves.ts'
 
 /** Nothing is concluded about a node that should have chosen one of its peers fewer times than this. */
@@ -60,25 +65,25 @@ export function drawsEvenly(run: Run, falseAlarm: number): Finding {
   if (freedom === 0 || chiSquareTail(statistic, freedom) > falseAlarm) return holds
   const [worst] = rows.toSorted((a, b) => unevenness(b) - unevenness(a))
   const total = rows.reduce((sum, { times }) => sum + sumOf(times), 0)
-  const bound = chiSquareBound(freedom, falseAlarm)
+  const bound = chiSquareCriticalValue(freedom, falseAlarm)
   return {
     kind: 'fails',
-    message: `The peers are not drawn evenly. Over ${count(total, 'forward')} χ² is ${number(Math.round(statistic))}; where all peers are equally likely, it exceeds ${number(Math.round(bound))} less than once in ${number(Math.round(1 / falseAlarm))} times.`,
+    message: `The peers are not drawn evenly. Over ${pluralize(total, 'forward')} χ² is ${formatNumber(Math.round(statistic))}; where all peers are equally likely, it exceeds ${formatNumber(Math.round(bound))} less than once in ${formatNumber(Math.round(1 / falseAlarm))} times.`,
     chain: worst === undefined ? [] : [rowText(worst)],
   }
 }
 
 export function unevenness({ times, expected }: Draws): number {
-  return pearson(times, expected)
+  return pearsonChiSquare(times, expected)
 }
 
 function rowText({ node, peers, times, expected }: Draws): string {
   const most = Math.max(...times)
   const favourites = peers.filter((_, index) => times[index] === most)
   const never = peers.filter((_, index) => times[index] === 0)
-  const omitted = never.length === 0 ? '' : `, and none to ${names(never)}`
-  const due = `${number(Math.min(...expected))} to ${number(Math.max(...expected))}`
-  return `${node} sent ${count(sumOf(times), 'forward')}; dice would have given each peer about ${due}. It sent ${number(most)} to ${names(favourites)}${favourites.length > 1 ? ' each' : ''}${omitted}.`
+  const omitted = never.length === 0 ? '' : `, and none to ${formatList(never)}`
+  const due = `${formatNumber(Math.min(...expected))} to ${formatNumber(Math.max(...expected))}`
+  return `${node} sent ${pluralize(sumOf(times), 'forward')}; dice would have given each peer about ${due}. It sent ${formatNumber(most)} to ${formatList(favourites)}${favourites.length > 1 ? ' each' : ''}${omitted}.`
 }
 
 function add(cells: number[], index: number | undefined, amount: number): void {

@@ -1,9 +1,13 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { chiSquareBound } from '../../../../lib/check/statistics/chi-square-bound.ts'
-import { chiSquareTail } from '../../../../lib/check/statistics/chi-square-tail.ts'
-import { pearson } from '../../../../lib/check/statistics/pearson.ts'
-import { count, number } from '../../../../lib/check/words.ts'
+import {
+  chiSquareCriticalValue,
+  chiSquareTail,
+  type Finding,
+  formatNumber,
+  holds,
+  pearsonChiSquare,
+  pluralize,
+  type Run,
+} from '#checks'
 import { isRegular, sizeOf, wavesOf } from './waves.ts'
 
 /** Nothing is concluded from pairs of which any should have come up fewer times than this. */
@@ -57,19 +61,20 @@ export function pairsOf(run: Run): Pairs {
 export function pairsEvenly(run: Run, falseAlarm: number): Finding {
   const { names, times, expected } = pairsOf(run)
   if (names.length < 2 || Math.min(...expected) < leastExpected) return holds
-  const statistic = pearson(times, expected)
+  const statistic = pearsonChiSquare(times, expected)
   const freedom = names.length - 1
   if (chiSquareTail(statistic, freedom) > falseAlarm) return holds
   const most = Math.max(...times)
   const favourite = times.indexOf(most)
   const never = times.filter((amount) => amount === 0).length
-  const omitted = never === 0 ? '' : ` ${count(never, 'pair')} of ${number(names.length)} never came up.`
+  const omitted =
+    never === 0 ? '' : ` ${pluralize(never, 'pair')} of ${formatNumber(names.length)} never came up.`
   const total = times.reduce((sum, amount) => sum + amount, 0)
   return {
     kind: 'fails',
-    message: `Some pairs of peers are told together more often than others. Over ${count(total, 'wave')} χ² of the pairs is ${number(Math.round(statistic))}; where all pairs are equally likely, it exceeds ${number(Math.round(chiSquareBound(freedom, falseAlarm)))} less than once in ${number(Math.round(1 / falseAlarm))} times.`,
+    message: `Some pairs of peers are told together more often than others. Over ${pluralize(total, 'wave')} χ² of the pairs is ${formatNumber(Math.round(statistic))}; where all pairs are equally likely, it exceeds ${formatNumber(Math.round(chiSquareCriticalValue(freedom, falseAlarm)))} less than once in ${formatNumber(Math.round(1 / falseAlarm))} times.`,
     chain: [
-      `${names[favourite]} were told together in ${count(most, 'wave')}; dice would have had it in about ${number(Math.round(expected[favourite] ?? 0))}.${omitted}`,
+      `${names[favourite]} were told together in ${pluralize(most, 'wave')}; dice would have had it in about ${formatNumber(Math.round(expected[favourite] ?? 0))}.${omitted}`,
     ],
   }
 }

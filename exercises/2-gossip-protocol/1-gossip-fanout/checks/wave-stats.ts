@@ -1,8 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import { isClient, type Json } from '../../../../lib/protocol/message.ts'
-import { isForward, type Operation } from '../../../../lib/trace/facts.ts'
+import { type Finding, formatTime, formatValue, holds, type Run } from '#checks'
+import { isClient, isForward, type Json, type Operation } from '#trace'
 import { gossipOf } from './waves.ts'
 
 /** What a node has to say of itself: gossip that came, gossip that went, and gossip that came with a known value. */
@@ -11,17 +8,17 @@ export type WaveStats = { received: number; forwarded: number; duplicates: numbe
 /** Each answer to `gossip_stats` says what the trace says had happened on that node when it was asked. */
 export function statsAgree(run: Run): Finding {
   const counted = countedAt(run)
-  for (const operation of run.facts.operations) {
-    const { request, node, client, answer, invokedAt, sent } = operation
+  for (const operation of run.index.operations) {
+    const { request, node, client, reply, invokedAt, sent } = operation
     const truth = counted.get(sent.event.message)
-    if (request.type !== 'gossip_stats' || answer === undefined || truth === undefined) continue
+    if (request.type !== 'gossip_stats' || reply === undefined || truth === undefined) continue
     for (const field of ['received', 'forwarded', 'duplicates'] as const) {
-      const said = answer.body[field]
+      const said = reply.body[field]
       if (said === truth[field]) continue
       return {
         kind: 'fails',
-        at: answer.at,
-        message: `At ${time(invokedAt)} ${client} asked ${node} for its "gossip_stats". It answered ${field}: ${show(said)}, and it is ${truth[field]}.`,
+        at: reply.at,
+        message: `At ${formatTime(invokedAt)} ${client} asked ${node} for its "gossip_stats". It answered ${field}: ${formatValue(said)}, and it is ${truth[field]}.`,
         chain: [sentence(node, truth), ...sinceConfigured(run, counted, operation, field), meaning[field]],
       }
     }
@@ -30,13 +27,13 @@ export function statsAgree(run: Run): Finding {
 }
 
 /** The truth at the moment that each `gossip_stats` or `configure` request arrived, by the request's message number. */
-function countedAt({ trace, facts }: Run): Map<number, WaveStats> {
+function countedAt({ trace, index }: Run): Map<number, WaveStats> {
   const now = new Map(trace.plan.nodes.map((node) => [node, { received: 0, forwarded: 0, duplicates: 0 }]))
   const known = new Map(trace.plan.nodes.map((node) => [node, new Set<Json>()]))
   const counted = new Map<number, WaveStats>()
   for (const event of trace.events) {
     if (event.kind !== 'send' && event.kind !== 'deliver') continue
-    const sent = facts.sent[event.message]
+    const sent = index.sent[event.message]
     if (sent === undefined) continue
     const { src, dest, body } = sent.event
     if (event.kind === 'send') {
@@ -53,7 +50,7 @@ function countedAt({ trace, facts }: Run): Map<number, WaveStats> {
       if (body.type === 'gossip_stats' || body.type === 'configure') counted.set(event.message, { ...stats })
       continue
     }
-    const value = sent.isAnswer ? undefined : gossipOf(sent)
+    const value = sent.isReply ? undefined : gossipOf(sent)
     if (value === undefined) continue
     stats.received++
     if (values.has(value)) stats.duplicates++
@@ -64,19 +61,19 @@ function countedAt({ trace, facts }: Run): Map<number, WaveStats> {
 
 /** That what a node said is what came to it after its last `configure`, if so. */
 function sinceConfigured(
-  { facts }: Run,
+  { index }: Run,
   counted: Map<number, WaveStats>,
-  { node, answer, sent }: Operation,
+  { node, reply, sent }: Operation,
   field: keyof WaveStats,
 ): string[] {
-  const last = facts.operations.findLast(
+  const last = index.operations.findLast(
     (other) =>
       other.request.type === 'configure' && other.node === node && other.sent.event.id < sent.event.id,
   )
   const [then, now] = [last?.sent, sent].map((one) => counted.get(one?.event.message ?? -1)?.[field] ?? 0)
-  if (last === undefined || !then || now === undefined || answer?.body[field] !== now - then) return []
+  if (last === undefined || !then || now === undefined || reply?.body[field] !== now - then) return []
   return [
-    `So many there were since the "configure" at ${time(last.invokedAt)}. It changes the fanout, and the counts go on.`,
+    `So many there were since the "configure" at ${formatTime(last.invokedAt)}. It changes the fanout, and the counts go on.`,
   ]
 }
 

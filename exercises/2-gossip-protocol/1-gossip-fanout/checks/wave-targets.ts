@@ -1,7 +1,14 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { aType, names, show, time } from '../../../../lib/check/words.ts'
-import type { Sent } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  formatList,
+  formatTime,
+  formatType,
+  formatValue,
+  holds,
+  type Run,
+  runEndTime,
+} from '#checks'
+import type { SentMessage } from '#trace'
 import { candidatesOf, sizeOf, type Wave, wavesOf } from './waves.ts'
 
 /** Timers are exact; this is for a program that counts in whole milliseconds from a time that is none. */
@@ -30,7 +37,7 @@ export function wavesGoOnce(run: Run, withinMs: number): Finding {
   return {
     kind: 'fails',
     at,
-    message: `At ${time(at)} ${src} sent ${dest} a "gossip" with ${show(body.message)}, which it had not heard from anybody.`,
+    message: `At ${formatTime(at)} ${src} sent ${dest} a "gossip" with ${formatValue(body.message)}, which it had not heard from anybody.`,
   }
 }
 
@@ -45,18 +52,19 @@ function wrongIn(run: Run, wave: Wave, withinMs: number): Wrong | undefined {
     const { dest, at } = event
     const before = dests.get(dest)
     dests.set(dest, at)
-    if (dest === node) return { at, text: `At ${time(at)} it sent it to itself.` }
-    if (dest === from) return { at, text: `At ${time(at)} it sent it back to ${from}.` }
+    if (dest === node) return { at, text: `At ${formatTime(at)} it sent it to itself.` }
+    if (dest === from) return { at, text: `At ${formatTime(at)} it sent it back to ${from}.` }
     if (before !== undefined) {
-      const when = before === at ? `at ${time(at)}` : `at ${time(before)} and at ${time(at)}`
+      const when =
+        before === at ? `at ${formatTime(at)}` : `at ${formatTime(before)} and at ${formatTime(at)}`
       return { at, text: `It sent it to ${dest} twice, ${when}.` }
     }
-    if (index >= size) return { at, text: `It sent it to ${names(allOf(sends), 8)}.` }
-    if (at > due + slackMs) return { at, text: `It sent it to ${dest} only at ${time(at)}.` }
+    if (index >= size) return { at, text: `It sent it to ${formatList(allOf(sends), 8)}.` }
+    if (at > due + slackMs) return { at, text: `It sent it to ${dest} only at ${formatTime(at)}.` }
   }
-  const isWhole = run.trace.end.kind === 'finished' && untilOf(run) > due + slackMs
+  const isWhole = run.trace.end.kind === 'finished' && runEndTime(run) > due + slackMs
   if (sends.length === size || !isWhole) return undefined
-  const sent = sends.length === 0 ? 'nobody' : `${names(allOf(sends))} alone`
+  const sent = sends.length === 0 ? 'nobody' : `${formatList(allOf(sends))} alone`
   return { at: due, text: `It sent it to ${sent}.` }
 }
 
@@ -65,7 +73,7 @@ function allOf(sends: Wave['sends']): string[] {
 }
 
 function heardText({ node, value, from, heard }: Wave): string {
-  return `At ${time(heard.at)} ${node} heard ${show(value)} for the first time, from ${from ?? `client ${heard.src}`}.`
+  return `At ${formatTime(heard.at)} ${node} heard ${formatValue(value)} for the first time, from ${from ?? `client ${heard.src}`}.`
 }
 
 function expectedText(run: Run, wave: Wave): string {
@@ -75,7 +83,7 @@ function expectedText(run: Run, wave: Wave): string {
   if (candidates.length <= fanout) {
     const besides = from === undefined ? 'itself' : `itself and ${from}`
     const all = candidates.length === 1 ? 'the only one there is' : 'all there are'
-    return `With a fanout of ${fanout} it should tell ${names(candidates, 8)}, ${all} besides ${besides}, once.`
+    return `With a fanout of ${fanout} it should tell ${formatList(candidates, 8)}, ${all} besides ${besides}, once.`
   }
   const others = from === undefined ? 'of the others' : `of those that are neither itself nor ${from}`
   return `With a fanout of ${fanout} it should tell ${fanout} ${others}, once${fanout === 1 ? '' : ' each'}.`
@@ -89,17 +97,18 @@ function chainOf(run: Run, wave: Wave): string[] {
   return times.slice(0, 4).map((at) => {
     const group = sends.filter(({ event }) => event.at === at)
     const again = repetitionBefore(run, wave, group[0])
-    const why = again === undefined ? '' : `, after ${again.src} had sent it once more at ${time(again.at)}`
-    return `${node} sent it to ${names(allOf(group), 8)} at ${time(at)}${why}.`
+    const why =
+      again === undefined ? '' : `, after ${again.src} had sent it once more at ${formatTime(again.at)}`
+    return `${node} sent it to ${formatList(allOf(group), 8)} at ${formatTime(at)}${why}.`
   })
 }
 
 /** The message that made a node send, if it brought the value again; a timer may have rung in between. */
-function repetitionBefore({ trace, facts }: Run, { heard, value }: Wave, sent: Sent | undefined) {
+function repetitionBefore({ trace, index }: Run, { heard, value }: Wave, sent: SentMessage | undefined) {
   let cause = trace.events[sent?.event.cause ?? -1]
   while (cause?.kind === 'timer') cause = trace.events[cause.cause ?? -1]
   if (cause?.kind !== 'deliver' || cause.id === heard.id) return undefined
-  return facts.sent[cause.message]?.event.body.message === value ? cause : undefined
+  return index.sent[cause.message]?.event.body.message === value ? cause : undefined
 }
 
 /** Nodes say nothing to each other but `gossip`, with one value in it; answers to it are free. */
@@ -107,10 +116,13 @@ export function onlyGossip(run: Run): Finding {
   const [first] = wavesOf(run).foreign
   if (first === undefined) return holds
   const { src, dest, at, body } = first.event
-  const wrong = body.type === 'gossip' ? `without a value as its "message": ${show(body)}` : `: ${show(body)}`
+  const wrong =
+    body.type === 'gossip'
+      ? `without a value as its "message": ${formatValue(body)}`
+      : `: ${formatValue(body)}`
   return {
     kind: 'fails',
     at,
-    message: `At ${time(at)} ${src} sent ${dest} ${aType(body.type)}${body.type === 'gossip' ? ' ' : ''}${wrong}. Nodes tell each other values by {"type":"gossip","message":…} and by nothing else.`,
+    message: `At ${formatTime(at)} ${src} sent ${dest} ${formatType(body.type)}${body.type === 'gossip' ? ' ' : ''}${wrong}. Nodes tell each other values by {"type":"gossip","message":…} and by nothing else.`,
   }
 }

@@ -1,8 +1,5 @@
-import { onceARun } from '../../../../lib/check/once-a-run.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { isClient, type Value } from '../../../../lib/protocol/message.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
-import { isForward, type Sent } from '../../../../lib/trace/facts.ts'
+import { memoizePerRun, type Run } from '#checks'
+import { type EventOf, isClient, isForward, type SentMessage, type Value } from '#trace'
 import { fanoutIn } from './fanout-in-force.ts'
 
 /** What a node owes a value that it heard for the first time, and what it sent of it. */
@@ -15,35 +12,35 @@ export type Wave = {
   /** The fanout in force when it heard. */
   fanout: number
   /** Every `gossip` with the value that the node ever sent, in order. */
-  sends: Sent[]
+  sends: SentMessage[]
 }
 
 export type Waves = {
   /** In the order in which values were heard. */
   waves: Wave[]
   /** Forwards that were no `gossip` with a value as its message. */
-  foreign: Sent[]
+  foreign: SentMessage[]
   /** Gossip with a value that its sender had not heard. */
-  unheard: Sent[]
+  unheard: SentMessage[]
 }
 
 /** The value in a message between nodes, if it is gossip. */
-export function gossipOf({ event: { body } }: Sent): Value | undefined {
+export function gossipOf({ event: { body } }: SentMessage): Value | undefined {
   const { message } = body
   if (body.type !== 'gossip') return undefined
   return typeof message === 'string' || typeof message === 'number' ? message : undefined
 }
 
 /** Every wave of a run: a node hears a value, in a client's `broadcast` or in another's `gossip`, and forwards it. */
-export const wavesOf = onceARun((run): Waves => {
-  const { trace, facts } = run
+export const wavesOf = memoizePerRun((run): Waves => {
+  const { trace, index } = run
   const fanoutAt = fanoutIn(run)
   const all: Waves = { waves: [], foreign: [], unheard: [] }
   // By the value itself: a Map tells 1 from "1".
   const byNode = new Map<string, Map<Value, Wave>>(trace.plan.nodes.map((node) => [node, new Map()]))
   for (const event of trace.events) {
     if (event.kind === 'deliver') {
-      const sent = facts.sent[event.message]
+      const sent = index.sent[event.message]
       const value = sent === undefined ? undefined : told(sent)
       const waves = byNode.get(event.dest)
       if (value === undefined || waves === undefined || waves.has(value)) continue
@@ -53,7 +50,7 @@ export const wavesOf = onceARun((run): Waves => {
       waves.set(value, wave)
       all.waves.push(wave)
     } else if (event.kind === 'send' && !isClient(event.src) && !isClient(event.dest)) {
-      const sent = facts.sent[event.message]
+      const sent = index.sent[event.message]
       if (sent === undefined || !isForward(sent)) continue
       const value = gossipOf(sent)
       if (value === undefined) all.foreign.push(sent)
@@ -64,9 +61,9 @@ export const wavesOf = onceARun((run): Waves => {
 })
 
 /** What a message tells the node that gets it. */
-function told(sent: Sent): Value | undefined {
+function told(sent: SentMessage): Value | undefined {
   const { src, body } = sent.event
-  if (!isClient(src)) return sent.isAnswer ? undefined : gossipOf(sent)
+  if (!isClient(src)) return sent.isReply ? undefined : gossipOf(sent)
   return body.type === 'broadcast' ? (body.message as Value) : undefined
 }
 

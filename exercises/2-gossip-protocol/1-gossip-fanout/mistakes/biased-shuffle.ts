@@ -1,10 +1,10 @@
-import { favoursPlaces, unevenShuffle } from '../../../../lib/check/mistakes/favours-places.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { biasedShuffleMistake, detectPositionBias } from '#mistakes'
 import { drawsOf } from '../checks/wave-draws.ts'
 import { candidatesOf, wavesOf } from '../checks/waves.ts'
 
 export const biasedShuffle: Mistake = {
-  ...unevenShuffle,
+  ...biasedShuffleMistake,
   /** Some places are favoured among the peers that are left to tell, though every node tells every peer now and then. */
   evidence(run) {
     if (drawsOf(run).some(({ times }) => times.includes(0))) return undefined
@@ -18,6 +18,6 @@ export const biasedShuffle: Mistake = {
         if (place >= 0) times[place] = (times[place] ?? 0) + 1
       }
     }
-    return favoursPlaces(times)
+    return detectPositionBias(times)
   },
 }

@@ -1,11 +1,10 @@
-import { count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { candidatesOf, wavesOf } from '../checks/waves.ts'
 
 export const crashesWhenKExceedsPeers: Mistake = {
   slug: 'crashes-when-k-exceeds-peers',
   title: 'A fanout larger than the number of peers ends the program',
-  explainsEnds: true,
+  explainsCrashes: true,
   cause:
     'The node draws as many peers as the fanout says, also when there are fewer: it draws from an empty list, or looks for one more different peer for ever.',
   fix: 'Draw min(fanout, number of candidates) peers. slice(0, fanout) of a shuffled list does that by itself.',
@@ -22,6 +21,6 @@ export const crashesWhenKExceedsPeers: Mistake = {
     if (last === undefined || !excessive(last) || !waves.some((wave) => !excessive(wave))) return undefined
     const { node, value, heard, fanout } = last
     const candidates = candidatesOf(run, last).length
-    return `At ${time(heard.at)} ${node} heard ${show(value)} with a fanout of ${fanout} and ${candidates === 0 ? 'nobody' : count(candidates, 'peer')} left to tell, and the program ended. Where there were enough peers it went on.`
+    return `At ${formatTime(heard.at)} ${node} heard ${formatValue(value)} with a fanout of ${fanout} and ${candidates === 0 ? 'nobody' : pluralize(candidates, 'peer')} left to tell, and the program ended. Where there were enough peers it went on.`
   },
 }

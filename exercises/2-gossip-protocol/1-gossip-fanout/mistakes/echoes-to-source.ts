@@ -1,5 +1,4 @@
-import { count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { sizeOf, wavesOf } from '../checks/waves.ts'
 
 export const echoesToSource: Mistake = {
@@ -23,6 +22,6 @@ export const echoesToSource: Mistake = {
     const expected = heard.reduce((sum, wave) => sum + sizeOf(run, wave) / peers, 0)
     if (first === undefined || echoes.length < expected / 2) return undefined
     const { node, value, from, heardAt, at } = first
-    return `${node} heard ${show(value)} from ${from} at ${time(heardAt)} and sent it to ${from} at ${time(at)}. In this run ${echoes.length} of ${count(heard.length, 'wave')} that began with gossip went back so.`
+    return `${node} heard ${formatValue(value)} from ${from} at ${formatTime(heardAt)} and sent it to ${from} at ${formatTime(at)}. In this run ${echoes.length} of ${pluralize(heard.length, 'wave')} that began with gossip went back so.`
   },
 }

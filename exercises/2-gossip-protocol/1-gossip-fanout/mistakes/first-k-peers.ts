@@ -1,5 +1,4 @@
-import { all, names } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatAllOf, formatList, type Mistake } from '#checks'
 import { byChance, ways } from '../checks/chance-of-draws.ts'
 import { candidatesOf, sizeOf, type Wave, wavesOf } from '../checks/waves.ts'
 
@@ -9,7 +8,7 @@ export const firstKPeers: Mistake = {
   cause:
     'The node takes the first few of its list. All nodes have nearly the same list, so all tell the same few, and nobody tells the rest.',
   fix: 'Draw for every value anew: take each peer out of a copy of the list, at Math.floor(node.random() * copy.length).',
-  instead: ['fixed-targets'],
+  supersedes: ['fixed-targets'],
   /** Every wave went to those that come first in the list of nodes, and dice would not have done that. */
   evidence(run) {
     let chance = 1
@@ -27,6 +26,6 @@ export const firstKPeers: Mistake = {
     }
     if (chance > byChance || sample === undefined) return undefined
     const dests = sample.sends.map(({ event }) => event.dest)
-    return `In ${all(choices, 'wave')} of this run the value went to the peers that stand first in the list: ${sample.node} told ${names(dests)}, every time that none of these had told it.`
+    return `In ${formatAllOf(choices, 'wave')} of this run the value went to the peers that stand first in the list: ${sample.node} told ${formatList(dests)}, every time that none of these had told it.`
   },
 }

@@ -1,5 +1,4 @@
-import { count, names } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, type Mistake, pluralize } from '#checks'
 import { byChance, ways } from '../checks/chance-of-draws.ts'
 import { sizeOf, type Wave, wavesOf } from '../checks/waves.ts'
 
@@ -33,7 +32,7 @@ export const fixedTargets: Mistake = {
     if (most === undefined || nodes.length * most.chance > byChance) return undefined
     const { node, targets, times } = most
     const others = nodes.filter((other) => other !== node && !targets.has(other))
-    return `${node} had ${count(times, 'value')} from clients and sent every one of them to ${names([...targets])}; to ${names(others)} it sent none of them.`
+    return `${node} had ${pluralize(times, 'value')} from clients and sent every one of them to ${formatList([...targets])}; to ${formatList(others)} it sent none of them.`
   },
 }
 

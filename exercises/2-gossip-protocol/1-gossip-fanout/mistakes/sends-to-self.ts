@@ -1,5 +1,5 @@
-import { messageToSelf } from '../../../../lib/check/mistakes/message-to-self.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectMessageToSelf } from '#mistakes'
 
 export const sendsToSelf: Mistake = {
   slug: 'sends-to-self',
@@ -7,5 +7,5 @@ export const sendsToSelf: Mistake = {
   cause:
     'The node is in the list that it draws from, so a part of its waves is spent on telling itself what it knows.',
   fix: 'Draw from node.peers, which are all the others, and not from node.nodeIds.',
-  evidence: messageToSelf,
+  evidence: detectMessageToSelf,
 }

@@ -1,6 +1,5 @@
-import { count, names, number, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import type { Sent } from '../../../../lib/trace/facts.ts'
+import { formatList, formatNumber, formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import type { SentMessage } from '#trace'
 import { sizeOf, type Wave, wavesOf } from '../checks/waves.ts'
 
 export const strikesOutSource: Mistake = {
@@ -28,8 +27,8 @@ export const strikesOutSource: Mistake = {
     if (!waves.every((wave) => small.has(wave) || isRest(wave))) return undefined
     if (Math.abs(small.size - expected) > expected / 3) return undefined
     const { node, value, from, heard: told, sends, fanout } = first
-    const dests = sends.length === 0 ? 'nobody' : `${names(sends.map(({ event }) => event.dest))} alone`
-    return `${node} heard ${show(value)} from ${from} at ${time(told.at)} and, with a fanout of ${fanout}, told ${dests}. In this run ${number(small.size)} of ${count(heard.length, 'wave')} that began with gossip went to one peer too few; of so many, dice that may draw the source draw it for about ${number(Math.round(expected))}. Waves that began with a client were whole.`
+    const dests = sends.length === 0 ? 'nobody' : `${formatList(sends.map(({ event }) => event.dest))} alone`
+    return `${node} heard ${formatValue(value)} from ${from} at ${formatTime(told.at)} and, with a fanout of ${fanout}, told ${dests}. In this run ${formatNumber(small.size)} of ${pluralize(heard.length, 'wave')} that began with gossip went to one peer too few; of so many, dice that may draw the source draw it for about ${formatNumber(Math.round(expected))}. Waves that began with a client were whole.`
   },
 }
 
@@ -40,6 +39,6 @@ function toldIn({ sends }: Wave): number {
   return new Set(sends.map(({ event }) => event.dest)).size
 }
 
-function isTo(node: string | undefined): (sent: Sent) => boolean {
+function isTo(node: string | undefined): (sent: SentMessage) => boolean {
   return ({ event }) => event.dest === node
 }

@@ -1,5 +1,4 @@
-import { count, names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { wavesOf } from '../checks/waves.ts'
 
 export const withReplacement: Mistake = {
@@ -19,6 +18,6 @@ export const withReplacement: Mistake = {
     const [first] = double
     if (first === undefined) return undefined
     const { node, value, dests, at } = first
-    return `At ${time(at)} ${node} sent ${show(value)} to ${names(dests, 8)}. In this run that happened in ${double.length} of ${count(waves.length, 'wave')}.`
+    return `At ${formatTime(at)} ${node} sent ${formatValue(value)} to ${formatList(dests, 8)}. In this run that happened in ${double.length} of ${pluralize(waves.length, 'wave')}.`
   },
 }

@@ -1,5 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { meetsExactly } from '../../../../lib/theory/independent-fanout.ts'
+import type { Run } from '#checks'
+import { meetsTargetExactly } from '#theory'
 import { independentSolution } from './fanout-calculated.ts'
 import { type Asked, bodyText, type Calculation, calculationsIn } from './fanout-requests.ts'
 
@@ -49,7 +49,7 @@ export type Missed = {
 
 export function exactlyMissed(run: Run): Missed | undefined {
   const all = answered(run)
-  const isExact = (one: Answered) => meetsExactly(one.question, one.right, one.question.target)
+  const isExact = (one: Answered) => meetsTargetExactly(one.question, one.right, one.question.target)
   const wrong = all.filter(({ said, right }) => said !== right)
   const [first] = wrong
   if (first === undefined || !wrong.every((one) => one.said > one.right && isExact(one))) return undefined

@@ -1,7 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { aType } from '../../../../lib/check/words.ts'
-import { type Body, isHeader, type Json } from '../../../../lib/protocol/message.ts'
+import { type Finding, formatType, holds, type Run } from '#checks'
+import { type Body, isHeader, type Json } from '#trace'
 import { bodyText, isOf, type Model } from './fanout-requests.ts'
 
 type Shape = { type: string; fields: { [name: string]: (value: Json | undefined) => boolean } }
@@ -19,10 +17,10 @@ const shapes: { [request: string]: Shape } = {
 
 /** Every request about this model gets its answer, with exactly the documented fields. Simulations are of both. */
 export function answersFanout(run: Run, model: Model): Finding {
-  for (const { request, answer, invokedAt } of run.facts.operations) {
+  for (const { request, reply, invokedAt } of run.index.operations) {
     const shape = Object.hasOwn(shapes, request.type) ? shapes[request.type] : undefined
     if (shape === undefined || !isOf(request, model)) continue
-    const problem = problemWith(answer?.body, shape)
+    const problem = problemWith(reply?.body, shape)
     if (problem !== undefined) {
       return {
         kind: 'fails',
@@ -37,7 +35,7 @@ export function answersFanout(run: Run, model: Model): Finding {
 function problemWith(answer: Body | undefined, { type, fields }: Shape): string | undefined {
   if (answer === undefined) return 'It got no answer.'
   const said = `It was answered ${bodyText(answer)}`
-  if (answer.type !== type) return `${said}. The answer should be ${aType(type)}.`
+  if (answer.type !== type) return `${said}. The answer should be ${formatType(type)}.`
   const given = Object.keys(answer).filter((field) => !isHeader(field))
   const extra = given.find((field) => !Object.hasOwn(fields, field))
   if (extra !== undefined) return `${said}, with a field "${extra}" that is not documented.`

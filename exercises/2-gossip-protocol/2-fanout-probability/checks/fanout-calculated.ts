@@ -1,7 +1,10 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { fanoutByOne, meetsExactly, missByOne } from '../../../../lib/theory/independent-fanout.ts'
-import { infectForever } from '../../../../lib/theory/infect-forever.ts'
+import { type Finding, holds, type Run } from '#checks'
+import {
+  computeSingleSenderMiss,
+  findSingleSenderFanout,
+  meetsTargetExactly,
+  solveInfectForever,
+} from '#theory'
 import { type Asked, bodyText, type Calculation, calculationsIn } from './fanout-requests.ts'
 
 /** How far a probability in an answer may be from the exact one: it may be rounded to six places. */
@@ -14,9 +17,10 @@ export type Solution = { fanout: number; miss: number }
 export function calculatesIndependent(run: Run): Finding {
   return calculates(calculationsIn(run, 'independent'), independentSolution, (question, { fanout }) => {
     const { nodes, rounds, target } = question
-    const formula = (k: number) => `(1 − ${k}/${nodes - 1})^${rounds} = ${figure(missByOne(question, k))}`
+    const formula = (k: number) =>
+      `(1 − ${k}/${nodes - 1})^${rounds} = ${figure(computeSingleSenderMiss(question, k))}`
     const chain = [`With a fanout of ${fanout} one node is missed with probability ${formula(fanout)}.`]
-    if (target < 1 && meetsExactly(question, fanout, target))
+    if (target < 1 && meetsTargetExactly(question, fanout, target))
       chain.push(
         `That is exactly ${allowed(target)}, which is 1 − ${target}: the target is met, though rounding may hide it.`,
       )
@@ -43,8 +47,8 @@ export function calculatesEpidemic(run: Run): Finding {
 }
 
 export function independentSolution(question: Calculation): Solution {
-  const fanout = fanoutByOne(question, question.target)
-  return { fanout, miss: missByOne(question, fanout) }
+  const fanout = findSingleSenderFanout(question, question.target)
+  return { fanout, miss: computeSingleSenderMiss(question, fanout) }
 }
 
 export function epidemicSolution(question: Calculation): Solution {
@@ -58,7 +62,7 @@ export function epidemicSolution(question: Calculation): Solution {
 
 /** P(somebody is missed) after the rounds, when every informed node tells `fanout` others in each. */
 export function epidemicMiss({ nodes, rounds }: Calculation, fanout: number): number {
-  return infectForever({ nodes, fanout, loss: 0, crashed: 0 }, rounds)[rounds]?.pMiss ?? 0
+  return solveInfectForever({ nodes, fanout, loss: 0, crashed: 0 }, rounds)[rounds]?.pMiss ?? 0
 }
 
 function calculates(

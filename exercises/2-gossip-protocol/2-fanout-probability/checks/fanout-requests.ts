@@ -1,6 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { type Body, withoutIds } from '../../../../lib/protocol/message.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import type { Run } from '#checks'
+import { type Body, type Operation, withoutIds } from '#trace'
 
 // The requests of the task that calculates fanouts.
 
@@ -30,14 +29,14 @@ export function simulationsIn(run: Run): Asked<Simulation>[] {
 }
 
 function asked<Question>(
-  { facts }: Run,
+  { index }: Run,
   type: string,
   read: (request: Body) => Question | undefined,
 ): Asked<Question>[] {
-  return facts.operations.flatMap((operation) => {
-    const { request, answer } = operation
+  return index.operations.flatMap((operation) => {
+    const { request, reply } = operation
     const question = request.type === type ? read(request) : undefined
-    return question === undefined ? [] : [{ question, operation, answer: answer?.body }]
+    return question === undefined ? [] : [{ question, operation, answer: reply?.body }]
   })
 }
 

@@ -1,10 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { logGamma } from '../../../../lib/check/statistics/log-gamma.ts'
-import { meanTail } from '../../../../lib/check/statistics/mean-tail.ts'
-import { plausibleCounts } from '../../../../lib/check/statistics/plausible-counts.ts'
-import { count } from '../../../../lib/check/words.ts'
-import { infectForever } from '../../../../lib/theory/infect-forever.ts'
+import { binomialBounds, chernoffBound, type Finding, holds, logGamma, pluralize, type Run } from '#checks'
+import { solveInfectForever } from '#theory'
 import { type Asked, bodyText, type Simulation, simulationsIn } from './fanout-requests.ts'
 
 /** The answers to one and the same question, their trials taken together. */
@@ -74,11 +69,11 @@ function contradictionIn(asked: Asked<Simulation>): string | undefined {
   if (Number(rate) < 0 || Number(rate) > 1) return 'The delivery_rate is a share of the trials: from 0 to 1.'
   const isShare = Math.abs(Number(rate) * trials - delivered) <= 1e-6 * trials
   if (!isShare)
-    return `The delivery_rate is a share of ${count(trials, 'trial')}: times ${trials} it should be a whole number.`
+    return `The delivery_rate is a share of ${pluralize(trials, 'trial')}: times ${trials} it should be a whole number.`
   if (delivered > 0 && average === null)
-    return `${count(delivered, 'trial')} delivered to all, and avg_rounds_to_all should be the average of their rounds.`
+    return `${pluralize(delivered, 'trial')} delivered to all, and avg_rounds_to_all should be the average of their rounds.`
   if (delivered > 0 && Number(average) > rounds + 1e-6)
-    return `No trial that delivers takes more than its ${count(rounds, 'round')}, so their average cannot be more.`
+    return `No trial that delivers takes more than its ${pluralize(rounds, 'round')}, so their average cannot be more.`
   return undefined
 }
 
@@ -86,19 +81,19 @@ function strayed(pool: Pool, error: number): { message: string; chain: string[] 
   const { question, trials, delivered, average } = pool
   const odds = oddsText(error)
   const all = reachesAll(question)
-  const { least, most } = plausibleCounts(trials, all, error)
-  if (delivered < least || delivered > most) {
+  const { min, max } = binomialBounds(trials, all, error)
+  if (delivered < min || delivered > max) {
     if (all === 0 || all === 1) {
-      const never = `${count(question.rounds, 'round')} are too few to inform ${count(question.nodes, 'node')}`
+      const never = `${pluralize(question.rounds, 'round')} are too few to inform ${pluralize(question.nodes, 'node')}`
       const due = all === 1 ? 'Nothing is left to chance: all do' : `${never}: none does`
       return {
-        message: `Of ${count(trials, 'trial')} ${delivered} delivered to all. ${due}.`,
+        message: `Of ${pluralize(trials, 'trial')} ${delivered} delivered to all. ${due}.`,
         chain: [meaning],
       }
     }
-    const due = least === most ? `${least}` : `from ${least} to ${most}`
+    const due = min === max ? `${min}` : `from ${min} to ${max}`
     return {
-      message: `Of ${count(trials, 'trial')} ${delivered} delivered to all. Within ${count(question.rounds, 'round')} all are informed with probability ${all.toFixed(4)}, so it should be ${due}.`,
+      message: `Of ${pluralize(trials, 'trial')} ${delivered} delivered to all. Within ${pluralize(question.rounds, 'round')} all are informed with probability ${all.toFixed(4)}, so it should be ${due}.`,
       chain: [`With dice it is outside less than once in ${odds} times.`, meaning],
     }
   }
@@ -106,7 +101,7 @@ function strayed(pool: Pool, error: number): { message: string; chain: string[] 
   const impossible = impossibleMean(question, average)
   if (impossible !== undefined) return { message: impossible, chain: [meaning] }
   return {
-    message: `The ${count(delivered, 'trial')} that delivered to all took ${average.toFixed(3)} rounds on average. It should be about ${meanRounds(question).toFixed(3)}.`,
+    message: `The ${pluralize(delivered, 'trial')} that delivered to all took ${average.toFixed(3)} rounds on average. It should be about ${meanRounds(question).toFixed(3)}.`,
     chain: [
       `So far off, or further, are dice less than once in ${odds} times.`,
       'avg_rounds_to_all is over the trials that deliver to all, and over no others.',
@@ -120,9 +115,9 @@ function impossibleMean(question: Simulation, average: number): string | undefin
   const { nodes, fanout } = question
   const { least, most } = roundsPossible(question)
   const said = `With a fanout of ${fanout} it takes`
-  const all = `to inform ${count(nodes, 'node')}, so the average cannot be ${Number(average.toFixed(6))}.`
-  if (least === most) return `${said} exactly ${count(least, 'round')} ${all}`
-  return average < least ? `${said} at least ${count(least, 'round')} ${all}` : undefined
+  const all = `to inform ${pluralize(nodes, 'node')}, so the average cannot be ${Number(average.toFixed(6))}.`
+  if (least === most) return `${said} exactly ${pluralize(least, 'round')} ${all}`
+  return average < least ? `${said} at least ${pluralize(least, 'round')} ${all}` : undefined
 }
 
 /** P(all are informed within the rounds of the question). */
@@ -136,7 +131,7 @@ export function oddsText(error: number): string {
 
 /** P(all are informed by round r), for r = 0 … rounds. */
 function doneBy({ nodes, fanout, rounds }: Simulation): number[] {
-  return infectForever({ nodes, fanout, loss: 0, crashed: 0 }, rounds).map(({ pAll }) => pAll)
+  return solveInfectForever({ nodes, fanout, loss: 0, crashed: 0 }, rounds).map(({ pAll }) => pAll)
 }
 
 /** P(done after exactly r rounds | done within them). */
@@ -168,7 +163,7 @@ export function isPlausibleMean(
   const { least, most } = roundsPossible(question)
   if (average < least - 1e-6 || average > most + 1e-6) return false
   // On either side half of it.
-  return 2 * meanTail(Math.min(most, Math.max(least, average)), delivered, taken) >= error
+  return 2 * chernoffBound(Math.min(most, Math.max(least, average)), delivered, taken) >= error
 }
 
 /** Chance, at most, that dice give the same delivery_rate this often in a row. */

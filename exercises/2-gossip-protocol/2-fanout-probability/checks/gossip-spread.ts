@@ -1,8 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { meanTail } from '../../../../lib/check/statistics/mean-tail.ts'
-import { all, count, number } from '../../../../lib/check/words.ts'
-import { binomial } from '../../../../lib/theory/binomial.ts'
+import { chernoffBound, type Finding, formatAllOf, formatNumber, holds, pluralize, type Run } from '#checks'
+import { fillBinomialPmf } from '#theory'
 import type { Asked, Simulation } from './fanout-requests.ts'
 import {
   deliveredIn,
@@ -36,7 +33,7 @@ export function throwsAllTrials(run: Run, error: number): Finding {
   if (divisor === undefined) return holds
   return failedSimulation(
     asked.slice(0, 1),
-    `In ${all(asked.length, 'answer')} of this run that chance has a say in, the number of trials that delivered to all is a multiple of ${divisor}. Dice come to that less than once in ${oddsText(error)} times.`,
+    `In ${formatAllOf(asked.length, 'answer')} of this run that chance has a say in, the number of trials that delivered to all is a multiple of ${divisor}. Dice come to that less than once in ${oddsText(error)} times.`,
     [why],
   )
 }
@@ -44,7 +41,7 @@ export function throwsAllTrials(run: Run, error: number): Finding {
 /** Chances of 0, 1, 2, … trials that deliver to all, in one answer. */
 function chances(question: Simulation): Float64Array {
   const table = new Float64Array(question.trials + 1)
-  binomial(table, question.trials, reachesAll(question))
+  fillBinomialPmf(table, question.trials, reachesAll(question))
   return table
 }
 
@@ -61,10 +58,10 @@ function oddSpread({ question, asked }: Pool, error: number): string | undefined
   const variance = expected * (1 - p)
   const square = (delivered: number) => (delivered - expected) ** 2
   const mean = asked.reduce((sum, one) => sum + square(deliveredIn(one)), 0) / asked.length
-  if (2 * meanTail(mean, asked.length, [...chances(question)], square) >= error) return undefined
-  const strays = `The numbers of trials that delivered to all stray from the ${number(expected)} that are due by ${number(Math.sqrt(mean))} (the root of the mean square), and those of dice by ${number(Math.sqrt(variance))}.`
+  if (2 * chernoffBound(mean, asked.length, [...chances(question)], square) >= error) return undefined
+  const strays = `The numbers of trials that delivered to all stray from the ${formatNumber(expected)} that are due by ${formatNumber(Math.sqrt(mean))} (the root of the mean square), and those of dice by ${formatNumber(Math.sqrt(variance))}.`
   return mean > variance
-    ? `${strays} So far stray the numbers of ${count(Math.max(1, Math.round((trials * variance) / mean)), 'trial')}.`
+    ? `${strays} So far stray the numbers of ${pluralize(Math.max(1, Math.round((trials * variance) / mean)), 'trial')}.`
     : `${strays} So close together no dice stay.`
 }
 

@@ -1,4 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
+import type { Run } from '#checks'
 import { bodyText } from './fanout-requests.ts'
 import { type Pool, poolsIn } from './gossip-simulated.ts'
 

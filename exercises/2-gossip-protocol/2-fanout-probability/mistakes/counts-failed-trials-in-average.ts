@@ -1,5 +1,4 @@
-import { count, number } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatNumber, type Mistake, pluralize } from '#checks'
 import { deliveredIn, isPlausibleMean, type Pool } from '../checks/gossip-simulated.ts'
 import { telling, textOf, unlikely } from '../checks/telling-trials.ts'
 
@@ -32,7 +31,7 @@ export const countsFailedTrialsInAverage: Mistake = {
       }
       if (!some.every(explains)) continue
       const failed = first.trials - first.delivered
-      return `For ${textOf(first)}, ${number(failed)} of all the ${count(first.trials, 'trial')} thrown did not deliver to all. The average of ${first.average.toFixed(3)} is what comes out when these are counted ${name}.`
+      return `For ${textOf(first)}, ${formatNumber(failed)} of all the ${pluralize(first.trials, 'trial')} thrown did not deliver to all. The average of ${first.average.toFixed(3)} is what comes out when these are counted ${name}.`
     }
     return undefined
   },

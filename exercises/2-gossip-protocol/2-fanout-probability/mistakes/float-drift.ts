@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { exactlyMissed, isBinary, leastExact, textOf } from '../checks/answered-fanouts.ts'
 
 export const floatDrift: Mistake = {

@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { answersBy } from '../checks/answered-fanouts.ts'
 import { smallest } from '../checks/smallest-fanout.ts'
 

@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { answered, enough, most } from '../checks/answered-fanouts.ts'
 import { bodyText, type Calculation } from '../checks/fanout-requests.ts'
 

@@ -1,5 +1,5 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { missByOne } from '../../../../lib/theory/independent-fanout.ts'
+import type { Mistake } from '#checks'
+import { computeSingleSenderMiss } from '#theory'
 import { answersBy } from '../checks/answered-fanouts.ts'
 import type { Calculation } from '../checks/fanout-requests.ts'
 import { smallest } from '../checks/smallest-fanout.ts'
@@ -13,9 +13,9 @@ export const perNodeForAllNodes: Mistake = {
   /** The fanouts are those with which the one node misses none of the others. */
   evidence(run) {
     const none = (question: Calculation) => (fanout: number) =>
-      -Math.expm1((question.nodes - 1) * Math.log1p(-missByOne(question, fanout)))
+      -Math.expm1((question.nodes - 1) * Math.log1p(-computeSingleSenderMiss(question, fanout)))
     const sum = (question: Calculation) => (fanout: number) =>
-      (question.nodes - 1) * missByOne(question, fanout)
+      (question.nodes - 1) * computeSingleSenderMiss(question, fanout)
     return (
       answersBy(run, '1 − (1 − miss)^(N − 1), the chance to miss any of the others,', (question) =>
         smallest(question, none(question)),

@@ -1,9 +1,5 @@
-import { plausibleCounts } from '../../../../lib/check/statistics/plausible-counts.ts'
-import { count, number } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { reachOfWave } from '../../../../lib/theory/forward-once.ts'
-import { infectAndDie } from '../../../../lib/theory/infect-and-die.ts'
-import { infectForever } from '../../../../lib/theory/infect-forever.ts'
+import { binomialBounds, formatNumber, type Mistake, pluralize } from '#checks'
+import { computeReachDistribution, solveInfectAndDie, solveInfectForever } from '#theory'
 import type { Pool } from '../checks/gossip-simulated.ts'
 import { telling, textOf, unlikely } from '../checks/telling-trials.ts'
 
@@ -23,17 +19,17 @@ export const simulatesForwardOnce: Mistake = {
     for (const pool of pools) {
       const { nodes, fanout, rounds } = pool.question
       const spread = { nodes, fanout, loss: 0, crashed: 0 }
-      const once = infectAndDie(spread, rounds, Number.POSITIVE_INFINITY)?.[rounds]?.pAll ?? 0
+      const once = solveInfectAndDie(spread, rounds, Number.POSITIVE_INFINITY)?.[rounds]?.pAll ?? 0
       // To leave out the node that one was told by, or to count no rounds, gives a little more.
-      const atMost = reachOfWave({ nodes, fanout, excludesSource: true })[nodes] ?? 0
-      if (pool.delivered < plausibleCounts(pool.trials, once, unlikely).least) return undefined
-      if (pool.delivered > plausibleCounts(pool.trials, atMost, unlikely).most) return undefined
-      const forever = infectForever(spread, rounds)[rounds]?.pAll ?? 0
-      if (pool.delivered < plausibleCounts(pool.trials, forever, unlikely).least) sample ??= pool
+      const atMost = computeReachDistribution({ nodes, fanout, excludesSource: true })[nodes] ?? 0
+      if (pool.delivered < binomialBounds(pool.trials, once, unlikely).min) return undefined
+      if (pool.delivered > binomialBounds(pool.trials, atMost, unlikely).max) return undefined
+      const forever = solveInfectForever(spread, rounds)[rounds]?.pAll ?? 0
+      if (pool.delivered < binomialBounds(pool.trials, forever, unlikely).min) sample ??= pool
     }
     if (sample === undefined) return undefined
     const others =
       pools.length === 1 ? '' : `, and so with the ${pools.length - 1} other questions of this run,`
-    return `For ${textOf(sample)}, ${number(sample.delivered)} of all the ${count(sample.trials, 'trial')} thrown delivered to all. That${others} is what comes out when a node tells somebody new only in the round after it was told.`
+    return `For ${textOf(sample)}, ${formatNumber(sample.delivered)} of all the ${pluralize(sample.trials, 'trial')} thrown delivered to all. That${others} is what comes out when a node tells somebody new only in the round after it was told.`
   },
 }

@@ -1,9 +1,16 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Settings, type Stretch, stretchesOf } from '../../../../lib/check/rounds/gossip-settings.ts'
-import { type Idle, idleTimes } from '../../../../lib/check/rounds/idle-times.ts'
-import { roundsFrom, timedRounds } from '../../../../lib/check/rounds/timed-rounds.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { time } from '../../../../lib/check/words.ts'
+import {
+  type Finding,
+  findIdleIntervals,
+  findRoundsByTrigger,
+  findSettingsPeriods,
+  findTimerRounds,
+  formatTime,
+  type GossipSettings,
+  holds,
+  type IdleInterval,
+  type Run,
+  type SettingsPeriod,
+} from '#checks'
 
 /** How far from the interval the gap between two rounds may be, as a share of it. */
 export const tolerance = 0.1
@@ -12,8 +19,8 @@ export const tolerance = 0.1
 const calmAfterMs = 1000
 
 /** The times in which the rounds are all that a node has to send. */
-export function calmTimes(run: Run): Idle[] {
-  return idleTimes(run, calmAfterMs)
+export function calmTimes(run: Run): IdleInterval[] {
+  return findIdleIntervals(run, calmAfterMs)
 }
 
 /**
@@ -21,14 +28,14 @@ export function calmTimes(run: Run): Idle[] {
  * that a client asked for between them or not, and the first comes that soon after the start or a `configure`. While
  * nobody lacks anything they are no less than 0.9 intervals apart: before, a node may push what is new besides.
  */
-export function keepsRhythm(run: Run, defaults: Settings, type: string): Finding {
-  const made = roundsFrom(
+export function keepsRhythm(run: Run, defaults: GossipSettings, type: string): Finding {
+  const made = findRoundsByTrigger(
     run,
     (occasion) => occasion.kind === 'timer' || (occasion.kind === 'client' && occasion.type !== 'broadcast'),
   )
-  const timed = timedRounds(run)
+  const timed = findTimerRounds(run)
   const calm = calmTimes(run)
-  const faults = stretchesOf(run, defaults).flatMap((stretch): Irregular[] => {
+  const faults = findSettingsPeriods(run, defaults).flatMap((stretch): Irregular[] => {
     const rounds = (made.get(stretch.node) ?? []).filter(
       ({ sends }) =>
         sends.some(({ event }) => event.body.type === type) && isWithin(sends[0]?.event.id ?? 0, stretch),
@@ -53,18 +60,18 @@ export function keepsRhythm(run: Run, defaults: Settings, type: string): Finding
 
 type Irregular = {
   kind: 'late' | 'early'
-  stretch: Stretch
+  stretch: SettingsPeriod
   from: number
   at: number
   next: number | undefined
 }
 
 /** Whether an event lies in a stretch. What the event that begins it brings about comes after it. */
-export function isWithin(id: number, { from, to }: Stretch): boolean {
+export function isWithin(id: number, { from, to }: SettingsPeriod): boolean {
   return id > from.id && id < to.id
 }
 
-function firstLate(stretch: Stretch, times: number[]): Irregular | undefined {
+function firstLate(stretch: SettingsPeriod, times: number[]): Irregular | undefined {
   const most = stretch.settings.intervalMs * (1 + tolerance)
   let from = stretch.from.at
   for (const at of [...times, stretch.to.at]) {
@@ -76,7 +83,7 @@ function firstLate(stretch: Stretch, times: number[]): Irregular | undefined {
   return undefined
 }
 
-function firstEarly(stretch: Stretch, times: number[], calm: Idle[]): Irregular | undefined {
+function firstEarly(stretch: SettingsPeriod, times: number[], calm: IdleInterval[]): Irregular | undefined {
   const least = stretch.settings.intervalMs * (1 - tolerance)
   for (const [index, at] of times.entries()) {
     const from = times[index - 1]
@@ -89,25 +96,25 @@ function firstEarly(stretch: Stretch, times: number[], calm: Idle[]): Irregular 
 }
 
 function sentence({ kind, stretch, from, at, next }: Irregular): string {
-  const { node, settings, isFirst } = stretch
+  const { node, settings, isInitial } = stretch
   const { intervalMs } = settings
-  const rule = isFirst
+  const rule = isInitial
     ? `Its interval is ${intervalMs} ms`
-    : `Since the "configure" at ${time(stretch.from.at)} its interval is ${intervalMs} ms`
-  const range = `${time(intervalMs * (1 - tolerance))} to ${time(intervalMs * (1 + tolerance))}`
+    : `Since the "configure" at ${formatTime(stretch.from.at)} its interval is ${intervalMs} ms`
+  const range = `${formatTime(intervalMs * (1 - tolerance))} to ${formatTime(intervalMs * (1 + tolerance))}`
   if (kind === 'early') {
     const two =
       at === from
-        ? `made two rounds at ${time(at)}`
-        : `made a round at ${time(from)} and another at ${time(at)}, ${time(at - from)} later`
+        ? `made two rounds at ${formatTime(at)}`
+        : `made a round at ${formatTime(from)} and another at ${formatTime(at)}, ${formatTime(at - from)} later`
     return `${node} ${two}, though nobody lacked anything. ${rule}: two rounds should be ${range} apart.`
   }
   const since =
     from === stretch.from.at
-      ? isFirst
-        ? `${node} started at ${time(from)}`
-        : `${node} was told its interval at ${time(from)}`
-      : `${node} made a round at ${time(from)}`
-  const then = next === undefined ? 'none came' : `the next one came at ${time(next)}`
-  return `${since}. ${rule}, so ${from === stretch.from.at ? 'its next round' : 'another'} was due by ${time(at)}; ${then}.`
+      ? isInitial
+        ? `${node} started at ${formatTime(from)}`
+        : `${node} was told its interval at ${formatTime(from)}`
+      : `${node} made a round at ${formatTime(from)}`
+  const then = next === undefined ? 'none came' : `the next one came at ${formatTime(next)}`
+  return `${since}. ${rule}, so ${from === stretch.from.at ? 'its next round' : 'another'} was due by ${formatTime(at)}; ${then}.`
 }

@@ -1,9 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { count, show, time } from '../../../../lib/check/words.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import { carries, type Sent } from '../../../../lib/trace/facts.ts'
+import { type Finding, formatTime, formatValue, getReplicaHistory, holds, pluralize, type Run } from '#checks'
+import { containsValue, type SentMessage, type Value, valueKey } from '#trace'
 
 /** A `gossip_sync` that was answered: which of its values were new to the node, and how many it said were. */
 export type Counted = {
@@ -13,22 +9,22 @@ export type Counted = {
   list: Value[]
   fresh: Value[]
   said: unknown
-  answer: Sent
+  answer: SentMessage
 }
 
 /** Every answered `gossip_sync` of the run, clients' and nodes' alike. What a node learned is what its `read` shows. */
 export function countedSyncs(run: Run): Counted[] {
-  const { trace, facts } = run
-  const knowing = knowingOf(run)
-  return facts.sent.flatMap(({ event, deliveries, answer }): Counted[] => {
+  const { trace, index } = run
+  const knowing = getReplicaHistory(run)
+  return index.sent.flatMap(({ event, deliveries, reply }): Counted[] => {
     const { src, dest: node, body } = event
     const [arrival] = deliveries
-    if (body.type !== 'gossip_sync' || arrival === undefined || answer?.event.body.type !== 'gossip_sync_ok')
+    if (body.type !== 'gossip_sync' || arrival === undefined || reply?.event.body.type !== 'gossip_sync_ok')
       return []
     if (!Array.isArray(body.messages) || trace.plan.nodes.includes(node) === false) return []
     const list = body.messages as Value[]
-    const fresh = [...new Set(list)].filter((value) => !knowing.knew(node, valueKey(value), arrival))
-    return [{ src, node, at: arrival.at, list, fresh, said: answer.event.body.new_count, answer }]
+    const fresh = [...new Set(list)].filter((value) => !knowing.hadValue(node, valueKey(value), arrival))
+    return [{ src, node, at: arrival.at, list, fresh, said: reply.event.body.new_count, answer: reply }]
   })
 }
 
@@ -43,17 +39,19 @@ export function newCountsAreRight(run: Run): Finding {
   return {
     kind: 'fails',
     at,
-    message: `At ${time(at)} ${node} got a "gossip_sync" with ${count(list.length, 'value')} from ${src}, of which ${fresh === 0 ? 'none was' : `${fresh} ${fresh === 1 ? 'was' : 'were'}`} new to it. Its answer should say new_count ${fresh}, and said ${show(said as never)}.`,
+    message: `At ${formatTime(at)} ${node} got a "gossip_sync" with ${pluralize(list.length, 'value')} from ${src}, of which ${fresh === 0 ? 'none was' : `${fresh} ${fresh === 1 ? 'was' : 'were'}`} new to it. Its answer should say new_count ${fresh}, and said ${formatValue(said as never)}.`,
   }
 }
 
 /** Whether only such values are left out as another message had brought before the node answered. */
-function isCountedLater({ facts }: Run, { node, fresh, said, answer }: Counted): boolean {
+function isCountedLater({ index }: Run, { node, fresh, said, answer }: Counted): boolean {
   if (typeof said !== 'number' || said > fresh.length) return false
-  const came = facts.sent.filter(({ deliveries }) =>
+  const came = index.sent.filter(({ deliveries }) =>
     deliveries.some(({ dest, id }) => dest === node && id < answer.event.id),
   )
   // One of them is the gossip_sync itself.
-  const own = fresh.filter((value) => came.filter(({ event }) => carries(event.body, value)).length === 1)
+  const own = fresh.filter(
+    (value) => came.filter(({ event }) => containsValue(event.body, value)).length === 1,
+  )
   return said >= own.length
 }

@@ -1,7 +1,11 @@
-import { type Stretch, stretchesOf } from '../../../../lib/check/rounds/gossip-settings.ts'
-import { timedRounds } from '../../../../lib/check/rounds/timed-rounds.ts'
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import {
+  findSettingsPeriods,
+  findTimerRounds,
+  formatTime,
+  type Mistake,
+  pluralize,
+  type SettingsPeriod,
+} from '#checks'
 import { defaults } from '../bounds.ts'
 import { isWithin, tolerance } from '../checks/round-interval.ts'
 
@@ -16,12 +20,12 @@ export const configureIgnoredByRunningTimer: Mistake = {
    * before, and one of these was the shorter: who takes no interval below some least one hears of a longer one.
    */
   evidence(run) {
-    const rounds = timedRounds(run)
+    const rounds = findTimerRounds(run)
     const before = new Map<string, number[]>()
     const deaf: Deaf[] = []
-    for (const stretch of stretchesOf(run, defaults)) {
-      const { node, settings, isFirst } = stretch
-      const earlier = isFirst ? [] : (before.get(node) ?? [])
+    for (const stretch of findSettingsPeriods(run, defaults)) {
+      const { node, settings, isInitial } = stretch
+      const earlier = isInitial ? [] : (before.get(node) ?? [])
       before.set(node, [...earlier, settings.intervalMs])
       const times = (rounds.get(node) ?? [])
         .filter(({ sends }) => isWithin(sends[0]?.event.id ?? 0, stretch))
@@ -41,14 +45,14 @@ export const configureIgnoredByRunningTimer: Mistake = {
     const longer = deaf.find(({ stretch, old }) => old < stretch.settings.intervalMs)
     if (longer === undefined) return undefined
     const { stretch, rounds: many, old } = longer
-    return `At ${time(stretch.from.at)} ${stretch.node} was configured to an interval of ${stretch.settings.intervalMs} ms. Its next ${count(many, 'round')} came ${old} ms apart, as before.`
+    return `At ${formatTime(stretch.from.at)} ${stretch.node} was configured to an interval of ${stretch.settings.intervalMs} ms. Its next ${pluralize(many, 'round')} came ${old} ms apart, as before.`
   },
 }
 
 /** Rounds that must have followed each other in the old rhythm; fewer may be chance. */
 const leastRounds = 3
 
-type Deaf = { stretch: Stretch; rounds: number; old: number }
+type Deaf = { stretch: SettingsPeriod; rounds: number; old: number }
 
 function isNear(gap: number, intervalMs: number): boolean {
   return Math.abs(gap - intervalMs) <= tolerance * intervalMs

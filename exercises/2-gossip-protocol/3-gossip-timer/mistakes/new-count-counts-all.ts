@@ -1,5 +1,4 @@
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake, pluralize } from '#checks'
 import { countedSyncs } from '../checks/sync-counts.ts'
 
 export const newCountCountsAll: Mistake = {
@@ -18,6 +17,6 @@ export const newCountCountsAll: Mistake = {
     )
       return undefined
     const { src, node, at, list, fresh, said } = known
-    return `At ${time(at)} ${src} sent ${node} a "gossip_sync" with ${count(list.length, 'value')}. ${node} knew ${new Set(list).size - fresh.length} of them, and answered new_count ${JSON.stringify(said)}; so it did every time.`
+    return `At ${formatTime(at)} ${src} sent ${node} a "gossip_sync" with ${pluralize(list.length, 'value')}. ${node} knew ${new Set(list).size - fresh.length} of them, and answered new_count ${JSON.stringify(said)}; so it did every time.`
   },
 }

@@ -1,9 +1,14 @@
-import { timedRounds } from '../../../../lib/check/rounds/timed-rounds.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { count, names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { valueKey } from '../../../../lib/protocol/message.ts'
+import {
+  findTimerRounds,
+  formatList,
+  formatTime,
+  formatValue,
+  getReplicaHistory,
+  type Mistake,
+  pluralize,
+  type Run,
+} from '#checks'
+import { valueKey } from '#trace'
 
 export const pushesOnlyNew: Mistake = {
   slug: 'pushes-only-new',
@@ -13,12 +18,12 @@ export const pushesOnlyNew: Mistake = {
   fix: 'Push all the values that you know in every round. That they were told before does not mean that they arrived.',
   /** No node had a value in two of its rounds, though it went on making rounds, and some live node lacks a value. */
   evidence(run) {
-    const knowing = knowingOf(run)
+    const knowing = getReplicaHistory(run)
     let clearest: { node: string; key: string; at: number; later: number } | undefined
-    for (const [node, rounds] of timedRounds(run)) {
+    for (const [node, rounds] of findTimerRounds(run)) {
       const told = new Map<string, number>()
       for (const [index, { sends }] of rounds.entries()) {
-        const carried = new Set(sends.flatMap(({ event }) => [...knowing.carriedBy(event.body)]))
+        const carried = new Set(sends.flatMap(({ event }) => [...knowing.keysInMessage(event.body)]))
         for (const key of carried) {
           if (told.has(key)) return undefined
           told.set(key, index)
@@ -34,16 +39,16 @@ export const pushesOnlyNew: Mistake = {
     if (clearest === undefined) return undefined
     const { node, key, at, later } = clearest
     const without = missing(run, key)
-    return `${node} pushed ${show(knowing.values.get(key))} in its round at ${time(at)}, and in none of the ${count(later, 'round')} after that. No node pushed any value in two rounds. At the end ${names(without)} ${without.length === 1 ? 'is' : 'are'} without it.`
+    return `${node} pushed ${formatValue(knowing.values.get(key))} in its round at ${formatTime(at)}, and in none of the ${pluralize(later, 'round')} after that. No node pushed any value in two rounds. At the end ${formatList(without)} ${without.length === 1 ? 'is' : 'are'} without it.`
   },
 }
 
 /** Rounds without the value that must have followed the one with it. */
 const leastSilent = 3
 
-function missing({ facts }: Run, key: string): string[] {
-  for (const { value, holders } of facts.knowledge.values()) {
-    if (valueKey(value) === key) return [...facts.live].filter((node) => !holders.has(node))
+function missing({ index }: Run, key: string): string[] {
+  for (const { value, holders } of index.replicaState.values()) {
+    if (valueKey(value) === key) return [...index.liveNodes].filter((node) => !holders.has(node))
   }
   return []
 }

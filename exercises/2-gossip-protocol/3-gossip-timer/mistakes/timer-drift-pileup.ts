@@ -1,7 +1,4 @@
-import { stretchesOf } from '../../../../lib/check/rounds/gossip-settings.ts'
-import { timedRounds } from '../../../../lib/check/rounds/timed-rounds.ts'
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { findSettingsPeriods, findTimerRounds, formatTime, type Mistake, pluralize } from '#checks'
 import { defaults } from '../bounds.ts'
 import { calmTimes, isWithin } from '../checks/round-interval.ts'
 
@@ -18,8 +15,8 @@ export const timerDriftPileup: Mistake = {
    */
   evidence(run) {
     const calm = calmTimes(run)
-    const rounds = timedRounds(run)
-    const stretches = stretchesOf(run, defaults)
+    const rounds = findTimerRounds(run)
+    const stretches = findSettingsPeriods(run, defaults)
     const others = run.trace.plan.nodes.length - 1
     for (const node of run.trace.plan.nodes) {
       const its = stretches.filter((stretch) => stretch.node === node)
@@ -43,7 +40,7 @@ export const timerDriftPileup: Mistake = {
         .map((from) => ({ from, made: times.filter((at) => at >= from && at < from + length).length }))
         .find(({ from, made }) => made >= leastRounds && isCalm(from))
       if (crowd === undefined) continue
-      return `${node} was never told an interval shorter than ${shortest} ms. It made ${count(first.length, 'round')} by ${time(early)}; from ${time(crowd.from)} to ${time(crowd.from + length)}, in ${intervals} intervals, its timers made ${count(crowd.made, 'round')}.`
+      return `${node} was never told an interval shorter than ${shortest} ms. It made ${pluralize(first.length, 'round')} by ${formatTime(early)}; from ${formatTime(crowd.from)} to ${formatTime(crowd.from + length)}, in ${intervals} intervals, its timers made ${pluralize(crowd.made, 'round')}.`
     }
     return undefined
   },

@@ -1,6 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
+import { getReplicaHistory, type Run } from '#checks'
+import { type Value, valueKey } from '#trace'
 
 /** A value that a client brought to a node that lacked it, by a request that should make the node keep it. */
 export type Brought = {
@@ -15,15 +14,15 @@ export type Brought = {
 
 /** What came by `broadcast`, or by a `digest_sync` of another digest; each value once for each node. */
 export function broughtTo(run: Run): Brought[] {
-  const knowing = knowingOf(run)
+  const knowing = getReplicaHistory(run)
   const brought = new Map<string, Brought>()
-  for (const { request, node, sent, answer } of run.facts.operations) {
+  for (const { request, node, sent, reply } of run.index.operations) {
     const [arrival] = sent.deliveries
-    const list = valuesIn(request, answer?.body)
+    const list = valuesIn(request, reply?.body)
     if (arrival === undefined || list === undefined) continue
     for (const value of list) {
       const key = valueKey(value)
-      if (brought.has(`${node} ${key}`) || knowing.knew(node, key, arrival)) continue
+      if (brought.has(`${node} ${key}`) || knowing.hadValue(node, key, arrival)) continue
       const kept = knowing.spans(node, key).length > 0
       const type = request.type === 'broadcast' ? 'broadcast' : 'digest_sync'
       brought.set(`${node} ${key}`, { node, at: arrival.at, value, request: type, list, kept })

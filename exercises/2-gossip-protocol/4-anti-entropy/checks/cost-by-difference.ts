@@ -1,8 +1,14 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { cutsOf, lastHeal } from '../../../../lib/check/network/partitions.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, number, time } from '../../../../lib/check/words.ts'
-import { envelopeBytes } from '../../../../lib/trace/metrics.ts'
+import {
+  type Finding,
+  findPartitions,
+  formatNumber,
+  formatTime,
+  holds,
+  lastHealTime,
+  pluralize,
+  type Run,
+} from '#checks'
+import { envelopeBytes } from '#trace'
 
 /** After the last value has arrived, what was on its way yet counts for so long. */
 const trailMs = 500
@@ -12,17 +18,17 @@ const trailMs = 500
  * message with all values has.
  */
 export function costsByDifference(run: Run, share: number): Finding {
-  const { facts, trace } = run
-  const healedAt = lastHeal(cutsOf(run))
+  const { index, trace } = run
+  const healedAt = lastHealTime(findPartitions(run))
   if (healedAt === undefined) return holds
   const after = trace.events.filter((event) => event.kind === 'learn' && event.at >= healedAt)
   const equalAt = after.at(-1)?.at
   if (equalAt === undefined) return holds
   const [src = '', dest = src] = trace.plan.nodes
-  const all = [...facts.knowledge.values()].map(({ value }) => value)
+  const all = [...index.replicaState.values()].map(({ value }) => value)
   const full = envelopeBytes(src, dest, { type: 'sync', messages: all })
   const most = Math.floor(share * full)
-  const sent = facts.serverMessages.filter(
+  const sent = index.serverMessages.filter(
     ({ event }) => event.at >= healedAt && event.at < equalAt + trailMs,
   )
   const sizes = sent.map(({ event }) => envelopeBytes(event.src, event.dest, event.body))
@@ -33,9 +39,9 @@ export function costsByDifference(run: Run, share: number): Finding {
   return {
     kind: 'fails',
     at: healedAt,
-    message: `At ${time(healedAt)} the nodes differed by ${count(different, 'value')} of ${number(all.length)}. Until ${time(equalAt + trailMs)}, when that was over, they sent ${number(total)} bytes. One message with all values has ${number(full)}; ${number(share * 100)} % of that, ${number(most)}, should do.`,
+    message: `At ${formatTime(healedAt)} the nodes differed by ${pluralize(different, 'value')} of ${formatNumber(all.length)}. Until ${formatTime(equalAt + trailMs)}, when that was over, they sent ${formatNumber(total)} bytes. One message with all values has ${formatNumber(full)}; ${formatNumber(share * 100)} % of that, ${formatNumber(most)}, should do.`,
     chain: [
-      `The largest of ${count(sent.length, 'message')}: ${largest?.src} → ${largest?.dest} "${largest?.body.type}" at ${time(largest?.at ?? 0)}, ${number(Math.max(...sizes))} bytes.`,
+      `The largest of ${pluralize(sent.length, 'message')}: ${largest?.src} → ${largest?.dest} "${largest?.body.type}" at ${formatTime(largest?.at ?? 0)}, ${formatNumber(Math.max(...sizes))} bytes.`,
     ],
   }
 }

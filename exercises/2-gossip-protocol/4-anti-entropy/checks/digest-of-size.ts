@@ -1,4 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
+import type { Run } from '#checks'
 import { clashesIn, clashText, digestsOf } from './digests.ts'
 
 /** Two sets so many times of one size had one digest; fewer may be an accident. */

@@ -1,5 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import type { Run } from '#checks'
+import type { Operation } from '#trace'
 import { type Digested, digestsOf } from './digests.ts'
 
 /** Two digests that a node answered one after the other, and what clients asked of it in between. */
@@ -7,17 +7,17 @@ export type DigestPair = { before: Digested; after: Digested; asked: Operation[]
 
 /** Such pairs of every node, where no other node's message arrived in between. */
 export function digestPairs(run: Run): DigestPair[] {
-  const { facts } = run
+  const { index } = run
   const digested = digestsOf(run)
   return run.trace.plan.nodes.flatMap((node) => {
     const own = digested.filter((one) => one.node === node)
     return own.slice(1).flatMap((after, place): DigestPair[] => {
       const before = own[place] as Digested
       const isBetween = ({ id }: { id: number }) => id > before.id && id < after.id
-      const disturbed = facts.serverMessages.some(
+      const disturbed = index.serverMessages.some(
         ({ event, deliveries }) => event.dest === node && deliveries.some(isBetween),
       )
-      const asked = facts.operations.filter((one) => one.node === node && one.sent.deliveries.some(isBetween))
+      const asked = index.operations.filter((one) => one.node === node && one.sent.deliveries.some(isBetween))
       return disturbed ? [] : [{ before, after, asked }]
     })
   })

@@ -1,9 +1,14 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { onceARun } from '../../../../lib/check/once-a-run.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { count, show, time } from '../../../../lib/check/words.ts'
-import { type Json, type Value, valueKey } from '../../../../lib/protocol/message.ts'
+import {
+  type Finding,
+  formatTime,
+  formatValue,
+  getReplicaHistory,
+  holds,
+  memoizePerRun,
+  pluralize,
+  type Run,
+} from '#checks'
+import { type Json, type Value, valueKey } from '#trace'
 
 /** A client's `digest` request: what the node held, and what it answered. */
 export type Digested = {
@@ -20,19 +25,19 @@ export type Digested = {
 }
 
 /** Every `digest` that a client was answered. What a node holds is what its `read` shows. */
-export const digestsOf = onceARun((run): readonly Digested[] => {
-  const asked = run.facts.operations.filter(
-    ({ request, answer }) => request.type === 'digest' && answer?.body.type === 'digest_ok',
+export const digestsOf = memoizePerRun((run): readonly Digested[] => {
+  const asked = run.index.operations.filter(
+    ({ request, reply }) => request.type === 'digest' && reply?.body.type === 'digest_ok',
   )
   if (asked.length === 0) return []
-  const knowing = knowingOf(run)
-  return asked.flatMap(({ node, sent, answer }): Digested[] => {
+  const knowing = getReplicaHistory(run)
+  return asked.flatMap(({ node, sent, reply }): Digested[] => {
     const [arrival] = sent.deliveries
-    if (arrival === undefined || answer === undefined) return []
-    const keys = knowing.knownBy(node, arrival)
+    if (arrival === undefined || reply === undefined) return []
+    const keys = knowing.keysAt(node, arrival)
     const values = keys.map((key) => knowing.values.get(key) as Value)
     const set = [...keys].sort().join()
-    return [{ node, at: arrival.at, id: arrival.id, values, set, ...fieldsOf(answer.body) }]
+    return [{ node, at: arrival.at, id: arrival.id, values, set, ...fieldsOf(reply.body) }]
   })
 })
 
@@ -70,7 +75,7 @@ export function digestsTellSets(run: Run): Finding {
     return {
       kind: 'fails',
       at,
-      message: `At ${time(at)} ${node} held ${contents(values)}, and was asked for its "digest". The count should be ${values.length}, and was ${show(said)}.`,
+      message: `At ${formatTime(at)} ${node} held ${contents(values)}, and was asked for its "digest". The count should be ${values.length}, and was ${formatValue(said)}.`,
     }
   }
   const [clash] = clashesIn(digested)
@@ -86,13 +91,13 @@ export function clashText({ kind, one, other }: Clash): string {
       held === contents(other.values)
         ? held
         : `${held}, which came to ${other.node} as ${contents(other.values)}`
-    return `${where} held ${inOrder}. Equal sets should have equal digests; the answers were ${show(one.digest)} and ${show(other.digest)}.`
+    return `${where} held ${inOrder}. Equal sets should have equal digests; the answers were ${formatValue(one.digest)} and ${formatValue(other.digest)}.`
   }
   const who = one.node === other.node ? 'later' : other.node
-  return `${one.node} held ${contents(one.values)} and ${who} ${contents(other.values)}. Different sets should have different digests; both answered ${show(one.digest)}.`
+  return `${one.node} held ${contents(one.values)} and ${who} ${contents(other.values)}. Different sets should have different digests; both answered ${formatValue(one.digest)}.`
 }
 
 function contents(values: Value[]): string {
   const text = JSON.stringify(values)
-  return text.length <= 60 ? text : count(values.length, 'value')
+  return text.length <= 60 ? text : pluralize(values.length, 'value')
 }

@@ -1,7 +1,5 @@
-import { ownForwards } from '../../../../lib/check/rounds/timed-rounds.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
-import type { EventOf, TraceEvent } from '../../../../lib/trace/event.ts'
+import { findBackgroundForwards, type Run } from '#checks'
+import { type EventOf, isClient, type TraceEvent } from '#trace'
 
 /** Something that a node learned in an exchange: who had begun it, whether or not that was the learner. */
 export type Lesson = { learn: EventOf<'learn'>; begun: number; beginner: string }
@@ -17,13 +15,13 @@ export function lessonsOf(run: Run): Lesson[] {
 }
 
 /** Where a chain of messages began; undefined when a client began it. */
-export function rootOf({ trace, facts }: Run, from: TraceEvent): TraceEvent | undefined {
+export function rootOf({ trace, index }: Run, from: TraceEvent): TraceEvent | undefined {
   let event = from
   while (event.cause !== undefined) {
     const cause = trace.events[event.cause]
     // A node that was told something may take its time to answer. One that got its own answer goes on by itself.
     const isReaction =
-      cause?.kind === 'deliver' && !isClient(cause.src) && facts.sent[cause.message]?.isAnswer === false
+      cause?.kind === 'deliver' && !isClient(cause.src) && index.sent[cause.message]?.isReply === false
     if (event.kind === 'timer' && !isReaction) return event
     if (cause === undefined || (cause.kind === 'send' && isClient(cause.src))) return undefined
     event = cause
@@ -35,7 +33,7 @@ export function rootOf({ trace, facts }: Run, from: TraceEvent): TraceEvent | un
 export function beginningsOf(run: Run): Map<string, number[]> {
   return new Map(
     run.trace.plan.nodes.map((node) => {
-      const own = ownForwards(run, node).filter(({ event }) => {
+      const own = findBackgroundForwards(run, node).filter(({ event }) => {
         const { kind } = run.trace.events[event.cause ?? 0] ?? {}
         return kind === 'timer' || kind === 'start'
       })

@@ -1,10 +1,14 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { carriedBy } from '../../../../lib/check/values/values-in-message.ts'
-import { count, time } from '../../../../lib/check/words.ts'
-import { broadcastWorkload } from '../../../../lib/scenario/broadcast.ts'
-import { isForward, type Sent } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  findPayloadValues,
+  formatTime,
+  getWrittenValues,
+  holds,
+  pluralize,
+  type Run,
+} from '#checks'
+import { broadcastWorkload } from '#scenarios'
+import { isForward, type SentMessage } from '#trace'
 import { type Lesson, lessonsOf, rootOf } from './exchanges.ts'
 
 /** Exchanges that taught somebody. In so many, where both sides hold something new, both learn in some. */
@@ -29,7 +33,7 @@ export function learnsBothWays(run: Run): Finding {
   return {
     kind: 'fails',
     at: learn.at,
-    message: `${count(exchanges, 'exchange')} taught somebody something, and ${never} learned from it: the first was begun by ${beginner}, and at ${time(learn.at)} ${learn.node} learned ${learnedIn(run, first)} from it. ${rule}`,
+    message: `${pluralize(exchanges, 'exchange')} taught somebody something, and ${never} learned from it: the first was begun by ${beginner}, and at ${formatTime(learn.at)} ${learn.node} learned ${learnedIn(run, first)} from it. ${rule}`,
   }
 }
 
@@ -48,14 +52,14 @@ export function oneWayIn(run: Run): OneWay | undefined {
 /** Whether those who were asked could learn nothing, because nobody who asked ever sent a value along or afterwards. */
 export function tellsNothing(run: Run, { learner }: OneWay): boolean {
   if (learner === 'other') return false
-  const values = valuesOf(run, broadcastWorkload)
+  const values = getWrittenValues(run, broadcastWorkload)
   // An answer can be a message like any other, so who began the exchange decides.
-  const answers = ({ event }: Sent) => {
+  const answers = ({ event }: SentMessage) => {
     const root = rootOf(run, event)
     return (root?.kind === 'timer' || root?.kind === 'start') && root.node !== event.src
   }
-  return !run.facts.serverMessages.some(
-    (sent) => isForward(sent) && carriedBy(sent.event.body, values).length > 0 && !answers(sent),
+  return !run.index.serverMessages.some(
+    (sent) => isForward(sent) && findPayloadValues(sent.event.body, values).length > 0 && !answers(sent),
   )
 }
 
@@ -63,5 +67,5 @@ function learnedIn(run: Run, { learn }: Lesson): string {
   const values = run.trace.events.filter(
     (event) => event.kind === 'learn' && event.node === learn.node && event.cause === learn.cause,
   )
-  return count(values.length, 'value')
+  return pluralize(values.length, 'value')
 }

@@ -1,13 +1,19 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Idle, idleTimes } from '../../../../lib/check/rounds/idle-times.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import { aType, count, number, often, time } from '../../../../lib/check/words.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
-import { envelopeBytes } from '../../../../lib/trace/metrics.ts'
+import {
+  type Finding,
+  findIdleIntervals,
+  findValuesInBody,
+  formatNumber,
+  formatOccurrences,
+  formatTime,
+  formatType,
+  getWrittenValues,
+  holds,
+  type IdleInterval,
+  pluralize,
+  type Run,
+  type SetWorkload,
+} from '#checks'
+import { type EventOf, envelopeBytes, type Value } from '#trace'
 
 /** So long after all nodes hold the same, the last exchange that found a difference is over. */
 export const settledAfterMs = 1000
@@ -16,8 +22,8 @@ export const settledAfterMs = 1000
 const leastValues = 10
 
 /** The times in which all nodes are known to hold the same. */
-function syncTimes(run: Run): Idle[] {
-  return idleTimes(run, settledAfterMs)
+function syncTimes(run: Run): IdleInterval[] {
+  return findIdleIntervals(run, settledAfterMs)
 }
 
 /** In the first `forMs` in which all nodes hold the same, each sends no more than `perSecond` bytes a second. */
@@ -26,7 +32,7 @@ export function cheapInSync(run: Run, { perSecond, forMs }: { perSecond: number;
   if (window === undefined) return holds
   const { from } = window
   const most = (perSecond * forMs) / 1000
-  const sent = run.facts.serverMessages.filter(({ event }) => event.at >= from && event.at < from + forMs)
+  const sent = run.index.serverMessages.filter(({ event }) => event.at >= from && event.at < from + forMs)
   for (const node of run.trace.plan.nodes) {
     const its = sent.filter(({ event }) => event.src === node).map(({ event }) => event)
     const sizes = its.map(({ src, dest, body }) => envelopeBytes(src, dest, body))
@@ -36,9 +42,9 @@ export function cheapInSync(run: Run, { perSecond, forMs }: { perSecond: number;
     return {
       kind: 'fails',
       at: from,
-      message: `All nodes held the same from ${time(from)} on, and still ${node} sent ${number(total)} bytes by ${time(from + forMs)}: ${number(total / (forMs / 1000))} a second. With nothing to transfer ${number(perSecond)} a second must do.`,
+      message: `All nodes held the same from ${formatTime(from)} on, and still ${node} sent ${formatNumber(total)} bytes by ${formatTime(from + forMs)}: ${formatNumber(total / (forMs / 1000))} a second. With nothing to transfer ${formatNumber(perSecond)} a second must do.`,
       chain: [
-        `It sent ${count(its.length, 'message')}, the largest ${aType(largest?.body.type)} of ${number(Math.max(...sizes))} bytes to ${largest?.dest} at ${time(largest?.at ?? 0)}.`,
+        `It sent ${pluralize(its.length, 'message')}, the largest ${formatType(largest?.body.type)} of ${formatNumber(Math.max(...sizes))} bytes to ${largest?.dest} at ${formatTime(largest?.at ?? 0)}.`,
       ],
     }
   }
@@ -60,14 +66,14 @@ const secondMs = 1000
 
 /** All that a node sends in a second is taken together: the state in four parts is still the state. */
 export function needlessState(run: Run, workload: SetWorkload): Needless[] {
-  const values: ReadonlySet<Value> = valuesOf(run, workload)
+  const values: ReadonlySet<Value> = getWrittenValues(run, workload)
   if (values.size < leastValues) return []
   const seconds = new Map<string, Second>()
   const calm = syncTimes(run)
-  for (const { event } of run.facts.serverMessages) {
+  for (const { event } of run.index.serverMessages) {
     const window = calm.find(({ from, to }) => event.at >= from && event.at < to)
     if (window === undefined) continue
-    const named = valuesIn(event.body, values)
+    const named = findValuesInBody(event.body, values)
     if (named.size === 0) continue
     const key = `${event.src} ${window.from} ${Math.floor((event.at - window.from) / secondMs)}`
     const second = seconds.get(key) ?? { first: event, messages: 0, named: new Set(), unasked: new Set() }
@@ -96,22 +102,23 @@ export function stateOnlyOnMismatch(run: Run, workload: SetWorkload): Finding {
   const [worst] = needless
   if (worst === undefined) return holds
   const { node, named, of, messages, first } = worst
-  const share = named === of ? 'all of them' : `${number(named)} of them`
+  const share = named === of ? 'all of them' : `${formatNumber(named)} of them`
   const how =
     messages === 1
-      ? `sent ${first.dest} ${share} in ${aType(first.type)}`
-      : `named ${share} within a second, in ${count(messages, 'message')}, first ${aType(first.type)} to ${first.dest}`
-  const again = needless.length === 1 ? '' : ` (The same happened ${often(needless.length - 1)} more.)`
+      ? `sent ${first.dest} ${share} in ${formatType(first.type)}`
+      : `named ${share} within a second, in ${pluralize(messages, 'message')}, first ${formatType(first.type)} to ${first.dest}`
+  const again =
+    needless.length === 1 ? '' : ` (The same happened ${formatOccurrences(needless.length - 1)} more.)`
   return {
     kind: 'fails',
     at: first.at,
-    message: `At ${time(first.at)} all nodes had long held the same ${count(of, 'value')}, and ${node} ${how}. Values travel only where digests differ.${again}`,
+    message: `At ${formatTime(first.at)} all nodes had long held the same ${pluralize(of, 'value')}, and ${node} ${how}. Values travel only where digests differ.${again}`,
   }
 }
 
-function knownBefore({ facts }: Run, at: number): number {
+function knownBefore({ index }: Run, at: number): number {
   let known = 0
-  for (const { learned } of facts.knowledge.values()) {
+  for (const { learned } of index.replicaState.values()) {
     const [first] = learned.values()
     if (first !== undefined && first.at <= at) known++
   }

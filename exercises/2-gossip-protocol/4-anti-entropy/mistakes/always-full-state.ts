@@ -1,6 +1,5 @@
-import { number, often, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatNumber, formatOccurrences, formatTime, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { clashesIn, digestsOf } from '../checks/digests.ts'
 import { needlessState } from '../checks/traffic-in-sync.ts'
 
@@ -20,7 +19,7 @@ export const alwaysFullState: Mistake = {
     if (one === undefined || needless.length < leastTimes) return undefined
     if (clashesIn(digestsOf(run)).some(({ kind }) => kind === 'same-set')) return undefined
     const { node, unasked, of, first } = one
-    return `${often(needless.length)} a node named most of the values within a second while all held the same, in messages that its timer sent. At ${time(first.at)}, say, ${node} began to send ${first.dest} ${number(unasked)} of ${number(of)}.`
+    return `${formatOccurrences(needless.length)} a node named most of the values within a second while all held the same, in messages that its timer sent. At ${formatTime(first.at)}, say, ${node} began to send ${first.dest} ${formatNumber(unasked)} of ${formatNumber(of)}.`
   },
 }
 

@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { clashesIn, clashText, type Digested, digestsOf } from '../checks/digests.ts'
 
 export const ambiguousDigestEncoding: Mistake = {

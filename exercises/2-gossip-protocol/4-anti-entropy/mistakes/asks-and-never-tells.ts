@@ -1,5 +1,4 @@
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake, pluralize } from '#checks'
 import { oneWayIn, tellsNothing } from '../checks/learns-both-ways.ts'
 
 export const asksAndNeverTells: Mistake = {
@@ -13,6 +12,6 @@ export const asksAndNeverTells: Mistake = {
     const found = oneWayIn(run)
     if (found === undefined || !tellsNothing(run, found)) return undefined
     const { exchanges, first } = found
-    return `${count(exchanges, 'exchange')} taught the node that had begun it something, such as ${first.learn.node} at ${time(first.learn.at)}. No node ever sent another a value but in an answer.`
+    return `${pluralize(exchanges, 'exchange')} taught the node that had begun it something, such as ${first.learn.node} at ${formatTime(first.learn.at)}. No node ever sent another a value but in an answer.`
   },
 }

@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { digestIsACount } from '../checks/digest-of-size.ts'
 
 export const countAsDigest: Mistake = {

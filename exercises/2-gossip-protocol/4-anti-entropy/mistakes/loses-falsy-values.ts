@@ -1,5 +1,4 @@
-import { aType, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatType, type Mistake } from '#checks'
 import { broughtTo } from '../checks/brought-values.ts'
 
 export const losesFalsyValues: Mistake = {
@@ -20,7 +19,7 @@ export const losesFalsyValues: Mistake = {
     const second =
       zero.node === empty.node && zero.at === empty.at
         ? 'and ""'
-        : `(and ${empty.node} "" at ${time(empty.at)})`
-    return `At ${time(zero.at)} ${zero.node} got 0 ${second} with ${aType(zero.request)}. Neither was ever known there afterwards; all else that came so was kept.`
+        : `(and ${empty.node} "" at ${formatTime(empty.at)})`
+    return `At ${formatTime(zero.at)} ${zero.node} got 0 ${second} with ${formatType(zero.request)}. Neither was ever known there afterwards; all else that came so was kept.`
   },
 }

@@ -1,6 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
 import { broughtTo } from '../checks/brought-values.ts'
 import { oneWayIn, tellsNothing } from '../checks/learns-both-ways.ts'
 
@@ -26,10 +24,12 @@ function notKept(run: Run): string | undefined {
   if (first === undefined || brought.length < leastValues || brought.some(({ kept }) => kept))
     return undefined
   // A node that keeps nothing at all has another fault.
-  if (run.facts.knowledge.size === 0) return undefined
+  if (run.index.replicaState.size === 0) return undefined
   const { at, node, list } = first
-  const ignored = brought.filter((one) => one.node === node && one.at === at).map(({ value }) => show(value))
-  return `At ${time(at)} ${node} got a "digest_sync" with ${show(list)} in remote_messages. It answered with its own values, and never knew ${names(ignored)} afterwards; nor did it keep any other value that came so.`
+  const ignored = brought
+    .filter((one) => one.node === node && one.at === at)
+    .map(({ value }) => formatValue(value))
+  return `At ${formatTime(at)} ${node} got a "digest_sync" with ${formatValue(list)} in remote_messages. It answered with its own values, and never knew ${formatList(ignored)} afterwards; nor did it keep any other value that came so.`
 }
 
 function oneSided(run: Run): string | undefined {
@@ -40,5 +40,5 @@ function oneSided(run: Run): string | undefined {
     learner === 'other'
       ? 'the node that had begun it learned nothing'
       : 'the node that was asked learned nothing'
-  return `${count(exchanges, 'exchange')} taught a node something, and each time ${other}. At ${time(first.learn.at)} ${first.learn.node} learned from one that ${first.beginner} had begun.`
+  return `${pluralize(exchanges, 'exchange')} taught a node something, and each time ${other}. At ${formatTime(first.learn.at)} ${first.learn.node} learned from one that ${first.beginner} had begun.`
 }

@@ -1,5 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake, Run } from '#checks'
 import { clashesIn, clashText, type Digested, digestsOf } from '../checks/digests.ts'
 
 export const orderDependentDigest: Mistake = {
@@ -8,7 +7,7 @@ export const orderDependentDigest: Mistake = {
   cause:
     'The same values, come in another order, give another digest. Two nodes get them in different orders, so their digests may differ for ever.',
   fix: 'Sort before you hash, by a text that tells values apart, such as JSON.stringify(value): a bare sort() takes 1 and "1" for equal, and leaves them as they came. Or combine one hash for each value, by an exclusive or or a sum of whole numbers; a sum of fractions rounds otherwise in another order.',
-  instead: ['always-full-state'],
+  supersedes: ['always-full-state'],
   /**
    * Nodes to which the same values came, each once and from clients alone, answered different digests where the orders
    * differ, and equal ones where they do not: so it is the order, and neither a repetition nor which node it is.
@@ -32,8 +31,8 @@ export const orderDependentDigest: Mistake = {
 const order = ({ values }: Digested) => JSON.stringify(values)
 
 /** Whether all that a node held had come by broadcasts, each value by one, and nothing else had come. */
-function heldAsTold({ facts }: Run, { node, id, values }: Digested): boolean {
-  const came = facts.sent.filter(
+function heldAsTold({ index }: Run, { node, id, values }: Digested): boolean {
+  const came = index.sent.filter(
     ({ event, deliveries }) =>
       event.dest === node &&
       deliveries.some((arrival) => arrival.id < id) &&

@@ -1,5 +1,4 @@
-import { names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, formatTime, formatValue, type Mistake } from '#checks'
 import { bringing, type DigestPair, digestPairs, sameDigest, sameSet } from '../checks/digest-pairs.ts'
 
 export const repeatChangesDigest: Mistake = {
@@ -15,8 +14,8 @@ export const repeatChangesDigest: Mistake = {
     const changed = still.find((pair) => !sameDigest(pair) && onlyRepeats(pair))
     if (changed === undefined || quiet.length === 0 || !quiet.every(sameDigest)) return undefined
     const { before, after } = changed
-    const again = bringing(changed).map(({ request }) => show(request.message))
-    return `Until ${time(after.at)} ${after.node} was told ${names(again)} again, which it held already. Its digest was ${show(before.digest)} before that, and ${show(after.digest)} after.`
+    const again = bringing(changed).map(({ request }) => formatValue(request.message))
+    return `Until ${formatTime(after.at)} ${after.node} was told ${formatList(again)} again, which it held already. Its digest was ${formatValue(before.digest)} before that, and ${formatValue(after.digest)} after.`
   },
 }
 

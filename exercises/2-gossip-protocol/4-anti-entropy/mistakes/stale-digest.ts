@@ -1,5 +1,4 @@
-import { count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { bringing, type DigestPair, digestPairs, sameDigest } from '../checks/digest-pairs.ts'
 
 export const staleDigest: Mistake = {
@@ -21,7 +20,7 @@ export const staleDigest: Mistake = {
     if (stale === undefined || !synced.every(sameDigest)) return undefined
     if (told.length === 0 || told.some(sameDigest)) return undefined
     const { before, after } = stale
-    return `At ${time(after.at)} ${after.node} held ${count(after.values.length, 'value')}, of which ${after.values.length - before.values.length} had come with a "digest_sync" since ${time(before.at)}. Its digest was ${show(after.digest)}, as before.`
+    return `At ${formatTime(after.at)} ${after.node} held ${pluralize(after.values.length, 'value')}, of which ${after.values.length - before.values.length} had come with a "digest_sync" since ${formatTime(before.at)}. Its digest was ${formatValue(after.digest)}, as before.`
   },
 }
 

@@ -1,8 +1,8 @@
-import type { Step } from '../../../../lib/check/requests/conversation.ts'
-import type { Body, Value } from '../../../../lib/protocol/message.ts'
+import type { ScriptStep } from '#checks'
+import type { Body, Value } from '#trace'
 
 /** A request of the talk, and whom it is made to; `copies` takes fields from the answer before. */
-type Line = Step & { node: string; copies?: { [field: string]: string } }
+type Line = ScriptStep & { node: string; copies?: { [field: string]: string } }
 
 /** The client talks to this node, and now and then to another that it is cut off from. */
 export const talkers = { node: 'n1', other: 'n2' } as const

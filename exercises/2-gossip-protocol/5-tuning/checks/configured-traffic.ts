@@ -1,7 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { number, time } from '../../../../lib/check/words.ts'
-import type { Asked } from '../../../../lib/scenario/periodic.ts'
+import { type Finding, formatNumber, formatTime, holds, type Run } from '#checks'
+import type { TimedRequest } from '#scenarios'
 
 /** Traffic before and after all nodes were configured for the second time, in messages a second. */
 export type Turned = { slow: number; fast: number; settings: [string, string] }
@@ -12,8 +10,8 @@ const settleMs = 1000
 const alike = 0.2
 
 /** Undefined where there were not two configurations with a load that went on after them. */
-export function knobOf({ facts, trace }: Run): Turned | undefined {
-  const configures = facts.operations.filter(({ request }) => request.type === 'configure')
+export function knobOf({ index, trace }: Run): Turned | undefined {
+  const configures = index.operations.filter(({ request }) => request.type === 'configure')
   const texts = [
     ...new Set(configures.map(({ request }) => `(${request.fanout}, ${request.gossip_interval_ms} ms)`)),
   ]
@@ -26,7 +24,7 @@ export function knobOf({ facts, trace }: Run): Turned | undefined {
   if (span === undefined) return undefined
   const { from, to } = span
   const rate = (begin: number, end: number) =>
-    facts.serverMessages.filter(({ event }) => event.at >= begin && event.at < end).length /
+    index.serverMessages.filter(({ event }) => event.at >= begin && event.at < end).length /
     ((end - begin) / 1000)
   return {
     slow: rate(from, turnedAt),
@@ -36,7 +34,10 @@ export function knobOf({ facts, trace }: Run): Turned | undefined {
 }
 
 /** The times between which traffic is measured; undefined unless values come about as often before `turnedAt` as after. */
-export function evenLoad(requests: Asked[], turnedAt: number): { from: number; to: number } | undefined {
+export function evenLoad(
+  requests: TimedRequest[],
+  turnedAt: number,
+): { from: number; to: number } | undefined {
   const load = requests.filter(({ body }) => body.type === 'broadcast').map(({ at }) => at)
   const [from, to] = [Math.min(...load) + settleMs, Math.max(...load)]
   if (from >= turnedAt || turnedAt + settleMs >= to) return undefined
@@ -55,6 +56,6 @@ export function knobTurns(run: Run, factor: number): Finding {
   return {
     kind: 'fails',
     at: run.trace.end.at,
-    message: `Under the same load all nodes together sent ${number(slow)} messages a second with fanout and interval ${before}, and ${number(fast)} from ${time(settleMs)} after they were told ${after}. At least ${factor} times as many should go: ${number(factor * slow)}.`,
+    message: `Under the same load all nodes together sent ${formatNumber(slow)} messages a second with fanout and interval ${before}, and ${formatNumber(fast)} from ${formatTime(settleMs)} after they were told ${after}. At least ${factor} times as many should go: ${formatNumber(factor * slow)}.`,
   }
 }

@@ -1,5 +1,4 @@
-import { number } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatNumber, type Mistake } from '#checks'
 import { knobOf } from '../checks/configured-traffic.ts'
 
 export const ignoresConfigure: Mistake = {
@@ -15,7 +14,7 @@ export const ignoresConfigure: Mistake = {
     const ratio = turned.fast / turned.slow
     if (ratio > same || ratio < 1 / same) return undefined
     const [before, after] = turned.settings
-    return `With ${before} the nodes sent ${number(turned.slow)} messages a second, and with ${after} ${number(turned.fast)}.`
+    return `With ${before} the nodes sent ${formatNumber(turned.slow)} messages a second, and with ${after} ${formatNumber(turned.fast)}.`
   },
 }
 

@@ -1,13 +1,13 @@
-import { dividesByZero } from '../../../../lib/check/mistakes/divides-by-zero.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectDivisionByZero } from '#mistakes'
 
 export const nanOnEmpty: Mistake = {
   slug: 'nan-on-empty',
   title: 'The ratio is no number when there is nothing yet',
-  explainsEnds: true,
+  explainsCrashes: true,
   cause:
     'messages_per_op divides by the broadcasts received, and at first there are none: 0 / 0 is NaN, which JSON does not have.',
   fix: 'Answer 0 while no broadcast has been received.',
   evidence: (run) =>
-    dividesByZero(run, { report: 'gossip_stats', ratio: 'messages_per_op', by: 'broadcast' }),
+    detectDivisionByZero(run, { report: 'gossip_stats', ratio: 'messages_per_op', by: 'broadcast' }),
 }

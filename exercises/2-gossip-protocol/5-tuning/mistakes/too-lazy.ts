@@ -1,10 +1,6 @@
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import { often, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { valueKey } from '../../../../lib/protocol/message.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
-import { isForward } from '../../../../lib/trace/facts.ts'
+import { findValuesInBody, formatOccurrences, formatTime, getWrittenValues, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { isForward, valueKey } from '#trace'
 import { required } from '../bounds.ts'
 import { costOf } from '../checks/load-cost.ts'
 
@@ -23,24 +19,24 @@ export const tooLazy: Mistake = {
     const cost = costOf(run, workload)
     if (cost === undefined || faults.length > 0 || loss !== undefined) return undefined
     if (cost.medianMs < required.medianMs) return undefined
-    const values = valuesOf(run, workload)
+    const values = getWrittenValues(run, workload)
     const left = new Set<string>()
     let [waits, total] = [0, 0]
-    for (const sent of run.facts.serverMessages) {
+    for (const sent of run.index.serverMessages) {
       const { src, at, body } = sent.event
       if (!isForward(sent)) continue
-      for (const value of valuesIn(body, values)) {
+      for (const value of findValuesInBody(body, values)) {
         const key = valueKey(value)
         if (left.has(`${src} ${key}`)) continue
         left.add(`${src} ${key}`)
-        const learnedAt = run.facts.knowledge.get(key)?.learned.get(src)?.at ?? at
+        const learnedAt = run.index.replicaState.get(key)?.learned.get(src)?.at ?? at
         waits++
         total += Math.max(0, at - learnedAt)
       }
     }
     if (waits === 0 || total / waits < longMs) return undefined
-    const median = Number.isFinite(cost.medianMs) ? time(cost.medianMs) : 'for ever'
-    return `Before a node passed a value on, it kept it for ${time(total / waits)} on average, ${often(waits)}. With several such stops on its way a value took ${median} in the middle.`
+    const median = Number.isFinite(cost.medianMs) ? formatTime(cost.medianMs) : 'for ever'
+    return `Before a node passed a value on, it kept it for ${formatTime(total / waits)} on average, ${formatOccurrences(waits)}. With several such stops on its way a value took ${median} in the middle.`
   },
 }
 

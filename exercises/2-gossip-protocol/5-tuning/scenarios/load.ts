@@ -1,23 +1,28 @@
-import type { Random } from '../../../../lib/random/random.ts'
-import { distinctValues, pick, shuffled } from '../../../../lib/scenario/dice.ts'
-import { type Asked, broadcasted } from '../../../../lib/scenario/periodic.ts'
+import {
+  broadcastRequest,
+  pickRandom,
+  type Rng,
+  randomDistinctValues,
+  type TimedRequest,
+  toShuffled,
+} from '#scenarios'
 
 /** Requests at a steady rate, each at a random node: broadcasts of distinct values and reads, as many of each. */
 export function steadyLoad(
-  random: Random,
+  random: Rng,
   nodes: readonly string[],
   { from, to, perSecond }: { from: number; to: number; perSecond: number },
-): Asked[] {
+): TimedRequest[] {
   const count = Math.round(((to - from) * perSecond) / 1000)
-  const values = distinctValues(random, Math.floor(count / 2))
-  const kinds = shuffled(
+  const values = randomDistinctValues(random, Math.floor(count / 2))
+  const kinds = toShuffled(
     random,
     Array.from({ length: count }, (_, index) => index),
   )
   return kinds.map((kind, index) => {
     const at = from + (index * 1000) / perSecond
-    const node = pick(random, nodes)
+    const node = pickRandom(random, nodes)
     const message = values[kind]
-    return message === undefined ? { at, node, body: { type: 'read' } } : broadcasted(at, node, message)
+    return message === undefined ? { at, node, body: { type: 'read' } } : broadcastRequest(at, node, message)
   })
 }

@@ -1,22 +1,31 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { namedNeighbours, treeInfosOf } from '../../../../lib/check/overlay/tree-info.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { carriages, valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { explainMissing } from '../../../../lib/check/values/missing-values.ts'
-import { type SetWorkload, writesOf } from '../../../../lib/check/values/set-full.ts'
-import { carriedBy } from '../../../../lib/check/values/values-in-message.ts'
-import { aType, count, names, show, time } from '../../../../lib/check/words.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import { isForward, type Sent } from '../../../../lib/trace/facts.ts'
+import {
+  explainMissingValue,
+  type Finding,
+  findPayloadValues,
+  findTreeInfos,
+  findValueForwards,
+  formatList,
+  formatTime,
+  formatType,
+  formatValue,
+  getReportedNeighbors,
+  getWritesByValue,
+  getWrittenValues,
+  holds,
+  pluralize,
+  type Run,
+  type SetWorkload,
+} from '#checks'
+import { isForward, type SentMessage, type Value, valueKey } from '#trace'
 
 /**
  * A value on its way from one node to another. A message with three values in it is three copies; an answer is none,
  * nor is a request that is repeated because no answer came.
  */
-export type Copy = { value: Value; key: string; sent: Sent }
+export type Copy = { value: Value; key: string; sent: SentMessage }
 
 export function copiesOf(run: Run, workload: SetWorkload): Copy[] {
-  return carriages(run, workload).flatMap(({ forward, values }) =>
+  return findValueForwards(run, workload).flatMap(({ forward, values }) =>
     values.map((value) => ({ value, key: valueKey(value), sent: forward })),
   )
 }
@@ -24,7 +33,7 @@ export function copiesOf(run: Run, workload: SetWorkload): Copy[] {
 /** Every node gets exactly one copy of every value, but the node at which it starts, which gets none. */
 export function oneCopyEach(run: Run, workload: SetWorkload): Finding {
   const all = copiesOf(run, workload)
-  for (const [key, [write]] of writesOf(run, workload)) {
+  for (const [key, [write]] of getWritesByValue(run, workload)) {
     if (write === undefined) continue
     const value = write.request[workload.field] as Value
     const its = all.filter((copy) => copy.key === key)
@@ -34,12 +43,12 @@ export function oneCopyEach(run: Run, workload: SetWorkload): Finding {
       const { src, dest, at, body } = again.sent.event
       const had =
         before === undefined
-          ? `${dest} had ${show(value)} from a client, ${write.client}, at ${time(write.sent.deliveries[0]?.at ?? write.invokedAt)}`
-          : `${before.sent.event.src} sent ${show(value)} to ${dest} at ${time(before.sent.event.at)}`
+          ? `${dest} had ${formatValue(value)} from a client, ${write.client}, at ${formatTime(write.sent.deliveries[0]?.at ?? write.invokedAt)}`
+          : `${before.sent.event.src} sent ${formatValue(value)} to ${dest} at ${formatTime(before.sent.event.at)}`
       return {
         kind: 'fails',
         at,
-        message: `${had}, and at ${time(at)} ${src} sent it there ${before === undefined ? 'as well' : before.sent.event.src === src ? 'again' : 'too'}, in ${aType(body.type)}. ${ruleFor(run, its.length)}`,
+        message: `${had}, and at ${formatTime(at)} ${src} sent it there ${before === undefined ? 'as well' : before.sent.event.src === src ? 'again' : 'too'}, in ${formatType(body.type)}. ${ruleFor(run, its.length)}`,
         chain: howItGotThere(run, key, again),
       }
     }
@@ -50,15 +59,15 @@ export function oneCopyEach(run: Run, workload: SetWorkload): Finding {
     const without = run.trace.plan.nodes.filter((node) => node !== write.node && !told.has(node))
     const [first] = without
     if (first === undefined) continue
-    const learned = run.facts.knowledge.get(key)?.learned.get(first)
+    const learned = run.index.replicaState.get(key)?.learned.get(first)
     return {
       kind: 'fails',
       at: learned?.at ?? write.invokedAt,
-      message: `${show(value)} was broadcast at ${write.node} at ${time(write.invokedAt)}. No copy of it came to ${names(without)}. A copy is a message that is no answer and has the value in it as itself.`,
+      message: `${formatValue(value)} was broadcast at ${write.node} at ${formatTime(write.invokedAt)}. No copy of it came to ${formatList(without)}. A copy is a message that is no answer and has the value in it as itself.`,
       chain:
         learned === undefined
-          ? explainMissing(run, value, without, write)
-          : [`${first} showed it from ${time(learned.at)} on${by(run, learned.cause)}.`],
+          ? explainMissingValue(run, value, without, write)
+          : [`${first} showed it from ${formatTime(learned.at)} on${by(run, learned.cause)}.`],
     }
   }
   return holds
@@ -66,8 +75,8 @@ export function oneCopyEach(run: Run, workload: SetWorkload): Finding {
 
 /** Values cross only the edges that nodes name in `tree_info`. */
 export function alongNamedEdges(run: Run, workload: SetWorkload): Finding {
-  const named = namedNeighbours(run)
-  const asked = treeInfosOf(run)
+  const named = getReportedNeighbors(run)
+  const asked = findTreeInfos(run)
   if (named.size === 0) return { kind: 'idle', why: 'Not judged: no node answered "tree_info".' }
   for (const { value, sent } of copiesOf(run, workload)) {
     const { src, dest, at, body } = sent.event
@@ -77,7 +86,7 @@ export function alongNamedEdges(run: Run, workload: SetWorkload): Finding {
     return {
       kind: 'fails',
       at,
-      message: `At ${time(at)} ${src} sent ${show(value)} to ${dest}, in ${aType(body.type)}. At ${time(asked.find(({ node }) => node === witness)?.at ?? at)} ${witness} named ${neighbours.length === 0 ? 'nobody' : `only ${names(neighbours, 8)}`} in its "tree_info". Values cross the tree's edges, and no others.`,
+      message: `At ${formatTime(at)} ${src} sent ${formatValue(value)} to ${dest}, in ${formatType(body.type)}. At ${formatTime(asked.find(({ node }) => node === witness)?.at ?? at)} ${witness} named ${neighbours.length === 0 ? 'nobody' : `only ${formatList(neighbours, 8)}`} in its "tree_info". Values cross the tree's edges, and no others.`,
     }
   }
   return holds
@@ -85,21 +94,21 @@ export function alongNamedEdges(run: Run, workload: SetWorkload): Finding {
 
 /** `message_count` is the number of copies that a node had sent when it was asked, or when it answered. */
 export function countsAgree(run: Run, workload: SetWorkload): Finding {
-  const values = valuesOf(run, workload)
+  const values = getWrittenValues(run, workload)
   const all = copiesOf(run, workload)
   // Whether a request that is repeated without an answer counts once more is left open.
-  const repeats = run.facts.serverMessages
+  const repeats = run.index.serverMessages
     .filter((sent) => isForward(sent))
-    .flatMap((sent) => carriedBy(sent.event.body, values).map(() => sent.event))
-  for (const { node, at, arrivedId, answeredId, messageCount } of treeInfosOf(run)) {
-    const its = all.filter(({ sent: { event } }) => event.src === node && event.id < arrivedId)
-    const most = repeats.filter((event) => event.src === node && event.id < answeredId).length
+    .flatMap((sent) => findPayloadValues(sent.event.body, values).map(() => sent.event))
+  for (const { node, at, arrivalEventId, replyEventId, messageCount } of findTreeInfos(run)) {
+    const its = all.filter(({ sent: { event } }) => event.src === node && event.id < arrivalEventId)
+    const most = repeats.filter((event) => event.src === node && event.id < replyEventId).length
     if (typeof messageCount === 'number' && messageCount >= its.length && messageCount <= most) continue
     const { size: different } = new Set(its.map(({ key }) => key))
     return {
       kind: 'fails',
       at,
-      message: `At ${time(at)} ${node} was asked for its "tree_info" and answered message_count: ${show(messageCount as never)}. By then it had sent ${count(its.length, 'copy', 'copies')} to other nodes${different < its.length ? `, of ${count(different, 'value')}` : ''}.`,
+      message: `At ${formatTime(at)} ${node} was asked for its "tree_info" and answered message_count: ${formatValue(messageCount as never)}. By then it had sent ${pluralize(its.length, 'copy', 'copies')} to other nodes${different < its.length ? `, of ${pluralize(different, 'value')}` : ''}.`,
       chain: [meaning],
     }
   }
@@ -127,16 +136,16 @@ function firstSecond(its: Copy[], origin: string): { before: Copy | undefined; a
 function howItGotThere(run: Run, key: string, { value, sent }: Copy): string[] {
   const { src, dest, cause } = sent.event
   const trigger = run.trace.events[cause ?? -1]
-  const learned = run.facts.knowledge.get(key)?.learned.get(src)
+  const learned = run.index.replicaState.get(key)?.learned.get(src)
   const teacher = run.trace.events[learned?.cause ?? -1]
   if (teacher?.kind !== 'deliver') return []
   const again =
     trigger?.kind === 'deliver' && trigger.id !== teacher.id
-      ? [`What made it send was a message from ${trigger.src} that arrived at ${time(trigger.at)}.`]
+      ? [`What made it send was a message from ${trigger.src} that arrived at ${formatTime(trigger.at)}.`]
       : []
   return teacher.src === dest
-    ? [`${src} had ${show(value)} from ${dest} itself, at ${time(teacher.at)}.`, ...again]
-    : [`${src} had ${show(value)} from ${teacher.src}, at ${time(teacher.at)}.`, ...again]
+    ? [`${src} had ${formatValue(value)} from ${dest} itself, at ${formatTime(teacher.at)}.`, ...again]
+    : [`${src} had ${formatValue(value)} from ${teacher.src}, at ${formatTime(teacher.at)}.`, ...again]
 }
 
 const meaning =
@@ -145,5 +154,5 @@ const meaning =
 function by(run: Run, cause: number | undefined): string {
   const event = run.trace.events[cause ?? -1]
   if (event?.kind !== 'deliver') return ''
-  return `, by ${aType(run.facts.sent[event.message]?.event.body.type)} from ${event.src}`
+  return `, by ${formatType(run.index.sent[event.message]?.event.body.type)} from ${event.src}`
 }

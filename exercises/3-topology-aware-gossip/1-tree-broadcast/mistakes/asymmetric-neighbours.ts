@@ -1,7 +1,4 @@
-import { isSymmetric } from '../../../../lib/check/overlay/overlay.ts'
-import { namedNeighbours } from '../../../../lib/check/overlay/tree-info.ts'
-import { count, names } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { checkSymmetric, formatList, getReportedNeighbors, type Mistake, pluralize } from '#checks'
 
 export const asymmetricNeighbours: Mistake = {
   slug: 'asymmetric-neighbours',
@@ -9,11 +6,11 @@ export const asymmetricNeighbours: Mistake = {
   cause:
     'Each node works out its neighbours from something that differs from node to node, such as node.peers, in which the node itself is missing; or neighbors names the children and leaves out the parent; or the formulas for parent and children do not match.',
   fix: 'Work out the tree from what is the same for all, node.nodeIds in its order, and give both: the parent, and as children exactly those whose parent this node is.',
-  instead: ['cyclic-overlay'],
+  supersedes: ['cyclic-overlay'],
   /** A node names another as its neighbour, which does not name it, and this is so on many edges. */
   evidence(run) {
-    if (isSymmetric(run).kind !== 'fails') return undefined
-    const named = namedNeighbours(run)
+    if (checkSymmetric(run).kind !== 'fails') return undefined
+    const named = getReportedNeighbors(run)
     const oneSided = [...named].flatMap(([node, neighbours]) =>
       neighbours
         // A node that names itself, or one that does not exist, has another fault.
@@ -23,7 +20,7 @@ export const asymmetricNeighbours: Mistake = {
     const [first] = oneSided
     if (first === undefined) return undefined
     const theirs = named.get(first.other) ?? []
-    const others = oneSided.length === 1 ? '' : ` (${count(oneSided.length - 1, 'other edge')} likewise.)`
-    return `${first.node} names ${first.other} as its neighbour, and ${first.other} names ${theirs.length === 0 ? 'nobody' : `only ${names(theirs, 8)}`}.${others}`
+    const others = oneSided.length === 1 ? '' : ` (${pluralize(oneSided.length - 1, 'other edge')} likewise.)`
+    return `${first.node} names ${first.other} as its neighbour, and ${first.other} names ${theirs.length === 0 ? 'nobody' : `only ${formatList(theirs, 8)}`}.${others}`
   },
 }

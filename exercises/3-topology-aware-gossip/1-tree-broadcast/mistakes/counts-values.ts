@@ -1,8 +1,5 @@
-import { treeInfosOf } from '../../../../lib/check/overlay/tree-info.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { findTreeInfos, formatTime, getReplicaHistory, type Mistake, pluralize } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { copiesOf } from '../checks/copies.ts'
 
 export const countsValues: Mistake = {
@@ -15,17 +12,17 @@ export const countsValues: Mistake = {
   evidence(run) {
     if (run.trace.plan.nodes.length < leastNodes) return undefined
     const all = copiesOf(run, workload)
-    const knowing = knowingOf(run)
+    const knowing = getReplicaHistory(run)
     const readings = { forwarded: true, known: true, got: true }
     let told: { node: string; at: number; said: number; copies: number } | undefined
-    for (const { node, at, arrivedId, messageCount: said } of treeInfosOf(run)) {
-      const its = all.filter(({ sent }) => sent.event.src === node && sent.event.id < arrivedId)
+    for (const { node, at, arrivalEventId, messageCount: said } of findTreeInfos(run)) {
+      const its = all.filter(({ sent }) => sent.event.src === node && sent.event.id < arrivalEventId)
       if (typeof said !== 'number') return undefined
       if (said !== new Set(its.map(({ key }) => key)).size) readings.forwarded = false
-      if (said !== knowing.knownBy(node, { id: arrivedId }).length) readings.known = false
+      if (said !== knowing.keysAt(node, { id: arrivalEventId }).length) readings.known = false
       const got = all.filter(
         ({ sent: { event, deliveries } }) =>
-          event.dest === node && (deliveries[0]?.id ?? arrivedId) < arrivedId,
+          event.dest === node && (deliveries[0]?.id ?? arrivalEventId) < arrivalEventId,
       )
       if (said !== got.length) readings.got = false
       if (said !== its.length && told === undefined) told = { node, at, said, copies: its.length }
@@ -33,7 +30,7 @@ export const countsValues: Mistake = {
     const reading = (['forwarded', 'known', 'got'] as const).find((name) => readings[name])
     if (told === undefined || reading === undefined) return undefined
     const { node, at, said, copies } = told
-    return `At ${time(at)} ${node} gave its message_count as ${said}, and had sent ${count(copies, 'copy', 'copies')}. In all answers of this run it is the number of values that ${whose[reading]}, each counted once.`
+    return `At ${formatTime(at)} ${node} gave its message_count as ${said}, and had sent ${pluralize(copies, 'copy', 'copies')}. In all answers of this run it is the number of values that ${whose[reading]}, each counted once.`
   },
 }
 

@@ -1,7 +1,5 @@
-import { writesOf } from '../../../../lib/check/values/set-full.ts'
-import { count, show } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatValue, getWritesByValue, type Mistake, pluralize } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { copiesOf } from '../checks/copies.ts'
 
 export const directToAll: Mistake = {
@@ -10,11 +8,11 @@ export const directToAll: Mistake = {
   cause:
     'The node at which a value starts sends it to all others, and nobody passes it on. Each gets one copy; but a node has as many neighbours as there are others, whatever tree_info says.',
   fix: 'Send to the neighbours in the tree only, and let each node pass a new value on to its own neighbours, except the one it came from.',
-  instead: ['star'],
+  supersedes: ['star'],
   /** Every copy of every value was sent by the node that the client had given it to, and there were several such nodes. */
   evidence(run) {
     const { length: nodes } = run.trace.plan.nodes
-    const writes = writesOf(run, workload)
+    const writes = getWritesByValue(run, workload)
     const copies = copiesOf(run, workload)
     if (nodes < leastNodes || copies.some(({ key, sent }) => writes.get(key)?.[0]?.node !== sent.event.src))
       return undefined
@@ -25,11 +23,11 @@ export const directToAll: Mistake = {
     )
     const [one, other] = complete.map(([key, [write]]) => ({
       write,
-      value: run.facts.knowledge.get(key)?.value,
+      value: run.index.replicaState.get(key)?.value,
     }))
     const origins = new Set(complete.map(([, [write]]) => write?.node))
     if (one === undefined || other === undefined || origins.size < 2) return undefined
-    return `${one.write?.node} sent ${show(one.value)} to all ${nodes - 1} others itself, and ${other.write?.node} so ${show(other.value)}. Of ${count(copies.length, 'copy', 'copies')} in this run no node passed one on.`
+    return `${one.write?.node} sent ${formatValue(one.value)} to all ${nodes - 1} others itself, and ${other.write?.node} so ${formatValue(other.value)}. Of ${pluralize(copies.length, 'copy', 'copies')} in this run no node passed one on.`
   },
 }
 

@@ -1,7 +1,5 @@
-import { isAcyclic } from '../../../../lib/check/overlay/overlay.ts'
-import { count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { checkAcyclic, formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { copiesOf } from '../checks/copies.ts'
 
 export const duplicateCopies: Mistake = {
@@ -12,7 +10,7 @@ export const duplicateCopies: Mistake = {
   fix: 'Send a value on only when it is new to the node, and remember it at once.',
   /** The edges are a tree's, and when a message came a node sent a value to a neighbour that it had sent it to before. */
   evidence(run) {
-    if (isAcyclic(run).kind !== 'holds') return undefined
+    if (checkAcyclic(run).kind !== 'holds') return undefined
     const all = copiesOf(run, workload)
     const sent = new Map<string, { at: number; text: string }>()
     for (const { key, value, sent: message } of all) {
@@ -20,7 +18,7 @@ export const duplicateCopies: Mistake = {
       const link = `${src} ${dest} ${key}`
       const before = sent.get(link)
       if (before === undefined) {
-        sent.set(link, { at, text: `${src} sent ${show(value)} to ${dest}` })
+        sent.set(link, { at, text: `${src} sent ${formatValue(value)} to ${dest}` })
         continue
       }
       const trigger = run.trace.events[cause ?? -1]
@@ -29,7 +27,7 @@ export const duplicateCopies: Mistake = {
       const copies = all.filter(
         (copy) => copy.key === key && copy.sent.event.src === src && copy.sent.event.dest === dest,
       ).length
-      return `${before.text} at ${time(before.at)}, and again at ${time(at)}, when a message from ${trigger.src} had come: ${count(copies, 'copy', 'copies')} in all over one edge.`
+      return `${before.text} at ${formatTime(before.at)}, and again at ${formatTime(at)}, when a message from ${trigger.src} had come: ${pluralize(copies, 'copy', 'copies')} in all over one edge.`
     }
     return undefined
   },

@@ -1,9 +1,12 @@
-import { isSymmetric } from '../../../../lib/check/overlay/overlay.ts'
-import { namedNeighbours } from '../../../../lib/check/overlay/tree-info.ts'
-import { writesOf } from '../../../../lib/check/values/set-full.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import {
+  checkSymmetric,
+  formatTime,
+  formatValue,
+  getReportedNeighbors,
+  getWritesByValue,
+  type Mistake,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { copiesOf } from '../checks/copies.ts'
 
 export const rootOnlyOrigin: Mistake = {
@@ -14,20 +17,21 @@ export const rootOnlyOrigin: Mistake = {
   fix: 'Send to every neighbour in the tree, the parent among them, but for the one that the value came from.',
   /** Values cross every edge in one direction only, and one that a client gave a node stayed on that side. */
   evidence(run) {
-    if (isSymmetric(run).kind !== 'holds') return undefined
-    const named = namedNeighbours(run)
+    if (checkSymmetric(run).kind !== 'holds') return undefined
+    const named = getReportedNeighbors(run)
     const crossed = new Map<string, { src: string; dest: string; at: number; text: string }>()
     for (const { value, sent } of copiesOf(run, workload)) {
       const { src, dest, at } = sent.event
       if (crossed.has(`${dest} ${src}`)) return undefined
-      if (!crossed.has(`${src} ${dest}`)) crossed.set(`${src} ${dest}`, { src, dest, at, text: show(value) })
+      if (!crossed.has(`${src} ${dest}`))
+        crossed.set(`${src} ${dest}`, { src, dest, at, text: formatValue(value) })
     }
     for (const { src: above, dest: below, at, text } of crossed.values()) {
       if (!named.get(below)?.includes(above)) continue
-      for (const [key, [write]] of writesOf(run, workload)) {
-        const known = run.facts.knowledge.get(key)
+      for (const [key, [write]] of getWritesByValue(run, workload)) {
+        const known = run.index.replicaState.get(key)
         if (write?.node !== below || known === undefined || known.learned.has(above)) continue
-        return `${above} sent ${text} to ${below} at ${time(at)}, and ${below} never sent ${above} anything: ${show(known.value)}, which a client gave ${below} at ${time(write.invokedAt)}, never came to ${above}. In the whole run no edge carried values in both directions.`
+        return `${above} sent ${text} to ${below} at ${formatTime(at)}, and ${below} never sent ${above} anything: ${formatValue(known.value)}, which a client gave ${below} at ${formatTime(write.invokedAt)}, never came to ${above}. In the whole run no edge carried values in both directions.`
       }
     }
     return undefined

@@ -1,5 +1,5 @@
-import { messageToSelf } from '../../../../lib/check/mistakes/message-to-self.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectMessageToSelf } from '#mistakes'
 
 export const sendsToItself: Mistake = {
   slug: 'sends-to-itself',
@@ -7,5 +7,5 @@ export const sendsToItself: Mistake = {
   cause:
     'A node counts itself among its neighbours. Often that comes from taking 2i and 2i + 1 for the children of place i: counted from 0, place 0 is then its own child.',
   fix: 'Counting from 0, the children of place i are 2i + 1 and 2i + 2, and the parent is ⌊(i − 1) / 2⌋.',
-  evidence: messageToSelf,
+  evidence: detectMessageToSelf,
 }

@@ -1,6 +1,4 @@
-import { namedNeighbours } from '../../../../lib/check/overlay/tree-info.ts'
-import { count } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { getReportedNeighbors, type Mistake, pluralize } from '#checks'
 import { treeByPlaces } from '../advice.ts'
 import { mostNeighbours } from '../bounds.ts'
 
@@ -13,13 +11,13 @@ export const star: Mistake = {
   /** One node is the neighbour of all others, and nobody else has a neighbour but it. */
   evidence(run) {
     const { nodes } = run.trace.plan
-    const named = namedNeighbours(run)
+    const named = getReportedNeighbors(run)
     const hub = nodes.find((node) => named.get(node)?.length === nodes.length - 1)
     if (hub === undefined || nodes.length - 1 <= mostNeighbours) return undefined
     const isStar = [...named].every(
       ([node, others]) => node === hub || (others.length === 1 && others[0] === hub),
     )
     if (!isStar) return undefined
-    return `${hub} is the neighbour of all ${count(nodes.length - 1, 'other node')}, and each of them has ${hub} alone.`
+    return `${hub} is the neighbour of all ${pluralize(nodes.length - 1, 'other node')}, and each of them has ${hub} alone.`
   },
 }

@@ -1,9 +1,17 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { aType, count, names, number, show, time } from '../../../../lib/check/words.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
+import {
+  type Finding,
+  formatList,
+  formatNumber,
+  formatTime,
+  formatType,
+  formatValue,
+  getReplicaHistory,
+  holds,
+  pluralize,
+  type Run,
+  type SetWorkload,
+} from '#checks'
+import type { EventOf } from '#trace'
 import { isTimedOut, patienceMs, treeTalkOf, type Wait } from './ack-waits.ts'
 import { answersWithValues, type Delivery } from './deliveries.ts'
 import { startsIn } from './outages.ts'
@@ -27,7 +35,7 @@ export function ackCountsAgree(run: Run, workload: SetWorkload): Finding {
   const { waits, repeats, ...talk } = treeTalkOf(run, workload)
   const starts = startsIn(run)
   const answers = answersWithValues(run, workload)
-  const direct = [...talk.direct.filter(({ sent }) => !sent.isAnswer), ...answers]
+  const direct = [...talk.direct.filter(({ sent }) => !sent.isReply), ...answers]
   const optional = new Set([...repeats, ...answers, ...caughtUp(run, direct)])
   const checks = countsOf(run, 'check_acks')
   const reported = new Map<string, number>()
@@ -65,26 +73,26 @@ export function ackCountsAgree(run: Run, workload: SetWorkload): Finding {
 }
 
 /** Every answered request of one of these two types, in the order of asking. */
-export function countsOf({ facts }: Run, type: 'check_acks' | 'failure_stats'): Count[] {
-  return facts.operations.flatMap(({ request, node, client, sent, answer }): Count[] => {
+export function countsOf({ index }: Run, type: 'check_acks' | 'failure_stats'): Count[] {
+  return index.operations.flatMap(({ request, node, client, sent, reply }): Count[] => {
     const [arrival] = sent.deliveries
-    if (request.type !== type || answer?.body.type !== `${type}_ok` || arrival === undefined) return []
-    const answeredId = sent.answer?.event.id ?? arrival.id
-    return [{ node, client, at: answer.at, arrival, answeredId, body: answer.body }]
+    if (request.type !== type || reply?.body.type !== `${type}_ok` || arrival === undefined) return []
+    const answeredId = sent.reply?.event.id ?? arrival.id
+    return [{ node, client, at: reply.at, arrival, answeredId, body: reply.body }]
   })
 }
 
 /** Between two `failure_stats` the totals grow by what the one `check_acks` between them reported. */
-function addsUp({ facts, trace }: Run): Finding {
+function addsUp({ index: facts, trace }: Run): Finding {
   for (const [index, check] of facts.operations.entries()) {
     const same = (offset: number) => {
       const other = facts.operations[index + offset]
       const isNext =
-        other?.node === check.node && other.client === check.client && other.answer?.at === check.answer?.at
-      return isNext && other.answer?.body.type === 'failure_stats_ok' ? other : undefined
+        other?.node === check.node && other.client === check.client && other.reply?.at === check.reply?.at
+      return isNext && other.reply?.body.type === 'failure_stats_ok' ? other : undefined
     }
     const [before, after] = [same(-1), same(1)]
-    if (check.answer?.body.type !== 'check_acks_ok' || before === undefined || after === undefined) continue
+    if (check.reply?.body.type !== 'check_acks_ok' || before === undefined || after === undefined) continue
     const [from, to] = [before.sent.deliveries[0]?.id ?? 0, after.sent.deliveries[0]?.id ?? 0]
     const isAlone = !trace.events.some(
       (event) =>
@@ -99,13 +107,13 @@ function addsUp({ facts, trace }: Run): Finding {
       ['timed_out', 'total_failures'],
       ['direct_sent', 'direct_deliveries'],
     ] as const) {
-      const grown = Number(after.answer?.body[total]) - Number(before.answer?.body[total])
-      const said = Number(check.answer.body[field])
+      const grown = Number(after.reply?.body[total]) - Number(before.reply?.body[total])
+      const said = Number(check.reply.body[field])
       if (grown === said) continue
       return {
         kind: 'fails',
-        at: check.answer.at,
-        message: `At ${time(check.answer.at)} ${check.node} was asked "failure_stats", then "check_acks", then "failure_stats" again, with nothing in between. Its ${total} went from ${show(before.answer?.body[total])} to ${show(after.answer?.body[total])}, and "check_acks" said ${field}: ${show(check.answer.body[field])}. The one should have grown by the other.`,
+        at: check.reply.at,
+        message: `At ${formatTime(check.reply.at)} ${check.node} was asked "failure_stats", then "check_acks", then "failure_stats" again, with nothing in between. Its ${total} went from ${formatValue(before.reply?.body[total])} to ${formatValue(after.reply?.body[total])}, and "check_acks" said ${field}: ${formatValue(check.reply.body[field])}. The one should have grown by the other.`,
       }
     }
   }
@@ -114,12 +122,12 @@ function addsUp({ facts, trace }: Run): Finding {
 
 /** The direct messages to nodes that had come back empty: a node may count them as its fallback or not. */
 function caughtUp(run: Run, direct: Delivery[]): Set<Delivery> {
-  const knowing = knowingOf(run)
+  const knowing = getReplicaHistory(run)
   const starts = startsIn(run)
   return new Set(
     direct.filter(({ sent: { event }, keys }) => {
       const back = starts(event.dest, event.id)
-      return back?.again === true && keys.some((key) => knowing.knew(event.src, key, back))
+      return back?.again === true && keys.some((key) => knowing.hadValue(event.src, key, back))
     }),
   )
 }
@@ -153,14 +161,14 @@ function differs(
   const type = String(body.type).replace(/_ok$/, '')
   const expected =
     least === most
-      ? number(least)
+      ? formatNumber(least)
       : least === 0
-        ? `at most ${number(most)}`
-        : `${number(least)} to ${number(most)}`
+        ? `at most ${formatNumber(most)}`
+        : `${formatNumber(least)} to ${formatNumber(most)}`
   return {
     kind: 'fails',
     at,
-    message: `At ${time(at)} ${node} answered "${type}" with ${field}: ${show(said as never)}. Expected ${expected}: ${meaning[field]}.`,
+    message: `At ${formatTime(at)} ${node} answered "${type}" with ${field}: ${formatValue(said as never)}. Expected ${expected}: ${meaning[field]}.`,
   }
 }
 
@@ -181,12 +189,13 @@ function tellWaits(its: Wait[], at: number): string[] {
   const shown = its
     .filter((wait, index) => failed.includes(wait) || index >= its.length - 4)
     .map(({ node, neighbour, value, send, ack, due }) => {
-      const sent = `${node} sent ${show(value)} to ${neighbour} at ${time(send.at)}`
-      if (ack !== undefined && ack.at <= at) return `${sent}; the acknowledgement came at ${time(ack.at)}.`
-      return `${sent}; by ${time(at)}, ${time(at - send.at)} later, no acknowledgement had come${at >= due ? ': that is a failure' : ''}.`
+      const sent = `${node} sent ${formatValue(value)} to ${neighbour} at ${formatTime(send.at)}`
+      if (ack !== undefined && ack.at <= at)
+        return `${sent}; the acknowledgement came at ${formatTime(ack.at)}.`
+      return `${sent}; by ${formatTime(at)}, ${formatTime(at - send.at)} later, no acknowledgement had come${at >= due ? ': that is a failure' : ''}.`
     })
   const left = its.length - shown.length
-  return left > 0 ? [`${count(left, 'earlier value')} left out.`, ...shown] : shown
+  return left > 0 ? [`${pluralize(left, 'earlier value')} left out.`, ...shown] : shown
 }
 
 /** The last few messages that count as direct. */
@@ -195,10 +204,10 @@ function tellDirect(direct: Delivery[]): string[] {
     .slice(-4)
     .map(
       ({ sent: { event }, values }) =>
-        `${event.src} sent ${names(values.map(show), 3)} directly to ${event.dest} at ${time(event.at)}, in ${aType(event.body.type)}.`,
+        `${event.src} sent ${formatList(values.map(formatValue), 3)} directly to ${event.dest} at ${formatTime(event.at)}, in ${formatType(event.body.type)}.`,
     )
   const left = direct.length - shown.length
-  return left > 0 ? [`${count(left, 'earlier message')} left out.`, ...shown] : shown
+  return left > 0 ? [`${pluralize(left, 'earlier message')} left out.`, ...shown] : shown
 }
 
 function byAnswer(one: Count, two: Count): number {

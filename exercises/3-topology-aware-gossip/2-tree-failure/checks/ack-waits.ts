@@ -1,9 +1,5 @@
-import { namedNeighbours } from '../../../../lib/check/overlay/tree-info.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
+import { getReplicaHistory, getReportedNeighbors, type Run, type SetWorkload } from '#checks'
+import type { EventOf, Value } from '#trace'
 import { type Delivery, deliveriesOf } from './deliveries.ts'
 import { startsIn } from './outages.ts'
 
@@ -45,8 +41,8 @@ export function treeTalkOf(run: Run, workload: SetWorkload): TreeTalk {
 }
 
 function gatherTalk(run: Run, workload: SetWorkload): TreeTalk {
-  const neighbours = namedNeighbours(run)
-  const knowing = knowingOf(run)
+  const neighbours = getReportedNeighbors(run)
+  const knowing = getReplicaHistory(run)
   const lives = livesIn(run)
   const starts = startsIn(run)
   const all = deliveriesOf(run, workload)
@@ -72,7 +68,7 @@ function gatherTalk(run: Run, workload: SetWorkload): TreeTalk {
   const passedOn = new Set<string>()
   const talk: TreeTalk = { waits: [], direct: [], repeats: new Set() }
   for (const delivery of all) {
-    if (delivery.sent.isAnswer) {
+    if (delivery.sent.isReply) {
       talk.direct.push(delivery)
       continue
     }
@@ -88,7 +84,7 @@ function gatherTalk(run: Run, workload: SetWorkload): TreeTalk {
       if (before !== undefined || neighbours.get(node)?.includes(neighbour) !== true) continue
       if ((heard.get(way) ?? Number.POSITIVE_INFINITY) < send.id) continue
       const reborn = starts(neighbour, send.id)
-      if (reborn?.again === true && knowing.knew(node, key, reborn)) continue
+      if (reborn?.again === true && knowing.hadValue(node, key, reborn)) continue
       const source = first.get(`${life} ${key}`)
       const isFromTree = source === undefined || source.id > send.id || treeTypes.has(source.type)
       if (!passedOn.has(`${life} ${key}`) && isFromTree) treeTypes.add(send.body.type)
@@ -111,7 +107,7 @@ function gatherTalk(run: Run, workload: SetWorkload): TreeTalk {
 function acksIn(run: Run): Map<string, EventOf<'deliver'>[]> {
   const lives = livesIn(run)
   const acks = new Map<string, EventOf<'deliver'>[]>()
-  for (const { event, deliveries } of run.facts.serverMessages) {
+  for (const { event, deliveries } of run.index.serverMessages) {
     const [arrival] = deliveries
     if (event.body.type !== 'broadcast_ack' || arrival === undefined) continue
     const way = `${lives(arrival.dest, arrival.id)} ${arrival.src} ${JSON.stringify(event.body.message ?? null)}`

@@ -1,7 +1,13 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { count, show, time } from '../../../../lib/check/words.ts'
+import {
+  type Finding,
+  formatTime,
+  formatValue,
+  holds,
+  pluralize,
+  type Run,
+  runEndTime,
+  type SetWorkload,
+} from '#checks'
 import { patienceMs, treeTalkOf, type Wait } from './ack-waits.ts'
 import { failuresOf } from './outages.ts'
 
@@ -10,30 +16,30 @@ export function acknowledgesInTime(run: Run, workload: SetWorkload): Finding {
   const { waits } = treeTalkOf(run, workload)
   const failures = failuresOf(run)
   const judged = waits.filter(
-    ({ send, due }) => due < untilOf(run) && !failures.some(({ from, to }) => from <= due && to > send.at),
+    ({ send, due }) => due < runEndTime(run) && !failures.some(({ from, to }) => from <= due && to > send.at),
   )
   if (judged.length === 0) return { kind: 'idle', why: notSent }
   const silent = judged.filter(({ ack, due }) => ack === undefined || ack.at > due)
   const [first] = silent
   if (first === undefined) return holds
-  const others = silent.length === 1 ? '' : ` (And ${count(silent.length - 1, 'other time')} likewise.)`
+  const others = silent.length === 1 ? '' : ` (And ${pluralize(silent.length - 1, 'other time')} likewise.)`
   const { node, neighbour, value, send, ack, due } = first
   const instead =
     ack === undefined
-      ? `no "broadcast_ack" with "message": ${show(value)} came back from ${neighbour}`
-      : `the "broadcast_ack" came at ${time(ack.at)}`
+      ? `no "broadcast_ack" with "message": ${formatValue(value)} came back from ${neighbour}`
+      : `the "broadcast_ack" came at ${formatTime(ack.at)}`
   return {
     kind: 'fails',
     at: due,
-    message: `${node} sent ${show(value)} along the tree to ${neighbour} at ${time(send.at)}, and no node failed. It should have had the acknowledgement by ${time(due)}, ${time(patienceMs)} later; ${instead}.${others}`,
+    message: `${node} sent ${formatValue(value)} along the tree to ${neighbour} at ${formatTime(send.at)}, and no node failed. It should have had the acknowledgement by ${formatTime(due)}, ${formatTime(patienceMs)} later; ${instead}.${others}`,
     chain: tellArrival(run, first),
   }
 }
 
-function tellArrival({ facts }: Run, { node, neighbour, value, arrival }: Wait): string[] {
+function tellArrival({ index }: Run, { node, neighbour, value, arrival }: Wait): string[] {
   if (arrival === undefined) return []
-  const arrived = `The value reached ${neighbour} at ${time(arrival.at)}.`
-  const later = facts.serverMessages.filter(
+  const arrived = `The value reached ${neighbour} at ${formatTime(arrival.at)}.`
+  const later = index.serverMessages.filter(
     ({ event }) => event.src === neighbour && event.dest === node && event.id > arrival.id,
   )
   const acks = later.filter(({ event }) => event.body.type === 'broadcast_ack')
@@ -42,7 +48,7 @@ function tellArrival({ facts }: Run, { node, neighbour, value, arrival }: Wait):
   if (wrong === undefined) return [arrived, `${neighbour} sent ${node} no "broadcast_ack" after that.`]
   return [
     arrived,
-    `The next "broadcast_ack" from ${neighbour} to ${node} was ${show(wrong.event.body)}, at ${time(wrong.event.at)}. It should say "message": ${show(value)}.`,
+    `The next "broadcast_ack" from ${neighbour} to ${node} was ${formatValue(wrong.event.body)}, at ${formatTime(wrong.event.at)}. It should say "message": ${formatValue(value)}.`,
   ]
 }
 

@@ -1,12 +1,8 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { carriedBy } from '../../../../lib/check/values/values-in-message.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import type { Sent } from '../../../../lib/trace/facts.ts'
+import { findPayloadValues, getWrittenValues, type Run, type SetWorkload } from '#checks'
+import { type SentMessage, type Value, valueKey } from '#trace'
 
 /** A message between nodes that brings values, and those it brings. */
-export type Delivery = { sent: Sent; values: Value[]; keys: string[] }
+export type Delivery = { sent: SentMessage; values: Value[]; keys: string[] }
 
 /**
  * The messages that bring values, in the order they were sent. An answer and whatever has a type that ends in `_ack`
@@ -14,22 +10,24 @@ export type Delivery = { sent: Sent; values: Value[]; keys: string[] }
  * node learned a value from one of that type.
  */
 export function deliveriesOf(run: Run, workload: SetWorkload): Delivery[] {
-  const values = valuesOf(run, workload)
+  const values = getWrittenValues(run, workload)
   const teaching = typesThatTeach(run)
-  return run.facts.serverMessages.flatMap((sent): Delivery[] => {
+  return run.index.serverMessages.flatMap((sent): Delivery[] => {
     const teaches = teaching.has(sent.event.body.type)
     if (speaksOnly(sent) && !teaches) return []
-    const its = carriedBy(sent.event.body, values).filter((value) => teaches || !hadItFirst(run, sent, value))
+    const its = findPayloadValues(sent.event.body, values).filter(
+      (value) => teaches || !hadItFirst(run, sent, value),
+    )
     return its.length === 0 ? [] : [{ sent, values: its, keys: its.map((value) => valueKey(value)) }]
   })
 }
 
 /** The answers in which values stand: who asked may learn them so, and whether that is a delivery is up to its sender. */
 export function answersWithValues(run: Run, workload: SetWorkload): Delivery[] {
-  const values = valuesOf(run, workload)
-  return run.facts.serverMessages.flatMap((sent): Delivery[] => {
-    if (!sent.isAnswer || isReceipt(sent)) return []
-    const its = carriedBy(sent.event.body, values)
+  const values = getWrittenValues(run, workload)
+  return run.index.serverMessages.flatMap((sent): Delivery[] => {
+    if (!sent.isReply || isReceipt(sent)) return []
+    const its = findPayloadValues(sent.event.body, values)
     return its.length === 0 ? [] : [{ sent, values: its, keys: its.map((value) => valueKey(value)) }]
   })
 }
@@ -53,26 +51,26 @@ export function repeatsLists(run: Run, workload: SetWorkload): boolean {
 }
 
 /** Whether a message goes to a node that had come to know the value before its sender did. */
-function hadItFirst({ facts }: Run, { event: { src, dest } }: Sent, value: Value): boolean {
-  const learned = facts.knowledge.get(valueKey(value))?.learned
+function hadItFirst({ index }: Run, { event: { src, dest } }: SentMessage, value: Value): boolean {
+  const learned = index.replicaState.get(valueKey(value))?.learned
   const [there, here] = [learned?.get(dest), learned?.get(src)]
   return there !== undefined && here !== undefined && there.id < here.id
 }
 
-function speaksOnly(sent: Sent): boolean {
-  return sent.isAnswer || isReceipt(sent)
+function speaksOnly(sent: SentMessage): boolean {
+  return sent.isReply || isReceipt(sent)
 }
 
-function isReceipt({ event }: Sent): boolean {
+function isReceipt({ event }: SentMessage): boolean {
   return event.body.type.endsWith('_ack')
 }
 
 /** The types of the messages by which nodes learned values. */
-function typesThatTeach({ trace, facts }: Run): Set<string> {
+function typesThatTeach({ trace, index }: Run): Set<string> {
   const types = new Set<string>()
   for (const event of trace.events) {
     const cause = event.kind === 'learn' ? trace.events[event.cause ?? -1] : undefined
-    const type = cause?.kind === 'deliver' ? facts.sent[cause.message]?.event.body.type : undefined
+    const type = cause?.kind === 'deliver' ? index.sent[cause.message]?.event.body.type : undefined
     if (type !== undefined) types.add(type)
   }
   return types

@@ -1,11 +1,21 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { namedNeighbours } from '../../../../lib/check/overlay/tree-info.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { type SetWorkload, writesOf } from '../../../../lib/check/values/set-full.ts'
-import { aType, count, names, number, often, show, time } from '../../../../lib/check/words.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  formatList,
+  formatNumber,
+  formatOccurrences,
+  formatTime,
+  formatType,
+  formatValue,
+  getReplicaHistory,
+  getReportedNeighbors,
+  getWritesByValue,
+  holds,
+  pluralize,
+  type Run,
+  runEndTime,
+  type SetWorkload,
+} from '#checks'
+import { type Operation, type Value, valueKey } from '#trace'
 import { isTimedOut, treeTalkOf } from './ack-waits.ts'
 import { type Delivery, deliveriesOf } from './deliveries.ts'
 import { failuresOf, type Outage, outagesOf, startsIn } from './outages.ts'
@@ -16,11 +26,11 @@ type Spread = { value: Value; key: string; write: Operation; brought: Delivery[]
 
 /** A value for which no node was silent crosses each edge of the tree once, and goes no other way: n − 1 messages. */
 export function oncePerEdgeWhileNothingFails(run: Run, workload: SetWorkload): Finding {
-  const neighbours = namedNeighbours(run)
+  const neighbours = getReportedNeighbors(run)
   const { length: nodes } = run.trace.plan.nodes
   for (const { value, write, brought, silent } of spreadsOf(run, workload)) {
     if (silent.length > 0) continue
-    const from = `${write.client} broadcast ${show(value)} at ${write.node} at ${time(write.invokedAt)}, and no node failed from then on.`
+    const from = `${write.client} broadcast ${formatValue(value)} at ${write.node} at ${formatTime(write.invokedAt)}, and no node failed from then on.`
     const off = brought.find(
       ({ sent: { event } }) => neighbours.get(event.src)?.includes(event.dest) === false,
     )
@@ -29,7 +39,7 @@ export function oncePerEdgeWhileNothingFails(run: Run, workload: SetWorkload): F
       return {
         kind: 'fails',
         at,
-        message: `${from} At ${time(at)} ${src} sent it to ${dest}, in ${aType(body.type)}. By its "tree_info" ${src} has ${names(neighbours.get(src) ?? [], 8)} for neighbours in the tree, and while nothing fails values go along the tree only.`,
+        message: `${from} At ${formatTime(at)} ${src} sent it to ${dest}, in ${formatType(body.type)}. By its "tree_info" ${src} has ${formatList(neighbours.get(src) ?? [], 8)} for neighbours in the tree, and while nothing fails values go along the tree only.`,
       }
     }
     const extra = brought[nodes - 1]
@@ -37,7 +47,7 @@ export function oncePerEdgeWhileNothingFails(run: Run, workload: SetWorkload): F
     return {
       kind: 'fails',
       at: extra.sent.event.at,
-      message: `${from} It was sent ${often(brought.length)} between nodes. It takes ${number(nodes - 1)}: n − 1 for ${count(nodes, 'node')}, one for each edge of the tree.`,
+      message: `${from} It was sent ${formatOccurrences(brought.length)} between nodes. It takes ${formatNumber(nodes - 1)}: n − 1 for ${pluralize(nodes, 'node')}, one for each edge of the tree.`,
       chain: [...secondOf(brought), ...types(brought)],
     }
   }
@@ -54,7 +64,7 @@ export function boundedFallback(run: Run, workload: SetWorkload): Finding {
     return {
       kind: 'fails',
       at: extra.sent.event.at,
-      message: `${show(value)} was sent ${often(brought.length)} between nodes. With ${count(nodes, 'node')}, of which ${names(silent)} ${silent.length === 1 ? 'was' : 'were'} silent, ${number(limit)} are allowed: n − 1, and 2n for each silent node.`,
+      message: `${formatValue(value)} was sent ${formatOccurrences(brought.length)} between nodes. With ${pluralize(nodes, 'node')}, of which ${formatList(silent)} ${silent.length === 1 ? 'was' : 'were'} silent, ${formatNumber(limit)} are allowed: n − 1, and 2n for each silent node.`,
       chain: [...busiest(brought), ...types(brought)],
     }
   }
@@ -63,7 +73,7 @@ export function boundedFallback(run: Run, workload: SetWorkload): Finding {
 
 /** Once a value is settled, nobody sends it to a node that has it, or to one that is down. */
 export function settlesForGood(run: Run, workload: SetWorkload, withinMs: number): Finding {
-  const knowing = knowingOf(run)
+  const knowing = getReplicaHistory(run)
   const outages = outagesOf(run)
   const starts = startsIn(run)
   for (const { value, key, write, brought } of spreadsOf(run, workload)) {
@@ -76,15 +86,15 @@ export function settlesForGood(run: Run, workload: SetWorkload, withinMs: number
       const isDown = outages.some(
         ({ kind, node, from, to }) => kind === 'down' && node === dest && from <= at && to > at,
       )
-      if (!isDown && !knowing.knew(dest, key, sent.event)) continue
+      if (!isDown && !knowing.hadValue(dest, key, sent.event)) continue
       const times = brought.filter(({ sent: { event } }) => event.src === src && event.dest === dest)
       return {
         kind: 'fails',
         at,
-        message: `${write.client} broadcast ${show(value)} at ${write.node} at ${time(write.invokedAt)}. ${whatHappened(outages, write, at)} After ${time(by)} it is sent to no node that has it or is down. At ${time(at)} ${src} sent it to ${dest} once more, in ${aType(body.type)}, though ${dest} ${isDown ? 'was down' : 'knew it'}.`,
+        message: `${write.client} broadcast ${formatValue(value)} at ${write.node} at ${formatTime(write.invokedAt)}. ${whatHappened(outages, write, at)} After ${formatTime(by)} it is sent to no node that has it or is down. At ${formatTime(at)} ${src} sent it to ${dest} once more, in ${formatType(body.type)}, though ${dest} ${isDown ? 'was down' : 'knew it'}.`,
         chain: [
-          `${src} sent it to ${dest} ${often(times.length)}: at ${names(
-            times.map((one) => time(one.sent.event.at)),
+          `${src} sent it to ${dest} ${formatOccurrences(times.length)}: at ${formatList(
+            times.map((one) => formatTime(one.sent.event.at)),
             5,
           )}.`,
         ],
@@ -99,23 +109,23 @@ function whatHappened(outages: Outage[], { invokedAt }: Operation, at: number): 
   const last = outages.findLast(({ from, to }) => from < at && to > invokedAt)
   if (last === undefined) return 'No node failed after that.'
   const { kind, node, from, to } = last
-  if (kind === 'still') return `${node} stood still from ${time(from)} to ${time(to)}.`
-  const back = to <= at ? ` and came back at ${time(to)}` : ''
-  return `${node} crashed at ${time(from)}${back}.`
+  if (kind === 'still') return `${node} stood still from ${formatTime(from)} to ${formatTime(to)}.`
+  const back = to <= at ? ` and came back at ${formatTime(to)}` : ''
+  return `${node} crashed at ${formatTime(from)}${back}.`
 }
 
 function spreadsOf(run: Run, workload: SetWorkload): Spread[] {
   const all = deliveriesOf(run, workload)
   const { waits } = treeTalkOf(run, workload)
   const failures = failuresOf(run)
-  return [...writesOf(run, workload).values()].flatMap(([write]): Spread[] => {
+  return [...getWritesByValue(run, workload).values()].flatMap(([write]): Spread[] => {
     if (write === undefined) return []
     const value = write.request[workload.field] as Value
     const key = valueKey(value)
     const silent = new Set([
       ...failures.filter(({ to }) => to > write.invokedAt).map(({ node }) => node),
       ...waits
-        .filter((wait) => wait.key === key && isTimedOut(wait, untilOf(run)))
+        .filter((wait) => wait.key === key && isTimedOut(wait, runEndTime(run)))
         .map(({ neighbour }) => neighbour),
     ])
     const brought = all.filter(({ keys }) => keys.includes(key))
@@ -131,7 +141,7 @@ function secondOf(brought: Delivery[]): string[] {
     const before = told.get(dest)?.sent.event
     if (before !== undefined)
       return [
-        `${before.src} sent it to ${dest} at ${time(before.at)}; ${before.src === src ? 'it did so again' : `${src} did so too`} at ${time(at)}, in ${aType(body.type)}.`,
+        `${before.src} sent it to ${dest} at ${formatTime(before.at)}; ${before.src === src ? 'it did so again' : `${src} did so too`} at ${formatTime(at)}, in ${formatType(body.type)}.`,
       ]
     told.set(dest, delivery)
   }
@@ -143,7 +153,9 @@ function busiest(brought: Delivery[]): string[] {
   const senders = new Map<string, number>()
   for (const { sent } of brought) senders.set(sent.event.src, (senders.get(sent.event.src) ?? 0) + 1)
   const most = [...senders].sort(([, a], [, b]) => b - a).slice(0, 3)
-  return [`Most often it was sent by ${names(most.map(([node, times]) => `${node}, ${often(times)}`))}.`]
+  return [
+    `Most often it was sent by ${formatList(most.map(([node, times]) => `${node}, ${formatOccurrences(times)}`))}.`,
+  ]
 }
 
 /** What sorts of message brought a value, where there are several. */
@@ -153,7 +165,7 @@ function types(brought: Delivery[]): string[] {
     counted.set(sent.event.body.type, (counted.get(sent.event.body.type) ?? 0) + 1)
   if (counted.size < 2) return []
   return [
-    `They were ${names([...counted].map(([type, times]) => `${number(times)} × "${type}"`))}. ${whatCounts}`,
+    `They were ${formatList([...counted].map(([type, times]) => `${formatNumber(times)} × "${type}"`))}. ${whatCounts}`,
   ]
 }
 

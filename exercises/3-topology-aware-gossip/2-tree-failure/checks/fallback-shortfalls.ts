@@ -1,6 +1,4 @@
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { show, time } from '../../../../lib/check/words.ts'
+import { formatTime, formatValue, type Run, runEndTime, type SetWorkload } from '#checks'
 import { isTimedOut, treeTalkOf, type Wait } from './ack-waits.ts'
 import { repeatsLists } from './deliveries.ts'
 import { sideOf } from './tree-side.ts'
@@ -12,20 +10,20 @@ export function shortfallsIn(run: Run, workload: SetWorkload): Shortfall[] {
   if (repeatsLists(run, workload)) return []
   const { waits, direct } = treeTalkOf(run, workload)
   return waits.flatMap((wait): Shortfall[] => {
-    if (!isTimedOut(wait, untilOf(run))) return []
+    if (!isTimedOut(wait, runEndTime(run))) return []
     // To answer a node that has come back and asks is no fallback.
     const told = direct
       .filter(
-        ({ keys, sent: { event, isAnswer } }) =>
-          !isAnswer && event.src === wait.node && keys.includes(wait.key),
+        ({ keys, sent: { event, isReply } }) =>
+          !isReply && event.src === wait.node && keys.includes(wait.key),
       )
       .map(({ sent: { event } }) => event.dest)
     const side = [...sideOf(run, wait.neighbour, wait.node)].filter((node) => node !== wait.neighbour)
     const left = side.filter(
       (node) =>
-        run.facts.live.has(node) &&
+        run.index.liveNodes.has(node) &&
         // Who has it has been told in some way.
-        run.facts.knowledge.get(wait.key)?.holders.has(node) !== true &&
+        run.index.replicaState.get(wait.key)?.holders.has(node) !== true &&
         !waits.some(({ key, neighbour }) => key === wait.key && neighbour === node) &&
         !direct.some(({ keys, sent: { event } }) => keys.includes(wait.key) && event.dest === node),
     )
@@ -34,5 +32,5 @@ export function shortfallsIn(run: Run, workload: SetWorkload): Shortfall[] {
 }
 
 export function tell({ node, neighbour, value, send }: Wait): string {
-  return `${node} sent ${show(value)} to ${neighbour} at ${time(send.at)} and no acknowledgement came in time.`
+  return `${node} sent ${formatValue(value)} to ${neighbour} at ${formatTime(send.at)} and no acknowledgement came in time.`
 }

@@ -1,5 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { EventOf, TraceEvent } from '../../../../lib/trace/event.ts'
+import type { Run } from '#checks'
+import type { EventOf, TraceEvent } from '#trace'
 
 /** A time in which a node did nothing: it was down, or it stood still. `to` is infinite where that never ended. */
 export type Outage = { kind: 'down' | 'still'; node: string; from: number; to: number; began: TraceEvent }

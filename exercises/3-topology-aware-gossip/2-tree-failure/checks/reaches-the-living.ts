@@ -1,11 +1,18 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { explainMissing } from '../../../../lib/check/values/missing-values.ts'
-import { type SetWorkload, writesOf } from '../../../../lib/check/values/set-full.ts'
-import { count, names, show, time } from '../../../../lib/check/words.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import {
+  explainMissingValue,
+  type Finding,
+  formatList,
+  formatTime,
+  formatValue,
+  getReplicaHistory,
+  getWritesByValue,
+  holds,
+  pluralize,
+  type Run,
+  runEndTime,
+  type SetWorkload,
+} from '#checks'
+import { type Operation, type Value, valueKey } from '#trace'
 import { explainAlongTree } from './explain-along-tree.ts'
 import { type Outage, outagesOf } from './outages.ts'
 
@@ -43,7 +50,7 @@ export function reachesTheLiving(run: Run, workload: SetWorkload, withinMs: numb
 
 /** `withinMs` after it came back a node knows every value that had been acknowledged before. */
 export function caughtUpAfterReturn(run: Run, workload: SetWorkload, withinMs: number): Finding {
-  const returns = outagesOf(run).filter(({ kind, to }) => kind === 'down' && to < untilOf(run))
+  const returns = outagesOf(run).filter(({ kind, to }) => kind === 'down' && to < runEndTime(run))
   if (returns.length === 0) return { kind: 'idle', why: 'Not judged: no node came back.' }
   return everybodyKnows(
     run,
@@ -53,7 +60,7 @@ export function caughtUpAfterReturn(run: Run, workload: SetWorkload, withinMs: n
       const last = returns.findLast((outage) => outage.node === node && outage.to > write.invokedAt)
       return last === undefined ? undefined : { by: last.to + withinMs, since: last }
     },
-    (missing, value, write) => explainMissing(run, value, missing, write),
+    (missing, value, write) => explainMissingValue(run, value, missing, write),
   )
 }
 
@@ -80,11 +87,11 @@ function everybodyKnows(
   debtOf: (node: string, write: Operation) => Debt | undefined,
   explain: (missing: string[], value: Value, write: Operation) => string[],
 ): Finding {
-  const knowing = knowingOf(run)
+  const knowing = getReplicaHistory(run)
   for (const { key, value, write } of acknowledged(run, workload)) {
     const late = run.trace.plan.nodes.flatMap((node) => {
       const debt = debtOf(node, write)
-      if (debt === undefined || debt.by > untilOf(run)) return []
+      if (debt === undefined || debt.by > runEndTime(run)) return []
       const isKnown = knowing
         .spans(node, key)
         .some(({ from, to }) => from.at <= debt.by && (to === undefined || to.at > debt.by))
@@ -96,7 +103,7 @@ function everybodyKnows(
     return {
       kind: 'fails',
       at: first.by,
-      message: `${write.client} broadcast ${show(value)} at ${write.node} at ${time(write.invokedAt)}${afterwards(first, write)}. By ${time(first.by)}, ${time(withinMs)} later, ${count(nodes.length, 'node')} that should know it did not: ${names(nodes)}.`,
+      message: `${write.client} broadcast ${formatValue(value)} at ${write.node} at ${formatTime(write.invokedAt)}${afterwards(first, write)}. By ${formatTime(first.by)}, ${formatTime(withinMs)} later, ${pluralize(nodes.length, 'node')} that should know it did not: ${formatList(nodes)}.`,
       chain: [...failuresBefore(run, first.by), ...explain(nodes, value, write)],
     }
   }
@@ -104,8 +111,8 @@ function everybodyKnows(
 }
 
 function acknowledged(run: Run, workload: SetWorkload): Written[] {
-  return [...writesOf(run, workload).values()].flatMap((operations): Written[] => {
-    const write = operations.find(({ answer }) => answer?.body.type === `${workload.write}_ok`)
+  return [...getWritesByValue(run, workload).values()].flatMap((operations): Written[] => {
+    const write = operations.find(({ reply }) => reply?.body.type === `${workload.write}_ok`)
     if (write === undefined) return []
     const value = write.request[workload.field] as Value
     return [{ key: valueKey(value), value, write }]
@@ -115,11 +122,12 @@ function acknowledged(run: Run, workload: SetWorkload): Written[] {
 function afterwards({ since }: Debt, { invokedAt }: Operation): string {
   if (since === undefined || since.to <= invokedAt) return ''
   const { kind, node, from, to, began } = since
-  if (kind === 'still') return ` and ${node} stood still from ${time(from)} to ${time(to)}`
-  if (began.cause !== undefined) return ` and ${node} crashed at ${time(from)}, its acknowledgement just out`
+  if (kind === 'still') return ` and ${node} stood still from ${formatTime(from)} to ${formatTime(to)}`
+  if (began.cause !== undefined)
+    return ` and ${node} crashed at ${formatTime(from)}, its acknowledgement just out`
   return to === Number.POSITIVE_INFINITY
-    ? ` and ${node} crashed at ${time(from)}`
-    : ` and ${node} crashed at ${time(from)} and came back at ${time(to)}`
+    ? ` and ${node} crashed at ${formatTime(from)}`
+    : ` and ${node} crashed at ${formatTime(from)} and came back at ${formatTime(to)}`
 }
 
 /** What had failed by then, oldest first. */
@@ -127,10 +135,10 @@ function failuresBefore(run: Run, by: number): string[] {
   return outagesOf(run)
     .filter(({ from }) => from < by)
     .map(({ kind, node, from, to, began }) => {
-      if (kind === 'still') return `${node} stood still from ${time(from)} to ${time(to)}.`
-      const back = to === Number.POSITIVE_INFINITY ? '' : ` and came back, empty, at ${time(to)}`
+      if (kind === 'still') return `${node} stood still from ${formatTime(from)} to ${formatTime(to)}.`
+      const back = to === Number.POSITIVE_INFINITY ? '' : ` and came back, empty, at ${formatTime(to)}`
       return began.cause === undefined
-        ? `${node} crashed at ${time(from)}${back}.`
-        : `${node} crashed at ${time(from)}${back}: its acknowledgement was sent, and nothing else of that event was.`
+        ? `${node} crashed at ${formatTime(from)}${back}.`
+        : `${node} crashed at ${formatTime(from)}${back}: its acknowledgement was sent, and nothing else of that event was.`
     })
 }

@@ -1,8 +1,5 @@
-import { untilOf } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatTime, formatValue, getReplicaHistory, type Mistake, runEndTime } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { treeTalkOf } from '../checks/ack-waits.ts'
 import { repeatsLists } from '../checks/deliveries.ts'
 import { failuresOf } from '../checks/outages.ts'
@@ -17,11 +14,11 @@ export const acksOnlyNew: Mistake = {
   evidence(run) {
     if (repeatsLists(run, workload)) return undefined
     const { waits } = treeTalkOf(run, workload)
-    const knowing = knowingOf(run)
+    const knowing = getReplicaHistory(run)
     const failures = failuresOf(run)
-    const until = untilOf(run)
+    const until = runEndTime(run)
     const isNew = ({ neighbour, key, arrival }: (typeof waits)[number]) =>
-      arrival !== undefined && !knowing.knew(neighbour, key, arrival)
+      arrival !== undefined && !knowing.hadValue(neighbour, key, arrival)
     // Other types of message go to other handlers.
     const acked = new Set(
       waits.filter((wait) => isNew(wait) && wait.ack !== undefined).map(({ send }) => send.body.type),
@@ -39,6 +36,6 @@ export const acksOnlyNew: Mistake = {
     })
     if (silent?.arrival === undefined) return undefined
     const { node, neighbour, value, arrival } = silent
-    return `${node} sent ${show(value)} along the tree to ${neighbour}, which knew it when it came at ${time(arrival.at)}. ${neighbour} sent no "broadcast_ack" back; what is new it does acknowledge.`
+    return `${node} sent ${formatValue(value)} along the tree to ${neighbour}, which knew it when it came at ${formatTime(arrival.at)}. ${neighbour} sent no "broadcast_ack" back; what is new it does acknowledge.`
   },
 }

@@ -1,6 +1,5 @@
-import { count, names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatList, formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { countsOf } from '../checks/ack-counts.ts'
 import { isTimedOut, treeTalkOf } from '../checks/ack-waits.ts'
 import { repeatsLists } from '../checks/deliveries.ts'
@@ -28,7 +27,7 @@ export const countsNeighbours: Mistake = {
       const silent = [...new Set(its.map(({ neighbour }) => neighbour))]
       const long = its.filter((wait) => isTimedOut(wait, check.at - graceMs))
       if (long.length <= silent.length || body.total_failures !== silent.length) continue
-      return `By ${time(at)} ${names(silent)} had left ${count(long.length, 'value')} of ${node} without an acknowledgement. Its "failure_stats" said total_failures: ${show(body.total_failures as never)}, the number of silent neighbours.`
+      return `By ${formatTime(at)} ${formatList(silent)} had left ${pluralize(long.length, 'value')} of ${node} without an acknowledgement. Its "failure_stats" said total_failures: ${formatValue(body.total_failures as never)}, the number of silent neighbours.`
     }
     return undefined
   },

@@ -1,7 +1,5 @@
-import { untilOf } from '../../../../lib/check/run.ts'
-import { count, names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatList, formatTime, formatValue, type Mistake, pluralize, runEndTime } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { isTimedOut, treeTalkOf } from '../checks/ack-waits.ts'
 import { outagesOf } from '../checks/outages.ts'
 
@@ -17,7 +15,7 @@ export const forwardsTheFallback: Mistake = {
     const down = outagesOf(run).filter(({ kind }) => kind === 'down')
     for (const wait of waits) {
       const cause = run.trace.events[wait.send.cause ?? -1]
-      if (cause?.kind !== 'deliver' || !isTimedOut(wait, untilOf(run))) continue
+      if (cause?.kind !== 'deliver' || !isTimedOut(wait, runEndTime(run))) continue
       const rescue = direct.find(
         ({ sent, keys }) => sent.event.message === cause.message && keys.includes(wait.key),
       )
@@ -30,7 +28,7 @@ export const forwardsTheFallback: Mistake = {
           event.src === wait.node && keys.includes(wait.key) && event.at >= wait.due,
       )
       if (own.length === 0) continue
-      return `${rescue.sent.event.src} sent ${show(wait.value)} directly to ${wait.node}, past a node that was silent. ${wait.node} sent it on to ${wait.neighbour} at ${time(wait.send.at)}, which was down, and when no acknowledgement came it fell back itself: ${count(own.length, 'message')} more, to ${names(own.map(({ sent }) => sent.event.dest))}.`
+      return `${rescue.sent.event.src} sent ${formatValue(wait.value)} directly to ${wait.node}, past a node that was silent. ${wait.node} sent it on to ${wait.neighbour} at ${formatTime(wait.send.at)}, which was down, and when no acknowledgement came it fell back itself: ${pluralize(own.length, 'message')} more, to ${formatList(own.map(({ sent }) => sent.event.dest))}.`
     }
     return undefined
   },

@@ -1,6 +1,5 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { countsOf } from '../checks/ack-counts.ts'
 import { patienceMs, treeTalkOf } from '../checks/ack-waits.ts'
 
@@ -10,7 +9,7 @@ export const mixesUpTwins: Mistake = {
   cause:
     'What waits is kept under a text that is made from the value, or as a field of an object. A number and the text that reads the same then share one place, and one acknowledgement clears both.',
   fix: 'Keep what waits in a Map with the value itself as the key, or under JSON.stringify(value), which keeps the quotes.',
-  instead: ['counts-neighbours'],
+  supersedes: ['counts-neighbours'],
   /**
    * Of a number and its text, both sent to the same neighbour, `pending` counts one. Nothing else is missing from it, not
    * even where another value waits for that neighbour too.
@@ -34,7 +33,7 @@ export const mixesUpTwins: Mistake = {
       const twin = open.find((wait) => apart.get(`${wait.neighbour} ${wait.value}`) !== wait)
       const other = twin && apart.get(`${twin.neighbour} ${twin.value}`)
       if (twin === undefined || other === undefined) continue
-      evidence ??= `${node} had sent ${twin.neighbour} both ${show(twin.value)} and ${show(other.value)} by ${time(at)}, and neither was acknowledged. "check_acks" counted one of them: pending: ${show(body.pending as never)}.`
+      evidence ??= `${node} had sent ${twin.neighbour} both ${formatValue(twin.value)} and ${formatValue(other.value)} by ${formatTime(at)}, and neither was acknowledged. "check_acks" counted one of them: pending: ${formatValue(body.pending as never)}.`
     }
     return evidence
   },

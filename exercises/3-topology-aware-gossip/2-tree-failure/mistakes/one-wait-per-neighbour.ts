@@ -1,7 +1,5 @@
-import { untilOf } from '../../../../lib/check/run.ts'
-import { names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatList, formatTime, formatValue, type Mistake, runEndTime } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { countsOf } from '../checks/ack-counts.ts'
 import { isTimedOut, treeTalkOf } from '../checks/ack-waits.ts'
 
@@ -11,30 +9,30 @@ export const oneWaitPerNeighbour: Mistake = {
   cause:
     'What waits is kept by neighbour. The next value for that neighbour takes the place of the one before, and nobody looks at that one again.',
   fix: 'Keep what waits by value and neighbour: a Map from the value to the neighbours that have yet to acknowledge it.',
-  instead: ['counts-neighbours', 'timeout-never-fires'],
+  supersedes: ['counts-neighbours', 'timeout-never-fires'],
   /**
    * Of two values that waited for a silent neighbour at the same time, the later one went past it, and the one before
    * did not, though a node behind lacks it.
    */
   evidence(run) {
     const { waits, direct } = treeTalkOf(run, workload)
-    const silences = waits.filter((wait) => wait.ack === undefined && isTimedOut(wait, untilOf(run)))
+    const silences = waits.filter((wait) => wait.ack === undefined && isTimedOut(wait, runEndTime(run)))
     const pastOf = (from: string, key: string) =>
       direct
         .filter(({ keys, sent: { event } }) => event.src === from && keys.includes(key))
         .map(({ sent: { event } }) => event.dest)
     for (const early of silences) {
       const { node, neighbour, value, key, send, due } = early
-      if (pastOf(node, key).length > 0 || !run.facts.live.has(node)) continue
+      if (pastOf(node, key).length > 0 || !run.index.liveNodes.has(node)) continue
       // A number and its text may have taken each other's place, which is another mistake.
       if (waits.some((other) => other.key !== key && String(other.value) === String(value))) continue
-      const holders = run.facts.knowledge.get(key)?.holders
+      const holders = run.index.replicaState.get(key)?.holders
       for (const later of silences) {
         const isNext = later.node === node && later.neighbour === neighbour && later.send.id > send.id
         if (!isNext || later.send.at >= due) continue
         const lacking = pastOf(node, later.key).filter((to) => to !== neighbour && holders?.has(to) !== true)
         if (lacking.length === 0) continue
-        return `${node} sent ${neighbour} ${show(value)} at ${time(send.at)} and ${show(later.value)} at ${time(later.send.at)}, and neither was acknowledged. It then sent the later one directly to ${names(lacking)}, and the one before to nobody.`
+        return `${node} sent ${neighbour} ${formatValue(value)} at ${formatTime(send.at)} and ${formatValue(later.value)} at ${formatTime(later.send.at)}, and neither was acknowledged. It then sent the later one directly to ${formatList(lacking)}, and the one before to nobody.`
       }
     }
     return undefined

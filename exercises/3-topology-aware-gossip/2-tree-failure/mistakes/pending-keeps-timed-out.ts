@@ -1,6 +1,5 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { countsOf } from '../checks/ack-counts.ts'
 import { isTimedOut, patienceMs, treeTalkOf } from '../checks/ack-waits.ts'
 
@@ -30,7 +29,7 @@ export const pendingKeepsTimedOut: Mistake = {
         (stats) => stats.node === node && stats.body.total_failures !== 0,
       )
       if (first === undefined || !acted || !noticed) continue
-      seen ??= `${node} sent ${show(first.value)} to ${first.neighbour} at ${time(first.send.at)}; its time was over at ${time(first.due)}, and ${node} sent it directly. At ${time(at)} "check_acks" still counted it: pending: ${show(body.pending as never)}.`
+      seen ??= `${node} sent ${formatValue(first.value)} to ${first.neighbour} at ${formatTime(first.send.at)}; its time was over at ${formatTime(first.due)}, and ${node} sent it directly. At ${formatTime(at)} "check_acks" still counted it: pending: ${formatValue(body.pending as never)}.`
     }
     return seen
   },

@@ -1,6 +1,5 @@
-import { names, often, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatList, formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { treeTalkOf } from '../checks/ack-waits.ts'
 import { repeatsLists } from '../checks/deliveries.ts'
 
@@ -10,7 +9,7 @@ export const resendsForever: Mistake = {
   cause:
     'After the fallback the value goes on waiting for the same neighbour, so every look at the clock finds it too old once more and sends everything again.',
   fix: 'Take a value and neighbour out of what waits when their time is over, before you send directly. What is sent directly waits for nothing.',
-  instead: ['pending-keeps-timed-out', 'timed-out-adds-up', 'slow-counts-as-dead-twice'],
+  supersedes: ['pending-keeps-timed-out', 'timed-out-adds-up', 'slow-counts-as-dead-twice'],
   /** A node sent the same value directly to the same node again and again, until the run ended. */
   evidence(run) {
     if (repeatsLists(run, workload)) return undefined
@@ -23,8 +22,8 @@ export const resendsForever: Mistake = {
         const times = [...(ways.get(way) ?? []), at]
         ways.set(way, times)
         if (times.length <= fewTimes) continue
-        return `${src} sent ${show(values[index])} directly to ${dest} ${often(times.length)} by ${time(at)}: at ${names(
-          times.map((one) => time(one)),
+        return `${src} sent ${formatValue(values[index])} directly to ${dest} ${formatOccurrences(times.length)} by ${formatTime(at)}: at ${formatList(
+          times.map((one) => formatTime(one)),
           6,
         )}.`
       }

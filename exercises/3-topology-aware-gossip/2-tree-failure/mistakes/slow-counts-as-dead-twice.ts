@@ -1,6 +1,5 @@
-import { count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { countsOf } from '../checks/ack-counts.ts'
 import { isTimedOut, patienceMs, treeTalkOf } from '../checks/ack-waits.ts'
 
@@ -10,7 +9,7 @@ export const slowCountsAsDeadTwice: Mistake = {
   cause:
     'The direct message to the silent neighbour itself begins a new wait. A node that is slow, or dead, lets that one pass too, and the same value and neighbour fail a second time.',
   fix: 'Wait for acknowledgements of what goes along the tree only. A value and a neighbour fail at most once, however late the acknowledgement comes.',
-  instead: ['timed-out-adds-up', 'pending-keeps-timed-out'],
+  supersedes: ['timed-out-adds-up', 'pending-keeps-timed-out'],
   /**
    * A node sent a value to a silent neighbour once more, directly, and when that was not acknowledged in time either,
    * counted a second failure for the same value and neighbour. Nothing else explains any of the totals.
@@ -35,7 +34,7 @@ export const slowCountsAsDeadTwice: Mistake = {
       if (total > its.length + twice.length) return undefined
       const [again] = twice
       if (total <= its.length || again === undefined) continue
-      seen ??= `${node} sent ${show(again.value)} to ${again.neighbour} at ${time(again.send.at)}, and sent it directly as well when no acknowledgement came in time. At ${time(at)} its "failure_stats" said total_failures: ${show(body.total_failures as never)}; ${count(its.length, 'value')} had not been acknowledged in time, each neighbour counted once.`
+      seen ??= `${node} sent ${formatValue(again.value)} to ${again.neighbour} at ${formatTime(again.send.at)}, and sent it directly as well when no acknowledgement came in time. At ${formatTime(at)} its "failure_stats" said total_failures: ${formatValue(body.total_failures as never)}; ${pluralize(its.length, 'value')} had not been acknowledged in time, each neighbour counted once.`
     }
     return seen
   },

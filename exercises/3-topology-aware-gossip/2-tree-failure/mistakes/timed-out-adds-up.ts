@@ -1,6 +1,5 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { countsOf } from '../checks/ack-counts.ts'
 import { isTimedOut, treeTalkOf } from '../checks/ack-waits.ts'
 import { startsIn } from '../checks/outages.ts'
@@ -28,7 +27,7 @@ export const timedOutAddsUp: Mistake = {
         .slice(index)
         .some((later) => later.node === node && Number(later.body.timed_out) < over(at))
       if (before.arrival.id < from || falls) continue
-      return `At ${time(before.at)} and at ${time(at)} ${node} was asked "check_acks", and nothing timed out in between. The second time it said timed_out: ${show(body.timed_out as never)} all the same, the number of all time-outs since it started.`
+      return `At ${formatTime(before.at)} and at ${formatTime(at)} ${node} was asked "check_acks", and nothing timed out in between. The second time it said timed_out: ${formatValue(body.timed_out as never)} all the same, the number of all time-outs since it started.`
     }
     return undefined
   },

@@ -1,6 +1,5 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { countsOf } from '../checks/ack-counts.ts'
 import { isTimedOut, patienceMs, treeTalkOf } from '../checks/ack-waits.ts'
 
@@ -10,7 +9,7 @@ export const timeoutNeverFires: Mistake = {
   cause:
     'What waits for an acknowledgement is not kept, or nobody ever looks how long it has waited. Or the time is compared wrongly: a moment is stored where a duration is meant, or set anew at each look.',
   fix: 'Remember node.now() when a value is sent to a neighbour. In check_acks, or on a timer, act on what is 500 ms old or older.',
-  instead: ['trusts-the-ack'],
+  supersedes: ['trusts-the-ack'],
   /**
    * Long after a neighbour's time was over a node had counted no failure, and it never sent anything directly. Of what
    * it had sent that neighbour this was the last, so nothing later can have taken its place.
@@ -31,7 +30,7 @@ export const timeoutNeverFires: Mistake = {
           send.id < stats.answeredId,
       )
       if (!isLast) continue
-      return `${wait.node} sent ${show(wait.value)} to ${wait.neighbour} at ${time(wait.send.at)}, and no acknowledgement ever came. At ${time(stats.at)} its "failure_stats" still said total_failures: 0, and in the whole run it sent nothing directly.`
+      return `${wait.node} sent ${formatValue(wait.value)} to ${wait.neighbour} at ${formatTime(wait.send.at)}, and no acknowledgement ever came. At ${formatTime(stats.at)} its "failure_stats" still said total_failures: 0, and in the whole run it sent nothing directly.`
     }
     return undefined
   },

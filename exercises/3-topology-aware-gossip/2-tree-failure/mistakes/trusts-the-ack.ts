@@ -1,6 +1,5 @@
-import { names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { formatList, formatTime, formatValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { isTimedOut, treeTalkOf } from '../checks/ack-waits.ts'
 import { sideOf } from '../checks/tree-side.ts'
 
@@ -16,10 +15,10 @@ export const trustsTheAck: Mistake = {
    */
   evidence(run) {
     const { waits, direct } = treeTalkOf(run, workload)
-    const { lastInvokedAt } = run.facts
+    const { lastInvokedAt } = run.index
     const isIgnored = waits.some(
       (wait) =>
-        run.facts.live.has(wait.node) &&
+        run.index.liveNodes.has(wait.node) &&
         isTimedOut(wait, lastInvokedAt) &&
         !direct.some(({ keys, sent }) => keys.includes(wait.key) && sent.event.src === wait.node),
     )
@@ -29,16 +28,16 @@ export const trustsTheAck: Mistake = {
       if (crash.kind !== 'crash' || crash.cause === undefined) continue
       for (const { node, neighbour, value, key, ack } of waits) {
         if (neighbour !== crash.node || ack === undefined) continue
-        const sentBy = run.facts.sent[ack.message]?.event
+        const sentBy = run.index.sent[ack.message]?.event
         if (sentBy?.id !== crash.cause) continue
         const lost = [...sideOf(run, neighbour, node)].filter(
           (other) =>
             other !== neighbour &&
-            run.facts.knowledge.get(key)?.learned.has(other) !== true &&
+            run.index.replicaState.get(key)?.learned.has(other) !== true &&
             !direct.some((delivery) => delivery.keys.includes(key) && delivery.sent.event.dest === other),
         )
         if (lost.length === 0) continue
-        return `${neighbour} acknowledged ${show(value)} to ${node} at ${time(sentBy.at)} and crashed before it had sent it on. ${node} had the acknowledgement at ${time(ack.at)}; ${names(lost)}, behind ${neighbour}, ${lost.length === 1 ? 'was' : 'were'} never sent ${show(value)}.`
+        return `${neighbour} acknowledged ${formatValue(value)} to ${node} at ${formatTime(sentBy.at)} and crashed before it had sent it on. ${node} had the acknowledgement at ${formatTime(ack.at)}; ${formatList(lost)}, behind ${neighbour}, ${lost.length === 1 ? 'was' : 'were'} never sent ${formatValue(value)}.`
       }
     }
     return undefined

@@ -1,6 +1,6 @@
-import type { Run } from '../../../../lib/check/run.ts'
+import type { Run } from '#checks'
 
-export function missingFrom({ facts }: Run, key: string): string[] {
-  const known = facts.knowledge.get(key)
-  return known === undefined ? [] : [...facts.live].filter((node) => !known.holders.has(node))
+export function missingFrom({ index }: Run, key: string): string[] {
+  const known = index.replicaState.get(key)
+  return known === undefined ? [] : [...index.liveNodes].filter((node) => !known.holders.has(node))
 }

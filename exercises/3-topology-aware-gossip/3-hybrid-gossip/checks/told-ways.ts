@@ -1,16 +1,15 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { type FirstArrival, firstArrivals } from '../../../../lib/check/values/first-arrivals.ts'
-import { valueKey } from '../../../../lib/protocol/message.ts'
+import { type FirstArrival, findFirstArrivals, type Run } from '#checks'
+import { valueKey } from '#trace'
 import { deliveryInfosOf } from './delivery-info.ts'
 
 export type Told = { at: number; askedId: number; arrival: FirstArrival; via: unknown }
 
 /** What nodes said of the way of values that other nodes had sent them. */
 export function toldIn(run: Run): Told[] {
-  const arrivals = firstArrivals(run)
-  return deliveryInfosOf(run).flatMap(({ operation: { node, request, answer }, at, arrivedId }): Told[] => {
+  const arrivals = findFirstArrivals(run)
+  return deliveryInfosOf(run).flatMap(({ operation: { node, request, reply }, at, arrivedId }): Told[] => {
     const arrival = arrivals.get(`${node} ${valueKey(request.value ?? null)}`)
-    if (answer.body.type !== 'delivery_info_ok' || arrival === undefined) return []
-    return [{ at, askedId: arrivedId, arrival, via: answer.body.delivered_via }]
+    if (reply.body.type !== 'delivery_info_ok' || arrival === undefined) return []
+    return [{ at, askedId: arrivedId, arrival, via: reply.body.delivered_via }]
   })
 }

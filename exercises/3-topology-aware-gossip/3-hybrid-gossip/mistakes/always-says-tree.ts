@@ -1,6 +1,4 @@
-import { treeType } from '../../../../lib/check/values/first-arrivals.ts'
-import { all, aType, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatAllOf, formatTime, formatType, formatValue, type Mistake, treeMessageType } from '#checks'
 import { toldIn } from '../checks/told-ways.ts'
 
 export const alwaysSaysTree: Mistake = {
@@ -15,8 +13,8 @@ export const alwaysSaysTree: Mistake = {
     const [first] = gossip
     if (first === undefined || told.some(({ via }) => via !== 'tree')) return undefined
     // Where no message has the tree's type, it may be the type that is wrong.
-    if (!told.some(({ arrival }) => arrival.type === treeType)) return undefined
+    if (!told.some(({ arrival }) => arrival.type === treeMessageType)) return undefined
     const { arrival, at } = first
-    return `${arrival.node} first got ${show(arrival.value)} from ${arrival.from} at ${time(arrival.brought.at)}, in ${aType(arrival.type)}. At ${time(at)} it said "tree", as all nodes did in ${all(told.length, 'answer')}, ${gossip.length} of them about values that had come by gossip.`
+    return `${arrival.node} first got ${formatValue(arrival.value)} from ${arrival.from} at ${formatTime(arrival.delivery.at)}, in ${formatType(arrival.type)}. At ${formatTime(at)} it said "tree", as all nodes did in ${formatAllOf(told.length, 'answer')}, ${gossip.length} of them about values that had come by gossip.`
   },
 }

@@ -1,9 +1,6 @@
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { findValuesInBody, formatTime, getWrittenValues, type Mistake, pluralize } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { isClient } from '#trace'
 import { type Told, toldIn } from '../checks/told-totals.ts'
 
 export const countsEveryArrival: Mistake = {
@@ -16,12 +13,12 @@ export const countsEveryArrival: Mistake = {
     const told = toldIn(run)
     const wrong = told.find(({ said, known }) => said > known)
     if (wrong === undefined) return undefined
-    const values = valuesOf(run, workload)
+    const values = getWrittenValues(run, workload)
     const came = new Map<string, { id: number; amount: number }[]>()
-    for (const { event, deliveries } of run.facts.sent) {
+    for (const { event, deliveries } of run.index.sent) {
       // Of clients' requests only those that bring a value count, and answers to clients come to no node.
       if (isClient(event.src) && event.body.type !== workload.write) continue
-      const amount = valuesIn(event.body, values).size
+      const amount = findValuesInBody(event.body, values).size
       for (const { id, dest } of amount === 0 ? [] : deliveries) {
         const its = came.get(dest) ?? []
         came.set(dest, its)
@@ -32,6 +29,6 @@ export const countsEveryArrival: Mistake = {
       (came.get(node) ?? []).reduce((sum, { id, amount }) => (id < askedId ? sum + amount : sum), 0)
     if (told.some((one) => one.said !== timesAt(one))) return undefined
     const { node, at, said, known } = wrong
-    return `At ${time(at)} ${node} gave its total as ${said}. It knew ${count(known, 'value')}, and ${said} times one had come, known or new; so it is in all answers of this run.`
+    return `At ${formatTime(at)} ${node} gave its total as ${said}. It knew ${pluralize(known, 'value')}, and ${said} times one had come, known or new; so it is in all answers of this run.`
   },
 }

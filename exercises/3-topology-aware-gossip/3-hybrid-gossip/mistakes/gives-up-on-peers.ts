@@ -1,5 +1,5 @@
-import { strikesOffPeers } from '../../../../lib/check/mistakes/strikes-off-peers.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectEvictedPeers } from '#mistakes'
 
 export const givesUpOnPeers: Mistake = {
   slug: 'gives-up-on-peers',
@@ -7,6 +7,6 @@ export const givesUpOnPeers: Mistake = {
   cause:
     'A peer that left a request without an answer is taken for dead and never drawn again. It may have been behind a partition; when that heals, each side has struck off the other.',
   fix: 'Ask again later, however often a peer was silent: a round to a dead one costs a message, and a peer that is back is found by nothing else.',
-  instead: ['gossips-along-tree'],
-  evidence: strikesOffPeers,
+  supersedes: ['gossips-along-tree'],
+  evidence: detectEvictedPeers,
 }

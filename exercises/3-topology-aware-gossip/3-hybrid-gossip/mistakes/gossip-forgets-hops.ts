@@ -1,7 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { type FirstArrival, firstArrivals } from '../../../../lib/check/values/first-arrivals.ts'
-import { all } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { type FirstArrival, findFirstArrivals, formatAllOf, type Mistake, type Run } from '#checks'
 import { sentence, toldIn } from '../checks/told-hops.ts'
 
 export const gossipForgetsHops: Mistake = {
@@ -23,12 +20,12 @@ export const gossipForgetsHops: Mistake = {
     const isOneShort = gossip.every(({ arrival, hops }) => hops === arrival.hops - 1)
     if (!isConstant && !isOneShort) return undefined
     const said = isConstant ? wrong.hops : 'one too few'
-    return `${sentence(wrong)} In ${all(gossip.length, 'answer')} of this run about values that came by gossip it is ${said}; for those that came by the tree it is right.`
+    return `${sentence(wrong)} In ${formatAllOf(gossip.length, 'answer')} of this run about values that came by gossip it is ${said}; for those that came by the tree it is right.`
   },
 }
 
 function isAllTree(run: Run, arrival: FirstArrival): boolean {
-  const arrivals = firstArrivals(run)
+  const arrivals = findFirstArrivals(run)
   for (
     let at: FirstArrival | undefined = arrival;
     at !== undefined;

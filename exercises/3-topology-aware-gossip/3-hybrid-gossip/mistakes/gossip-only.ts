@@ -1,10 +1,16 @@
-import { occasionOf } from '../../../../lib/check/rounds/timed-rounds.ts'
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { firstArrivals, treeType } from '../../../../lib/check/values/first-arrivals.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import { aType, count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import {
+  findFirstArrivals,
+  findValuesInBody,
+  formatTime,
+  formatType,
+  formatValue,
+  getSendTrigger,
+  getWrittenValues,
+  type Mistake,
+  pluralize,
+  treeMessageType,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 
 export const gossipOnly: Mistake = {
   slug: 'gossip-only',
@@ -14,13 +20,16 @@ export const gossipOnly: Mistake = {
   fix: 'Send a new value along a tree the moment it comes, in a "tree_broadcast" to each neighbour but the one it came from. The rounds stay, for what that loses, and tell only what has been known for half a second.',
   /** Values came from node to node, and every message that brought one was sent by a timer, none because it had come. */
   evidence(run) {
-    const values = valuesOf(run, workload)
-    const copies = run.facts.serverMessages.filter(({ event }) => valuesIn(event.body, values).size > 0)
-    const arrived = [...firstArrivals(run).values()].find(({ from }) => from !== undefined)
-    if (arrived === undefined || copies.some(({ event }) => event.body.type === treeType)) return undefined
-    const asked = copies.filter((sent) => !sent.isAnswer)
-    if (asked.some((sent) => occasionOf(run, sent).kind === 'client')) return undefined
-    const { value, from, node, brought, type } = arrived
-    return `${from} sent ${show(value)} to ${node} in ${aType(type)} that arrived at ${time(brought.at)}. In the whole run ${count(copies.length, 'message')} brought values, none of them ${aType(treeType)}, and none because a client had just given the value.`
+    const values = getWrittenValues(run, workload)
+    const copies = run.index.serverMessages.filter(
+      ({ event }) => findValuesInBody(event.body, values).size > 0,
+    )
+    const arrived = [...findFirstArrivals(run).values()].find(({ from }) => from !== undefined)
+    if (arrived === undefined || copies.some(({ event }) => event.body.type === treeMessageType))
+      return undefined
+    const asked = copies.filter((sent) => !sent.isReply)
+    if (asked.some((sent) => getSendTrigger(run, sent).kind === 'client')) return undefined
+    const { value, from, node, delivery, type } = arrived
+    return `${from} sent ${formatValue(value)} to ${node} in ${formatType(type)} that arrived at ${formatTime(delivery.at)}. In the whole run ${pluralize(copies.length, 'message')} brought values, none of them ${formatType(treeMessageType)}, and none because a client had just given the value.`
   },
 }

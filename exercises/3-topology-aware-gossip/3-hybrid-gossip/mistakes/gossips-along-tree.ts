@@ -1,11 +1,14 @@
-import { Forest } from '../../../../lib/check/network/graph.ts'
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { treeType } from '../../../../lib/check/values/first-arrivals.ts'
-import { count, names, show } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { valueKey } from '../../../../lib/protocol/message.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
-import { isForward } from '../../../../lib/trace/facts.ts'
+import {
+  Forest,
+  formatList,
+  formatValue,
+  getWrittenValues,
+  type Mistake,
+  pluralize,
+  treeMessageType,
+} from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { isForward, valueKey } from '#trace'
 import { missingFrom } from '../checks/missing-from.ts'
 
 export const gossipsAlongTree: Mistake = {
@@ -17,12 +20,12 @@ export const gossipsAlongTree: Mistake = {
   /** Everything that nodes sent each other went along the edges of one tree, and somebody lacks a value. */
   evidence(run) {
     const forest = new Forest()
-    const forwards = run.facts.serverMessages.filter(isForward)
-    const gossip = forwards.filter(({ event }) => event.body.type !== treeType)
+    const forwards = run.index.serverMessages.filter(isForward)
+    const gossip = forwards.filter(({ event }) => event.body.type !== treeMessageType)
     const [first] = gossip
     if (first === undefined || run.trace.plan.nodes.length < 4) return undefined
     if (forwards.some(({ event }) => forest.add(event.src, event.dest) !== undefined)) return undefined
-    for (const value of valuesOf(run, workload)) {
+    for (const value of getWrittenValues(run, workload)) {
       const missing = missingFrom(run, valueKey(value))
       if (missing.length === 0) continue
       const told = [
@@ -30,7 +33,7 @@ export const gossipsAlongTree: Mistake = {
           gossip.filter(({ event }) => event.src === first.event.src).map(({ event }) => event.dest),
         ),
       ]
-      return `All ${count(gossip.length, 'message')} of gossip went along the same edges as the tree's: ${first.event.src} told ${names(told)} and nobody else. At the end ${names(missing)} ${missing.length === 1 ? 'lacks' : 'lack'} ${show(value)}.`
+      return `All ${pluralize(gossip.length, 'message')} of gossip went along the same edges as the tree's: ${first.event.src} told ${formatList(told)} and nobody else. At the end ${formatList(missing)} ${missing.length === 1 ? 'lacks' : 'lack'} ${formatValue(value)}.`
     }
     return undefined
   },

@@ -1,6 +1,4 @@
-import { firstArrivals } from '../../../../lib/check/values/first-arrivals.ts'
-import { aType, count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { findFirstArrivals, formatTime, formatType, formatValue, type Mistake, pluralize } from '#checks'
 
 export const gossipsFreshValues: Mistake = {
   slug: 'gossips-fresh-values',
@@ -12,11 +10,11 @@ export const gossipsFreshValues: Mistake = {
   evidence(run) {
     const { faults, loss } = run.trace.plan
     if (faults.length > 0 || loss !== undefined) return undefined
-    const all = [...firstArrivals(run).values()].filter(({ from }) => from !== undefined)
+    const all = [...findFirstArrivals(run).values()].filter(({ from }) => from !== undefined)
     const fresh = all.flatMap((arrival) => {
       if (arrival.via === 'tree') return []
-      const sent = run.facts.sent[arrival.brought.message]?.event
-      const known = run.facts.knowledge.get(arrival.key)?.learned.get(arrival.from ?? '')
+      const sent = run.index.sent[arrival.delivery.message]?.event
+      const known = run.index.replicaState.get(arrival.key)?.learned.get(arrival.from ?? '')
       const age = (sent?.at ?? 0) - (known?.at ?? 0)
       return known === undefined || age >= freshMs ? [] : [{ arrival, age }]
     })
@@ -25,7 +23,7 @@ export const gossipsFreshValues: Mistake = {
     if (first === undefined || all.filter(({ via }) => via === 'tree').length * 2 < all.length)
       return undefined
     const { arrival, age } = first
-    return `${arrival.from} had known ${show(arrival.value)} for ${time(age)} when it sent it to ${arrival.node}, in ${aType(arrival.type)} that arrived at ${time(arrival.brought.at)}, before the tree brought it. Of ${count(all.length, 'arrival')} in this run ${fresh.length} were so.`
+    return `${arrival.from} had known ${formatValue(arrival.value)} for ${formatTime(age)} when it sent it to ${arrival.node}, in ${formatType(arrival.type)} that arrived at ${formatTime(arrival.delivery.at)}, before the tree brought it. Of ${pluralize(all.length, 'arrival')} in this run ${fresh.length} were so.`
   },
 }
 

@@ -1,5 +1,4 @@
-import { all } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatAllOf, type Mistake } from '#checks'
 import { sentence, toldIn } from '../checks/told-hops.ts'
 
 export const hopsNotIncremented: Mistake = {
@@ -8,7 +7,7 @@ export const hopsNotIncremented: Mistake = {
   cause:
     'A node passes a value on with the number of hops that it got it with, or tells the hops of its sender.',
   fix: 'Send one hop more than you got: the node that gets the message is one farther away.',
-  instead: ['gossip-forgets-hops'],
+  supersedes: ['gossip-forgets-hops'],
   /** Wherever it came from and however far, all nodes tell the same number of hops, or one too few. */
   evidence(run) {
     const told = toldIn(run)
@@ -19,6 +18,6 @@ export const hopsNotIncremented: Mistake = {
     const isOneShort = told.every(({ arrival, hops }) => hops === arrival.hops - 1)
     if (!isConstant && !isOneShort) return undefined
     const said = isConstant ? wrong.hops : 'one too few'
-    return `${sentence(wrong)} In ${all(told.length, 'answer')} of this run about values from other nodes it is ${said}.`
+    return `${sentence(wrong)} In ${formatAllOf(told.length, 'answer')} of this run about values from other nodes it is ${said}.`
   },
 }

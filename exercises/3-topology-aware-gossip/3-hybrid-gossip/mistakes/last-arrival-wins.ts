@@ -1,9 +1,14 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { type FirstArrival, treeType } from '../../../../lib/check/values/first-arrivals.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import { aType, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
+import {
+  type FirstArrival,
+  findValuesInBody,
+  formatTime,
+  formatType,
+  formatValue,
+  type Mistake,
+  type Run,
+  treeMessageType,
+} from '#checks'
+import type { EventOf } from '#trace'
 import { toldIn } from '../checks/told-ways.ts'
 
 export const lastArrivalWins: Mistake = {
@@ -18,11 +23,12 @@ export const lastArrivalWins: Mistake = {
     let sentence: string | undefined
     for (const { arrival, via, at, askedId } of wrong) {
       const later = arrivalsAfter(run, arrival, askedId).findLast(
-        (event) => (run.facts.sent[event.message]?.event.body.type === treeType ? 'tree' : 'gossip') === via,
+        (event) =>
+          (run.index.sent[event.message]?.event.body.type === treeMessageType ? 'tree' : 'gossip') === via,
       )
       if (later === undefined) return undefined
-      const first = arrival.from === undefined ? `a client, ${arrival.brought.src}` : arrival.from
-      sentence ??= `${arrival.node} first got ${show(arrival.value)} from ${first} at ${time(arrival.brought.at)}, by "${arrival.via}". At ${time(later.at)} ${later.src} sent it once more, in ${aType(run.facts.sent[later.message]?.event.body.type)}, and asked at ${time(at)} it said "${via}".`
+      const first = arrival.from === undefined ? `a client, ${arrival.delivery.src}` : arrival.from
+      sentence ??= `${arrival.node} first got ${formatValue(arrival.value)} from ${first} at ${formatTime(arrival.delivery.at)}, by "${arrival.via}". At ${formatTime(later.at)} ${later.src} sent it once more, in ${formatType(run.index.sent[later.message]?.event.body.type)}, and asked at ${formatTime(at)} it said "${via}".`
     }
     return sentence
   },
@@ -31,11 +37,11 @@ export const lastArrivalWins: Mistake = {
 /** The messages from nodes that brought a value to a node that had it, until it was asked. */
 function arrivalsAfter(
   run: Run,
-  { node, value, brought }: FirstArrival,
+  { node, value, delivery }: FirstArrival,
   askedId: number,
 ): EventOf<'deliver'>[] {
   const only = new Set([value])
-  return run.facts.serverMessages
-    .filter(({ event }) => event.dest === node && valuesIn(event.body, only).size > 0)
-    .flatMap(({ deliveries }) => deliveries.filter(({ id }) => id > brought.id && id < askedId))
+  return run.index.serverMessages
+    .filter(({ event }) => event.dest === node && findValuesInBody(event.body, only).size > 0)
+    .flatMap(({ deliveries }) => deliveries.filter(({ id }) => id > delivery.id && id < askedId))
 }

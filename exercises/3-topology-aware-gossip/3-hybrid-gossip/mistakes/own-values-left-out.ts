@@ -1,5 +1,4 @@
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake, pluralize } from '#checks'
 import { toldIn } from '../checks/told-totals.ts'
 
 export const ownValuesLeftOut: Mistake = {
@@ -13,6 +12,6 @@ export const ownValuesLeftOut: Mistake = {
     const wrong = told.find(({ own }) => own > 0)
     if (wrong === undefined || told.some(({ said, known, own }) => said !== known - own)) return undefined
     const { node, at, said, known, own } = wrong
-    return `At ${time(at)} ${node} gave its total as ${said}. It knew ${count(known, 'value')}, ${own} of them from its own clients; in all answers of this run it is those that are left out.`
+    return `At ${formatTime(at)} ${node} gave its total as ${said}. It knew ${pluralize(known, 'value')}, ${own} of them from its own clients; in all answers of this run it is those that are left out.`
   },
 }

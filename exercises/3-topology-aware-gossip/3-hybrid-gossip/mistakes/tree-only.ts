@@ -1,7 +1,6 @@
-import { sendsNewsOnce } from '../../../../lib/check/mistakes/sends-news-once.ts'
-import { treeType } from '../../../../lib/check/values/first-arrivals.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isForward } from '../../../../lib/trace/facts.ts'
+import { type Mistake, treeMessageType } from '#checks'
+import { detectNoRetransmission } from '#mistakes'
+import { isForward } from '#trace'
 
 export const treeOnly: Mistake = {
   slug: 'tree-only',
@@ -11,9 +10,9 @@ export const treeOnly: Mistake = {
   fix: 'Every so often let a node tell a random peer what it has long known, by its ids or the values themselves, and let the peer take what it lacks.',
   /** All that nodes say to each other is along the tree, each value once, and somebody is left without one. */
   evidence(run) {
-    const others = run.facts.serverMessages
+    const others = run.index.serverMessages
       .filter(isForward)
-      .some(({ event }) => event.body.type !== treeType)
-    return others ? undefined : sendsNewsOnce(run)
+      .some(({ event }) => event.body.type !== treeMessageType)
+    return others ? undefined : detectNoRetransmission(run)
   },
 }

@@ -1,6 +1,4 @@
-import { firstArrivals, treeType } from '../../../../lib/check/values/first-arrivals.ts'
-import { count } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { findFirstArrivals, type Mistake, pluralize, treeMessageType } from '#checks'
 
 export const unnamedTree: Mistake = {
   slug: 'unnamed-tree',
@@ -15,17 +13,17 @@ export const unnamedTree: Mistake = {
   evidence(run) {
     const { faults, loss, nodes } = run.trace.plan
     if (faults.length > 0 || loss !== undefined) return undefined
-    if (run.facts.serverMessages.some(({ event }) => event.body.type === treeType)) return undefined
-    const arrivals = [...firstArrivals(run).values()].filter(({ from }) => from !== undefined)
+    if (run.index.serverMessages.some(({ event }) => event.body.type === treeMessageType)) return undefined
+    const arrivals = [...findFirstArrivals(run).values()].filter(({ from }) => from !== undefined)
     const [first] = arrivals
     const values = new Set(arrivals.map(({ key }) => key)).size
     if (first === undefined || arrivals.length !== values * (nodes.length - 1)) return undefined
-    const isAtOnce = arrivals.every(({ brought, type, key }) => {
-      const sent = run.facts.sent[brought.message]
-      const learned = run.facts.knowledge.get(key)?.learned.get(brought.src)
+    const isAtOnce = arrivals.every(({ delivery, type, key }) => {
+      const sent = run.index.sent[delivery.message]
+      const learned = run.index.replicaState.get(key)?.learned.get(delivery.src)
       return type === first.type && sent !== undefined && sent.event.at === learned?.at
     })
     if (!isAtOnce) return undefined
-    return `${count(values, 'value')} came to ${count(nodes.length, 'node')} by messages of type "${first.type}" alone, as soon as they had come to the one before: that looks like a tree. No message in the whole run had the type "${treeType}".`
+    return `${pluralize(values, 'value')} came to ${pluralize(nodes.length, 'node')} by messages of type "${first.type}" alone, as soon as they had come to the one before: that looks like a tree. No message in the whole run had the type "${treeMessageType}".`
   },
 }

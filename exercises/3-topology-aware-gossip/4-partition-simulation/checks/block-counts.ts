@@ -1,8 +1,15 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { aType, count, names, number, show, time } from '../../../../lib/check/words.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
-import type { Sent } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  formatList,
+  formatNumber,
+  formatTime,
+  formatType,
+  formatValue,
+  holds,
+  pluralize,
+  type Run,
+} from '#checks'
+import { isClient, type SentMessage } from '#trace'
 import { type Status, statusesOf } from './block-status.ts'
 import { cameFromBlocked, type Refused } from './blocked-messages.ts'
 import { Blocks } from './blocks.ts'
@@ -23,7 +30,7 @@ export type Stretch = {
   /** The peers that were, or may have been, blocked at some time in it. */
   blocked: string[]
   /** Other requests of clients than `partition_status` that came meanwhile. */
-  requests: Sent[]
+  requests: SentMessage[]
   /** True when anything else came or fell due, as far as the trace shows: a timer that sends nothing is not in it. */
   isBusy: boolean
 }
@@ -62,7 +69,7 @@ export function stretchesOf(run: Run, blocks = new Blocks(run)): Stretch[] {
               orders.some(({ list }) => list.includes(peer))),
         ),
         requests: asked
-          .map(({ sent }) => sent as Sent)
+          .map(({ sent }) => sent as SentMessage)
           .filter(({ event }) => event.body.type !== 'partition_status'),
         isBusy: within.length > asked.length + came.length,
       }
@@ -72,11 +79,11 @@ export function stretchesOf(run: Run, blocks = new Blocks(run)): Stretch[] {
 }
 
 /** What came to a node or fell due there. */
-function eventsAt({ trace, facts }: Run, node: string): { id: number; sent: Sent | undefined }[] {
+function eventsAt({ trace, index }: Run, node: string): { id: number; sent: SentMessage | undefined }[] {
   return trace.events.flatMap((event) => {
     if (event.kind === 'timer' && event.node === node) return [{ id: event.id, sent: undefined }]
     if (event.kind === 'deliver' && event.dest === node)
-      return [{ id: event.id, sent: facts.sent[event.message] }]
+      return [{ id: event.id, sent: index.sent[event.message] }]
     return []
   })
 }
@@ -90,7 +97,7 @@ export function countsDrops(run: Run): Finding {
   const blocks = new Blocks(run)
   for (const { operation, at, node, dropped } of statusesOf(run)) {
     if (typeof dropped === 'number' && Number.isInteger(dropped) && dropped >= 0) continue
-    const message = `At ${time(at)} ${operation.client} asked ${node} for its "partition_status". "messages_dropped" should be a count, 0 or more; it was ${show(dropped)}.`
+    const message = `At ${formatTime(at)} ${operation.client} asked ${node} for its "partition_status". "messages_dropped" should be a count, 0 or more; it was ${formatValue(dropped)}.`
     return { kind: 'fails', at, message }
   }
   for (const stretch of stretchesOf(run, blocks)) {
@@ -111,15 +118,15 @@ function problemOf(run: Run, blocks: Blocks, stretch: Stretch): string | undefin
       : `Nothing was blocked on ${node} in between, so it should have stayed.`
   }
   if (grew < refused.length) {
-    return `In between ${count(refused.length, 'message')} came from blocked peers, and each of them counts.`
+    return `In between ${pluralize(refused.length, 'message')} came from blocked peers, and each of them counts.`
   }
   const most = Math.floor(mostGivenUp(stretch))
   if (grew - refused.length > most) {
-    return `In between ${count(refused.length, 'message')} came from blocked peers, so it would have given up ${count(grew - refused.length, 'send')} for ${names(stretch.blocked)} in ${time(lasted(stretch))}. At most ${number(most)} are believed: ${atOnce}, and ${perSecond} a second for each blocked peer.`
+    return `In between ${pluralize(refused.length, 'message')} came from blocked peers, so it would have given up ${pluralize(grew - refused.length, 'send')} for ${formatList(stretch.blocked)} in ${formatTime(lasted(stretch))}. At most ${formatNumber(most)} are believed: ${atOnce}, and ${perSecond} a second for each blocked peer.`
   }
   const given = sendsGivenUp(run, blocks, stretch)
   if (given !== undefined && grew > given.most) {
-    return `In between ${node} took ${aType(given.request.event.body.type)} and told ${names(given.told)} ${times(given.each)}; it gave up no more than that for ${names(given.blocked)}, and each counts once.`
+    return `In between ${node} took ${formatType(given.request.event.body.type)} and told ${formatList(given.told)} ${times(given.each)}; it gave up no more than that for ${formatList(given.blocked)}, and each counts once.`
   }
   return undefined
 }
@@ -136,7 +143,7 @@ function mostGivenUp(stretch: Stretch): number {
   return atOnce + (perSecond * stretch.blocked.length * lasted(stretch)) / 1000
 }
 
-export type GivenUp = { request: Sent; told: string[]; each: number; blocked: string[]; most: number }
+export type GivenUp = { request: SentMessage; told: string[]; each: number; blocked: string[]; most: number }
 
 /**
  * How many sends a node can have given up between two answers, where that is plain: both were given at one instant, at
@@ -163,7 +170,7 @@ export function sendsGivenUp(run: Run, blocks: Blocks, stretch: Stretch): GivenU
   const blocked = others.filter((name) => perhaps.has(name))
   const told = others.filter((name) => !perhaps.has(name))
   if (order === undefined || learnedSince || told.length < 2 || sure.size !== perhaps.size) return undefined
-  const sent = run.facts.serverMessages.filter(
+  const sent = run.index.serverMessages.filter(
     ({ event }) => event.src === node && before.came < event.id && event.id < after.came,
   )
   const each = told.map((name) => sent.filter(({ event }) => event.dest === name).length)
@@ -173,10 +180,10 @@ export function sendsGivenUp(run: Run, blocks: Blocks, stretch: Stretch): GivenU
 }
 
 function told({ node, before, after }: Stretch): string {
-  const later = `At ${time(after.at)} ${node} answered "messages_dropped": ${show(after.dropped)}`
+  const later = `At ${formatTime(after.at)} ${node} answered "messages_dropped": ${formatValue(after.dropped)}`
   return before === undefined
     ? `${later}, the first time it was asked.`
-    : `${later}; at ${time(before.at)} it had been ${show(before.dropped)}.`
+    : `${later}; at ${formatTime(before.at)} it had been ${formatValue(before.dropped)}.`
 }
 
 const mostTold = 4
@@ -186,10 +193,10 @@ function whatCame({ refused }: Stretch): string[] {
     .slice(0, mostTold)
     .map(
       ({ sent, delivery }) =>
-        `At ${time(delivery.at)} ${aType(sent.event.body.type)} from ${delivery.src} came to ${delivery.dest}${sent.isAnswer ? ', an answer' : ''}.`,
+        `At ${formatTime(delivery.at)} ${formatType(sent.event.body.type)} from ${delivery.src} came to ${delivery.dest}${sent.isReply ? ', an answer' : ''}.`,
     )
   const rest = refused.length - lines.length
-  return rest > 0 ? [...lines, `And ${count(rest, 'other')}.`] : lines
+  return rest > 0 ? [...lines, `And ${pluralize(rest, 'other')}.`] : lines
 }
 
 function times(amount: number): string {

@@ -1,8 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import { type Finding, formatTime, formatValue, holds, type Run } from '#checks'
+import type { Json, Operation } from '#trace'
 import { Blocks } from './blocks.ts'
 
 /** A `partition_status` that was answered: the request's arrival and what the answer says. */
@@ -17,13 +14,13 @@ export type Status = {
 }
 
 /** In the order they came. */
-export function statusesOf({ facts }: Run): Status[] {
-  const statuses = facts.operations.flatMap((operation): Status[] => {
-    const { request, node, sent, answer } = operation
+export function statusesOf({ index }: Run): Status[] {
+  const statuses = index.operations.flatMap((operation): Status[] => {
+    const { request, node, sent, reply } = operation
     const [arrival] = sent.deliveries
-    if (request.type !== 'partition_status' || answer?.body.type !== 'partition_status_ok') return []
+    if (request.type !== 'partition_status' || reply?.body.type !== 'partition_status_ok') return []
     if (arrival === undefined) return []
-    const { blocked, messages_dropped: dropped } = answer.body
+    const { blocked, messages_dropped: dropped } = reply.body
     return [{ operation, node, at: arrival.at, came: arrival.id, blocked, dropped }]
   })
   return statuses.sort((a, b) => a.came - b.came)
@@ -37,15 +34,15 @@ export function statusTellsBlocks(run: Run): Finding {
     const said = Array.isArray(blocked) ? blocked.toSorted() : blocked
     const fits = lists.find((list) => JSON.stringify(list) === JSON.stringify(said))
     const [expected = []] = lists
-    const asked = `At ${time(at)} ${operation.client} asked ${node} for its "partition_status"`
+    const asked = `At ${formatTime(at)} ${operation.client} asked ${node} for its "partition_status"`
     const chain = [lastOrder(blocks, node, came)]
     if (fits === undefined) {
-      const message = `${asked}. Its "blocked" should be ${show(expected)}, in any order, and it was ${show(blocked)}.`
+      const message = `${asked}. Its "blocked" should be ${formatValue(expected)}, in any order, and it was ${formatValue(blocked)}.`
       return { kind: 'fails', at, message, chain }
     }
-    const isPartitioned = operation.answer?.body.is_partitioned
+    const isPartitioned = operation.reply?.body.is_partitioned
     if (isPartitioned === fits.length > 0) continue
-    const message = `${asked}. "blocked" was ${show(blocked)}, so "is_partitioned" should be ${fits.length > 0}; it was ${show(isPartitioned)}.`
+    const message = `${asked}. "blocked" was ${formatValue(blocked)}, so "is_partitioned" should be ${fits.length > 0}; it was ${formatValue(isPartitioned)}.`
     return { kind: 'fails', at, message, chain }
   }
   return holds
@@ -57,6 +54,6 @@ function lastOrder(blocks: Blocks, node: string, came: number): string {
   const { kind, operation } = order
   const { client, invokedAt, request } = operation
   return kind === 'heal'
-    ? `The last order to ${node} was the "heal" of ${client} at ${time(invokedAt)}.`
-    : `The last order to ${node} was the "partition" of ${client} at ${time(invokedAt)}, with "blocked": ${show(request.blocked)}.`
+    ? `The last order to ${node} was the "heal" of ${client} at ${formatTime(invokedAt)}.`
+    : `The last order to ${node} was the "partition" of ${client} at ${formatTime(invokedAt)}, with "blocked": ${formatValue(request.blocked)}.`
 }

@@ -1,25 +1,28 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Knowing } from '../../../../lib/check/values/knowledge.ts'
-import { aType, show, time } from '../../../../lib/check/words.ts'
-import { isClient, valueKey } from '../../../../lib/protocol/message.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
-import { carries, type Sent } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  formatTime,
+  formatType,
+  formatValue,
+  holds,
+  type ReplicaHistory,
+  type Run,
+} from '#checks'
+import { containsValue, type EventOf, isClient, type SentMessage, valueKey } from '#trace'
 import { Blocks, type Order } from './blocks.ts'
 
 // What passes between a node and a peer that it was told to block. The node's own list counts, not the peer's.
 
 /** A message that a node sent to a peer which it blocked. */
-export type Leak = { sent: Sent; order: Order }
+export type Leak = { sent: SentMessage; order: Order }
 
 /** A message that came from a peer which the node blocked. */
-export type Refused = { sent: Sent; delivery: EventOf<'deliver'>; order: Order }
+export type Refused = { sent: SentMessage; delivery: EventOf<'deliver'>; order: Order }
 
 /** Something that a node learned from a peer which it blocked; `playedAt` where it was kept until later. */
 export type Heard = Refused & { learn: EventOf<'learn'> }
 
 export function sentToBlocked(run: Run, blocks = new Blocks(run)): Leak[] {
-  return run.facts.serverMessages.flatMap((sent) => {
+  return run.index.serverMessages.flatMap((sent) => {
     const { src, dest, id } = sent.event
     const order = blocks.at(src, id).sure.has(dest) ? blocks.orderAt(src, id) : undefined
     return order === undefined ? [] : [{ sent, order }]
@@ -28,7 +31,7 @@ export function sentToBlocked(run: Run, blocks = new Blocks(run)): Leak[] {
 
 /** In the order they came. */
 export function cameFromBlocked(run: Run, blocks = new Blocks(run)): Refused[] {
-  const came = run.facts.serverMessages.flatMap((sent) =>
+  const came = run.index.serverMessages.flatMap((sent) =>
     sent.deliveries.flatMap((delivery) => {
       const { src, dest, id } = delivery
       const order = blocks.at(dest, id).sure.has(src) ? blocks.orderAt(dest, id) : undefined
@@ -52,7 +55,9 @@ export function heardFromBlocked(run: Run, blocks = new Blocks(run)): Heard[] {
       byDelivery.get(event.cause ?? -1) ??
       refused.find(
         ({ sent, delivery }) =>
-          delivery.dest === event.node && delivery.id < event.id && carries(sent.event.body, event.value),
+          delivery.dest === event.node &&
+          delivery.id < event.id &&
+          containsValue(sent.event.body, event.value),
       )
     if (source === undefined) continue
     if (source.delivery.id === event.cause || !cameProperly(run, blocks, event))
@@ -63,14 +68,14 @@ export function heardFromBlocked(run: Run, blocks = new Blocks(run)): Heard[] {
 
 /** Whether a value had come from a client, or from a node that was not, or not for certain, blocked. */
 function cameProperly(
-  { facts }: Run,
+  { index }: Run,
   blocks: Blocks,
   { node, value, id: before }: EventOf<'learn'>,
 ): boolean {
-  return facts.sent.some(
+  return index.sent.some(
     ({ event, deliveries }) =>
       event.dest === node &&
-      carries(event.body, value) &&
+      containsValue(event.body, value) &&
       deliveries.some(
         ({ id }) => id < before && (isClient(event.src) || !blocks.at(node, id).sure.has(event.src)),
       ),
@@ -78,11 +83,11 @@ function cameProperly(
 }
 
 /** Whether a node refused it: by its filter; or it told something new, and that did not become known. */
-export function wasRefused(run: Run, knowing: Knowing, { sent, delivery }: Refused): boolean {
+export function wasRefused(run: Run, knowing: ReplicaHistory, { sent, delivery }: Refused): boolean {
   if (sent.drops.some(({ reason }) => reason === 'filter')) return true
-  return [...knowing.carriedBy(sent.event.body)].some(
+  return [...knowing.keysInMessage(sent.event.body)].some(
     (key) =>
-      !knowing.knew(delivery.dest, key, delivery) &&
+      !knowing.hadValue(delivery.dest, key, delivery) &&
       !run.trace.events.some(
         (event) => event.kind === 'learn' && event.cause === delivery.id && valueKey(event.value) === key,
       ),
@@ -93,23 +98,23 @@ export function wasRefused(run: Run, knowing: Knowing, { sent, delivery }: Refus
 export function sendsNothingToBlocked(run: Run): Finding {
   const [first, ...others] = sentToBlocked(run)
   if (first === undefined) return holds
-  const { event, isAnswer } = first.sent
+  const { event, isReply } = first.sent
   const { src, dest, at } = event
-  const request = isAnswer ? run.trace.events[event.cause ?? -1] : undefined
-  const asked = request?.kind === 'deliver' ? run.facts.sent[request.message] : undefined
+  const request = isReply ? run.trace.events[event.cause ?? -1] : undefined
+  const asked = request?.kind === 'deliver' ? run.index.sent[request.message] : undefined
   const chain = [toldTo(first.order)]
   if (asked !== undefined && asked.event.src === dest) {
     chain.push(
-      `At ${time(request?.at ?? at)} ${aType(asked.event.body.type)} came from ${dest}; this answers it.`,
+      `At ${formatTime(request?.at ?? at)} ${formatType(asked.event.body.type)} came from ${dest}; this answers it.`,
     )
-  } else if (isAnswer) {
+  } else if (isReply) {
     chain.push(`It answers a request that had come before.`)
   }
   if (others.length > 0) chain.push(`In this run that happened ${others.length + 1} times.`)
   return {
     kind: 'fails',
     at,
-    message: `At ${time(at)} ${src} sent ${dest} ${aType(event.body.type)} though it was to block ${dest}. A blocked peer is sent nothing, no answer either.`,
+    message: `At ${formatTime(at)} ${src} sent ${dest} ${formatType(event.body.type)} though it was to block ${dest}. A blocked peer is sent nothing, no answer either.`,
     chain,
   }
 }
@@ -119,17 +124,17 @@ export function hearsNothingFromBlocked(run: Run): Finding {
   const [first, ...others] = heardFromBlocked(run)
   if (first === undefined) return holds
   const { sent, delivery, learn, order } = first
-  const what = sent.isAnswer ? 'the answer' : 'a'
-  const later = learn.cause === delivery.id ? '' : `, kept until ${time(learn.at)}`
+  const what = sent.isReply ? 'the answer' : 'a'
+  const later = learn.cause === delivery.id ? '' : `, kept until ${formatTime(learn.at)}`
   const more = new Set(others.map(({ learn: { node, value } }) => `${node} ${valueKey(value)}`)).size
   return {
     kind: 'fails',
     at: learn.at,
-    message: `At ${time(delivery.at)} ${what} "${sent.event.body.type}" from ${delivery.src} came to ${delivery.dest}, which was to block ${delivery.src}. It should be as if it had never come; ${delivery.dest} learned ${show(learn.value)} from it${later}.`,
+    message: `At ${formatTime(delivery.at)} ${what} "${sent.event.body.type}" from ${delivery.src} came to ${delivery.dest}, which was to block ${delivery.src}. It should be as if it had never come; ${delivery.dest} learned ${formatValue(learn.value)} from it${later}.`,
     chain: [
       toldTo(order),
-      `${delivery.src} had sent it at ${time(sent.event.at)}.`,
-      ...(sent.isAnswer ? [answersToo] : []),
+      `${delivery.src} had sent it at ${formatTime(sent.event.at)}.`,
+      ...(sent.isReply ? [answersToo] : []),
       ...(more > 0 ? [`In this run that happened ${more + 1} times.`] : []),
     ],
   }
@@ -138,7 +143,7 @@ export function hearsNothingFromBlocked(run: Run): Finding {
 /** The order that a node acts on, as a sentence. */
 export function toldTo({ node, list, operation }: Order): string {
   const { client, invokedAt } = operation
-  return `At ${time(invokedAt)} ${client} told ${node} to block ${list.join(', ')}, and ${node} acknowledged it.`
+  return `At ${formatTime(invokedAt)} ${client} told ${node} to block ${list.join(', ')}, and ${node} acknowledged it.`
 }
 
 const answersToo =

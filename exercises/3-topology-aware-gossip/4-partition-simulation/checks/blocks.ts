@@ -1,5 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import type { Run } from '#checks'
+import type { Operation } from '#trace'
 
 /**
  * A client's order to a node: block these peers and no others, or (`heal`) none. It came with the event `came` and
@@ -23,16 +23,16 @@ export class Blocks {
   readonly #orders = new Map<string, Order[]>()
   readonly #states = new Map<string, Blocked>()
 
-  constructor({ trace, facts }: Run) {
+  constructor({ trace, index }: Run) {
     for (const node of trace.plan.nodes) this.#orders.set(node, [])
-    for (const operation of facts.operations) {
+    for (const operation of index.operations) {
       const { request, node, sent } = operation
-      const { answer } = sent
+      const { reply } = sent
       const [arrival] = sent.deliveries
       if ((request.type !== 'partition' && request.type !== 'heal') || arrival === undefined) continue
       const list = request.type === 'heal' ? [] : [...new Set(request.blocked as string[])].sort()
       const settled =
-        answer?.event.body.type === `${request.type}_ok` ? answer.event.id : Number.POSITIVE_INFINITY
+        reply?.event.body.type === `${request.type}_ok` ? reply.event.id : Number.POSITIVE_INFINITY
       this.#orders.get(node)?.push({ node, kind: request.type, list, operation, came: arrival.id, settled })
     }
     for (const orders of this.#orders.values()) {

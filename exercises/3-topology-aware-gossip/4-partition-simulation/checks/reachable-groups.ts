@@ -1,11 +1,20 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { encodedNote, encodesValues } from '../../../../lib/check/values/encoded-values.ts'
-import { explainMissing } from '../../../../lib/check/values/missing-values.ts'
-import { type SetWorkload, writesOf } from '../../../../lib/check/values/set-full.ts'
-import { count, names, often, show, time } from '../../../../lib/check/words.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import { carries, type Operation } from '../../../../lib/trace/facts.ts'
+import {
+  customEncodingNote,
+  explainMissingValue,
+  type Finding,
+  formatList,
+  formatOccurrences,
+  formatTime,
+  formatValue,
+  getWritesByValue,
+  holds,
+  pluralize,
+  type Run,
+  runEndTime,
+  type SetWorkload,
+  usesCustomEncoding,
+} from '#checks'
+import { containsValue, type Operation, type Value, valueKey } from '#trace'
 import { Blocks } from './blocks.ts'
 
 /** Nodes of which none blocks another, and which nobody else can reach, from one moment to another. */
@@ -18,7 +27,7 @@ export type Group = { nodes: string[]; from: number; to: number; isWhole: boolea
 export function groupsOf(run: Run, blocks = new Blocks(run)): Group[] {
   const { events, plan } = run.trace
   const orders = blocks.orders()
-  const last = untilOf(run)
+  const last = runEndTime(run)
   const groups: Group[] = []
   for (const [index, order] of [undefined, ...orders].entries()) {
     const settled = Math.max(order?.settled ?? 0, ...orders.slice(0, index).map((one) => one.settled))
@@ -71,22 +80,22 @@ export function groupsAgree(
   const [first] = late
   if (first === undefined) return holds
   const { value, write, group, since, deadline, missing } = first
-  const others = late.length === 1 ? '' : ` (And ${count(late.length - 1, 'other value')} likewise.)`
+  const others = late.length === 1 ? '' : ` (And ${pluralize(late.length - 1, 'other value')} likewise.)`
   return {
     kind: 'fails',
     at: deadline,
-    message: `${howItCame(run, value, write, group, since)} ${standing(run, group)} By ${time(deadline)} ${group.nodes.length === 2 ? 'both' : 'all of them'} should know it, and ${names(missing)} did not.${others}`,
+    message: `${howItCame(run, value, write, group, since)} ${standing(run, group)} By ${formatTime(deadline)} ${group.nodes.length === 2 ? 'both' : 'all of them'} should know it, and ${formatList(missing)} did not.${others}`,
     chain: why(run, first),
   }
 }
 
 function lateIn(run: Run, workload: SetWorkload, withinMs: number, group: Group): Late[] {
-  return [...writesOf(run, workload)].flatMap(([key, operations]) => {
+  return [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
     const write = operations[0] as Operation
-    const learned = run.facts.knowledge.get(key)?.learned
+    const learned = run.index.replicaState.get(key)?.learned
     const known = group.nodes.flatMap((node) => learned?.get(node)?.at ?? [])
-    const acknowledged = operations.flatMap(({ node, answer }) =>
-      group.nodes.includes(node) && answer?.body.type === `${workload.write}_ok` ? answer.at : [],
+    const acknowledged = operations.flatMap(({ node, reply }) =>
+      group.nodes.includes(node) && reply?.body.type === `${workload.write}_ok` ? reply.at : [],
     )
     const since = Math.max(Math.min(...known, ...acknowledged), group.from)
     const deadline = since + withinMs
@@ -99,33 +108,33 @@ function lateIn(run: Run, workload: SetWorkload, withinMs: number, group: Group)
 
 /** Where a value stopped, if it did; else when it came at last. */
 function why(run: Run, { value, write, missing, deadline }: Late): string[] {
-  const learned = run.facts.knowledge.get(valueKey(value))?.learned
+  const learned = run.index.replicaState.get(valueKey(value))?.learned
   const never = missing.filter((node) => !learned?.has(node))
-  if (never.length > 0) return explainMissing(run, value, never, write)
+  if (never.length > 0) return explainMissingValue(run, value, never, write)
   const [node = ''] = missing
-  const sends = run.facts.serverMessages.filter(
-    ({ event }) => event.dest === node && event.at <= deadline && carries(event.body, value),
+  const sends = run.index.serverMessages.filter(
+    ({ event }) => event.dest === node && event.at <= deadline && containsValue(event.body, value),
   )
   const came = learned?.get(node)
-  const unsent = encodesValues(run) ? encodedNote : `Until then nobody had sent it to ${node}.`
+  const unsent = usesCustomEncoding(run) ? customEncodingNote : `Until then nobody had sent it to ${node}.`
   return [
     sends.length === 0
       ? unsent
-      : `Until then it had been sent to ${node} ${often(sends.length)}, and ${node} had not taken it.`,
-    ...(came === undefined ? [] : [`${node} learned it at ${time(came.at)}.`]),
+      : `Until then it had been sent to ${node} ${formatOccurrences(sends.length)}, and ${node} had not taken it.`,
+    ...(came === undefined ? [] : [`${node} learned it at ${formatTime(came.at)}.`]),
   ]
 }
 
 function howItCame(run: Run, value: Value, write: Operation, group: Group, since: number): string {
-  const at = write.answer?.at ?? write.invokedAt
-  const came = `${write.client} brought ${show(value)} to ${write.node} at ${time(at)}.`
+  const at = write.reply?.at ?? write.invokedAt
+  const came = `${write.client} brought ${formatValue(value)} to ${write.node} at ${formatTime(at)}.`
   if (group.nodes.includes(write.node) || since === group.from) return came
   const knower = group.nodes.find((node) =>
     run.trace.events.some(
       (event) => event.kind === 'learn' && event.node === node && event.value === value && event.at === since,
     ),
   )
-  return `${came} At ${time(since)} ${knower ?? 'one of them'} learned it.`
+  return `${came} At ${formatTime(since)} ${knower ?? 'one of them'} learned it.`
 }
 
 function standing({ trace }: Run, { nodes, from, isWhole }: Group): string {
@@ -133,6 +142,6 @@ function standing({ trace }: Run, { nodes, from, isWhole }: Group): string {
     ? nodes.length === 2
       ? 'both nodes'
       : `all ${trace.plan.nodes.length} nodes`
-    : names(nodes)
-  return `From ${time(from)} on ${all} could reach each other.`
+    : formatList(nodes)
+  return `From ${formatTime(from)} on ${all} could reach each other.`
 }

@@ -1,5 +1,4 @@
-import { names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, formatTime, formatValue, type Mistake } from '#checks'
 import { statusesOf } from '../checks/block-status.ts'
 import { Blocks } from '../checks/blocks.ts'
 import { laterMs, ordersBefore } from '../checks/settled-orders.ts'
@@ -9,7 +8,7 @@ export const addsInsteadOfReplaces: Mistake = {
   title: 'Lists add up',
   cause: 'A new list is added to the names that are blocked already, so that only a heal frees anybody.',
   fix: 'Let the list of a "partition" take the place of the one before: blocked = new Set(body.blocked).',
-  instead: ['empty-list-ignored'],
+  supersedes: ['empty-list-ignored'],
   /** A status that shows a node's last list together with one before it, long after the last came. */
   evidence(run) {
     const blocks = new Blocks(run)
@@ -29,7 +28,7 @@ export const addsInsteadOfReplaces: Mistake = {
         !kept.every((name) => sinceHeal.some(({ list }) => list.includes(name)))
       )
         continue
-      return `${status.node} was told at ${time(from.operation.invokedAt)} to block ${names(from.list)} and at ${time(order.operation.invokedAt)} to block ${names(order.list)}. At ${time(status.at)} it said that it blocks ${show(said)}: ${names(kept)} too.`
+      return `${status.node} was told at ${formatTime(from.operation.invokedAt)} to block ${formatList(from.list)} and at ${formatTime(order.operation.invokedAt)} to block ${formatList(order.list)}. At ${formatTime(status.at)} it said that it blocks ${formatValue(said)}: ${formatList(kept)} too.`
     }
     return undefined
   },

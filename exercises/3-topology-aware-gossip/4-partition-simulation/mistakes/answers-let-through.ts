@@ -1,6 +1,4 @@
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { aType, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatType, formatValue, getReplicaHistory, type Mistake } from '#checks'
 import { cameFromBlocked, heardFromBlocked, wasRefused } from '../checks/blocked-messages.ts'
 import { Blocks } from '../checks/blocks.ts'
 
@@ -15,16 +13,16 @@ export const answersLetThrough: Mistake = {
     const blocks = new Blocks(run)
     const heard = heardFromBlocked(run, blocks).filter(({ delivery, learn }) => learn.cause === delivery.id)
     const [first] = heard
-    if (first === undefined || heard.some(({ sent }) => !sent.isAnswer)) return undefined
-    const knowing = knowingOf(run)
+    if (first === undefined || heard.some(({ sent }) => !sent.isReply)) return undefined
+    const knowing = getReplicaHistory(run)
     const refused = cameFromBlocked(run, blocks).find(
-      (one) => !one.sent.isAnswer && wasRefused(run, knowing, one),
+      (one) => !one.sent.isReply && wasRefused(run, knowing, one),
     )
     if (refused === undefined) return undefined
     const { sent, delivery, learn, order } = first
     const { src, dest } = delivery
-    const asked = run.facts.serverMessages.find(({ answer }) => answer === sent)
-    const before = asked === undefined ? '' : `At ${time(asked.event.at)} ${dest} asked ${src}. `
-    return `${before}At ${time(order.operation.invokedAt)} ${dest} was told to block ${src}; at ${time(delivery.at)} the answer came, ${aType(sent.event.body.type)}, and ${dest} learned ${show(learn.value)} from it. The "${refused.sent.event.body.type}" that came to ${refused.delivery.dest} from ${refused.delivery.src} at ${time(refused.delivery.at)} was refused.`
+    const asked = run.index.serverMessages.find(({ reply }) => reply === sent)
+    const before = asked === undefined ? '' : `At ${formatTime(asked.event.at)} ${dest} asked ${src}. `
+    return `${before}At ${formatTime(order.operation.invokedAt)} ${dest} was told to block ${src}; at ${formatTime(delivery.at)} the answer came, ${formatType(sent.event.body.type)}, and ${dest} learned ${formatValue(learn.value)} from it. The "${refused.sent.event.body.type}" that came to ${refused.delivery.dest} from ${refused.delivery.src} at ${formatTime(refused.delivery.at)} was refused.`
   },
 }

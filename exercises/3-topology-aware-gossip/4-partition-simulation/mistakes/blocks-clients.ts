@@ -1,7 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
+import { formatList, formatTime, formatValue, type Mistake, type Run } from '#checks'
+import { isClient } from '#trace'
 import { Blocks } from '../checks/blocks.ts'
 
 export const blocksClients: Mistake = {
@@ -13,26 +11,26 @@ export const blocksClients: Mistake = {
   /** A client's request that a node refused, by its filter or by an error, while it blocked others. */
   evidence(run) {
     const blocks = new Blocks(run)
-    for (const { client, node, request, sent, answer } of run.facts.operations) {
+    for (const { client, node, request, sent, reply } of run.index.operations) {
       const [arrival] = sent.deliveries
       if (arrival === undefined || !isClient(client)) continue
       const list = [...blocks.at(node, arrival.id).sure]
       if (list.length === 0) continue
-      const asked = `While it was to block ${names(list)}, ${node} got the "${request.type}" of ${client} at ${time(arrival.at)}`
+      const asked = `While it was to block ${formatList(list)}, ${node} got the "${request.type}" of ${client} at ${formatTime(arrival.at)}`
       if (sent.drops.some(({ reason }) => reason === 'filter'))
         return `${asked}. Its own node.filter refused it, so ${client} had no answer.`
-      if (answer?.body.type === 'error' && isServedOtherwise(run, blocks, request.type))
-        return `${asked} and answered error ${show(answer.body.code)}. While it blocked nobody, such a request was served.`
+      if (reply?.body.type === 'error' && isServedOtherwise(run, blocks, request.type))
+        return `${asked} and answered error ${formatValue(reply.body.code)}. While it blocked nobody, such a request was served.`
     }
     return undefined
   },
 }
 
-function isServedOtherwise({ facts }: Run, blocks: Blocks, type: string): boolean {
-  return facts.operations.some(
-    ({ node, request, sent, answer }) =>
+function isServedOtherwise({ index }: Run, blocks: Blocks, type: string): boolean {
+  return index.operations.some(
+    ({ node, request, sent, reply }) =>
       request.type === type &&
-      answer?.body.type === `${type}_ok` &&
+      reply?.body.type === `${type}_ok` &&
       blocks.at(node, sent.deliveries[0]?.id ?? 0).perhaps.size === 0,
   )
 }

@@ -1,6 +1,4 @@
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { aType, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatType, getReplicaHistory, type Mistake } from '#checks'
 import {
   cameFromBlocked,
   heardFromBlocked,
@@ -20,17 +18,17 @@ export const blocksIncomingOnly: Mistake = {
   evidence(run) {
     const blocks = new Blocks(run)
     const leaks = sentToBlocked(run, blocks).filter(
-      ({ sent, order }) => !sent.isAnswer && sent.event.at > order.operation.invokedAt + laterMs,
+      ({ sent, order }) => !sent.isReply && sent.event.at > order.operation.invokedAt + laterMs,
     )
     const [first] = leaks
     if (first === undefined || heardFromBlocked(run, blocks).length > 0) return undefined
-    const knowing = knowingOf(run)
+    const knowing = getReplicaHistory(run)
     const stillRefused = cameFromBlocked(run, blocks).some(
       (one) =>
         one.order === first.order && one.delivery.id > first.sent.event.id && wasRefused(run, knowing, one),
     )
     if (!stillRefused) return undefined
     const { src, dest, at, body } = first.sent.event
-    return `${toldTo(first.order)} Nothing that came from a blocked peer was taken in this run. But at ${time(at)} ${src} sent ${dest} ${aType(body.type)}.`
+    return `${toldTo(first.order)} Nothing that came from a blocked peer was taken in this run. But at ${formatTime(at)} ${src} sent ${dest} ${formatType(body.type)}.`
   },
 }

@@ -1,5 +1,4 @@
-import { aType, count, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatType, formatValue, type Mistake, pluralize } from '#checks'
 import { stretchesOf } from '../checks/block-counts.ts'
 import { Blocks } from '../checks/blocks.ts'
 
@@ -13,17 +12,19 @@ export const countsSendsOnly: Mistake = {
     const blocks = new Blocks(run)
     for (const { node, before, after, grew, refused, isOrdered } of stretchesOf(run, blocks)) {
       const request = refused.find(
-        ({ sent, delivery }) => !sent.isAnswer && blocks.listsAt(node, delivery.id).length === 1,
+        ({ sent, delivery }) => !sent.isReply && blocks.listsAt(node, delivery.id).length === 1,
       )
       if (grew !== 0 || isOrdered || request === undefined) continue
       const { sent, delivery } = request
       const others =
-        refused.length === 1 ? '' : ` and ${count(refused.length - 1, 'other message')} from blocked peers`
+        refused.length === 1
+          ? ''
+          : ` and ${pluralize(refused.length - 1, 'other message')} from blocked peers`
       const from =
         before === undefined
           ? ''
-          : `At ${time(before.at)} ${node} answered "messages_dropped": ${show(before.dropped)}. `
-      return `${from}At ${time(delivery.at)} ${aType(sent.event.body.type)} from ${delivery.src}, which ${node} blocked, came to it${others}. At ${time(after.at)} the count was ${show(after.dropped)}${before === undefined ? '' : ' as before'}.`
+          : `At ${formatTime(before.at)} ${node} answered "messages_dropped": ${formatValue(before.dropped)}. `
+      return `${from}At ${formatTime(delivery.at)} ${formatType(sent.event.body.type)} from ${delivery.src}, which ${node} blocked, came to it${others}. At ${formatTime(after.at)} the count was ${formatValue(after.dropped)}${before === undefined ? '' : ' as before'}.`
     }
     return undefined
   },

@@ -1,5 +1,4 @@
-import { aType, count, names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, formatTime, formatType, formatValue, type Mistake, pluralize } from '#checks'
 import { sendsGivenUp, stretchesOf } from '../checks/block-counts.ts'
 import { Blocks } from '../checks/blocks.ts'
 
@@ -8,7 +7,7 @@ export const countsSendsTwice: Mistake = {
   title: 'A send given up counts twice',
   cause: 'One send is counted in two places, where it is decided and where it is given up.',
   fix: 'Count in one place only: in the function that all sends pass through.',
-  byExactTime: true,
+  needsExactTiming: true,
   /** A count that grew by twice as many sends as were given up. */
   evidence(run) {
     const blocks = new Blocks(run)
@@ -17,7 +16,7 @@ export const countsSendsTwice: Mistake = {
       const given = sendsGivenUp(run, blocks, stretch)
       if (given === undefined || grew !== 2 * given.most) continue
       const { request, told, each, blocked, most } = given
-      return `At ${time(request.event.at)} ${aType(request.event.body.type)} came to ${node}, which blocked ${names(blocked)}. It sent ${names(told)} ${count(each, 'message')} each, so ${count(most, 'send')} to ${names(blocked)} ${most === 1 ? 'was' : 'were'} given up. "messages_dropped" was ${show(before?.dropped)} just before and ${show(after.dropped)} just after.`
+      return `At ${formatTime(request.event.at)} ${formatType(request.event.body.type)} came to ${node}, which blocked ${formatList(blocked)}. It sent ${formatList(told)} ${pluralize(each, 'message')} each, so ${pluralize(most, 'send')} to ${formatList(blocked)} ${most === 1 ? 'was' : 'were'} given up. "messages_dropped" was ${formatValue(before?.dropped)} just before and ${formatValue(after.dropped)} just after.`
     }
     return undefined
   },

@@ -1,5 +1,4 @@
-import { aType, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatType, formatValue, type Mistake } from '#checks'
 import { stretchesOf } from '../checks/block-counts.ts'
 import { Blocks } from '../checks/blocks.ts'
 
@@ -15,7 +14,7 @@ export const dropCountResetByHeal: Mistake = {
       if (before === undefined || grew >= 0) continue
       const order = blocks.orders(node).find(({ came }) => before.came < came && came < after.came)
       if (order === undefined) continue
-      return `At ${time(before.at)} ${node} answered "messages_dropped": ${show(before.dropped)}. At ${time(order.operation.invokedAt)} it got ${aType(order.kind)}, and at ${time(after.at)} the count was ${show(after.dropped)}.`
+      return `At ${formatTime(before.at)} ${node} answered "messages_dropped": ${formatValue(before.dropped)}. At ${formatTime(order.operation.invokedAt)} it got ${formatType(order.kind)}, and at ${formatTime(after.at)} the count was ${formatValue(after.dropped)}.`
     }
     return undefined
   },

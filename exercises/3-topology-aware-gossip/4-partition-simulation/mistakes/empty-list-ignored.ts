@@ -1,5 +1,4 @@
-import { names, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, formatTime, type Mistake } from '#checks'
 import { statusesOf } from '../checks/block-status.ts'
 import { Blocks } from '../checks/blocks.ts'
 import { laterMs, ordersBefore } from '../checks/settled-orders.ts'
@@ -17,7 +16,7 @@ export const emptyListIgnored: Mistake = {
       if (last === undefined || order?.kind !== 'partition' || order.list.length > 0) continue
       if (status.at < order.operation.invokedAt + laterMs) continue
       if (last.list.length === 0 || JSON.stringify(last.list) !== JSON.stringify(status.blocked)) continue
-      return `${status.node} was told at ${time(order.operation.invokedAt)} to block nobody, with an empty list. At ${time(status.at)} it still said that it blocks ${names(last.list)}, as it had been told at ${time(last.operation.invokedAt)}.`
+      return `${status.node} was told at ${formatTime(order.operation.invokedAt)} to block nobody, with an empty list. At ${formatTime(status.at)} it still said that it blocks ${formatList(last.list)}, as it had been told at ${formatTime(last.operation.invokedAt)}.`
     }
     return undefined
   },

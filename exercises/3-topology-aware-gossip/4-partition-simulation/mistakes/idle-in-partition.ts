@@ -1,5 +1,4 @@
-import { names, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, formatTime, type Mistake } from '#checks'
 import { statusesOf } from '../checks/block-status.ts'
 import { groupsOf } from '../checks/reachable-groups.ts'
 import { equalWithinMs } from '../scenarios/orders.ts'
@@ -12,7 +11,7 @@ export const idleInPartition: Mistake = {
   fix: 'Leave out only the peers in the list. With the others go on as before.',
   /** Nodes of one group, with others blocked, that say nothing to each other until the block is lifted. */
   evidence(run) {
-    const { serverMessages } = run.facts
+    const { serverMessages } = run.index
     const groups = groupsOf(run).filter(({ from, to, isWhole }) => !isWhole && to - from > equalWithinMs)
     for (const { nodes, from, to } of groups) {
       const isTalk = ({ event }: (typeof serverMessages)[number]) =>
@@ -29,7 +28,7 @@ export const idleInPartition: Mistake = {
           nodes.some((name) => [blocked].flat().includes(name)),
       )
       if (serverMessages.some(isTalk) || !talksLater || isConfused) continue
-      return `From ${time(from)} to ${time(to)} ${names(nodes)} blocked other nodes but not each other. In all that time none of them sent another of them a message; afterwards they did.`
+      return `From ${formatTime(from)} to ${formatTime(to)} ${formatList(nodes)} blocked other nodes but not each other. In all that time none of them sent another of them a message; afterwards they did.`
     }
     return undefined
   },

@@ -1,6 +1,5 @@
-import { aType, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
+import { formatTime, formatType, formatValue, type Mistake } from '#checks'
+import { isClient } from '#trace'
 import { heardFromBlocked } from '../checks/blocked-messages.ts'
 
 export const keptForLater: Mistake = {
@@ -14,9 +13,9 @@ export const keptForLater: Mistake = {
     for (const { sent, delivery, learn } of heardFromBlocked(run)) {
       const cause = run.trace.events[learn.cause ?? -1]
       if (cause?.kind !== 'deliver' || !isClient(cause.src)) continue
-      const { body } = run.facts.sent[cause.message]?.event ?? {}
+      const { body } = run.index.sent[cause.message]?.event ?? {}
       if (body?.type !== 'heal' && body?.type !== 'partition') continue
-      return `At ${time(delivery.at)} ${aType(sent.event.body.type)} with ${show(learn.value)} came to ${delivery.dest} from ${delivery.src}, which it blocked. At ${time(learn.at)}, as the "${body.type}" came and before anybody else told it, ${delivery.dest} knew ${show(learn.value)}.`
+      return `At ${formatTime(delivery.at)} ${formatType(sent.event.body.type)} with ${formatValue(learn.value)} came to ${delivery.dest} from ${delivery.src}, which it blocked. At ${formatTime(learn.at)}, as the "${body.type}" came and before anybody else told it, ${delivery.dest} knew ${formatValue(learn.value)}.`
     }
     return undefined
   },

@@ -1,9 +1,6 @@
-import { writesOf } from '../../../../lib/check/values/set-full.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { valueKey } from '../../../../lib/protocol/message.ts'
-import { broadcastWorkload as workload } from '../../../../lib/scenario/broadcast.ts'
+import { findValuesInBody, formatTime, formatValue, getWritesByValue, type Mistake } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
+import { valueKey } from '#trace'
 import { Blocks } from '../checks/blocks.ts'
 
 export const noMergeAfterHeal: Mistake = {
@@ -25,24 +22,24 @@ export const noMergeAfterHeal: Mistake = {
     if (lastBlock < 0 || liftedAt === undefined) return undefined
     const { nodes } = run.trace.plan
     if (nodes.some((node) => blocks.at(node, run.trace.events.length).perhaps.size > 0)) return undefined
-    const writes = writesOf(run, workload)
+    const writes = getWritesByValue(run, workload)
     const values = [...writes.values()].flat().map(({ request }) => request[workload.field])
     const cameSince = (key: string, from: number) =>
       (writes.get(key) ?? []).some(({ invokedAt }) => invokedAt >= from)
-    const talk = run.facts.serverMessages.some(({ event, isAnswer }) => {
-      if (isAnswer || event.at < liftedAt - underWayMs) return false
-      const named = [...valuesIn(event.body, new Set(values))]
+    const talk = run.index.serverMessages.some(({ event, isReply }) => {
+      if (isReply || event.at < liftedAt - underWayMs) return false
+      const named = [...findValuesInBody(event.body, new Set(values))]
       if (named.length === 0) return event.at >= liftedAt + underWayMs
       return named.some((value) => !cameSince(valueKey(value), Math.min(liftedAt - 1, event.at - underWayMs)))
     })
-    if (talk || run.facts.serverMessages.length === 0) return undefined
+    if (talk || run.index.serverMessages.length === 0) return undefined
     for (const [key, [write]] of writes) {
-      const known = run.facts.knowledge.get(key)
+      const known = run.index.replicaState.get(key)
       const missing = nodes.find((node) => !known?.holders.has(node))
       const [holder] = known?.holders ?? []
       if (missing === undefined || holder === undefined || write === undefined) continue
       if (cameSince(key, liftedAt - 1)) continue
-      return `${write.client} brought ${show(write.request[workload.field])} to ${write.node} at ${time(write.invokedAt)}. As the last block was lifted, at ${time(liftedAt)}, ${missing} lacked it. From ${time(liftedAt + underWayMs)} on no node asked another anything, or told it anything that had come before.`
+      return `${write.client} brought ${formatValue(write.request[workload.field])} to ${write.node} at ${formatTime(write.invokedAt)}. As the last block was lifted, at ${formatTime(liftedAt)}, ${missing} lacked it. From ${formatTime(liftedAt + underWayMs)} on no node asked another anything, or told it anything that had come before.`
     }
     return undefined
   },

@@ -1,10 +1,12 @@
-import type { AnswerShapes } from '../../../../lib/check/requests/answers.ts'
-import type { Contract } from '../../../../lib/protocol/contract.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
-import { broadcastAnswers, broadcastContract } from '../../../../lib/scenario/broadcast.ts'
-import { type Asked, periodicPlan } from '../../../../lib/scenario/periodic.ts'
-import { complete } from '../../../../lib/scenario/topologies.ts'
-import type { Draft, Plan } from '../../../../lib/trace/plan.ts'
+import type { ReplySchemas } from '#checks'
+import {
+  broadcastContract,
+  broadcastReplySchemas,
+  buildPeriodicPlan,
+  fullMeshTopology,
+  type TimedRequest,
+} from '#scenarios'
+import type { Contract, Json, Plan, PlanDraft } from '#trace'
 
 // The broadcast workload, and the three requests by which a client cuts nodes off and asks them about it.
 
@@ -15,8 +17,8 @@ export const contract: Contract = {
   partition_status: {},
 }
 
-export const answers: AnswerShapes = {
-  ...broadcastAnswers,
+export const answers: ReplySchemas = {
+  ...broadcastReplySchemas,
   partition: { type: 'partition_ok', fields: [] },
   heal: { type: 'heal_ok', fields: [] },
   partition_status: {
@@ -28,20 +30,20 @@ export const answers: AnswerShapes = {
 /** Nodes that can reach each other are equal within this time, which the task text promises. */
 export const equalWithinMs = 3000
 
-export function blocks(at: number, node: string, blocked: string[]): Asked {
+export function blocks(at: number, node: string, blocked: string[]): TimedRequest {
   return { at, node, body: { type: 'partition', blocked: blocked as Json } }
 }
 
-export function heals(at: number, node: string): Asked {
+export function heals(at: number, node: string): TimedRequest {
   return { at, node, body: { type: 'heal' } }
 }
 
-export function status(at: number, node: string): Asked {
+export function status(at: number, node: string): TimedRequest {
   return { at, node, body: { type: 'partition_status' } }
 }
 
 /** Every node of each group is told to block all nodes of the other ones, a moment after `at`. */
-export function split(at: () => number, ...groups: string[][]): Asked[] {
+export function split(at: () => number, ...groups: string[][]): TimedRequest[] {
   return groups.flatMap((group) =>
     group.map((node) => {
       const others = groups.filter((other) => other !== group).flat()
@@ -54,11 +56,11 @@ export function split(at: () => number, ...groups: string[][]): Asked[] {
 const lingerMs = 1000
 
 /** Five nodes, everybody a neighbour of everybody. */
-export function orderedPlan(requests: Asked[], more: Partial<Plan> = {}): Draft {
-  const topology = complete(5)
+export function orderedPlan(requests: TimedRequest[], more: Partial<Plan> = {}): PlanDraft {
+  const topology = fullMeshTopology(5)
   const ordered = requests.toSorted((a, b) => a.at - b.at)
   const until = (ordered.at(-1)?.at ?? 0) + lingerMs
-  return periodicPlan(Object.keys(topology), ordered, {
+  return buildPeriodicPlan(Object.keys(topology), ordered, {
     topology,
     contract,
     until,

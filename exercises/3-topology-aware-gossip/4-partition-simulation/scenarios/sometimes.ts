@@ -1,16 +1,15 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Sometimes } from '../../../../lib/grade/grader.ts'
+import type { CoverageGoal, Run } from '#checks'
 import { Blocks } from '../checks/blocks.ts'
 
 /**
  * What makes a merge necessary: as the last block is lifted, two nodes each know a value that the other lacks. It holds
  * for every right program, for nothing can have crossed.
  */
-export const bothKnewMore: Sometimes = {
+export const bothKnewMore: CoverageGoal = {
   name: 'when the last block is lifted, two nodes each know a value that the other lacks',
-  happened(run) {
+  isMet(run) {
     const lifted = lastLifted(run)
-    const known = [...run.facts.knowledge.values()].map(
+    const known = [...run.index.replicaState.values()].map(
       ({ learned }) => new Set([...learned].filter(([, { at }]) => at < lifted).map(([node]) => node)),
     )
     const lacks = (node: string, other: string) => known.some((nodes) => nodes.has(node) && !nodes.has(other))

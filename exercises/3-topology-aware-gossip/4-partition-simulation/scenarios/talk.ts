@@ -1,28 +1,28 @@
-import type { Step } from '../../../../lib/check/requests/conversation.ts'
-import { awkwardValues as awkward } from '../../../../lib/scenario/broadcast.ts'
+import type { ScriptStep } from '#checks'
+import { edgeCaseValues as awkward } from '#scenarios'
 
 /** Nobody is blocked, and nothing was ever dropped: there is nobody to talk to. */
-const blocksNobody: Step = {
+const blocksNobody: ScriptStep = {
   request: { type: 'partition_status' },
   expect: { type: 'partition_status_ok', blocked: [], is_partitioned: false, messages_dropped: 0 },
 }
 
-function partition(...blocked: string[]): Step {
+function partition(...blocked: string[]): ScriptStep {
   return { request: { type: 'partition', blocked }, expect: { type: 'partition_ok' } }
 }
 
-const heal: Step = { request: { type: 'heal' }, expect: { type: 'heal_ok' } }
+const heal: ScriptStep = { request: { type: 'heal' }, expect: { type: 'heal_ok' } }
 
-function broadcast(message: number | string): Step {
+function broadcast(message: number | string): ScriptStep {
   return { request: { type: 'broadcast', message }, expect: { type: 'broadcast_ok' } }
 }
 
-function read(...messages: (number | string)[]): Step {
+function read(...messages: (number | string)[]): ScriptStep {
   return { request: { type: 'read' }, expect: { type: 'read_ok', messages } }
 }
 
 /** One node, alone in its cluster, is told whom to block. What it says of names that are nobody's is its own business. */
-export const script: Step[] = [
+export const script: ScriptStep[] = [
   blocksNobody,
   read(),
   broadcast(1),

@@ -1,11 +1,13 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { writesOf } from '../../../../lib/check/values/set-full.ts'
-import { often, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { valueKey } from '../../../../lib/protocol/message.ts'
-import type { TraceEvent } from '../../../../lib/trace/event.ts'
-import { carries } from '../../../../lib/trace/facts.ts'
+import {
+  formatOccurrences,
+  formatTime,
+  formatValue,
+  getReplicaHistory,
+  getWritesByValue,
+  type Mistake,
+  type Run,
+} from '#checks'
+import { containsValue, type TraceEvent, valueKey } from '#trace'
 import { workload } from '../bounds.ts'
 
 export const listNotSet: Mistake = {
@@ -14,29 +16,29 @@ export const listNotSet: Mistake = {
   cause:
     'Elements are put into an array as they come. Gossip brings the same element again and again, so a replica that has heard it twice holds it twice.',
   fix: 'Keep the elements in a Set, or ask whether one is there before you push it: for what a client adds, and for what comes with a merge, where one list may hold it twice.',
-  instead: ['new-count-off'],
+  supersedes: ['new-count-off'],
   /** A value came to a node more than once, and then stands in its list more than once. */
   evidence(run) {
-    const { trace, facts } = run
-    const writes = writesOf(run, workload)
+    const { trace, index } = run
+    const writes = getWritesByValue(run, workload)
     for (const event of trace.events) {
       if (event.kind !== 'repeat') continue
       const { node, value, at } = event
       const told = (writes.get(valueKey(value)) ?? []).filter(
         (operation) => operation.node === node && operation.invokedAt <= at,
       )
-      const gossiped = facts.serverMessages.filter(
+      const gossiped = index.serverMessages.filter(
         (sent) =>
           sent.event.dest === node &&
-          carries(sent.event.body, value) &&
+          containsValue(sent.event.body, value) &&
           sent.deliveries.some((delivery) => delivery.at <= at),
       )
       const inOne = told.some(({ request }) => isTwiceIn(request[workload.merge?.list ?? ''], value))
       if (!inOne && told.length + gossiped.length < 2) continue
       if (!inOne && hasAsked(run, event)) return undefined
       const times = told.length + gossiped.length
-      const so = inOne ? 'twice in one list' : often(times)
-      return `${show(value)} came to ${node} ${so}, and at ${time(at)} ${node}'s "${workload.read}" shows it more than once.`
+      const so = inOne ? 'twice in one list' : formatOccurrences(times)
+      return `${formatValue(value)} came to ${node} ${so}, and at ${formatTime(at)} ${node}'s "${workload.read}" shows it more than once.`
     }
     return undefined
   },
@@ -47,19 +49,19 @@ export const listNotSet: Mistake = {
  * and what never stood there twice: then the program asks what is there, if in a wrong way.
  */
 function hasAsked(run: Run, { cause }: TraceEvent): boolean {
-  const { trace, facts } = run
+  const { trace, index } = run
   const bodyOf = (event: TraceEvent | undefined) =>
-    event?.kind === 'deliver' ? facts.sent[event.message]?.event.body : undefined
+    event?.kind === 'deliver' ? index.sent[event.message]?.event.body : undefined
   const type = bodyOf(trace.events[cause ?? -1])?.type
-  const knowing = knowingOf(run)
+  const knowing = getReplicaHistory(run)
   const repeats = trace.events.flatMap((event) => (event.kind === 'repeat' ? [event] : []))
   const isRepeated = (at: string, key: string) =>
     repeats.some(({ node, value }) => node === at && valueKey(value) === key)
   const bringsKnown = (event: TraceEvent) =>
     event.kind === 'deliver' &&
     bodyOf(event)?.type === type &&
-    [...knowing.carriedBy(bodyOf(event))].some(
-      (key) => knowing.knew(event.dest, key, event) && !isRepeated(event.dest, key),
+    [...knowing.keysInMessage(bodyOf(event))].some(
+      (key) => knowing.hadValue(event.dest, key, event) && !isRepeated(event.dest, key),
     )
   const first = repeats.find((repeat) => bodyOf(trace.events[repeat.cause ?? -1])?.type === type)
   return trace.events.slice(0, (first?.cause ?? -1) + 1).some(bringsKnown)

@@ -1,6 +1,4 @@
-import { takenIn } from '../../../../lib/check/values/acknowledged-values.ts'
-import { aType, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { findAckedWrites, formatTime, formatType, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
 
 export const losesFalsyElements: Mistake = {
@@ -11,16 +9,17 @@ export const losesFalsyElements: Mistake = {
   fix: 'An element is always there when your handler is called; the workbench answers requests that lack it. Ask only whether the set has it.',
   /** Of all that clients brought in the nodes acknowledged and did not show 0 and "", and nothing else. */
   evidence(run) {
-    const all = takenIn(run, workload)
-    const lost = all.filter(({ isShown }) => !isShown)
+    const all = findAckedWrites(run, workload)
+    const lost = all.filter(({ isVisible }) => !isVisible)
     const isFalsy = ({ value }: { value: unknown }) => value === 0 || value === ''
     const [first] = lost
-    if (first === undefined || !lost.every(isFalsy) || !all.some(({ isShown }) => isShown)) return undefined
+    if (first === undefined || !lost.every(isFalsy) || !all.some(({ isVisible }) => isVisible))
+      return undefined
     // If one of the two was kept all the time, it is something else that is wrong with the other.
     const isOther = ({ value }: { value: unknown }) => isFalsy({ value }) && value !== first.value
     const others = all.filter(isOther)
-    if (others.length > 0 && others.every(({ isShown }) => isShown)) return undefined
+    if (others.length > 0 && others.every(({ isVisible }) => isVisible)) return undefined
     const { operation, value } = first
-    return `At ${time(operation.invokedAt)} ${operation.client} sent ${operation.node} ${JSON.stringify(value)} with ${aType(operation.request.type)}. It was acknowledged and not shown; of all that came in the run only 0 and "" went that way.`
+    return `At ${formatTime(operation.invokedAt)} ${operation.client} sent ${operation.node} ${JSON.stringify(value)} with ${formatType(operation.request.type)}. It was acknowledged and not shown; of all that came in the run only 0 and "" went that way.`
   },
 }

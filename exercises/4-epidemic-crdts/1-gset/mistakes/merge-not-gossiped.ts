@@ -1,10 +1,17 @@
-import { valuesOf } from '../../../../lib/check/values/carried-values.ts'
-import { encodesValues } from '../../../../lib/check/values/encoded-values.ts'
-import { isAcknowledged, valueUnder, writesOf } from '../../../../lib/check/values/set-full.ts'
-import { valuesIn } from '../../../../lib/check/values/values-in-message.ts'
-import { aType, names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
+import {
+  findValuesInBody,
+  formatList,
+  formatTime,
+  formatType,
+  formatValue,
+  getWritesByValue,
+  getWrittenValues,
+  isAcknowledged,
+  type Mistake,
+  parseValueKey,
+  usesCustomEncoding,
+} from '#checks'
+import type { Value } from '#trace'
 import { workload } from '../bounds.ts'
 
 export const mergeNotGossiped: Mistake = {
@@ -15,24 +22,24 @@ export const mergeNotGossiped: Mistake = {
   fix: 'Gossip the whole set, or put what a merge brings into the same list of news as what is added.',
   /** No message between nodes carries what came by merges alone, and what was added is told. */
   evidence(run) {
-    if (encodesValues(run)) return undefined
-    const { facts } = run
-    const values = valuesOf(run, workload)
+    if (usesCustomEncoding(run)) return undefined
+    const { index } = run
+    const values = getWrittenValues(run, workload)
     const told = new Set<Value>()
-    for (const { event } of facts.serverMessages)
-      for (const value of valuesIn(event.body, values)) told.add(value)
+    for (const { event } of index.serverMessages)
+      for (const value of findValuesInBody(event.body, values)) told.add(value)
     const merged: { value: Value; node: string; at: number; without: string[] }[] = []
     const added: Value[] = []
-    for (const [key, operations] of writesOf(run, workload)) {
-      const value = valueUnder(key)
+    for (const [key, operations] of getWritesByValue(run, workload)) {
+      const value = parseValueKey(key)
       const acknowledged = operations.find(isAcknowledged)
       if (acknowledged === undefined) continue
       const { node, invokedAt: at } = acknowledged
       if (operations.some(({ request }) => request.type === workload.write)) {
         if (told.has(value)) added.push(value)
       } else {
-        const holders = facts.knowledge.get(key)?.holders
-        const without = [...facts.live].filter((other) => holders?.has(other) !== true)
+        const holders = index.replicaState.get(key)?.holders
+        const without = [...index.liveNodes].filter((other) => holders?.has(other) !== true)
         if (told.has(value) || holders?.has(node) !== true) return undefined
         if (without.length > 0) merged.push({ value, node, at, without })
       }
@@ -40,6 +47,6 @@ export const mergeNotGossiped: Mistake = {
     const [first] = merged
     if (first === undefined || added.length === 0) return undefined
     const { value, node, at, without } = first
-    return `${show(value)} came to ${node} with ${aType(workload.merge?.write)} at ${time(at)}. ${node} held it, and no message between nodes ever carried it, nor anything else that came so; at the end ${names(without)} ${without.length === 1 ? 'is' : 'are'} without it. What was added, such as ${show(added[0])}, was told.`
+    return `${formatValue(value)} came to ${node} with ${formatType(workload.merge?.write)} at ${formatTime(at)}. ${node} held it, and no message between nodes ever carried it, nor anything else that came so; at the end ${formatList(without)} ${without.length === 1 ? 'is' : 'are'} without it. What was added, such as ${formatValue(added[0])}, was told.`
   },
 }

@@ -1,5 +1,5 @@
-import { nobodyForwards, somebodySends } from '../../../../lib/check/mistakes/nobody-forwards.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectNoForwarding, hasServerMessages } from '#mistakes'
 import { workload } from '../bounds.ts'
 
 export const neverGossips: Mistake = {
@@ -7,7 +7,7 @@ export const neverGossips: Mistake = {
   title: 'Elements stay where they came in',
   cause: 'The replica keeps elements and answers clients, but tells no other replica anything.',
   fix: 'Set a timer when the program starts, node.every(200, …), and send your set to other replicas each time.',
-  instead: ['no-timer', 'tells-once'],
-  evidence: (run) => nobodyForwards(run, workload),
-  isRefutedBy: somebodySends,
+  supersedes: ['no-timer', 'tells-once'],
+  evidence: (run) => detectNoForwarding(run, workload),
+  isRefutedBy: hasServerMessages,
 }

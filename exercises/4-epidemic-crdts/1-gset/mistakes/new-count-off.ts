@@ -1,7 +1,5 @@
-import { heldOf, type Merged, mergesOf } from '../../../../lib/check/values/merges.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { valueKey } from '../../../../lib/protocol/message.ts'
+import { findMerges, formatTime, formatValue, type MergeRequest, type Mistake, parseValueKeys } from '#checks'
+import { valueKey } from '#trace'
 import { workload } from '../bounds.ts'
 
 export const newCountOff: Mistake = {
@@ -12,22 +10,24 @@ export const newCountOff: Mistake = {
   fix: 'Look at the size of your set before and after the merge: new_count is the difference.',
   /** The nodes took in all that came, and every `new_count` follows one and the same wrong rule. */
   evidence(run) {
-    const merges = mergesOf(run, workload)
-    const wrong = merges.filter(({ said, fresh }) => said !== fresh)
+    const merges = findMerges(run, workload)
+    const wrong = merges.filter(({ reportedNewCount, newCount }) => reportedNewCount !== newCount)
     const [first] = wrong
     if (first === undefined || wrong.length < leastWrong) return undefined
     const isWhole = merges.every(({ list, before, after }) =>
       [...before, ...list.map(valueKey)].every((key) => after.has(key)),
     )
-    const rule = rules.find(({ counts }) => merges.every((merged) => counts(merged) === merged.said))
+    const rule = rules.find(({ counts }) =>
+      merges.every((merged) => counts(merged) === merged.reportedNewCount),
+    )
     if (!isWhole || rule === undefined) return undefined
-    const { node, at, list, before, said, fresh } = first
-    return `At ${time(at)} ${node} held ${show(heldOf(before))} and merged ${show(list)}: ${fresh} ${fresh === 1 ? 'is' : 'are'} new, and its answer said new_count ${show(said)}. In every answer it counted ${rule.said}.`
+    const { node, at, list, before, reportedNewCount, newCount } = first
+    return `At ${formatTime(at)} ${node} held ${formatValue(parseValueKeys(before))} and merged ${formatValue(list)}: ${newCount} ${newCount === 1 ? 'is' : 'are'} new, and its answer said new_count ${formatValue(reportedNewCount)}. In every answer it counted ${rule.said}.`
   },
 }
 
 /** What else a node may have counted, and how that is said. */
-const rules: { counts(merged: Merged): number; said: string }[] = [
+const rules: { counts(merged: MergeRequest): number; said: string }[] = [
   { counts: ({ list }) => list.length, said: 'the length of the list' },
   { counts: ({ list }) => new Set(list).size, said: 'how many different elements the list has' },
   { counts: ({ after }) => after.size, said: 'all that it held afterwards' },
@@ -36,10 +36,13 @@ const rules: { counts(merged: Merged): number; said: string }[] = [
     counts: ({ list, before }) => list.filter((value) => !before.has(valueKey(value))).length,
     said: 'an element that stands in the list twice, twice',
   },
-  { counts: ({ list, fresh }) => new Set(list).size - fresh, said: 'the elements that it held already' },
+  {
+    counts: ({ list, newCount }) => new Set(list).size - newCount,
+    said: 'the elements that it held already',
+  },
   { counts: () => 0, said: 'nothing, as one does who looks after the merge' },
-  { counts: ({ fresh }) => fresh - 1, said: 'one too few' },
-  { counts: ({ fresh }) => fresh + 1, said: 'one too many' },
+  { counts: ({ newCount }) => newCount - 1, said: 'one too few' },
+  { counts: ({ newCount }) => newCount + 1, said: 'one too many' },
 ]
 
 /** Merges whose counts are wrong before a rule is seen in them. */

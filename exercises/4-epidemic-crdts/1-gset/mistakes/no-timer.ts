@@ -1,5 +1,5 @@
-import { hasNoTimer, sendsByTimer } from '../../../../lib/check/mistakes/has-no-timer.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectMissingTimer, hasTimerSends } from '#mistakes'
 
 export const noTimer: Mistake = {
   slug: 'no-timer',
@@ -7,6 +7,6 @@ export const noTimer: Mistake = {
   cause:
     'The replica gossips when something comes in, and only then. If that message is lost there is no other until somebody writes again.',
   fix: 'Gossip by the clock: node.every(200, …) tells the set again and again, for ever.',
-  evidence: (run) => hasNoTimer(run, { fanout: 1, intervalMs: 1000 }),
-  isRefutedBy: sendsByTimer,
+  evidence: (run) => detectMissingTimer(run, { fanout: 1, intervalMs: 1000 }),
+  isRefutedBy: hasTimerSends,
 }

@@ -1,5 +1,5 @@
-import { resendsEveryReceipt } from '../../../../lib/check/mistakes/resends-every-receipt.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectMissingDeduplication } from '#mistakes'
 import { workload } from '../bounds.ts'
 
 export const passesOnKnown: Mistake = {
@@ -8,6 +8,7 @@ export const passesOnKnown: Mistake = {
   cause:
     'Whenever gossip comes the replica gossips in turn, whether or not there was anything new in it. Each message makes several, and the network drowns.',
   fix: 'Gossip on a timer, or only when the merge has brought something new.',
-  instead: ['no-timer'],
-  evidence: (run) => (run.trace.end.kind === 'capped' ? resendsEveryReceipt(run, workload) : undefined),
+  supersedes: ['no-timer'],
+  evidence: (run) =>
+    run.trace.end.kind === 'capped' ? detectMissingDeduplication(run, workload) : undefined,
 }

@@ -1,19 +1,19 @@
-import type { Step } from '../../../../lib/check/requests/conversation.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
+import type { ScriptStep } from '#checks'
+import type { Value } from '#trace'
 import { added, merged } from './histories.ts'
 
-const add = (element: Value): Step => ({ request: added(element), expect: { type: 'add_ok' } })
-const read = (elements: Value[]): Step => ({
+const add = (element: Value): ScriptStep => ({ request: added(element), expect: { type: 'add_ok' } })
+const read = (elements: Value[]): ScriptStep => ({
   request: { type: 'read' },
   expect: { type: 'read_ok', elements },
 })
-const merge = (elements: Value[], count: number): Step => ({
+const merge = (elements: Value[], count: number): ScriptStep => ({
   request: merged(elements),
   expect: { type: 'merge_ok', new_count: count },
 })
 
 /** One node, one client. Lists overlap with what the node holds, in part, in full, not at all, and with themselves. */
-export const script: Step[] = [
+export const script: ScriptStep[] = [
   read([]),
   merge([], 0),
   add('x'),

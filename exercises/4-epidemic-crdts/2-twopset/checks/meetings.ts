@@ -1,7 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { isAcknowledged, type SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
+import { getReplicaHistory, isAcknowledged, type Run, type SetWorkload } from '#checks'
+import { type Value, valueKey } from '#trace'
 
 /** A client brings an element to a node that showed it once and was told, by a client too, that it is removed. */
 type Meeting = {
@@ -15,14 +13,14 @@ type Meeting = {
 
 /** A merge that brings the element and its tombstone together tells nothing of which of the two wins. */
 function meetingsIn(run: Run, { write, field, merge, remove }: SetWorkload): Meeting[] {
-  const knowing = knowingOf(run)
-  const answers = new Map(run.facts.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
+  const knowing = getReplicaHistory(run)
+  const answers = new Map(run.index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
   const gone = new Map<string, number>()
   const meetings: Meeting[] = []
-  for (const operation of run.facts.operations) {
-    const { node, request, sent, answer } = operation
+  for (const operation of run.index.operations) {
+    const { node, request, sent, reply } = operation
     const [arrival] = sent.deliveries
-    const answered = answer && answers.get(answer.body)
+    const answered = reply && answers.get(reply.body)
     if (arrival === undefined || answered === undefined || !isAcknowledged(operation)) continue
     const listed = (name: string | undefined) => (request.type === merge?.write ? request[name ?? ''] : [])
     const buried = request.type === remove ? [request[field]] : listed(merge?.tombstones)
@@ -31,8 +29,8 @@ function meetingsIn(run: Run, { write, field, merge, remove }: SetWorkload): Mee
       const key = valueKey(value)
       const goneAt = gone.get(`${node} ${key}`)
       if (goneAt === undefined || (buried as Value[]).includes(value)) continue
-      const cameBack = knowing.knew(node, key, answered)
-      if (!knowing.knew(node, key, arrival))
+      const cameBack = knowing.hadValue(node, key, answered)
+      if (!knowing.hadValue(node, key, arrival))
         meetings.push({
           ...{ node, value, goneAt, at: arrival.at, cameBack },
           with: request.type === write ? 'add' : 'merge',
@@ -41,7 +39,7 @@ function meetingsIn(run: Run, { write, field, merge, remove }: SetWorkload): Mee
     }
     for (const value of buried as Value[]) {
       const key = valueKey(value)
-      if (knowing.knew(node, key, arrival)) gone.set(`${node} ${key}`, answered.at)
+      if (knowing.hadValue(node, key, arrival)) gone.set(`${node} ${key}`, answered.at)
     }
   }
   return meetings

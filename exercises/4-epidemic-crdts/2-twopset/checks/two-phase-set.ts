@@ -1,10 +1,13 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { heldOf } from '../../../../lib/check/values/merges.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import { type Body, type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import {
+  type Finding,
+  formatTime,
+  formatValue,
+  getReplicaHistory,
+  holds,
+  parseValueKeys,
+  type Run,
+} from '#checks'
+import { type Body, type Operation, type Value, valueKey } from '#trace'
 
 /** What was ever added and what was ever removed, as keys of values. An element is there when it is in the first alone. */
 class TwoPhaseSet {
@@ -34,7 +37,7 @@ class TwoPhaseSet {
 /** The request in a few words: what of it a reader needs. */
 export function twoPhaseTold({ type, element, add_set, remove_set }: Body, answer: Body): string {
   if (type === 'merge') return `merge +${JSON.stringify(add_set)} -${JSON.stringify(remove_set)}`
-  const refused = answer.type === 'error' ? ` (error ${show(answer.code)})` : ''
+  const refused = answer.type === 'error' ? ` (error ${formatValue(answer.code)})` : ''
   return `${type} ${JSON.stringify(element)}${refused}`
 }
 
@@ -46,23 +49,23 @@ const recent = 4
  * that order.
  */
 export function actsAsTwoPhaseSet(run: Run): Finding {
-  const { facts } = run
-  if (facts.serverMessages.some(({ deliveries }) => deliveries.length > 0))
+  const { index } = run
+  if (index.serverMessages.some(({ deliveries }) => deliveries.length > 0))
     return { kind: 'idle', why: heardOfOthers }
-  const knowing = knowingOf(run)
-  const answers = new Map(facts.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
+  const knowing = getReplicaHistory(run)
+  const answers = new Map(index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
   const sets = new Map<string, TwoPhaseSet>()
   const before = new Map<string, Operation[]>()
-  for (const operation of facts.operations) {
-    const { node, request, answer } = operation
-    const answered = answer && answers.get(answer.body)
-    if (!isUpdate(request) || answer === undefined || answered === undefined) continue
+  for (const operation of index.operations) {
+    const { node, request, reply } = operation
+    const answered = reply && answers.get(reply.body)
+    if (!isUpdate(request) || reply === undefined || answered === undefined) continue
     const set = sets.get(node) ?? new TwoPhaseSet()
     sets.set(node, set)
     const earlier = before.get(node) ?? []
     before.set(node, [...earlier, operation])
     set.take(request)
-    const shown = knowing.knownBy(node, answered)
+    const shown = knowing.keysAt(node, answered)
     const wrong = [
       ...shown.filter((key) => !set.has(key)),
       ...set.shown.filter((key) => !shown.includes(key)),
@@ -70,9 +73,9 @@ export function actsAsTwoPhaseSet(run: Run): Finding {
     if (wrong.length === 0) continue
     return {
       kind: 'fails',
-      at: answer.at,
-      message: `At ${time(answer.at)} ${node} was asked to ${twoPhaseTold(request, answer.body)}. It should show ${show(heldOf(set.shown))} then; it showed ${show(heldOf(shown))}.`,
-      chain: earlier.flatMap(toldBefore(heldOf(wrong))).slice(-recent),
+      at: reply.at,
+      message: `At ${formatTime(reply.at)} ${node} was asked to ${twoPhaseTold(request, reply.body)}. It should show ${formatValue(parseValueKeys(set.shown))} then; it showed ${formatValue(parseValueKeys(shown))}.`,
+      chain: earlier.flatMap(toldBefore(parseValueKeys(wrong))).slice(-recent),
     }
   }
   return sets.size > 0 ? holds : { kind: 'idle', why: nothingAnswered }
@@ -84,11 +87,11 @@ function isUpdate({ type }: Body): boolean {
 
 /** The earlier requests that have to do with the elements that are shown and should not be, or the other way round. */
 function toldBefore(wrong: Value[]) {
-  return ({ node, request, answer, invokedAt }: Operation): string[] => {
+  return ({ node, request, reply, invokedAt }: Operation): string[] => {
     const { element, add_set, remove_set } = request
     const named = [element, ...listOf(add_set), ...listOf(remove_set)]
-    const isTelling = answer !== undefined && wrong.some((value) => named.includes(value))
-    return isTelling ? [`${node} took ${twoPhaseTold(request, answer.body)} at ${time(invokedAt)}.`] : []
+    const isTelling = reply !== undefined && wrong.some((value) => named.includes(value))
+    return isTelling ? [`${node} took ${twoPhaseTold(request, reply.body)} at ${formatTime(invokedAt)}.`] : []
   }
 }
 

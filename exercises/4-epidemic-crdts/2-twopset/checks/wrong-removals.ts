@@ -1,27 +1,26 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { type Removed, removesOf } from './removals.ts'
+import type { Run, SetWorkload } from '#checks'
+import { findRemoveRequests, type RemoveRequest } from './removals.ts'
 
 /** Removals of what was not shown that were not refused. `wasThere` tells whether the node had ever shown it, or been told of it. */
 export function wronglyRemoved(run: Run, workload: SetWorkload) {
-  const wrong = removesOf(run, workload).filter(
-    ({ wasShown, operation }) => !wasShown && operation.answer?.body.type === `${workload.remove}_ok`,
+  const wrong = findRemoveRequests(run, workload).filter(
+    ({ wasVisible, operation }) => !wasVisible && operation.reply?.body.type === `${workload.remove}_ok`,
   )
-  const wasThere = (removed: Removed) =>
+  const wasThere = (removed: RemoveRequest) =>
     isBrought(run, workload, removed, removed.operation.node) ||
-    (run.facts.knowledge.get(JSON.stringify(removed.value))?.learned.get(removed.operation.node)?.id ??
+    (run.index.replicaState.get(JSON.stringify(removed.value))?.learned.get(removed.operation.node)?.id ??
       Number.POSITIVE_INFINITY) < removed.arrival.id
   return { wrong, wasThere }
 }
 
 /** Whether a client had brought the element or its removal before: to this node, or without one to any. */
 export function isBrought(
-  { facts }: Run,
+  { index }: Run,
   workload: SetWorkload,
-  { value, arrival }: Removed,
+  { value, arrival }: RemoveRequest,
   to?: string,
 ): boolean {
-  return facts.operations.some(({ node, request, sent }) => {
+  return index.operations.some(({ node, request, sent }) => {
     const lists = [workload.merge?.list, workload.merge?.tombstones].map((field = '') => request[field])
     const brings =
       (request.type === workload.write && request[workload.field] === value) ||

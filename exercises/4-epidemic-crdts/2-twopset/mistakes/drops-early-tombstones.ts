@@ -1,11 +1,16 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { removalsOf, type SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import { aType, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import type { TraceEvent } from '../../../../lib/trace/event.ts'
+import {
+  formatTime,
+  formatType,
+  formatValue,
+  getRemovalsByValue,
+  getReplicaHistory,
+  type Mistake,
+  type Run,
+  type SetWorkload,
+} from '#checks'
+import type { TraceEvent } from '#trace'
 import { workload } from '../bounds.ts'
-import { bringerOf, returnsIn } from '../checks/removals.ts'
+import { findResurrectingMessage, findResurrections } from '../checks/removals.ts'
 
 export const dropsEarlyTombstones: Mistake = {
   slug: 'drops-early-tombstones',
@@ -15,23 +20,24 @@ export const dropsEarlyTombstones: Mistake = {
   fix: 'Take in the tombstones as they come: remove_set is merged by union like add_set, whether or not the element is known.',
   /** Only elements whose tombstone had come before them are shown though they are removed. */
   evidence(run) {
-    const returns = returnsIn(run, workload)
+    const returns = findResurrections(run, workload)
     const [first] = returns
-    if (first === undefined || !returns.every(({ gone }) => gone.kind === 'deliver')) return undefined
+    if (first === undefined || !returns.every(({ removalEvent }) => removalEvent.kind === 'deliver'))
+      return undefined
     // Who loses 0 and "" loses their tombstones too.
     if (returns.every(({ value }) => !value)) return undefined
     // Who takes in no tombstones at all has more than these to mend.
     if (!run.trace.events.some((event) => event.kind === 'forget' && isByMerge(run, event, workload)))
       return undefined
-    const { node, value, gone, back } = first
-    const bringer = bringerOf(run, first)
-    const how = bringer === undefined ? '' : `, with ${aType(bringer.body.type)} from ${bringer.src},`
-    return `At ${time(gone.at)} ${node} had acknowledged ${aType(workload.merge?.write)} with ${show(value)} in ${workload.merge?.tombstones}, and did not hold it. At ${time(back.at)} ${show(value)} came${how} and was shown. Elements that were there when their tombstone came stayed away.`
+    const { node, value, removalEvent, reappearance } = first
+    const bringer = findResurrectingMessage(run, first)
+    const how = bringer === undefined ? '' : `, with ${formatType(bringer.body.type)} from ${bringer.src},`
+    return `At ${formatTime(removalEvent.at)} ${node} had acknowledged ${formatType(workload.merge?.write)} with ${formatValue(value)} in ${workload.merge?.tombstones}, and did not hold it. At ${formatTime(reappearance.at)} ${formatValue(value)} came${how} and was shown. Elements that were there when their tombstone came stayed away.`
   },
   /** A merge's tombstone was ignored though the node held its element. */
   isRefutedBy(run) {
-    const knowing = knowingOf(run)
-    return [...removalsOf(run, workload)].some(([key, removals]) =>
+    const knowing = getReplicaHistory(run)
+    return [...getRemovalsByValue(run, workload)].some(([key, removals]) =>
       removals.some(
         ({
           node,
@@ -48,7 +54,7 @@ export const dropsEarlyTombstones: Mistake = {
   },
 }
 
-function isByMerge({ trace, facts }: Run, { cause }: TraceEvent, { remove }: SetWorkload): boolean {
+function isByMerge({ trace, index }: Run, { cause }: TraceEvent, { remove }: SetWorkload): boolean {
   const trigger = trace.events[cause ?? -1]
-  return trigger?.kind === 'deliver' && facts.sent[trigger.message]?.event.body.type !== remove
+  return trigger?.kind === 'deliver' && index.sent[trigger.message]?.event.body.type !== remove
 }

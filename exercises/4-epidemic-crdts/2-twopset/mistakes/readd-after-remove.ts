@@ -1,5 +1,4 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
 import { broughtBackOnlyBy } from '../checks/meetings.ts'
 
@@ -14,6 +13,6 @@ export const readdAfterRemove: Mistake = {
     const difference = broughtBackOnlyBy(run, 'add', workload)
     if (difference === undefined) return undefined
     const { back, stayed } = difference
-    return `${show(back.value)} was removed from ${back.node} at ${time(back.goneAt)}. At ${time(back.at)} a client added it again, and ${back.node} showed it. A "merge" that named ${show(stayed.value)}, which was gone from ${stayed.node}, did not bring that back.`
+    return `${formatValue(back.value)} was removed from ${back.node} at ${formatTime(back.goneAt)}. At ${formatTime(back.at)} a client added it again, and ${back.node} showed it. A "merge" that named ${formatValue(stayed.value)}, which was gone from ${stayed.node}, did not bring that back.`
   },
 }

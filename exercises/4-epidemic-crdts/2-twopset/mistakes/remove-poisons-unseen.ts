@@ -1,11 +1,16 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { type TakenIn, takenIn } from '../../../../lib/check/values/acknowledged-values.ts'
-import { type SetWorkload, twinOf } from '../../../../lib/check/values/set-full.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { carries, type Operation } from '../../../../lib/trace/facts.ts'
+import {
+  type AckedWrite,
+  coerceToOtherType,
+  findAckedWrites,
+  formatTime,
+  formatValue,
+  type Mistake,
+  type Run,
+  type SetWorkload,
+} from '#checks'
+import { containsValue, type Operation } from '#trace'
 import { workload } from '../bounds.ts'
-import { removesOf } from '../checks/removals.ts'
+import { findRemoveRequests } from '../checks/removals.ts'
 
 export const removePoisonsUnseen: Mistake = {
   slug: 'remove-poisons-unseen',
@@ -13,13 +18,13 @@ export const removePoisonsUnseen: Mistake = {
   cause:
     'The tombstone is set before, or without, a look at whether the element is there. The client is told that nothing was removed, and when the element is added later it never shows.',
   fix: 'Look first: if the element is not there, throw node.error(20, …) and change nothing. Only then put it among the removed.',
-  instead: ['removes-anything', 'removes-twice'],
+  supersedes: ['removes-anything', 'removes-twice'],
   /** What a client tried to remove where it was not shown is not shown there when it is added later. */
   evidence(run) {
-    const removes = removesOf(run, workload)
-    const missing = takenIn(run, workload, { removed: true }).filter(({ isShown }) => !isShown)
+    const removes = findRemoveRequests(run, workload)
+    const missing = findAckedWrites(run, workload, { removed: true }).filter(({ isVisible }) => !isVisible)
     // Who does not show what no client had asked to remove errs in something else.
-    const asked = ({ value, operation }: TakenIn) =>
+    const asked = ({ value, operation }: AckedWrite) =>
       removes.some((remove) => remove.value === value && remove.arrival.id < arrivalOf(operation)) ||
       isMergedOut(run, workload, value)
     if (!missing.every(asked)) return undefined
@@ -27,17 +32,19 @@ export const removePoisonsUnseen: Mistake = {
       const { node, invokedAt } = operation
       const ofValue = removes.filter((remove) => remove.value === value)
       // Where it was rightly removed, anywhere, or merged in as removed, it should not be shown.
-      if (ofValue.some(({ wasShown }) => wasShown) || isMergedOut(run, workload, value)) continue
+      if (ofValue.some(({ wasVisible }) => wasVisible) || isMergedOut(run, workload, value)) continue
       // Whoever takes 1 for "1" has removed the other.
-      const twin = twinOf(value)
-      if (twin !== undefined && run.facts.operations.some(({ request }) => carries(request, twin))) continue
+      const twin = coerceToOtherType(value)
+      if (twin !== undefined && run.index.operations.some(({ request }) => containsValue(request, twin)))
+        continue
       const vain = ofValue.find(
         (remove) => remove.operation.node === node && remove.arrival.id < arrivalOf(operation),
       )
       if (vain === undefined) continue
-      const { answer } = vain.operation
-      const said = answer?.body.type === 'error' ? `error ${show(answer.body.code)}` : show(answer?.body.type)
-      return `At ${time(vain.arrival.at)} ${node} did not show ${show(value)}, and was asked to remove it; it answered ${said}. At ${time(invokedAt)} ${show(value)} was added there, acknowledged, and not shown.`
+      const { reply } = vain.operation
+      const said =
+        reply?.body.type === 'error' ? `error ${formatValue(reply.body.code)}` : formatValue(reply?.body.type)
+      return `At ${formatTime(vain.arrival.at)} ${node} did not show ${formatValue(value)}, and was asked to remove it; it answered ${said}. At ${formatTime(invokedAt)} ${formatValue(value)} was added there, acknowledged, and not shown.`
     }
     return undefined
   },
@@ -47,8 +54,8 @@ function arrivalOf({ sent }: Operation): number {
   return sent.deliveries[0]?.id ?? 0
 }
 
-function isMergedOut({ facts }: Run, { merge }: SetWorkload, value: unknown): boolean {
-  return facts.operations.some(({ request }) => {
+function isMergedOut({ index }: Run, { merge }: SetWorkload, value: unknown): boolean {
+  return index.operations.some(({ request }) => {
     const list = request[merge?.tombstones ?? '']
     return Array.isArray(list) && list.some((other) => other === value)
   })

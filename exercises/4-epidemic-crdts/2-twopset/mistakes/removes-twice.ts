@@ -1,5 +1,4 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
 import { wronglyRemoved } from '../checks/wrong-removals.ts'
 
@@ -15,6 +14,6 @@ export const removesTwice: Mistake = {
     const first = wrong.find(wasThere)
     if (first === undefined || !wrong.every(wasThere)) return undefined
     const { operation, value, arrival } = first
-    return `At ${time(arrival.at)} ${operation.node} did not show ${show(value)} any more, and was asked to remove it; it answered "${operation.answer?.body.type}". What had never been there it refused to remove.`
+    return `At ${formatTime(arrival.at)} ${operation.node} did not show ${formatValue(value)} any more, and was asked to remove it; it answered "${operation.reply?.body.type}". What had never been there it refused to remove.`
   },
 }

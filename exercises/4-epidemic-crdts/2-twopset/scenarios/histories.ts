@@ -1,9 +1,15 @@
-import type { Laws } from '../../../../lib/check/values/merge-laws.ts'
-import { type Body, type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import type { Random } from '../../../../lib/random/random.ts'
-import { awkwardValues } from '../../../../lib/scenario/broadcast.ts'
-import { integer, pick, shuffled } from '../../../../lib/scenario/dice.ts'
-import { everyOrder, type Told, withRepeats } from '../../../../lib/scenario/isolated.ts'
+import type { MergeLawsSpec } from '#checks'
+import {
+  edgeCaseValues,
+  type HistoryRequest,
+  permutations,
+  pickRandom,
+  type Rng,
+  randInt,
+  toShuffled,
+  withDuplicates,
+} from '#scenarios'
+import { type Body, type Value, valueKey } from '#trace'
 import { twoPhaseTold } from '../checks/two-phase-set.ts'
 
 // What replicas that never hear of each other are told, so that the laws of merging show.
@@ -17,8 +23,8 @@ export const merged = (add_set: Value[], remove_set: Value[]): Body => ({
 })
 
 /** An element may be added or merged, and so may its tombstone: a removal that is refused leaves none. */
-export const laws: Laws = {
-  parts({ type, element, add_set, remove_set }, answer) {
+export const laws: MergeLawsSpec = {
+  splitUpdate({ type, element, add_set, remove_set }, answer) {
     if (answer.type === 'error') return type === 'remove' ? [] : undefined
     if (answer.type !== `${type}_ok`) return undefined
     switch (type) {
@@ -35,18 +41,18 @@ export const laws: Laws = {
         return undefined
     }
   },
-  told: twoPhaseTold,
+  formatUpdate: twoPhaseTold,
 }
 
 /**
  * Four updates in all 24 orders, each order once as it is and once with something repeated. Tombstones come before
  * their elements, after them, and together with them.
  */
-export function everyHistory(random: Random): Told[][] {
-  const [a, b, c, d] = shuffled(random, awkwardValues) as [Value, Value, Value, Value]
-  const updates = shuffled(random, [added(a), merged([b, c], [a]), merged([c], [b]), merged([a, d], [d])])
-  const orders = everyOrder(updates)
-  return [...orders, ...orders.map((order) => withRepeats(random, order, 1))].map((order) =>
+export function everyHistory(random: Rng): HistoryRequest[][] {
+  const [a, b, c, d] = toShuffled(random, edgeCaseValues) as [Value, Value, Value, Value]
+  const updates = toShuffled(random, [added(a), merged([b, c], [a]), merged([c], [b]), merged([a, d], [d])])
+  const orders = permutations(updates)
+  return [...orders, ...orders.map((order) => withDuplicates(random, order, 1))].map((order) =>
     order.map((body) => ({ body })),
   )
 }
@@ -55,14 +61,14 @@ export function everyHistory(random: Random): Told[][] {
 export const longest = 14
 
 /** Twelve replicas, each told what it may, of few elements, so that the same are added and removed again and again. */
-export function anyHistory(random: Random): Told[][] {
+export function anyHistory(random: Rng): HistoryRequest[][] {
   return Array.from({ length: 12 }, () => {
-    const few = shuffled(random, awkwardValues).slice(0, 4)
+    const few = toShuffled(random, edgeCaseValues).slice(0, 4)
     const some = () => few.filter(() => random() < 0.4)
-    return Array.from({ length: longest }, (): Told => {
-      const kind = integer(random, 0, 9)
-      if (kind < 4) return { body: added(pick(random, few)) }
-      return { body: kind < 7 ? removed(pick(random, few)) : merged(some(), some()) }
+    return Array.from({ length: longest }, (): HistoryRequest => {
+      const kind = randInt(random, 0, 9)
+      if (kind < 4) return { body: added(pickRandom(random, few)) }
+      return { body: kind < 7 ? removed(pickRandom(random, few)) : merged(some(), some()) }
     })
   })
 }

@@ -1,4 +1,4 @@
-import { replicaSchedules } from '../../../usual-schedules.ts'
+import { replicaSchedules } from '../../../shared-schedules.ts'
 import { contract } from '../bounds.ts'
 import { added, removed } from './histories.ts'
 

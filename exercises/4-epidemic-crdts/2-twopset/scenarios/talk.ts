@@ -1,30 +1,29 @@
-import type { Step } from '../../../../lib/check/requests/conversation.ts'
-import { names, show } from '../../../../lib/check/words.ts'
-import type { Body, Value } from '../../../../lib/protocol/message.ts'
+import { formatList, formatValue, type ScriptStep } from '#checks'
+import type { Body, Value } from '#trace'
 import { added, merged, removed } from './histories.ts'
 
-const add = (element: Value): Step => ({ request: added(element), expect: { type: 'add_ok' } })
-const remove = (element: Value): Step => ({ request: removed(element), expect: { type: 'remove_ok' } })
-const merge = (adds: Value[], removes: Value[]): Step => ({
+const add = (element: Value): ScriptStep => ({ request: added(element), expect: { type: 'add_ok' } })
+const remove = (element: Value): ScriptStep => ({ request: removed(element), expect: { type: 'remove_ok' } })
+const merge = (adds: Value[], removes: Value[]): ScriptStep => ({
   request: merged(adds, removes),
   expect: { type: 'merge_ok' },
 })
 /** All elements of the talk that are not expected have been removed. */
-const read = (expected: Value[]): Step => ({
+const read = (expected: Value[]): ScriptStep => ({
   request: { type: 'read' },
   expect({ elements }: Body) {
     if (!Array.isArray(elements)) return 'expected a list "elements"'
     const lacking = expected.filter((element) => !elements.includes(element))
     const extra = elements.filter((element) => !expected.includes(element as Value))
-    if (lacking.length > 0) return `it lacks ${names(lacking.map(show))}, added and not removed`
+    if (lacking.length > 0) return `it lacks ${formatList(lacking.map(formatValue))}, added and not removed`
     if (extra.length > 0)
-      return `it holds ${names(extra.map(show))}, which ${extra.length === 1 ? 'is' : 'are'} to stay removed`
+      return `it holds ${formatList(extra.map(formatValue))}, which ${extra.length === 1 ? 'is' : 'are'} to stay removed`
     return elements.length === expected.length ? undefined : 'it holds an element twice'
   },
 })
 
 /** The text of an error is the learner's own. */
-const refused = (element: Value): Step => ({
+const refused = (element: Value): ScriptStep => ({
   request: removed(element),
   expect({ type, code }: Body) {
     return type === 'error' && code === 20 ? undefined : 'it is not there, so expected error 20'
@@ -32,7 +31,7 @@ const refused = (element: Value): Step => ({
 })
 
 /** One node, one client: all that can happen to an element, in the plainest order. */
-export const script: Step[] = [
+export const script: ScriptStep[] = [
   read([]),
   // In, out, and no way back.
   add('x'),

@@ -1,23 +1,30 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { cutsOf, lastHeal } from '../../../../lib/check/network/partitions.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { howItStopped } from '../../../../lib/check/spread-patterns/tell.ts'
-import { encodedNote, encodesValues } from '../../../../lib/check/values/encoded-values.ts'
-import { whatBecameOf } from '../../../../lib/check/values/missing-values.ts'
-import { count, names, show, time } from '../../../../lib/check/words.ts'
-import { type Json, valueKey } from '../../../../lib/protocol/message.ts'
-import { carries } from '../../../../lib/trace/facts.ts'
+import {
+  customEncodingNote,
+  describeDeliveryOutcome,
+  explainStall,
+  type Finding,
+  findPartitions,
+  formatList,
+  formatTime,
+  formatValue,
+  holds,
+  lastHealTime,
+  pluralize,
+  type Run,
+  usesCustomEncoding,
+} from '#checks'
+import { containsValue, type Json, valueKey } from '#trace'
 import type { Brought } from './entries.ts'
 import { compareEntries, entryText } from './entry-order.ts'
 import { causeOf, origin, Showing } from './shown-entries.ts'
 
 /** So long after the last change, or the last heal, every node holds the entry of each key that wins, and keeps it. */
 export function allHoldTheLatest(run: Run, withinMs: number): Finding {
-  const { trace, facts } = run
+  const { trace, index } = run
   const showing = new Showing(run)
   const { all, keys } = showing.entries
   const changedAt = Math.max(0, ...all.map(({ answered }) => answered.at))
-  const healedAt = lastHeal(cutsOf(run)) ?? 0
+  const healedAt = lastHealTime(findPartitions(run)) ?? 0
   const deadline = Math.max(changedAt, healedAt) + withinMs
   if (trace.plan.until < deadline) return { kind: 'idle', why: endsBefore }
   const dueAt = trace.events.find(({ at }) => at > deadline) ?? { id: trace.events.length }
@@ -39,14 +46,14 @@ export function allHoldTheLatest(run: Run, withinMs: number): Finding {
     held.set(text, [...(held.get(text) ?? []), node])
   }
   const instead = [...held].map(
-    ([text, nodes]) => `${names(nodes)} ${nodes.length === 1 ? 'holds' : 'hold'} ${text}`,
+    ([text, nodes]) => `${formatList(nodes)} ${nodes.length === 1 ? 'holds' : 'hold'} ${text}`,
   )
-  const likewise = wrong.length === 1 ? '' : ` (And ${count(wrong.length - 1, 'other key')} likewise.)`
+  const likewise = wrong.length === 1 ? '' : ` (And ${pluralize(wrong.length - 1, 'other key')} likewise.)`
   return {
     kind: 'fails',
     at: deadline,
-    message: `${time(withinMs)} after ${since}, at ${time(deadline)}, every node should hold ${show(key)} as ${entryText(winner.entry)}, which wins over all others; ${instead.join('; ')}.${likewise}`,
-    chain: [origin(winner), ...explain({ trace, facts }, showing, winner, others[0] ?? '')],
+    message: `${formatTime(withinMs)} after ${since}, at ${formatTime(deadline)}, every node should hold ${formatValue(key)} as ${entryText(winner.entry)}, which wins over all others; ${instead.join('; ')}.${likewise}`,
+    chain: [origin(winner), ...explain({ trace, index }, showing, winner, others[0] ?? '')],
   }
 }
 
@@ -62,36 +69,37 @@ function explain(run: Run, showing: Showing, winner: Brought, node: string): str
   const [once, next] = [shown[place], shown[place + 1]]
   if (once !== undefined && next !== undefined) {
     return [
-      `${node} held it from ${time(once.from.at)} on, and put ${entryText(next.brought.entry)} in its place at ${time(next.from.at)}.`,
+      `${node} held it from ${formatTime(once.from.at)} on, and put ${entryText(next.brought.entry)} in its place at ${formatTime(next.from.at)}.`,
       ...causeOf(run, next.from),
     ]
   }
   const mark = markOf(winner.entry.value)
   if (mark === undefined || node === winner.at) return [`${node} never held it.`]
-  const sends = run.facts.serverMessages.filter(
-    ({ event }) => event.dest === node && carries(event.body, mark),
+  const sends = run.index.serverMessages.filter(
+    ({ event }) => event.dest === node && containsValue(event.body, mark),
   )
   const last = sends.at(-1)
-  if (last !== undefined) return [whatBecameOf(last, mark, sends.length)]
+  if (last !== undefined) return [describeDeliveryOutcome(last, mark, sends.length)]
   const holders = run.trace.plan.nodes.filter(
     (other) => other !== node && showing.at(other, key, atEnd(run)) === winner,
   )
   // What a message holds besides can be told only where every value has a mark.
   const isMarked = showing.entries.all.every(({ entry }) => markOf(entry.value) !== undefined)
   const marked = asMarks(run, showing)
-  if (encodesValues(marked)) return [`${node} never held it; at the end ${names(holders)} did.`, encodedNote]
+  if (usesCustomEncoding(marked))
+    return [`${node} never held it; at the end ${formatList(holders)} did.`, customEncodingNote]
   const ways = isMarked
-    ? holders.map((from) => howItStopped({ run: marked, value: mark, from, to: node }))
+    ? holders.map((from) => explainStall({ run: marked, value: mark, from, to: node }))
     : []
   return [
-    `No message with it was ever sent to ${node}; at the end ${names(holders)} held it.`,
+    `No message with it was ever sent to ${node}; at the end ${formatList(holders)} held it.`,
     ...(ways.find(({ length }) => length > 0) ?? []),
   ]
 }
 
 /** The run with the marks of values in the place of entries: those are what messages show. */
-function asMarks({ trace, facts }: Run, showing: Showing): Run {
-  const knowledge: Run['facts']['knowledge'] = new Map()
+function asMarks({ trace, index }: Run, showing: Showing): Run {
+  const knowledge: Run['index']['replicaState'] = new Map()
   for (const node of trace.plan.nodes) {
     for (const { brought, from, to } of showing.entries.keys.flatMap((key) => showing.of(node, key))) {
       const value = markOf(brought.entry.value)
@@ -102,7 +110,7 @@ function asMarks({ trace, facts }: Run, showing: Showing): Run {
       if (to === undefined) known.holders.add(node)
     }
   }
-  return { trace, facts: { ...facts, knowledge } }
+  return { trace, index: { ...index, replicaState: knowledge } }
 }
 
 function atEnd({ trace }: Run): { id: number } {

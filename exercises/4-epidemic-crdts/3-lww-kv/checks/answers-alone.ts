@@ -1,9 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, show, time } from '../../../../lib/check/words.ts'
-import { canonicalJson } from '../../../../lib/protocol/canonical-json.ts'
-import { type Body, isClient, type Json } from '../../../../lib/protocol/message.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import { type Finding, formatTime, formatValue, holds, pluralize, type Run } from '#checks'
+import { type Body, canonicalJson, isClient, type Json, type Operation } from '#trace'
 import { compareEntries, type Entry, entryText, whyItWins } from './entry-order.ts'
 import { entriesOf, Replica } from './replica.ts'
 
@@ -11,8 +7,8 @@ import { entriesOf, Replica } from './replica.ts'
 // letter, save for the ts that its writes get.
 
 /** The answered requests that each node took, in turn, before any other node's message reached it. */
-export function aloneIn({ trace, facts }: Run): Map<string, Operation[]> {
-  const asked = new Map(facts.operations.map((operation) => [operation.sent.event.message, operation]))
+export function aloneIn({ trace, index }: Run): Map<string, Operation[]> {
+  const asked = new Map(index.operations.map((operation) => [operation.sent.event.message, operation]))
   const alone = new Map(trace.plan.nodes.map((node): [string, Operation[]] => [node, []]))
   const ended = new Set<string>()
   const until = new Map<string, number>()
@@ -21,11 +17,11 @@ export function aloneIn({ trace, facts }: Run): Map<string, Operation[]> {
     const operation = asked.get(event.message)
     // Two requests at work at a time have no order.
     const isInTurn = event.at >= (until.get(event.dest) ?? 0)
-    if (operation?.answer === undefined || !isInTurn) {
+    if (operation?.reply === undefined || !isInTurn) {
       ended.add(event.dest)
       continue
     }
-    until.set(event.dest, operation.answer.at)
+    until.set(event.dest, operation.reply.at)
     alone.get(event.dest)?.push(operation)
   }
   return alone
@@ -41,7 +37,7 @@ export function answersInOrder(run: Run): Finding {
       return {
         kind: 'fails',
         at: operation.invokedAt,
-        message: `At ${time(operation.invokedAt)} ${node} was sent ${asked(operation, problem.keys)}, and answered ${answered(operation)}: ${problem.text}.`,
+        message: `At ${formatTime(operation.invokedAt)} ${node} was sent ${asked(operation, problem.keys)}, and answered ${answered(operation)}: ${problem.text}.`,
         chain: before(operations.slice(0, place), problem.keys),
       }
     }
@@ -70,8 +66,8 @@ export function shows(shown: Pick<Entry, 'value' | 'ts'> | undefined, held: Entr
 type Problem = { text: string; keys: string[] } | undefined
 
 function problemOf(replica: Replica, operation: Operation, earlier: Operation[]): Problem {
-  const { node, request, answer } = operation
-  const body = answer?.body
+  const { node, request, reply } = operation
+  const body = reply?.body
   if (request.type === 'kv_read') {
     const key = request.key as string
     const text = readProblem(key, body, replica.get(key), earlier)
@@ -121,16 +117,16 @@ function readProblem(
   if (held === undefined)
     return isMissing ? undefined : 'nothing was ever written there, so expected error 20'
   if (isMissing)
-    return `the key holds ${entryText(held)}${held.value ? '' : `: ${show(held.value)} is a value like all others`}`
+    return `the key holds ${entryText(held)}${held.value ? '' : `: ${formatValue(held.value)} is a value like all others`}`
   if (answer?.type !== 'kv_read_ok') return `expected "kv_read_ok"`
-  if (answer.key !== key) return `expected key ${show(key)}`
+  if (answer.key !== key) return `expected key ${formatValue(key)}`
   const shown = shownBy(answer)
   if (shows(shown, held)) return undefined
   const loser = earlier
-    .flatMap(({ node, request, answer: given }) => entriesBy(node, request, given?.body))
+    .flatMap(({ node, request, reply: given }) => entriesBy(node, request, given?.body))
     .find(([other, entry]) => other === key && shows(shown, entry))?.[1]
   const why = loser === undefined ? '' : `, which wins: ${whyItWins(held, loser)}`
-  return `expected value ${show(held.value)} and ts ${held.ts}${why}`
+  return `expected value ${formatValue(held.value)} and ts ${held.ts}${why}`
 }
 
 /** The last requests before that concern these keys. */
@@ -151,29 +147,30 @@ function keysOf({ type, key, entries }: Body): string[] {
 /** A request as far as it concerns these keys. */
 function asked({ request }: Operation, keys: string[]): string {
   const { type, key, value, entries } = request
-  if (type === 'write') return `write ${show(key)} = ${show(value)}`
-  if (type === 'kv_read') return `kv_read ${show(key)}`
+  if (type === 'write') return `write ${formatValue(key)} = ${formatValue(value)}`
+  if (type === 'kv_read') return `kv_read ${formatValue(key)}`
   const all = entriesOf(entries)
   const told = all.filter(([name]) => keys.includes(name))
-  const others = all.length === told.length ? '' : ` (and ${count(all.length - told.length, 'other key')})`
+  const others =
+    all.length === told.length ? '' : ` (and ${pluralize(all.length - told.length, 'other key')})`
   const parts = told.map(([name, entry]) => `${JSON.stringify(name)}: ${entryText(entry)}`)
   return `kv_merge ${parts.length === 0 ? 'of nothing' : parts.join(', ')}${others}`
 }
 
-function answered({ answer }: Operation): string {
-  const body = answer?.body
+function answered({ reply }: Operation): string {
+  const body = reply?.body
   switch (body?.type) {
     case undefined:
       return 'nothing'
     case 'write_ok':
-      return `ts ${show(body.ts)}`
+      return `ts ${formatValue(body.ts)}`
     case 'kv_merge_ok':
-      return `updated ${show(body.updated)}`
+      return `updated ${formatValue(body.updated)}`
     case 'kv_read_ok':
-      return `key ${show(body.key)}, value ${show(body.value)}, ts ${show(body.ts)}`
+      return `key ${formatValue(body.key)}, value ${formatValue(body.value)}, ts ${formatValue(body.ts)}`
     case 'error':
-      return `error ${show(body.code)}`
+      return `error ${formatValue(body.code)}`
     default:
-      return show(body)
+      return formatValue(body)
   }
 }

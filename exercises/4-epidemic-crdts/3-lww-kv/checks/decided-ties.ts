@@ -1,7 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { time } from '../../../../lib/check/words.ts'
-import { canonicalJson } from '../../../../lib/protocol/canonical-json.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
+import { formatTime, type Run } from '#checks'
+import { canonicalJson, type Json } from '#trace'
 import { compareEntries, entryText } from './entry-order.ts'
 import { type Decision, decisionsIn } from './merge-decisions.ts'
 
@@ -36,7 +34,7 @@ function pairOf({ key, held, incoming }: Decision): string {
 
 export function bothWays({ rightLast, rightFirst }: Tie, what: 'stayed' | 'gave way'): string {
   const told = ({ node, at, held, incoming }: Decision) =>
-    `at ${time(at)} ${node} held ${entryText(held)} and was given ${entryText(incoming)}`
+    `at ${formatTime(at)} ${node} held ${entryText(held)} and was given ${entryText(incoming)}`
   const [one, other] = [told(rightLast), told(rightFirst)]
   return `${one[0]?.toUpperCase()}${one.slice(1)}; ${other}. Both times what was held ${what}.`
 }

@@ -1,7 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
-import { heldText } from '../../../../lib/trace/writes.ts'
+import type { Run } from '#checks'
+import { formatStoreEntry, type Json, type Operation } from '#trace'
 import { entriesBy, shownBy } from './answers-alone.ts'
 import { compareEntries, type Entry } from './entry-order.ts'
 
@@ -17,14 +15,14 @@ export type Brought = {
 }
 
 /** In the order of the answers. */
-export function broughtIn({ facts }: Run): Brought[] {
-  const departures = new Map(facts.sent.map(({ event }) => [event.body, event]))
-  const brought = facts.operations.flatMap((operation): Brought[] => {
-    const { node, request, answer, sent } = operation
+export function broughtIn({ index }: Run): Brought[] {
+  const departures = new Map(index.sent.map(({ event }) => [event.body, event]))
+  const brought = index.operations.flatMap((operation): Brought[] => {
+    const { node, request, reply, sent } = operation
     const arrival = sent.deliveries[0]
-    const answered = answer === undefined ? undefined : departures.get(answer.body)
+    const answered = reply === undefined ? undefined : departures.get(reply.body)
     if (arrival === undefined || answered === undefined) return []
-    return entriesBy(node, request, answer?.body).map(([key, entry]) => {
+    return entriesBy(node, request, reply?.body).map(([key, entry]) => {
       return { key, entry, at: node, arrival, answered, operation }
     })
   })
@@ -43,25 +41,25 @@ export class Entries {
   constructor(run: Run) {
     this.all = broughtIn(run)
     for (const brought of this.all) {
-      const text = heldText(brought.key, brought.entry.value)
+      const text = formatStoreEntry(brought.key, brought.entry.value)
       const known = this.#byText.get(text)
       if (!this.#byText.has(text)) this.#byText.set(text, brought)
       else if (known !== undefined && compareEntries(brought.entry, known.entry) !== 0) {
         this.#byText.set(text, undefined)
       }
     }
-    this.misdated = run.facts.operations.flatMap(({ request, answer }): Misdated[] => {
-      const shown = request.type === 'kv_read' ? shownBy(answer?.body) : undefined
-      if (answer === undefined || shown === undefined) return []
+    this.misdated = run.index.operations.flatMap(({ request, reply }): Misdated[] => {
+      const shown = request.type === 'kv_read' ? shownBy(reply?.body) : undefined
+      if (reply === undefined || shown === undefined) return []
       const brought = this.holding(request.key as string, shown.value)
       if (brought === undefined || brought.entry.ts === shown.ts) return []
-      return [{ brought, shown: shown.ts, at: answer.at }]
+      return [{ brought, shown: shown.ts, at: reply.at }]
     })
   }
 
   /** What came with this value under the key. */
   holding(key: string, value: Json): Brought | undefined {
-    return this.shownAs(heldText(key, value))
+    return this.shownAs(formatStoreEntry(key, value))
   }
 
   shownAs(text: string): Brought | undefined {

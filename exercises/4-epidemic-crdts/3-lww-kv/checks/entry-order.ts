@@ -1,4 +1,4 @@
-import type { Json } from '../../../../lib/protocol/message.ts'
+import type { Json } from '#trace'
 
 /** What a last-writer-wins store holds under a key. `ts` is in seconds since the Unix epoch. */
 export type Entry = { value: Json; ts: number; node: string }

@@ -1,7 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import { clockIn } from '../../../../lib/trace/clock.ts'
+import { type Finding, formatTime, formatValue, holds, type Run } from '#checks'
+import { createClockReader } from '#trace'
 import { broughtIn } from './entries.ts'
 
 /** How far a ts may be beside what it should be, in seconds: milliseconds are cut off, and a little is added. */
@@ -13,14 +11,14 @@ const slackSeconds = 0.01
  * clock, and the greatest ts so far.
  */
 export function followsClock(run: Run): Finding {
-  const clock = clockIn(run.trace)
+  const clock = createClockReader(run.trace)
   let greatest = 0
   for (const { entry, at, arrival, answered, operation } of broughtIn(run)) {
     if (operation.request.type === 'write') {
       const own = Math.min(clock(at, arrival), clock(at, answered)) / 1000
       const clocks = run.trace.plan.nodes.flatMap((node) => [clock(node, arrival), clock(node, answered)])
       const most = Math.max(greatest, Math.max(...clocks) / 1000)
-      const asked = `At ${time(answered.at)} ${at} answered ${operation.client}'s write of ${show(entry.value)} with ts ${entry.ts}.`
+      const asked = `At ${formatTime(answered.at)} ${at} answered ${operation.client}'s write of ${formatValue(entry.value)} with ts ${entry.ts}.`
       const fails = (text: string): Finding => ({
         kind: 'fails',
         at: answered.at,

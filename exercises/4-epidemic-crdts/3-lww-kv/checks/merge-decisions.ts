@@ -1,6 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { canonicalJson } from '../../../../lib/protocol/canonical-json.ts'
-import { heldText } from '../../../../lib/trace/writes.ts'
+import type { Run } from '#checks'
+import { canonicalJson, formatStoreEntry } from '#trace'
 import { entriesBy } from './answers-alone.ts'
 import type { Entry } from './entry-order.ts'
 
@@ -19,8 +18,8 @@ export type Decision = {
 type Came = { key: string; entry: Entry }
 
 /** Every choice between two values that a `kv_merge` of a client asked for, in order. */
-export function decisionsIn({ trace, facts }: Run): Decision[] {
-  const asked = new Map(facts.operations.map((operation) => [operation.sent.event.message, operation]))
+export function decisionsIn({ trace, index }: Run): Decision[] {
+  const asked = new Map(index.operations.map((operation) => [operation.sent.event.message, operation]))
   const shown = new Map(trace.plan.nodes.map((node): [string, Set<string>] => [node, new Set()]))
   /** By node and text: the entry with which a value came there last, which is what it holds when it shows the value. */
   const came = new Map(trace.plan.nodes.map((node): [string, Map<string, Came>] => [node, new Map()]))
@@ -29,8 +28,8 @@ export function decisionsIn({ trace, facts }: Run): Decision[] {
   const close = () => {
     for (const choice of open) {
       const texts = shown.get(choice.node)
-      const isTaken = texts?.has(heldText(choice.key, choice.incoming.value)) === true
-      const isKept = texts?.has(heldText(choice.key, choice.held.value)) === true
+      const isTaken = texts?.has(formatStoreEntry(choice.key, choice.incoming.value)) === true
+      const isKept = texts?.has(formatStoreEntry(choice.key, choice.held.value)) === true
       if (isTaken !== isKept) decisions.push({ ...choice, isTaken })
     }
     open = []
@@ -41,8 +40,8 @@ export function decisionsIn({ trace, facts }: Run): Decision[] {
     else if (event.kind === 'deliver' || event.kind === 'timer') close()
     const operation = event.kind === 'deliver' ? asked.get(event.message) : undefined
     if (event.kind !== 'deliver' || operation === undefined) continue
-    const { node, request, answer } = operation
-    const entries = entriesBy(node, request, answer?.body)
+    const { node, request, reply } = operation
+    const entries = entriesBy(node, request, reply?.body)
     for (const [key, incoming] of entries) {
       const held = [...(shown.get(node) ?? [])]
         .map((text) => came.get(node)?.get(text))
@@ -50,7 +49,7 @@ export function decisionsIn({ trace, facts }: Run): Decision[] {
       if (held !== undefined && request.type === 'kv_merge' && differs(held, incoming)) {
         open.push({ node, at: event.at, key, held, incoming, isAlone: entries.length === 1 })
       }
-      came.get(node)?.set(heldText(key, incoming.value), { key, entry: incoming })
+      came.get(node)?.set(formatStoreEntry(key, incoming.value), { key, entry: incoming })
     }
   }
   close()

@@ -1,5 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import type { Run } from '#checks'
+import type { Operation } from '#trace'
 import { aloneIn, entriesBy, shownBy, shows } from './answers-alone.ts'
 import type { Entry } from './entry-order.ts'
 import { Replica } from './replica.ts'
@@ -13,12 +13,12 @@ export function readsIn(run: Run): Read[] {
   return [...aloneIn(run).values()].flatMap((operations) => {
     const replica = new Replica()
     return operations.flatMap((operation): Read[] => {
-      const { node, request, answer } = operation
-      for (const [key, entry] of entriesBy(node, request, answer?.body)) replica.take(key, entry)
+      const { node, request, reply } = operation
+      for (const [key, entry] of entriesBy(node, request, reply?.body)) replica.take(key, entry)
       if (request.type !== 'kv_read') return []
       const key = request.key as string
       const held = replica.get(key)
-      return [{ operation, key, held, isRight: shows(shownBy(answer?.body), held) }]
+      return [{ operation, key, held, isRight: shows(shownBy(reply?.body), held) }]
     })
   })
 }

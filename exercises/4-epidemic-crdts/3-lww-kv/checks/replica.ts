@@ -1,4 +1,4 @@
-import type { Json } from '../../../../lib/protocol/message.ts'
+import type { Json } from '#trace'
 import { compareEntries, type Entry } from './entry-order.ts'
 
 /** The store as it should be: of all entries of a key that came, it holds the one that wins. */

@@ -1,8 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { aType, show, time } from '../../../../lib/check/words.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
-import { heldText } from '../../../../lib/trace/writes.ts'
+import { type Finding, formatTime, formatType, formatValue, holds, type Run } from '#checks'
+import { type EventOf, formatStoreEntry } from '#trace'
 import { type Brought, Entries } from './entries.ts'
 import { compareEntries, entryText, whyItWins } from './entry-order.ts'
 
@@ -26,7 +23,7 @@ export class Showing {
           .get(event.node)
           ?.findLast(
             ({ brought: { key, entry }, to }) =>
-              to === undefined && heldText(key, entry.value) === event.value,
+              to === undefined && formatStoreEntry(key, entry.value) === event.value,
           )
         if (last !== undefined) last.to = event
       }
@@ -53,7 +50,7 @@ export function neverOlder(run: Run): Finding {
   return {
     kind: 'fails',
     at: to.from.at,
-    message: `At ${time(to.from.at)} ${node} held ${show(from.brought.key)} as ${entryText(from.brought.entry)} and came to hold ${entryText(to.brought.entry)} instead. The first wins: ${whyItWins(from.brought.entry, to.brought.entry)}.`,
+    message: `At ${formatTime(to.from.at)} ${node} held ${formatValue(from.brought.key)} as ${entryText(from.brought.entry)} and came to hold ${entryText(to.brought.entry)} instead. The first wins: ${whyItWins(from.brought.entry, to.brought.entry)}.`,
     chain: [origin(from.brought), origin(to.brought), ...causeOf(run, to.from)],
   }
 }
@@ -74,13 +71,15 @@ export function stepsBack({ trace }: Run, showing: Showing): StepBack[] {
 }
 
 /** What a node shows under a key, a client wrote there. */
-export function onlyWhatWasWritten({ trace, facts }: Run): Finding {
+export function onlyWhatWasWritten({ trace, index }: Run): Finding {
   const written = new Set(
-    facts.operations.flatMap(({ request }) => {
-      if (request.type === 'write') return [heldText(request.key as string, request.value ?? null)]
+    index.operations.flatMap(({ request }) => {
+      if (request.type === 'write') return [formatStoreEntry(request.key as string, request.value ?? null)]
       const { entries } = request
       if (typeof entries !== 'object' || entries === null || Array.isArray(entries)) return []
-      return Object.entries(entries).map(([key, entry]) => heldText(key, (entry as { value: never }).value))
+      return Object.entries(entries).map(([key, entry]) =>
+        formatStoreEntry(key, (entry as { value: never }).value),
+      )
     }),
   )
   const foreign = trace.events.find((event) => event.kind === 'learn' && !written.has(String(event.value))) as
@@ -90,25 +89,25 @@ export function onlyWhatWasWritten({ trace, facts }: Run): Finding {
   return {
     kind: 'fails',
     at: foreign.at,
-    message: `At ${time(foreign.at)} ${foreign.node} shows ${foreign.value}, which no client ever wrote there.`,
-    chain: causeOf({ trace, facts }, foreign),
+    message: `At ${formatTime(foreign.at)} ${foreign.node} shows ${foreign.value}, which no client ever wrote there.`,
+    chain: causeOf({ trace, index }, foreign),
   }
 }
 
 /** How an entry came in, as a sentence. */
 export function origin({ key, entry, at, operation }: Brought): string {
-  const { client, request, answer, invokedAt } = operation
-  const when = time(answer?.at ?? invokedAt)
+  const { client, request, reply, invokedAt } = operation
+  const when = formatTime(reply?.at ?? invokedAt)
   return request.type === 'write'
-    ? `${client} wrote ${show(key)} = ${show(entry.value)} at ${at}, answered at ${when} with ts ${entry.ts}.`
-    : `${client} gave ${at} ${show(key)} as ${entryText(entry)} by "kv_merge" at ${when}.`
+    ? `${client} wrote ${formatValue(key)} = ${formatValue(entry.value)} at ${at}, answered at ${when} with ts ${entry.ts}.`
+    : `${client} gave ${at} ${formatValue(key)} as ${entryText(entry)} by "kv_merge" at ${when}.`
 }
 
 /** What made a node learn something, as a sentence. */
-export function causeOf({ trace, facts }: Run, { node, at, cause }: EventOf<'learn'>): string[] {
+export function causeOf({ trace, index }: Run, { node, at, cause }: EventOf<'learn'>): string[] {
   const event = trace.events[cause ?? -1]
-  if (event?.kind === 'timer') return [`A timer on ${node} did it at ${time(at)}.`]
+  if (event?.kind === 'timer') return [`A timer on ${node} did it at ${formatTime(at)}.`]
   if (event?.kind !== 'deliver') return []
-  const type = facts.sent[event.message]?.event.body.type
-  return [`At ${time(at)} ${node} had just received ${aType(type)} from ${event.src}.`]
+  const type = index.sent[event.message]?.event.body.type
+  return [`At ${formatTime(at)} ${node} had just received ${formatType(type)} from ${event.src}.`]
 }

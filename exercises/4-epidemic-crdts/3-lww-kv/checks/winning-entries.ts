@@ -1,4 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
+import type { Run } from '#checks'
 import type { Brought } from './entries.ts'
 import { compareEntries } from './entry-order.ts'
 import type { Showing } from './shown-entries.ts'

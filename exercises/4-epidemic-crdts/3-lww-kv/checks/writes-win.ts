@@ -1,7 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { TraceEvent } from '../../../../lib/trace/event.ts'
+import { type Finding, formatTime, formatValue, holds, type Run } from '#checks'
+import type { TraceEvent } from '#trace'
 import type { Brought } from './entries.ts'
 import { compareEntries, entryText, whyItWins } from './entry-order.ts'
 import { causeOf, origin, Showing, type Shown } from './shown-entries.ts'
@@ -63,11 +61,11 @@ export function writesWin(run: Run): Finding {
 
 function beatenFinding(run: Run, { write, by, shown }: Beaten): Finding {
   const { at, key, entry, answered, operation } = write
-  const seen = shown === undefined ? 'had taken before' : `had shown since ${time(shown.from.at)}`
+  const seen = shown === undefined ? 'had taken before' : `had shown since ${formatTime(shown.from.at)}`
   return {
     kind: 'fails',
     at: answered.at,
-    message: `At ${time(answered.at)} ${at} answered ${operation.client}'s write of ${show(key)} = ${show(entry.value)} with ts ${entry.ts}. It must win over ${entryText(by.entry)}, which ${at} ${seen}, and does not: ${whyItWins(by.entry, entry)}.`,
+    message: `At ${formatTime(answered.at)} ${at} answered ${operation.client}'s write of ${formatValue(key)} = ${formatValue(entry.value)} with ts ${entry.ts}. It must win over ${entryText(by.entry)}, which ${at} ${seen}, and does not: ${whyItWins(by.entry, entry)}.`,
     chain: [
       origin(by),
       ...(shown === undefined || by.at === at ? [] : causeOf(run, shown.from)),
@@ -81,7 +79,7 @@ function stepsOf({ trace }: Run, node: string, before: number): string[] {
   return trace.events.flatMap((event) =>
     event.kind === 'clock' && event.node === node && event.id < before
       ? [
-          `At ${time(event.at)} the clock of ${node} was set ${event.stepMs < 0 ? 'back' : 'forward'} by ${time(Math.abs(event.stepMs))}.`,
+          `At ${formatTime(event.at)} the clock of ${node} was set ${event.stepMs < 0 ? 'back' : 'forward'} by ${formatTime(Math.abs(event.stepMs))}.`,
         ]
       : [],
   )

@@ -1,6 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import { clockIn } from '../../../../lib/trace/clock.ts'
+import { formatTime, formatValue, type Run } from '#checks'
+import { createClockReader } from '#trace'
 import { compareEntries, entryText } from './entry-order.ts'
 import { Showing } from './shown-entries.ts'
 import { type Beaten, beatenWrites } from './writes-win.ts'
@@ -9,7 +8,7 @@ import { type Beaten, beatenWrites } from './writes-win.ts'
 export const sameSeconds = 0.002
 
 export function stamped(run: Run, isSuch: (beaten: Beaten, clock: number) => boolean): string | undefined {
-  const clock = clockIn(run.trace)
+  const clock = createClockReader(run.trace)
   const clockOf = ({ write }: Beaten) => clock(write.at, write.arrival) / 1000
   const showing = new Showing(run)
   const such = beatenWrites(showing).filter((one) => isSuch(one, clockOf(one)))
@@ -19,7 +18,7 @@ export function stamped(run: Run, isSuch: (beaten: Beaten, clock: number) => boo
   const { write, by } = beaten
   const { at, key, entry, answered } = write
   const outcome = isSame(beaten) ? 'and with the same ts neither is the later one' : 'and that wins'
-  return `At ${time(answered.at)}, when its clock said ${clockOf(beaten).toFixed(3)} s, ${at} gave ${show(key)} = ${show(entry.value)} the ts ${entry.ts}. It had ${entryText(by.entry)} already, ${outcome}.`
+  return `At ${formatTime(answered.at)}, when its clock said ${clockOf(beaten).toFixed(3)} s, ${at} gave ${formatValue(key)} = ${formatValue(entry.value)} the ts ${entry.ts}. It had ${entryText(by.entry)} already, ${outcome}.`
 }
 
 function isSame({ write, by }: Beaten): boolean {

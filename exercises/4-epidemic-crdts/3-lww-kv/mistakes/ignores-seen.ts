@@ -1,5 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake, Run } from '#checks'
 import { Showing } from '../checks/shown-entries.ts'
 import { beatenWrites } from '../checks/writes-win.ts'
 import { stamped } from '../checks/wrong-stamps.ts'
@@ -10,7 +9,7 @@ export const ignoresSeen: Mistake = {
   cause:
     'The node remembers the last ts that it gave itself, and not those of entries that came from elsewhere. One whose clock is ahead wins over everything that is written here afterwards, though it was seen before.',
   fix: 'Compare with the ts of the entry that is held under the key, whoever wrote it.',
-  byExactTime: true,
+  needsExactTiming: true,
   /** Writes win over the node's own earlier ones, and one loses to an entry that the node had from elsewhere. */
   evidence(run) {
     if (losesToOwn(run)) return undefined

@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { Showing } from '../checks/shown-entries.ts'
 import { beatenWrites } from '../checks/writes-win.ts'
 import { sameSeconds, stamped } from '../checks/wrong-stamps.ts'
@@ -9,7 +9,7 @@ export const lostEpsilon: Mistake = {
   cause:
     'A write gets the very ts that it should beat. Numbers of the size of today’s seconds, 1.8e9, are 2.4e-7 apart: to add 1e-9 or Number.EPSILON to one gives the same number.',
   fix: 'Add a microsecond, 1e-6, or a millisecond, 1e-3.',
-  instead: ['wall-clock-only', 'ignores-seen'],
+  supersedes: ['wall-clock-only', 'ignores-seen'],
   /** A write got the very ts of what it had to beat, well ahead of the clock: something was meant to be added to it. */
   evidence(run) {
     return stamped(

@@ -1,6 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { names } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatList, type Mistake, type Run } from '#checks'
 import type { Brought } from '../checks/entries.ts'
 import { origin, Showing } from '../checks/shown-entries.ts'
 import { winnersIn } from '../checks/winning-entries.ts'
@@ -26,14 +24,14 @@ export const mergedNotGossiped: Mistake = {
     if (merged.every(({ winner }) => isAwaiting(run, winner))) return undefined
     if (stayed === undefined || merged.some(({ reached }) => reached.length > 0)) return undefined
     if (written.length === 0 || written.some(({ reached }) => reached.length === 0)) return undefined
-    return `${origin(stayed.winner)} ${names(stayed.missing)} never came to hold it, though it wins over all others there. Writes went further.`
+    return `${origin(stayed.winner)} ${formatList(stayed.missing)} never came to hold it, though it wins over all others there. Writes went further.`
   },
 }
 
 /** Whether a node had asked another one something, and had no answer yet, as an entry came to it. */
-function isAwaiting({ facts }: Run, { at, arrival }: Brought): boolean {
-  return facts.serverMessages.some(
-    ({ event, answer }) =>
-      event.src === at && event.id < arrival.id && answer?.deliveries.some(({ id }) => id > arrival.id),
+function isAwaiting({ index }: Run, { at, arrival }: Brought): boolean {
+  return index.serverMessages.some(
+    ({ event, reply }) =>
+      event.src === at && event.id < arrival.id && reply?.deliveries.some(({ id }) => id > arrival.id),
   )
 }

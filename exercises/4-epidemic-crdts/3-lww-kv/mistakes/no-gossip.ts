@@ -1,5 +1,5 @@
-import { nobodyForwards, somebodySends } from '../../../../lib/check/mistakes/nobody-forwards.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
+import { detectNoForwarding, hasServerMessages } from '#mistakes'
 
 export const noGossip: Mistake = {
   slug: 'no-gossip',
@@ -7,9 +7,9 @@ export const noGossip: Mistake = {
   cause:
     'Writes are stored where they come in, and nothing sends them to anybody. No client calls kv_merge for you.',
   fix: 'Send what you hold to a random peer, again and again: node.every(200, …).',
-  instead: ['merged-not-gossiped', 'sent-once'],
-  evidence: (run) => nobodyForwards(run, workload),
-  isRefutedBy: somebodySends,
+  supersedes: ['merged-not-gossiped', 'sent-once'],
+  evidence: (run) => detectNoForwarding(run, workload),
+  isRefutedBy: hasServerMessages,
 }
 
 const workload = { write: 'write', field: 'value', read: 'kv_read', list: '' }

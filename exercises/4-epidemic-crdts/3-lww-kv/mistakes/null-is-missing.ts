@@ -1,5 +1,4 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
 import { type Read, readsIn } from '../checks/reads-alone.ts'
 
 export const nullIsMissing: Mistake = {
@@ -12,10 +11,10 @@ export const nullIsMissing: Mistake = {
   evidence(run) {
     const reads = readsIn(run).filter(({ held }) => held !== undefined)
     const wrong = reads.filter(({ isRight }) => !isRight)
-    const isMissing = ({ operation, held }: Read) => operation.answer?.body.code === 20 && !held?.value
+    const isMissing = ({ operation, held }: Read) => operation.reply?.body.code === 20 && !held?.value
     const [first] = wrong
     if (first === undefined || wrong.length === reads.length || !wrong.every(isMissing)) return undefined
     const { operation, key, held } = first
-    return `At ${time(operation.invokedAt)} ${operation.node} held ${show(key)} = ${show(held?.value)}, and answered error 20, as if nothing were there. Other values it showed.`
+    return `At ${formatTime(operation.invokedAt)} ${operation.node} held ${formatValue(key)} = ${formatValue(held?.value)}, and answered error 20, as if nothing were there. Other values it showed.`
   },
 }

@@ -1,7 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { names, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { withoutIds } from '../../../../lib/protocol/message.ts'
+import { formatList, formatTime, formatValue, type Mistake, type Run } from '#checks'
+import { withoutIds } from '#trace'
 import { readsIn } from '../checks/reads-alone.ts'
 import { origin, Showing } from '../checks/shown-entries.ts'
 import { type Winner, winnersIn } from '../checks/winning-entries.ts'
@@ -21,8 +19,9 @@ function keepsKeysAsFields(run: Run): string | undefined {
   const [first] = wrong
   if (first === undefined || wrong.some(({ key }) => !(key in Object.prototype))) return undefined
   const { operation, key, held } = first
-  const truth = held === undefined ? 'to which nothing had been written' : `which held ${show(held.value)}`
-  return `At ${time(operation.invokedAt)} ${operation.node} was asked for the key ${show(key)}, ${truth}, and answered ${show(withoutIds(operation.answer?.body ?? { type: 'nothing' }))}. Keys of other names were answered rightly.`
+  const truth =
+    held === undefined ? 'to which nothing had been written' : `which held ${formatValue(held.value)}`
+  return `At ${formatTime(operation.invokedAt)} ${operation.node} was asked for the key ${formatValue(key)}, ${truth}, and answered ${formatValue(withoutIds(operation.reply?.body ?? { type: 'nothing' }))}. Keys of other names were answered rightly.`
 }
 
 /** Of all keys only those that every plain object treats in a way of its own never reached another node. */
@@ -40,5 +39,5 @@ function losesKeysOnTheWay(run: Run): string | undefined {
     // What its own node did not keep was lost before.
     showing.at(winner.at, winner.key, end) === winner
   if (!lost.every(isLostOnTheWay)) return undefined
-  return `${origin(first.winner)} ${names(first.missing)} never came to hold it. Entries of keys with other names went everywhere.`
+  return `${origin(first.winner)} ${formatList(first.missing)} never came to hold it. Entries of keys with other names went everywhere.`
 }

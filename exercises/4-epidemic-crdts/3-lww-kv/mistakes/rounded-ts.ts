@@ -1,5 +1,4 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
 import { Entries } from '../checks/entries.ts'
 
 export const roundedTs: Mistake = {
@@ -8,7 +7,7 @@ export const roundedTs: Mistake = {
   cause:
     'A ts is rounded to milliseconds or seconds before it is answered. Then it is not that of the entry any more: two entries of which one wins seem to be tied, or to win the other way round.',
   fix: 'Answer the very number that is held. A ts has as many digits as it needs to tell two writes apart.',
-  instead: ['lost-epsilon', 'wall-clock-only', 'ignores-seen'],
+  supersedes: ['lost-epsilon', 'wall-clock-only', 'ignores-seen'],
   /** A value that came with a finer ts is shown with a rounded one, and no value with any other ts than its own. */
   evidence(run) {
     const { misdated } = new Entries(run)
@@ -17,7 +16,7 @@ export const roundedTs: Mistake = {
       return undefined
     const { brought, shown, at } = first
     const { key, entry } = brought
-    return `${show(key)} = ${show(entry.value)} came with ts ${entry.ts}. At ${time(at)} it was shown with ts ${shown}.`
+    return `${formatValue(key)} = ${formatValue(entry.value)} came with ts ${entry.ts}. At ${formatTime(at)} it was shown with ts ${shown}.`
   },
 }
 

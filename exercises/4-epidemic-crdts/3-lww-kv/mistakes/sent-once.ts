@@ -1,6 +1,5 @@
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { carries, type Sent } from '../../../../lib/trace/facts.ts'
+import { formatTime, type Mistake } from '#checks'
+import { containsValue, type SentMessage } from '#trace'
 import { markOf } from '../checks/all-hold-latest.ts'
 import { origin, Showing } from '../checks/shown-entries.ts'
 import { winnersIn } from '../checks/winning-entries.ts'
@@ -19,8 +18,8 @@ export const sentOnce: Mistake = {
     for (const { winner, missing } of winnersIn(run, showing)) {
       const mark = markOf(winner.entry.value)
       for (const node of mark === undefined ? [] : missing) {
-        const sends = run.facts.serverMessages.filter(
-          ({ event }) => event.dest === node && carries(event.body, mark as string),
+        const sends = run.index.serverMessages.filter(
+          ({ event }) => event.dest === node && containsValue(event.body, mark as string),
         )
         const last = sends.at(-1)
         const drop = last?.drops[0]
@@ -29,7 +28,7 @@ export const sentOnce: Mistake = {
         if (showing.at(last.event.src, winner.key, end) !== winner) continue
         if (run.trace.plan.until - last.event.at < longSilentMs) continue
         const how = drop.by === undefined ? 'the network lost it' : `the partition "${drop.by}" dropped it`
-        return `${origin(winner)} ${last.event.src} sent it to ${node} at ${time(last.event.at)}, and ${how}. Nobody sent it to ${node} again until the end, ${time(run.trace.plan.until)}.`
+        return `${origin(winner)} ${last.event.src} sent it to ${node} at ${formatTime(last.event.at)}, and ${how}. Nobody sent it to ${node} again until the end, ${formatTime(run.trace.plan.until)}.`
       }
     }
     return undefined
@@ -39,6 +38,6 @@ export const sentOnce: Mistake = {
 /** Who repairs at all has tried again within this time. */
 const longSilentMs = 4000
 
-function isDropped({ deliveries, drops }: Sent): boolean {
+function isDropped({ deliveries, drops }: SentMessage): boolean {
   return deliveries.length === 0 && drops.some(({ reason }) => reason === 'loss' || reason === 'cut')
 }

@@ -1,5 +1,4 @@
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake } from '#checks'
 import { firstOfAll } from '../checks/decided-ties.ts'
 import { entryText } from '../checks/entry-order.ts'
 
@@ -14,6 +13,6 @@ export const smallerIdWins: Mistake = {
     const tie = firstOfAll(run, ({ rightLast, rightFirst }) => !rightLast.isTaken && rightFirst.isTaken)
     if (tie === undefined) return undefined
     const { node, at, held, incoming } = tie.rightLast
-    return `At ${time(at)} ${node} held ${entryText(held)} and was given ${entryText(incoming)}, and kept what it held; and where they came the other way round, the same one was kept.`
+    return `At ${formatTime(at)} ${node} held ${entryText(held)} and was given ${entryText(incoming)}, and kept what it held; and where they came the other way round, the same one was kept.`
   },
 }

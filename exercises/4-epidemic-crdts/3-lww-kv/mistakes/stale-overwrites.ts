@@ -1,6 +1,5 @@
-import { aType, often, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient, type Json } from '../../../../lib/protocol/message.ts'
+import { formatOccurrences, formatTime, formatType, formatValue, type Mistake } from '#checks'
+import { isClient, type Json } from '#trace'
 import { entryText } from '../checks/entry-order.ts'
 import { decisionsIn } from '../checks/merge-decisions.ts'
 import { Showing, stepsBack } from '../checks/shown-entries.ts'
@@ -31,7 +30,7 @@ export const staleOverwrites: Mistake = {
     if (decisionsIn(run).some(({ held, incoming, isTaken }) => incoming.ts < held.ts && isTaken))
       return undefined
     const { node, from, to, cause, step } = first
-    const type = run.facts.sent[cause.message]?.event.body.type
-    return `At ${time(cause.at)} ${node} held ${show(from.brought.key)} as ${entryText(from.brought.entry)}, and ${aType(type)} from ${cause.src} put ${entryText(to.brought.entry)} in its place, which is older. The very same happened there ${often(times.get(step) ?? 0)}.`
+    const type = run.index.sent[cause.message]?.event.body.type
+    return `At ${formatTime(cause.at)} ${node} held ${formatValue(from.brought.key)} as ${entryText(from.brought.entry)}, and ${formatType(type)} from ${cause.src} put ${entryText(to.brought.entry)} in its place, which is older. The very same happened there ${formatOccurrences(times.get(step) ?? 0)}.`
   },
 }

@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { bothWays, firstOfAll, type Tie } from '../checks/decided-ties.ts'
 import { decisionsIn } from '../checks/merge-decisions.ts'
 

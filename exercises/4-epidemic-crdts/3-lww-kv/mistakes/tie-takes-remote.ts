@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { bothWays, firstOfAll } from '../checks/decided-ties.ts'
 
 export const tieTakesRemote: Mistake = {

@@ -1,6 +1,5 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import type { Operation } from '../../../../lib/trace/facts.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
+import type { Operation } from '#trace'
 import { entryText } from '../checks/entry-order.ts'
 import { decisionsIn } from '../checks/merge-decisions.ts'
 import { entriesOf } from '../checks/replica.ts'
@@ -12,9 +11,9 @@ export const updatedCountsAll: Mistake = {
   fix: 'Let the function that compares and stores say whether it stored, and count that.',
   /** Every `kv_merge` was answered with the number of its entries, also one of which the node took nothing. */
   evidence(run) {
-    const merges = run.facts.operations.filter(({ answer }) => answer?.body.type === 'kv_merge_ok')
-    const counted = ({ request, answer }: Operation) =>
-      entriesOf(request.entries).length === answer?.body.updated
+    const merges = run.index.operations.filter(({ reply }) => reply?.body.type === 'kv_merge_ok')
+    const counted = ({ request, reply }: Operation) =>
+      entriesOf(request.entries).length === reply?.body.updated
     if (!merges.every(counted)) return undefined
     // An older one: who counts ties alone has another mistake.
     const refused = decisionsIn(run).find(({ isTaken, held, incoming }) => !isTaken && incoming.ts < held.ts)
@@ -23,6 +22,6 @@ export const updatedCountsAll: Mistake = {
     const merge = merges.find(
       (operation) => operation.node === node && operation.sent.deliveries[0]?.at === at,
     )
-    return `At ${time(at)} ${node} was given ${show(key)} as ${entryText(incoming)}, and kept ${entryText(held)}. It answered updated ${show(merge?.answer?.body.updated)}. In every answer that was the number of the entries that had come.`
+    return `At ${formatTime(at)} ${node} was given ${formatValue(key)} as ${entryText(incoming)}, and kept ${entryText(held)}. It answered updated ${formatValue(merge?.reply?.body.updated)}. In every answer that was the number of the entries that had come.`
   },
 }

@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { sameSeconds, stamped } from '../checks/wrong-stamps.ts'
 
 export const wallClockOnly: Mistake = {
@@ -7,7 +7,7 @@ export const wallClockOnly: Mistake = {
   cause:
     'A write is stamped with what the clock says. When the clock is set back, or two writes come within one of its milliseconds, a later write loses to an earlier one of the same node.',
   fix: 'Take the greater of the clock and of a little more than the ts that is held under the key.',
-  instead: ['ignores-seen'],
+  supersedes: ['ignores-seen'],
   /** A write got what the clock said, and loses to an earlier one of the same node and key. */
   evidence(run) {
     return stamped(

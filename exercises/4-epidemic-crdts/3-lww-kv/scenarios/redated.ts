@@ -1,5 +1,4 @@
-import type { Body } from '../../../../lib/protocol/message.ts'
-import { epochMs } from '../../../../lib/trace/clock.ts'
+import { type Body, epochMs } from '#trace'
 
 /** Smaller timestamps are there to be compared as numbers, and aren't dates. */
 const earliestDate = 1e9

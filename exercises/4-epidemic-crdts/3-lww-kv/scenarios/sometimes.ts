@@ -1,15 +1,13 @@
-import { cutsOf, lastHeal } from '../../../../lib/check/network/partitions.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Sometimes } from '../../../../lib/grade/grader.ts'
-import { clockIn } from '../../../../lib/trace/clock.ts'
+import { type CoverageGoal, findPartitions, lastHealTime, type Run } from '#checks'
+import { createClockReader } from '#trace'
 import { Showing } from '../checks/shown-entries.ts'
 import { keys } from './story.ts'
 
-export const diverged: Sometimes = {
+export const diverged: CoverageGoal = {
   name: 'when the partition heals, two nodes hold different entries under one key',
-  happened(run: Run) {
+  isMet(run: Run) {
     const showing = new Showing(run)
-    const healedAt = lastHeal(cutsOf(run)) ?? 0
+    const healedAt = lastHealTime(findPartitions(run)) ?? 0
     const heal = run.trace.events.find(({ kind, at }) => kind === 'heal' && at === healedAt)
     return keys.some((key) => {
       const held = run.trace.plan.nodes.map((node) => heal && showing.at(node, key, heal))
@@ -18,12 +16,12 @@ export const diverged: Sometimes = {
   },
 }
 
-export const seenAhead: Sometimes = {
+export const seenAhead: CoverageGoal = {
   name: 'a node whose clock is behind an entry that it shows is asked to write that key',
-  happened(run: Run) {
+  isMet(run: Run) {
     const showing = new Showing(run)
-    const clock = clockIn(run.trace)
-    return run.facts.operations.some(({ node, request, sent }) => {
+    const clock = createClockReader(run.trace)
+    return run.index.operations.some(({ node, request, sent }) => {
       const [arrival] = sent.deliveries
       if (request.type !== 'write' || arrival === undefined) return false
       const held = showing.at(node, request.key as string, arrival)

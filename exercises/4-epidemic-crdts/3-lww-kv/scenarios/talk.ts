@@ -1,14 +1,13 @@
-import type { Json } from '../../../../lib/protocol/message.ts'
-import type { Told } from '../../../../lib/scenario/isolated.ts'
-import { epochMs } from '../../../../lib/trace/clock.ts'
+import type { HistoryRequest } from '#scenarios'
+import { epochMs, type Json } from '#trace'
 
 // What a client asks of one node that hears of no other. What the answers must be follows from the order of entries.
 
-export const write = (key: string, value: Json): Told => ({ body: { type: 'write', key, value } })
-export const read = (key: string): Told => ({ body: { type: 'kv_read', key } })
+export const write = (key: string, value: Json): HistoryRequest => ({ body: { type: 'write', key, value } })
+export const read = (key: string): HistoryRequest => ({ body: { type: 'kv_read', key } })
 
 /** As soon as the request before is answered: in the same millisecond. */
-const atOnce = (told: Told): Told => ({ ...told, at: 0 })
+const atOnce = (told: HistoryRequest): HistoryRequest => ({ ...told, at: 0 })
 
 /** `at` is in seconds from the beginning of the run; the clock of the node says the same. */
 export function entry(value: Json, at: number, node: string): Json {
@@ -16,7 +15,7 @@ export function entry(value: Json, at: number, node: string): Json {
 }
 
 /** Pairs of key and entry: in an object literal `__proto__` would be no key. */
-export function merge(...entries: [string, Json][]): Told {
+export function merge(...entries: [string, Json][]): HistoryRequest {
   return { body: { type: 'kv_merge', entries: Object.fromEntries(entries) } }
 }
 
@@ -31,7 +30,7 @@ const nested = { b: [1, { d: null, c: 'x' }], a: { '10': 1, '9': 2 } }
 /** Long past, and far ahead of any clock of the run. */
 const [past, ahead] = [-100, 100]
 
-export const script: Told[] = [
+export const script: HistoryRequest[] = [
   ...['x', ...awkwardKeys].map(read),
   write('x', 1),
   read('x'),

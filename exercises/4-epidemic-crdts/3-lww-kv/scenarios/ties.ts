@@ -1,7 +1,13 @@
-import type { Json } from '../../../../lib/protocol/message.ts'
-import type { Random } from '../../../../lib/random/random.ts'
-import { integer, pick, shuffled } from '../../../../lib/scenario/dice.ts'
-import { everyOrder, type Told, withRepeats } from '../../../../lib/scenario/isolated.ts'
+import {
+  type HistoryRequest,
+  permutations,
+  pickRandom,
+  type Rng,
+  randInt,
+  toShuffled,
+  withDuplicates,
+} from '#scenarios'
+import type { Json } from '#trace'
 import { entry, merge, read } from './talk.ts'
 
 // Entries with equal ts, which only their nodes tell apart.
@@ -17,17 +23,17 @@ type Pair = [Json, Json]
 const pairs = 12
 
 /** Two entries with one ts each; every pair is newer than the one before, so that all fit under one key. */
-function tiedPairs(random: Random): Pair[] {
+function tiedPairs(random: Rng): Pair[] {
   return Array.from({ length: pairs }, (_, place): Pair => {
-    const [one = '', other = ''] = shuffled(random, nodes)
-    const [first = 0, second = 1] = shuffled(random, values)
+    const [one = '', other = ''] = toShuffled(random, nodes)
+    const [first = 0, second = 1] = toShuffled(random, values)
     return [entry(first, 10 + place, one), entry(second, 10 + place, other)]
   })
 }
 
 /** One replica is told each pair in this order, another in the other. */
-export function oppositeHistories(random: Random, key: string): Told[][] {
-  const pairs = tiedPairs(random).map((pair) => shuffled(random, pair))
+export function oppositeHistories(random: Rng, key: string): HistoryRequest[][] {
+  const pairs = tiedPairs(random).map((pair) => toShuffled(random, pair))
   const told = (pair: Json[]) => [...pair.map((one) => merge([key, one])), read(key)]
   return [pairs.flatMap(told), pairs.flatMap((pair) => told([...pair].reverse()))]
 }
@@ -36,15 +42,15 @@ export function oppositeHistories(random: Random, key: string): Told[][] {
 export const orderKeys = ['by ts', 'by node']
 
 /** Four updates in each of their 24 orders, one of them twice; then every key is read. */
-export function everyHistory(random: Random): Told[][] {
-  const times = shuffled(random, [11, 12.5, 12.25, integer(random, 13, 20)])
-  const some = shuffled(random, nodes)
-  const others = shuffled(random, values)
+export function everyHistory(random: Rng): HistoryRequest[][] {
+  const times = toShuffled(random, [11, 12.5, 12.25, randInt(random, 13, 20)])
+  const some = toShuffled(random, nodes)
+  const others = toShuffled(random, values)
   const updates = times.map((ts, place) =>
     merge(
-      ['by ts', entry(others[place] as Json, ts, pick(random, nodes))],
+      ['by ts', entry(others[place] as Json, ts, pickRandom(random, nodes))],
       ['by node', entry(others[place + 4] as Json, 11, some[place] as string)],
     ),
   )
-  return everyOrder(updates).map((order) => [...withRepeats(random, order, 1), ...orderKeys.map(read)])
+  return permutations(updates).map((order) => [...withDuplicates(random, order, 1), ...orderKeys.map(read)])
 }

@@ -1,4 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
+import type { Run } from '#checks'
 import { settledWithinMs } from '../bounds.ts'
 import { settledReadings } from './settled-reads.ts'
 import { isUnknown } from './version-reads.ts'

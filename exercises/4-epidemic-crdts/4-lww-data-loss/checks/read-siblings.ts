@@ -1,15 +1,20 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { covers, maximalOf, sameVector, vectorText } from '../../../../lib/check/versions/version-vector.ts'
 import {
-  isCovered,
-  type Mode,
-  modeOf,
-  type Shown,
-  type Written,
-} from '../../../../lib/check/versions/versions.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
+  areVectorsEqual,
+  type ConflictMode,
+  dominates,
+  type Finding,
+  findMaximalVersions,
+  formatTime,
+  formatValue,
+  formatVector,
+  getConflictMode,
+  holds,
+  isDominated,
+  type Run,
+  type VersionedValue,
+  type VersionedWrite,
+} from '#checks'
+import { isClient } from '#trace'
 import { isUnknown, type Reading, readingsOf, readingText, writeOf } from './version-reads.ts'
 import { historyOf, keyText, versionsText, versionText } from './version-words.ts'
 
@@ -18,7 +23,7 @@ import { historyOf, keyText, versionsText, versionText } from './version-words.t
  * with the conflict told truly; and it holds all that this node's own clients wrote, unless something covers it.
  */
 export function readsSiblings(run: Run): Finding {
-  const mode = modeOf(run)
+  const mode = getConflictMode(run)
   const disturbed = disturbances(run)
   for (const reading of readingsOf(run)) {
     const heard = (disturbed.get(reading.node) ?? []).filter((id) => id < reading.arrival.id)
@@ -45,12 +50,12 @@ function disturbances({ trace }: Run): Map<string, number[]> {
 }
 
 /** `heard` are the messages of other nodes that came before the read. */
-function problemOf(reading: Reading, mode: Mode, heard: number[]): string | undefined {
+function problemOf(reading: Reading, mode: ConflictMode, heard: number[]): string | undefined {
   const { operation, before, key, node, arrival, shown } = reading
   const isLone = heard.length === 0
   const taken = before.filter((written) => written.operation.node === node)
   // A write may show from when it came, and must from when it's acknowledged.
-  const own = taken.filter((written) => (written.operation.answer?.at ?? arrival.at + 1) <= arrival.at)
+  const own = taken.filter((written) => (written.operation.reply?.at ?? arrival.at + 1) <= arrival.at)
   const [last] = own.slice(-1)
   if (isUnknown(operation)) return last === undefined ? undefined : notUnknown(last)
   if ((isLone ? taken : before).length === 0) return isUnwritten(key, isLone ? node : undefined)
@@ -63,9 +68,9 @@ function problemOf(reading: Reading, mode: Mode, heard: number[]): string | unde
 }
 
 /** Versions that nobody wrote, or that stand there twice. */
-function wrongVersions(shown: Shown[], before: Written[]): string | undefined {
+function wrongVersions(shown: VersionedValue[], before: VersionedWrite[]): string | undefined {
   if (shown.length === 0) return emptyText
-  const seen = new Set<Written>()
+  const seen = new Set<VersionedWrite>()
   for (const version of shown) {
     const written = writeOf(version, before)
     if (written === undefined) return notWritten(version, before)
@@ -75,20 +80,20 @@ function wrongVersions(shown: Shown[], before: Written[]): string | undefined {
   return undefined
 }
 
-function wrongSiblings(shown: Shown[], own: Written[]): string | undefined {
-  const old = shown.find((version) => isCovered(version, shown))
+function wrongSiblings(shown: VersionedValue[], own: VersionedWrite[]): string | undefined {
+  const old = shown.find((version) => isDominated(version, shown))
   if (old !== undefined) {
-    const newer = shown.find(({ vc }) => covers(vc, old.vc) && !covers(old.vc, vc)) as Shown
-    return `${versionText(newer)} covers ${versionText(old)}, whose every entry is as large or smaller; so ${show(old.value)} is settled and should be gone.`
+    const newer = shown.find(({ vc }) => dominates(vc, old.vc) && !dominates(old.vc, vc)) as VersionedValue
+    return `${versionText(newer)} covers ${versionText(old)}, whose every entry is as large or smaller; so ${formatValue(old.value)} is settled and should be gone.`
   }
-  const lost = maximalOf(own).find(({ vc }) => !shown.some((version) => covers(version.vc, vc)))
+  const lost = findMaximalVersions(own).find(({ vc }) => !shown.some((version) => dominates(version.vc, vc)))
   return lost === undefined ? undefined : `${takenHere(lost)}, and nothing there covers that.`
 }
 
 function wrongLast(
-  shown: Shown[],
-  last: Written | undefined,
-  taken: Written[],
+  shown: VersionedValue[],
+  last: VersionedWrite | undefined,
+  taken: VersionedWrite[],
   heard: number[],
 ): string | undefined {
   if (shown.length > 1) return 'In lww mode a key has one value.'
@@ -100,8 +105,12 @@ function wrongLast(
   return `${takenHere(last)}. That is its latest, and replaces what was there.`
 }
 
-function wrongConflict({ operation }: Reading, mode: Mode, shown: Shown[]): string | undefined {
-  const conflict = operation.answer?.body.conflict
+function wrongConflict(
+  { operation }: Reading,
+  mode: ConflictMode,
+  shown: VersionedValue[],
+): string | undefined {
+  const conflict = operation.reply?.body.conflict
   const expected = mode === 'vv' && shown.length > 1
   if (conflict === expected) return undefined
   return mode === 'lww'
@@ -113,13 +122,13 @@ const shapeText =
   'It should be a "vv_read_ok" whose values are a list of {"value": …, "vc": {…}}, with these two fields and no others.'
 const emptyText = 'The list of values is never empty: a read shows a version, or is answered with error 20.'
 
-function takenHere({ operation: { node, answer, client }, value, vc, answered }: Written): string {
-  const isRight = answered !== undefined && sameVector(answered, vc)
-  const vector = isRight ? vectorText(vc) : `whose vector should be ${vectorText(vc)},`
-  return `${node} had acknowledged ${client}'s ${show(value)}${isRight ? '' : ','} ${vector} at ${time(answer?.at ?? 0)}`
+function takenHere({ operation: { node, reply, client }, value, vc, reportedVc }: VersionedWrite): string {
+  const isRight = reportedVc !== undefined && areVectorsEqual(reportedVc, vc)
+  const vector = isRight ? formatVector(vc) : `whose vector should be ${formatVector(vc)},`
+  return `${node} had acknowledged ${client}'s ${formatValue(value)}${isRight ? '' : ','} ${vector} at ${formatTime(reply?.at ?? 0)}`
 }
 
-function notUnknown(last: Written): string {
+function notUnknown(last: VersionedWrite): string {
   return `${takenHere(last)}, so the key exists.`
 }
 
@@ -128,13 +137,15 @@ function isUnwritten(key: string, node: string | undefined): string {
   return `Nobody had written ${keyText(key)}${where}. Such a key is answered with error 20.`
 }
 
-function notWritten(version: Shown, before: Written[]): string {
+function notWritten(version: VersionedValue, before: VersionedWrite[]): string {
   const meant = before.filter(({ value }) => JSON.stringify(value) === JSON.stringify(version.value))
   // A wrong vector given out with the write is shown as it was given out.
-  const given = meant.find(({ answered }) => answered !== undefined && sameVector(answered, version.vc))
+  const given = meant.find(
+    ({ reportedVc }) => reportedVc !== undefined && areVectorsEqual(reportedVc, version.vc),
+  )
   if (given !== undefined)
-    return `When ${given.operation.client} wrote it, ${show(version.value)} should have got ${vectorText(given.vc)}, and got ${vectorText(version.vc)}.`
+    return `When ${given.operation.client} wrote it, ${formatValue(version.value)} should have got ${formatVector(given.vc)}, and got ${formatVector(version.vc)}.`
   return meant.length === 0
-    ? `Nobody had written ${show(version.value)} under this key.`
-    : `${show(version.value)} was written as ${versionsText(meant)}, and not with another vector.`
+    ? `Nobody had written ${formatValue(version.value)} under this key.`
+    : `${formatValue(version.value)} was written as ${versionsText(meant)}, and not with another vector.`
 }

@@ -1,18 +1,25 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { vectorText } from '../../../../lib/check/versions/version-vector.ts'
-import { type Shown, versionsOf, type Written } from '../../../../lib/check/versions/versions.ts'
-import { count, names, show, time } from '../../../../lib/check/words.ts'
+import {
+  findVersionedWrites,
+  formatList,
+  formatTime,
+  formatValue,
+  formatVector,
+  pluralize,
+  type Run,
+  type VersionedValue,
+  type VersionedWrite,
+} from '#checks'
 
 // How versions and what was done with them are told.
 
 /** "milk" {c1:1} */
-export function versionText({ value, vc }: Shown): string {
-  return `${show(value)} ${vectorText(vc)}`
+export function versionText({ value, vc }: VersionedValue): string {
+  return `${formatValue(value)} ${formatVector(vc)}`
 }
 
 /** "milk" {c1:1} and "bread" {c2:1}; or nothing. */
-export function versionsText(versions: readonly Shown[]): string {
-  return versions.length === 0 ? 'nothing' : names(versions.map(versionText))
+export function versionsText(versions: readonly VersionedValue[]): string {
+  return versions.length === 0 ? 'nothing' : formatList(versions.map(versionText))
 }
 
 /** "x": as a key stands in a sentence. */
@@ -21,9 +28,9 @@ export function keyText(key: string): string {
 }
 
 /** A write in one sentence. */
-function writeText({ operation, arrival, key, value, context, answered }: Written): string {
-  const answer = answered === undefined ? '' : `, and was answered ${vectorText(answered)}`
-  return `${operation.client} wrote ${keyText(key)} = ${show(value)} at ${operation.node} at ${time(arrival.at)} with the context ${vectorText(context)}${answer}.`
+function writeText({ operation, arrival, key, value, context, reportedVc }: VersionedWrite): string {
+  const answer = reportedVc === undefined ? '' : `, and was answered ${formatVector(reportedVc)}`
+  return `${operation.client} wrote ${keyText(key)} = ${formatValue(value)} at ${operation.node} at ${formatTime(arrival.at)} with the context ${formatVector(context)}${answer}.`
 }
 
 /** Told at the most. */
@@ -31,7 +38,7 @@ const recent = 5
 
 /** What was written under a key before an event, the latest last. */
 export function historyOf(run: Run, key: string, { id }: { id: number }): string[] {
-  const before = versionsOf(run).filter((written) => written.key === key && written.arrival.id < id)
+  const before = findVersionedWrites(run).filter((written) => written.key === key && written.arrival.id < id)
   const told = before.slice(-recent).map(writeText)
-  return before.length <= recent ? told : [`${count(before.length - recent, 'earlier write')}.`, ...told]
+  return before.length <= recent ? told : [`${pluralize(before.length - recent, 'earlier write')}.`, ...told]
 }

@@ -1,9 +1,8 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { modeOf, versionsOf, type Written } from '../../../../lib/check/versions/versions.ts'
+import { findVersionedWrites, getConflictMode, type Run, type VersionedWrite } from '#checks'
 
 /** The writes whose vectors prove something: in lww mode they settle nothing. */
-export function vectorsIn(run: Run): Written[] {
-  return modeOf(run) === 'lww' ? [] : versionsOf(run)
+export function vectorsIn(run: Run): VersionedWrite[] {
+  return getConflictMode(run) === 'lww' ? [] : findVersionedWrites(run)
 }
 
 /** Who gives out wrong vectors loses or keeps the wrong versions because of it. */

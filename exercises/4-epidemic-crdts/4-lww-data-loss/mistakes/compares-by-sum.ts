@@ -1,7 +1,4 @@
-import { covers, totalOf } from '../../../../lib/check/versions/version-vector.ts'
-import { modeOf, type Shown } from '../../../../lib/check/versions/versions.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { dominates, formatTime, getConflictMode, type Mistake, sumVector, type VersionedValue } from '#checks'
 import { versionText } from '../checks/version-words.ts'
 import { type Birth, birthsIn } from '../checks/writes-read-back.ts'
 
@@ -11,20 +8,20 @@ export const comparesBySum: Mistake = {
   cause:
     'The version whose entries add up to more is taken for the newer one. But {c1:3} does not cover {c2:1}: who wrote it had never seen that one.',
   fix: 'One vector covers another if for each entry of the other its own is as large or larger, a missing one being 0. If neither covers the other, keep both.',
-  instead: ['overwrites-siblings', 'drops-concurrent-on-exchange'],
+  supersedes: ['overwrites-siblings', 'drops-concurrent-on-exchange'],
   /**
    * Writes that their own node did not show when it was read next, each beside a version whose entries add up to more but
    * which does not cover it; and another write was kept that covers as little, and adds up to as much or more.
    */
   evidence(run) {
-    if (modeOf(run) === 'lww') return undefined
+    if (getConflictMode(run) === 'lww') return undefined
     const births = birthsIn(run)
-    const dropped = births.filter(({ written, shown }) => !shown.some(({ vc }) => covers(vc, written.vc)))
+    const dropped = births.filter(({ written, shown }) => !shown.some(({ vc }) => dominates(vc, written.vc)))
     const kept = births.some(
       (birth) =>
         !dropped.includes(birth) &&
         birth.before.some(
-          ({ vc }) => !covers(birth.written.vc, vc) && totalOf(vc) <= totalOf(birth.written.vc),
+          ({ vc }) => !dominates(birth.written.vc, vc) && sumVector(vc) <= sumVector(birth.written.vc),
         ),
     )
     const [first] = dropped
@@ -33,10 +30,10 @@ export const comparesBySum: Mistake = {
     if (!dropped.every((birth) => largerIn(birth) !== undefined)) return undefined
     const { written, reading } = first
     const { node, client } = written.operation
-    return `At ${time(written.arrival.at)} ${node} took ${client}'s ${versionText(written)}. Read at ${time(reading.arrival.at)}, it showed ${versionText(larger)} and not that: its entries add up to ${totalOf(larger.vc)} and not to ${totalOf(written.vc)}, but it does not cover it.`
+    return `At ${formatTime(written.arrival.at)} ${node} took ${client}'s ${versionText(written)}. Read at ${formatTime(reading.arrival.at)}, it showed ${versionText(larger)} and not that: its entries add up to ${sumVector(larger.vc)} and not to ${sumVector(written.vc)}, but it does not cover it.`
   },
 }
 
-function largerIn({ written, shown }: Birth): Shown | undefined {
-  return shown.find(({ vc }) => totalOf(vc) > totalOf(written.vc))
+function largerIn({ written, shown }: Birth): VersionedValue | undefined {
+  return shown.find(({ vc }) => sumVector(vc) > sumVector(written.vc))
 }

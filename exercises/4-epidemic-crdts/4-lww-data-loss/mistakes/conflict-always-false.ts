@@ -1,5 +1,4 @@
-import { modeOf } from '../../../../lib/check/versions/versions.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { getConflictMode, type Mistake } from '#checks'
 import { readingsOf, readingText } from '../checks/version-reads.ts'
 
 export const conflictAlwaysFalse: Mistake = {
@@ -11,8 +10,9 @@ export const conflictAlwaysFalse: Mistake = {
   evidence(run) {
     const several = readingsOf(run).filter(({ shown = [] }) => shown.length > 1)
     const [first] = several
-    const isNever = several.every(({ operation }) => operation.answer?.body.conflict === false)
-    if (modeOf(run) === 'lww' || first === undefined || several.length < 2 || !isNever) return undefined
+    const isNever = several.every(({ operation }) => operation.reply?.body.conflict === false)
+    if (getConflictMode(run) === 'lww' || first === undefined || several.length < 2 || !isNever)
+      return undefined
     return `${readingText(first)}. Of ${several.length} answers with several values none said that there is a conflict.`
   },
 }

@@ -1,10 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { covers } from '../../../../lib/check/versions/version-vector.ts'
-import { modeOf, type Written } from '../../../../lib/check/versions/versions.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
-import { carries, type Sent } from '../../../../lib/trace/facts.ts'
+import { dominates, formatTime, getConflictMode, type Mistake, type Run, type VersionedWrite } from '#checks'
+import { containsValue, isClient, type SentMessage } from '#trace'
 import { type Dropped, droppedIn } from '../checks/dropped-versions.ts'
 import { ignoresKeys } from '../checks/ignored-keys.ts'
 import { settledReadings } from '../checks/settled-reads.ts'
@@ -19,7 +14,7 @@ export const dropsConcurrentOnExchange: Mistake = {
   fix: 'Keep the maximal versions of both: all but those that another one covers. It is the same function as for a write.',
   /** In an exchange a version was given up, or not taken, though it was in no way covered. */
   evidence(run) {
-    if (modeOf(run) === 'lww' || losesByWrites(run)) return undefined
+    if (getConflictMode(run) === 'lww' || losesByWrites(run)) return undefined
     return givenUp(run, droppedIn(run)) ?? notTaken(run)
   },
   isRefutedBy: (run) => losesByWrites(run) || ignoresKeys(run),
@@ -27,7 +22,7 @@ export const dropsConcurrentOnExchange: Mistake = {
 
 /** Who loses versions when a client writes as well errs in more than in exchanges. */
 function losesByWrites(run: Run): boolean {
-  if (modeOf(run) === 'lww') return false
+  if (getConflictMode(run) === 'lww') return false
   const isByClient = ({ event }: Dropped) => isClient(bringerOf(run, event) ?? '')
   return droppedIn(run).some(isByClient) || unshownWrites(run).length > 0
 }
@@ -43,7 +38,7 @@ function givenUp(run: Run, dropped: Dropped[]): string | undefined {
   for (const { event, written, left } of dropped) {
     const src = bringerOf(run, event)
     if (src === undefined) continue
-    return `At ${time(event.at)} a message from ${src} reached ${event.node}, which then showed ${versionsText(left)} of ${JSON.stringify(written.key)}, and ${versionText(written)} no longer. Nothing that it showed covers that.`
+    return `At ${formatTime(event.at)} a message from ${src} reached ${event.node}, which then showed ${versionsText(left)} of ${JSON.stringify(written.key)}, and ${versionText(written)} no longer. Nothing that it showed covers that.`
   }
   return undefined
 }
@@ -53,25 +48,32 @@ function notTaken(run: Run): string | undefined {
   for (const { reading, expected } of settledReadings(run, 0)) {
     const { node, arrival, shown = [] } = reading
     // Who tells a conflict knows of more than it shows.
-    if (shown.length === 0 || (shown.length === 1 && reading.operation.answer?.body.conflict === true))
+    if (shown.length === 0 || (shown.length === 1 && reading.operation.reply?.body.conflict === true))
       continue
     for (const written of expected) {
-      if (shown.some(({ vc }) => covers(vc, written.vc))) continue
+      if (shown.some(({ vc }) => dominates(vc, written.vc))) continue
       // A version that covers all that is shown is no sibling of it.
-      if (shown.every(({ vc }) => covers(written.vc, vc))) continue
-      const brought = run.facts.serverMessages.find(
+      if (shown.every(({ vc }) => dominates(written.vc, vc))) continue
+      const brought = run.index.serverMessages.find(
         (sent) => sent.event.dest === node && brings(sent, written, arrival.id),
       )
-      if (brought === undefined || run.facts.knowledge.get(JSON.stringify(written.text))?.learned.has(node))
+      if (
+        brought === undefined ||
+        run.index.replicaState.get(JSON.stringify(written.label))?.learned.has(node)
+      )
         continue
       const [delivery] = brought.deliveries
-      return `${versionText(written)} of ${JSON.stringify(written.key)} was in a message from ${brought.event.src} that reached ${node} at ${time(delivery?.at ?? 0)}. ${node} never showed it; at ${time(arrival.at)} it showed ${versionsText(shown)}, which does not cover it.`
+      return `${versionText(written)} of ${JSON.stringify(written.key)} was in a message from ${brought.event.src} that reached ${node} at ${formatTime(delivery?.at ?? 0)}. ${node} never showed it; at ${formatTime(arrival.at)} it showed ${versionsText(shown)}, which does not cover it.`
     }
   }
   return undefined
 }
 
-function brings({ event, deliveries }: Sent, { value, answered }: Written, before: number): boolean {
-  if (!deliveries.some(({ id }) => id < before) || answered === undefined) return false
-  return typeof value === 'string' && carries(event.body, value)
+function brings(
+  { event, deliveries }: SentMessage,
+  { value, reportedVc }: VersionedWrite,
+  before: number,
+): boolean {
+  if (!deliveries.some(({ id }) => id < before) || reportedVc === undefined) return false
+  return typeof value === 'string' && containsValue(event.body, value)
 }

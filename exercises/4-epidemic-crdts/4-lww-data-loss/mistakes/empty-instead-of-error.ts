@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { readingsOf, readingText } from '../checks/version-reads.ts'
 
 export const emptyInsteadOfError: Mistake = {
@@ -10,7 +10,7 @@ export const emptyInsteadOfError: Mistake = {
   evidence(run) {
     const reading = readingsOf(run).find(
       ({ before, operation, shown }) =>
-        before.length === 0 && operation.answer?.body.type === 'vv_read_ok' && shown?.length === 0,
+        before.length === 0 && operation.reply?.body.type === 'vv_read_ok' && shown?.length === 0,
     )
     return reading && `${readingText(reading)}. Nobody had written that key.`
   },

@@ -1,5 +1,4 @@
-import { covers } from '../../../../lib/check/versions/version-vector.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { dominates, type Mistake } from '#checks'
 import { readingsOf, readingText } from '../checks/version-reads.ts'
 import { versionText } from '../checks/version-words.ts'
 
@@ -13,7 +12,7 @@ export const keepsCoveredSiblings: Mistake = {
   evidence(run) {
     for (const reading of readingsOf(run)) {
       for (const old of reading.shown ?? []) {
-        const newer = reading.shown?.find(({ vc }) => covers(vc, old.vc) && !covers(old.vc, vc))
+        const newer = reading.shown?.find(({ vc }) => dominates(vc, old.vc) && !dominates(old.vc, vc))
         if (newer !== undefined)
           return `${readingText(reading)}. ${versionText(newer)} covers ${versionText(old)}, and both are there.`
       }

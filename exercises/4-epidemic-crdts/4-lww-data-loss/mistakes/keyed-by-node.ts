@@ -1,6 +1,4 @@
-import { entryOf, vectorText } from '../../../../lib/check/versions/version-vector.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, formatVector, getVectorEntry, type Mistake } from '#checks'
 import { consequencesOfWrongVectors, vectorsIn } from '../checks/wrong-vectors.ts'
 
 export const keyedByNode: Mistake = {
@@ -9,16 +7,16 @@ export const keyedByNode: Mistake = {
   cause:
     'The entry that a write raises is that of the node. Two clients of one node share it, so what one writes blindly seems to build on what the other wrote.',
   fix: "Raise the entry of the client, which is the message's src: node.on('vv_write', (body, { src }) => …).",
-  instead: [...consequencesOfWrongVectors, 'reused-dot', 'covers-unread'],
+  supersedes: [...consequencesOfWrongVectors, 'reused-dot', 'covers-unread'],
   /** A vector raised the entry of the node that took the write, and not that of the client who made it. */
   evidence(run) {
-    const found = vectorsIn(run).find(({ operation: { node, client }, context, answered }) => {
-      if (answered === undefined) return false
-      const isRaised = entryOf(answered, node) > entryOf(context, node)
-      return isRaised && entryOf(answered, client) === entryOf(context, client)
+    const found = vectorsIn(run).find(({ operation: { node, client }, context, reportedVc }) => {
+      if (reportedVc === undefined) return false
+      const isRaised = getVectorEntry(reportedVc, node) > getVectorEntry(context, node)
+      return isRaised && getVectorEntry(reportedVc, client) === getVectorEntry(context, client)
     })
-    if (found?.answered === undefined) return undefined
-    const { operation, arrival, value, context, answered } = found
-    return `At ${time(arrival.at)} ${operation.client} wrote ${show(value)} at ${operation.node} with the context ${vectorText(context)}, and was answered ${vectorText(answered)}: ${operation.node} counts there, and not ${operation.client}.`
+    if (found?.reportedVc === undefined) return undefined
+    const { operation, arrival, value, context, reportedVc } = found
+    return `At ${formatTime(arrival.at)} ${operation.client} wrote ${formatValue(value)} at ${operation.node} with the context ${formatVector(context)}, and was answered ${formatVector(reportedVc)}: ${operation.node} counts there, and not ${operation.client}.`
   },
 }

@@ -1,7 +1,5 @@
-import { covers, maximalOf } from '../../../../lib/check/versions/version-vector.ts'
-import { modeOf, type Written } from '../../../../lib/check/versions/versions.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { canonicalJson } from '../../../../lib/protocol/canonical-json.ts'
+import { dominates, findMaximalVersions, getConflictMode, type Mistake, type VersionedWrite } from '#checks'
+import { canonicalJson } from '#trace'
 import { type Reading, readingsOf, readingText, writeOf } from '../checks/version-reads.ts'
 import { versionText } from '../checks/version-words.ts'
 
@@ -13,7 +11,7 @@ export const mergesEqualValues: Mistake = {
   fix: 'Tell versions apart by their vectors: equal vectors are the same write, equal values are not.',
   /** Of two writes of equal values, neither covered, a node shows one. What it lacks of its own is always such a twin. */
   evidence(run) {
-    if (modeOf(run) === 'lww') return undefined
+    if (getConflictMode(run) === 'lww') return undefined
     const readings = readingsOf(run)
     const lacking = readings.flatMap((reading) => missingIn(reading).map((written) => ({ reading, written })))
     const [first] = lacking
@@ -33,10 +31,10 @@ export const mergesEqualValues: Mistake = {
 }
 
 /** What a node had acknowledged and neither shows nor has covered. */
-function missingIn({ before, node, shown = [], arrival }: Reading): Written[] {
-  return maximalOf(before.filter(({ operation }) => operation.node === node)).filter(
+function missingIn({ before, node, shown = [], arrival }: Reading): VersionedWrite[] {
+  return findMaximalVersions(before.filter(({ operation }) => operation.node === node)).filter(
     ({ operation, vc }) =>
-      (operation.answer?.at ?? arrival.at + 1) <= arrival.at &&
-      !shown.some((version) => covers(version.vc, vc)),
+      (operation.reply?.at ?? arrival.at + 1) <= arrival.at &&
+      !shown.some((version) => dominates(version.vc, vc)),
   )
 }

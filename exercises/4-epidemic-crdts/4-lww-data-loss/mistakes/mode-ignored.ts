@@ -1,5 +1,4 @@
-import { modeOf } from '../../../../lib/check/versions/versions.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { getConflictMode, type Mistake } from '#checks'
 import { readingsOf, readingText } from '../checks/version-reads.ts'
 
 export const modeIgnored: Mistake = {
@@ -9,7 +8,7 @@ export const modeIgnored: Mistake = {
   fix: 'Keep the mode in a variable, and with each version node.now() and node.id of the node that took it. In lww mode a write replaces what the node holds, and of two nodes’ versions the one with the later time stays; of equal times, the one that the larger node took.',
   /** In lww mode reads show several values, one beside the other. */
   evidence(run) {
-    if (modeOf(run) === 'vv') return undefined
+    if (getConflictMode(run) === 'vv') return undefined
     const reading = readingsOf(run).find(({ shown = [] }) => shown.length > 1)
     return reading && `All nodes had been told the mode "lww". ${readingText(reading)}.`
   },

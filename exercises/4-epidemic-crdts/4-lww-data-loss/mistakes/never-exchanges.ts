@@ -1,5 +1,4 @@
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake, pluralize } from '#checks'
 import { settledReadings } from '../checks/settled-reads.ts'
 import { versionText } from '../checks/version-words.ts'
 
@@ -11,11 +10,11 @@ export const neverExchanges: Mistake = {
   /** No node sent another a single message. */
   evidence(run) {
     const { nodes } = run.trace.plan
-    if (nodes.length === 1 || run.facts.serverMessages.length > 0) return undefined
+    if (nodes.length === 1 || run.index.serverMessages.length > 0) return undefined
     for (const { reading, expected } of settledReadings(run, 0)) {
       const foreign = expected.find(({ operation }) => operation.node !== reading.node)
       if (foreign !== undefined)
-        return `${foreign.operation.node} took ${versionText(foreign)} at ${time(foreign.arrival.at)}. Until the end of the run, at ${time(run.trace.end.at)}, none of the ${count(nodes.length, 'node')} sent another a message.`
+        return `${foreign.operation.node} took ${versionText(foreign)} at ${formatTime(foreign.arrival.at)}. Until the end of the run, at ${formatTime(run.trace.end.at)}, none of the ${pluralize(nodes.length, 'node')} sent another a message.`
     }
     return undefined
   },

@@ -1,7 +1,4 @@
-import { covers } from '../../../../lib/check/versions/version-vector.ts'
-import { modeOf } from '../../../../lib/check/versions/versions.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { dominates, formatTime, getConflictMode, type Mistake } from '#checks'
 import { writeOf } from '../checks/version-reads.ts'
 import { versionText } from '../checks/version-words.ts'
 import { birthsIn } from '../checks/writes-read-back.ts'
@@ -16,9 +13,9 @@ export const overwritesSiblings: Mistake = {
    * that write alone, whatever it had taken before.
    */
   evidence(run) {
-    if (modeOf(run) === 'lww') return undefined
+    if (getConflictMode(run) === 'lww') return undefined
     const births = birthsIn(run).flatMap(({ written, before, reading, shown }) => {
-      const unread = before.find(({ vc }) => !covers(written.vc, vc))
+      const unread = before.find(({ vc }) => !dominates(written.vc, vc))
       return unread === undefined ? [] : [{ written, unread, reading, shown }]
     })
     const [first] = births
@@ -28,7 +25,7 @@ export const overwritesSiblings: Mistake = {
     if (first === undefined || births.length < enough || !isAlone) return undefined
     const { written, unread, reading } = first
     const { client, node } = written.operation
-    return `At ${time(written.arrival.at)} ${client} wrote ${versionText(written)} at ${node}. Read at ${time(reading.arrival.at)}, ${node} showed that alone: ${versionText(unread)} was gone, which ${client} had not read. It was so after every such write.`
+    return `At ${formatTime(written.arrival.at)} ${client} wrote ${versionText(written)} at ${node}. Read at ${formatTime(reading.arrival.at)}, ${node} showed that alone: ${versionText(unread)} was gone, which ${client} had not read. It was so after every such write.`
   },
 }
 

@@ -1,6 +1,4 @@
-import { modeOf } from '../../../../lib/check/versions/versions.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, getConflictMode, type Mistake } from '#checks'
 import { unshownWrites } from '../checks/shown-writes.ts'
 import { versionText } from '../checks/version-words.ts'
 
@@ -12,13 +10,13 @@ export const ownWriteLoses: Mistake = {
   fix: 'In lww mode let a write replace what its node holds, whatever the clocks say, and compare clocks only when another node’s versions are merged. Its vector is made and remembered as before.',
   /** In lww mode a node goes on showing a version of a later clock when a client writes, and no other. */
   evidence(run) {
-    if (modeOf(run) === 'vv') return undefined
+    if (getConflictMode(run) === 'vv') return undefined
     const lost = unshownWrites(run).map(({ written, held }) => ({ written, kept: held[0] }))
     const [first] = lost
     if (first?.kept === undefined || !lost.every(({ written, kept }) => kept && kept.clock > written.clock))
       return undefined
     const { written, kept } = first
     const { client, node } = written.operation
-    return `${client} wrote ${versionText(written)} at ${node}, whose clock stood at ${time(written.clock)} then, and was told that it worked. ${node} never showed it but went on showing ${versionText(kept)}, which ${kept.operation.node} had taken when its own clock stood at ${time(kept.clock)}.`
+    return `${client} wrote ${versionText(written)} at ${node}, whose clock stood at ${formatTime(written.clock)} then, and was told that it worked. ${node} never showed it but went on showing ${versionText(kept)}, which ${kept.operation.node} had taken when its own clock stood at ${formatTime(kept.clock)}.`
   },
 }

@@ -1,9 +1,13 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { modeOf, versionsOf, type Written } from '../../../../lib/check/versions/versions.ts'
-import { names, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
-import { carries } from '../../../../lib/trace/facts.ts'
+import {
+  findVersionedWrites,
+  formatList,
+  formatTime,
+  getConflictMode,
+  type Mistake,
+  type Run,
+  type VersionedWrite,
+} from '#checks'
+import { containsValue, isClient } from '#trace'
 import { ignoresKeys } from '../checks/ignored-keys.ts'
 import { type Settled, settledReadings, settles } from '../checks/settled-reads.ts'
 import { writeOf } from '../checks/version-reads.ts'
@@ -20,7 +24,7 @@ export const tieKeepsLocal: Mistake = {
    * without ever having shown the other.
    */
   evidence(run) {
-    if (modeOf(run) === 'vv') return undefined
+    if (getConflictMode(run) === 'vv') return undefined
     const settled = settledReadings(run, apartMs)
     for (const [one, other] of tiesIn(run)) {
       const at = settled.find(({ reading: { key } }) => key === one.key)?.reading.arrival.at
@@ -28,19 +32,20 @@ export const tieKeepsLocal: Mistake = {
       const [right, wrong] = [showing(same, one), showing(same, other)]
       const keptOwn = right.includes(one.operation.node) && wrong.includes(other.operation.node)
       if (at === undefined || !keptOwn || !ignores(run, one, other) || !ignores(run, other, one)) continue
-      return `${one.operation.node} took ${versionText(one)} and ${other.operation.node} took ${versionText(other)} at ${time(one.arrival.at)}, by the same clock, and each was sent the other. At ${time(at)} ${names(right)} still showed the one and ${names(wrong)} the other.`
+      return `${one.operation.node} took ${versionText(one)} and ${other.operation.node} took ${versionText(other)} at ${formatTime(one.arrival.at)}, by the same clock, and each was sent the other. At ${formatTime(at)} ${formatList(right)} still showed the one and ${formatList(wrong)} the other.`
     }
     return undefined
   },
   /** Ties don't matter in vv mode: a program whose nodes stay apart there too may lose what it is sent. */
-  isRefutedBy: (run) => ignoresKeys(run) || (modeOf(run) === 'vv' && settles(run, apartMs).kind === 'fails'),
+  isRefutedBy: (run) =>
+    ignoresKeys(run) || (getConflictMode(run) === 'vv' && settles(run, apartMs).kind === 'fails'),
 }
 
 /** After that long nothing is on its way any more that would change it. */
 const apartMs = 5000
 
-function tiesIn(run: Run): [Written, Written][] {
-  const writes = versionsOf(run)
+function tiesIn(run: Run): [VersionedWrite, VersionedWrite][] {
+  const writes = findVersionedWrites(run)
   return writes.flatMap((one, place) =>
     writes
       .slice(place + 1)
@@ -48,11 +53,11 @@ function tiesIn(run: Run): [Written, Written][] {
         ({ key, clock, operation }) =>
           key === one.key && clock === one.clock && operation.node !== one.operation.node,
       )
-      .map((other): [Written, Written] => [one, other]),
+      .map((other): [VersionedWrite, VersionedWrite] => [one, other]),
   )
 }
 
-function showing(settled: Settled[], written: Written): string[] {
+function showing(settled: Settled[], written: VersionedWrite): string[] {
   return settled
     .filter(
       ({ reading: { shown = [] } }) => shown.length === 1 && shown.some((one) => writeOf(one, [written])),
@@ -61,14 +66,21 @@ function showing(settled: Settled[], written: Written): string[] {
 }
 
 /** Whether the node that took one was sent the other, and never showed it. */
-function ignores(run: Run, { operation: { node } }: Written, { value, text }: Written): boolean {
-  const learned = run.facts.knowledge.get(JSON.stringify(text))?.learned.has(node)
+function ignores(
+  run: Run,
+  { operation: { node } }: VersionedWrite,
+  { value, label }: VersionedWrite,
+): boolean {
+  const learned = run.index.replicaState.get(JSON.stringify(label))?.learned.has(node)
   return (
     learned !== true &&
     typeof value === 'string' &&
-    run.facts.serverMessages.some(
+    run.index.serverMessages.some(
       ({ event, deliveries }) =>
-        event.dest === node && !isClient(event.src) && deliveries.length > 0 && carries(event.body, value),
+        event.dest === node &&
+        !isClient(event.src) &&
+        deliveries.length > 0 &&
+        containsValue(event.body, value),
     )
   )
 }

@@ -1,9 +1,13 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { covers } from '../../../../lib/check/versions/version-vector.ts'
-import { modeOf, versionsOf, type Written } from '../../../../lib/check/versions/versions.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { carries, type Sent } from '../../../../lib/trace/facts.ts'
+import {
+  dominates,
+  findVersionedWrites,
+  formatTime,
+  getConflictMode,
+  type Mistake,
+  type Run,
+  type VersionedWrite,
+} from '#checks'
+import { containsValue, type SentMessage } from '#trace'
 import { type Settled, settledReadings } from '../checks/settled-reads.ts'
 import { writeOf } from '../checks/version-reads.ts'
 import { versionText } from '../checks/version-words.ts'
@@ -24,7 +28,7 @@ export const toldOnce: Mistake = {
     const [drop] = last.drops
     const how = drop?.reason === 'cut' ? `the partition "${drop.by}" dropped it` : 'the network lost it'
     const { src, dest, at } = last.event
-    return `${src} sent ${dest} the version ${versionText(written)} at ${time(at)}; ${how}. Nobody sent it to ${dest} again: at ${time(reading.arrival.at)} it was still missing there. No other version was sent to the same node twice.`
+    return `${src} sent ${dest} the version ${versionText(written)} at ${formatTime(at)}; ${how}. Nobody sent it to ${dest} again: at ${formatTime(reading.arrival.at)} it was still missing there. No other version was sent to the same node twice.`
   },
 }
 
@@ -35,7 +39,7 @@ const patienceMs = 5000
 function missingIn(run: Run, { reading, expected, since }: Settled, settled: Settled[]) {
   const { node, shown = [], arrival } = reading
   return expected.flatMap((written) => {
-    const lacks = modeOf(run) === 'lww' || !shown.some(({ vc }) => covers(vc, written.vc))
+    const lacks = getConflictMode(run) === 'lww' || !shown.some(({ vc }) => dominates(vc, written.vc))
     const isHeld = settled.some(
       ({ reading: other }) =>
         other.key === written.key && (other.shown ?? []).some((one) => writeOf(one, [written])),
@@ -51,14 +55,14 @@ function missingIn(run: Run, { reading, expected, since }: Settled, settled: Set
 }
 
 function repeatsItself(run: Run): boolean {
-  return versionsOf(run).some((written) => {
+  return findVersionedWrites(run).some((written) => {
     const ways = carriersOf(run, written).map(({ event: { src, dest } }) => `${src} ${dest}`)
     return new Set(ways).size < ways.length
   })
 }
 
 /** Texts alone can be told from the counts and clocks beside them. */
-function carriersOf({ facts }: Run, { value }: Written): Sent[] {
+function carriersOf({ index }: Run, { value }: VersionedWrite): SentMessage[] {
   if (typeof value !== 'string') return []
-  return facts.serverMessages.filter(({ event }) => carries(event.body, value))
+  return index.serverMessages.filter(({ event }) => containsValue(event.body, value))
 }

@@ -1,8 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { covers } from '../../../../lib/check/versions/version-vector.ts'
-import { modeOf, type Written } from '../../../../lib/check/versions/versions.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { dominates, formatTime, getConflictMode, type Mistake, type Run, type VersionedWrite } from '#checks'
 import { settledReadings } from '../checks/settled-reads.ts'
 import { writeOf } from '../checks/version-reads.ts'
 import { versionText } from '../checks/version-words.ts'
@@ -18,9 +14,9 @@ export const vectorsBeforeClocks: Mistake = {
    * vector covers the other they end with the latest.
    */
   evidence(run) {
-    if (modeOf(run) === 'vv') return undefined
+    if (getConflictMode(run) === 'vv') return undefined
     let isClockAsked = false
-    const wrong: { said: string; kept: Written }[] = []
+    const wrong: { said: string; kept: VersionedWrite }[] = []
     for (const { reading, expected } of settledReadings(run, settledMs)) {
       const { shown = [], before, arrival, key } = reading
       const [version] = shown
@@ -28,12 +24,12 @@ export const vectorsBeforeClocks: Mistake = {
       const kept = version === undefined ? undefined : writeOf(version, before)
       if (shown.length !== 1 || kept === undefined || latest === undefined) return undefined
       if (kept === latest) {
-        isClockAsked ||= before.some(({ vc }) => !covers(latest.vc, vc))
+        isClockAsked ||= before.some(({ vc }) => !dominates(latest.vc, vc))
         continue
       }
-      if (!covers(kept.vc, latest.vc) || kept.clock === latest.clock) return undefined
+      if (!dominates(kept.vc, latest.vc) || kept.clock === latest.clock) return undefined
       const [took, earlier] = [latest.operation.node, kept.operation.node]
-      const said = `${took} took ${versionText(latest)} of ${JSON.stringify(key)} when its clock stood at ${time(latest.clock)}, ${earlier} took ${versionText(kept)} when its own stood at ${time(kept.clock)}. At ${time(arrival.at)} ${reading.node} showed the latter, which covers the former.`
+      const said = `${took} took ${versionText(latest)} of ${JSON.stringify(key)} when its clock stood at ${formatTime(latest.clock)}, ${earlier} took ${versionText(kept)} when its own stood at ${formatTime(kept.clock)}. At ${formatTime(arrival.at)} ${reading.node} showed the latter, which covers the former.`
       wrong.push({ said, kept })
     }
     const [first] = wrong
@@ -46,6 +42,6 @@ export const vectorsBeforeClocks: Mistake = {
 /** After that long nothing is on its way any more. */
 const settledMs = 5000
 
-function wasGivenUp({ trace }: Run, { text }: Written): boolean {
-  return trace.events.some((event) => event.kind === 'forget' && event.value === text)
+function wasGivenUp({ trace }: Run, { label }: VersionedWrite): boolean {
+  return trace.events.some((event) => event.kind === 'forget' && event.value === label)
 }

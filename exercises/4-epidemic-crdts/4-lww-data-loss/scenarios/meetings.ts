@@ -1,5 +1,5 @@
-import { oneWay } from '../../../../lib/scenario/partitions.ts'
-import type { Fault } from '../../../../lib/trace/plan.ts'
+import { partitionOneWay } from '#scenarios'
+import type { Fault } from '#trace'
 
 /**
  * In each phase only those of one group hear each other, and who is in no group hears nobody. Phases follow each
@@ -9,7 +9,7 @@ export function meetings(nodes: readonly string[], phases: string[][][], eachMs:
   return phases.map((groups, phase): Fault => {
     const links = nodes.flatMap((node) => {
       const group = groups.find((members) => members.includes(node)) ?? [node]
-      return oneWay(
+      return partitionOneWay(
         [node],
         nodes.filter((other) => !group.includes(other)),
       )

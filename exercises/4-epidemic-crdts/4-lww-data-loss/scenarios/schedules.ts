@@ -1,15 +1,15 @@
-import type { Schedules } from '../../../../lib/grade/grader.ts'
-import type { Body } from '../../../../lib/protocol/message.ts'
-import { Story, versionsPlan } from '../../../../lib/scenario/versions.ts'
-import { anySchedule, roughNetwork } from '../../../usual-schedules.ts'
+import type { ScheduleSpace } from '#checks'
+import { buildVersionsPlan, VersionedWorkload } from '#scenarios'
+import type { Body } from '#trace'
+import { faultyNetwork, searchScenarioName } from '../../../shared-schedules.ts'
 import { answeredWithinMs, settledWithinMs } from '../bounds.ts'
 
 const written = (value: string, context = {}): Body => ({ type: 'vv_write', key: 'cart', value, context })
 
 /** In mode vv: two blind writes, one by a client that has read the first, and one that covers all. */
-export const schedules: Schedules = {
-  scenario: anySchedule,
-  network: roughNetwork,
+export const schedules: ScheduleSpace = {
+  scenario: searchScenarioName,
+  network: faultyNetwork,
   requests: [
     written('milk'),
     written('bread'),
@@ -19,12 +19,12 @@ export const schedules: Schedules = {
   inOrder: true,
   messages: 2,
   plan(nodes, requests, calmAt) {
-    const story = new Story(nodes)
+    const story = new VersionedWorkload(nodes)
     story.operations.push(...requests.map((request, place) => ({ ...request, client: `c${place + 1}` })))
     const readAt = calmAt + answeredWithinMs + settledWithinMs
     for (const node of nodes) story.read(readAt, node, 'cart')
-    return versionsPlan(story, { until: readAt + 100 })
+    return buildVersionsPlan(story, { until: readAt + 100 })
   },
   settleMs: settledWithinMs,
-  answerWithinMs: answeredWithinMs,
+  replyWithinMs: answeredWithinMs,
 }

@@ -1,14 +1,12 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { number, show, time } from '../../../../lib/check/words.ts'
-import { type StoreRequests, type Write, writesOf } from '../../../../lib/trace/writes.ts'
+import { type Finding, formatNumber, formatTime, formatValue, holds, type Run } from '#checks'
+import { findStoreWrites, type StoreRequestTypes, type StoreWrite } from '#trace'
 import { Holdings, showHeld } from './holdings.ts'
 
 /** An acknowledged write shows at its node at once, and its `write_id` is its number among those that came there. */
-export function writesTaken(run: Run, requests: StoreRequests): Finding {
+export function writesTaken(run: Run, requests: StoreRequestTypes): Finding {
   const holdings = new Holdings(run)
   const numbers = new Map<string, number>()
-  for (const write of writesOf(run.facts, requests)) {
+  for (const write of findStoreWrites(run.index, requests)) {
     const place = (numbers.get(write.node) ?? 0) + 1
     numbers.set(write.node, place)
     const failure = misnumbered(write, place) ?? notShown(holdings, write)
@@ -18,29 +16,31 @@ export function writesTaken(run: Run, requests: StoreRequests): Finding {
 }
 
 function misnumbered(
-  { operation, node, text, taken, acknowledged }: Write,
+  { operation, node, text, received, acknowledged }: StoreWrite,
   place: number,
 ): Finding | undefined {
-  const id = operation.answer?.body.write_id
+  const id = operation.reply?.body.write_id
   if (acknowledged === undefined || id === place) return undefined
   return {
     kind: 'fails',
-    at: taken.at,
-    message: `At ${time(taken.at)} ${operation.client} wrote ${showHeld(text)} at ${node}. It was write ${number(place)} of those that clients brought to ${node}; its write_id was ${show(id)}.`,
+    at: received.at,
+    message: `At ${formatTime(received.at)} ${operation.client} wrote ${showHeld(text)} at ${node}. It was write ${formatNumber(place)} of those that clients brought to ${node}; its write_id was ${formatValue(id)}.`,
   }
 }
 
-function notShown(holdings: Holdings, { operation, node, key, text, taken, acknowledged }: Write) {
+function notShown(holdings: Holdings, { operation, node, key, text, received, acknowledged }: StoreWrite) {
   if (acknowledged === undefined || !holdings.keys.includes(key)) return undefined
-  const before = holdings.at(node, key, taken.id)
-  const during = holdings.of(node, key).filter(({ from }) => from.id > taken.id && from.at <= acknowledged.at)
+  const before = holdings.at(node, key, received.id)
+  const during = holdings
+    .of(node, key)
+    .filter(({ from }) => from.id > received.id && from.at <= acknowledged.at)
   // While the node took its time something else may have come, and won.
-  const isOvertaken = acknowledged.at > taken.at && during.length > 0
+  const isOvertaken = acknowledged.at > received.at && during.length > 0
   if (before === text || isOvertaken || during.some((one) => one.text === text)) return undefined
   const finding: Finding = {
     kind: 'fails',
     at: acknowledged.at,
-    message: `At ${time(taken.at)} ${operation.client} wrote ${showHeld(text)} at ${node}, and had its acknowledgement ${acknowledged.at === taken.at ? 'at once' : `at ${time(acknowledged.at)}`}. ${node} ${before === undefined ? 'showed nothing under this key' : `went on showing ${showHeld(before)}`}: a write must show at its node when it is acknowledged.`,
+    message: `At ${formatTime(received.at)} ${operation.client} wrote ${showHeld(text)} at ${node}, and had its acknowledgement ${acknowledged.at === received.at ? 'at once' : `at ${formatTime(acknowledged.at)}`}. ${node} ${before === undefined ? 'showed nothing under this key' : `went on showing ${showHeld(before)}`}: a write must show at its node when it is acknowledged.`,
   }
   return finding
 }

@@ -1,9 +1,13 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, number, show, time } from '../../../../lib/check/words.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
-import { isForward, isToOther, type Operation } from '../../../../lib/trace/facts.ts'
-import { type Moment, type StoreRequests, writesOf } from '../../../../lib/trace/writes.ts'
+import { type Finding, formatNumber, formatTime, formatValue, holds, pluralize, type Run } from '#checks'
+import {
+  findStoreWrites,
+  isForward,
+  isToOtherNode,
+  type Json,
+  type Operation,
+  type StoreRequestTypes,
+  type TracePoint,
+} from '#trace'
 import { Holdings } from './holdings.ts'
 
 /** A node's report of what its store cost, as it was answered, and what the trace counted on that node by then. */
@@ -11,8 +15,8 @@ export type CostReport = {
   operation: Operation
   node: string
   /** When it was asked, and when it was answered. */
-  asked: Moment
-  answered: Moment
+  asked: TracePoint
+  answered: TracePoint
   said: { [field: string]: Json | undefined }
   /** What was counted when it was asked, and when it was answered: the same, where it was answered at once. */
   counted: { least: Counts; most: Counts }
@@ -27,14 +31,14 @@ const roundingShare = 0.01
 const roundingError = 0.01
 
 /** Every answered report of a run, in the order they were asked for. */
-export function costReports(run: Run, request: string, requests: StoreRequests): CostReport[] {
+export function costReports(run: Run, request: string, requests: StoreRequestTypes): CostReport[] {
   const holdings = new Holdings(run)
   const counting = new Counting(run, requests)
-  return run.facts.operations.flatMap((operation): CostReport[] => {
-    const { request: body, sent, answer, node } = operation
+  return run.index.operations.flatMap((operation): CostReport[] => {
+    const { request: body, sent, reply, node } = operation
     const [asked] = sent.deliveries
-    const answered = sent.answer?.event
-    if (body.type !== request || answer?.body.type !== `${request}_ok`) return []
+    const answered = sent.reply?.event
+    if (body.type !== request || reply?.body.type !== `${request}_ok`) return []
     if (asked === undefined || answered === undefined) return []
     const counted = {
       least: {
@@ -48,19 +52,26 @@ export function costReports(run: Run, request: string, requests: StoreRequests):
         keys_stored: holdings.countAt(node, answered.id),
       },
     }
-    return [{ operation, node, asked, answered, said: answer.body, counted }]
+    return [{ operation, node, asked, answered, said: reply.body, counted }]
   })
 }
 
 /** Every report tells what the trace counted: the counters exactly, the ratio but for rounding. */
-export function reportsAgree(run: Run, request: string, requests: StoreRequests): Finding {
+export function reportsAgree(run: Run, request: string, requests: StoreRequestTypes): Finding {
   for (const { node, asked, said, counted } of costReports(run, request, requests)) {
     for (const field of counters) {
       const { [field]: least } = counted.least
       const { [field]: most } = counted.most
       const told = said[field]
       if (Number.isInteger(told) && Number(told) >= least && Number(told) <= most) continue
-      return differs(node, asked.at, request, field, `${count(least, nouns[field])} ${meaning[field]}`, told)
+      return differs(
+        node,
+        asked.at,
+        request,
+        field,
+        `${pluralize(least, nouns[field])} ${meaning[field]}`,
+        told,
+      )
     }
     const [writes, messages] = [Number(said.total_writes), Number(said.total_gossip_msgs)]
     const ratio = writes === 0 ? 0 : messages / writes
@@ -70,7 +81,7 @@ export function reportsAgree(run: Run, request: string, requests: StoreRequests)
     const expected =
       writes === 0
         ? 'no writes, and so 0 messages for each'
-        : `${count(messages, 'message')} for ${count(writes, 'write')}, which is ${number(ratio)} for each`
+        : `${pluralize(messages, 'message')} for ${pluralize(writes, 'write')}, which is ${formatNumber(ratio)} for each`
     return differs(node, asked.at, request, 'msgs_per_write', expected, told)
   }
   return holds
@@ -87,7 +98,7 @@ function differs(
   return {
     kind: 'fails',
     at,
-    message: `At ${time(at)} ${node} was asked for its "${request}". By then the trace has ${expected}; its ${field} was ${show(told)}.`,
+    message: `At ${formatTime(at)} ${node} was asked for its "${request}". By then the trace has ${expected}; its ${field} was ${formatValue(told)}.`,
   }
 }
 
@@ -103,12 +114,12 @@ const nouns = { total_writes: 'write', total_gossip_msgs: 'message', keys_stored
 class Counting {
   /** By node, the ids of its sends, in order. */
   readonly #sent = new Map<string, number[]>()
-  readonly #writes: ReturnType<typeof writesOf>
+  readonly #writes: ReturnType<typeof findStoreWrites>
 
-  constructor({ facts }: Run, requests: StoreRequests) {
-    this.#writes = writesOf(facts, requests)
-    for (const one of facts.serverMessages) {
-      if (!isForward(one) || !isToOther(one)) continue
+  constructor({ index }: Run, requests: StoreRequestTypes) {
+    this.#writes = findStoreWrites(index, requests)
+    for (const one of index.serverMessages) {
+      if (!isForward(one) || !isToOtherNode(one)) continue
       const { src, id } = one.event
       const ofNode = this.#sent.get(src)
       if (ofNode === undefined) this.#sent.set(src, [id])
@@ -121,7 +132,7 @@ class Counting {
   }
 
   taken(node: string, id: number): number {
-    return this.#writes.filter((write) => write.node === node && write.taken.id < id).length
+    return this.#writes.filter((write) => write.node === node && write.received.id < id).length
   }
 
   acknowledged(node: string, id: number): number {

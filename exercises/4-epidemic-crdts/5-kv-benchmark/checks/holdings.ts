@@ -1,8 +1,8 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Moment } from '../../../../lib/trace/writes.ts'
+import type { Run } from '#checks'
+import type { TracePoint } from '#trace'
 
 /** A stretch in which a node held this under a key: until something else came, or to the end. */
-export type Holding = { text: string; from: Moment; to: Moment | undefined }
+export type Holding = { text: string; from: TracePoint; to: TracePoint | undefined }
 
 /** What is held under a key, as people read it: `"x" = 3`. */
 export function showHeld(text: string): string {
@@ -49,11 +49,11 @@ export class Holdings {
   }
 
   /** The first event of all at which a node came to hold this. */
-  since(node: string, key: string, text: string): Moment | undefined {
+  since(node: string, key: string, text: string): TracePoint | undefined {
     return this.of(node, key).find((holding) => holding.text === text)?.from
   }
 
-  #begin(node: string, text: string, from: Moment): void {
+  #begin(node: string, text: string, from: TracePoint): void {
     const ofNode = this.#held.get(node)
     const key = this.keyOf(text)
     if (ofNode === undefined || key === undefined) return
@@ -62,7 +62,7 @@ export class Holdings {
     else before.push({ text, from, to: undefined })
   }
 
-  #end(node: string, text: string, to: Moment): void {
+  #end(node: string, text: string, to: TracePoint): void {
     const key = this.keyOf(text)
     const open = this.of(node, key ?? '').findLast((one) => one.text === text && one.to === undefined)
     if (open !== undefined) open.to = to

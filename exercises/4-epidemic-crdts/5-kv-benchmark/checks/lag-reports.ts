@@ -1,8 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, show, time } from '../../../../lib/check/words.ts'
-import { percentilesOf } from '../../../../lib/trace/store-measures.ts'
-import { type StoreRequests, type Write, writesOf } from '../../../../lib/trace/writes.ts'
+import { type Finding, formatTime, formatValue, holds, pluralize, type Run } from '#checks'
+import { computePercentiles, findStoreWrites, type StoreRequestTypes, type StoreWrite } from '#trace'
 import { costReports } from './cost-reports.ts'
 import { Holdings } from './holdings.ts'
 
@@ -12,12 +9,21 @@ const fields = ['p50', 'p95', 'max'] as const
  * Every report has a `convergence_ms` that tells how long the writes of other nodes' clients took to come to be held
  * here: to within `toleranceMs`, and one place up or down in the order for the two percentiles.
  */
-export function lagsAgree(run: Run, request: string, requests: StoreRequests, toleranceMs: number): Finding {
+export function lagsAgree(
+  run: Run,
+  request: string,
+  requests: StoreRequestTypes,
+  toleranceMs: number,
+): Finding {
   const arrivals = new Arrivals(run, requests)
   for (const { node, asked, answered, said } of costReports(run, request, requests)) {
     const told = said.convergence_ms
     if (told === undefined || told === null || typeof told !== 'object' || Array.isArray(told))
-      return fails(node, asked.at, told === undefined ? lacking : `Its convergence_ms was ${show(told)}.`)
+      return fails(
+        node,
+        asked.at,
+        told === undefined ? lacking : `Its convergence_ms was ${formatValue(told)}.`,
+      )
     const possible = [arrivals.before(node, asked.id), arrivals.before(node, answered.id)]
     const [lags = []] = possible
     for (const field of fields) {
@@ -27,7 +33,7 @@ export function lagsAgree(run: Run, request: string, requests: StoreRequests, to
       return fails(
         node,
         asked.at,
-        `By then ${count(lags.length, 'write')} of other nodes' clients had come to be held there, and the ${meaning[field]} ${time(percentilesOf(lags)[field])}; its convergence_ms.${field} was ${show(value)}.`,
+        `By then ${pluralize(lags.length, 'write')} of other nodes' clients had come to be held there, and the ${meaning[field]} ${formatTime(computePercentiles(lags)[field])}; its convergence_ms.${field} was ${formatValue(value)}.`,
       )
     }
     const extra = Object.keys(told).find((name) => !fields.some((field) => field === name))
@@ -37,7 +43,11 @@ export function lagsAgree(run: Run, request: string, requests: StoreRequests, to
   return holds
 
   function fails(node: string, at: number, what: string): Finding {
-    return { kind: 'fails', at, message: `At ${time(at)} ${node} was asked for its "${request}". ${what}` }
+    return {
+      kind: 'fails',
+      at,
+      message: `At ${formatTime(at)} ${node} was asked for its "${request}". ${what}`,
+    }
   }
 }
 
@@ -61,15 +71,15 @@ function agrees(told: number, field: (typeof fields)[number], times: number[], t
 class Arrivals {
   readonly #byNode = new Map<string, { id: number; ms: number }[]>()
 
-  constructor(run: Run, requests: StoreRequests) {
-    const written = new Map<string, Write>()
-    for (const write of writesOf(run.facts, requests))
+  constructor(run: Run, requests: StoreRequestTypes) {
+    const written = new Map<string, StoreWrite>()
+    for (const write of findStoreWrites(run.index, requests))
       if (!written.has(write.text)) written.set(write.text, write)
     const holdings = new Holdings(run)
     for (const node of run.trace.plan.nodes) {
       const arrivals = [...written.values()].flatMap((write) => {
         const since = write.node === node ? undefined : holdings.since(node, write.key, write.text)
-        return since === undefined ? [] : [{ id: since.id, ms: since.at - write.taken.at }]
+        return since === undefined ? [] : [{ id: since.id, ms: since.at - write.received.at }]
       })
       this.#byNode.set(node, arrivals)
     }

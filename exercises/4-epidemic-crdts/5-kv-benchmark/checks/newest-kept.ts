@@ -1,7 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { time } from '../../../../lib/check/words.ts'
-import { type StoreRequests, type Write, writesOf } from '../../../../lib/trace/writes.ts'
+import { type Finding, formatTime, holds, type Run, runEndTime } from '#checks'
+import { findStoreWrites, type StoreRequestTypes, type StoreWrite } from '#trace'
 import { Holdings, showHeld } from './holdings.ts'
 import { dueAt } from './replicas.ts'
 
@@ -9,23 +7,23 @@ import { dueAt } from './replicas.ts'
  * A node holds nothing but what a client wrote under that key, never goes back to what it has replaced, and ends with
  * no write that another one had replaced knowingly: taken by a node that held it.
  */
-export function newestKept(run: Run, requests: StoreRequests, withinMs: number): Finding {
-  const writes = writesOf(run.facts, requests)
+export function newestKept(run: Run, requests: StoreRequestTypes, withinMs: number): Finding {
+  const writes = findStoreWrites(run.index, requests)
   const holdings = new Holdings(run)
   return (
     neverWritten(run, writes) ?? wentBack(run, holdings) ?? replaced(run, writes, holdings, withinMs) ?? holds
   )
 }
 
-function neverWritten({ trace }: Run, writes: readonly Write[]): Finding | undefined {
+function neverWritten({ trace }: Run, writes: readonly StoreWrite[]): Finding | undefined {
   const takenAt = new Map<string, number>()
-  for (const { text, taken } of writes) if (!takenAt.has(text)) takenAt.set(text, taken.id)
+  for (const { text, received } of writes) if (!takenAt.has(text)) takenAt.set(text, received.id)
   for (const event of trace.events) {
     if (event.kind !== 'learn' || (takenAt.get(String(event.value)) ?? event.id) < event.id) continue
     return {
       kind: 'fails',
       at: event.at,
-      message: `At ${time(event.at)} ${event.node} held ${showHeld(String(event.value))}. By then no client had written that under this key, at any node.`,
+      message: `At ${formatTime(event.at)} ${event.node} held ${showHeld(String(event.value))}. By then no client had written that under this key, at any node.`,
     }
   }
   return undefined
@@ -56,22 +54,22 @@ function wentBack(run: Run, holdings: Holdings): Finding | undefined {
   return {
     kind: 'fails',
     at: againAt,
-    message: `${node} held ${showHeld(text)} and ${instead} at ${time(at)}. At ${time(againAt)} it went back to ${showHeld(text)}. What a replica has replaced never comes back.`,
+    message: `${node} held ${showHeld(text)} and ${instead} at ${formatTime(at)}. At ${formatTime(againAt)} it went back to ${showHeld(text)}. What a replica has replaced never comes back.`,
   }
 }
 
 function replaced(
   run: Run,
-  writes: readonly Write[],
+  writes: readonly StoreWrite[],
   holdings: Holdings,
   withinMs: number,
 ): Finding | undefined {
   const due = dueAt(run, writes, withinMs)
-  if (due === undefined || untilOf(run) < due) return undefined
+  if (due === undefined || runEndTime(run) < due) return undefined
   for (const write of writes) {
     if (write.acknowledged === undefined) continue
-    const before = holdings.at(write.node, write.key, write.taken.id)
-    const live = [...run.facts.live]
+    const before = holdings.at(write.node, write.key, write.received.id)
+    const live = [...run.index.liveNodes]
     // Where some hold something, those that hold nothing are told of where all should hold the same.
     const isGone = live.every((node) => holdings.last(node, write.key) === undefined)
     const loser = live.find((node) => {
@@ -79,15 +77,15 @@ function replaced(
       return isGone || (last !== undefined && last === before && last !== write.text)
     })
     if (loser === undefined) continue
-    const { operation, node, text, taken } = write
-    const wrote = `${operation.client} wrote ${showHeld(text)} at ${node} at ${time(taken.at)}`
+    const { operation, node, text, received } = write
+    const wrote = `${operation.client} wrote ${showHeld(text)} at ${node} at ${formatTime(received.at)}`
     return {
       kind: 'fails',
       at: due,
       message:
         before === undefined || isGone
-          ? `${wrote}, and had its acknowledgement. At the end, ${time(untilOf(run))}, no node holds anything under this key.`
-          : `${wrote}; ${node} held ${showHeld(before)} then, so the new write replaces it. At the end, ${time(untilOf(run))}, ${loser} holds ${showHeld(before)}.`,
+          ? `${wrote}, and had its acknowledgement. At the end, ${formatTime(runEndTime(run))}, no node holds anything under this key.`
+          : `${wrote}; ${node} held ${showHeld(before)} then, so the new write replaces it. At the end, ${formatTime(runEndTime(run))}, ${loser} holds ${showHeld(before)}.`,
     }
   }
   return undefined

@@ -1,17 +1,22 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { cutsOf, lastHeal } from '../../../../lib/check/network/partitions.ts'
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { names, show, time } from '../../../../lib/check/words.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
-import { carries } from '../../../../lib/trace/facts.ts'
-import { type StoreRequests, type Write, writesOf } from '../../../../lib/trace/writes.ts'
+import {
+  type Finding,
+  findPartitions,
+  formatList,
+  formatTime,
+  formatValue,
+  holds,
+  lastHealTime,
+  type Run,
+  runEndTime,
+} from '#checks'
+import { containsValue, findStoreWrites, type Json, type StoreRequestTypes, type StoreWrite } from '#trace'
 import { Holdings, showHeld } from './holdings.ts'
 
 /** So long after the last write came, or the last partition healed, whichever was later, all nodes hold the same. */
-export function replicasAgree(run: Run, requests: StoreRequests, withinMs: number): Finding {
-  const writes = writesOf(run.facts, requests)
+export function replicasAgree(run: Run, requests: StoreRequestTypes, withinMs: number): Finding {
+  const writes = findStoreWrites(run.index, requests)
   const due = dueAt(run, writes, withinMs)
-  if (due === undefined || untilOf(run) < due) return { kind: 'idle', why: noWrites }
+  if (due === undefined || runEndTime(run) < due) return { kind: 'idle', why: noWrites }
   const difference = differenceAt(run, due)
   if (difference !== undefined) return differs(run, writes, due, withinMs, difference)
   const change = run.trace.events.find(({ kind, at }) => (kind === 'learn' || kind === 'forget') && at > due)
@@ -20,7 +25,7 @@ export function replicasAgree(run: Run, requests: StoreRequests, withinMs: numbe
   return {
     kind: 'fails',
     at: change.at,
-    message: `${since(run, writes)} From ${time(due)} on, ${time(withinMs)} later, nothing should change any more. At ${time(change.at)} ${change.node} ${what} ${showHeld(String(change.value))}.`,
+    message: `${since(run, writes)} From ${formatTime(due)} on, ${formatTime(withinMs)} later, nothing should change any more. At ${formatTime(change.at)} ${change.node} ${what} ${showHeld(String(change.value))}.`,
   }
 }
 
@@ -36,7 +41,7 @@ export function differenceAt(run: Run, at: number): Difference | undefined {
   const holdings = new Holdings(run)
   const until = run.trace.events.find((event) => event.at > at)?.id ?? run.trace.events.length
   for (const key of holdings.keys) {
-    const held = [...run.facts.live].map((node) => ({ node, text: holdings.at(node, key, until) }))
+    const held = [...run.index.liveNodes].map((node) => ({ node, text: holdings.at(node, key, until) }))
     const distinct = new Set(held.map(({ text }) => text))
     if (distinct.size < 2) continue
     const order = writtenTexts(run)
@@ -52,9 +57,11 @@ export function differenceAt(run: Run, at: number): Difference | undefined {
 }
 
 /** When all nodes must hold the same; undefined when nobody wrote. */
-export function dueAt(run: Run, writes: readonly Write[], withinMs: number): number | undefined {
+export function dueAt(run: Run, writes: readonly StoreWrite[], withinMs: number): number | undefined {
   const last = writes.at(-1)
-  return last === undefined ? undefined : Math.max(last.taken.at, lastHeal(cutsOf(run)) ?? 0) + withinMs
+  return last === undefined
+    ? undefined
+    : Math.max(last.received.at, lastHealTime(findPartitions(run)) ?? 0) + withinMs
 }
 
 function writtenTexts({ trace }: Run): unknown[] {
@@ -63,7 +70,7 @@ function writtenTexts({ trace }: Run): unknown[] {
 
 function differs(
   run: Run,
-  writes: readonly Write[],
+  writes: readonly StoreWrite[],
   due: number,
   withinMs: number,
   { key, one, other }: Difference,
@@ -76,11 +83,11 @@ function differs(
   return {
     kind: 'fails',
     at: due,
-    message: `${since(run, writes)} At ${time(due)}, ${time(withinMs)} later, all replicas should hold the same. ${names(one.holders)} held ${showHeld(one.text)}, and ${other.node} ${other.text === undefined ? 'nothing under this key' : showHeld(other.text)}.`,
+    message: `${since(run, writes)} At ${formatTime(due)}, ${formatTime(withinMs)} later, all replicas should hold the same. ${formatList(one.holders)} held ${showHeld(one.text)}, and ${other.node} ${other.text === undefined ? 'nothing under this key' : showHeld(other.text)}.`,
     chain: [
       ...[older, newer].flatMap((write) => (write === undefined ? [] : [written(write)])),
       ...(replaced?.to !== undefined
-        ? [`${other.node} held ${showHeld(one.text)} as well, until ${time(replaced.to.at)}.`]
+        ? [`${other.node} held ${showHeld(one.text)} as well, until ${formatTime(replaced.to.at)}.`]
         : newer === undefined
           ? []
           : [wayTo(run, newer, other.node, due)]),
@@ -88,28 +95,31 @@ function differs(
   }
 }
 
-function since(run: Run, writes: readonly Write[]): string {
-  const healed = lastHeal(cutsOf(run))
-  const last = `The last write came at ${time(writes.at(-1)?.taken.at ?? 0)}`
-  return healed === undefined ? `${last}.` : `${last}, and the partition healed at ${time(healed)}.`
+function since(run: Run, writes: readonly StoreWrite[]): string {
+  const healed = lastHealTime(findPartitions(run))
+  const last = `The last write came at ${formatTime(writes.at(-1)?.received.at ?? 0)}`
+  return healed === undefined ? `${last}.` : `${last}, and the partition healed at ${formatTime(healed)}.`
 }
 
-function written({ operation, text, node, taken }: Write): string {
-  return `${operation.client} wrote ${showHeld(text)} at ${node} at ${time(taken.at)}.`
+function written({ operation, text, node, received }: StoreWrite): string {
+  return `${operation.client} wrote ${showHeld(text)} at ${node} at ${formatTime(received.at)}.`
 }
 
 /** What became of the messages that should have brought a write to a node. */
-function wayTo({ facts }: Run, { value, taken }: Write, node: string, due: number): string {
-  const carriers = facts.serverMessages.filter(
+function wayTo({ index }: Run, { value, received }: StoreWrite, node: string, due: number): string {
+  const carriers = index.serverMessages.filter(
     ({ event }) =>
-      event.dest === node && event.at >= taken.at && event.at <= due && holdsValue(event.body as Json, value),
+      event.dest === node &&
+      event.at >= received.at &&
+      event.at <= due &&
+      holdsValue(event.body as Json, value),
   )
   const [first] = carriers
-  if (first === undefined) return `Nobody sent ${node} a message with ${show(value)} in it.`
+  if (first === undefined) return `Nobody sent ${node} a message with ${formatValue(value)} in it.`
   const arrived = carriers.find(({ deliveries }) => (deliveries[0]?.at ?? due) < due)
   const { src, at } = (arrived ?? first).event
   if (arrived !== undefined)
-    return `${src}'s message with ${show(value)} in it reached ${node} at ${time(arrived.deliveries[0]?.at ?? at)}.`
+    return `${src}'s message with ${formatValue(value)} in it reached ${node} at ${formatTime(arrived.deliveries[0]?.at ?? at)}.`
   const drop = first.drops[0]
   const fate =
     drop === undefined
@@ -118,12 +128,12 @@ function wayTo({ facts }: Run, { value, taken }: Write, node: string, due: numbe
         ? `the partition "${drop.by}" dropped it`
         : 'the network lost it'
   const again = carriers.length === 1 ? 'Nobody sent it again.' : `So did ${carriers.length - 1} more.`
-  return `${src} sent ${node} a message with ${show(value)} in it at ${time(at)}; ${fate}. ${again}`
+  return `${src} sent ${node} a message with ${formatValue(value)} in it at ${formatTime(at)}; ${fate}. ${again}`
 }
 
 /** Whether a message says a value, whatever its kind. */
 export function holdsValue(body: Json, value: Json): boolean {
-  if (typeof value === 'string' || typeof value === 'number') return carries(body, value)
+  if (typeof value === 'string' || typeof value === 'number') return containsValue(body, value)
   return JSON.stringify(body).includes(JSON.stringify(value))
 }
 

@@ -1,5 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { isForward, isToOther, type Sent } from '../../../../lib/trace/facts.ts'
+import type { Run } from '#checks'
+import { isForward, isToOtherNode, type SentMessage } from '#trace'
 import type { CostReport } from './cost-reports.ts'
 
 /** Counters of a report that the trace counts as well. */
@@ -40,7 +40,7 @@ export const otherMessageCounts = {
 
   /** For each type of message that nodes sent, all others. */
   withoutOneType(run: Run): { type: string; count: OtherCount }[] {
-    const forwards = run.facts.serverMessages.filter((one) => isForward(one) && isToOther(one))
+    const forwards = run.index.serverMessages.filter((one) => isForward(one) && isToOtherNode(one))
     const types = new Set(forwards.map(({ event }) => event.body.type))
     return [...types].map((type) => ({
       type,
@@ -68,14 +68,14 @@ export const otherMessageCounts = {
 
   /** What came, instead of what left. */
   received(run: Run): OtherCount {
-    const forwards = run.facts.serverMessages.filter((one) => isForward(one) && isToOther(one))
+    const forwards = run.index.serverMessages.filter((one) => isForward(one) && isToOtherNode(one))
     const arrivals = forwards.flatMap(({ deliveries }) => deliveries)
     return (node, id) => arrivals.filter((arrival) => arrival.dest === node && arrival.id < id).length
   },
 }
 
 /** True for the first forward of its kind. */
-function firstOf(kindOf: (sent: Sent) => string): (sent: Sent) => boolean {
+function firstOf(kindOf: (sent: SentMessage) => string): (sent: SentMessage) => boolean {
   const seen = new Set<string>()
   return (sent) => {
     const kind = kindOf(sent)
@@ -86,10 +86,10 @@ function firstOf(kindOf: (sent: Sent) => string): (sent: Sent) => boolean {
 }
 
 /** Counts by its sender what passes; `passes` is asked once about each message, in order. */
-function counting({ facts }: Run, passes: (sent: Sent) => boolean): OtherCount {
+function counting({ index }: Run, passes: (sent: SentMessage) => boolean): OtherCount {
   const ids = new Map<string, number[]>()
-  for (const one of facts.serverMessages) {
-    if (!isToOther(one) || !passes(one)) continue
+  for (const one of index.serverMessages) {
+    if (!isToOtherNode(one) || !passes(one)) continue
     const { src, id } = one.event
     const ofNode = ids.get(src)
     if (ofNode === undefined) ids.set(src, [id])

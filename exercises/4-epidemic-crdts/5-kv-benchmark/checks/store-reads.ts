@@ -1,30 +1,26 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { aType, show, time } from '../../../../lib/check/words.ts'
-import { type Body, type Json, withoutIds } from '../../../../lib/protocol/message.ts'
-import { heldText, type StoreRequests } from '../../../../lib/trace/writes.ts'
+import { type Finding, formatTime, formatType, formatValue, holds, type Run } from '#checks'
+import { type Body, formatStoreEntry, type Json, type StoreRequestTypes, withoutIds } from '#trace'
 import { Holdings, showHeld } from './holdings.ts'
 
 /** Asking a store for a key is answered at once and changes nothing, and tells clients what it tells the observer. */
-export function storeReadTruly(run: Run, { read }: StoreRequests): Finding {
+export function storeReadTruly(run: Run, { read }: StoreRequestTypes): Finding {
   const unreadable = run.trace.events.find((event) => event.kind === 'unreadable')
   if (unreadable !== undefined) {
     const { at, node, problem } = unreadable
-    return { kind: 'fails', at, message: `At ${time(at)} on ${node}: ${problem}.` }
+    return { kind: 'fails', at, message: `At ${formatTime(at)} on ${node}: ${problem}.` }
   }
   const holdings = new Holdings(run)
-  for (const { request, node, client, sent, answer } of run.facts.operations) {
+  for (const { request, node, client, sent, reply } of run.index.operations) {
     const [asked] = sent.deliveries
     if (request.type !== read || asked === undefined || !holdings.keys.includes(String(request.key))) continue
     const held = holdings.at(node, String(request.key), asked.id)
-    const problem =
-      answer === undefined ? notAnswered : problemOf(answer.body, String(request.key), held, read)
+    const problem = reply === undefined ? notAnswered : problemOf(reply.body, String(request.key), held, read)
     // Judged only when the answer came at once, so that nothing happened in between.
-    if (problem === undefined || (answer !== undefined && answer.at > asked.at)) continue
+    if (problem === undefined || (reply !== undefined && reply.at > asked.at)) continue
     return {
       kind: 'fails',
       at: asked.at,
-      message: `At ${time(asked.at)} ${client} asked ${node} for ${show(request.key)} with ${aType(read)}. ${problem}`,
+      message: `At ${formatTime(asked.at)} ${client} asked ${node} for ${formatValue(request.key)} with ${formatType(read)}. ${problem}`,
     }
   }
   return holds
@@ -32,7 +28,7 @@ export function storeReadTruly(run: Run, { read }: StoreRequests): Finding {
 
 function problemOf(body: Body, key: string, held: string | undefined, read: string): string | undefined {
   const { type, code, value, ...others } = withoutIds(body)
-  const answered = `It answered ${show(withoutIds(body))}`
+  const answered = `It answered ${formatValue(withoutIds(body))}`
   if (type === 'error' && code === keyDoesNotExist)
     return held === undefined
       ? undefined
@@ -43,7 +39,7 @@ function problemOf(body: Body, key: string, held: string | undefined, read: stri
       : `${answered}. Expected a "${read}_ok" with the value: it held ${showHeld(held)}.`
   const [extra] = Object.keys(others)
   if (extra !== undefined) return `${answered}; the field "${extra}" is not documented.`
-  if (heldText(key, value as Json) === held) return undefined
+  if (formatStoreEntry(key, value as Json) === held) return undefined
   return `${answered}, though asked by the harness at the same moment it held ${held === undefined ? 'nothing under this key' : showHeld(held)}.`
 }
 

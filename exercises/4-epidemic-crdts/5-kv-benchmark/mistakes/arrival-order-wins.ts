@@ -1,8 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
-import { type Moment, type Write, writesOf } from '../../../../lib/trace/writes.ts'
+import { formatTime, type Mistake, type Run } from '#checks'
+import { findStoreWrites, type Json, type StoreWrite, type TracePoint } from '#trace'
 import { requests } from '../bounds.ts'
 import { Holdings, showHeld } from '../checks/holdings.ts'
 import { holdsValue } from '../checks/replicas.ts'
@@ -13,13 +10,13 @@ export const arrivalOrderWins: Mistake = {
   cause:
     'A node takes over whatever it is told, or whatever it is told of the same time. Messages overtake each other, so which of two writes wins differs from node to node and from moment to moment.',
   fix: 'Compare before you take over: the later time wins, of equal times the larger node id, and of two writes of one node at one time the second: number them. Take over only what wins.',
-  instead: ['tie-keeps-own', 'never-converges'],
+  supersedes: ['tie-keeps-own', 'never-converges'],
   /**
    * Of two values of a key one node replaced the first by the second, and a node, perhaps the same, the second by the
    * first, each time because a node told it. (A client's write replaces whatever its node holds.)
    */
   evidence(run) {
-    const writes = writesOf(run.facts, requests)
+    const writes = findStoreWrites(run.index, requests)
     const holdings = new Holdings(run)
     const replaced = new Map<string, { node: string; at: number }>()
     for (const node of run.trace.plan.nodes) {
@@ -30,7 +27,7 @@ export const arrivalOrderWins: Mistake = {
           if (!wasTold(run, writes, node, text, from)) continue
           const back = replaced.get(`${text} > ${before.text}`)
           if (back !== undefined) {
-            return `${back.node} replaced ${showHeld(text)} by ${showHeld(before.text)} at ${time(back.at)}, and ${node} replaced ${showHeld(before.text)} by ${showHeld(text)} at ${time(from.at)}: of two writes now the one wins, now the other.`
+            return `${back.node} replaced ${showHeld(text)} by ${showHeld(before.text)} at ${formatTime(back.at)}, and ${node} replaced ${showHeld(before.text)} by ${showHeld(text)} at ${formatTime(from.at)}: of two writes now the one wins, now the other.`
           }
           replaced.set(`${before.text} > ${text}`, { node, at: from.at })
         }
@@ -42,14 +39,14 @@ export const arrivalOrderWins: Mistake = {
 
 /** Whether another node's message that came at this very moment says what the node came to hold. */
 function wasTold(
-  { facts }: Run,
-  writes: readonly Write[],
+  { index }: Run,
+  writes: readonly StoreWrite[],
   node: string,
   text: string,
-  { at }: Moment,
+  { at }: TracePoint,
 ): boolean {
   const write = writes.find((one) => one.text === text)
-  return facts.serverMessages.some(
+  return index.serverMessages.some(
     ({ event, deliveries }) =>
       event.dest === node &&
       deliveries.some((delivery) => delivery.at === at) &&

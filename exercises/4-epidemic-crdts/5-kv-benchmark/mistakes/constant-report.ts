@@ -1,5 +1,4 @@
-import { all, number, show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatAllOf, formatNumber, formatTime, formatValue, type Mistake } from '#checks'
 import { report, requests } from '../bounds.ts'
 import { type CostReport, costReports } from '../checks/cost-reports.ts'
 import { leftOut } from './leaves-out-a-kind.ts'
@@ -23,7 +22,7 @@ export const constantReport: Mistake = {
     if (last === undefined) return undefined
     const whose =
       telling.length === reports.length ? 'at every node and time' : 'of nodes that had taken writes'
-    return `In ${all(telling.length, 'report')} of this run, ${whose}, ${field} was ${show(said)}. At ${time(last.asked.at)}, at ${last.node}, the trace has ${number(truth(last, field))}.`
+    return `In ${formatAllOf(telling.length, 'report')} of this run, ${whose}, ${field} was ${formatValue(said)}. At ${formatTime(last.asked.at)}, at ${last.node}, the trace has ${formatNumber(truth(last, field))}.`
   },
 }
 

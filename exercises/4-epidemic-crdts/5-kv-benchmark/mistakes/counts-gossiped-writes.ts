@@ -1,7 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, number, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { type StoreRequests, writesOf } from '../../../../lib/trace/writes.ts'
+import { formatNumber, formatTime, type Mistake, pluralize, type Run } from '#checks'
+import { findStoreWrites, type StoreRequestTypes } from '#trace'
 import { report, requests } from '../bounds.ts'
 import { type CostReport, costReports } from '../checks/cost-reports.ts'
 
@@ -29,17 +27,25 @@ export const countsGossipedWrites: Mistake = {
       const learned = learnedBetween(run, requests, node, from, asked.id)
       if (taken !== 0 || learned === 0 || grown < learned) continue
       const since =
-        before === undefined ? `By ${time(asked.at)}` : `From ${time(before.asked.at)} to ${time(asked.at)}`
-      return `${since} no client wrote at ${node}, and ${count(learned, 'write')} of other nodes’ clients came to be held there. Its total_writes went from ${number(told)} to ${number(told + grown)}.`
+        before === undefined
+          ? `By ${formatTime(asked.at)}`
+          : `From ${formatTime(before.asked.at)} to ${formatTime(asked.at)}`
+      return `${since} no client wrote at ${node}, and ${pluralize(learned, 'write')} of other nodes’ clients came to be held there. Its total_writes went from ${formatNumber(told)} to ${formatNumber(told + grown)}.`
     }
     return undefined
   },
 }
 
 /** Writes that clients made at other nodes, and that the node came to hold in this time. */
-function learnedBetween(run: Run, requests: StoreRequests, node: string, from: number, to: number): number {
+function learnedBetween(
+  run: Run,
+  requests: StoreRequestTypes,
+  node: string,
+  from: number,
+  to: number,
+): number {
   const others = new Set(
-    writesOf(run.facts, requests)
+    findStoreWrites(run.index, requests)
       .filter((write) => write.node !== node)
       .map(({ text }) => text),
   )

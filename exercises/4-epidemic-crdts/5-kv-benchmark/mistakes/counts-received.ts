@@ -1,5 +1,4 @@
-import { number, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatNumber, formatTime, type Mistake } from '#checks'
 import { report, requests } from '../bounds.ts'
 import { costReports } from '../checks/cost-reports.ts'
 import { otherMessageCounts, toldInstead } from '../checks/reported-counts.ts'
@@ -24,6 +23,6 @@ export const countsReceived: Mistake = {
       instead ?? (both ? reports.find(({ node, asked }) => received(node, asked.id) > 0) : undefined)
     if (report_ === undefined) return undefined
     const { node, asked, said, counted } = report_
-    return `By ${time(asked.at)} ${node} had sent other nodes ${number(counted.least.total_gossip_msgs)} messages and received ${number(received(node, asked.id))}, answers left out. Its total_gossip_msgs was ${number(Number(said.total_gossip_msgs))}: what it received counts ${instead === undefined ? 'as well' : 'instead'}; so it was in every report.`
+    return `By ${formatTime(asked.at)} ${node} had sent other nodes ${formatNumber(counted.least.total_gossip_msgs)} messages and received ${formatNumber(received(node, asked.id))}, answers left out. Its total_gossip_msgs was ${formatNumber(Number(said.total_gossip_msgs))}: what it received counts ${instead === undefined ? 'as well' : 'instead'}; so it was in every report.`
   },
 }

@@ -1,6 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { aType, number, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatNumber, formatTime, formatType, type Mistake, type Run } from '#checks'
 import { report, requests } from '../bounds.ts'
 import { type CostReport, costReports } from '../checks/cost-reports.ts'
 import { otherMessageCounts, toldInstead } from '../checks/reported-counts.ts'
@@ -21,7 +19,7 @@ export const leavesOutAKind: Mistake = {
     if (left === undefined || ratios.size < 2) return undefined
     const { type, clearest } = left
     const { node, asked, told, truth } = clearest
-    return `By ${time(asked.at)} ${node} had sent other nodes ${number(truth)} messages, answers left out, of which ${number(truth - told)} were ${aType(type)} each. Its total_gossip_msgs was ${number(told)}: that is without these; so it was in every report.`
+    return `By ${formatTime(asked.at)} ${node} had sent other nodes ${formatNumber(truth)} messages, answers left out, of which ${formatNumber(truth - told)} were ${formatType(type)} each. Its total_gossip_msgs was ${formatNumber(told)}: that is without these; so it was in every report.`
   },
 }
 

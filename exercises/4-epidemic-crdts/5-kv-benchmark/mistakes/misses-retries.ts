@@ -1,5 +1,4 @@
-import { number, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatNumber, formatTime, type Mistake } from '#checks'
 import { report, requests } from '../bounds.ts'
 import { costReports } from '../checks/cost-reports.ts'
 import { otherMessageCounts, toldInstead } from '../checks/reported-counts.ts'
@@ -10,13 +9,13 @@ export const missesRetries: Mistake = {
   cause:
     'A message is counted once, before the first try; when it is lost and goes out again, nothing is added. Under loss the store then looks cheaper than it is.',
   fix: 'Count at the very place where node.send or node.rpc is called, inside the loop that tries again.',
-  instead: ['constant-report'],
+  supersedes: ['constant-report'],
   /** Every `total_gossip_msgs` of the run leaves out what was sent again: the same content to the same node. */
   evidence(run) {
     const once = otherMessageCounts.withoutRepeats(run)
     const clearest = toldInstead(costReports(run, report, requests), 'total_gossip_msgs', once)
     if (clearest === undefined) return undefined
     const { node, asked, told, truth } = clearest
-    return `By ${time(asked.at)} ${node} had sent other nodes ${number(truth)} messages, answers left out. Of these ${number(truth - told)} repeated an earlier one, with the same content to the same node. Its total_gossip_msgs was ${number(told)}: that is without the repeats; so it was in every report.`
+    return `By ${formatTime(asked.at)} ${node} had sent other nodes ${formatNumber(truth)} messages, answers left out. Of these ${formatNumber(truth - told)} repeated an earlier one, with the same content to the same node. Its total_gossip_msgs was ${formatNumber(told)}: that is without the repeats; so it was in every report.`
   },
 }

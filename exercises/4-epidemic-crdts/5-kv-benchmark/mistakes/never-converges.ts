@@ -1,7 +1,5 @@
-import { type Run, untilOf } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { type Write, writesOf } from '../../../../lib/trace/writes.ts'
+import { formatTime, formatValue, type Mistake, type Run, runEndTime } from '#checks'
+import { findStoreWrites, type StoreWrite } from '#trace'
 import { requests } from '../bounds.ts'
 import { showHeld } from '../checks/holdings.ts'
 import { differenceAt } from '../checks/replicas.ts'
@@ -20,25 +18,26 @@ export const neverConverges: Mistake = {
     // A write that goes missing where nothing is lost was skipped, and that has many causes.
     if (!events.some(({ kind }) => kind === 'drop')) return undefined
     const changes = events.filter(({ kind }) => kind === 'learn' || kind === 'forget')
-    const difference = differenceAt(run, untilOf(run))
+    const difference = differenceAt(run, runEndTime(run))
     const lastAt = changes.at(-1)?.at
-    if (difference === undefined || lastAt === undefined || lastAt > untilOf(run) - stillMs) return undefined
+    if (difference === undefined || lastAt === undefined || lastAt > runEndTime(run) - stillMs)
+      return undefined
     const { one, other } = difference
-    const write = writesOf(run.facts, requests).find(({ text }) => text === one.text)
+    const write = findStoreWrites(run.index, requests).find(({ text }) => text === one.text)
     if (write === undefined || !isTelling(write)) return undefined
     // Who was told and does not hold it judges otherwise: then the telling is not what is wrong.
-    const others = [...run.facts.live].filter((node) => !one.holders.includes(node))
+    const others = [...run.index.liveNodes].filter((node) => !one.holders.includes(node))
     if (others.some((node) => arrivalOf(run, write, node) !== undefined)) return undefined
     const holding = other.text === undefined ? 'nothing under this key' : showHeld(other.text)
-    return `${write.operation.client} wrote ${showHeld(one.text)} at ${write.node} at ${time(write.taken.at)}. At the end, ${time(untilOf(run))}, ${one.node} holds it and ${other.node} holds ${holding}: no message with ${show(write.value)} in it ever reached ${other.node}${dropped(run, write, other.node)}. Since ${time(lastAt)} no node has come to hold anything new.`
+    return `${write.operation.client} wrote ${showHeld(one.text)} at ${write.node} at ${formatTime(write.received.at)}. At the end, ${formatTime(runEndTime(run))}, ${one.node} holds it and ${other.node} holds ${holding}: no message with ${formatValue(write.value)} in it ever reached ${other.node}${dropped(run, write, other.node)}. Since ${formatTime(lastAt)} no node has come to hold anything new.`
   },
 }
 
 /** For so long before the end nothing may have changed: who is only slow would still be changing. */
 const stillMs = 4500
 
-function dropped({ facts }: Run, write: Write, node: string): string {
-  const lost = facts.serverMessages.find(
+function dropped({ index }: Run, write: StoreWrite, node: string): string {
+  const lost = index.serverMessages.find(
     ({ event, drops }) =>
       event.dest === node && drops.length > 0 && JSON.stringify(event.body).includes(withoutQuotes(write)),
   )
@@ -46,10 +45,10 @@ function dropped({ facts }: Run, write: Write, node: string): string {
   if (lost === undefined || drop === undefined) return ''
   const { src, at } = lost.event
   const by = drop.reason === 'cut' ? `the partition "${drop.by}" dropped it` : 'it was lost'
-  return ` (${src} sent one at ${time(at)}, and ${by})`
+  return ` (${src} sent one at ${formatTime(at)}, and ${by})`
 }
 
 /** A value that nothing else in a message looks like. */
-function isTelling({ value }: Write): boolean {
+function isTelling({ value }: StoreWrite): boolean {
   return typeof value === 'number' ? value >= 1000 : typeof value === 'string' && value.length >= 4
 }

@@ -1,6 +1,5 @@
-import { number, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { writesOf } from '../../../../lib/trace/writes.ts'
+import { formatNumber, formatTime, type Mistake } from '#checks'
+import { findStoreWrites } from '#trace'
 import { report, requests } from '../bounds.ts'
 import { costReports } from '../checks/cost-reports.ts'
 import { Holdings } from '../checks/holdings.ts'
@@ -14,12 +13,13 @@ export const ownKeysOnly: Mistake = {
   /** Every `keys_stored` of the run counts only the keys that clients wrote at that very node. */
   evidence(run) {
     if (new Holdings(run).keys.length === 0) return undefined
-    const writes = writesOf(run.facts, requests)
+    const writes = findStoreWrites(run.index, requests)
     const own = (node: string, id: number) =>
-      new Set(writes.filter((write) => write.node === node && write.taken.id < id).map(({ key }) => key)).size
+      new Set(writes.filter((write) => write.node === node && write.received.id < id).map(({ key }) => key))
+        .size
     const clearest = toldInstead(costReports(run, report, requests), 'keys_stored', own)
     if (clearest === undefined) return undefined
     const { node, asked, told, truth } = clearest
-    return `At ${time(asked.at)} ${node} held ${number(truth)} keys; clients had written ${number(told)} of them at ${node} itself, the others came from other nodes. Its keys_stored was ${number(told)}; so it was in every report.`
+    return `At ${formatTime(asked.at)} ${node} held ${formatNumber(truth)} keys; clients had written ${formatNumber(told)} of them at ${node} itself, the others came from other nodes. Its keys_stored was ${formatNumber(told)}; so it was in every report.`
   },
 }

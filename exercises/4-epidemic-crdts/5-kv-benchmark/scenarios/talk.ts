@@ -1,5 +1,5 @@
-import type { Step } from '../../../../lib/check/requests/conversation.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
+import type { ScriptStep } from '#checks'
+import type { Json } from '#trace'
 
 /** Legal keys and values that trip programs which keep them as fields of an object, or test them for truth. */
 export const awkward: { key: string; value: Json }[] = [
@@ -13,11 +13,11 @@ export const awkward: { key: string; value: Json }[] = [
   { key: 'one', value: '1' },
 ]
 
-const wrote = (key: string, value: Json, id: number): Step => ({
+const wrote = (key: string, value: Json, id: number): ScriptStep => ({
   request: { type: 'bench_write', key, value },
   expect: { type: 'bench_write_ok', write_id: id },
 })
-const reads = (key: string, value: Json): Step => ({
+const reads = (key: string, value: Json): ScriptStep => ({
   request: { type: 'bench_read', key },
   expect: (answer) =>
     answer.type === 'bench_read_ok' &&
@@ -26,12 +26,12 @@ const reads = (key: string, value: Json): Step => ({
       ? undefined
       : `expected ${JSON.stringify({ type: 'bench_read_ok', value })}`,
 })
-const missing = (key: string): Step => ({
+const missing = (key: string): ScriptStep => ({
   request: { type: 'bench_read', key },
   expect: ({ type, code }) =>
     type === 'error' && code === 20 ? undefined : 'nobody has written this key, so expected error 20',
 })
-const reported = (writes: number, keys: number): Step => ({
+const reported = (writes: number, keys: number): ScriptStep => ({
   request: { type: 'bench_report' },
   expect({ convergence_ms: _gold, ...answer }) {
     const expected = {
@@ -51,7 +51,7 @@ function hasMore(answer: object): boolean {
 }
 
 /** With a node that has no peers: it sends nothing to anybody. */
-export const script: Step[] = [
+export const script: ScriptStep[] = [
   reported(0, 0),
   missing('x'),
   missing('constructor'),

@@ -1,24 +1,30 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { type Belief, beliefAt, beliefsAbout } from '../../../../lib/check/membership.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { names, time } from '../../../../lib/check/words.ts'
+import {
+  type Finding,
+  formatList,
+  formatTime,
+  getMemberHistory,
+  holds,
+  type MembershipEntry,
+  membershipEntryAt,
+  type Run,
+} from '#checks'
 import { backWithinMs, droppedWithinMs, togetherWithinMs } from '../bounds.ts'
 import { crashOf, survivors, told } from './history.ts'
 
 export function dropsTheCrashed(run: Run): Finding {
   const crash = crashOf(run)
   if (crash === undefined) return holds
-  const since = `${crash.node} crashed at ${time(crash.at)}`
+  const since = `${crash.node} crashed at ${formatTime(crash.at)}`
   return everyList(run, crash.node, 'off', since, crash.at + droppedWithinMs, crash.restartAt)
 }
 
 export function dropsTogether(run: Run): Finding {
   const crash = crashOf(run)
   const first =
-    crash && beliefsAbout(run, crash.node).find(({ state, at }) => state === 'dropped' && at >= crash.at)
+    crash && getMemberHistory(run, crash.node).find(({ state, at }) => state === 'dropped' && at >= crash.at)
   if (crash === undefined || first === undefined)
     return { kind: 'idle', why: 'Not judged: nobody dropped the crashed node.' }
-  const since = `${crash.node} was first dropped by ${first.holder} at ${time(first.at)}`
+  const since = `${crash.node} was first dropped by ${first.observer} at ${formatTime(first.at)}`
   return everyList(run, crash.node, 'off', since, first.at + togetherWithinMs, crash.restartAt)
 }
 
@@ -29,7 +35,7 @@ export function listsTheReturned(run: Run): Finding {
     run,
     crash.node,
     'on',
-    `${crash.node} came back at ${time(crash.restartAt)}`,
+    `${crash.node} came back at ${formatTime(crash.restartAt)}`,
     crash.restartAt + backWithinMs,
   )
 }
@@ -44,25 +50,25 @@ function everyList(
   to = run.trace.plan.until,
 ): Finding {
   if (from >= to) return holds
-  const beliefs = beliefsAbout(run, member)
-  const isWrong = ({ state }: Belief) => (state === 'dropped') === (wanted === 'on')
+  const beliefs = getMemberHistory(run, member)
+  const isWrong = ({ state }: MembershipEntry) => (state === 'dropped') === (wanted === 'on')
   const late = survivors(run)
-    .flatMap((holder) => beliefAt(beliefs, holder, from) ?? [])
+    .flatMap((holder) => membershipEntryAt(beliefs, holder, from) ?? [])
     .filter(isWrong)
   const first = late[0] ?? beliefs.find((one) => from < one.at && one.at < to && isWrong(one))
   if (first === undefined) return holds
   const at = Math.max(from, first.at)
-  const who = late.length === 0 ? first.holder : names(late.map(({ holder }) => holder))
-  const own = wanted === 'on' ? beliefAt(beliefs, member, at) : undefined
+  const who = late.length === 0 ? first.observer : formatList(late.map(({ observer }) => observer))
+  const own = wanted === 'on' ? membershipEntryAt(beliefs, member, at) : undefined
   return {
     kind: 'fails',
     at,
-    message: `${since} and should be ${wanted} every list from ${time(from)} on, but ${who} ${wanted === 'on' ? "didn't list" : 'listed'} it at ${time(at)}.`,
+    message: `${since} and should be ${wanted} every list from ${formatTime(from)} on, but ${who} ${wanted === 'on' ? "didn't list" : 'listed'} it at ${formatTime(at)}.`,
     chain: [
       first.at === 0
-        ? `${first.holder} had not changed its entry for ${member} by ${time(at)}.`
+        ? `${first.observer} had not changed its entry for ${member} by ${formatTime(at)}.`
         : told(run, first),
-      ...(own ? [`${member} had incarnation ${own.incarnation} on its own list at ${time(at)}.`] : []),
+      ...(own ? [`${member} had incarnation ${own.incarnation} on its own list at ${formatTime(at)}.`] : []),
     ],
   }
 }

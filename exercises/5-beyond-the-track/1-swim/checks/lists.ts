@@ -1,7 +1,13 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import { beliefAt, beliefIn, beliefsAbout } from '../../../../lib/check/membership.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
+import {
+  type Finding,
+  formatTime,
+  formatValue,
+  getMemberHistory,
+  holds,
+  membershipEntryAt,
+  parseMembershipEntry,
+  type Run,
+} from '#checks'
 
 /** Every list could be read, has only well-formed entries, and began with everybody. */
 export function listsAreSound(run: Run): Finding {
@@ -17,12 +23,13 @@ export function listsAreSound(run: Run): Finding {
       for (const finding of doubled.values()) return finding
       continue
     }
-    const { member, state, incarnation } = beliefIn(event)
-    if (!plan.nodes.includes(member)) return wrong(event, `the list has ${show(member)}, which is not a node`)
+    const { member, state, incarnation } = parseMembershipEntry(event)
+    if (!plan.nodes.includes(member))
+      return wrong(event, `the list has ${formatValue(member)}, which is not a node`)
     if (state !== 'alive' && state !== 'suspect')
       return wrong(
         event,
-        `${member} is listed as ${show(state)}. Only "alive" and "suspect" are listed; leave dropped nodes out`,
+        `${member} is listed as ${formatValue(state)}. Only "alive" and "suspect" are listed; leave dropped nodes out`,
       )
     if (!Number.isInteger(incarnation))
       return wrong(event, `the incarnation of ${member} is not a whole number`)
@@ -37,12 +44,14 @@ export function listsAreSound(run: Run): Finding {
     (node) => !plan.faults.some((fault) => fault.kind === 'crash' && fault.node === node && fault.at === 0),
   )
   for (const member of plan.nodes) {
-    const node = started.find((holder) => beliefAt(beliefsAbout(run, member), holder, 0) === undefined)
+    const node = started.find(
+      (holder) => membershipEntryAt(getMemberHistory(run, member), holder, 0) === undefined,
+    )
     if (node !== undefined) return wrong({ node, at: 0 }, `the list lacks ${member}`)
   }
   return holds
 }
 
 function wrong({ node, at }: { node: string; at: number }, problem: string): Finding {
-  return { kind: 'fails', at, message: `On ${node}, at ${time(at)}: ${problem}.` }
+  return { kind: 'fails', at, message: `On ${node}, at ${formatTime(at)}: ${problem}.` }
 }

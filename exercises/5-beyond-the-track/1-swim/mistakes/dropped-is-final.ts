@@ -1,6 +1,4 @@
-import { beliefsAbout } from '../../../../lib/check/membership.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, getMemberHistory, type Mistake } from '#checks'
 import { crashOf, denialOf, says } from '../checks/history.ts'
 
 export const droppedIsFinal: Mistake = {
@@ -13,19 +11,19 @@ export const droppedIsFinal: Mistake = {
     const crash = crashOf(run)
     if (crash === undefined) return undefined
     const { node } = crash
-    const beliefs = beliefsAbout(run, node)
-    const drops = beliefs.filter(({ state, holder }) => state === 'dropped' && holder !== node)
-    if (drops.some((drop) => beliefs.some(({ holder, at }) => holder === drop.holder && at > drop.at)))
+    const beliefs = getMemberHistory(run, node)
+    const drops = beliefs.filter(({ state, observer }) => state === 'dropped' && observer !== node)
+    if (drops.some((drop) => beliefs.some(({ observer, at }) => observer === drop.observer && at > drop.at)))
       return undefined
     for (const drop of drops) {
       const denial = denialOf(run, node, drop.incarnation)
       if (denial === undefined || denial.state !== 'alive' || denial.at < drop.at) continue
-      const heard = run.facts.serverMessages.find(
+      const heard = run.index.serverMessages.find(
         ({ event: { src, dest, at, body } }) =>
-          src === node && dest === drop.holder && at >= denial.at && says(body, node, denial.incarnation),
+          src === node && dest === drop.observer && at >= denial.at && says(body, node, denial.incarnation),
       )?.deliveries[0]
       if (heard !== undefined)
-        return `${drop.holder} dropped ${node} with incarnation ${drop.incarnation}. ${node} came back and told it ${denial.incarnation} at ${time(heard.at)}, and ${drop.holder} still left it out.`
+        return `${drop.observer} dropped ${node} with incarnation ${drop.incarnation}. ${node} came back and told it ${denial.incarnation} at ${formatTime(heard.at)}, and ${drop.observer} still left it out.`
     }
     return undefined
   },

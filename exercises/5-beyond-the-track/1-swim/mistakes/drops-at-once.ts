@@ -1,5 +1,4 @@
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake } from '#checks'
 import { wrongDrop } from '../checks/accuracy.ts'
 import { allBeliefs } from '../checks/history.ts'
 
@@ -17,6 +16,6 @@ export const dropsAtOnce: Mistake = {
         fault.kind === 'pause' && fault.node === drop.member && fault.from < drop.at && drop.at <= fault.to,
     )
     if (!isStalled) return undefined
-    return `On ${drop.holder}'s list ${drop.member} went from alive to gone at ${time(drop.at)}, while it was only stalled. No list ever showed a suspect.`
+    return `On ${drop.observer}'s list ${drop.member} went from alive to gone at ${formatTime(drop.at)}, while it was only stalled. No list ever showed a suspect.`
   },
 }

@@ -1,6 +1,4 @@
-import { beliefsAbout } from '../../../../lib/check/membership.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, getMemberHistory, type Mistake } from '#checks'
 import { suspicionMs } from '../bounds.ts'
 import { crashOf } from '../checks/history.ts'
 
@@ -14,12 +12,12 @@ export const endlessSuspicion: Mistake = {
   evidence(run) {
     const crash = crashOf(run)
     if (crash === undefined) return undefined
-    const beliefs = beliefsAbout(run, crash.node).filter(({ at }) => at > crash.at)
+    const beliefs = getMemberHistory(run, crash.node).filter(({ at }) => at > crash.at)
     const first = beliefs.find(({ state }) => state === 'suspect')
     if (first === undefined) return undefined
-    const next = beliefs.find(({ holder, at }) => holder === first.holder && at > first.at)
+    const next = beliefs.find(({ observer, at }) => observer === first.observer && at > first.at)
     const heldMs = (next?.at ?? run.trace.end.at) - first.at
     if (heldMs < 2 * suspicionMs) return undefined
-    return `${first.holder} suspected the crashed ${crash.node} at ${time(first.at)}, and kept it as a suspect for ${time(heldMs)}.`
+    return `${first.observer} suspected the crashed ${crash.node} at ${formatTime(first.at)}, and kept it as a suspect for ${formatTime(heldMs)}.`
   },
 }

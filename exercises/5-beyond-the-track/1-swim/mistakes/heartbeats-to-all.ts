@@ -1,5 +1,4 @@
-import { aType, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatType, type Mistake } from '#checks'
 import { firstDoubt } from '../checks/accuracy.ts'
 import { loadIsLow } from '../checks/traffic.ts'
 
@@ -8,13 +7,13 @@ export const heartbeatsToAll: Mistake = {
   title: 'Every node checks on every other',
   cause: 'Each node sends to all others in every round, so its load grows with the group.',
   fix: 'Ping one random node a second. Between them, the nodes still cover everybody.',
-  instead: ['no-indirect-ping', 'returns-with-old-number'],
+  supersedes: ['no-indirect-ping', 'returns-with-old-number'],
   /** With no news to tell, one timer sent the same type to all others, more than once. */
   evidence(run) {
     const { plan, events } = run.trace
     if (plan.scenario !== 'calm' || loadIsLow(run).kind !== 'fails' || firstDoubt(run) !== undefined)
       return undefined
-    const sends = run.facts.serverMessages
+    const sends = run.index.serverMessages
       .map(({ event }) => event)
       .filter(({ src, cause }) => src === plan.nodes[0] && events[cause ?? -1]?.kind === 'timer')
     const others = plan.nodes.slice(1)
@@ -26,6 +25,6 @@ export const heartbeatsToAll: Mistake = {
         ),
     )
     if (first === undefined || second === undefined) return undefined
-    return `${first.src} sent ${aType(first.body.type)} to all ${others.length} others at ${time(first.at)}, and wrote to all again at ${time(second.at)}, though nothing had failed.`
+    return `${first.src} sent ${formatType(first.body.type)} to all ${others.length} others at ${formatTime(first.at)}, and wrote to all again at ${formatTime(second.at)}, though nothing had failed.`
   },
 }

@@ -1,5 +1,4 @@
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake } from '#checks'
 import { firstDoubt } from '../checks/accuracy.ts'
 
 export const noIndirectPing: Mistake = {
@@ -11,15 +10,15 @@ export const noIndirectPing: Mistake = {
   evidence(run) {
     const { doubt, lost } = firstDoubt(run) ?? {}
     if (doubt === undefined || lost === undefined || doubt.at + 1000 > run.trace.end.at) return undefined
-    const sends = run.facts.serverMessages
+    const sends = run.index.serverMessages
       .map(({ event }) => event)
-      .filter(({ src, at }) => src === doubt.holder && lost.at <= at && at < doubt.at + 1000)
+      .filter(({ src, at }) => src === doubt.observer && lost.at <= at && at < doubt.at + 1000)
       .filter(({ cause }) => run.trace.events[cause ?? -1]?.kind !== 'deliver')
     const areRounds = sends.every(
       ({ body, at }, index) =>
         body.type === lost.body.type && (index === 0 || at - (sends[index - 1]?.at ?? 0) > 900),
     )
     if (!areRounds) return undefined
-    return `${doubt.holder}'s "${lost.body.type}" to ${doubt.member} at ${time(lost.at)} was lost on the one cut link. By ${time(doubt.at)} it no longer listed ${doubt.member} as alive, and had asked nobody else.`
+    return `${doubt.observer}'s "${lost.body.type}" to ${doubt.member} at ${formatTime(lost.at)} was lost on the one cut link. By ${formatTime(doubt.at)} it no longer listed ${doubt.member} as alive, and had asked nobody else.`
   },
 }

@@ -1,6 +1,5 @@
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { carries } from '../../../../lib/trace/facts.ts'
+import { formatTime, type Mistake } from '#checks'
+import { containsValue } from '#trace'
 import { madeUpNumber } from '../checks/accuracy.ts'
 import { messageBehind, says } from '../checks/history.ts'
 
@@ -14,13 +13,13 @@ export const raisesForOthers: Mistake = {
   evidence(run) {
     const belief = madeUpNumber(run)
     if (belief === undefined) return undefined
-    const { holder, member, incarnation, at } = belief
+    const { observer, member, incarnation, at } = belief
     const body = messageBehind(run, belief)?.event.body
     const isOwn =
       body === undefined
         ? belief.state === 'suspect'
-        : says(body, member, incarnation - 1) && !carries(body, incarnation)
+        : says(body, member, incarnation - 1) && !containsValue(body, incarnation)
     if (!isOwn) return undefined
-    return `${holder} was the first to list ${member} with incarnation ${incarnation}, at ${time(at)}. ${member} itself had a lower one.`
+    return `${observer} was the first to list ${member} with incarnation ${incarnation}, at ${formatTime(at)}. ${member} itself had a lower one.`
   },
 }

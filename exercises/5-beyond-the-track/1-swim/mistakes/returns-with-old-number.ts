@@ -1,5 +1,4 @@
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake } from '#checks'
 import { listsTheReturned } from '../checks/deadlines.ts'
 import { crashOf, denialOf } from '../checks/history.ts'
 
@@ -13,6 +12,6 @@ export const returnsWithOldNumber: Mistake = {
     const crash = crashOf(run)
     if (crash?.restartAt === undefined || run.trace.end.kind !== 'finished') return undefined
     if (listsTheReturned(run).kind !== 'fails' || denialOf(run, crash.node, 0) !== undefined) return undefined
-    return `${crash.node} came back at ${time(crash.restartAt)}. At ${time(run.trace.end.at)} it was still dropped, and still had incarnation 0.`
+    return `${crash.node} came back at ${formatTime(crash.restartAt)}. At ${formatTime(run.trace.end.at)} it was still dropped, and still had incarnation 0.`
   },
 }

@@ -1,6 +1,4 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, type Mistake, type Run } from '#checks'
 import { togetherWithinMs } from '../bounds.ts'
 import { allBeliefs, crashOf, messageBehind } from '../checks/history.ts'
 
@@ -10,7 +8,7 @@ export const spreadsNoNews: Mistake = {
   cause:
     "Suspicions and drops aren't sent, or aren't taken in. A node notices a crash only when it happens to ping that very node, which takes longer the larger the group is.",
   fix: 'Put your entries for other nodes into every ping and answer, and apply those that arrive if they are newer than yours.',
-  instead: ['returns-with-old-number', 'dropped-is-final'],
+  supersedes: ['returns-with-old-number', 'dropped-is-final'],
   isRefutedBy: hasHearsay,
   evidence(run) {
     const drops = allBeliefs(run).filter(
@@ -18,7 +16,7 @@ export const spreadsNoNews: Mistake = {
     )
     const [first, last] = [drops[0], drops.at(-1)]
     if (!first || !last || last.at - first.at <= togetherWithinMs || hasHearsay(run)) return undefined
-    return `${first.holder} dropped ${first.member} at ${time(first.at)}, and ${last.holder} not until ${time(last.at)}. In the whole run no message made a node suspect or drop another.`
+    return `${first.observer} dropped ${first.member} at ${formatTime(first.at)}, and ${last.observer} not until ${formatTime(last.at)}. In the whole run no message made a node suspect or drop another.`
   },
 }
 

@@ -1,8 +1,5 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, show, time } from '../../../../lib/check/words.ts'
-import type { Body, Json } from '../../../../lib/protocol/message.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
+import { type Finding, formatTime, formatValue, holds, pluralize, type Run } from '#checks'
+import type { Body, EventOf, Json } from '#trace'
 
 export type Entry = [generation: number, version: number]
 
@@ -23,8 +20,8 @@ function isEntry(given: Json): boolean {
   return Array.isArray(given) && given.length === 2 && given.every((part) => typeof part === 'number')
 }
 
-export function heartbeatsOf({ facts }: Run): EventOf<'send'>[] {
-  return facts.serverMessages.map(({ event }) => event).filter(({ body }) => body.type === 'heartbeats')
+export function heartbeatsOf({ index }: Run): EventOf<'send'>[] {
+  return index.serverMessages.map(({ event }) => event).filter(({ body }) => body.type === 'heartbeats')
 }
 
 /** For runs without a crash. A tenth more or less allows for jitter. */
@@ -37,7 +34,7 @@ export function beatsOnceASecond(run: Run): Finding {
     if (Math.abs(length - seconds) <= seconds / 10) continue
     return {
       kind: 'fails',
-      message: `${node} sent ${count(length, '"heartbeats" message')} in ${time(until)}; expected about ${seconds}.`,
+      message: `${node} sent ${pluralize(length, '"heartbeats" message')} in ${formatTime(until)}; expected about ${seconds}.`,
     }
   }
   return holds
@@ -50,11 +47,13 @@ export function entriesRise(run: Run): Finding {
     const wrong = (problem: string): Finding => ({
       kind: 'fails',
       at,
-      message: `${src} sent "heartbeats" to ${dest} at ${time(at)} ${problem}.`,
+      message: `${src} sent "heartbeats" to ${dest} at ${formatTime(at)} ${problem}.`,
     })
     const table = tableIn(body)
     if (table === undefined)
-      return wrong(`whose "table" is not an object of [generation, version] pairs: ${show(body.table)}`)
+      return wrong(
+        `whose "table" is not an object of [generation, version] pairs: ${formatValue(body.table)}`,
+      )
     const entry = table[src]
     if (entry === undefined) return wrong('without an entry of its own')
     const before = last.get(src)
@@ -63,12 +62,12 @@ export function entriesRise(run: Run): Finding {
       const isRestart = restarts.some((start) => start.node === src && before.id < start.id && start.id < id)
       const problem = stepProblem(before.entry, entry, isRestart)
       if (problem !== undefined)
-        return wrong(`with ${show(entry)} for itself, after ${show(before.entry)}: ${problem}`)
+        return wrong(`with ${formatValue(entry)} for itself, after ${formatValue(before.entry)}: ${problem}`)
     }
     for (const [node, given] of Object.entries(table)) {
       const own = last.get(node)?.entry
       if (own === undefined || compare(given, own) > 0)
-        return wrong(`with ${show(given)} for ${node}, which ${node} had not sent`)
+        return wrong(`with ${formatValue(given)} for ${node}, which ${node} had not sent`)
     }
   }
   return holds

@@ -1,7 +1,13 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { gammaTail } from '../../../../lib/check/statistics/gamma-tail.ts'
-import { count, number, show, time } from '../../../../lib/check/words.ts'
+import {
+  type Finding,
+  formatNumber,
+  formatTime,
+  formatValue,
+  gammaTail,
+  holds,
+  pluralize,
+  type Run,
+} from '#checks'
 import { fewestGaps, newsEveryMs, normalModel, tolerance } from '../bounds.ts'
 import { recordIn } from './heartbeats.ts'
 import { mean, type Reading, type Rules, replay, rightReplay, rightRules } from './replay.ts'
@@ -23,13 +29,13 @@ export function explainedBy(run: Run, how: string, ...changes: Partial<Rules>[])
 
 export function normalPhiFits(run: Run): Finding {
   const { readings } = rightReplay(run)
-  const unanswered = run.facts.operations.find(({ answer }) => answer?.body.type !== 'suspicion_ok')
+  const unanswered = run.index.operations.find(({ reply }) => reply?.body.type !== 'suspicion_ok')
   if (unanswered !== undefined) {
-    const { node, answer, invokedAt: at } = unanswered
+    const { node, reply, invokedAt: at } = unanswered
     return {
       kind: 'fails',
       at,
-      message: `${node} was asked for the normal model at ${time(at)}, and answered ${show(answer?.body)}.`,
+      message: `${node} was asked for the normal model at ${formatTime(at)}, and answered ${formatValue(reply?.body)}.`,
     }
   }
   for (const reading of readings) {
@@ -56,11 +62,11 @@ function normalPhi({ heard, at, expected }: Reading, correction: 0 | 1): number 
   return Math.min(normalModel.upTo, -Math.log10(z > 0 ? tail : 1 - tail))
 }
 
-export function suspectsFit({ facts, trace }: Run): Finding {
-  for (const { node, request, answer } of facts.operations) {
-    if (answer?.body.type !== 'suspicion_ok') continue
-    const { suspects } = answer.body
-    const phi = recordIn(answer.body.phi) ?? {}
+export function suspectsFit({ index, trace }: Run): Finding {
+  for (const { node, request, reply } of index.operations) {
+    if (reply?.body.type !== 'suspicion_ok') continue
+    const { suspects } = reply.body
+    const phi = recordIn(reply.body.phi) ?? {}
     const over = (peer: string) => Number(phi[peer] ?? 0) - Number(request.threshold)
     const expected = trace.plan.nodes.filter((peer) => over(peer) > 0)
     // A φ that was rounded to the threshold may have been over it.
@@ -68,8 +74,8 @@ export function suspectsFit({ facts, trace }: Run): Finding {
     if (listed?.length === expected.length && expected.every((peer) => listed.includes(peer))) continue
     return {
       kind: 'fails',
-      at: answer.at,
-      message: `The suspects should be ${show(expected)} by ${node}'s own φ and threshold ${show(request.threshold)} at ${time(answer.at)}, but it answered ${show(suspects)}.`,
+      at: reply.at,
+      message: `The suspects should be ${formatValue(expected)} by ${node}'s own φ and threshold ${formatValue(request.threshold)} at ${formatTime(reply.at)}, but it answered ${formatValue(suspects)}.`,
     }
   }
   return holds
@@ -80,10 +86,10 @@ export function newsIsPassedOn(run: Run): Finding {
   const { news } = rightReplay(run)
   const everyMs = (until * nodes.length * (nodes.length - 1)) / news
   if (everyMs <= newsEveryMs) return holds
-  const seen = news === 0 ? 'never did' : `did every ${time(everyMs)}`
+  const seen = news === 0 ? 'never did' : `did every ${formatTime(everyMs)}`
   return {
     kind: 'fails',
-    message: `News of one node should reach another every ${time(newsEveryMs)} on average, and ${seen}.`,
+    message: `News of one node should reach another every ${formatTime(newsEveryMs)} on average, and ${seen}.`,
   }
 }
 
@@ -98,19 +104,20 @@ function fits(
 
 /** The peer is named first: the chart of the run is about the first node named. */
 function mismatch({ node, peer, at, given, expected }: Reading): string {
-  const said = typeof given === 'number' ? number(given) : show(given)
-  return `φ of ${peer} should be ${expected === undefined ? 'left out' : number(expected)} on ${node} at ${time(at)}, but it answered ${said}.`
+  const said = typeof given === 'number' ? formatNumber(given) : formatValue(given)
+  return `φ of ${peer} should be ${expected === undefined ? 'left out' : formatNumber(expected)} on ${node} at ${formatTime(at)}, but it answered ${said}.`
 }
 
 function failure(reading: Reading): Finding {
   const { node, peer, at, heard } = reading
   if (heard === undefined) return { kind: 'fails', at, message: mismatch(reading) }
   const { gaps, entry, from } = heard
-  const usual = gaps.length < fewestGaps ? `fewer than ${fewestGaps}` : `with a mean of ${time(mean(gaps))}`
+  const usual =
+    gaps.length < fewestGaps ? `fewer than ${fewestGaps}` : `with a mean of ${formatTime(mean(gaps))}`
   const chain = [
-    `${node} got its last news of ${peer}, ${show(entry)}, from ${from} at ${time(heard.at)}.`,
-    `${node} should then hold ${count(gaps.length, 'gap')} of that generation, ${usual}.`,
-    `${node} was asked ${time(at - heard.at)} later, at ${time(at)}.`,
+    `${node} got its last news of ${peer}, ${formatValue(entry)}, from ${from} at ${formatTime(heard.at)}.`,
+    `${node} should then hold ${pluralize(gaps.length, 'gap')} of that generation, ${usual}.`,
+    `${node} was asked ${formatTime(at - heard.at)} later, at ${formatTime(at)}.`,
   ]
   return { kind: 'fails', at, message: mismatch(reading), chain }
 }

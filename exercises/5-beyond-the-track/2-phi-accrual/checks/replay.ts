@@ -1,6 +1,5 @@
-import { onceARun } from '../../../../lib/check/once-a-run.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
+import { memoizePerRun, type Run } from '#checks'
+import type { Json } from '#trace'
 import { fewestGaps, mostGaps } from '../bounds.ts'
 import { compare, type Entry, recordIn, tableIn } from './heartbeats.ts'
 
@@ -37,7 +36,7 @@ export type Reading = {
 export const mean = (numbers: number[]) => numbers.reduce((sum, one) => sum + one, 0) / numbers.length
 
 /** Runs a detector on the tables that reached each node. `news` counts what was news, over all pairs. */
-export function replay({ trace, facts }: Run, rules: Rules): { readings: Reading[]; news: number } {
+export function replay({ trace, index }: Run, rules: Rules): { readings: Reading[]; news: number } {
   const known = new Map<string, Map<string, Heard>>()
   const ahead = new Map<string, number>()
   const readings: Reading[] = []
@@ -46,7 +45,7 @@ export function replay({ trace, facts }: Run, rules: Rules): { readings: Reading
     if (event.kind === 'start') known.set(event.node, new Map())
     if (event.kind === 'clock' && rules.usesWallClock) ahead.set(event.node, event.stepMs)
     if (event.kind === 'deliver') {
-      const body = facts.sent[event.message]?.event.body
+      const body = index.sent[event.message]?.event.body
       const at = event.at + (ahead.get(event.dest) ?? 0)
       for (const [peer, entry] of Object.entries((body && tableIn(body)) ?? {})) {
         const held = known.get(event.dest)?.get(peer)
@@ -70,7 +69,7 @@ export function replay({ trace, facts }: Run, rules: Rules): { readings: Reading
   return { readings, news }
 }
 
-export const rightReplay = onceARun((run) => replay(run, rightRules))
+export const rightReplay = memoizePerRun((run) => replay(run, rightRules))
 
 function phiOf({ at, gaps }: Heard, now: number, { divisor }: Rules): number {
   return gaps.length < fewestGaps ? 0 : (now - at) / (mean(gaps) * divisor)

@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import type { Mistake } from '#checks'
 import { explainedBy } from '../checks/phi.ts'
 
 export const ignoresGeneration: Mistake = {

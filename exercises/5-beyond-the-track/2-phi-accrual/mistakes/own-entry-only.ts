@@ -1,5 +1,4 @@
-import { all } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatAllOf, type Mistake } from '#checks'
 import { heartbeatsOf, tableIn } from '../checks/heartbeats.ts'
 import { newsIsPassedOn } from '../checks/phi.ts'
 
@@ -14,6 +13,6 @@ export const ownEntryOnly: Mistake = {
     const sent = heartbeatsOf(run)
     if (sent.length === 0 || sent.some(({ src, body }) => Object.keys(tableIn(body) ?? {}).join() !== src))
       return undefined
-    return `In ${all(sent.length, 'table')} the only entry was the sender's.`
+    return `In ${formatAllOf(sent.length, 'table')} the only entry was the sender's.`
   },
 }

@@ -1,11 +1,10 @@
-import { onceARun } from '../../../../lib/check/once-a-run.ts'
-import type { Run } from '../../../../lib/check/run.ts'
+import { memoizePerRun, type Run } from '#checks'
 import { hadHeard, showedBefore, showsAfter, type Update, updatesByKey } from './updates.ts'
 
 /** An addition of what its node no longer showed, because of a removal that it had heard of. */
 type Again = { add: Update; removal: Update; isShown: boolean; hadAdded: boolean }
 
-export const againsOf = onceARun((run: Run): Again[] =>
+export const againsOf = memoizePerRun((run: Run): Again[] =>
   [...updatesByKey(run).values()].flatMap((updates) =>
     updates.flatMap((add, place): Again[] => {
       const earlier = updates.slice(0, place)

@@ -1,10 +1,6 @@
-import { cutsOf } from '../../../../lib/check/network/partitions.ts'
-import { onceARun } from '../../../../lib/check/once-a-run.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { knowingOf } from '../../../../lib/check/values/knowledge.ts'
-import { type Value, valueKey } from '../../../../lib/protocol/message.ts'
-import { equalWithinMs } from '../../../../lib/scenario/replicas.ts'
-import type { EventOf } from '../../../../lib/trace/event.ts'
+import { findPartitions, getReplicaHistory, memoizePerRun, type Run } from '#checks'
+import { convergeWithinMs } from '#scenarios'
+import { type EventOf, type Value, valueKey } from '#trace'
 
 /** An addition or a removal that a node acknowledged, when it came to the node. */
 export type Update = {
@@ -17,13 +13,13 @@ export type Update = {
 }
 
 /** All of them in the order they came. */
-export const updatesOf = onceARun(({ facts }: Run): Update[] =>
-  facts.operations
+export const updatesOf = memoizePerRun(({ index }: Run): Update[] =>
+  index.operations
     .flatMap(({ request, node, sent }): Update[] => {
       const [arrival] = sent.deliveries
       const { type, element } = request
       if (arrival === undefined || (type !== 'add' && type !== 'remove')) return []
-      if (sent.answer?.event.body.type !== `${type}_ok`) return []
+      if (sent.reply?.event.body.type !== `${type}_ok`) return []
       const value = element as Value
       return [{ kind: type, value, key: valueKey(value), node, at: arrival.at, arrival }]
     })
@@ -41,11 +37,11 @@ export function updatesByKey(run: Run): Map<string, Update[]> {
 export function hadHeard(run: Run, removal: Update, addition: Update): boolean | undefined {
   if (removal.node === addition.node) return addition.arrival.id < removal.arrival.id
   if (removal.at <= addition.at) return false
-  const cut = cutsOf(run).find(({ links }) => links.has(`${addition.node}>${removal.node}`))
+  const cut = findPartitions(run).find(({ links }) => links.has(`${addition.node}>${removal.node}`))
   const [from, to] = cut === undefined ? [removal.at, removal.at] : [cut.from, cut.to]
   if (from <= addition.at && removal.at <= to && cut !== undefined) return false
   const free = Math.max(Math.min(from, removal.at) - addition.at, removal.at - Math.max(to, addition.at))
-  return free >= equalWithinMs ? true : undefined
+  return free >= convergeWithinMs ? true : undefined
 }
 
 /** What must become of an element: an addition stays unless somebody who had heard of it removed the element. */
@@ -67,13 +63,13 @@ export function showsAfter(run: Run, { node, key, arrival }: Update): boolean {
   const { events } = run.trace
   let { id } = arrival
   while (events[id + 1]?.cause === arrival.id) id++
-  return knowingOf(run).knew(node, key, { id })
+  return getReplicaHistory(run).hadValue(node, key, { id })
 }
 
 export function showedBefore(run: Run, { node, key, arrival }: Update): boolean {
-  return knowingOf(run).knew(node, key, arrival)
+  return getReplicaHistory(run).hadValue(node, key, arrival)
 }
 
-export function holdersOf({ facts }: Run, key: string): ReadonlySet<string> {
-  return facts.knowledge.get(key)?.holders ?? new Set()
+export function holdersOf({ index }: Run, key: string): ReadonlySet<string> {
+  return index.replicaState.get(key)?.holders ?? new Set()
 }

@@ -1,5 +1,4 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
 import { showsAfter, updatesOf } from '../checks/updates.ts'
 
 export const buriesOneTag: Mistake = {
@@ -8,7 +7,7 @@ export const buriesOneTag: Mistake = {
   cause:
     'An element may have been added at several nodes. The removal takes away one of these additions, and the others keep the element in the set.',
   fix: 'Remove every addition of the element that the node knows of.',
-  instead: ['forgets-removals'],
+  supersedes: ['forgets-removals'],
   /** A node acknowledged a removal, and went on showing the element. */
   evidence(run) {
     const updates = updatesOf(run)
@@ -20,7 +19,7 @@ export const buriesOneTag: Mistake = {
         ),
       )
       if (adders.size < 2) continue
-      return `${show(removal.value)} had been added at ${[...adders].join(' and ')}. ${removal.node} acknowledged its removal at ${time(removal.at)}, and still showed it.`
+      return `${formatValue(removal.value)} had been added at ${[...adders].join(' and ')}. ${removal.node} acknowledged its removal at ${formatTime(removal.at)}, and still showed it.`
     }
     return undefined
   },

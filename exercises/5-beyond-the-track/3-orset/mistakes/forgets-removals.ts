@@ -1,6 +1,5 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
+import { isClient } from '#trace'
 import { fateOf, updatesOf } from '../checks/updates.ts'
 
 export const forgetsRemovals: Mistake = {
@@ -9,7 +8,7 @@ export const forgetsRemovals: Mistake = {
   cause:
     'The removed element is deleted. Another replica still has it, and tells of it; to a set without a memory of the removal that is news.',
   fix: 'Keep for each node the highest number of its additions that you have seen. An addition that you lack though you have seen its number was removed: leave it out.',
-  instead: ['removes-by-name'],
+  supersedes: ['removes-by-name'],
   /** A node removed an element that was never added again, and a message of another brought it back. */
   evidence(run) {
     const updates = updatesOf(run)
@@ -21,7 +20,7 @@ export const forgetsRemovals: Mistake = {
       const own = all.filter(({ arrival }) => arrival.id < event.id)
       const removal = own.findLast(({ kind, node }) => kind === 'remove' && node === event.node)
       if (removal === undefined || own.at(-1) !== removal || fateOf(run, all) !== 'gone') continue
-      return `${event.node} removed ${show(event.value)} at ${time(removal.at)}, and nobody added it after that. At ${time(event.at)} a "${run.facts.sent[cause.message]?.event.body.type}" from ${cause.src} brought it back.`
+      return `${event.node} removed ${formatValue(event.value)} at ${formatTime(removal.at)}, and nobody added it after that. At ${formatTime(event.at)} a "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src} brought it back.`
     }
     return undefined
   },

@@ -1,5 +1,4 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
 import { fateOf, holdersOf, type Update, updatesByKey } from '../checks/updates.ts'
 
 export const laterClockWins: Mistake = {
@@ -8,7 +7,7 @@ export const laterClockWins: Mistake = {
   cause:
     'Of an addition and a removal the one with the later time counts. The clocks of nodes differ, so what came last may have the earlier time, and is dropped.',
   fix: 'Let a removal name the additions that it takes away. Then no clock is needed to tell what it had seen.',
-  instead: ['removed-for-good', 'removes-by-name', 'buries-one-tag', 'forgets-removals', 'same-tag-again'],
+  supersedes: ['removed-for-good', 'removes-by-name', 'buries-one-tag', 'forgets-removals', 'same-tag-again'],
   /** Every element ended as the latest clock says, and some as they should not have. */
   evidence(run) {
     const { skew = {} } = run.trace.plan
@@ -25,6 +24,6 @@ export const laterClockWins: Mistake = {
     }
     if (proof === undefined) return undefined
     const { last, latest } = proof
-    return `${show(last.value)}: ${last.node} took "${last.kind}" at ${time(last.at)}, and ${latest.node}, whose clock is ${time(clock(latest) - latest.at - (clock(last) - last.at))} ahead of that, "${latest.kind}" at ${time(latest.at)}. The latter won. So every element of the run ended as the latest clock said.`
+    return `${formatValue(last.value)}: ${last.node} took "${last.kind}" at ${formatTime(last.at)}, and ${latest.node}, whose clock is ${formatTime(clock(latest) - latest.at - (clock(last) - last.at))} ahead of that, "${latest.kind}" at ${formatTime(latest.at)}. The latter won. So every element of the run ended as the latest clock said.`
   },
 }

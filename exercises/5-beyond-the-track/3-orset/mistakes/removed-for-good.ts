@@ -1,5 +1,4 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
 import { againsOf } from '../checks/added-again.ts'
 
 export const removedForGood: Mistake = {
@@ -8,7 +7,7 @@ export const removedForGood: Mistake = {
   cause:
     'Removed elements are kept by name, as in 4.2. A new addition has the same name, so it counts as removed from the start.',
   fix: 'Give each addition a name of its own, such as its node and a number, and remove additions instead of elements.',
-  instead: ['removes-by-name', 'forgets-removals'],
+  supersedes: ['removes-by-name', 'forgets-removals'],
   /** Elements were added again after their removal, also by who had never added them, and not one was shown. */
   evidence(run) {
     const agains = againsOf(run)
@@ -16,6 +15,6 @@ export const removedForGood: Mistake = {
     if (first === undefined || agains.some(({ isShown }) => isShown)) return undefined
     if (agains.every(({ hadAdded }) => hadAdded)) return undefined
     const { add, removal } = first
-    return `${show(add.value)} was removed at ${removal.node} at ${time(removal.at)}. ${add.node} added it again at ${time(add.at)}, acknowledged that, and didn't show it. So it went each time that something removed was added again.`
+    return `${formatValue(add.value)} was removed at ${removal.node} at ${formatTime(removal.at)}. ${add.node} added it again at ${formatTime(add.at)}, acknowledged that, and didn't show it. So it went each time that something removed was added again.`
   },
 }

@@ -1,6 +1,5 @@
-import { show, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { isClient } from '../../../../lib/protocol/message.ts'
+import { formatTime, formatValue, type Mistake } from '#checks'
+import { isClient } from '#trace'
 import { hadHeard, showedBefore, updatesByKey } from '../checks/updates.ts'
 
 export const removesByName: Mistake = {
@@ -24,7 +23,7 @@ export const removesByName: Mistake = {
       if (add === undefined || showedBefore(run, add)) continue
       const removals = updates.filter(({ kind }) => kind === 'remove')
       if (!removals.every((removal) => hadHeard(run, removal, add) === false)) continue
-      return `${event.node} had added ${show(event.value)} at ${time(add.at)}. At ${time(event.at)} a "${run.facts.sent[cause.message]?.event.body.type}" came from ${cause.src}, and ${event.node} dropped it, though nobody who had heard of that addition had removed it.`
+      return `${event.node} had added ${formatValue(event.value)} at ${formatTime(add.at)}. At ${formatTime(event.at)} a "${run.index.sent[cause.message]?.event.body.type}" came from ${cause.src}, and ${event.node} dropped it, though nobody who had heard of that addition had removed it.`
     }
     return undefined
   },

@@ -1,7 +1,5 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import { leftAt, salesOf, seatsOf, sum, transfersOf } from '../checks/seats.ts'
+import { formatTime, type Mistake, pluralize, type Run } from '#checks'
+import { countSeats, findSales, findTransfers, seatsLeftAt, sum } from '../checks/seats.ts'
 
 export const countsEachGift: Mistake = {
   slug: 'counts-each-gift',
@@ -15,12 +13,12 @@ export const countsEachGift: Mistake = {
 /** A message that was delivered twice, and each time the node had more to sell. */
 function countedTwice(run: Run): string | undefined {
   const gains = new Map<number, { at: number; amount: number; left: number }>()
-  for (const { node, at, cause, amount, left } of transfersOf(run)) {
+  for (const { node, at, cause, amount, left } of findTransfers(run)) {
     if (cause.kind !== 'deliver' || amount <= 0) continue
     const first = gains.get(cause.message)
     // What is set, and not added, is the same after both.
     if (first !== undefined && first.amount === amount && first.left !== left)
-      return `A "${run.facts.sent[cause.message]?.event.body.type}" from ${cause.src} brought ${node} ${count(first.amount, 'seat')} at ${time(first.at)}. The network delivered it again at ${time(at)}, and ${node} had ${amount} more.`
+      return `A "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src} brought ${node} ${pluralize(first.amount, 'seat')} at ${formatTime(first.at)}. The network delivered it again at ${formatTime(at)}, and ${node} had ${amount} more.`
     gains.set(cause.message, { at, amount, left })
   }
   return undefined
@@ -28,22 +26,22 @@ function countedTwice(run: Run): string | undefined {
 
 /** A node gave seats away in a message that was dropped, and at the end so many are missing. */
 function lostForGood(run: Run): string | undefined {
-  const held = sum(leftAt(run, { id: Number.POSITIVE_INFINITY }).values())
-  const missing = seatsOf(run) - salesOf(run).length - held
+  const held = sum(seatsLeftAt(run, { id: Number.POSITIVE_INFINITY }).values())
+  const missing = countSeats(run) - findSales(run).length - held
   // A lost answer to a forwarded sale costs a seat too. It's only a gift if such messages add to what a node has left.
   const giftTypes = new Set(
-    transfersOf(run).flatMap(({ cause, before, left }) =>
-      cause.kind === 'deliver' && left > before ? [run.facts.sent[cause.message]?.event.body.type] : [],
+    findTransfers(run).flatMap(({ cause, before, left }) =>
+      cause.kind === 'deliver' && left > before ? [run.index.sent[cause.message]?.event.body.type] : [],
     ),
   )
-  for (const { node, at, cause, amount } of transfersOf(run)) {
+  for (const { node, at, cause, amount } of findTransfers(run)) {
     if (amount >= 0 || missing < -amount) continue
-    const lost = run.facts.serverMessages.find(
+    const lost = run.index.serverMessages.find(
       ({ event, deliveries, drops }) =>
         event.src === node && event.cause === cause.id && deliveries.length === 0 && drops.length > 0,
     )
     if (lost === undefined || !giftTypes.has(lost.event.body.type)) continue
-    return `${node} gave ${count(-amount, 'seat')} away at ${time(at)}, in a "${lost.event.body.type}" to ${lost.event.dest} that the network dropped. At the end ${count(missing, 'seat')} had neither been sold nor ${missing === 1 ? 'was' : 'were'} with any node.`
+    return `${node} gave ${pluralize(-amount, 'seat')} away at ${formatTime(at)}, in a "${lost.event.body.type}" to ${lost.event.dest} that the network dropped. At the end ${pluralize(missing, 'seat')} had neither been sold nor ${missing === 1 ? 'was' : 'were'} with any node.`
   }
   return undefined
 }

@@ -1,8 +1,6 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import { count, time } from '../../../../lib/check/words.ts'
-import type { Mistake } from '../../../../lib/grade/grader.ts'
-import type { TraceEvent } from '../../../../lib/trace/event.ts'
-import { arrivalOf, buysOf, transfersOf } from '../checks/seats.ts'
+import { formatTime, type Mistake, pluralize, type Run } from '#checks'
+import type { TraceEvent } from '#trace'
+import { findBuyRequests, findTransfers, getArrival } from '../checks/seats.ts'
 
 export const refusesThenAsks: Mistake = {
   slug: 'refuses-then-asks',
@@ -10,19 +8,19 @@ export const refusesThenAsks: Mistake = {
   cause:
     'A node that has none left refuses at once, and only then asks the others. What they give comes when the buyer has gone; it serves the next one, if there is one.',
   fix: 'Ask first and wait for what comes: a buyer stays for 1 s. An async handler may await node.rpc before it answers.',
-  instead: ['shares-stay'],
+  supersedes: ['shares-stay'],
   /** Seats came in answer to what the node asked because of a buyer that it refused in the same step. */
   evidence(run) {
-    for (const buy of buysOf(run)) {
-      const arrival = arrivalOf(buy)
-      const refusal = buy.sent.answer?.event
+    for (const buy of findBuyRequests(run)) {
+      const arrival = getArrival(buy)
+      const refusal = buy.sent.reply?.event
       if (buy.outcome !== 'refused' || arrival === undefined || refusal?.cause !== arrival.id) continue
-      const gain = transfersOf(run).find(
+      const gain = findTransfers(run).find(
         ({ node, amount, at, cause }) =>
           node === buy.node && amount > 0 && at > refusal.at && comesFrom(run, cause, arrival.id),
       )
       if (gain === undefined) continue
-      return `${buy.client} came to ${buy.node} at ${time(buy.invokedAt)} and was refused at once. ${buy.node} asked the others in the same moment, and at ${time(gain.at)} it had ${count(gain.amount, 'seat')}.`
+      return `${buy.client} came to ${buy.node} at ${formatTime(buy.invokedAt)} and was refused at once. ${buy.node} asked the others in the same moment, and at ${formatTime(gain.at)} it had ${pluralize(gain.amount, 'seat')}.`
     }
     return undefined
   },

@@ -1,15 +1,13 @@
-import { type Finding, holds } from '../../../../lib/check/finding.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { show, time } from '../../../../lib/check/words.ts'
+import { type Finding, formatTime, formatValue, holds, type Run } from '#checks'
 
 /** Whether it answers at all is for another check to say. */
-export function namesItself({ facts }: Run): Finding {
-  const wrong = facts.operations.find(({ node, answer }) => answer && answer.body.node !== node)
+export function namesItself({ index }: Run): Finding {
+  const wrong = index.operations.find(({ node, reply }) => reply && reply.body.node !== node)
   if (wrong === undefined) return holds
-  const { client, node, invokedAt, answer } = wrong
+  const { client, node, invokedAt, reply } = wrong
   return {
     kind: 'fails',
-    at: answer?.at ?? invokedAt,
-    message: `${client} greeted ${node} at ${time(invokedAt)} and was answered by ${show(answer?.body.node)}.`,
+    at: reply?.at ?? invokedAt,
+    message: `${client} greeted ${node} at ${formatTime(invokedAt)} and was answered by ${formatValue(reply?.body.node)}.`,
   }
 }

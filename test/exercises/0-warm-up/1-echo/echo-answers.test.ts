@@ -4,25 +4,25 @@ import {
   onlyAnswers,
   sameJson,
 } from '../../../../exercises/0-warm-up/1-echo/checks/echo-answers.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
-import type { PlannedOperation } from '../../../../lib/trace/plan.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Json } from '../../../../lib/simulator/protocol/message.ts'
+import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
 
 const ask = (echo: Json, client = 'c1', at = 100): PlannedOperation => ({
   ...{ at, client, node: 'n1' },
   body: { type: 'echo', echo },
 })
 
-function ran(main: Main, ...operations: PlannedOperation[]): Run {
-  return run(main, { operations, contract: { echo: { echo: 'any' } } })
+function ran(main: ProgramMain, ...operations: PlannedOperation[]): Run {
+  return simulateProgram(main, { operations, contract: { echo: { echo: 'any' } } })
 }
 
 /** Sends back what `back` makes of the value. */
 const answering =
-  (back: (echo: Json) => unknown): Main =>
+  (back: (echo: Json) => unknown): ProgramMain =>
   (node) => {
     node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo: back(echo) }))
   }
@@ -51,20 +51,20 @@ describe('values come back', () => {
     ],
     ['less than was sent', (echo) => String(echo).slice(0, 2), 'abc', 'Both are a string, and they differ.'],
   ])('not with %s', (_, back, value, difference) => {
-    const { message, chain } = failureOf(echoesWhatCame(ran(answering(back), ask(value))))
+    const { message, chain } = expectFailure(echoesWhatCame(ran(answering(back), ask(value))))
     expect(message).toMatch(/^c1 sent n1 .* at 100 ms and got back .*\.$/)
     expect(chain).toEqual([difference])
   })
 
   it('not with the value of somebody else, and then it says whose', () => {
     let last: Json
-    const shared: Main = (node) => {
+    const shared: ProgramMain = (node) => {
       node.on('echo', ({ echo }, message) => {
         last = echo
         node.after(5, () => node.reply(message, { type: 'echo_ok', echo: last }))
       })
     }
-    const { message, chain } = failureOf(echoesWhatCame(ran(shared, ask('a'), ask('b', 'c2', 101))))
+    const { message, chain } = expectFailure(echoesWhatCame(ran(shared, ask('a'), ask('b', 'c2', 101))))
     expect(message).toBe('c1 sent n1 "a" at 100 ms and got back "b".')
     expect(chain).toEqual(['"b" is what c2 sent n1, at 101 ms.'])
   })
@@ -73,13 +73,13 @@ describe('values come back', () => {
 describe('a value that comes back to the wrong client', () => {
   it('is told to belong to a request with the same number, where that came first', () => {
     const answers = new Map<number, Json>()
-    const byNumber: Main = (node) => {
+    const byNumber: ProgramMain = (node) => {
       node.on('echo', ({ echo, msg_id }) => {
         if (!answers.has(msg_id)) answers.set(msg_id, echo)
         return { type: 'echo_ok', echo: answers.get(msg_id) }
       })
     }
-    expect(failureOf(echoesWhatCame(ran(byNumber, ask('a'), ask('b', 'c2', 101)))).chain).toEqual([
+    expect(expectFailure(echoesWhatCame(ran(byNumber, ask('a'), ask('b', 'c2', 101)))).chain).toEqual([
       '"a" is what c1 sent n1, at 100 ms. Both requests have msg_id 1: each client counts its own.',
     ])
   })
@@ -98,7 +98,7 @@ describe('nodes send nothing but answers', () => {
     ).toEqual({ kind: 'holds' })
   })
 
-  it.each<[string, Main, RegExp]>([
+  it.each<[string, ProgramMain, RegExp]>([
     [
       'to another node',
       (node) => node.on('echo', (body) => node.send('n2', { type: 'copy', echo: body.echo })),
@@ -118,7 +118,7 @@ describe('nodes send nothing but answers', () => {
       /^n1 sent c1 a message "echo_ok"/,
     ],
   ])('not %s', (_, main, message) => {
-    expect(failureOf(onlyAnswers(ran(main, ask(1)))).message).toMatch(message)
+    expect(expectFailure(onlyAnswers(ran(main, ask(1)))).message).toMatch(message)
   })
 })
 

@@ -5,8 +5,13 @@ import { awkwardValues } from '../../../../exercises/0-warm-up/1-echo/scenarios.
 import solution from '../../../../solutions/0-warm-up/1-echo/solution.ts'
 import byHand from '../../../../solutions/0-warm-up/1-echo/variants/by-hand.ts'
 import plain from '../../../../solutions/0-warm-up/1-echo/variants/plain.js'
-import { namedBy, planOf, testScenarios, wrongPrograms } from '../../../support/graded.ts'
-import { run } from '../../../support/run.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import {
+  buildScenarioPlan,
+  diagnoseProgram,
+  loadBuggyPrograms,
+  testScenarios,
+} from '../../../support/task-grading.ts'
 
 testScenarios(grader, {
   'the solution': solution,
@@ -20,8 +25,8 @@ describe('the values', () => {
       Array.isArray(value) ? 'list' : value === null ? 'null' : typeof value,
     )
     expect(new Set(kinds)).toEqual(new Set(['string', 'number', 'boolean', 'null', 'list', 'object']))
-    const ran = run(solution, planOf(grader, 'one-client'))
-    const sent = ran.facts.operations.map(({ request }) => JSON.stringify(request.echo))
+    const ran = simulateProgram(solution, buildScenarioPlan(grader, 'one-client'))
+    const sent = ran.index.operations.map(({ request }) => JSON.stringify(request.echo))
     expect(sent).toEqual(expect.arrayContaining(awkwardValues.map((value) => JSON.stringify(value))))
   })
 
@@ -30,21 +35,21 @@ describe('the values', () => {
       new URL('../../../../exercises/0-warm-up/1-echo/task.md', import.meta.url),
       'utf8',
     )
-    const { operations } = planOf(grader, 'one-client')
+    const { operations } = buildScenarioPlan(grader, 'one-client')
     expect(text).toContain(`one client, ${operations.length} requests`)
   })
 })
 
 describe('a mistake', async () => {
-  const wrong = await wrongPrograms('0-warm-up/1-echo')
+  const wrong = await loadBuggyPrograms('0-warm-up/1-echo')
 
   it.each(grader.mistakes.map(({ slug }) => slug))('is named: %s', (slug) => {
     const scenarios = grader.scenarios.map(({ name }) => name)
-    expect(namedBy(grader, scenarios, wrong(slug))).toEqual([slug])
+    expect(diagnoseProgram(grader, scenarios, wrong(slug))).toEqual([slug])
   })
 
   it('is proved by no run of the solution', () => {
     const scenarios = grader.scenarios.map(({ name }) => name)
-    expect(namedBy(grader, scenarios, solution)).toEqual([])
+    expect(diagnoseProgram(grader, scenarios, solution)).toEqual([])
   })
 })

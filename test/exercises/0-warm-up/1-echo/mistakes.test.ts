@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/0-warm-up/1-echo/grader.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
-import { evidenceOf } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import type { Json } from '../../../../lib/simulator/protocol/message.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { createEvidenceFinder } from '../../../support/task-grading.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
 const values: Json[] = ['hello', 0, '', 1, false, true, null, [[], 1, null], { a: 1 }]
 
 /** One client that sends all values, one after the other, or one a client, all at once. */
-function ran(main: Main, { together = false } = {}) {
+function ran(main: ProgramMain, { together = false } = {}) {
   const operations = values.map((echo, index) => ({
     ...{ at: 100, node: 'n1', client: `c${together ? index + 1 : 1}` },
     body: { type: 'echo', echo },
   }))
-  return run(main, { operations, until: 60_000, contract: { echo: { echo: 'any' } } })
+  return simulateProgram(main, { operations, until: 60_000, contract: { echo: { echo: 'any' } } })
 }
 
 const answering =
-  (back: (echo: Json) => unknown): Main =>
+  (back: (echo: Json) => unknown): ProgramMain =>
   (node) => {
     node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo: back(echo) }))
   }
@@ -52,7 +52,7 @@ describe('values that count as false', () => {
     )
   })
 
-  const onlyTrue: Main = (node) => {
+  const onlyTrue: ProgramMain = (node) => {
     node.on('echo', ({ echo }) => (echo ? { type: 'echo_ok', echo } : undefined))
   }
 
@@ -80,7 +80,7 @@ describe('values that count as false', () => {
 
 describe('one variable for all requests', () => {
   const later =
-    (keep: boolean): Main =>
+    (keep: boolean): ProgramMain =>
     (node) => {
       let last: Json
       node.on('echo', ({ echo }, message) => {
@@ -108,7 +108,7 @@ describe('one variable for all requests', () => {
 
 describe('an answer of the type of its request', () => {
   it('is proved by one', () => {
-    const returning: Main = (node) => node.on('echo', (body) => body)
+    const returning: ProgramMain = (node) => node.on('echo', (body) => body)
     expect(evidence('same-type', ran(returning))).toBe(
       'c1 sent n1 an "echo" at 100 ms. The answer was an "echo" too.',
     )
@@ -126,7 +126,7 @@ describe('an answer of the type of its request', () => {
 
 describe('an answer that does not say what it answers', () => {
   it('is proved by a message without in_reply_to to a client that waited in vain', () => {
-    const sending: Main = (node) =>
+    const sending: ProgramMain = (node) =>
       node.on('echo', ({ echo }, { src }) => node.send(src, { type: 'echo_ok', echo }))
     expect(evidence('no-in-reply-to', ran(sending))).toBe(
       'n1 sent c1 an "echo_ok" at 100 ms without "in_reply_to", and the request with "msg_id" 1, of 100 ms, was never answered.',
@@ -140,7 +140,7 @@ describe('an answer that does not say what it answers', () => {
         ran((node) => node.on('echo', () => {})),
       ),
     ).toBeUndefined()
-    const both: Main = (node) =>
+    const both: ProgramMain = (node) =>
       node.on('echo', ({ echo }, { src }) => {
         node.send(src, { type: 'note' })
         return { type: 'echo_ok', echo }

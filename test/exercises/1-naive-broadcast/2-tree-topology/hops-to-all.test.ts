@@ -1,13 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { withinTwiceRadius } from '../../../../exercises/1-naive-broadcast/2-tree-topology/checks/hops-to-all.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { complete, grid, line, ring } from '../../../../lib/scenario/topologies.ts'
+import {
+  fullMeshTopology,
+  gridTopology,
+  lineTopology,
+  ringTopology,
+} from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import solution from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { broadcast, run, workload } from '../../../support/run.ts'
-import { inLine, passingTo } from '../../../support/tree-programs.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
+import { createForwardingProgram, lineNeighbors } from '../../../support/tree-programs.ts'
 
-const alongTheLine = passingTo(inLine)
+const alongTheLine = createForwardingProgram(lineNeighbors)
 
 /** As `inLine`, but messages do not show what they carry, and a value is stored by a timer. */
 function hiddenAndLate(node: Node): void {
@@ -19,7 +24,7 @@ function hiddenAndLate(node: Node): void {
       for (const to of neighbours) if (to !== src) node.send(to, { type: 'hidden', text: `<${message}>` })
     })
   node.on('topology', ({ topology }) => {
-    neighbours = inLine(node, topology)
+    neighbours = lineNeighbors(node, topology)
     return { type: 'topology_ok' }
   })
   node.on('broadcast', ({ message }, { src }) => {
@@ -32,22 +37,26 @@ function hiddenAndLate(node: Node): void {
 
 describe('values reach everybody within twice the radius', () => {
   it.each([
-    ['in a grid', grid(5), 'n1'],
-    ['where all are neighbours', complete(25), 'n7'],
-    ['in a line, from its end', line(5), 'n1'],
-    ['at a node alone', line(1), 'n1'],
+    ['in a grid', gridTopology(5), 'n1'],
+    ['where all are neighbours', fullMeshTopology(25), 'n7'],
+    ['in a line, from its end', lineTopology(5), 'n1'],
+    ['at a node alone', lineTopology(1), 'n1'],
   ])('%s, by a tree from the centre', (_, topology, origin) => {
-    const ran = run(solution, { topology, operations: [broadcast(100, origin, 4242)], until: 2000 })
+    const ran = simulateProgram(solution, {
+      topology,
+      operations: [broadcast(100, origin, 4242)],
+      until: 2000,
+    })
     expect(withinTwiceRadius(ran, workload)).toEqual({ kind: 'holds' })
   })
 })
 
 describe('values take longer', () => {
-  const plan = { topology: ring(6), operations: [broadcast(100, 'n1', 4242)], until: 2000 }
-  const far = { topology: complete(4), operations: [broadcast(100, 'n1', 4242)], until: 2000 }
+  const plan = { topology: ringTopology(6), operations: [broadcast(100, 'n1', 4242)], until: 2000 }
+  const far = { topology: fullMeshTopology(4), operations: [broadcast(100, 'n1', 4242)], until: 2000 }
 
   it('by a long way round, which is shown', () => {
-    expect(failureOf(withinTwiceRadius(run(alongTheLine, far), workload))).toEqual({
+    expect(expectFailure(withinTwiceRadius(simulateProgram(alongTheLine, far), workload))).toEqual({
       kind: 'fails',
       at: 130,
       message:
@@ -60,12 +69,12 @@ describe('values take longer', () => {
   })
 
   it('also where messages do not show the value and a timer stores it', () => {
-    expect(failureOf(withinTwiceRadius(run(hiddenAndLate, far), workload)).chain?.[0]).toBe(
+    expect(expectFailure(withinTwiceRadius(simulateProgram(hiddenAndLate, far), workload)).chain?.[0]).toBe(
       'The way it took: n1 → n2 → n3 → n4.',
     )
   })
 
   it('but a deep tree may still be short enough', () => {
-    expect(withinTwiceRadius(run(alongTheLine, plan), workload)).toEqual({ kind: 'holds' })
+    expect(withinTwiceRadius(simulateProgram(alongTheLine, plan), workload)).toEqual({ kind: 'holds' })
   })
 })

@@ -3,37 +3,42 @@ import {
   oncePerTreeEdge,
   oneTreeForAll,
 } from '../../../../exercises/1-naive-broadcast/2-tree-topology/checks/spanning-tree.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { complete, grid, line, ring } from '../../../../lib/scenario/topologies.ts'
-import type { PlannedOperation, Topology } from '../../../../lib/trace/plan.ts'
+import {
+  fullMeshTopology,
+  gridTopology,
+  lineTopology,
+  ringTopology,
+} from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { PlannedOperation, Topology } from '../../../../lib/simulator/trace/plan.ts'
 import treePerOrigin from '../../../../solutions/1-naive-broadcast/2-tree-topology/mistakes/tree-per-origin.ts'
 import solution from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
 import batching from '../../../../solutions/1-naive-broadcast/2-tree-topology/variants/kruskal-batches.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcast, run, workload } from '../../../support/run.ts'
-import { allNeighbours, passingTo } from '../../../support/tree-programs.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
+import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
 
 const one = [broadcast(100, 'n1', 4242)]
 const fromEach = (topology: Topology): PlannedOperation[] =>
   Object.keys(topology).map((node, index) => broadcast(100 + 7 * index, node, 1000 + index, `c${index + 1}`))
 
-const spread = (main: Main, topology: Topology, operations = fromEach(topology)) =>
-  run(main, { topology, operations, until: 3000 })
+const spread = (main: ProgramMain, topology: Topology, operations = fromEach(topology)) =>
+  simulateProgram(main, { topology, operations, until: 3000 })
 
-const flood = passingTo(allNeighbours)
+const flood = createForwardingProgram(allNeighbors)
 
 describe.each<[string, Topology, number]>([
-  ['a grid of 5 × 5', grid(5), 24],
-  ['25 nodes that are all neighbours', complete(25), 24],
-  ['a line of 4', line(4), 3],
-  ['a node alone', line(1), 0],
+  ['a grid of 5 × 5', gridTopology(5), 24],
+  ['25 nodes that are all neighbours', fullMeshTopology(25), 24],
+  ['a line of 4', lineTopology(4), 3],
+  ['a node alone', lineTopology(1), 0],
 ])('on %s', (_, topology, forwards) => {
   const values = Object.keys(topology).length
 
   it('a right program forwards each value n − 1 times, and over one tree', () => {
     const ran = spread(solution, topology)
-    expect(ran.facts.serverMessages).toHaveLength(forwards * values)
+    expect(ran.index.serverMessages).toHaveLength(forwards * values)
     expect([oncePerTreeEdge(ran, workload), oneTreeForAll(ran, workload)]).toEqual([
       { kind: 'holds' },
       { kind: 'holds' },
@@ -51,7 +56,7 @@ describe.each<[string, Topology, number]>([
 
 describe('more than n − 1 forwards are found', () => {
   it('where a node is told by two, and the first needless message is named', () => {
-    expect(failureOf(oncePerTreeEdge(spread(flood, complete(3), one), workload))).toEqual({
+    expect(expectFailure(oncePerTreeEdge(spread(flood, fullMeshTopology(3), one), workload))).toEqual({
       kind: 'fails',
       at: 110,
       message:
@@ -61,10 +66,10 @@ describe('more than n − 1 forwards are found', () => {
   })
 
   it('where one node tells another twice', () => {
-    const twice = passingTo(allNeighbours, (node, to, message) => {
+    const twice = createForwardingProgram(allNeighbors, (node, to, message) => {
       for (let copy = 0; copy < 2; copy++) node.send(to, { type: 'broadcast', message })
     })
-    expect(failureOf(oncePerTreeEdge(spread(twice, line(2), one), workload))).toMatchObject({
+    expect(expectFailure(oncePerTreeEdge(spread(twice, lineTopology(2), one), workload))).toMatchObject({
       message: expect.stringContaining('Exactly 1 is needed'),
       chain: ['n1 sent 4242 to n2 at 100 ms, and again at 100 ms.'],
     })
@@ -80,7 +85,7 @@ describe('more than n − 1 forwards are found', () => {
         return true
       })
     }
-    expect(failureOf(oncePerTreeEdge(spread(receipts, line(3), one), workload)).chain).toEqual([
+    expect(expectFailure(oncePerTreeEdge(spread(receipts, lineTopology(3), one), workload)).chain).toEqual([
       'They were 2 × "broadcast" and 2 × "got". Every message that is not an answer counts as a forward.',
       'A client, c1, had broadcast 4242 at n1 at 100 ms; n2 sent it there too, at 110 ms, in a "got".',
     ])
@@ -95,10 +100,12 @@ describe('more than n − 1 forwards are found', () => {
       })
     }
     const again = [broadcast(100, 'n1', 4242), broadcast(500, 'n1', 4242, 'c2')]
-    expect(failureOf(oncePerTreeEdge(spread(forgetful, line(2), again), workload)).chain).toEqual([
-      'n1 sent 4242 to n2 at 100 ms, and again at 500 ms.',
-      'c2 had broadcast the same value once more, at n1.',
-    ])
+    expect(expectFailure(oncePerTreeEdge(spread(forgetful, lineTopology(2), again), workload)).chain).toEqual(
+      [
+        'n1 sent 4242 to n2 at 100 ms, and again at 500 ms.',
+        'c2 had broadcast the same value once more, at n1.',
+      ],
+    )
   })
 
   it('where messages carry no value at all', () => {
@@ -106,7 +113,7 @@ describe('more than n − 1 forwards are found', () => {
       solution(node)
       node.after(10, () => node.send(node.id === 'n1' ? 'n2' : 'n1', { type: 'hello' }))
     }
-    expect(failureOf(oncePerTreeEdge(spread(greeting, line(2), one), workload))).toMatchObject({
+    expect(expectFailure(oncePerTreeEdge(spread(greeting, lineTopology(2), one), workload))).toMatchObject({
       message: '1 value took 3 forwards. Exactly 1 is needed: n − 1 for each value, with 2 nodes.',
       chain: [
         '2 forwards carried no value, the first a "hello" from n1 to n2 at 10 ms.',
@@ -124,18 +131,18 @@ describe('more than n − 1 forwards are found', () => {
         if (src === 'n1') pass(node.id === 'n2' ? 'n3' : 'n2', { type: 'hidden', text })
       })
     }
-    expect(failureOf(oncePerTreeEdge(spread(hidden, complete(3), one), workload)).message).toContain(
-      '1 value took 4 forwards.',
-    )
+    expect(
+      expectFailure(oncePerTreeEdge(spread(hidden, fullMeshTopology(3), one), workload)).message,
+    ).toContain('1 value took 4 forwards.')
   })
 })
 
 describe('more than one tree is found', () => {
   it('where the edges that values cross close a cycle', () => {
     const operations = [broadcast(100, 'n1', 1001, 'c1'), broadcast(200, 'n2', 1002, 'c2')]
-    const ran = spread(treePerOrigin, complete(3), operations)
+    const ran = spread(treePerOrigin, fullMeshTopology(3), operations)
     expect(oncePerTreeEdge(ran, workload)).toEqual({ kind: 'holds' })
-    expect(failureOf(oneTreeForAll(ran, workload))).toEqual({
+    expect(expectFailure(oneTreeForAll(ran, workload))).toEqual({
       kind: 'fails',
       at: 200,
       message:
@@ -145,10 +152,13 @@ describe('more than one tree is found', () => {
   })
 
   it('where one value alone goes round', () => {
-    expect(oneTreeForAll(spread(flood, ring(6), one), workload)).toMatchObject({ kind: 'fails', at: 120 })
+    expect(oneTreeForAll(spread(flood, ringTopology(6), one), workload)).toMatchObject({
+      kind: 'fails',
+      at: 120,
+    })
   })
 
   it('not where the network is a tree as it is', () => {
-    expect(oneTreeForAll(spread(flood, line(5)), workload)).toEqual({ kind: 'holds' })
+    expect(oneTreeForAll(spread(flood, lineTopology(5)), workload)).toEqual({ kind: 'holds' })
   })
 })

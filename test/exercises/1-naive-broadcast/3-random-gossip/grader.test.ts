@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest'
 import { withoutReplacement } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/round-peers.ts'
 import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader.ts'
 import { withinMs } from '../../../../exercises/1-naive-broadcast/3-random-gossip/scenarios.ts'
-import { knownInTime } from '../../../../lib/check/values/known-in-time.ts'
-import { createRandom, type Random } from '../../../../lib/random/random.ts'
-import { integer } from '../../../../lib/scenario/dice.ts'
-import { complete, grid } from '../../../../lib/scenario/topologies.ts'
-import type { Topology } from '../../../../lib/trace/plan.ts'
+import { checkConvergenceDeadline } from '../../../../lib/grading/checks/values/convergence-deadline.ts'
+import { randInt } from '../../../../lib/grading/scenarios/sampling.ts'
+import { fullMeshTopology, gridTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
+import type { Topology } from '../../../../lib/simulator/trace/plan.ts'
 import fixedNeighbours from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/fixed-neighbours.ts'
 import oneShot from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/one-shot.ts'
 import withReplacement from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/with-replacement.ts'
-import { planOf } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run, workload } from '../../../support/run.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram, workload } from '../../../support/run.ts'
+import { buildScenarioPlan } from '../../../support/task-grading.ts'
 
 // The slowest programs that the task allows: rounds every 200 ms, two peers each, and all nodes in step, so that a value
 // makes one hop a round. The first round comes up to 200 ms after the value, the last one that counts leaves early enough
@@ -33,7 +33,7 @@ type Style = keyof typeof styles
  * copies those that are done are dropped and replaced by copies of those that are not, round by round, and the shares
  * left over multiplied. It sees chances far below one over the number of copies, and its mean is exact.
  */
-function missed(topology: Topology, origins: string[], style: Style, most: number, random: Random): number[] {
+function missed(topology: Topology, origins: string[], style: Style, most: number, random: Rng): number[] {
   const nodes = Object.keys(topology)
   const copies = 600
   let states = new Array<Set<string>>(copies).fill(new Set(origins))
@@ -50,7 +50,7 @@ function missed(topology: Topology, origins: string[], style: Style, most: numbe
 }
 
 /** Everybody who knows tells two, or everybody who does not asks two. */
-function afterRound(topology: Topology, informed: Set<string>, style: Style, random: Random): Set<string> {
+function afterRound(topology: Topology, informed: Set<string>, style: Style, random: Rng): Set<string> {
   const { asks, arrives } = styles[style]
   const after = new Set(informed)
   for (const node of asks ? Object.keys(topology) : informed) {
@@ -64,9 +64,9 @@ function afterRound(topology: Topology, informed: Set<string>, style: Style, ran
 }
 
 /** As a shuffle would begin, in less time. */
-function two(random: Random, list: string[]): string[] {
+function two(random: Rng, list: string[]): string[] {
   if (list.length <= 2) return list
-  const [first, second] = [integer(random, 0, list.length - 1), integer(random, 0, list.length - 2)]
+  const [first, second] = [randInt(random, 0, list.length - 1), randInt(random, 0, list.length - 2)]
   return [first, second < first ? second : second + 1].map((index) => list[index] as string)
 }
 
@@ -78,18 +78,18 @@ const corners = ['n1', 'n5', 'n21', 'n25']
  */
 function refused(style: Style): { [scenario: string]: number } {
   const curve = (name: string, topology: Topology, origins: string[], most: number) =>
-    missed(topology, origins, style, most, createRandom(1, `${name} ${style}`))
+    missed(topology, origins, style, most, createRng(1, `${name} ${style}`))
   const inARow = (name: string, topology: Topology, values: number) => {
     const chances = curve(name, topology, ['n1'], rounds + values)
     const ages = [0, ...Array.from({ length: values - 2 }, (_, index) => index)]
     return ages.reduce((sum, age) => sum + (chances[rounds + age] ?? 0), 0)
   }
-  const lastOfGrid = curve('corners', grid(5), corners, rounds)[rounds] ?? 0
-  const othersOfGrid = 5 * (curve('corner', grid(5), ['n1'], rounds + 14)[rounds + 14] ?? 0)
+  const lastOfGrid = curve('corners', gridTopology(5), corners, rounds)[rounds] ?? 0
+  const othersOfGrid = 5 * (curve('corner', gridTopology(5), ['n1'], rounds + 14)[rounds + 14] ?? 0)
   return {
-    pair: runsOf('pair') * inARow('pair', complete(2), 12),
-    'complete-5': runsOf('complete-5') * inARow('complete-5', complete(5), 2),
-    'complete-25': runsOf('complete-25') * inARow('complete-25', complete(25), 7),
+    pair: runsOf('pair') * inARow('pair', fullMeshTopology(2), 12),
+    'complete-5': runsOf('complete-5') * inARow('complete-5', fullMeshTopology(5), 2),
+    'complete-25': runsOf('complete-25') * inARow('complete-25', fullMeshTopology(25), 7),
     'grid-5x5': runsOf('grid-5x5') * (lastOfGrid + othersOfGrid),
   }
 }
@@ -109,7 +109,7 @@ describe('five seconds are enough for the slowest right program', () => {
   })
 
   it('would not be on a grid for values from one node: hence the four corners', () => {
-    const chances = missed(grid(5), ['n13'], 'digest', rounds, createRandom(1, 'middle'))
+    const chances = missed(gridTopology(5), ['n13'], 'digest', rounds, createRng(1, 'middle'))
     expect(chances[rounds]).toBeGreaterThan(1e-6)
   })
 })
@@ -117,15 +117,22 @@ describe('five seconds are enough for the slowest right program', () => {
 describe('the power, over seeds that are not graded', () => {
   const seeds = Array.from({ length: 20 }, (_, index) => 7001 + index)
   const few = seeds.slice(0, 4)
-  const late = (main: Main, name: string, from: number[]) =>
+  const late = (main: ProgramMain, name: string, from: number[]) =>
     from.filter(
-      (seed) => knownInTime(run(main, planOf(grader, name, seed)), workload, withinMs).kind === 'fails',
+      (seed) =>
+        checkConvergenceDeadline(
+          simulateProgram(main, buildScenarioPlan(grader, name, seed)),
+          workload,
+          withinMs,
+        ).kind === 'fails',
     )
 
   // In a round of three among four neighbours all differ with chance ⁴⁄₄ · ³⁄₄ · ²⁄₄, and there are over a hundred.
   it('finds a draw with replacement in every single run of five nodes', () => {
     const found = few.filter(
-      (seed) => withoutReplacement(run(withReplacement, planOf(grader, 'complete-5', seed))).kind === 'fails',
+      (seed) =>
+        withoutReplacement(simulateProgram(withReplacement, buildScenarioPlan(grader, 'complete-5', seed)))
+          .kind === 'fails',
     )
     expect(found).toEqual(few)
   })

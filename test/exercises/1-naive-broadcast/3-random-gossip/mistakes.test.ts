@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { complete } from '../../../../lib/scenario/topologies.ts'
-import type { Plan } from '../../../../lib/trace/plan.ts'
+import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import pushForever from '../../../../solutions/1-naive-broadcast/3-random-gossip/variants/push-forever.ts'
-import { evidenceOf, provedMistakes, wrongPrograms } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcaster, keeper } from '../../../support/programs.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers, storeOnlyProgram } from '../../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
+import { createEvidenceFinder, detectMistakes, loadBuggyPrograms } from '../../../support/task-grading.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
 const plan: Partial<Plan> = {
-  topology: complete(5),
+  topology: fullMeshTopology(5),
   loss: 0.2,
   operations: [broadcast(300, 'n1', 1001, 'c1'), broadcast(320, 'n1', 1002, 'c2')],
   until: 8000,
 }
 
-const wrong = await wrongPrograms('1-naive-broadcast/3-random-gossip')
-const proved = (main: Main, more: Partial<Plan> = {}) =>
-  provedMistakes(grader, run(main, { ...plan, ...more }))
+const wrong = await loadBuggyPrograms('1-naive-broadcast/3-random-gossip')
+const proved = (main: ProgramMain, more: Partial<Plan> = {}) =>
+  detectMistakes(grader, simulateProgram(main, { ...plan, ...more }))
 /** What is said of the program that makes this mistake. */
 const told = (slug: string, more: Partial<Plan> = {}) =>
-  evidence(slug, run(wrong(slug), { ...plan, ...more }))
+  evidence(slug, simulateProgram(wrong(slug), { ...plan, ...more }))
 
 describe('the evidence', () => {
   it.each([1, 2, 3, 4, 5])('proves nothing against a right program (seed %i)', (seed) => {
@@ -32,7 +32,7 @@ describe('the evidence', () => {
   })
 
   it.each([1, 2, 3, 4, 5])('proves nothing where nobody gossips (seed %i)', (seed) => {
-    expect(proved(keeper, { seed })).toEqual([])
+    expect(proved(storeOnlyProgram, { seed })).toEqual([])
   })
 
   it.each<[string, Partial<Plan>]>([
@@ -68,19 +68,21 @@ describe('its sentence', () => {
   it('says so too of a node whose timer goes on and has no news', () => {
     const newsOnly = (node: Node) => {
       let news: Value[] = []
-      broadcaster(node, (message) => news.push(message))
+      installBroadcastHandlers(node, (message) => news.push(message))
       node.every(200, () => {
         for (const peer of node.peers) node.send(peer, { type: 'gossip', messages: news })
         news = []
       })
     }
-    expect(evidence('one-shot', run(newsOnly, { ...plan, topology: complete(2), loss: 1 }))).toBe(
+    expect(
+      evidence('one-shot', simulateProgram(newsOnly, { ...plan, topology: fullMeshTopology(2), loss: 1 })),
+    ).toBe(
       'n1 sent 1001 to n2 at 400 ms and never again; nor did any node repeat any value. At the end n2 is without it.',
     )
   })
 
   it('says when a value was told for the only time', () => {
-    expect(told('one-shot', { topology: complete(2), loss: 1 })).toBe(
+    expect(told('one-shot', { topology: fullMeshTopology(2), loss: 1 })).toBe(
       'n1 sent 1001 to n2 at 300 ms and never again; nor did any node repeat any value. At the end n2 is without it.',
     )
   })
@@ -98,15 +100,15 @@ describe('it is too little', () => {
   })
 
   it('for fixed neighbours where there are no others', () => {
-    expect(told('fixed-neighbours', { topology: complete(4) })).toBeUndefined()
+    expect(told('fixed-neighbours', { topology: fullMeshTopology(4) })).toBeUndefined()
   })
 
   it('for one shot when everything arrived', () => {
-    expect(told('one-shot', { topology: complete(2), loss: 0 })).toBeUndefined()
+    expect(told('one-shot', { topology: fullMeshTopology(2), loss: 0 })).toBeUndefined()
   })
 
   it('for one shot when the run ended at once', () => {
-    expect(told('one-shot', { topology: complete(2), loss: 1, until: 900 })).toBeUndefined()
+    expect(told('one-shot', { topology: fullMeshTopology(2), loss: 1, until: 900 })).toBeUndefined()
   })
 
   it('for the newest only when there was only one', () => {

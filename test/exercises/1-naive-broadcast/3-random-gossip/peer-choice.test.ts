@@ -9,25 +9,25 @@ import {
   type Row,
 } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/peer-choice.ts'
 import { biasedShuffle } from '../../../../exercises/1-naive-broadcast/3-random-gossip/mistakes/biased-shuffle.ts'
-import { chiSquareBound } from '../../../../lib/check/statistics/chi-square-bound.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { createRandom, type Random } from '../../../../lib/random/random.ts'
-import { shuffled } from '../../../../lib/scenario/dice.ts'
-import { complete } from '../../../../lib/scenario/topologies.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcaster } from '../../../support/programs.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
+import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
+import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 
 const falseAlarm = 1e-7
 const window = { from: 0, to: 10_000 }
-const plan = { topology: complete(25), until: 10_001 }
+const plan = { topology: fullMeshTopology(25), until: 10_001 }
 
 /** Gossips every 200 ms to the three that `draw` chooses. */
 const gossiping = (draw: (node: Node, neighbours: string[], round: number) => string[]) => (node: Node) => {
   let round = 0
   let neighbours: string[] = []
-  broadcaster(node)
+  installBroadcastHandlers(node)
   node.on('topology', ({ topology }) => {
     neighbours = topology[node.id]
     return { type: 'topology_ok' }
@@ -38,7 +38,7 @@ const gossiping = (draw: (node: Node, neighbours: string[], round: number) => st
   })
 }
 
-const byShuffle = gossiping((node, neighbours) => shuffled(() => node.random(), neighbours).slice(0, 3))
+const byShuffle = gossiping((node, neighbours) => toShuffled(() => node.random(), neighbours).slice(0, 3))
 const firstThree = gossiping((_node, neighbours) => neighbours.slice(0, 3))
 const bySorting = gossiping((node, list) => [...list].sort(() => node.random() - 0.5).slice(0, 3))
 const byNaiveSwaps = gossiping((node, list) => {
@@ -52,10 +52,10 @@ const byNaiveSwaps = gossiping((node, list) => {
 const inTurn = gossiping((_node, list, round) =>
   [0, 1, 2].map((i) => list[(3 * round + i) % list.length] as string),
 )
-const sameDice = gossiping((_node, list, round) => shuffled(createRandom(round, 'same'), list).slice(0, 3))
+const sameDice = gossiping((_node, list, round) => toShuffled(createRng(round, 'same'), list).slice(0, 3))
 
 describe('peers drawn at random', () => {
-  const ran = run(byShuffle, plan)
+  const ran = simulateProgram(byShuffle, plan)
 
   it('are even by sender, by place and by round', () => {
     expect(drawsEvenly(ran, window, falseAlarm)).toEqual({ kind: 'holds' })
@@ -66,7 +66,7 @@ describe('peers drawn at random', () => {
   it('are all counted, both ways', () => {
     const total = (rows: Row[]) => rows.reduce((sum, { total }) => sum + total, 0)
     expect(total(choicesBySender(ran, window))).toBe(
-      ran.facts.serverMessages.filter(({ event }) => event.at < 10_000).length,
+      ran.index.serverMessages.filter(({ event }) => event.at < 10_000).length,
     )
     expect(total(choicesByRound(ran, window))).toBe(total(choicesBySender(ran, window)))
   })
@@ -86,7 +86,9 @@ describe('peers drawn at random', () => {
 
 describe('peers that are not', () => {
   it('are found out where they are always the first three', () => {
-    const { message, chain } = failureOf(drawsEvenly(run(firstThree, plan), window, falseAlarm))
+    const { message, chain } = expectFailure(
+      drawsEvenly(simulateProgram(firstThree, plan), window, falseAlarm),
+    )
     expect(message).toMatch(
       /^The peers are not drawn evenly\. Over 3,6\d\d forwards χ² is 25,\d\d\d; where all neighbours are equally likely, it exceeds 769 less than once in 10,000,000 times\.$/,
     )
@@ -99,13 +101,13 @@ describe('peers that are not', () => {
 
   it('are found out where a list is sorted by dice', () => {
     // Ten seconds are enough with three peers a round; the sort prefers some places more than twice.
-    expect(drawsEvenly(run(bySorting, plan), window, falseAlarm).kind).toBe('fails')
+    expect(drawsEvenly(simulateProgram(bySorting, plan), window, falseAlarm).kind).toBe('fails')
   })
 
   it('are found out by place where each node leans only a little, but all the same way', () => {
-    const ran = run(byNaiveSwaps, plan)
+    const ran = simulateProgram(byNaiveSwaps, plan)
     expect(evennessOf(choicesBySender(ran, window)).p).toBeGreaterThan(falseAlarm)
-    const { message, chain } = failureOf(drawsPlacesEvenly(ran, window, falseAlarm))
+    const { message, chain } = expectFailure(drawsPlacesEvenly(ran, window, falseAlarm))
     expect(message).toMatch(
       /^The places of the list of neighbours are not drawn evenly\. Over 3,6\d\d forwards χ² is/,
     )
@@ -118,7 +120,7 @@ describe('peers that are not', () => {
 
   it('have favoured places where dice are loaded, not where they are even, shared, or thrown for three places only', () => {
     const operations = [broadcast(window.from, 'n1', 1), broadcast(window.to, 'n1', 2)]
-    const told = (main: Main) => biasedShuffle.evidence(run(main, { ...plan, operations }))
+    const told = (main: ProgramMain) => biasedShuffle.evidence(simulateProgram(main, { ...plan, operations }))
     const seen =
       /^Of 3,\d\d\d forwards each of the 24 places of the list would have about 15\d\. All nodes together drew place \d+ for \d+ of them, and place \d+ for \d+\.$/
     expect(told(bySorting)).toMatch(seen)
@@ -130,8 +132,8 @@ describe('peers that are not', () => {
     ['go through the list in turn', inTurn],
     ['come from dice that are the same on every node', sameDice],
   ])('are found out where they %s', (_, main) => {
-    const ran = run(main, plan)
-    expect(failureOf(drawsIndependently(ran, window, falseAlarm)).chain?.[0]).toMatch(
+    const ran = simulateProgram(main, plan)
+    expect(expectFailure(drawsIndependently(ran, window, falseAlarm)).chain?.[0]).toMatch(
       /^In each node's round \d+, at about [\d.]+ m?s, the nodes sent 75 forwards: 25 each to place \d+, place \d+ and place \d+ of their lists\.$/,
     )
   })
@@ -141,7 +143,7 @@ describe('peers that are not', () => {
 // k of 49 neighbours. The least that a right program may do under the load is 59 rounds of two.
 const least = { nodes: 50, neighbours: 49, rounds: 59, k: 2 }
 
-function statistics(random: Random, { nodes, neighbours, rounds, k }: typeof least) {
+function statistics(random: Rng, { nodes, neighbours, rounds, k }: typeof least) {
   const bySender = Array.from({ length: nodes }, () => new Array<number>(neighbours).fill(0))
   const byRound = Array.from({ length: rounds }, () => new Array<number>(neighbours).fill(0))
   const urn = Array.from({ length: neighbours }, (_, index) => index)
@@ -164,7 +166,7 @@ function asRow(times: number[]): Row {
 }
 
 describe.each([2, 3])('the chance to refuse a program that draws %i at random', (k) => {
-  const random = createRandom(1, `even choice of ${k}`)
+  const random = createRng(1, `even choice of ${k}`)
   const loads = Array.from({ length: 1500 }, () => statistics(random, { ...least, k }))
 
   it.each([
@@ -180,13 +182,13 @@ describe.each([2, 3])('the chance to refuse a program that draws %i at random', 
     expect(mean / freedom).toBeCloseTo((least.neighbours - k) / (least.neighbours - 1), 2)
     // A normal variable is more than 5.4 spreads above its mean once in 30 million times. The statistic's tail is
     // fatter, by a factor of about five so far out.
-    expect((chiSquareBound(freedom, falseAlarm) - mean) / spread).toBeGreaterThan(5.4)
-    expect(Math.max(...values)).toBeLessThan(chiSquareBound(freedom, 1e-3))
+    expect((chiSquareCriticalValue(freedom, falseAlarm) - mean) / spread).toBeGreaterThan(5.4)
+    expect(Math.max(...values)).toBeLessThan(chiSquareCriticalValue(freedom, 1e-3))
   })
 })
 
 /** χ² of one row: `draws` rounds of `k` of the neighbours, against an even spread. */
-function rowStatistic(random: Random, draws: number, k: number): number {
+function rowStatistic(random: Rng, draws: number, k: number): number {
   const { neighbours } = least
   const times = new Array<number>(neighbours).fill(0)
   const urn = times.map((_, index) => index)
@@ -219,9 +221,9 @@ it.each([
 ] as const)(
   '%s, fair draws of %i pass the bound so seldom that six weighings refuse one in 10⁶',
   (name, k, rows, draws) => {
-    const random = createRandom(1, `tail ${name} ${k}`)
+    const random = createRng(1, `tail ${name} ${k}`)
     const values = Array.from({ length: 12_000 }, () => rowStatistic(random, draws, k))
-    const bound = chiSquareBound(rows * (least.neighbours - 1), falseAlarm)
+    const bound = chiSquareCriticalValue(rows * (least.neighbours - 1), falseAlarm)
     let [t, above] = [0, 0.5]
     for (let halving = 0; halving < 20; halving++) {
       const middle = (t + above) / 2
@@ -237,14 +239,14 @@ describe('the power', () => {
     const { nodes, neighbours, rounds, k } = least
     const fixed = asRow(Array.from({ length: neighbours }, (_, peer) => (peer < k ? rounds : 0)))
     const { statistic, freedom } = evennessOf(new Array<Row>(nodes).fill(fixed))
-    expect(statistic).toBeGreaterThan(30 * chiSquareBound(freedom, falseAlarm))
+    expect(statistic).toBeGreaterThan(30 * chiSquareCriticalValue(freedom, falseAlarm))
   })
 
   it('against peers drawn once at random is the same', () => {
-    const random = createRandom(1, 'drawn once')
+    const random = createRng(1, 'drawn once')
     const rows = Array.from({ length: least.nodes }, () => {
       const drawn = new Set(
-        shuffled(
+        toShuffled(
           random,
           Array.from({ length: least.neighbours }, (_, i) => i),
         ).slice(0, least.k),

@@ -4,28 +4,29 @@ import {
   learnedFromBatches,
   noEmptyBatch,
 } from '../../../../exercises/1-naive-broadcast/4-batching/checks/batches.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Json } from '../../../../lib/protocol/message.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import ticker from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcaster } from '../../../support/programs.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 
 /** Answers with a batch of these to node n2, whatever it is told. */
 const batching =
-  (messages: Json): Main =>
+  (messages: Json): ProgramMain =>
   (node: Node) => {
-    broadcaster(node, () => node.send('n2', { type: 'batch', messages }))
+    installBroadcastHandlers(node, () => node.send('n2', { type: 'batch', messages }))
     node.on('configure', () => ({ type: 'configure_ok' }))
   }
 
-const once = (main: Main) => run(main, { operations: [broadcast(100, 'n1', 42)], until: 1000 })
+const once = (main: ProgramMain) =>
+  simulateProgram(main, { operations: [broadcast(100, 'n1', 42)], until: 1000 })
 
 /** Tells the other node by this message. */
-const telling = (type: string, field: string): Main => {
+const telling = (type: string, field: string): ProgramMain => {
   return (node) => {
-    const seen = broadcaster(node, (message, src) => {
+    const seen = installBroadcastHandlers(node, (message, src) => {
       const other = node.id === 'n1' ? 'n2' : 'n1'
       if (src !== other) node.send(other, { type, [field]: [message] })
     })
@@ -41,7 +42,7 @@ describe('batches', () => {
   })
 
   it('are too long above it', () => {
-    expect(failureOf(batchesFit(once(batching([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]))))).toEqual({
+    expect(expectFailure(batchesFit(once(batching([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]))))).toEqual({
       kind: 'fails',
       at: 100,
       message: 'At 100 ms n1 sent n2 a batch of 11 values. The max_batch of n1 was 10 then.',
@@ -51,13 +52,13 @@ describe('batches', () => {
   it('are held to the limit that their sender was configured with', () => {
     const body = { type: 'configure', max_batch: 2, max_delay_ms: 5 }
     const operations = [{ at: 50, client: 'c2', node: 'n1', body }, broadcast(100, 'n1', 42)]
-    expect(failureOf(batchesFit(run(batching([1, 2, 3]), { operations, until: 1000 }))).message).toBe(
-      'At 100 ms n1 sent n2 a batch of 3 values. The max_batch of n1 was 2 then.',
-    )
+    expect(
+      expectFailure(batchesFit(simulateProgram(batching([1, 2, 3]), { operations, until: 1000 }))).message,
+    ).toBe('At 100 ms n1 sent n2 a batch of 3 values. The max_batch of n1 was 2 then.')
   })
 
   it('hold no value twice', () => {
-    expect(failureOf(batchesFit(once(batching([1, '1', 1])))).message).toBe(
+    expect(expectFailure(batchesFit(once(batching([1, '1', 1])))).message).toBe(
       'At 100 ms n1 sent n2 a batch with 1 in it more than once: {"type":"batch","messages":[1,"1",1]}.',
     )
   })
@@ -66,7 +67,7 @@ describe('batches', () => {
     ['no list', 42],
     ['a list of something else', [{ value: 42 }]],
   ])('are no batches with %s', (_, messages) => {
-    expect(failureOf(batchesFit(once(batching(messages)))).message).toMatch(
+    expect(expectFailure(batchesFit(once(batching(messages)))).message).toMatch(
       /^At 100 ms n1 sent n2 a batch without a list of values in its field "messages": /,
     )
   })
@@ -74,8 +75,10 @@ describe('batches', () => {
 
 describe('an empty batch', () => {
   it('is found, and all of them are counted', () => {
-    const ran = run(batching([]), { operations: [broadcast(100, 'n1', 1), broadcast(200, 'n1', 2)] })
-    expect(failureOf(noEmptyBatch(ran))).toMatchObject({
+    const ran = simulateProgram(batching([]), {
+      operations: [broadcast(100, 'n1', 1), broadcast(200, 'n1', 2)],
+    })
+    expect(expectFailure(noEmptyBatch(ran))).toMatchObject({
       at: 100,
       message:
         'At 100 ms n1 sent n2 a batch with nothing in it. Where nothing waits, nothing is to be sent. It was the first of 2 empty batches in this run.',
@@ -96,14 +99,14 @@ describe('values between nodes', () => {
     ['forward', 'messages'],
     ['batch', 'more'],
   ])('may not travel in the field of a "%s" named "%s"', (type, field) => {
-    expect(failureOf(learnedFromBatches(once(telling(type, field)))).message).toBe(
+    expect(expectFailure(learnedFromBatches(once(telling(type, field)))).message).toBe(
       `At 110 ms n2 learned 42 from a "${type}" of n1, in its field "${field}". Between nodes values travel in the list "messages" of a "batch".`,
     )
   })
 
   it('may be shown when another message comes', () => {
-    const hiding: Main = (node) => {
-      const [shown, hidden] = [broadcaster(node), new Set<number>()]
+    const hiding: ProgramMain = (node) => {
+      const [shown, hidden] = [installBroadcastHandlers(node), new Set<number>()]
       node.on('broadcast', ({ message }) => {
         shown.add(message)
         node.send('n2', { type: 'batch', messages: [message] })
@@ -119,7 +122,7 @@ describe('values between nodes', () => {
 })
 
 describe('a right program', () => {
-  const ran = run(ticker, {
+  const ran = simulateProgram(ticker, {
     topology: { n1: ['n2'], n2: ['n1'] },
     operations: Array.from({ length: 25 }, (_, index) =>
       broadcast(100 + index, 'n1', index, `c${index + 1}`),

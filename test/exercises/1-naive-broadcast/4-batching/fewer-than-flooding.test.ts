@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { fewerThanFlooding } from '../../../../exercises/1-naive-broadcast/4-batching/checks/fewer-than-flooding.ts'
-import { complete } from '../../../../lib/scenario/topologies.ts'
+import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import oneByOne from '../../../../solutions/1-naive-broadcast/4-batching/mistakes/no-batching.ts'
 import ticker from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcast, run, workload } from '../../../support/run.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 
-const load = (main: Main, values: number) =>
-  run(main, {
-    topology: complete(5),
+const load = (main: ProgramMain, values: number) =>
+  simulateProgram(main, {
+    topology: fullMeshTopology(5),
     operations: Array.from({ length: values }, (_, index) =>
       broadcast(100 + index, `n${1 + (index % 5)}`, index + 1000, `c${index + 1}`),
     ),
@@ -22,7 +22,7 @@ describe('fewer forwards than flooding takes', () => {
   })
 
   it('are too many where each travels alone', () => {
-    expect(failureOf(fewerThanFlooding(load(oneByOne, 100), workload, 3))).toMatchObject({
+    expect(expectFailure(fewerThanFlooding(load(oneByOne, 100), workload, 3))).toMatchObject({
       message:
         '100 values took 1,600 forwards. Flooding them one by one takes 100 × (2E − (n − 1)) = 1,600 for 10 edges and 5 nodes; 3 times fewer are 533.',
       chain: ['1,600 batches left, with 1 value in each on average, and 1 in the largest.'],
@@ -39,7 +39,7 @@ describe('fewer forwards than flooding takes', () => {
   })
 
   it('do not count answers', () => {
-    const asking: Main = (node) => {
+    const asking: ProgramMain = (node) => {
       node.on('topology', () => ({ type: 'topology_ok' }))
       node.on('read', () => ({ type: 'read_ok', messages: [] }))
       node.on('batch', () => ({ type: 'batch_ok' }))

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader.ts'
-import { line } from '../../../../lib/scenario/topologies.ts'
-import type { Plan } from '../../../../lib/trace/plan.ts'
+import { lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import ticker from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
-import { evidenceOf, provedMistakes, wrongPrograms } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcaster } from '../../../support/programs.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
+import { createEvidenceFinder, detectMistakes, loadBuggyPrograms } from '../../../support/task-grading.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
 /** Eleven values at once in the middle of three nodes, then three that come one after the other. */
 const plan: Partial<Plan> = {
-  topology: line(3),
+  topology: lineTopology(3),
   operations: [
     ...Array.from({ length: 11 }, (_, index) => broadcast(100, 'n2', 1000 + index, `c${index + 1}`)),
     ...[500, 540, 580].map((at, index) => broadcast(at, 'n2', 2000 + index, `c${index + 21}`)),
@@ -22,14 +22,14 @@ const plan: Partial<Plan> = {
 
 /** Ten values to fill a batch, of which the first must wait far too long for the last; then one that gets no company. */
 const slow: Partial<Plan> = {
-  topology: line(3),
+  topology: lineTopology(3),
   operations: Array.from({ length: 11 }, (_, index) =>
     broadcast(100 + 20 * index, 'n2', 1000 + index, `c${index + 1}`),
   ),
   until: 3000,
 }
 
-const wrong = await wrongPrograms('1-naive-broadcast/4-batching')
+const wrong = await loadBuggyPrograms('1-naive-broadcast/4-batching')
 const proofs: [slug: string, sentence: string, plan?: Partial<Plan>][] = [
   [
     'size-only-flush',
@@ -67,23 +67,23 @@ const proofs: [slug: string, sentence: string, plan?: Partial<Plan>][] = [
 
 describe('each mistake', () => {
   it.each(proofs)('%s is proved by what its program did', (slug, sentence, its = plan) => {
-    expect(evidence(slug, run(wrong(slug), its))).toBe(sentence)
+    expect(evidence(slug, simulateProgram(wrong(slug), its))).toBe(sentence)
   })
 
   it.each(proofs)('%s is all that its program proves', (slug, _sentence, its = plan) => {
-    expect(provedMistakes(grader, run(wrong(slug), its))).toEqual([slug])
+    expect(detectMistakes(grader, simulateProgram(wrong(slug), its))).toEqual([slug])
   })
 
   it('is proved by no right program', () => {
-    expect(provedMistakes(grader, run(ticker, plan))).toEqual([])
+    expect(detectMistakes(grader, simulateProgram(ticker, plan))).toEqual([])
   })
 })
 
 describe('values that come during a wait', () => {
   /** Clears its buffer when the neighbour has answered, whatever came meanwhile. */
-  const clearing: Main = (node) => {
+  const clearing: ProgramMain = (node) => {
     let buffer: unknown[] = []
-    const seen = broadcaster(node, (message) => {
+    const seen = installBroadcastHandlers(node, (message) => {
       buffer.push(message)
       if (buffer.length > 1) return
       void node.rpc('n2', { type: 'batch', messages: buffer })
@@ -101,7 +101,9 @@ describe('values that come during a wait', () => {
   const operations = during.map((at, index) => broadcast(at, 'n1', 1000 + index, `c${index + 1}`))
 
   it('are proved to be lost by three that were, while later ones left', () => {
-    expect(evidence('lost-while-waiting', run(clearing, { topology: line(2), operations }))).toBe(
+    expect(
+      evidence('lost-while-waiting', simulateProgram(clearing, { topology: lineTopology(2), operations })),
+    ).toBe(
       '1001 came to n1 at 110 ms, while n1 waited from 100 ms to 120 ms for answers to a batch, and never left it. So it went with 3 values, all of which came during such a wait; what came at other times left.',
     )
   })
@@ -109,7 +111,10 @@ describe('values that come during a wait', () => {
   it('are not proved to be lost by two', () => {
     const fewer = operations.slice(0, 5)
     expect(
-      evidence('lost-while-waiting', run(clearing, { topology: line(2), operations: fewer })),
+      evidence(
+        'lost-while-waiting',
+        simulateProgram(clearing, { topology: lineTopology(2), operations: fewer }),
+      ),
     ).toBeUndefined()
   })
 })
@@ -128,7 +133,7 @@ describe('a sender that is left out', () => {
     expect(
       evidence(
         'senders-left-out',
-        run(wrong('senders-left-out'), { topology: line(3), operations, until: 3000 }),
+        simulateProgram(wrong('senders-left-out'), { topology: lineTopology(3), operations, until: 3000 }),
       ),
     ).toBe(
       'At 150 ms n2 sent a batch with 1000 and 2000, and none to n1, from which it had 2000. It had 1000 from elsewhere, and n1 lacked it to the end at 3 s.',
@@ -137,16 +142,19 @@ describe('a sender that is left out', () => {
 
   it('is not proved by one that has told all of it already', () => {
     expect(
-      evidence('senders-left-out', run(ticker, { topology: line(3), operations, until: 3000 })),
+      evidence(
+        'senders-left-out',
+        simulateProgram(ticker, { topology: lineTopology(3), operations, until: 3000 }),
+      ),
     ).toBeUndefined()
   })
 })
 
 describe('a timer that starts again', () => {
   it('is not proved by one that is too long and happens to fire a delay after an arrival', () => {
-    const slow: Main = (node) => {
+    const slow: ProgramMain = (node) => {
       const buffer: unknown[] = []
-      const seen = broadcaster(node, (message) => {
+      const seen = installBroadcastHandlers(node, (message) => {
         buffer.push(message)
         if (buffer.length > 1) return
         node.after(60, () => node.send('n2', { type: 'batch', messages: buffer.splice(0) }))
@@ -160,7 +168,7 @@ describe('a timer that starts again', () => {
     expect(
       evidence(
         'timer-reset-starvation',
-        run(slow, { topology: line(2), operations: [...coincidence, alone] }),
+        simulateProgram(slow, { topology: lineTopology(2), operations: [...coincidence, alone] }),
       ),
     ).toBeUndefined()
   })

@@ -1,22 +1,26 @@
 import { describe, expect, it } from 'vitest'
 import { reachesAllWithin } from '../../../../exercises/1-naive-broadcast/4-batching/checks/spread-time.ts'
-import { line } from '../../../../lib/scenario/topologies.ts'
-import type { Plan } from '../../../../lib/trace/plan.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcaster } from '../../../support/programs.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import { lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 
-const single: Partial<Plan> = { topology: line(3), operations: [broadcast(100, 'n1', 42)], until: 5000 }
+const single: Partial<Plan> = {
+  topology: lineTopology(3),
+  operations: [broadcast(100, 'n1', 42)],
+  until: 5000,
+}
 
 /** Every node tells the next one, so many milliseconds after it learned a value. */
-const passingOnAfter = (ms: number): Main => {
+const passingOnAfter = (ms: number): ProgramMain => {
   return (node) => {
     const tellNext = (message: unknown) => {
       const next = node.nodeIds[node.nodeIds.indexOf(node.id) + 1]
       if (next !== undefined) node.after(ms, () => node.send(next, { type: 'batch', messages: [message] }))
     }
-    const seen = broadcaster(node, tellNext)
+    const seen = installBroadcastHandlers(node, tellNext)
     node.on('batch', ({ messages: [value] }) => {
       seen.add(value)
       tellNext(value)
@@ -26,11 +30,11 @@ const passingOnAfter = (ms: number): Main => {
 
 describe('everybody', () => {
   it('knows a value in time', () => {
-    expect(reachesAllWithin(run(passingOnAfter(200), single), 420)).toEqual({ kind: 'holds' })
+    expect(reachesAllWithin(simulateProgram(passingOnAfter(200), single), 420)).toEqual({ kind: 'holds' })
   })
 
   it('knows it too late, and the last one is named', () => {
-    expect(failureOf(reachesAllWithin(run(passingOnAfter(200), single), 419))).toEqual({
+    expect(expectFailure(reachesAllWithin(simulateProgram(passingOnAfter(200), single), 419))).toEqual({
       kind: 'fails',
       at: 519,
       message:

@@ -3,25 +3,25 @@ import {
   fullLeavesAtOnce,
   leavesInTime,
 } from '../../../../exercises/1-naive-broadcast/4-batching/checks/time-in-buffer.ts'
-import { complete, line } from '../../../../lib/scenario/topologies.ts'
-import type { PlannedOperation } from '../../../../lib/trace/plan.ts'
+import { fullMeshTopology, lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import restarting from '../../../../solutions/1-naive-broadcast/4-batching/mistakes/timer-reset-starvation.ts'
 import ticker from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcaster } from '../../../support/programs.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 
 const burst = (size: number, at = 100): PlannedOperation[] =>
   Array.from({ length: size }, (_, index) => broadcast(at, 'n1', index, `c${index + 1}`))
 
-const pair = (main: Main, operations: PlannedOperation[]) =>
-  run(main, { topology: line(2), operations, until: 5000 })
+const pair = (main: ProgramMain, operations: PlannedOperation[]) =>
+  simulateProgram(main, { topology: lineTopology(2), operations, until: 5000 })
 
 /** Node n1 sends all it has so many milliseconds after its first value, and each value once more later on. */
-const sendingAfter = (ms: number): Main => {
+const sendingAfter = (ms: number): ProgramMain => {
   return (node) => {
-    const seen = broadcaster(node, () => {
+    const seen = installBroadcastHandlers(node, () => {
       if (node.id !== 'n1' || seen.size > 1) return
       node.after(ms, () => node.send('n2', { type: 'batch', messages: [...seen] }))
       node.after(ms + 900, () => node.send('n2', { type: 'batch', messages: [...seen] }))
@@ -40,7 +40,7 @@ describe('a value that leaves its node', () => {
   })
 
   it('is late after more than max_delay_ms and the slack', () => {
-    expect(failureOf(leavesInTime(pair(sendingAfter(52), burst(1))))).toEqual({
+    expect(expectFailure(leavesInTime(pair(sendingAfter(52), burst(1))))).toEqual({
       kind: 'fails',
       at: 150,
       message:
@@ -52,23 +52,23 @@ describe('a value that leaves its node', () => {
   it('is held to the limit that the node was configured with', () => {
     const body = { type: 'configure', max_batch: 10, max_delay_ms: 20 }
     const operations = [{ at: 50, client: 'c9', node: 'n1', body }, ...burst(1)]
-    const main: Main = (node) => {
+    const main: ProgramMain = (node) => {
       sendingAfter(50)(node)
       node.on('configure', () => ({ type: 'configure_ok' }))
     }
-    expect(failureOf(leavesInTime(pair(main, operations))).message).toContain('With a max_delay_ms of 20')
+    expect(expectFailure(leavesInTime(pair(main, operations))).message).toContain('With a max_delay_ms of 20')
   })
 
   it('is told what came meanwhile', () => {
     const drip = [broadcast(100, 'n1', 1, 'c1'), broadcast(140, 'n1', 2, 'c2')]
-    expect(failureOf(leavesInTime(pair(restarting, drip))).chain).toEqual([
+    expect(expectFailure(leavesInTime(pair(restarting, drip))).chain).toEqual([
       'In between 1 message with values arrived at n1, the last at 140 ms.',
       'It left when a timer of n1 fired.',
     ])
   })
 
   it('need not leave everywhere', () => {
-    const ran = run(ticker, { topology: complete(5), operations: burst(30), until: 5000 })
+    const ran = simulateProgram(ticker, { topology: fullMeshTopology(5), operations: burst(30), until: 5000 })
     expect(leavesInTime(ran)).toEqual({ kind: 'holds' })
   })
 })
@@ -83,7 +83,7 @@ describe('a full buffer', () => {
   })
 
   it('leaves too late when a timer has to come', () => {
-    expect(failureOf(fullLeavesAtOnce(pair(sendingAfter(50), burst(10))))).toEqual({
+    expect(expectFailure(fullLeavesAtOnce(pair(sendingAfter(50), burst(10))))).toEqual({
       kind: 'fails',
       at: 100,
       message:
@@ -96,8 +96,8 @@ describe('a full buffer', () => {
   })
 
   it('may never leave', () => {
-    const keeping: Main = (node) => void broadcaster(node)
-    expect(failureOf(fullLeavesAtOnce(pair(keeping, burst(10)))).message).toMatch(
+    const keeping: ProgramMain = (node) => void installBroadcastHandlers(node)
+    expect(expectFailure(fullLeavesAtOnce(pair(keeping, burst(10)))).message).toMatch(
       /No batch ever took them\.$/,
     )
   })

@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import fireAndForget from '../../../../solutions/1-naive-broadcast/5-partition-healing/mistakes/fire-and-forget.ts'
-import { failedChecks, planOf, testScenarios } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcaster } from '../../../support/programs.ts'
-import { run } from '../../../support/run.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 
 /**
  * The slowest right program that the derivation beside the loss speaks of: nothing is passed on at once; once a second
  * each node sends each neighbour all it knows. Without loss a value takes up to 1.01 s for a hop.
  */
-const slowest: Main = (node: Node) => {
+const slowest: ProgramMain = (node: Node) => {
   let neighbours: string[] = []
-  const seen = broadcaster(node)
+  const seen = installBroadcastHandlers(node)
   node.on('topology', ({ topology }) => {
     neighbours = topology[node.id]
     return { type: 'topology_ok' }
@@ -39,7 +39,7 @@ testScenarios(
 )
 
 it.each(clusters)('$name is the same plan for the same seed, and another for another', ({ name }) => {
-  const draft = (seed: number) => ({ ...planOf(grader, name, seed), seed: 0 })
+  const draft = (seed: number) => ({ ...buildScenarioPlan(grader, name, seed), seed: 0 })
   expect(draft(7)).toEqual(draft(7))
   expect(draft(7)).not.toEqual(draft(8))
 })
@@ -49,5 +49,7 @@ const splitting = clusters.filter(({ name }) => name !== 'majorities-ring')
 
 it.each(splitting)('$name never lets a program pass that sends everything once', ({ name }) => {
   for (const seed of seeds)
-    expect(failedChecks(grader, run(fireAndForget, planOf(grader, name, seed)))).toContain('healed')
+    expect(
+      findFailedChecks(grader, simulateProgram(fireAndForget, buildScenarioPlan(grader, name, seed))),
+    ).toContain('healed')
 })

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { boundedIntoCuts } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks/sends-into-cuts.ts'
 import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { knownAfterHeal } from '../../../../lib/check/values/known-after-heal.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import type { Fault } from '../../../../lib/trace/plan.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { checkAckedValuesAfterHeal } from '../../../../lib/grading/checks/values/convergence-after-heal.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
 import pushOnly from '../../../../solutions/1-naive-broadcast/5-partition-healing/mistakes/push-only-to-one-side.ts'
-import { evidenceOf } from '../../../support/graded.ts'
-import { blocker, partitioned, retrier } from '../../../support/partitioned.ts'
-import { broadcaster, keeper, teller } from '../../../support/programs.ts'
+import { blockingProgram, createRetryingProgram, runPartitioned } from '../../../support/partitioned.ts'
+import { installBroadcastHandlers, sendOnceProgram, storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, workload } from '../../../support/run.ts'
+import { createEvidenceFinder } from '../../../support/task-grading.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
 const bothWrite = {
   topology: { n1: ['n2'], n2: ['n1'] },
@@ -21,11 +21,11 @@ const bothWrite = {
 
 /** Every wrong program, and what it does on two nodes that both take a write during a cut. */
 const runs: { [slug: string]: () => Run } = {
-  'fire-and-forget': () => partitioned(teller, bothWrite),
-  'gives-up-retrying': () => partitioned(retrier(500, 5), bothWrite),
-  'retry-storm': () => partitioned(retrier(100), bothWrite),
-  'push-only-to-one-side': () => partitioned(pushOnly, bothWrite),
-  'blocks-until-acked': () => partitioned(blocker, bothWrite),
+  'fire-and-forget': () => runPartitioned(sendOnceProgram, bothWrite),
+  'gives-up-retrying': () => runPartitioned(createRetryingProgram(500, 5), bothWrite),
+  'retry-storm': () => runPartitioned(createRetryingProgram(100), bothWrite),
+  'push-only-to-one-side': () => runPartitioned(pushOnly, bothWrite),
+  'blocks-until-acked': () => runPartitioned(blockingProgram, bothWrite),
 }
 
 describe.each(Object.keys(runs))('the evidence of %s', (slug) => {
@@ -34,11 +34,11 @@ describe.each(Object.keys(runs))('the evidence of %s', (slug) => {
   })
 
   it('is not found in a program that sends again until the heal and after it', () => {
-    expect(evidence(slug, partitioned(retrier(1000), bothWrite))).toBeUndefined()
+    expect(evidence(slug, runPartitioned(createRetryingProgram(1000), bothWrite))).toBeUndefined()
   })
 
   it('is not found in a program that tells nobody', () => {
-    expect(evidence(slug, partitioned(keeper, bothWrite))).toBeUndefined()
+    expect(evidence(slug, runPartitioned(storeOnlyProgram, bothWrite))).toBeUndefined()
   })
 })
 
@@ -82,40 +82,40 @@ it('a pause that has grown until it outlasts the heal is giving up, too', () => 
       node.send(peer, { type: 'broadcast', message })
       node.after(pause, () => send(peer, message, 2 * pause))
     }
-    broadcaster(node, (message) => {
+    installBroadcastHandlers(node, (message) => {
       for (const peer of node.peers) send(peer, message, 250)
     })
   }
-  expect(evidence('gives-up-retrying', partitioned(patient, bothWrite))).toBe(
+  expect(evidence('gives-up-retrying', runPartitioned(patient, bothWrite))).toBe(
     'n1 sent 1001 to n2 5 times, the last at 5.75 s, and each was dropped. The last partition healed at 6 s; the next try came only at 9.75 s. Each pause was longer than the one before.',
   )
 })
 
 it('a value lost to the network is evidence of sending once, too', () => {
   const lost = { faults: [], loss: 1, operations: bothWrite.operations }
-  expect(evidence('fire-and-forget', partitioned(teller, lost))).toContain('the network lost it')
+  expect(evidence('fire-and-forget', runPartitioned(sendOnceProgram, lost))).toContain('the network lost it')
 })
 
 it('a run that a cap cut off before the heal proves nobody gave up', () => {
-  const cutShort = partitioned(retrier(50), { ...bothWrite, caps: { messages: 40 } })
+  const cutShort = runPartitioned(createRetryingProgram(50), { ...bothWrite, caps: { messages: 40 } })
   expect(cutShort.trace.end.kind).toBe('capped')
   expect(evidence('gives-up-retrying', cutShort)).toBeUndefined()
 })
 
 it('a request that is never answered is no waiting where no request is ever answered', () => {
   const silent = (node: Node) => {
-    broadcaster(node)
+    installBroadcastHandlers(node)
     node.on('broadcast', ({ message }) => {
       for (const peer of node.peers) node.send(peer, { type: 'store', message })
     })
   }
-  expect(evidence('blocks-until-acked', partitioned(silent, bothWrite))).toBeUndefined()
+  expect(evidence('blocks-until-acked', runPartitioned(silent, bothWrite))).toBeUndefined()
 })
 
 it('a node that sends back some of what it has, not all, does not push to one side only', () => {
   const ownOnly = (node: Node) => {
     const own = new Set<Value>()
-    broadcaster(node, (message, src) => {
+    installBroadcastHandlers(node, (message, src) => {
       if (!node.peers.includes(src)) own.add(message)
       for (const peer of node.peers) if (peer !== src) node.send(peer, { type: 'broadcast', message })
     })
@@ -128,13 +128,13 @@ it('a node that sends back some of what it has, not all, does not push to one si
   }
   const operations = [...bothWrite.operations, broadcast(2100, 'n2', 1003, 'c3')]
   expect(
-    evidence('push-only-to-one-side', partitioned(ownOnly, { ...bothWrite, operations })),
+    evidence('push-only-to-one-side', runPartitioned(ownOnly, { ...bothWrite, operations })),
   ).toBeUndefined()
 })
 
 describe('no name is given', () => {
   const flooder = (node: Node, repair: (seen: Set<Value>) => void) => {
-    const seen = broadcaster(node, (message, src) => {
+    const seen = installBroadcastHandlers(node, (message, src) => {
       for (const peer of node.peers) if (peer !== src) node.send(peer, { type: 'broadcast', message })
     })
     repair(seen)
@@ -150,12 +150,12 @@ describe('no name is given', () => {
         })
       })
     }
-    expect(evidence('fire-and-forget', partitioned(counting, bothWrite))).toBeUndefined()
+    expect(evidence('fire-and-forget', runPartitioned(counting, bothWrite))).toBeUndefined()
   })
 
   it('as giving up to a node that only answers who asks', () => {
     const asking = (node: Node) => {
-      const seen = broadcaster(node)
+      const seen = installBroadcastHandlers(node)
       node.on('newer', ({ than }) => ({ type: 'newer_ok', values: [...seen].filter((each) => each > than) }))
       node.every(400, () => {
         for (const peer of node.peers)
@@ -175,14 +175,14 @@ describe('no name is given', () => {
       links: [{ from: ['n1'], to: ['n2'] }],
     }
     const operations = [...bothWrite.operations, broadcast(5900, 'n2', 1003, 'c3')]
-    const ran = partitioned(asking, { ...bothWrite, operations, faults: [oneWay] })
-    expect(knownAfterHeal(ran, workload, 5000).kind).toBe('fails')
+    const ran = runPartitioned(asking, { ...bothWrite, operations, faults: [oneWay] })
+    expect(checkAckedValuesAfterHeal(ran, workload, 5000).kind).toBe('fails')
     expect(evidence('gives-up-retrying', ran)).toBeUndefined()
   })
 
   it('as a storm to a node that confirms each time what it is told each time', () => {
     const told = (node: Node) => {
-      const seen = broadcaster(node)
+      const seen = installBroadcastHandlers(node)
       node.on('news', ({ message }, { src }) => {
         seen.add(message)
         node.send(src, { type: 'noted', message })
@@ -200,7 +200,7 @@ describe('no name is given', () => {
       to: 6000,
       links: [{ from: ['n2'], to: ['n1'] }],
     }
-    const ran = partitioned(told, { ...bothWrite, faults: [oneWay] })
+    const ran = runPartitioned(told, { ...bothWrite, faults: [oneWay] })
     expect(boundedIntoCuts(ran, workload, { naming: 3, bare: 10 }).kind).toBe('fails')
     expect(evidence('retry-storm', ran)).toBeUndefined()
   })
@@ -212,8 +212,8 @@ describe('no name is given', () => {
       broadcast(5800, 'n1', 1003, 'c2'),
       broadcast(2000, 'n2', 1002, 'c3'),
     ]
-    const ran = partitioned(retrier(500, 5), { ...bothWrite, operations })
-    expect(knownAfterHeal(ran, workload, 5000).kind).toBe('fails')
+    const ran = runPartitioned(createRetryingProgram(500, 5), { ...bothWrite, operations })
+    expect(checkAckedValuesAfterHeal(ran, workload, 5000).kind).toBe('fails')
     expect(evidence('push-only-to-one-side', ran)).toBeUndefined()
     expect(evidence('gives-up-retrying', ran)).toBeDefined()
   })

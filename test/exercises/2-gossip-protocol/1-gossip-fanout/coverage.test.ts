@@ -3,22 +3,22 @@ import {
   coverageOf,
   coversAsTheory,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/coverage.ts'
-import { plausibleCounts } from '../../../../lib/check/statistics/plausible-counts.ts'
-import { createRandom, type Random } from '../../../../lib/random/random.ts'
-import { reachOfWave } from '../../../../lib/theory/forward-once.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { broadcast, read, run } from '../../../support/run.ts'
+import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomial-bounds.ts'
+import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
+import { computeReachDistribution } from '../../../../lib/theory/forward-once.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { broadcast, read, simulateProgram } from '../../../support/run.ts'
 import { firstOf, wavesPlan, waving } from './waves.ts'
 
 const error = 5e-7
 const nodes = 25
-const right = reachOfWave({ nodes, fanout: 2, excludesSource: true })
-const echoing = reachOfWave({ nodes, fanout: 2, excludesSource: false })
+const right = computeReachDistribution({ nodes, fanout: 2, excludesSource: true })
+const echoing = computeReachDistribution({ nodes, fanout: 2, excludesSource: false })
 
 const of = (reached: number[]) => ({ nodes, fanout: 2, reached })
 
 /** So many reaches from a distribution. */
-function sample(random: Random, count: number, distribution: number[]): number[] {
+function sample(random: Rng, count: number, distribution: number[]): number[] {
   return Array.from({ length: count }, () => {
     let left = random()
     const reach = distribution.findIndex((p) => {
@@ -29,8 +29,8 @@ function sample(random: Random, count: number, distribution: number[]): number[]
   })
 }
 
-function refused(times: number, draw: (random: Random) => number[], level: number, name: string): number {
-  const random = createRandom(1, name)
+function refused(times: number, draw: (random: Rng) => number[], level: number, name: string): number {
+  const random = createRng(1, name)
   let failed = 0
   for (let trial = 0; trial < times; trial++) {
     if (coversAsTheory(of(draw(random)), level).kind === 'fails') failed++
@@ -45,7 +45,7 @@ describe('the coverage of a run', () => {
       broadcast(200, 'n2', '42', 'c2'),
       ...['n1', 'n2', 'n3', 'n4'].map((node, index) => read(1000, node, `c${index + 5}`)),
     ]
-    const ran = run(
+    const ran = simulateProgram(
       waving((node, src) => firstOf(node.id === 'n1' ? 1 : 0)(node, src, 0)),
       wavesPlan(4, operations),
     )
@@ -54,14 +54,14 @@ describe('the coverage of a run', () => {
 })
 
 describe('the reach of 2,000 waves', () => {
-  const random = createRandom(1, 'coverage')
+  const random = createRng(1, 'coverage')
 
   it('drawn from the theory agrees with it', () => {
     expect(coversAsTheory(of(sample(random, 2000, right)), error)).toEqual({ kind: 'holds' })
   })
 
   it('does not when sources are not left out', () => {
-    const { message, chain } = failureOf(coversAsTheory(of(sample(random, 2000, echoing)), error))
+    const { message, chain } = expectFailure(coversAsTheory(of(sample(random, 2000, echoing)), error))
     expect(message).toMatch(
       /^2,000 values were broadcast on 25 nodes with a fanout of 2\. By theory they reach 84\.55 % of the nodes on average; they reached 82\.\d\d %\.$/,
     )
@@ -69,18 +69,18 @@ describe('the reach of 2,000 waves', () => {
   })
 
   it('does not when too many or too few reach all, with the mean as it should be', () => {
-    const { most } = plausibleCounts(2000, right[nodes] ?? 0, error / 3)
+    const { max } = binomialBounds(2000, right[nodes] ?? 0, error / 3)
     const reached = sample(random, 2000, right).map((amount) => (amount === nodes ? nodes - 1 : amount))
-    const { message } = failureOf(coversAsTheory(of(reached), error))
+    const { message } = expectFailure(coversAsTheory(of(reached), error))
     expect(message).toMatch(/By theory 2\.98 % of them reach every node, here \d+ to \d+; 0 did\.$/)
-    expect(message).toContain(` to ${most};`)
+    expect(message).toContain(` to ${max};`)
   })
 
   it('does not when it is always the same, with the mean as it should be', () => {
     const reached = Array.from({ length: 2000 }, (_, index) =>
       index < 60 ? nodes : index % 8 === 0 ? 22 : 21,
     )
-    expect(failureOf(coversAsTheory(of(reached), error)).message).toMatch(
+    expect(expectFailure(coversAsTheory(of(reached), error)).message).toMatch(
       /By theory [\d.]+ % of them reach 20 nodes or fewer; 0\.00 % did\.$/,
     )
   })

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { unevenness } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-draws.ts'
 import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
-import { chiSquareBound } from '../../../../lib/check/statistics/chi-square-bound.ts'
-import { createRandom } from '../../../../lib/random/random.ts'
-import { reachOfWave } from '../../../../lib/theory/forward-once.ts'
+import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
+import { computeReachDistribution } from '../../../../lib/theory/forward-once.ts'
 import echoesToSource from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/echoes-to-source.ts'
 import firstKPeers from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/first-k-peers.ts'
 import fixedTargets from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/fixed-targets.ts'
@@ -12,14 +12,14 @@ import forwardsEveryReceipt from '../../../../solutions/2-gossip-protocol/1-goss
 import sendsToSelf from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/sends-to-self.ts'
 import withReplacement from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/with-replacement.ts'
 import solution from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/solution.ts'
-import { planOf, provedMistakes } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, detectMistakes } from '../../../support/task-grading.ts'
 
 const text = readFileSync('exercises/2-gossip-protocol/1-gossip-fanout/task.md', 'utf8')
 
 function figures(fanout: number, excludesSource: boolean): { share: number; all: number; nodes: number } {
-  const reach = reachOfWave({ nodes: 25, fanout, excludesSource })
+  const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource })
   const nodes = reach.reduce((sum, p, amount) => sum + p * amount, 0)
   return { share: (100 * nodes) / 25, all: 100 * (reach[25] ?? 0), nodes }
 }
@@ -54,14 +54,14 @@ describe('the figures in the text', () => {
 
 describe('the power, over seeds that are not graded', () => {
   const seeds = Array.from({ length: 6 }, (_, index) => 7001 + index)
-  const failing = (main: Main, name: string, id: string) =>
+  const failing = (main: ProgramMain, name: string, id: string) =>
     seeds.filter((seed) => {
-      const ran = run(main, planOf(grader, name, seed))
-      return grader.checks.find((check) => check.id === id)?.judge(ran).kind === 'fails'
+      const ran = simulateProgram(main, buildScenarioPlan(grader, name, seed))
+      return grader.checks.find((check) => check.id === id)?.evaluate(ran).kind === 'fails'
     })
 
   // Each of these is in more than one run of a grading.
-  it.each<[string, Main, string]>([
+  it.each<[string, ProgramMain, string]>([
     ['first-k-peers', firstKPeers, 'draws'],
     ['fixed-targets', fixedTargets, 'draws'],
     ['with-replacement', withReplacement, 'waves'],
@@ -73,14 +73,16 @@ describe('the power, over seeds that are not graded', () => {
   })
 
   it('names no mistake in a run of the solution', () => {
-    expect(provedMistakes(grader, run(solution, planOf(grader, 'five-nodes', 7001)))).toEqual([])
+    expect(
+      detectMistakes(grader, simulateProgram(solution, buildScenarioPlan(grader, 'five-nodes', 7001))),
+    ).toEqual([])
   })
 })
 
 // What the bound promises, measured without the simulator: the draws of five nodes that each hear some 80 values, a
 // fifth of them from clients, and forward each to two of the four, or of the three that are not the source.
 describe('the chance to refuse dice for what they drew', () => {
-  const random = createRandom(1, 'draws of waves')
+  const random = createRng(1, 'draws of waves')
   const freedom = 5 * 3
 
   const statistic = () => {
@@ -108,6 +110,6 @@ describe('the chance to refuse dice for what they drew', () => {
     // Of three a wave leaves out one, of four two: the factors are ½ and ⅔.
     expect(mean / freedom).toBeCloseTo(0.8 * 0.5 + 0.2 * (2 / 3), 1)
     // χ² with 15 degrees of freedom is so many of its spreads above its mean less than once in 10¹² times.
-    expect((chiSquareBound(freedom, 1e-7) - mean) / spread).toBeGreaterThan(15)
+    expect((chiSquareCriticalValue(freedom, 1e-7) - mean) / spread).toBeGreaterThan(15)
   })
 })

@@ -3,7 +3,7 @@ import {
   gapBound,
   largestGap,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/largest-gap.ts'
-import { createRandom } from '../../../../lib/random/random.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
 
 describe('the gap between shares and probabilities', () => {
   it('is none where they agree', () => {
@@ -16,7 +16,7 @@ describe('the gap between shares and probabilities', () => {
   })
 
   it('is above its bound no more often than promised', () => {
-    const random = createRandom(1, 'gap')
+    const random = createRng(1, 'gap')
     const trials = 4000
     let above = 0
     for (let trial = 0; trial < trials; trial++) {

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { shuffled } from '../../../../lib/scenario/dice.ts'
-import { evidenceOf, provedMistakes } from '../../../support/graded.ts'
-import { broadcaster } from '../../../support/programs.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
+import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
 import { configure, type Draw, firstOf, wavesPlan, waving } from './waves.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
 const atRandom: Draw = (node, src) => {
   const candidates = node.peers.filter((peer) => peer !== src)
-  return { peers: shuffled(() => node.random(), candidates).slice(0, 2) }
+  return { peers: toShuffled(() => node.random(), candidates).slice(0, 2) }
 }
 const values = Array.from({ length: 16 }, (_, index) =>
   broadcast(100 * (index + 1), 'n1', 1000 + index, `c${index + 1}`),
@@ -19,11 +19,11 @@ const values = Array.from({ length: 16 }, (_, index) =>
 const later = (_: unknown, index: number) =>
   broadcast(100 * (index + 20), 'n1', 2000 + index, `c${index + 40}`)
 const ranWith = (draw: Draw, operations = values, nodes = 5) =>
-  run(waving(draw), { ...wavesPlan(nodes, operations), caps: { messages: 400 } })
+  simulateProgram(waving(draw), { ...wavesPlan(nodes, operations), caps: { messages: 400 } })
 
 describe('waves that are drawn at random', () => {
   it('are no evidence of any mistake', () => {
-    expect(provedMistakes(grader, ranWith(atRandom))).toEqual([])
+    expect(detectMistakes(grader, ranWith(atRandom))).toEqual([])
   })
 })
 
@@ -50,7 +50,7 @@ describe('evidence of', () => {
       broadcast(10 * (index + 1), `n${(index % 10) + 1}`, 1000 + index, `c${index + 1}`),
     )
     const caps = { messages: 20_000, events: 80_000 }
-    const ranAs = (draw: Draw) => run(waving(draw), { ...wavesPlan(10, many), caps })
+    const ranAs = (draw: Draw) => simulateProgram(waving(draw), { ...wavesPlan(10, many), caps })
     const byCoin: Draw = (node, src) => {
       const candidates = node.peers.filter((peer) => peer !== src)
       return { peers: candidates.sort(() => node.random() - 0.5).slice(0, 2) }
@@ -62,7 +62,9 @@ describe('evidence of', () => {
 
   it('second waves is a value that goes out because it came again', () => {
     const plan = { ...wavesPlan(4, [broadcast(100, 'n1', 42)]), caps: { messages: 100 } }
-    expect(evidence('forwards-every-receipt', run(waving(firstOf(1), { again: true }), plan))).toMatch(
+    expect(
+      evidence('forwards-every-receipt', simulateProgram(waving(firstOf(1), { again: true }), plan)),
+    ).toMatch(
       /^n\d heard 42 at \d+ ms and forwarded it, and at \d+ ms, when it came once more, forwarded it again: \d+ forwards of this value in this run\.$/,
     )
   })
@@ -74,7 +76,7 @@ describe('evidence of', () => {
         const peer = left.shift()
         if (peer !== undefined) node.send(peer, { type: 'gossip', message })
       }
-      const seen = broadcaster(node, next)
+      const seen = installBroadcastHandlers(node, next)
       node.on('thanks', ({ message }) => next(message))
       node.on('gossip', ({ message }, { src }) => {
         node.send(src, { type: 'thanks', message })
@@ -83,7 +85,7 @@ describe('evidence of', () => {
       })
     }
     expect(
-      evidence('forwards-every-receipt', run(inTurn, wavesPlan(4, [broadcast(100, 'n1', 42)]))),
+      evidence('forwards-every-receipt', simulateProgram(inTurn, wavesPlan(4, [broadcast(100, 'n1', 42)]))),
     ).toBeUndefined()
     const toClients = (node: Node) => {
       const seen = new Set<number>()
@@ -100,7 +102,9 @@ describe('evidence of', () => {
       })
     }
     const twice = [broadcast(100, 'n1', 42), broadcast(900, 'n1', 42, 'c2')]
-    expect(evidence('forwards-every-receipt', run(toClients, wavesPlan(4, twice)))).toBeUndefined()
+    expect(
+      evidence('forwards-every-receipt', simulateProgram(toClients, wavesPlan(4, twice))),
+    ).toBeUndefined()
   })
 
   it('doubles is one peer twice in one go', () => {
@@ -135,8 +139,8 @@ describe('evidence of', () => {
       })
     }
     const plan = { ...wavesPlan(3, [broadcast(100, 'n1', 42), broadcast(100, 'n2', 42, 'c2')]) }
-    const ran = run(late, plan)
-    expect(ran.facts.serverMessages.length).toBeGreaterThan(6)
+    const ran = simulateProgram(late, plan)
+    expect(ran.index.serverMessages.length).toBeGreaterThan(6)
     expect(evidence('echoes-to-source', ran)).toBeUndefined()
   })
 
@@ -145,18 +149,18 @@ describe('evidence of', () => {
     const shrinking: Draw = (node, src) => {
       const peers = (left.get(node.id) ?? [...node.peers]).filter((peer) => peer !== src)
       left.set(node.id, peers)
-      return { peers: shuffled(() => node.random(), peers).slice(0, 2) }
+      return { peers: toShuffled(() => node.random(), peers).slice(0, 2) }
     }
     const everywhere = Array.from({ length: 80 }, (_, index) =>
       broadcast(100 * (index + 1), `n${1 + (index % 5)}`, 1000 + index, `c${index + 1}`),
     )
     const plan = { ...wavesPlan(5, everywhere), until: 10_000 }
-    expect(evidence('fixed-targets', run(waving(shrinking), plan))).toBeUndefined()
+    expect(evidence('fixed-targets', simulateProgram(waving(shrinking), plan))).toBeUndefined()
   })
 
   it('a source struck out is waves too small by one, as often as dice would draw it', () => {
     const struck: Draw = (node, src) => ({
-      peers: shuffled(() => node.random(), [...node.peers])
+      peers: toShuffled(() => node.random(), [...node.peers])
         .slice(0, 2)
         .filter((peer) => peer !== src),
     })

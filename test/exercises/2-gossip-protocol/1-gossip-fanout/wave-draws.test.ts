@@ -3,16 +3,16 @@ import {
   drawsEvenly,
   drawsOf,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-draws.ts'
-import { shuffled } from '../../../../lib/scenario/dice.ts'
-import type { PlannedOperation } from '../../../../lib/trace/plan.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
+import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 import { type Draw, firstOf, wavesPlan, waving } from './waves.ts'
 
 const falseAlarm = 1e-7
 const candidates = (peers: readonly string[], src: string) => peers.filter((peer) => peer !== src)
 const atRandom: Draw = (node, src) => ({
-  peers: shuffled(() => node.random(), candidates(node.peers, src)).slice(0, 2),
+  peers: toShuffled(() => node.random(), candidates(node.peers, src)).slice(0, 2),
 })
 const bySorting: Draw = (node, src) => ({
   peers: candidates(node.peers, src)
@@ -26,7 +26,7 @@ const values = (many: number, nodes: number): PlannedOperation[] =>
   )
 const ranWith = (draw: Draw, many = 80, nodes = 5) => {
   const plan = { ...wavesPlan(nodes, values(many, nodes)), until: 100 * many + 2000 }
-  return run(waving(draw), plan)
+  return simulateProgram(waving(draw), plan)
 }
 
 describe('peers drawn anew for every value', () => {
@@ -39,7 +39,7 @@ describe('peers drawn anew for every value', () => {
   it('are all counted, against as many that dice would have drawn', () => {
     const sum = (cells: number[]) => cells.reduce((total, cell) => total + cell, 0)
     const draws = drawsOf(ran)
-    expect(sum(draws.flatMap(({ times }) => times))).toBe(ran.facts.serverMessages.length)
+    expect(sum(draws.flatMap(({ times }) => times))).toBe(ran.index.serverMessages.length)
     for (const { node, peers, times, expected } of draws) {
       expect(peers).not.toContain(node)
       expect(sum(expected)).toBeCloseTo(sum(times), 9)
@@ -53,7 +53,7 @@ describe('peers drawn anew for every value', () => {
 
   it('are not called uneven where some waves are too large', () => {
     const more: Draw = (node, src, value) => ({
-      peers: shuffled(() => node.random(), candidates(node.peers, src)).slice(
+      peers: toShuffled(() => node.random(), candidates(node.peers, src)).slice(
         0,
         Number(value) % 3 === 0 ? 5 : 2,
       ),
@@ -68,7 +68,7 @@ describe('peers drawn anew for every value', () => {
 
 describe('peers that are not', () => {
   it('are found out where they are always the first', () => {
-    const { message, chain } = failureOf(drawsEvenly(ranWith(firstOf(2)), falseAlarm))
+    const { message, chain } = expectFailure(drawsEvenly(ranWith(firstOf(2)), falseAlarm))
     expect(message).toMatch(
       /^The peers are not drawn evenly\. Over \d+ forwards χ² is \d+; where all peers are equally likely, it exceeds \d+ less than once in 10,000,000 times\.$/,
     )

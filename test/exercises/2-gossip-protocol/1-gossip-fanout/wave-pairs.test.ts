@@ -3,18 +3,18 @@ import {
   pairsEvenly,
   pairsOf,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-pairs.ts'
-import { chiSquareBound } from '../../../../lib/check/statistics/chi-square-bound.ts'
-import { pearson } from '../../../../lib/check/statistics/pearson.ts'
-import { createRandom } from '../../../../lib/random/random.ts'
-import { shuffled } from '../../../../lib/scenario/dice.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
+import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/pearson.ts'
+import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 import { type Draw, wavesPlan, waving } from './waves.ts'
 
 const falseAlarm = 1e-7
 const candidates = (peers: readonly string[], src: string) => peers.filter((peer) => peer !== src)
 const atRandom: Draw = (node, src) => ({
-  peers: shuffled(() => node.random(), candidates(node.peers, src)).slice(0, 2),
+  peers: toShuffled(() => node.random(), candidates(node.peers, src)).slice(0, 2),
 })
 /** All peers equally likely, and always with the next in the list. */
 const inARow: Draw = (node, src) => {
@@ -27,7 +27,7 @@ const ranWith = (draw: Draw, many = 120) => {
   const operations = Array.from({ length: many }, (_, index) =>
     broadcast(20 * (index + 1), `n${1 + (index % 6)}`, 1000 + index, `c${index + 1}`),
   )
-  return run(waving(draw), { ...wavesPlan(6, operations), until: 20 * many + 1000 })
+  return simulateProgram(waving(draw), { ...wavesPlan(6, operations), until: 20 * many + 1000 })
 }
 
 describe('pairs of peers drawn at random', () => {
@@ -41,7 +41,7 @@ describe('pairs of peers drawn at random', () => {
     const sum = (cells: number[]) => cells.reduce((total, cell) => total + cell, 0)
     const { names, times, expected } = pairsOf(ran)
     expect(names.length).toBe(15)
-    expect(sum(times)).toBe(ran.facts.serverMessages.length / 2)
+    expect(sum(times)).toBe(ran.index.serverMessages.length / 2)
     expect(sum(expected)).toBeCloseTo(sum(times), 9)
   })
 
@@ -52,7 +52,7 @@ describe('pairs of peers drawn at random', () => {
 
 describe('pairs that stand side by side', () => {
   it('are found out', () => {
-    const { message, chain } = failureOf(pairsEvenly(ranWith(inARow), falseAlarm))
+    const { message, chain } = expectFailure(pairsEvenly(ranWith(inARow), falseAlarm))
     expect(message).toMatch(
       /^Some pairs of peers are told together more often than others\. Over \d+ waves χ² of the pairs is \d+; where all pairs are equally likely, it exceeds \d+ less than once in 10,000,000 times\.$/,
     )
@@ -71,7 +71,7 @@ describe('pairs that stand side by side', () => {
       const free = couples.filter((couple) => !couple.includes(node.id) && !couple.includes(src))
       return { peers: free[Math.floor(node.random() * free.length)] ?? [] }
     }
-    expect(failureOf(pairsEvenly(ranWith(inCouples), falseAlarm)).chain?.[0]).toMatch(
+    expect(expectFailure(pairsEvenly(ranWith(inCouples), falseAlarm)).chain?.[0]).toMatch(
       / 12 pairs of 15 never came up\.$/,
     )
   })
@@ -79,7 +79,7 @@ describe('pairs that stand side by side', () => {
 
 // What the bound promises, measured without the simulator: 10,000 waves on 25 nodes, a quarter of what a grading has.
 describe('the chance to refuse dice for the pairs they drew', () => {
-  const random = createRandom(1, 'pairs')
+  const random = createRng(1, 'pairs')
   const nodes = 25
   const freedom = (nodes * (nodes - 1)) / 2 - 1
 
@@ -97,7 +97,7 @@ describe('the chance to refuse dice for the pairs they drew', () => {
       times[cell] = (times[cell] ?? 0) + 1
     }
     const observed = times.filter((_, cell) => Math.floor(cell / nodes) < cell % nodes)
-    return pearson(
+    return pearsonChiSquare(
       observed,
       observed.map(() => 10_000 / observed.length),
     )
@@ -109,6 +109,6 @@ describe('the chance to refuse dice for the pairs they drew', () => {
     const spread = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length)
     expect(Math.abs(mean / freedom - 1)).toBeLessThan(0.02)
     expect(Math.abs(spread / Math.sqrt(2 * freedom) - 1)).toBeLessThan(0.2)
-    expect(Math.max(...values)).toBeLessThan(chiSquareBound(freedom, 1e-4))
+    expect(Math.max(...values)).toBeLessThan(chiSquareCriticalValue(freedom, 1e-4))
   })
 })

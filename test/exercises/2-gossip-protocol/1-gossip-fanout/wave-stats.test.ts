@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { showsWhatCame } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/shows-what-came.ts'
 import { statsAgree } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-stats.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { broadcast, read, request, run } from '../../../support/run.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { broadcast, read, request, simulateProgram } from '../../../support/run.ts'
 import { configure, firstOf, type Told, wavesPlan, waving } from './waves.ts'
 
 // Three nodes in a row of tellings: n1 tells n2 and n3, n2 tells n3, n3 tells n2. Both hear it twice.
@@ -13,7 +13,7 @@ const operations = [
   ...['n1', 'n2', 'n3'].map((node, index) => request(1000, node, 'gossip_stats', `c${index + 5}`)),
 ]
 const ranWith = (count?: (told: Told) => void) =>
-  run(waving(firstOf(2), count === undefined ? {} : { count }), wavesPlan(3, operations))
+  simulateProgram(waving(firstOf(2), count === undefined ? {} : { count }), wavesPlan(3, operations))
 
 describe('what a node says of itself', () => {
   it('agrees with the trace', () => {
@@ -43,7 +43,7 @@ describe('what a node says of itself', () => {
       'It answered duplicates: 2, and it is 1.',
     ],
   ])('is found out where %s does not', (field, count, text) => {
-    const { message, chain, at } = failureOf(statsAgree(ranWith(count)))
+    const { message, chain, at } = expectFailure(statsAgree(ranWith(count)))
     expect(message).toBe(`At 1 s c6 asked n2 for its "gossip_stats". ${text}`)
     expect(chain?.[0]).toBe(
       'By then n2 had received 2 "gossip" messages, 1 of them with a value it knew already, and sent 1.',
@@ -73,7 +73,7 @@ it('says so when a node counts anew after a "configure"', () => {
     broadcast(500, 'n1', 43, 'c2'),
     request(1000, 'n2', 'gossip_stats', 'c3'),
   ]
-  expect(failureOf(statsAgree(run(anew, wavesPlan(2, asked)))).chain).toContain(
+  expect(expectFailure(statsAgree(simulateProgram(anew, wavesPlan(2, asked)))).chain).toContain(
     'So many there were since the "configure" at 300 ms. It changes the fanout, and the counts go on.',
   )
 })
@@ -90,7 +90,7 @@ describe('what a node shows', () => {
     node.on('read', () => ({ type: 'read_ok', messages: shown(seen) }))
   }
   const plan = wavesPlan(2, [broadcast(100, 'n1', 42), read(500, 'n2')])
-  const judged = (shown: (seen: number[]) => number[]) => showsWhatCame(run(reading(shown), plan))
+  const judged = (shown: (seen: number[]) => number[]) => showsWhatCame(simulateProgram(reading(shown), plan))
 
   it('is what reached it', () => {
     expect(judged((seen) => seen)).toEqual({ kind: 'holds' })
@@ -113,6 +113,6 @@ describe('what a node shows', () => {
       'with 42 in the list more than once. Each value belongs in it once.',
     ],
   ])('is not %s', (_, shown, text) => {
-    expect(failureOf(judged(shown)).message).toBe(`At 500 ms n2 answered c2's "read" ${text}`)
+    expect(expectFailure(judged(shown)).message).toBe(`At 500 ms n2 answered c2's "read" ${text}`)
   })
 })

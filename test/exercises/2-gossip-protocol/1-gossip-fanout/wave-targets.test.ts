@@ -3,15 +3,15 @@ import {
   onlyGossip,
   wavesGoOnce,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-targets.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { broadcaster } from '../../../support/programs.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 import { configure, type Draw, firstOf, wavesPlan, waving } from './waves.ts'
 
 const judged = (draw: Draw, size = 4, again = false) =>
-  wavesGoOnce(run(waving(draw, { again }), wavesPlan(size, [broadcast(100, 'n1', 42)])), 50)
-const said = (draw: Draw, size = 4) => failureOf(judged(draw, size)).message
+  wavesGoOnce(simulateProgram(waving(draw, { again }), wavesPlan(size, [broadcast(100, 'n1', 42)])), 50)
+const said = (draw: Draw, size = 4) => expectFailure(judged(draw, size)).message
 const toAll: Draw = (node, src) => ({ peers: node.peers.filter((peer) => peer !== src) })
 
 describe('a wave', () => {
@@ -26,8 +26,12 @@ describe('a wave', () => {
   it('goes to as many as the node was told by then', () => {
     const operations = [configure(50, 'n1', 3), broadcast(100, 'n1', 42), configure(500, 'n1', 1)]
     const draw: Draw = (node, src) => firstOf(node.id === 'n1' ? 3 : 2)(node, src, 42)
-    expect(wavesGoOnce(run(waving(draw), wavesPlan(5, operations)), 50)).toEqual({ kind: 'holds' })
-    expect(failureOf(wavesGoOnce(run(waving(firstOf(2)), wavesPlan(5, operations)), 50)).message).toBe(
+    expect(wavesGoOnce(simulateProgram(waving(draw), wavesPlan(5, operations)), 50)).toEqual({
+      kind: 'holds',
+    })
+    expect(
+      expectFailure(wavesGoOnce(simulateProgram(waving(firstOf(2)), wavesPlan(5, operations)), 50)).message,
+    ).toBe(
       'At 100 ms n1 heard 42 for the first time, from client c1. With a fanout of 3 it should tell 3 of the others, once each. It sent it to n2 and n3 alone.',
     )
   })
@@ -63,9 +67,9 @@ describe('a wave', () => {
 
   it('does not go out again when the value comes again, in a run that was cut off, too', () => {
     const plan = { ...wavesPlan(5, [broadcast(100, 'n1', 42)]), caps: { messages: 300 } }
-    const ran = run(waving(firstOf(2), { again: true }), plan)
+    const ran = simulateProgram(waving(firstOf(2), { again: true }), plan)
     expect(ran.trace.end.kind).toBe('capped')
-    expect(failureOf(wavesGoOnce(ran, 50)).message).toMatch(
+    expect(expectFailure(wavesGoOnce(ran, 50)).message).toMatch(
       / twice, at \d+ ms and at \d+ ms\.$|It sent it to /,
     )
   })
@@ -73,7 +77,9 @@ describe('a wave', () => {
   it('is told apart from a second one, which went out because the value came again', () => {
     const slowly: Draw = (node, src, value) => ({ ...firstOf(2)(node, src, value), afterMs: 5 })
     const plan = { ...wavesPlan(4, [broadcast(100, 'n1', 42)]), until: 140 }
-    expect(failureOf(wavesGoOnce(run(waving(slowly, { again: true }), plan), 50)).chain).toEqual([
+    expect(
+      expectFailure(wavesGoOnce(simulateProgram(waving(slowly, { again: true }), plan), 50)).chain,
+    ).toEqual([
       'n2 sent it to n3 and n4 at 120 ms.',
       'n2 sent it to n1 and n4 at 135 ms, after n3 had sent it once more at 130 ms.',
     ])
@@ -81,10 +87,10 @@ describe('a wave', () => {
 
   it('carries only what its sender has heard', () => {
     const inventing = (node: Node) => {
-      broadcaster(node)
+      installBroadcastHandlers(node)
       node.after(200, () => node.send('n2', { type: 'gossip', message: 7 }))
     }
-    expect(failureOf(wavesGoOnce(run(inventing, wavesPlan(2, [])), 50)).message).toBe(
+    expect(expectFailure(wavesGoOnce(simulateProgram(inventing, wavesPlan(2, [])), 50)).message).toBe(
       'At 200 ms n1 sent n2 a "gossip" with 7, which it had not heard from anybody.',
     )
   })
@@ -92,32 +98,34 @@ describe('a wave', () => {
 
 describe('what nodes say to each other', () => {
   const saying = (body: { type: string; message?: unknown }) => (node: Node) => {
-    broadcaster(node, () => node.send('n2', body))
+    installBroadcastHandlers(node, () => node.send('n2', body))
   }
   const ranWith = (body: { type: string; message?: unknown }) =>
-    run(saying(body), wavesPlan(2, [broadcast(100, 'n1', 42)]))
+    simulateProgram(saying(body), wavesPlan(2, [broadcast(100, 'n1', 42)]))
 
   it('is gossip', () => {
     expect(onlyGossip(ranWith({ type: 'gossip', message: 42 }))).toEqual({ kind: 'holds' })
   })
 
   it('is nothing else', () => {
-    expect(failureOf(onlyGossip(ranWith({ type: 'tell', message: 42 }))).message).toBe(
+    expect(expectFailure(onlyGossip(ranWith({ type: 'tell', message: 42 }))).message).toBe(
       'At 100 ms n1 sent n2 a "tell": {"type":"tell","message":42}. Nodes tell each other values by {"type":"gossip","message":…} and by nothing else.',
     )
   })
 
   it('has one value in it', () => {
-    expect(failureOf(onlyGossip(ranWith({ type: 'gossip', message: [42] }))).message).toMatch(
+    expect(expectFailure(onlyGossip(ranWith({ type: 'gossip', message: [42] }))).message).toMatch(
       /^At 100 ms n1 sent n2 a "gossip" without a value as its "message": \{"type":"gossip","message":\[42\]\}\./,
     )
   })
 
   it('may be answered', () => {
     const asking = (node: Node) => {
-      broadcaster(node, () => void node.rpc('n2', { type: 'gossip', message: 42 }))
+      installBroadcastHandlers(node, () => void node.rpc('n2', { type: 'gossip', message: 42 }))
       node.on('gossip', () => ({ type: 'thanks' }))
     }
-    expect(onlyGossip(run(asking, wavesPlan(2, [broadcast(100, 'n1', 42)])))).toEqual({ kind: 'holds' })
+    expect(onlyGossip(simulateProgram(asking, wavesPlan(2, [broadcast(100, 'n1', 42)])))).toEqual({
+      kind: 'holds',
+    })
   })
 })

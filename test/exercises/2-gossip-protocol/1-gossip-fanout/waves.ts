@@ -1,8 +1,8 @@
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { complete } from '../../../../lib/scenario/topologies.ts'
-import type { Plan, PlannedOperation } from '../../../../lib/trace/plan.ts'
-import { broadcaster } from '../../../support/programs.ts'
+import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 
 /** To whom a node tells a value, given who told it, and when. */
 export type Draw = (node: Node, src: string, value: Value) => { peers: readonly string[]; afterMs?: number }
@@ -23,7 +23,7 @@ export const waving =
       if (afterMs === undefined) send()
       else node.after(afterMs, send)
     }
-    const seen = broadcaster(node, forward)
+    const seen = installBroadcastHandlers(node, forward)
     node.on('configure', () => ({ type: 'configure_ok' }))
     node.on('gossip', ({ message }, { src }) => {
       const first = !seen.has(message)
@@ -44,7 +44,7 @@ export const firstOf =
 /** So many nodes, all peers, these requests, and what tasks about waves may be asked. */
 export function wavesPlan(size: number, operations: PlannedOperation[]): Partial<Plan> {
   return {
-    topology: complete(size),
+    topology: fullMeshTopology(size),
     operations,
     contract: {
       configure: { fanout: 'integer' },

@@ -1,8 +1,8 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Body } from '../../../../lib/protocol/message.ts'
-import { conversationPlan } from '../../../../lib/scenario/conversation.ts'
-import { run } from '../../../support/run.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { buildScriptPlan } from '../../../../lib/grading/scenarios/script.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Body } from '../../../../lib/simulator/protocol/message.ts'
+import { simulateProgram } from '../../../support/run.ts'
 
 type Answer = { [field: string]: unknown } | number | undefined
 
@@ -19,9 +19,9 @@ export function talk(requests: Body[], answers: (request: Body, index: number) =
     }
     node.on('read', () => ({ type: 'read_ok', messages: [] }))
   }
-  return run(
+  return simulateProgram(
     main,
-    conversationPlan(
+    buildScriptPlan(
       requests.map((request) => ({ request })),
       { contract: {} },
     ),

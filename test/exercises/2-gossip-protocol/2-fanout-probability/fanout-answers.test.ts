@@ -1,13 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { answersFanout } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/fanout-answers.ts'
-import type { Body } from '../../../../lib/protocol/message.ts'
-import { failureOf } from '../../../support/finding.ts'
+import type { Body } from '../../../../lib/simulator/protocol/message.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { calc, simulate, talk } from './calculator.ts'
 
 const right = { min_fanout: 15, miss_prob: 0.007416 }
 const judged = (request: Body, answer: Parameters<typeof talk>[1]) =>
   answersFanout(talk([request], answer), 'independent')
-const said = (request: Body, answer: Parameters<typeof talk>[1]) => failureOf(judged(request, answer)).message
+const said = (request: Body, answer: Parameters<typeof talk>[1]) =>
+  expectFailure(judged(request, answer)).message
 
 describe('a request', () => {
   it('gets its answer', () => {

@@ -4,7 +4,7 @@ import {
   calculatesIndependent,
   epidemicMiss,
 } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/fanout-calculated.ts'
-import { failureOf } from '../../../support/finding.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { calc, talk } from './calculator.ts'
 
 const answering = (fanout: number, miss: number) => () => ({ min_fanout: fanout, miss_prob: miss })
@@ -21,7 +21,7 @@ describe('the independent model', () => {
     [3, 0.512909],
   ])('is not answered by %i', (fanout, miss) => {
     expect(
-      failureOf(calculatesIndependent(talk([calc(25, 0.99, 5)], answering(fanout, miss)))),
+      expectFailure(calculatesIndependent(talk([calc(25, 0.99, 5)], answering(fanout, miss)))),
     ).toMatchObject({
       message: `A client asked for calc_fanout with nodes 25, target_prob 0.99 and rounds 5. It was answered calc_fanout_ok with min_fanout ${fanout} and miss_prob ${miss}. The smallest fanout is 15, with a miss_prob of 0.007415771.`,
       chain: [
@@ -32,20 +32,20 @@ describe('the independent model', () => {
   })
 
   it('is not answered by another miss', () => {
-    const { message } = failureOf(calculatesIndependent(talk([calc(25, 0.99, 5)], answering(15, 0.9926))))
+    const { message } = expectFailure(calculatesIndependent(talk([calc(25, 0.99, 5)], answering(15, 0.9926))))
     expect(message).toMatch(/The fanout is right, and the miss_prob with it is 0\.007415771\.$/)
   })
 
   it('takes a target that is met exactly for met, and says so', () => {
     expect(calculatesIndependent(talk([calc(6, 0.936, 3)], answering(3, 0.064)))).toEqual({ kind: 'holds' })
-    const { chain } = failureOf(calculatesIndependent(talk([calc(6, 0.936, 3)], answering(4, 0.008))))
+    const { chain } = expectFailure(calculatesIndependent(talk([calc(6, 0.936, 3)], answering(4, 0.008))))
     expect(chain?.[1]).toBe(
       'That is exactly 0.064, which is 1 − 0.936: the target is met, though rounding may hide it.',
     )
   })
 
   it('takes no fanout but the largest for certain, however small the chance to miss becomes', () => {
-    const { chain } = failureOf(calculatesIndependent(talk([calc(1000, 1, 500)], answering(998, 0))))
+    const { chain } = expectFailure(calculatesIndependent(talk([calc(1000, 1, 500)], answering(998, 0))))
     expect(chain?.[1]).toBe(
       'A target of 1 allows no miss at all. With 998 one is left out now and then, however seldom.',
     )
@@ -72,7 +72,7 @@ describe('the epidemic model', () => {
 
   it('is not answered by the independent one', () => {
     const ran = talk([calc(25, 0.99, 5, 'epidemic')], answering(15, 0.007416))
-    expect(failureOf(calculatesEpidemic(ran))).toMatchObject({
+    expect(expectFailure(calculatesEpidemic(ran))).toMatchObject({
       message: expect.stringMatching(/The smallest fanout is 3, with a miss_prob of 0\.00527\d+\.$/),
       chain: [
         expect.stringMatching(/^With a fanout of 3 somebody is missed with probability 0\.00527\d+\.$/),

@@ -6,10 +6,10 @@ import {
 } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/gossip-simulated.ts'
 import { countsFailedTrialsInAverage } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes/counts-failed-trials-in-average.ts'
 import { simulatesForwardOnce } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
-import type { Body } from '../../../../lib/protocol/message.ts'
-import { createRandom } from '../../../../lib/random/random.ts'
-import { shuffled } from '../../../../lib/scenario/dice.ts'
-import { failureOf } from '../../../support/finding.ts'
+import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
+import type { Body } from '../../../../lib/simulator/protocol/message.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { simulate, talk } from './calculator.ts'
 
 const error = 2e-8
@@ -24,7 +24,7 @@ type Style = { once?: boolean; failures?: 'out' | 'in' }
 
 /** An honest simulation, or one that goes wrong in a known way. */
 function simulating({ once = false, failures = 'out' }: Style = {}) {
-  const random = createRandom(1, 'simulating')
+  const random = createRng(1, 'simulating')
   const nodes = [0, 1, 2, 3, 4]
   return () => {
     let [delivered, sum] = [0, 0]
@@ -35,7 +35,7 @@ function simulating({ once = false, failures = 'out' }: Style = {}) {
       for (; informed.size < 5 && round < 4; round++) {
         const before = new Set(informed)
         for (const sender of senders) {
-          const [peer = 0] = shuffled(
+          const [peer = 0] = toShuffled(
             random,
             nodes.filter((node) => node !== sender),
           )
@@ -71,7 +71,7 @@ describe('a simulation', () => {
 
   it('is refused where a node forwards only once, and that is named', () => {
     const ran = talk(eight, simulating({ once: true }))
-    const { message } = failureOf(simulatesAsTheory(ran, error))
+    const { message } = expectFailure(simulatesAsTheory(ran, error))
     expect(message).toMatch(
       /^A client asked 8 times for simulate_gossip with nodes 5, fanout 1, rounds 4 and trials 500\. It was answered .* at first\. Of 4,000 trials \d+ delivered to all\. Within 4 rounds all are informed with probability 0\.7697, so it should be from \d+ to \d+\.$/,
     )
@@ -83,7 +83,7 @@ describe('a simulation', () => {
 
   it('is refused where failed trials are in the average, and that is named', () => {
     const ran = talk(eight, simulating({ failures: 'in' }))
-    expect(failureOf(simulatesAsTheory(ran, error)).message).toMatch(
+    expect(expectFailure(simulatesAsTheory(ran, error)).message).toMatch(
       /The 3,\d+ trials that delivered to all took 3\.5\d\d rounds on average\. It should be about 3\.461\.$/,
     )
     expect(countsFailedTrialsInAverage.evidence(ran)).toMatch(
@@ -110,9 +110,9 @@ describe('a simulation', () => {
     ],
     ['rather long', 0.77, 3.9, /took 3\.900 rounds on average\. It should be about 3\.461\.$/],
   ])('cannot come out with %s', (_, rate, average, text) => {
-    expect(failureOf(simulatesAsTheory(talk([question], answering(rate, average)), error)).message).toMatch(
-      text,
-    )
+    expect(
+      expectFailure(simulatesAsTheory(talk([question], answering(rate, average)), error)).message,
+    ).toMatch(text)
   })
 
   it.each([
@@ -128,7 +128,7 @@ describe('a simulation', () => {
   it('is none where the same comes out every time', () => {
     const ran = talk(eight, answering(0.77, 3.46))
     expect(simulatesAsTheory(ran, error)).toEqual({ kind: 'holds' })
-    expect(failureOf(simulatesAnew(ran)).message).toMatch(
+    expect(expectFailure(simulatesAnew(ran)).message).toMatch(
       /The delivery_rate was 0\.77 each time\. Trials that throw dice agree so less than once in 100,000,000 times\.$/,
     )
     // Of a few that agree nothing follows, nor of many that must.
@@ -141,7 +141,7 @@ describe('a simulation', () => {
 
   it('leaves nothing to dice where there is nothing to draw', () => {
     const said = (request: Body, rate: number, average: number | null) =>
-      failureOf(simulatesAsTheory(talk([request], answering(rate, average)), error))
+      expectFailure(simulatesAsTheory(talk([request], answering(rate, average)), error))
     expect(said(simulate(6, 5, 3, 5), 1, 2)).toMatchObject({
       message: expect.stringMatching(
         / With a fanout of 5 it takes exactly 1 round to inform 6 nodes, so the average cannot be 2\.$/,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { throwsAllTrials } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/gossip-spread.ts'
-import { createRandom } from '../../../../lib/random/random.ts'
-import { failureOf } from '../../../support/finding.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { simulate, talk } from './calculator.ts'
 
 const error = 2e-8
@@ -11,7 +11,7 @@ const p = 0.7697
 
 /** Answers of a program that throws so many trials, whatever it is asked for, and adds some noise to what is due. */
 function answered(thrown: number, seed = 1) {
-  const random = createRandom(seed, 'spread')
+  const random = createRng(seed, 'spread')
   return talk(forty, () => {
     let delivered = 0
     for (let trial = 0; trial < thrown; trial++) if (random() < p) delivered++
@@ -27,19 +27,19 @@ describe('as many trials as are asked for', () => {
   })
 
   it('are more than a tenth of them, which spread too wide', () => {
-    expect(failureOf(throwsAllTrials(answered(10), error)).message).toMatch(
+    expect(expectFailure(throwsAllTrials(answered(10), error)).message).toMatch(
       / stray from the 76\.97 that are due by 1\d\.\d+ \(the root of the mean square\), and those of dice by 4\.21\. So far stray the numbers of \d+ trials\.$/,
     )
   })
 
   it('are more than a half of them, whose numbers are all even', () => {
-    expect(failureOf(throwsAllTrials(answered(50), error)).message).toMatch(
+    expect(expectFailure(throwsAllTrials(answered(50), error)).message).toMatch(
       /In all 40 answers of this run that chance has a say in, the number of trials that delivered to all is a multiple of 2\. Dice come to that less than once in 50,000,000 times\.$/,
     )
   })
 
   it('are more than none and a little noise', () => {
-    expect(failureOf(throwsAllTrials(answered(0), error)).message).toMatch(
+    expect(expectFailure(throwsAllTrials(answered(0), error)).message).toMatch(
       / and those of dice by 4\.21\. So close together no dice stay\.$/,
     )
   })

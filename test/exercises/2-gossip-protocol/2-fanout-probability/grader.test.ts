@@ -8,15 +8,19 @@ import {
   near,
   ordinary,
 } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/scenarios/cases.ts'
-import { createRandom } from '../../../../lib/random/random.ts'
-import { fanoutByOne, meetsExactly, missByOne } from '../../../../lib/theory/independent-fanout.ts'
-import { infectForever } from '../../../../lib/theory/infect-forever.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
+import {
+  computeSingleSenderMiss,
+  findSingleSenderFanout,
+  meetsTargetExactly,
+} from '../../../../lib/theory/independent-fanout.ts'
+import { solveInfectForever } from '../../../../lib/theory/infect-forever.ts'
 import counts from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/counts-failed-trials-in-average.ts'
 import forwardOnce from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
 import solution from '../../../../solutions/2-gossip-protocol/2-fanout-probability/solution.ts'
-import { planOf } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { runPlan } from '../../../support/run.ts'
+import { buildScenarioPlan } from '../../../support/task-grading.ts'
 
 const text = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/task.md', 'utf8')
 const hints = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/hints.md', 'utf8')
@@ -44,7 +48,7 @@ function smallest(miss: (fanout: number) => number): number {
 
 describe('the text', () => {
   it.each([
-    ['given', (fanout: number) => missByOne(question, fanout), 15],
+    ['given', (fanout: number) => computeSingleSenderMiss(question, fanout), 15],
     ['any', any, 19],
     ['all', all, 3],
   ] as const)('says what the mathematics says, for the row of "%s"', (word, miss, fanout) => {
@@ -55,12 +59,14 @@ describe('the text', () => {
   })
 
   it('means the same by 19, whether the chances are added up or multiplied', () => {
-    expect(smallest((fanout) => 1 - (1 - missByOne(question, fanout)) ** 24)).toBe(19)
+    expect(smallest((fanout) => 1 - (1 - computeSingleSenderMiss(question, fanout)) ** 24)).toBe(19)
   })
 
   it('says by how much adding up the chances is too much', () => {
     const words = text.replace(/\s+/g, ' ')
-    const [sum, exact] = [24 * missByOne(question, 19), any(19)].map((chance) => chance.toFixed(5))
+    const [sum, exact] = [24 * computeSingleSenderMiss(question, 19), any(19)].map((chance) =>
+      chance.toFixed(5),
+    )
     expect(words).toContain(`24 × (5/24)⁵ is ${sum}; less what is counted twice, ${exact}.`)
   })
 
@@ -75,7 +81,7 @@ describe('the text', () => {
   })
 
   it('says how many know after each round with 3', () => {
-    const reached = infectForever({ nodes: 25, fanout: 3, loss: 0, crashed: 0 }, 4)
+    const reached = solveInfectForever({ nodes: 25, fanout: 3, loss: 0, crashed: 0 }, 4)
     const known = reached.map(({ missed }) => Math.round(25 - missed))
     expect(known).toEqual([1, 4, 13, 23, 25])
     expect(text).toContain(known.join(' → '))
@@ -84,14 +90,14 @@ describe('the text', () => {
   })
 
   it('says what the formula gives for 3', () => {
-    expect(text).toContain(`(1 − 3/24)⁵ is ${missByOne(question, 3).toFixed(2)}`)
-    expect(missByOne(question, 3)).toBeGreaterThan(0.5)
+    expect(text).toContain(`(1 − 3/24)⁵ is ${computeSingleSenderMiss(question, 3).toFixed(2)}`)
+    expect(computeSingleSenderMiss(question, 3)).toBeGreaterThan(0.5)
   })
 
   it('gives the answers that its examples need', () => {
-    expect(text).toContain(`"min_fanout":15,"miss_prob":${missByOne(question, 15).toFixed(6)}`)
+    expect(text).toContain(`"min_fanout":15,"miss_prob":${computeSingleSenderMiss(question, 15).toFixed(6)}`)
     expect(text).toContain(`"min_fanout":3,"miss_prob":${all(3).toFixed(6)}`)
-    expect(meetsExactly({ nodes: 6, rounds: 3 }, 3, 0.936)).toBe(true)
+    expect(meetsTargetExactly({ nodes: 6, rounds: 3 }, 3, 0.936)).toBe(true)
     expect(epidemicMiss({ ...question, rounds: 10 }, 2)).toBeLessThan(0.01)
     expect(epidemicMiss({ ...question, rounds: 10 }, 1)).toBeGreaterThan(0.01)
   })
@@ -123,13 +129,13 @@ const naive: { [name: string]: (question: Calculation) => number } = {
 
 /** Ways that think of it. */
 const careful: typeof naive = {
-  'a tolerance of 10⁻⁶': (q) => first(q, (k) => missByOne(q, k) <= allowed(q) + 1e-6),
+  'a tolerance of 10⁻⁶': (q) => first(q, (k) => computeSingleSenderMiss(q, k) <= allowed(q) + 1e-6),
   'a tolerance of 10⁻⁹': (q) => first(q, (k) => (1 - k / (q.nodes - 1)) ** q.rounds <= allowed(q) + 1e-9),
-  'a tolerance of 10⁻¹²': (q) => first(q, (k) => 1 - missByOne(q, k) >= q.target - 1e-12),
+  'a tolerance of 10⁻¹²': (q) => first(q, (k) => 1 - computeSingleSenderMiss(q, k) >= q.target - 1e-12),
   'a tolerance of 10⁻⁹ of what is allowed': (q) =>
-    first(q, (k) => missByOne(q, k) <= allowed(q) * (1 + 1e-9)),
+    first(q, (k) => computeSingleSenderMiss(q, k) <= allowed(q) * (1 + 1e-9)),
   'rounding to 12 places': (q) =>
-    first(q, (k) => Number(missByOne(q, k).toFixed(12)) <= Number(allowed(q).toFixed(12))),
+    first(q, (k) => Number(computeSingleSenderMiss(q, k).toFixed(12)) <= Number(allowed(q).toFixed(12))),
 }
 
 function first({ nodes }: Calculation, isEnough: (fanout: number) => boolean): number {
@@ -139,17 +145,22 @@ function first({ nodes }: Calculation, isEnough: (fanout: number) => boolean): n
 }
 
 const wrongAmong = (questions: Calculation[], formula: (question: Calculation) => number) =>
-  questions.filter((q) => formula(q) !== fanoutByOne(q, q.target)).length
+  questions.filter((q) => formula(q) !== findSingleSenderFanout(q, q.target)).length
 
 describe('targets met exactly, or nearly', () => {
-  const exact = met(createRandom(1, 'exact'), 400)
-  const close = near(createRandom(1, 'close'), 400)
+  const exact = met(createRng(1, 'exact'), 400)
+  const close = near(createRng(1, 'close'), 400)
 
   it('are what their names say', () => {
-    expect(exact.every((q) => meetsExactly(q, fanoutByOne(q, q.target), q.target))).toBe(true)
-    const gap = (q: Calculation, k: number) => Math.abs(missByOne(q, k) - allowed(q))
+    expect(exact.every((q) => meetsTargetExactly(q, findSingleSenderFanout(q, q.target), q.target))).toBe(
+      true,
+    )
+    const gap = (q: Calculation, k: number) => Math.abs(computeSingleSenderMiss(q, k) - allowed(q))
     const nearest = close.map((q) =>
-      Math.min(gap(q, fanoutByOne(q, q.target)), gap(q, Math.max(1, fanoutByOne(q, q.target) - 1))),
+      Math.min(
+        gap(q, findSingleSenderFanout(q, q.target)),
+        gap(q, Math.max(1, findSingleSenderFanout(q, q.target) - 1)),
+      ),
     )
     expect(Math.min(...nearest)).toBeGreaterThan(1e-6)
     expect(Math.max(...nearest)).toBeLessThan(1.01e-4)
@@ -167,7 +178,8 @@ describe('targets met exactly, or nearly', () => {
   })
 
   it.each([1e-3, 1e-4])('catch a tolerance that is too large: %f', (tolerance) => {
-    const generous = (q: Calculation) => first(q, (k) => missByOne(q, k) <= allowed(q) + tolerance)
+    const generous = (q: Calculation) =>
+      first(q, (k) => computeSingleSenderMiss(q, k) <= allowed(q) + tolerance)
     const share = wrongAmong(close, generous) / close.length
     expect((1 - share) ** 40).toBeLessThan(1e-3)
   })
@@ -175,8 +187,8 @@ describe('targets met exactly, or nearly', () => {
 
 describe('the other questions', () => {
   it('are not the same in two gradings', () => {
-    const some = ordinary(createRandom(1, 'many'), 60)
-    const others = ordinary(createRandom(2, 'many'), 60)
+    const some = ordinary(createRng(1, 'many'), 60)
+    const others = ordinary(createRng(2, 'many'), 60)
     const asText = (q: Calculation) => JSON.stringify(q)
     const same = some.filter((q) => others.map(asText).includes(asText(q)))
     expect(same.length).toBeLessThan(10)
@@ -186,14 +198,17 @@ describe('the other questions', () => {
 describe('the power of the simulations, over seeds that are not graded', () => {
   const seeds = Array.from({ length: 4 }, (_, index) => 7001 + index)
   const check = grader.checks.find(({ id }) => id === 'simulations')
-  const refused = (main: Main) =>
-    seeds.filter((seed) => check?.judge(runPlan(main, planOf(grader, 'simulations', seed))).kind === 'fails')
+  const refused = (main: ProgramMain) =>
+    seeds.filter(
+      (seed) =>
+        check?.evaluate(runPlan(main, buildScenarioPlan(grader, 'simulations', seed))).kind === 'fails',
+    )
 
   it('refuses none that is right', () => {
     expect(refused(solution)).toEqual([])
   })
 
-  it.each<[string, Main]>([
+  it.each<[string, ProgramMain]>([
     ['simulates-forward-once', forwardOnce],
     ['counts-failed-trials-in-average', counts],
   ])('finds %s every time', (_, main) => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { fanoutByOne, missByOne } from '../../../../lib/theory/independent-fanout.ts'
-import { evidenceOf, provedMistakes } from '../../../support/graded.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { computeSingleSenderMiss, findSingleSenderFanout } from '../../../../lib/theory/independent-fanout.ts'
+import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
 import { calc, talk } from './calculator.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
 type Question = { nodes: number; target: number; rounds: number }
 
@@ -22,7 +22,7 @@ const questions: Question[] = [
   { nodes: 5, target: 0.75, rounds: 1 },
   { nodes: 9, target: 0.875, rounds: 3 },
 ]
-const right = (question: Question) => fanoutByOne(question, question.target)
+const right = (question: Question) => findSingleSenderFanout(question, question.target)
 const smallest = ({ nodes, target }: Question, miss: (fanout: number) => number) => {
   let fanout = 1
   while (fanout < nodes - 1 && miss(fanout) > 1 - target) fanout++
@@ -39,12 +39,12 @@ const programs: [string, (question: Question) => number, string[]][] = [
   ['divides by N', (q) => smallest(q, (k) => (1 - k / q.nodes) ** q.rounds), ['n-instead-of-n-minus-1']],
   [
     'adds up the others',
-    (q) => smallest(q, (k) => (q.nodes - 1) * missByOne(q, k)),
+    (q) => smallest(q, (k) => (q.nodes - 1) * computeSingleSenderMiss(q, k)),
     ['per-node-for-all-nodes'],
   ],
   [
     'multiplies the others',
-    (q) => smallest(q, (k) => 1 - (1 - missByOne(q, k)) ** (q.nodes - 1)),
+    (q) => smallest(q, (k) => 1 - (1 - computeSingleSenderMiss(q, k)) ** (q.nodes - 1)),
     ['per-node-for-all-nodes'],
   ],
   ['is one too large', (q) => Math.min(q.nodes - 1, right(q) + 1), ['off-by-one-k']],
@@ -52,7 +52,7 @@ const programs: [string, (question: Question) => number, string[]][] = [
   ['rounds', (q) => smallest(q, (k) => ((q.nodes - 1 - k) / (q.nodes - 1)) ** q.rounds), ['float-drift']],
   [
     'asks for more than the target',
-    (q) => right(q) + (missByOne(q, right(q)) === 1 - q.target || q === exact ? 1 : 0),
+    (q) => right(q) + (computeSingleSenderMiss(q, right(q)) === 1 - q.target || q === exact ? 1 : 0),
     ['strict-target'],
   ],
   ['is far off', () => 2, []],
@@ -60,12 +60,12 @@ const programs: [string, (question: Question) => number, string[]][] = [
 
 describe('a program that', () => {
   it.each(programs)('%s is recognised by its answers', (_, answer, proofs) => {
-    expect(provedMistakes(grader, ranWith(answer))).toEqual(proofs)
+    expect(detectMistakes(grader, ranWith(answer))).toEqual(proofs)
   })
 
   it('was asked little is not told from another', () => {
     const few = questions.slice(1, 8)
-    for (const [, answer] of programs) expect(provedMistakes(grader, ranWith(answer, few))).toEqual([])
+    for (const [, answer] of programs) expect(detectMistakes(grader, ranWith(answer, few))).toEqual([])
   })
 
   it('rounds is told so in figures', () => {

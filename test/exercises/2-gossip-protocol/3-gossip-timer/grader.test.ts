@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loss, roundsUntil, withinMs } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/bounds.ts'
 import grader from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader.ts'
-import { createRandom } from '../../../../lib/random/random.ts'
-import { shuffled } from '../../../../lib/scenario/dice.ts'
+import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
 import noTimer from '../../../../solutions/2-gossip-protocol/3-gossip-timer/mistakes/no-timer.ts'
 import pushesOnlyNew from '../../../../solutions/2-gossip-protocol/3-gossip-timer/mistakes/pushes-only-new.ts'
 import oneWay from '../../../../solutions/2-gossip-protocol/3-gossip-timer/variants/one-way.ts'
-import { failedChecks, planOf, testScenarios } from '../../../support/graded.ts'
-import { run } from '../../../support/run.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 
 const text = readFileSync('exercises/2-gossip-protocol/3-gossip-timer/task.md', 'utf8')
 const seeds = [1, 2]
@@ -44,7 +44,7 @@ function seconds(ms: number): string {
 }
 
 it('allows as many rounds as the synchronous model needs, by simulation', () => {
-  const random = createRandom(1, 'rounds')
+  const random = createRng(1, 'rounds')
   const nodes = Array.from({ length: 25 }, (_, index) => index)
   const trials = 1000
   const rounds = roundsUntil(25, loss, 0.05)
@@ -55,7 +55,7 @@ it('allows as many rounds as the synchronous model needs, by simulation', () => 
       const after = new Set(informed)
       for (const node of informed) {
         const others = nodes.filter((other) => other !== node)
-        for (const peer of shuffled(random, others).slice(0, 2)) if (random() >= loss) after.add(peer)
+        for (const peer of toShuffled(random, others).slice(0, 2)) if (random() >= loss) after.add(peer)
       }
       informed = after
     }
@@ -69,7 +69,7 @@ it('allows as many rounds as the synchronous model needs, by simulation', () => 
 testScenarios(grader, { 'a program that only pushes': oneWay }, { scenarios: clusters, seeds })
 
 it.each(seeds)('never lets a program pass that pushes a value once, or has no timer (seed %i)', (seed) => {
-  const plan = planOf(grader, 'late-join', seed)
-  expect(failedChecks(grader, run(pushesOnlyNew, plan))).toContain('late-join')
-  expect(failedChecks(grader, run(noTimer, plan))).toContain('rhythm')
+  const plan = buildScenarioPlan(grader, 'late-join', seed)
+  expect(findFailedChecks(grader, simulateProgram(pushesOnlyNew, plan))).toContain('late-join')
+  expect(findFailedChecks(grader, simulateProgram(noTimer, plan))).toContain('rhythm')
 })

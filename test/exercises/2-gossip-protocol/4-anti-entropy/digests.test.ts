@@ -3,11 +3,11 @@ import { digestIsACount } from '../../../../exercises/2-gossip-protocol/4-anti-e
 import { digestsTellSets } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/checks/digests.ts'
 import { ambiguousDigestEncoding } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/ambiguous-digest-encoding.ts'
 import { orderDependentDigest } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/order-dependent-digest.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { isolate } from '../../../../lib/scenario/partitions.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { broadcast, request, run } from '../../../support/run.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { isolateNode } from '../../../../lib/grading/scenarios/partitions.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { broadcast, request, simulateProgram } from '../../../support/run.ts'
 import { exactDigest, syncer } from './syncer.ts'
 
 const sets: Value[][] = [[], [1, 2], [2, 1], ['1', '2'], ['1,2'], [12], [3, 4], [1, 2]]
@@ -15,11 +15,11 @@ const sets: Value[][] = [[], [1, 2], [2, 1], ['1', '2'], ['1,2'], [12], [3, 4], 
 /** Each set on a node of its own, and every node asked for its digest. */
 function digested(digest: (values: Value[]) => unknown): Run {
   const nodes = sets.map((_, index) => `n${index + 1}`)
-  return run(syncer({ digest }), {
+  return simulateProgram(syncer({ digest }), {
     nodes,
     faults: nodes.map((node) => ({
       ...{ kind: 'partition' as const, name: node, from: 0, to: 1000 },
-      links: isolate(nodes, node),
+      links: isolateNode(nodes, node),
     })),
     operations: sets.flatMap((values, index) => {
       const node = `n${index + 1}`
@@ -64,18 +64,18 @@ describe('digests', () => {
       'n2 held [1,2] and n4 ["1","2"]. Different sets should have different digests; both answered 2.',
     ],
   ])('%s do not', (_, digest, message) => {
-    expect(failureOf(digestsTellSets(digested(digest))).message).toBe(message)
+    expect(expectFailure(digestsTellSets(digested(digest))).message).toBe(message)
   })
 
   it('come with the number of values', () => {
-    const ran = run(
+    const ran = simulateProgram(
       (node) => {
         syncer()(node)
         node.on('digest', () => ({ type: 'digest_ok', digest: '', count: 7 }))
       },
       { operations: [broadcast(10, 'n1', 1), request(20, 'n1', 'digest', 'c2')] },
     )
-    expect(failureOf(digestsTellSets(ran)).message).toBe(
+    expect(expectFailure(digestsTellSets(ran)).message).toBe(
       'At 20 ms n1 held [1], and was asked for its "digest". The count should be 1, and was 7.',
     )
   })

@@ -4,9 +4,9 @@ import { learnsBothWays } from '../../../../exercises/2-gossip-protocol/4-anti-e
 import { asksAndNeverTells } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/asks-and-never-tells.ts'
 import { oneWayMerge } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/one-way-merge.ts'
 import { transferredCountsAll } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/transferred-counts-all.ts'
-import type { Plan } from '../../../../lib/trace/plan.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 import { syncer, type Ways } from './syncer.ts'
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8']
@@ -15,7 +15,7 @@ const plan: Partial<Plan> = {
   operations: nodes.map((node, index) => broadcast(10 + index, node, 100 + index, `c${index + 1}`)),
   until: 6000,
 }
-const ran = (ways: Ways) => run(syncer(ways), plan)
+const ran = (ways: Ways) => simulateProgram(syncer(ways), plan)
 
 describe('learning both ways', () => {
   it('holds where both sides of an exchange learn', () => {
@@ -28,7 +28,7 @@ describe('learning both ways', () => {
   })
 
   it('fails where the one who begins learns nothing', () => {
-    expect(failureOf(learnsBothWays(ran({ selfless: true }))).message).toMatch(
+    expect(expectFailure(learnsBothWays(ran({ selfless: true }))).message).toMatch(
       /^\d+ exchanges taught somebody something, and never the node that had begun it learned from it: the first was begun by n1, and at 430 ms n2 learned 1 value from it\. Whoever begins one must also take what the other holds more\.$/,
     )
     expect(oneWayMerge.evidence(ran({ selfless: true }))).toMatch(
@@ -37,7 +37,7 @@ describe('learning both ways', () => {
   })
 
   it('fails where the one who is asked learns nothing', () => {
-    expect(failureOf(learnsBothWays(ran({ selfish: true }))).message).toMatch(
+    expect(expectFailure(learnsBothWays(ran({ selfish: true }))).message).toMatch(
       /never the node that was asked learned from it/,
     )
     expect(oneWayMerge.evidence(ran({ selfish: true }))).toBeUndefined()
@@ -45,7 +45,7 @@ describe('learning both ways', () => {
   })
 
   it('is not judged by a few exchanges', () => {
-    const few = run(syncer({ selfless: true }), {
+    const few = simulateProgram(syncer({ selfless: true }), {
       ...plan,
       nodes: ['n1', 'n2'],
       operations: [broadcast(10, 'n1', 1)],
@@ -60,13 +60,13 @@ describe('the pace of exchanges', () => {
   })
 
   it('fails every 600 ms', () => {
-    expect(failureOf(beginsOften(ran({ everyMs: 600 }), 500)).message).toBe(
+    expect(expectFailure(beginsOften(ran({ everyMs: 600 }), 500)).message).toBe(
       'n1 started at 0 ms. Its first exchange was due by 500 ms: each node begins one at least every 500 ms, of its own accord; it came at 600 ms.',
     )
   })
 
   it('fails where they end', () => {
-    expect(failureOf(beginsOften(ran({ everyMs: 10_000 }), 500)).message).toMatch(/; none came\.$/)
+    expect(expectFailure(beginsOften(ran({ everyMs: 10_000 }), 500)).message).toMatch(/; none came\.$/)
   })
 })
 
@@ -76,7 +76,7 @@ describe('what a digest_sync brings', () => {
     body: { type: 'digest_sync', remote_digest: '?', remote_messages },
   })
   const synced = (ways: Ways) =>
-    run(syncer(ways), {
+    simulateProgram(syncer(ways), {
       nodes: ['n1'],
       operations: [broadcast(5, 'n1', 9), sync(10, [1, 2]), sync(20, [2, 3]), sync(30, null)],
     })

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader.ts'
-import { isRequiredFailure, judge } from '../../../../lib/grade/judge.ts'
-import { createRandom, type Random } from '../../../../lib/random/random.ts'
+import { evaluateRun, isRequiredFailure } from '../../../../lib/grading/grade/evaluate.ts'
+import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import losesFalsy from '../../../../solutions/2-gossip-protocol/4-anti-entropy/mistakes/loses-falsy-values.ts'
 import oneWay from '../../../../solutions/2-gossip-protocol/4-anti-entropy/mistakes/one-way-merge.ts'
 import repeats from '../../../../solutions/2-gossip-protocol/4-anti-entropy/mistakes/repeat-changes-digest.ts'
 import stale from '../../../../solutions/2-gossip-protocol/4-anti-entropy/mistakes/stale-digest.ts'
 import threeLegs from '../../../../solutions/2-gossip-protocol/4-anti-entropy/variants/three-legs.ts'
-import { planOf, provedMistakes, testScenarios } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, detectMistakes, testScenarios } from '../../../support/task-grading.ts'
 
 /**
  * P(some of ten nodes lacks a value after so many rounds), by splitting: of many copies those that are done are
  * replaced by copies of those that are not, and the shares left over multiplied. In a round every node has one
  * exchange with a random other, and both learn what the other held when the round began.
  */
-function missed(rounds: number, random: Random): number {
+function missed(rounds: number, random: Rng): number {
   const copies = 4000
   const all = 2 ** 10 - 1
   let states = new Array<number>(copies).fill(1)
@@ -31,7 +31,7 @@ function missed(rounds: number, random: Random): number {
 }
 
 /** Nodes are bits. */
-function exchanged(informed: number, random: Random): number {
+function exchanged(informed: number, random: Rng): number {
   let after = informed
   for (let node = 0; node < 10; node++) {
     const other = (node + 1 + Math.floor(random() * 9)) % 10
@@ -42,8 +42,8 @@ function exchanged(informed: number, random: Random): number {
 }
 
 it('leaves time for enough exchanges: eight rounds miss less than once in 10⁷', () => {
-  expect(missed(8, createRandom(1, 'exchanges'))).toBeLessThan(1e-7)
-  expect(missed(3, createRandom(1, 'exchanges'))).toBeGreaterThan(0.01)
+  expect(missed(8, createRng(1, 'exchanges'))).toBeLessThan(1e-7)
+  expect(missed(3, createRng(1, 'exchanges'))).toBeGreaterThan(0.01)
 })
 
 // Those with 2,000 values are left to the author's proof: here they would take longer than all the rest.
@@ -52,22 +52,22 @@ const quick = grader.scenarios.filter(({ name }) => !['many', 'three-differ'].in
 testScenarios(grader, { 'a plain program': threeLegs }, { scenarios: quick })
 
 describe('the talk', () => {
-  const talk = planOf(grader, 'talk')
+  const talk = buildScenarioPlan(grader, 'talk')
 
-  it.each<[string, Main, string[]]>([
+  it.each<[string, ProgramMain, string[]]>([
     ['nothing of a right program', threeLegs, []],
     ['nothing of one that forgets nothing that a client sends', oneWay, []],
     ['a digest that is kept', stale, ['stale-digest']],
     ['a digest in which values count twice', repeats, ['repeat-changes-digest']],
     ['the loss of 0 and ""', losesFalsy, ['loses-falsy-values']],
   ])('proves %s', (_, main, slugs) => {
-    expect(provedMistakes(grader, run(main, talk))).toEqual(slugs)
+    expect(detectMistakes(grader, simulateProgram(main, talk))).toEqual(slugs)
   })
 
   /** Answers by one function, which gets the digest and the values that came, and takes them in when it calls `learn`. */
   type Sync = (isOwn: () => boolean, learn: () => number) => { match: boolean; transferred: number }
   const syncing =
-    (sync: Sync): Main =>
+    (sync: Sync): ProgramMain =>
     (node) => {
       const seen = new Set<number | string>()
       const digest = () =>
@@ -91,7 +91,8 @@ describe('the talk', () => {
         return { type: 'digest_sync_ok', ...said, ...(said.match ? {} : { local_messages: [...seen] }) }
       })
     }
-  const judged = (main: Main) => judge(grader, run(main, talk)).findings.filter(isRequiredFailure)
+  const judged = (main: ProgramMain) =>
+    evaluateRun(grader, simulateProgram(main, talk)).findings.filter(isRequiredFailure)
 
   it.each<[string, Sync, RegExp | undefined]>([
     [

@@ -1,6 +1,6 @@
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import type { Main } from '../../../support/plain-program.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
 
 /** What a syncer does otherwise than it should. */
 export type Ways = {
@@ -34,7 +34,7 @@ export const exactDigest = (values: Value[]) =>
 type Told = { digest: unknown; values: Value[] }
 
 /** Compares digests with each peer in turn, by one-way messages, and sends everything where they differ. */
-export function syncer(ways: Ways = {}): Main {
+export function syncer(ways: Ways = {}): ProgramMain {
   const { digest = exactDigest, everyMs = 400, transferred = (fresh) => fresh } = ways
   return (node: Node) => {
     const seen = new Set<Value>()

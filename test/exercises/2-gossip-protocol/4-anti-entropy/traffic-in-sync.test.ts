@@ -5,11 +5,11 @@ import {
   stateOnlyOnMismatch,
 } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/checks/traffic-in-sync.ts'
 import { alwaysFullState } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/always-full-state.ts'
-import { halves } from '../../../../lib/scenario/partitions.ts'
-import { envelopeBytes } from '../../../../lib/trace/metrics.ts'
-import type { Plan } from '../../../../lib/trace/plan.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { broadcast, run, workload } from '../../../support/run.ts'
+import { partitionInHalf } from '../../../../lib/grading/scenarios/partitions.ts'
+import { envelopeBytes } from '../../../../lib/simulator/trace/metrics.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 import { syncer, type Ways } from './syncer.ts'
 
 const values = Array.from({ length: 20 }, (_, index) => 1000 + index)
@@ -19,7 +19,7 @@ const plan: Partial<Plan> = {
   until: 6000,
 }
 const ran = (ways: Ways, more: Partial<Plan> = {}) =>
-  run(syncer({ digest: short, ...ways }), { ...plan, ...more })
+  simulateProgram(syncer({ digest: short, ...ways }), { ...plan, ...more })
 
 describe('in sync', () => {
   it('nobody sends values', () => {
@@ -29,7 +29,7 @@ describe('in sync', () => {
 
   it('sending them with every digest fails, and is seen', () => {
     const bulky = ran({ bulky: true })
-    expect(failureOf(stateOnlyOnMismatch(bulky, workload)).message).toMatch(
+    expect(expectFailure(stateOnlyOnMismatch(bulky, workload)).message).toMatch(
       /^At 1\.\d+ s all nodes had long held the same 20 values, and n1 named all of them within a second, in [23] messages, first an "ask" to n2\. .*\(The same happened \d+ times more\.\)$/,
     )
     expect(alwaysFullState.evidence(bulky)).toMatch(
@@ -39,7 +39,7 @@ describe('in sync', () => {
 
   it('sending them in parts fails as well', () => {
     const parted = ran({ parts: 4 })
-    expect(failureOf(stateOnlyOnMismatch(parted, workload)).message).toMatch(
+    expect(expectFailure(stateOnlyOnMismatch(parted, workload)).message).toMatch(
       /n\d named all of them within a second, in (8|12) messages, first a "part" to n\d\./,
     )
     expect(alwaysFullState.evidence(parted)).toMatch(/began to send n\d 20 of 20\.$/)
@@ -62,7 +62,7 @@ describe('in sync', () => {
     // Five questions in two seconds.
     const exact = { perSecond: (5 * bytes) / 2, forMs: 2000 }
     expect(cheapInSync(ran({}), exact)).toEqual({ kind: 'holds' })
-    const failure = failureOf(cheapInSync(ran({}), { ...exact, perSecond: exact.perSecond - 1 }))
+    const failure = expectFailure(cheapInSync(ran({}), { ...exact, perSecond: exact.perSecond - 1 }))
     expect(failure.message).toMatch(new RegExp(`still n1 sent ${5 * bytes} bytes by`))
     expect(failure.chain?.[0]).toMatch(`It sent 5 messages, the largest an "ask" of ${bytes} bytes to n2`)
   })
@@ -75,12 +75,14 @@ describe('in sync', () => {
 describe('the cost of a difference', () => {
   const cut: Partial<Plan> = {
     operations: [...(plan.operations ?? []), broadcast(2500, 'n2', 4711, 'c99')],
-    faults: [{ kind: 'partition', name: 'apart', from: 2000, to: 3000, links: halves(['n1', 'n2']) }],
+    faults: [
+      { kind: 'partition', name: 'apart', from: 2000, to: 3000, links: partitionInHalf(['n1', 'n2']) },
+    ],
   }
 
   it('is measured against one message with all values', () => {
     const state = envelopeBytes('n1', 'n2', { type: 'sync', messages: [...values, 4711] })
-    const failure = failureOf(costsByDifference(ran({}, cut), 0.2))
+    const failure = expectFailure(costsByDifference(ran({}, cut), 0.2))
     expect(failure.message).toMatch(
       new RegExp(
         `^At 3 s the nodes differed by 1 value of 21\\. .* One message with all values has ${state};`,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { knobTurns } from '../../../../exercises/2-gossip-protocol/5-tuning/checks/configured-traffic.ts'
 import { ignoresConfigure } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/ignores-configure.ts'
-import type { Plan } from '../../../../lib/trace/plan.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { configure, gossiper } from '../../../support/gossiper.ts'
-import { broadcast, run } from '../../../support/run.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { configure, createGossiper } from '../../../support/gossiper.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 
 const plan: Partial<Plan> = {
   operations: [
@@ -19,15 +19,15 @@ const plan: Partial<Plan> = {
 
 describe('the knob', () => {
   it('turns where traffic grows', () => {
-    const ran = run(gossiper(), plan)
+    const ran = simulateProgram(createGossiper(), plan)
     expect(knobTurns(ran, 1.5)).toEqual({ kind: 'holds' })
     expect(knobTurns(ran, 6).kind).toBe('fails')
     expect(ignoresConfigure.evidence(ran)).toBeUndefined()
   })
 
   it('does not where it stays the same, and that is seen', () => {
-    const ran = run(gossiper({ deaf: true }), plan)
-    expect(failureOf(knobTurns(ran, 1.5)).message).toMatch(
+    const ran = simulateProgram(createGossiper({ ignoresInterval: true }), plan)
+    expect(expectFailure(knobTurns(ran, 1.5)).message).toMatch(
       /^Under the same load all nodes together sent 9\.66 messages a second with fanout and interval \(1, 500 ms\), and 10 from 1 s after they were told \(1, 100 ms\)\. At least 1\.5 times as many should go: 14\.48\.$/,
     )
     expect(ignoresConfigure.evidence(ran)).toMatch(
@@ -37,13 +37,20 @@ describe('the knob', () => {
 
   it('is not judged under another load', () => {
     const uneven = (plan.operations ?? []).filter(({ at }) => at > 3990 || at < 50 || at % 200 === 0)
-    expect(knobTurns(run(gossiper({ deaf: true }), { ...plan, operations: uneven }), 1.5)).toEqual({
+    expect(
+      knobTurns(
+        simulateProgram(createGossiper({ ignoresInterval: true }), { ...plan, operations: uneven }),
+        1.5,
+      ),
+    ).toEqual({
       kind: 'holds',
     })
   })
 
   it('is not judged without a second setting', () => {
     const once = (plan.operations ?? []).filter(({ at }) => at < 3000)
-    expect(knobTurns(run(gossiper(), { ...plan, operations: once }), 9)).toEqual({ kind: 'holds' })
+    expect(knobTurns(simulateProgram(createGossiper(), { ...plan, operations: once }), 9)).toEqual({
+      kind: 'holds',
+    })
   })
 })

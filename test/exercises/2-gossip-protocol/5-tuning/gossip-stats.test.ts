@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { statsAgree } from '../../../../exercises/2-gossip-protocol/5-tuning/checks/gossip-stats.ts'
 import { lossyUnderPartition } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/lossy-under-partition.ts'
-import { dividesByZero } from '../../../../lib/check/mistakes/divides-by-zero.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { partitioned, retrier } from '../../../support/partitioned.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { teller } from '../../../support/programs.ts'
-import { broadcast, request, run } from '../../../support/run.ts'
+import { detectDivisionByZero } from '../../../../lib/grading/checks/mistakes/division-by-zero.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { createRetryingProgram, runPartitioned } from '../../../support/partitioned.ts'
+import { sendOnceProgram } from '../../../support/programs.ts'
+import { broadcast, request, simulateProgram } from '../../../support/run.ts'
 
 type Stats = { [field: string]: unknown }
 
 /** Tells all others, and counts; `change` may falsify what it says. */
-function counter(change: (stats: Stats) => void = () => {}, { ticks = false } = {}): Main {
+function counter(change: (stats: Stats) => void = () => {}, { ticks = false } = {}): ProgramMain {
   return (node: Node) => {
     const seen = new Set()
     let [received, sent] = [0, 0]
@@ -56,18 +56,18 @@ const plan = {
 
 describe('statistics', () => {
   it('agree with what was counted', () => {
-    expect(statsAgree(run(counter(), plan))).toEqual({ kind: 'holds' })
+    expect(statsAgree(simulateProgram(counter(), plan))).toEqual({ kind: 'holds' })
   })
 
   it('leave out what a node sends to itself', () => {
-    expect(statsAgree(run(counter(undefined, { ticks: true }), plan))).toEqual({ kind: 'holds' })
+    expect(statsAgree(simulateProgram(counter(undefined, { ticks: true }), plan))).toEqual({ kind: 'holds' })
   })
 
   it('may round the ratio', () => {
     const rounded = counter((stats) =>
       Object.assign(stats, { messages_per_op: Math.round(Number(stats.messages_per_op)) }),
     )
-    expect(statsAgree(run(rounded, plan))).toEqual({ kind: 'holds' })
+    expect(statsAgree(simulateProgram(rounded, plan))).toEqual({ kind: 'holds' })
   })
 
   it.each<[string, number, string]>([
@@ -91,7 +91,7 @@ describe('statistics', () => {
     const lying = counter((stats) => {
       if (stats.broadcasts_received !== 0) stats[field] = Number(stats[field]) + more
     })
-    expect(failureOf(statsAgree(run(lying, plan))).message).toContain(message)
+    expect(expectFailure(statsAgree(simulateProgram(lying, plan))).message).toContain(message)
   })
 })
 
@@ -102,7 +102,7 @@ describe('a division by zero', () => {
     const divider = counter((stats) => {
       stats.messages_per_op = Number(stats.gossip_messages_sent) / Number(stats.broadcasts_received)
     })
-    expect(dividesByZero(run(divider, plan), ratio)).toMatch(
+    expect(detectDivisionByZero(simulateProgram(divider, plan), ratio)).toMatch(
       /^At 5 ms n1 was asked for its "gossip_stats", before any client had sent it a "broadcast"\. It could not answer: .*NaN/,
     )
   })
@@ -111,41 +111,43 @@ describe('a division by zero', () => {
     const nothing = counter((stats) => {
       if (stats.broadcasts_received === 0) stats.messages_per_op = null
     })
-    expect(dividesByZero(run(nothing, plan), ratio)).toMatch(/Its messages_per_op was null\.$/)
+    expect(detectDivisionByZero(simulateProgram(nothing, plan), ratio)).toMatch(
+      /Its messages_per_op was null\.$/,
+    )
   })
 
   it('is not what another throw means', () => {
     const thrower = counter(() => {
       throw new Error('something else')
     })
-    expect(dividesByZero(run(thrower, plan), ratio)).toBeUndefined()
-    expect(dividesByZero(run(counter(), plan), ratio)).toBeUndefined()
+    expect(detectDivisionByZero(simulateProgram(thrower, plan), ratio)).toBeUndefined()
+    expect(detectDivisionByZero(simulateProgram(counter(), plan), ratio)).toBeUndefined()
   })
 })
 
 describe('a loss in a cut', () => {
   it('is seen where nobody sends again', () => {
-    expect(lossyUnderPartition.evidence(partitioned(teller))).toBe(
+    expect(lossyUnderPartition.evidence(runPartitioned(sendOnceProgram))).toBe(
       'n1 sent 4711 to n2 at 2 s, and the partition "halves" dropped it. The last partition healed at 6 s; after that nobody sent it to anybody. So it went with 1 value.',
     )
   })
 
   it('is none where somebody does', () => {
-    expect(lossyUnderPartition.evidence(partitioned(retrier(1000)))).toBeUndefined()
+    expect(lossyUnderPartition.evidence(runPartitioned(createRetryingProgram(1000)))).toBeUndefined()
   })
 
   it('is not what is wrong where it was sent three times', () => {
-    expect(lossyUnderPartition.evidence(partitioned(retrier(300, 3)))).toBeUndefined()
+    expect(lossyUnderPartition.evidence(runPartitioned(createRetryingProgram(300, 3)))).toBeUndefined()
   })
 
   it('is not what is wrong where nodes compare and find no difference', () => {
-    const comparer: Main = (node) => {
-      teller(node)
+    const comparer: ProgramMain = (node) => {
+      sendOnceProgram(node)
       node.on('have', () => {})
       node.every(1000, () => {
         for (const peer of node.peers) node.send(peer, { type: 'have', amount: 1 })
       })
     }
-    expect(lossyUnderPartition.evidence(partitioned(comparer))).toBeUndefined()
+    expect(lossyUnderPartition.evidence(runPartitioned(comparer))).toBeUndefined()
   })
 })

@@ -1,17 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
 import { glance } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
-import { createRandom } from '../../../../lib/random/random.ts'
-import { measure } from '../../../../lib/trace/metrics.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
+import { computeMetrics } from '../../../../lib/simulator/trace/metrics.ts'
 import lossy from '../../../../solutions/2-gossip-protocol/5-tuning/mistakes/lossy-under-partition.ts'
 import flood from '../../../../solutions/2-gossip-protocol/5-tuning/references/flood.ts'
 import tree from '../../../../solutions/2-gossip-protocol/5-tuning/references/tree.ts'
-import { failedChecks, planOf } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, findFailedChecks } from '../../../support/task-grading.ts'
 
 describe('the reference programs', () => {
-  const costs = (main: Main) => measure(run(main, glance(createRandom(1, 'glance'))).facts, 'broadcast')
+  const costs = (main: ProgramMain) =>
+    computeMetrics(simulateProgram(main, glance(createRng(1, 'glance'))).index, 'broadcast')
 
   // 2E − (n − 1) for a flood without echo over a 5×5 grid, and n − 1 for a tree.
   it('cost what the mathematics says', () => {
@@ -21,7 +22,7 @@ describe('the reference programs', () => {
 })
 
 describe('the load', () => {
-  const bodies = planOf(grader, 'load').operations.map(({ body }) => body.type)
+  const bodies = buildScenarioPlan(grader, 'load').operations.map(({ body }) => body.type)
 
   it('has 2,000 operations, half of them reads', () => {
     expect(bodies).toHaveLength(2000)
@@ -29,24 +30,28 @@ describe('the load', () => {
   })
 
   it('goes on for twenty seconds, and two more are counted', () => {
-    const { operations, until } = planOf(grader, 'load')
+    const { operations, until } = buildScenarioPlan(grader, 'load')
     const times = operations.map(({ at }) => at)
     expect(Math.max(...times) - Math.min(...times)).toBe(19_990)
     expect(until).toBe(Math.min(...times) + 22_000)
   })
 
   it('differs from seed to seed', () => {
-    expect(planOf(grader, 'load')).toEqual(planOf(grader, 'load'))
-    expect(planOf(grader, 'load').operations).not.toEqual(planOf(grader, 'load', 2).operations)
+    expect(buildScenarioPlan(grader, 'load')).toEqual(buildScenarioPlan(grader, 'load'))
+    expect(buildScenarioPlan(grader, 'load').operations).not.toEqual(
+      buildScenarioPlan(grader, 'load', 2).operations,
+    )
   })
 })
 
 describe('a hub without repair', () => {
   it.each([1, 2, 3])('fails wherever something is cut (seed %i)', (seed) => {
-    expect(failedChecks(grader, run(lossy, planOf(grader, 'cut-5', seed)))).toEqual(['healed'])
+    expect(
+      findFailedChecks(grader, simulateProgram(lossy, buildScenarioPlan(grader, 'cut-5', seed))),
+    ).toEqual(['healed'])
   })
 
   it('does without faults', () => {
-    expect(failedChecks(grader, run(lossy, planOf(grader, 'few')))).toEqual([])
+    expect(findFailedChecks(grader, simulateProgram(lossy, buildScenarioPlan(grader, 'few')))).toEqual([])
   })
 })

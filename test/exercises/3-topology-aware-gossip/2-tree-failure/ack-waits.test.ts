@@ -4,9 +4,9 @@ import {
   treeTalkOf,
 } from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks/ack-waits.ts'
 import { deliveriesOf } from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks/deliveries.ts'
-import type { Node } from '../../../../lib/node/api.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import trusting from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/mistakes/trusts-the-ack.ts'
-import { broadcaster } from '../../../support/programs.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { workload } from '../../../support/run.ts'
 import { crash, onTree } from './failing-tree.ts'
 
@@ -46,7 +46,7 @@ describe('what was sent along the tree', () => {
 
 /** n1 and n2 are the tree; n1 tells n2 in a way of its own. */
 const telling = (tell: (node: Node, message: number) => void) => (node: Node) => {
-  const seen = broadcaster(node, (message) => {
+  const seen = installBroadcastHandlers(node, (message) => {
     if (node.id === 'n1') tell(node, message as number)
   })
   const keep = ({ message }: { message: number }) => {

@@ -1,9 +1,9 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { nodeIds } from '../../../../lib/scenario/topologies.ts'
-import type { Fault, Plan, PlannedOperation } from '../../../../lib/trace/plan.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { Fault, Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
 
 /** When, at which node, which value. */
 export type Told = [number, string, Value]
@@ -13,13 +13,13 @@ export type Told = [number, string, Value]
  * every 500 ms from 1,103 ms on, every second time between two `failure_stats`.
  */
 export function onTree(
-  main: Main,
+  main: ProgramMain,
   values: Told[],
   faults: Fault[] = [],
   { until = 5000, size = 7, ...more }: Partial<Plan> & { size?: number } = {},
 ): Run {
   const [check, stats] = [{ type: 'check_acks' }, { type: 'failure_stats' }]
-  return run(main, {
+  return simulateProgram(main, {
     nodes: nodeIds(size),
     faults,
     until,

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader.ts'
-import type { Fault } from '../../../../lib/trace/plan.ts'
+import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/solution.ts'
 import heartbeats from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/heartbeats.js'
 import subtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
-import { evidenceOf, wrongPrograms } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { createEvidenceFinder, loadBuggyPrograms } from '../../../support/task-grading.ts'
 import { crash, lastWords, onTree, pause, type Told } from './failing-tree.ts'
 
-const wrong = await wrongPrograms('3-topology-aware-gossip/2-tree-failure')
-const evidence = evidenceOf(grader)
+const wrong = await loadBuggyPrograms('3-topology-aware-gossip/2-tree-failure')
+const evidence = createEvidenceFinder(grader)
 
 type Story = [Told[], Fault[]]
 
@@ -39,9 +39,10 @@ const twin: Story = [
 ]
 const stories = { inner, parent, dying, slow, returning, twin }
 
-const play = (main: Main, [told, faults]: Story) => onTree(main, told, faults, { until: 6000, size: 9 })
+const play = (main: ProgramMain, [told, faults]: Story) =>
+  onTree(main, told, faults, { until: 6000, size: 9 })
 
-const fair = [solution, subtree, heartbeats as Main].flatMap((right) =>
+const fair = [solution, subtree, heartbeats as ProgramMain].flatMap((right) =>
   Object.values(stories).map((story) => play(right, story)),
 )
 
@@ -82,7 +83,7 @@ describe('a program that waits for each neighbour with one value', () => {
 describe('a program that gives its neighbours another time than it should', () => {
   /** Ours, with a clock that goes so much faster. */
   const hurried =
-    (factor: number): Main =>
+    (factor: number): ProgramMain =>
     (node) =>
       solution(Object.create(node, { now: { value: () => node.now() * factor } }))
 

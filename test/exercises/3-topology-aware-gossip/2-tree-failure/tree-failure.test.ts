@@ -14,9 +14,9 @@ import {
   caughtUpAfterReturn,
   reachesTheLiving,
 } from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks/reaches-the-living.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Fault } from '../../../../lib/trace/plan.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
 import acksMissing from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/mistakes/acks-missing.ts'
 import toDeadChild from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/mistakes/fallback-only-to-dead-child.ts'
 import forwarding from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/mistakes/forwards-the-fallback.ts'
@@ -24,8 +24,8 @@ import resending from '../../../../solutions/3-topology-aware-gossip/2-tree-fail
 import trusting from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/mistakes/trusts-the-ack.ts'
 import heartbeats from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/heartbeats.js'
 import subtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { workload } from '../../../support/run.ts'
 import { crash, lastWords, onTree, pause, type Told } from './failing-tree.ts'
 
@@ -54,7 +54,7 @@ describe.each<[string, Fault[]]>([
   ['one comes back', [crash('n2', 1050, 1990)]],
 ])('where %s', (_, faults) => {
   it('right programs pass, whether they have timers or are asked, and whatever an acknowledgement means', () => {
-    for (const right of [subtree, heartbeats as Main]) {
+    for (const right of [subtree, heartbeats as ProgramMain]) {
       const ran = onTree(right, values, faults)
       const isCalm = failuresOf(ran).length === 0
       // What is never calm has no acknowledgement that must come in time.
@@ -65,7 +65,7 @@ describe.each<[string, Fault[]]>([
 
 describe('a receipt to a node that had the value first', () => {
   it('is free, whatever its type is called', () => {
-    const confirming: Main = (node) => {
+    const confirming: ProgramMain = (node) => {
       const send: Node['send'] = (dest, body) => {
         node.send(dest, body)
         if (body.type === 'broadcast_ack') node.send(dest, { type: 'receipt', message: body.message })
@@ -94,12 +94,12 @@ describe('outages', () => {
 
 describe('what is missing is found', () => {
   it('where nobody acknowledges', () => {
-    const finding = failureOf(acknowledgesInTime(onTree(acksMissing, values), workload))
+    const finding = expectFailure(acknowledgesInTime(onTree(acksMissing, values), workload))
     expect(finding.message).toContain('no "broadcast_ack" with "message": 4242 came back from n2')
   })
 
   it('where those behind a dead node do not hear, with the way that the value should have taken', () => {
-    const finding = failureOf(
+    const finding = expectFailure(
       reachesTheLiving(onTree(toDeadChild, values, [crash('n2', 1050)]), workload, 2000),
     )
     expect(finding.message).toContain('By 3.1 s, 2 s later, 2 nodes that should know it did not: n4 and n5')
@@ -114,14 +114,16 @@ describe('what is missing is found', () => {
   })
 
   it('where an acknowledgement was the last that came from a node', () => {
-    const finding = failureOf(reachesTheLiving(onTree(trusting, values, [lastWords('n2')]), workload, 2000))
+    const finding = expectFailure(
+      reachesTheLiving(onTree(trusting, values, [lastWords('n2')]), workload, 2000),
+    )
     expect(finding.message).toContain('n2 crashed at 1.11 s, its acknowledgement just out')
     expect(finding.chain).toContain('n2 sent it to n4 at 1.11 s; n2 crashed before the message left it.')
   })
 
   it('where what was known before a return is not known after it', () => {
     const ran = onTree(subtree, values, [crash('n2', 1600, 2500)])
-    expect(failureOf(caughtUpAfterReturn(ran, workload, 2000)).message).toContain(
+    expect(expectFailure(caughtUpAfterReturn(ran, workload, 2000)).message).toContain(
       'came back at 2.5 s. By 4.5 s',
     )
   })
@@ -130,16 +132,16 @@ describe('what is missing is found', () => {
 describe('what is too much is found', () => {
   it('where the fallback makes a fallback of its own', () => {
     const ran = onTree(forwarding, [[1100, 'n1', 4242]], [crash('n2', 1050)], { size: 10 })
-    expect(failureOf(boundedFallback(ran, workload)).message).toContain('29 are allowed')
+    expect(expectFailure(boundedFallback(ran, workload)).message).toContain('29 are allowed')
   })
 
   it('where it does not end', () => {
     const ran = onTree(resending, values, [crash('n2', 1050)])
-    expect(failureOf(settlesForGood(ran, workload, 2000)).message).toContain('though n2 was down')
+    expect(expectFailure(settlesForGood(ran, workload, 2000)).message).toContain('though n2 was down')
   })
 
   it('where a value goes past the tree though nothing failed', () => {
-    const shouting: Main = (node) => {
+    const shouting: ProgramMain = (node) => {
       subtree(node)
       node.on('broadcast', ({ message }) => {
         for (const peer of node.peers) node.send(peer, { type: 'delivery', message })
@@ -147,20 +149,20 @@ describe('what is too much is found', () => {
       })
       node.on('delivery', ({ message }, { src }) => node.send(src, { type: 'broadcast_ack', message }))
     }
-    expect(failureOf(oncePerEdgeWhileNothingFails(onTree(shouting, values), workload)).message).toContain(
+    expect(expectFailure(oncePerEdgeWhileNothingFails(onTree(shouting, values), workload)).message).toContain(
       'while nothing fails values go along the tree only',
     )
   })
 
   it('where it crosses an edge twice', () => {
-    const doubling: Main = (node) => {
+    const doubling: ProgramMain = (node) => {
       subtree(node)
       node.on('delivery', () => {})
       node.every(700, () => {
         if (node.id === 'n1') node.send('n2', { type: 'delivery', message: 4242 })
       })
     }
-    expect(failureOf(oncePerEdgeWhileNothingFails(onTree(doubling, values), workload)).message).toContain(
+    expect(expectFailure(oncePerEdgeWhileNothingFails(onTree(doubling, values), workload)).message).toContain(
       'It takes 6',
     )
   })
@@ -182,8 +184,8 @@ const saying = (type: string, fields: (asked: number) => object) => (node: Node)
 }
 
 describe('counts are held against the trace', () => {
-  const judged = (main: Main) =>
-    failureOf(ackCountsAgree(onTree(main, values, [crash('n2', 1050)]), workload))
+  const judged = (main: ProgramMain) =>
+    expectFailure(ackCountsAgree(onTree(main, values, [crash('n2', 1050)]), workload))
 
   it.each<[string, string, object]>([
     ['pending', 'check_acks', { pending: 9 }],
@@ -215,7 +217,7 @@ describe('counts are held against the trace', () => {
         },
       ],
     })
-    expect(failureOf(ackCountsAgree(ran, workload)).message).toContain(
+    expect(expectFailure(ackCountsAgree(ran, workload)).message).toContain(
       'The one should have grown by the other',
     )
   })

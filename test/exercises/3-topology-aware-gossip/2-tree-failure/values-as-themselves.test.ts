@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { learnsInPlainSight } from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks/values-as-themselves.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import subtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
-import { failureOf } from '../../../support/finding.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { workload } from '../../../support/run.ts'
 import { crash, onTree } from './failing-tree.ts'
 
@@ -43,7 +43,7 @@ describe('values that travel inside a text', () => {
       (value) => ({ text: `~${JSON.stringify(value)}` }),
       (body) => JSON.parse(String(body.text).slice(1)),
     )
-    const failure = failureOf(learnsInPlainSight(onTree(hidden, [[1100, 'n1', 4242]]), workload))
+    const failure = expectFailure(learnsInPlainSight(onTree(hidden, [[1100, 'n1', 4242]]), workload))
     expect(failure.message).toContain('after the "tell" that came from n1. No message that had come to it')
   })
 })

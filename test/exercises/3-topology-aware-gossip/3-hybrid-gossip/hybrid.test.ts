@@ -11,22 +11,22 @@ import {
   treeIsTree,
 } from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks/hybrid-cost.ts'
 import { hybridStatsAgree } from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks/hybrid-stats.ts'
-import { firstArrivals } from '../../../../lib/check/values/first-arrivals.ts'
-import type { Node } from '../../../../lib/node/api.ts'
+import { findFirstArrivals } from '../../../../lib/grading/checks/values/first-arrivals.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import countsEvery from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/counts-every-arrival.ts'
 import gossipOnly from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/gossip-only.ts'
 import ownLeftOut from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/own-values-left-out.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/solution.ts'
 import plumtree from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/variants/plumtree.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { broadcast, request, workload } from '../../../support/run.ts'
 import { deliveryAsked, everything, hybridRun, row } from './hybrid.ts'
 
 const allowance = { trees: 1.5, perNode: 2, everyMs: 200 }
 
 describe('the first arrival', () => {
-  const arrivals = (main: Main) => firstArrivals(hybridRun(main, 4, [broadcast(100, 'n4', 4242)]))
+  const arrivals = (main: ProgramMain) => findFirstArrivals(hybridRun(main, 4, [broadcast(100, 'n4', 4242)]))
 
   it('is 0 hops by the tree where the client was, and one hop more at each node', () => {
     expect(
@@ -61,7 +61,7 @@ describe('the first arrival', () => {
       node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
     }
     const ran = hybridRun(repairing, 3, [broadcast(100, 'n1', 4242)])
-    expect(firstArrivals(ran).get('n3 4242')).toMatchObject({ from: teacher, via: 'gossip', hops })
+    expect(findFirstArrivals(ran).get('n3 4242')).toMatchObject({ from: teacher, via: 'gossip', hops })
   })
 
   it('is the message that taught the value, and not one that only named it before', () => {
@@ -75,8 +75,8 @@ describe('the first arrival', () => {
       })
     }
     const ran = hybridRun(naming, 2, [broadcast(100, 'n1', 4242)])
-    expect(ran.facts.serverMessages[0]?.event.body.type).toBe('soon')
-    expect(firstArrivals(ran).get('n2 4242')).toMatchObject({ via: 'tree', type: 'tree_broadcast' })
+    expect(ran.index.serverMessages[0]?.event.body.type).toBe('soon')
+    expect(findFirstArrivals(ran).get('n2 4242')).toMatchObject({ via: 'tree', type: 'tree_broadcast' })
   })
 })
 
@@ -127,11 +127,11 @@ describe('a wrong delivery_info is found', () => {
     ],
     ['error 20 for a known value', undefined, 'It had known the value since 120 ms, and answered error 20.'],
   ])('%s', (_, info, text) => {
-    expect(failureOf(told(info)).message).toContain(text)
+    expect(expectFailure(told(info)).message).toContain(text)
   })
 
   it('with the way that the value took', () => {
-    expect(failureOf(told({ delivered_via: 'tree', hops: 0 })).chain).toEqual([
+    expect(expectFailure(told({ delivered_via: 'tree', hops: 0 })).chain).toEqual([
       'c1 gave n1 4242 at 100 ms: 0 hops.',
       'n2 first got it from n1 at 110 ms, in a "tree_broadcast": hop 1.',
       'n3 first got it from n2 at 120 ms, in a "tree_broadcast": hop 2.',
@@ -139,7 +139,7 @@ describe('a wrong delivery_info is found', () => {
   })
 
   it('and an answer about a value that has not come; error 20 is right then', () => {
-    expect(failureOf(told({ delivered_via: 'tree', hops: 2 }, 115)).message).toContain(
+    expect(expectFailure(told({ delivered_via: 'tree', hops: 2 }, 115)).message).toContain(
       'It did not know that value, and should have answered error 20',
     )
     expect(told(undefined, 115)).toEqual({ kind: 'holds' })
@@ -152,7 +152,7 @@ describe('a wrong delivery_info is found', () => {
       node.on('delivery_info', () => {})
     }
     const ran = hybridRun(silent, 2, [deliveryAsked(100, 'n1', 7)])
-    expect(failureOf(deliveriesAnswered(ran)).message).toBe(
+    expect(expectFailure(deliveriesAnswered(ran)).message).toBe(
       'c8 asked n1 for the "delivery_info" of 7 at 100 ms, and got no answer.',
     )
   })
@@ -162,7 +162,7 @@ describe('wrong statistics are found', () => {
   it('before the first value', () => {
     const stats = () => ({ tree_deliveries: 0, gossip_deliveries: 0, total: 1 })
     const ran = hybridRun(row({ stats }), 2, [request(100, 'n1', 'hybrid_stats')])
-    expect(failureOf(hybridStatsAgree(ran)).message).toBe(
+    expect(expectFailure(hybridStatsAgree(ran)).message).toBe(
       'At 100 ms c1 asked n1 for its "hybrid_stats". It answered total: 1, and it is 0.',
     )
   })
@@ -171,17 +171,17 @@ describe('wrong statistics are found', () => {
     ['that leave own values out', ownLeftOut, 'It answered tree_deliveries: 2, and it is 3.'],
     ['that count what came again', countsEvery, 'It answered gossip_deliveries:'],
   ])('%s', (_, main, text) => {
-    expect(failureOf(hybridStatsAgree(hybridRun(main, 3, everything(3)))).message).toContain(text)
+    expect(expectFailure(hybridStatsAgree(hybridRun(main, 3, everything(3)))).message).toContain(text)
   })
 })
 
 describe('what it costs', () => {
   it('gossip alone is too slow, and nothing arrives by the tree', () => {
     const ran = hybridRun(gossipOnly, 4, [broadcast(105, 'n1', 4242)])
-    expect(failureOf(fastAsTree(ran, workload, 10)).message).toContain(
+    expect(expectFailure(fastAsTree(ran, workload, 10)).message).toContain(
       '4242 was broadcast at n1 at 105 ms. In a tree of 4 nodes it can be everywhere 80 ms later, at 185 ms',
     )
-    expect(failureOf(arrivesByTree(ran, workload, 0.95)).message).toMatch(
+    expect(expectFailure(arrivesByTree(ran, workload, 0.95)).message).toMatch(
       /^Of 3 arrivals, .*, 0 were by the tree/,
     )
   })
@@ -203,7 +203,9 @@ describe('what it costs', () => {
     expect(fastAsTree(inRow(13), workload, 10)).toEqual({ kind: 'holds' })
     expect(fastAsTree(inRow(16), workload, 10)).toEqual({ kind: 'holds' })
     // 22 nodes in a row are 21 hops, and 20 are allowed.
-    expect(failureOf(fastAsTree(inRow(22), workload, 10)).message).toContain('20 hops of 10 ms are the most')
+    expect(expectFailure(fastAsTree(inRow(22), workload, 10)).message).toContain(
+      '20 hops of 10 ms are the most',
+    )
   })
 
   it('a flood that calls itself a tree is found', () => {
@@ -222,7 +224,7 @@ describe('what it costs', () => {
       node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
     }
     const ran = hybridRun(flood, 4, [broadcast(100, 'n1', 4242)])
-    expect(failureOf(treeIsTree(ran, workload, 1.5)).message).toContain(
+    expect(expectFailure(treeIsTree(ran, workload, 1.5)).message).toContain(
       '1 value took 12 messages of type "tree_broadcast". A tree of 4 nodes takes n − 1 a value, 3; at most 4 are allowed',
     )
   })
@@ -238,7 +240,7 @@ describe('what it costs', () => {
     const talk = (perRound: number) =>
       costsLittle(hybridRun(chatty(perRound), 2, [broadcast(100, 'n1', 4242)]), workload, allowance)
     expect(talk(2)).toEqual({ kind: 'holds' })
-    expect(failureOf(talk(3)).message).toContain(
+    expect(expectFailure(talk(3)).message).toContain(
       'At most 101 are allowed: 1.5 × (n − 1) a value, and 2 a node every 200 ms.',
     )
   })
@@ -250,7 +252,7 @@ describe('what it costs', () => {
       node.every(100, () => void node.rpc(node.peers[0] ?? '', { type: 'ask' }).catch(() => {}))
     }
     const ran = hybridRun(polite, 2, [broadcast(100, 'n1', 4242)])
-    expect(ran.facts.serverMessages.length).toBeGreaterThan(150)
+    expect(ran.index.serverMessages.length).toBeGreaterThan(150)
     expect(costsLittle(ran, workload, allowance)).toEqual({ kind: 'holds' })
   })
 
@@ -262,7 +264,7 @@ describe('what it costs', () => {
     }
     const operations = [broadcast(100, 'n1', 'a letter'), broadcast(150, 'n1', 'ü', 'c2')]
     // 10 + 4 bytes by the tree, and as many twice more.
-    expect(failureOf(payloadWithin(hybridRun(eager, 2, operations), workload, 1.2))).toMatchObject({
+    expect(expectFailure(payloadWithin(hybridRun(eager, 2, operations), workload, 1.2))).toMatchObject({
       message: expect.stringContaining('Nodes sent each other 42 bytes of values. The tree alone takes 14'),
       chain: ['The largest message was an "all" from n1 to n2 at 1 s, with 2 values in it.'],
     })

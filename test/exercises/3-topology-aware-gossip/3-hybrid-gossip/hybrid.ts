@@ -1,13 +1,13 @@
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { nodeIds } from '../../../../lib/scenario/topologies.ts'
-import type { Plan, PlannedOperation } from '../../../../lib/trace/plan.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { broadcast, request, run } from '../../../support/run.ts'
+import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { broadcast, request, simulateProgram } from '../../../support/run.ts'
 
 /** So many nodes 10 ms apart; what is left open is as `run` has it. */
 export function hybridRun(
-  main: Main,
+  main: ProgramMain,
   size: number,
   operations: PlannedOperation[],
   more: Partial<Plan> = {},
@@ -19,7 +19,7 @@ export function hybridRun(
     delivery_info: { value: 'value' as const },
     hybrid_stats: {},
   }
-  return run(main, { nodes: nodeIds(size), contract, operations, until: 5000, ...more })
+  return simulateProgram(main, { nodes: nodeIds(size), contract, operations, until: 5000, ...more })
 }
 
 export function deliveryAsked(at: number, node: string, value: Value, client = 'c8'): PlannedOperation {
@@ -46,7 +46,7 @@ export function row(answers: {
   type?: string
   info?: (node: Node, value: Value) => { [field: string]: unknown } | undefined
   stats?: (node: Node, known: number) => { [field: string]: unknown }
-}): Main {
+}): ProgramMain {
   return (node: Node) => {
     const known = new Set<Value>()
     const { type = 'tree_broadcast', info, stats } = answers

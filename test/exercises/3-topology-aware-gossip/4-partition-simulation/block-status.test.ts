@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { statusTellsBlocks } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/block-status.ts'
-import { failureOf } from '../../../support/finding.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { type CutOffHabits, cutOff, ordered, partition, status } from './cut-off.ts'
 
 const asked = [status(500, 'n1'), partition(1000, 'n1', 'n3', 'n2'), status(1500, 'n1')]
@@ -15,15 +15,15 @@ describe('the status', () => {
 
   it('is wrong where a name is missing or stands twice', () => {
     const first = { told: ({ blocked }: { blocked: Set<string> }) => [...blocked].slice(0, 1) }
-    expect(failureOf(judged(first)).message).toMatch(
+    expect(expectFailure(judged(first)).message).toMatch(
       /should be \["n2","n3"\], in any order, and it was \["n3"\]\.$/,
     )
     const twice = { told: ({ blocked }: { blocked: Set<string> }) => [...blocked, ...blocked] }
-    expect(failureOf(judged(twice)).message).toContain('it was ["n3","n2","n3","n2"]')
+    expect(expectFailure(judged(twice)).message).toContain('it was ["n3","n2","n3","n2"]')
   })
 
   it('is wrong where it tells an order that nobody gave', () => {
-    expect(failureOf(judged({ told: () => ['n2'] }))).toMatchObject({
+    expect(expectFailure(judged({ told: () => ['n2'] }))).toMatchObject({
       at: 500,
       chain: ['Nobody had told n1 to block anyone.'],
     })
@@ -32,7 +32,7 @@ describe('the status', () => {
   it('is wrong where there is a name and "is_partitioned" denies it', () => {
     const empty = { onPartition: () => {}, told: () => ['n2', 'n3'] }
     const ran = ordered(cutOff(empty), asked.slice(1))
-    expect(failureOf(statusTellsBlocks(ran)).message).toContain(
+    expect(expectFailure(statusTellsBlocks(ran)).message).toContain(
       '"is_partitioned" should be true; it was false.',
     )
   })

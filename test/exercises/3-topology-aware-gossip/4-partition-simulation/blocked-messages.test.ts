@@ -3,8 +3,8 @@ import {
   hearsNothingFromBlocked,
   sendsNothingToBlocked,
 } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocked-messages.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { failureOf } from '../../../support/finding.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { cutOff, heal, oneBlocksOne, ordered, partition, twoGroups, value } from './cut-off.ts'
 
 const deafToNobody = cutOff({ accepts: () => true })
@@ -22,20 +22,20 @@ describe('nothing crosses a block', () => {
 
   it('when the blocked peer listens to what had been sent before', () => {
     const ran = ordered(cutOff(), [value(1000, 'n1', 4711), partition(1000.5, 'n1', 'n2'), heal(3000, 'n1')])
-    expect(ran.facts.knowledge.get('4711')?.learned.get('n2')?.at).toBe(1010)
+    expect(ran.index.replicaState.get('4711')?.learned.get('n2')?.at).toBe(1010)
     expect(sendsNothingToBlocked(ran)).toEqual({ kind: 'holds' })
   })
 
   it('when a value comes from a blocked peer, is refused, and comes from another', () => {
     const ran = ordered(cutOff(), [partition(1000.5, 'n1', 'n2'), value(1500, 'n2', 4711)])
-    expect(ran.facts.knowledge.get('4711')?.learned.has('n1')).toBe(true)
+    expect(ran.index.replicaState.get('4711')?.learned.has('n1')).toBe(true)
     expect(hearsNothingFromBlocked(ran)).toEqual({ kind: 'holds' })
   })
 })
 
 describe('something crosses a block', () => {
   it('when a node goes on sending, and the order is told', () => {
-    expect(failureOf(sendsNothingToBlocked(ordered(muteToNobody, oneBlocksOne)))).toMatchObject({
+    expect(expectFailure(sendsNothingToBlocked(ordered(muteToNobody, oneBlocksOne)))).toMatchObject({
       at: 1000.3,
       message:
         'At 1 s n1 sent n2 a "state" though it was to block n2. A blocked peer is sent nothing, no answer either.',
@@ -48,13 +48,13 @@ describe('something crosses a block', () => {
       node.on('ask', () => ({ type: 'ask_ok' }))
       if (node.id === 'n2') node.after(1100, () => void node.rpc('n1', { type: 'ask' }).catch(() => {}))
     }
-    expect(failureOf(sendsNothingToBlocked(ordered(answering, oneBlocksOne))).chain).toContain(
+    expect(expectFailure(sendsNothingToBlocked(ordered(answering, oneBlocksOne))).chain).toContain(
       'At 1.11 s an "ask" came from n2; this answers it.',
     )
   })
 
   it('when a node learns from what comes', () => {
-    expect(failureOf(hearsNothingFromBlocked(ordered(deafToNobody, oneBlocksOne)))).toMatchObject({
+    expect(expectFailure(hearsNothingFromBlocked(ordered(deafToNobody, oneBlocksOne)))).toMatchObject({
       at: 1510,
       message:
         'At 1.51 s a "state" from n2 came to n1, which was to block n2. It should be as if it had never come; n1 learned 1002 from it.',
@@ -74,7 +74,7 @@ describe('something crosses a block', () => {
       },
     })
     const apart = [partition(1000, 'n1', 'n2', 'n3'), value(1500, 'n2', 4711), heal(3000.5, 'n1')]
-    expect(failureOf(hearsNothingFromBlocked(ordered(keeping, apart))).message).toContain(
+    expect(expectFailure(hearsNothingFromBlocked(ordered(keeping, apart))).message).toContain(
       'n1 learned 4711 from it, kept until 3 s',
     )
   })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Blocks } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocks.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Node } from '../../../../lib/node/api.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { cutOff, heal, ordered, partition } from './cut-off.ts'
 
 const orders = [partition(1000, 'n1', 'n3', 'n2', 'n3'), partition(2000, 'n1', 'n3'), heal(3000, 'n1')]

@@ -1,9 +1,9 @@
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Body, Message, Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import type { Plan, PlannedOperation } from '../../../../lib/trace/plan.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Body, Message, Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
 
 /** A node that blocks whom it is told to block, as far as its habits let it. */
 export type CutOff = {
@@ -25,7 +25,7 @@ export type CutOffHabits = {
 }
 
 /** Every 400 ms, and when a value comes, it tells all others all it knows. */
-export function cutOff(habits: CutOffHabits = {}): Main {
+export function cutOff(habits: CutOffHabits = {}): ProgramMain {
   return (node) => {
     const self: CutOff = { node, seen: new Set(), blocked: new Set(), dropped: 0 }
     const accepts = habits.accepts ?? refusesBlocked
@@ -95,8 +95,8 @@ export function value(at: number, node: string, message: Value): PlannedOperatio
 }
 
 /** Three nodes, 10 ms apart. */
-export function ordered(main: Main, operations: PlannedOperation[], more: Partial<Plan> = {}): Run {
-  return run(main, { nodes: ['n1', 'n2', 'n3'], operations, ...more })
+export function ordered(main: ProgramMain, operations: PlannedOperation[], more: Partial<Plan> = {}): Run {
+  return simulateProgram(main, { nodes: ['n1', 'n2', 'n3'], operations, ...more })
 }
 
 /** n1 is told to block n2, which is told nothing and has the value 1002; n1 has 1001. */

@@ -8,9 +8,9 @@ import { Blocks } from '../../../../exercises/3-topology-aware-gossip/4-partitio
 import { groupsOf } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/reachable-groups.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader.ts'
 import { equalWithinMs } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/scenarios/orders.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { planOf, testScenarios } from '../../../support/graded.ts'
-import { run } from '../../../support/run.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, testScenarios } from '../../../support/task-grading.ts'
 import { cutOff } from './cut-off.ts'
 
 /** Slow, and right: it tells nothing when a value comes, and only one peer each time, all of them within 2.8 s. */
@@ -44,18 +44,18 @@ testScenarios(
 )
 
 it('orders fall between a message and its arrival', () => {
-  const refused = cameFromBlocked(run(quick, planOf(grader, 'under-way')))
+  const refused = cameFromBlocked(simulateProgram(quick, buildScenarioPlan(grader, 'under-way')))
   expect(refused.some(({ sent, order }) => sent.event.id < order.came)).toBe(true)
 })
 
 it('shows how many sends were given up, at a moment at which nothing else happens', () => {
-  const one = run(quick, planOf(grader, 'one-blocks-one'))
+  const one = simulateProgram(quick, buildScenarioPlan(grader, 'one-blocks-one'))
   const given = stretchesOf(one).flatMap((stretch) => sendsGivenUp(one, new Blocks(one), stretch) ?? [])
   expect(given).toMatchObject([{ each: 1, most: 1 }])
 })
 
 it.each(['two-groups', 'replaced'])('%s leaves each group time to agree', (name) => {
-  const groups = groupsOf(run(quick, planOf(grader, name))).filter(
+  const groups = groupsOf(simulateProgram(quick, buildScenarioPlan(grader, name))).filter(
     ({ isWhole, from, to }) => !isWhole && to - from > equalWithinMs,
   )
   expect(groups.map(({ nodes }) => nodes.length).sort()).toEqual([2, 3])

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { evidenceOf } from '../../../support/graded.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import { createEvidenceFinder } from '../../../support/task-grading.ts'
 import {
   type CutOff,
   type CutOffHabits,
@@ -19,7 +19,7 @@ import {
   value,
 } from './cut-off.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
 const four = { nodes: ['n1', 'n2', 'n3', 'n4'] }
 const lists = [

@@ -3,7 +3,7 @@ import {
   groupsAgree,
   groupsOf,
 } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/reachable-groups.ts'
-import { failureOf } from '../../../support/finding.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { workload } from '../../../support/run.ts'
 import { type CutOffHabits, cutOff, oneBlocksOne, ordered, twoGroups } from './cut-off.ts'
 
@@ -38,7 +38,7 @@ describe('a group agrees', () => {
 
   it('not when nobody says a word while anybody is blocked', () => {
     const isQuiet: CutOffHabits['isQuiet'] = ({ blocked }) => blocked.size > 0
-    expect(failureOf(judged({ isQuiet }, 'parts'))).toMatchObject({
+    expect(expectFailure(judged({ isQuiet }, 'parts'))).toMatchObject({
       at: 4500.1,
       message: expect.stringMatching(
         /^c\d+ brought 1002 to n2 at 1\.5 s\. From 1 s on n2 and n3 could reach each other\. By 4\.5 s both should know it, and n3 did not\.$/,
@@ -49,7 +49,7 @@ describe('a group agrees', () => {
 
   it('not when after the heal nothing is told again', () => {
     const isQuiet: CutOffHabits['isQuiet'] = ({ node }) => node.now() % 100_000 > 5900
-    expect(failureOf(judged({ isQuiet }, 'whole')).message).toContain(
+    expect(expectFailure(judged({ isQuiet }, 'whole')).message).toContain(
       'From 6 s on all 3 nodes could reach each other.',
     )
   })
@@ -59,6 +59,6 @@ describe('a group agrees', () => {
       const at = node.now() % 100_000
       return at > 5900 && at < 9500
     }
-    expect(failureOf(judged({ isQuiet }, 'whole')).chain?.join(' ')).toMatch(/n\d learned it at 9\.61 s/)
+    expect(expectFailure(judged({ isQuiet }, 'whole')).chain?.join(' ')).toMatch(/n\d learned it at 9\.61 s/)
   })
 })

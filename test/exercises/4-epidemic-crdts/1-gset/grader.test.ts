@@ -2,23 +2,23 @@ import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
 import { tellsOnce as tellsOnceMistake } from '../../../../exercises/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
 import { laws } from '../../../../exercises/4-epidemic-crdts/1-gset/scenarios/histories.ts'
-import { clashIn } from '../../../../lib/check/values/merge-laws.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { equalWithinMs, loss } from '../../../../lib/scenario/replicas.ts'
-import { infectForever } from '../../../../lib/theory/infect-forever.ts'
+import { findMergeViolation } from '../../../../lib/grading/checks/values/merge-laws.ts'
+import { convergeWithinMs, replicaLossRate } from '../../../../lib/grading/scenarios/replicas.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import { solveInfectForever } from '../../../../lib/theory/infect-forever.ts'
 import tellsOnce from '../../../../solutions/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/1-gset/solution.ts'
 import news from '../../../../solutions/4-epidemic-crdts/1-gset/variants/news-and-digests.ts'
-import { failedChecks, planOf, testScenarios } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 
 testScenarios(grader, { 'the solution': solution, 'a program that tells news at once': news })
 
 /** A set that takes in no more than so many elements. */
 const bounded =
-  (most: number): Main =>
+  (most: number): ProgramMain =>
   (node: Node) => {
     const held = new Set<Value>()
     const take = (value: Value) => held.size < most && held.add(value)
@@ -36,7 +36,7 @@ const bounded =
 
 describe('the orders', () => {
   it('compare every order of the four updates with every other', () => {
-    const plan = planOf(grader, 'orders')
+    const plan = buildScenarioPlan(grader, 'orders')
     const told = plan.nodes.map((node) =>
       plan.operations.filter((operation) => operation.node === node).map(({ body }) => JSON.stringify(body)),
     )
@@ -47,28 +47,32 @@ describe('the orders', () => {
   })
 
   it.each([1, 2, 3])('tell a set of no more than %i elements from one that grows', (most) => {
-    expect(clashIn(run(bounded(most), planOf(grader, 'orders')), laws).clash).toBeDefined()
+    expect(
+      findMergeViolation(simulateProgram(bounded(most), buildScenarioPlan(grader, 'orders')), laws).violation,
+    ).toBeDefined()
   })
 })
 
 it('what is handed on brings three replicas to the same', () => {
-  const { facts, trace } = run(solution, planOf(grader, 'handed-on'))
+  const { index, trace } = simulateProgram(solution, buildScenarioPlan(grader, 'handed-on'))
   const fed = trace.plan.nodes.slice(6)
   const held = fed.map(
-    (node) => [...facts.knowledge.values()].filter(({ holders }) => holders.has(node)).length,
+    (node) => [...index.replicaState.values()].filter(({ holders }) => holders.has(node)).length,
   )
   expect(fed).toHaveLength(4)
   expect(new Set(held).size).toBe(1)
-  expect(held[0]).toBe(facts.knowledge.size)
+  expect(held[0]).toBe(index.replicaState.size)
 })
 
 it('a cut that nothing follows is what finds out who tells only once', () => {
-  expect(failedChecks(grader, run(tellsOnce, planOf(grader, 'halves')))).toEqual(['equal'])
+  expect(findFailedChecks(grader, simulateProgram(tellsOnce, buildScenarioPlan(grader, 'halves')))).toEqual([
+    'equal',
+  ])
 })
 
 /** Tells everybody what he is not known to have, and waits for his receipt. */
 const confirmed =
-  (note: 'what was told' | 'all that is owed' | 'texts', everyMs = 200): Main =>
+  (note: 'what was told' | 'all that is owed' | 'texts', everyMs = 200): ProgramMain =>
   (node: Node) => {
     const held = new Set<Value>()
     const has = new Map(node.peers.map((peer) => [peer, new Set<Value>()]))
@@ -99,8 +103,8 @@ const confirmed =
     })
   }
 
-const failedBy = (main: Main, name: string, seed: number) =>
-  failedChecks(grader, run(main, planOf(grader, name, seed)))
+const failedBy = (main: ProgramMain, name: string, seed: number) =>
+  findFailedChecks(grader, simulateProgram(main, buildScenarioPlan(grader, name, seed)))
 
 describe.each([1, 2, 3])('with seed %i', (seed) => {
   it.each([50, 200, 1000])(
@@ -118,15 +122,22 @@ describe.each([1, 2, 3])('with seed %i', (seed) => {
 })
 
 it('is said to tell once only who tells somebody in vain', () => {
-  expect(tellsOnceMistake.evidence(run(tellsOnce, planOf(grader, 'halves')))).toContain('and never again')
   expect(
-    tellsOnceMistake.evidence(run(confirmed('all that is owed'), planOf(grader, 'busy'))),
+    tellsOnceMistake.evidence(simulateProgram(tellsOnce, buildScenarioPlan(grader, 'halves'))),
+  ).toContain('and never again')
+  expect(
+    tellsOnceMistake.evidence(
+      simulateProgram(confirmed('all that is owed'), buildScenarioPlan(grader, 'busy')),
+    ),
   ).toBeUndefined()
 })
 
 it('the time leaves a program that tells one random peer every 200 ms enough rounds, and one that does so once a second too few', () => {
-  const reached = infectForever({ nodes: 5, fanout: 1, loss, crashed: 0 }, equalWithinMs / 200)
+  const reached = solveInfectForever(
+    { nodes: 5, fanout: 1, loss: replicaLossRate, crashed: 0 },
+    convergeWithinMs / 200,
+  )
   const elements = grader.scenarios.filter(({ name }) => name === 'lossy').flatMap(({ seeds }) => 20 * seeds)
-  expect((reached[equalWithinMs / 200]?.pMiss ?? 1) * (elements[0] ?? 0)).toBeLessThan(1e-6)
-  expect(reached[equalWithinMs / 1000]?.pAll).toBeCloseTo(0.75, 2)
+  expect((reached[convergeWithinMs / 200]?.pMiss ?? 1) * (elements[0] ?? 0)).toBeLessThan(1e-6)
+  expect(reached[convergeWithinMs / 1000]?.pAll).toBeCloseTo(0.75, 2)
 })

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { workload } from '../../../../exercises/4-epidemic-crdts/1-gset/bounds.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { showsWhatItTookIn } from '../../../../lib/check/values/acknowledged-values.ts'
-import { countsWhatWasNew, mergesOf } from '../../../../lib/check/values/merges.ts'
-import { noPhantoms, nothingLost } from '../../../../lib/check/values/set-full.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { elementsObserve as observe } from '../../../../lib/scenario/replicas.ts'
-import type { PlannedOperation } from '../../../../lib/trace/plan.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { evidenceOf, provedMistakes } from '../../../support/graded.ts'
-import { run } from '../../../support/run.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { checkAckedWritesVisible } from '../../../../lib/grading/checks/values/acked-writes.ts'
+import { checkNewCount, findMerges } from '../../../../lib/grading/checks/values/merges.ts'
+import { checkNoLostValues, checkNoPhantoms } from '../../../../lib/grading/checks/values/set-workload.ts'
+import { elementsObserver as observe } from '../../../../lib/grading/scenarios/replicas.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
 /** How a keeper of sets differs from a right one. */
 type Habits = {
@@ -60,13 +60,13 @@ const merge = (at: number, ...elements: Value[]): PlannedOperation => ({
 const story = [add(10, 'x'), merge(20, 'x', 'y'), merge(30, 'z', 'z'), merge(40, 0, '')]
 
 function told(habits: Habits = {}, operations = story): Run {
-  return run(keeper(habits), { operations, contract: {}, observe, until: 2000 })
+  return simulateProgram(keeper(habits), { operations, contract: {}, observe, until: 2000 })
 }
 
 describe('merges', () => {
   it('are told with what was held before and after, and how much of it was new', () => {
-    const merges = mergesOf(told(), workload)
-    expect(merges.map(({ fresh, said }) => [fresh, said])).toEqual([
+    const merges = findMerges(told(), workload)
+    expect(merges.map(({ newCount, reportedNewCount }) => [newCount, reportedNewCount])).toEqual([
       [1, 1],
       [1, 1],
       [2, 2],
@@ -77,22 +77,22 @@ describe('merges', () => {
   it('bring values in', () => {
     const ran = told()
     const { merge: _, ...withoutMerges } = workload
-    expect(noPhantoms(ran, workload)).toEqual({ kind: 'holds' })
-    expect(failureOf(noPhantoms(ran, withoutMerges)).message).toContain(
+    expect(checkNoPhantoms(ran, workload)).toEqual({ kind: 'holds' })
+    expect(expectFailure(checkNoPhantoms(ran, withoutMerges)).message).toContain(
       '"y", which nobody ever sent with "add"',
     )
-    expect(showsWhatItTookIn(ran, workload)).toEqual({ kind: 'holds' })
+    expect(checkAckedWritesVisible(ran, workload)).toEqual({ kind: 'holds' })
   })
 
   it('may be lost', () => {
     const gossiped = told({ gossips: (_, added) => added })
-    expect(failureOf(nothingLost(gossiped, workload)).message).toContain('n2 does not know it')
-    expect(nothingLost(told({ gossips: (held) => held }), workload)).toEqual({ kind: 'holds' })
+    expect(expectFailure(checkNoLostValues(gossiped, workload)).message).toContain('n2 does not know it')
+    expect(checkNoLostValues(told({ gossips: (held) => held }), workload)).toEqual({ kind: 'holds' })
   })
 
   it('that are not taken in are told', () => {
     const ran = told({ merges: (mine) => mine })
-    expect(failureOf(showsWhatItTookIn(ran, workload)).message).toBe(
+    expect(expectFailure(checkAckedWritesVisible(ran, workload)).message).toBe(
       'At 20 ms c20 sent n1 a "merge" of ["x","y"], and got "merge_ok". From then on n1\'s "read" should show "y"; it showed ["x"].',
     )
   })
@@ -100,7 +100,7 @@ describe('merges', () => {
 
 describe('counts', () => {
   it('of what was new are right', () => {
-    expect(countsWhatWasNew(told(), workload)).toEqual({ kind: 'holds' })
+    expect(checkNewCount(told(), workload)).toEqual({ kind: 'holds' })
     expect(evidence('new-count-off', told())).toBeUndefined()
   })
 
@@ -121,12 +121,12 @@ describe('counts', () => {
   ])('%s are not, and are recognised', (_, counts, said) => {
     // Repeated once more, so that no rule is seen in one answer alone.
     const ran = told({ counts }, [...story, merge(50, 'u', 'u', 'x')])
-    expect(countsWhatWasNew(ran, workload).kind).toBe('fails')
+    expect(checkNewCount(ran, workload).kind).toBe('fails')
     expect(evidence('new-count-off', ran)).toContain(`In every answer it counted ${said}.`)
   })
 
   it('say what was held and what came', () => {
-    expect(failureOf(countsWhatWasNew(told({ counts: () => 7 }), workload)).message).toBe(
+    expect(expectFailure(checkNewCount(told({ counts: () => 7 }), workload)).message).toBe(
       'At 20 ms n1 held ["x"], and c20 sent it a "merge" of ["x","y"]. Of these 1 is new, so new_count should be 1; it was 7.',
     )
   })
@@ -140,7 +140,7 @@ describe('counts', () => {
 describe('the evidence', () => {
   const proved = (habits: Habits, operations?: PlannedOperation[]) => {
     // Most of these tell no other replica anything, which is a mistake of its own.
-    return provedMistakes(grader, told(habits, operations)).filter((slug) => slug !== 'never-gossips')
+    return detectMistakes(grader, told(habits, operations)).filter((slug) => slug !== 'never-gossips')
   }
 
   it.each<[string, Habits, string[]]>([

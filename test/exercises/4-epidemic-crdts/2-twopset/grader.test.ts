@@ -1,24 +1,25 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
 import { script } from '../../../../exercises/4-epidemic-crdts/2-twopset/scenarios/talk.ts'
-import { wentAsScripted } from '../../../../lib/check/requests/conversation.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
+import { checkScript } from '../../../../lib/grading/checks/requests/script.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import early from '../../../../solutions/4-epidemic-crdts/2-twopset/mistakes/drops-early-tombstones.ts'
 import noTimer from '../../../../solutions/4-epidemic-crdts/2-twopset/mistakes/no-timer.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/2-twopset/solution.ts'
 import log from '../../../../solutions/4-epidemic-crdts/2-twopset/variants/log-of-updates.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { failedChecks, planOf, testScenarios } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 
 testScenarios(grader, { 'the solution': solution, 'a program that keeps a log': log })
 
-const failedBy = (main: Main, name: string) => failedChecks(grader, run(main, planOf(grader, name)))
+const failedBy = (main: ProgramMain, name: string) =>
+  findFailedChecks(grader, simulateProgram(main, buildScenarioPlan(grader, name)))
 
 /** Numbers and strings that look alike are one element to it. */
-const stringly: Main = (node: Node) => {
+const stringly: ProgramMain = (node: Node) => {
   const [added, removed] = [new Map<string, Value>(), new Set<string>()]
   const held = () => [...added].flatMap(([key, element]) => (removed.has(key) ? [] : [element]))
   node.on('add', ({ element }) => {
@@ -40,9 +41,9 @@ const stringly: Main = (node: Node) => {
 
 describe('the talk', () => {
   it('says what should have stayed removed', () => {
-    expect(failureOf(wentAsScripted(run(early, planOf(grader, 'talk')), script)).message).toContain(
-      'it holds "late" and "later", which are to stay removed',
-    )
+    expect(
+      expectFailure(checkScript(simulateProgram(early, buildScenarioPlan(grader, 'talk')), script)).message,
+    ).toContain('it holds "late" and "later", which are to stay removed')
   })
 
   it('tells 1 from "1"', () => {

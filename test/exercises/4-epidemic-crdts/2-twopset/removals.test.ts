@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { hiddenNames } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks/hidden-elements.ts'
 import {
-  removedEverywhere,
-  removesTruly,
-  staysRemoved,
+  checkRemovedEverywhere,
+  checkRemoveReplies,
+  checkStaysRemoved,
 } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks/removals.ts'
 import { actsAsTwoPhaseSet } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks/two-phase-set.ts'
 import { addWins } from '../../../../exercises/4-epidemic-crdts/2-twopset/mistakes/add-wins.ts'
@@ -14,16 +14,16 @@ import { removePoisonsUnseen } from '../../../../exercises/4-epidemic-crdts/2-tw
 import { removesAnything } from '../../../../exercises/4-epidemic-crdts/2-twopset/mistakes/removes-anything.ts'
 import { removesTwice } from '../../../../exercises/4-epidemic-crdts/2-twopset/mistakes/removes-twice.ts'
 import { tombstonesNotMerged } from '../../../../exercises/4-epidemic-crdts/2-twopset/mistakes/tombstones-not-merged.ts'
-import type { Run } from '../../../../lib/check/run.ts'
-import { knownAfterHeal } from '../../../../lib/check/values/known-after-heal.ts'
-import { readsTruly } from '../../../../lib/check/values/reads.ts'
-import { nothingLost } from '../../../../lib/check/values/set-full.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import { everyOrder } from '../../../../lib/scenario/isolated.ts'
-import type { PlannedOperation } from '../../../../lib/trace/plan.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { run } from '../../../support/run.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { checkAckedValuesAfterHeal } from '../../../../lib/grading/checks/values/convergence-after-heal.ts'
+import { checkReads } from '../../../../lib/grading/checks/values/reads.ts'
+import { checkNoLostValues } from '../../../../lib/grading/checks/values/set-workload.ts'
+import { permutations } from '../../../../lib/grading/scenarios/isolated.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { simulateProgram } from '../../../support/run.ts'
 import { type Habits, twoPhaser, workload } from './two-phaser.ts'
 
 const asked = (at: number, type: string, element: Value, node = 'n1'): PlannedOperation => ({
@@ -45,7 +45,7 @@ const story = [
 ]
 
 function told(habits: Habits = {}, operations = story): Run {
-  return run(twoPhaser(habits), {
+  return simulateProgram(twoPhaser(habits), {
     ...{ operations, contract: {}, until: 4000 },
     observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
   })
@@ -54,16 +54,17 @@ function told(habits: Habits = {}, operations = story): Run {
 describe('a removal', () => {
   it('leads to the same everywhere where both sets are gossiped', () => {
     const ran = told()
-    const checks = [removesTruly, staysRemoved, readsTruly, nothingLost]
+    const checks = [checkRemoveReplies, checkStaysRemoved, checkReads, checkNoLostValues]
     expect(checks.map((check) => check(ran, workload).kind)).toEqual(checks.map(() => 'holds'))
-    expect(removedEverywhere(ran, workload, 1000)).toEqual({ kind: 'holds' })
-    expect(knownAfterHeal(ran, workload, 1000)).toEqual({ kind: 'holds' })
+    expect(checkRemovedEverywhere(ran, workload, 1000)).toEqual({ kind: 'holds' })
+    expect(checkAckedValuesAfterHeal(ran, workload, 1000)).toEqual({ kind: 'holds' })
   })
 
   it('is refused, and must be, where the element is not shown', () => {
-    expect(removesTruly(told({}, [asked(10, 'remove', 1)]), workload)).toEqual({ kind: 'holds' })
+    expect(checkRemoveReplies(told({}, [asked(10, 'remove', 1)]), workload)).toEqual({ kind: 'holds' })
     expect(
-      failureOf(removesTruly(told({ refuses: 'nothing' }, [asked(10, 'remove', 1)]), workload)).message,
+      expectFailure(checkRemoveReplies(told({ refuses: 'nothing' }, [asked(10, 'remove', 1)]), workload))
+        .message,
     ).toBe(
       'At 10 ms n1 did not show 1, and c10 asked it to remove it. It should answer error 20; it answered "remove_ok".',
     )
@@ -71,13 +72,13 @@ describe('a removal', () => {
 
   it('must not be refused where it is', () => {
     const ran = told({ refuses: 'everything' }, [asked(10, 'add', 1), asked(20, 'remove', 1)])
-    expect(failureOf(removesTruly(ran, workload)).message).toBe(
+    expect(expectFailure(checkRemoveReplies(ran, workload)).message).toBe(
       'At 20 ms n1 showed 1, and c20 asked it to remove it. It should answer "remove_ok"; it answered error 20: "no".',
     )
   })
 
   it('that is not told stays where it was made', () => {
-    const { message, chain } = failureOf(removedEverywhere(told({ tells: 'adds' }), workload, 1000))
+    const { message, chain } = expectFailure(checkRemovedEverywhere(told({ tells: 'adds' }), workload, 1000))
     expect(message).toBe(
       'n1 acknowledged the removal of 5000 at 1.01 s. From 2.01 s on no node should show it; n2 did. (And 1 other element likewise.)',
     )
@@ -105,13 +106,13 @@ describe('a removal', () => {
       node.on('removed', ({ element }) => void held.delete(element))
       node.on('read', () => ({ type: 'read_ok', elements: [...held] }))
     }
-    const ran = run(eventTeller, {
+    const ran = simulateProgram(eventTeller, {
       ...{ nodes: ['n1', 'n2', 'n3'], contract: {}, until: 4000 },
       links: { 'n1>n3': { kind: 'constant', ms: 500 } },
       operations: [asked(100, 'add', 5000), asked(200, 'remove', 5000, 'n2')],
       observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
     })
-    expect(failureOf(removedEverywhere(ran, workload, 1000)).chain).toEqual([
+    expect(expectFailure(checkRemovedEverywhere(ran, workload, 1000)).chain).toEqual([
       'c200 had it removed with a "remove" at n2.',
       'The removal came to n3 first, in a "removed" from n2 at 210 ms, and the element after it, in an "added" from n1 at 600 ms.',
     ])
@@ -119,13 +120,15 @@ describe('a removal', () => {
 
   it('that nobody asked for is none', () => {
     const forgetful = told({ shows: (held) => held.slice(-1) }, story.slice(0, 3))
-    expect(failureOf(readsTruly(forgetful, workload)).message).toContain('no longer shows 5000')
+    expect(expectFailure(checkReads(forgetful, workload)).message).toContain('no longer shows 5000')
   })
 
   it('may have made a value vanish that is not to be lost otherwise', () => {
     const gone = told({ shows: (held) => held.filter((value) => value !== 7000) })
-    expect(nothingLost(gone, workload).kind).toBe('fails')
-    expect(nothingLost(told({ shows: (held) => held.filter((value) => value !== 6000) }), workload)).toEqual({
+    expect(checkNoLostValues(gone, workload).kind).toBe('fails')
+    expect(
+      checkNoLostValues(told({ shows: (held) => held.filter((value) => value !== 6000) }), workload),
+    ).toEqual({
       kind: 'holds',
     })
   })
@@ -134,7 +137,7 @@ describe('a removal', () => {
 describe('an element that comes back', () => {
   it('by an add is told with what brought it', () => {
     const ran = told({ adds: 'again' }, [...story, asked(2000, 'add', 5000)])
-    const { message, chain } = failureOf(staysRemoved(ran, workload))
+    const { message, chain } = expectFailure(checkStaysRemoved(ran, workload))
     expect(message).toContain('At 1.01 s n1 no longer showed 5000; at 2 s it showed it again.')
     expect(chain).toEqual([
       'It came back to n1 at 2 s, when it got an "add" from c2000: {"type":"add","element":5000,"msg_id":1}.',
@@ -143,23 +146,23 @@ describe('an element that comes back', () => {
 
   it('counts also where its tombstone was there before it', () => {
     const early = [merged(10, [], [1]), asked(20, 'add', 1)]
-    expect(failureOf(staysRemoved(told({ buries: 'held' }, early), workload)).message).toContain(
+    expect(expectFailure(checkStaysRemoved(told({ buries: 'held' }, early), workload)).message).toContain(
       'At 10 ms n1 had acknowledged the removal of 1; at 20 ms it showed it.',
     )
-    expect(staysRemoved(told({}, early), workload)).toEqual({ kind: 'holds' })
+    expect(checkStaysRemoved(told({}, early), workload)).toEqual({ kind: 'holds' })
   })
 })
 
 describe('a model of the set', () => {
   const alone = (habits: Habits, updates: PlannedOperation[]) =>
     actsAsTwoPhaseSet(
-      run(twoPhaser(habits), {
+      simulateProgram(twoPhaser(habits), {
         ...{ nodes: ['n1'], operations: updates, contract: {}, until: 1000 },
         observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
       }),
     )
   const updates = [asked(0, 'add', 1), asked(0, 'remove', 1), merged(0, [1, 2], [3]), asked(0, 'add', 3)]
-  const orders = everyOrder(updates).map((order) =>
+  const orders = permutations(updates).map((order) =>
     order.map((one, place) => ({ ...one, at: 10 * place, client: 'c1' })),
   )
 
@@ -177,7 +180,7 @@ describe('a model of the set', () => {
   })
 
   it('tells what was asked before of the elements that are wrong, and of no others', () => {
-    const { message, chain } = failureOf(
+    const { message, chain } = expectFailure(
       alone({ adds: 'again' }, [
         asked(0, 'add', 1),
         asked(10, 'add', 2),
@@ -248,7 +251,7 @@ describe('the evidence', () => {
     ['a set that adds again', { adds: 'again' }, ['readds']],
     ['neither of a set that does both', { adds: 'again', merges: 'adds last' }, []],
   ])('proves %s by what brings an element back', (_, habits, slugs) => {
-    const ran = run(twoPhaser(habits), {
+    const ran = simulateProgram(twoPhaser(habits), {
       ...{ nodes: ['n1'], operations: alone, contract: {}, until: 1000 },
       observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
     })

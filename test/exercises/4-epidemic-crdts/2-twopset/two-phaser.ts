@@ -1,7 +1,7 @@
-import type { SetWorkload } from '../../../../lib/check/values/set-full.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Value } from '../../../../lib/protocol/message.ts'
-import type { Main } from '../../../support/plain-program.ts'
+import type { SetWorkload } from '../../../../lib/grading/checks/values/set-workload.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
 
 export const workload: SetWorkload = {
   ...{ write: 'add', field: 'element', read: 'read', list: 'elements', remove: 'remove' },
@@ -34,7 +34,7 @@ export function twoPhaser({
   refuses,
   tells,
   shows = (held) => held,
-}: Habits = {}): Main {
+}: Habits = {}): ProgramMain {
   return (node: Node) => {
     const added = new Set<Value>()
     const removed = new Set<Value>()

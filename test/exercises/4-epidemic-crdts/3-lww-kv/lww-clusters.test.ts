@@ -10,9 +10,16 @@ import {
   storeReadsTruly,
 } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/store-reads.ts'
 import { writesWin } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/writes-win.ts'
-import type { PlannedOperation } from '../../../../lib/trace/plan.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { type Habits, kvMerge, kvRead, stored, storedAlone, write } from '../../../support/store.ts'
+import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import {
+  kvMerge,
+  kvRead,
+  type LwwStoreOverrides,
+  runIsolatedLwwStore,
+  runLwwStore,
+  write,
+} from '../../../support/lww-store.ts'
 
 const shapes = {
   write: { type: 'write_ok', fields: ['ts'] },
@@ -31,13 +38,13 @@ const overwriting = (): PlannedOperation[] => [
 ]
 const skew = { n1: 2000 }
 
-function overwritten(habits: Habits = {}) {
-  return stored(habits, overwriting(), { skew })
+function overwritten(habits: LwwStoreOverrides = {}) {
+  return runLwwStore(habits, overwriting(), { skew })
 }
 
 /** Whatever was there, the one that comes last. */
-const arrival: Habits = { takes: () => true }
-const byClock: Habits = { stamps: (now) => now }
+const arrival: LwwStoreOverrides = { shouldReplace: () => true }
+const byClock: LwwStoreOverrides = { nextTimestamp: (now) => now }
 
 describe('a right store', () => {
   it('passes every check of clusters', () => {
@@ -57,7 +64,7 @@ describe('a right store', () => {
 
 describe('writes', () => {
   it('that lose to what their node had seen fail', () => {
-    const { message, chain } = failureOf(writesWin(overwritten(byClock)))
+    const { message, chain } = expectFailure(writesWin(overwritten(byClock)))
     expect(message).toBe(
       'At 500 ms n2 answered c5002\'s write of "x" = 1002 with ts 1767225600.5. It must win over {"value":1001,"ts":1767225602.05,"node":"n1"}, which n2 had shown since 110 ms, and does not: its ts is greater than 1767225600.5.',
     )
@@ -65,25 +72,29 @@ describe('writes', () => {
   })
 
   it('that lose to an earlier one of their node fail, and the clock that was set back is named', () => {
-    const ran = storedAlone(byClock, [write(50, 'n1', 1001), write(500, 'n1', 1002)], {
+    const ran = runIsolatedLwwStore(byClock, [write(50, 'n1', 1001), write(500, 'n1', 1002)], {
       nodes: ['n1'],
       faults: [{ kind: 'clock-step', node: 'n1', at: 300, stepMs: -1500 }],
     })
-    const { message, chain } = failureOf(writesWin(ran))
+    const { message, chain } = expectFailure(writesWin(ran))
     expect(message).toContain('It must win over {"value":1001,"ts":1767225600.05,"node":"n1"}')
     expect(chain?.at(-1)).toBe('At 300 ms the clock of n1 was set back by 1.5 s.')
   })
 
   it('that their node does not hold afterwards fail', () => {
-    const ran = storedAlone({ takes: () => false }, [write(50, 'n1', 1001), write(500, 'n1', 1002)])
-    expect(failureOf(writesWin(ran)).message).toContain(
+    const ran = runIsolatedLwwStore({ shouldReplace: () => false }, [
+      write(50, 'n1', 1001),
+      write(500, 'n1', 1002),
+    ])
+    expect(expectFailure(writesWin(ran)).message).toContain(
       'From then on n1 should hold it, or what wins over it, and it shows {"value":1001',
     )
   })
 })
 
 describe('the ts of a write', () => {
-  const ran = (stamps: NonNullable<Habits['stamps']>) => overwritten({ stamps })
+  const ran = (stamps: NonNullable<LwwStoreOverrides['nextTimestamp']>) =>
+    overwritten({ nextTimestamp: stamps })
 
   it('may have its milliseconds cut off, and be a little more than what it must beat', () => {
     expect(followsClock(ran((now, held) => Math.max(now - 0.005, (held?.ts ?? 0) + 0.009))).kind).toBe(
@@ -92,19 +103,19 @@ describe('the ts of a write', () => {
   })
 
   it('is not less than the clock', () => {
-    expect(failureOf(followsClock(ran((_, held) => (held?.ts ?? 0) + 1))).message).toContain(
+    expect(expectFailure(followsClock(ran((_, held) => (held?.ts ?? 0) + 1))).message).toContain(
       'with ts 1. The clock of n1 said 1767225602.050 s then, and ts must not be less.',
     )
   })
 
   it('is not far ahead of every clock', () => {
-    expect(failureOf(followsClock(ran((now) => now + 1))).message).toContain(
+    expect(expectFailure(followsClock(ran((now) => now + 1))).message).toContain(
       'ts may be greater than that by 0.01 at most.',
     )
   })
 
   it('is in seconds', () => {
-    expect(failureOf(followsClock(ran((now) => now * 1000))).message).toMatch(
+    expect(expectFailure(followsClock(ran((now) => now * 1000))).message).toMatch(
       /It is in milliseconds, and ts is in seconds\.$/,
     )
   })
@@ -113,15 +124,15 @@ describe('the ts of a write', () => {
 describe('what a node holds', () => {
   it('gives way only to what wins over it', () => {
     const older = { value: 1004, ts: 3, node: 'n9' }
-    const ran = storedAlone(arrival, [write(50, 'n1', 1001), kvMerge(200, 'n1', older)])
-    expect(failureOf(neverOlder(ran)).message).toBe(
+    const ran = runIsolatedLwwStore(arrival, [write(50, 'n1', 1001), kvMerge(200, 'n1', older)])
+    expect(expectFailure(neverOlder(ran)).message).toBe(
       'At 200 ms n1 held "x" as {"value":1001,"ts":1767225600.05,"node":"n1"} and came to hold {"value":1004,"ts":3,"node":"n9"} instead. The first wins: its ts is greater than 3.',
     )
   })
 
   it('some client wrote there', () => {
-    const ran = overwritten({ reads: (entry) => entry && { value: [entry.value], ts: entry.ts } })
-    expect(failureOf(onlyWhatWasWritten(ran)).message).toBe(
+    const ran = overwritten({ readEntry: (entry) => entry && { value: [entry.value], ts: entry.ts } })
+    expect(expectFailure(onlyWhatWasWritten(ran)).message).toBe(
       'At 50 ms n1 shows x = [1001], which no client ever wrote there.',
     )
   })
@@ -129,8 +140,8 @@ describe('what a node holds', () => {
 
 describe('replicas', () => {
   it('that were never told fail, and the report says where the value stopped', () => {
-    const { message, chain, at } = failureOf(
-      allHoldTheLatest(stored({ everyMs: Number.POSITIVE_INFINITY }, [write(50, 'n1', 1001)]), 5000),
+    const { message, chain, at } = expectFailure(
+      allHoldTheLatest(runLwwStore({ everyMs: Number.POSITIVE_INFINITY }, [write(50, 'n1', 1001)]), 5000),
     )
     expect(at).toBe(5050)
     expect(message).toBe(
@@ -140,38 +151,41 @@ describe('replicas', () => {
   })
 
   it('that were told of other keys only fail, and what was sent instead is told', () => {
-    const habits: Habits = {
+    const habits: LwwStoreOverrides = {
       everyMs: Number.POSITIVE_INFINITY,
-      onBrought: (node, entries) => {
+      onClientUpdate: (node, entries) => {
         const told = Object.fromEntries([...entries].filter(([key]) => key === 'x'))
         if (Object.keys(told).length > 0) node.send('n2', { type: 'tell', entries: told })
       },
     }
     const writes = [write(50, 'n1', 1001, 'y'), write(300, 'n1', 1002, 'x')]
-    const { chain } = failureOf(allHoldTheLatest(stored(habits, writes), 5000))
+    const { chain } = expectFailure(allHoldTheLatest(runLwwStore(habits, writes), 5000))
     expect(chain?.[2]).toBe('n1\'s next "tell", at 300 ms, held 1002, which had come later, and not 1001.')
   })
 
   it('whose message was lost fail, and the loss is told', () => {
-    const habits: Habits = {
+    const habits: LwwStoreOverrides = {
       everyMs: Number.POSITIVE_INFINITY,
-      onBrought: (node, entries) => node.send('n2', { type: 'tell', entries: Object.fromEntries(entries) }),
+      onClientUpdate: (node, entries) =>
+        node.send('n2', { type: 'tell', entries: Object.fromEntries(entries) }),
     }
-    const { chain } = failureOf(allHoldTheLatest(stored(habits, [write(50, 'n1', 1001)], { loss: 1 }), 5000))
+    const { chain } = expectFailure(
+      allHoldTheLatest(runLwwStore(habits, [write(50, 'n1', 1001)], { loss: 1 }), 5000),
+    )
     expect(chain?.[1]).toBe(
       'n1 sent 1001 to n2 at 50 ms; the network lost the message. It was not sent again.',
     )
   })
 
   it('that agree on an entry which loses fail', () => {
-    const ran = stored({ takes: () => false }, [write(50, 'n1', 1001), write(800, 'n1', 1002)])
-    expect(failureOf(allHoldTheLatest(ran, 5000)).message).toContain(
+    const ran = runLwwStore({ shouldReplace: () => false }, [write(50, 'n1', 1001), write(800, 'n1', 1002)])
+    expect(expectFailure(allHoldTheLatest(ran, 5000)).message).toContain(
       'every node should hold "x" as {"value":1002,"ts":1767225600.8,"node":"n1"}, which wins over all others; n1 and n2 hold {"value":1001',
     )
   })
 
   it('have nothing to agree on before the time is up', () => {
-    expect(allHoldTheLatest(stored({}, [write(50, 'n1', 1)], { until: 4000 }), 5000).kind).toBe('idle')
+    expect(allHoldTheLatest(runLwwStore({}, [write(50, 'n1', 1)], { until: 4000 }), 5000).kind).toBe('idle')
   })
 })
 
@@ -181,23 +195,23 @@ describe('answers', () => {
   })
 
   it('come in time, or fail', () => {
-    const slow = stored({ waitsMs: 150 }, [write(50, 'n1', 1)])
+    const slow = runLwwStore({ replyDelayMs: 150 }, [write(50, 'n1', 1)])
     expect(storeAnswers(slow, shapes, 150).kind).toBe('holds')
-    expect(failureOf(storeAnswers(slow, shapes, 100)).message).toBe(
+    expect(expectFailure(storeAnswers(slow, shapes, 100)).message).toBe(
       'c501 sent n1 a "write" at 50 ms, and was answered 150 ms later. A node answers from its own memory, in 100 ms at most, whatever becomes of the others.',
     )
   })
 
   it('have a number for a ts', () => {
-    const ran = overwritten({ says: (ts) => String(ts) as unknown as number })
-    expect(failureOf(storeAnswers(ran, shapes, 100)).message).toContain(
+    const ran = overwritten({ reportTimestamp: (ts) => String(ts) as unknown as number })
+    expect(expectFailure(storeAnswers(ran, shapes, 100)).message).toContain(
       'In the answer "write_ok" the field "ts" should be a number, and is "1767225602.05".',
     )
   })
 
   it('give the ts that the write was given', () => {
-    const ran = overwritten({ says: (ts) => ts - 0.001 })
-    expect(failureOf(storeReadsTruly(ran)).message).toMatch(
+    const ran = overwritten({ reportTimestamp: (ts) => ts - 0.001 })
+    expect(expectFailure(storeReadsTruly(ran)).message).toMatch(
       /with value 1003 and ts \S+\. That value came with ts \S+, and keeps it wherever it goes\.$/,
     )
   })
@@ -206,7 +220,7 @@ describe('answers', () => {
     let asked = 0
     const fickle = (entry: { value: never; ts: number } | undefined) =>
       asked++ % 7 === 6 ? undefined : entry
-    const ran = overwritten({ reads: fickle as NonNullable<Habits['reads']> })
+    const ran = overwritten({ readEntry: fickle as NonNullable<LwwStoreOverrides['readEntry']> })
     expect(storeReadsTruly(ran).kind).toBe('fails')
   })
 })

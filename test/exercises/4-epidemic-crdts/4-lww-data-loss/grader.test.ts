@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader.ts'
-import { shownIn } from '../../../../lib/check/versions/versions.ts'
-import type { Plan } from '../../../../lib/trace/plan.ts'
+import { parseReadVersions } from '../../../../lib/grading/checks/versions/versions.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import arrivalOrder from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/arrival-order-wins.ts'
 import bySum from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/compares-by-sum.ts'
 import silent from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/conflict-always-false.ts'
@@ -24,25 +24,32 @@ import keepsLocal from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/m
 import once from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/told-once.ts'
 import vectorsFirst from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/vectors-before-clocks.ts'
 import right from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/variants/push-to-all.ts'
-import { failedChecks, planOf, provedMistakes, testScenarios } from '../../../support/graded.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import {
+  buildScenarioPlan,
+  detectMistakes,
+  findFailedChecks,
+  testScenarios,
+} from '../../../support/task-grading.ts'
 
 testScenarios(grader, { 'a plain program': right })
 
 describe('the race', () => {
   it.each([1, 2])('is the same in both modes (seed %i)', (seed) => {
     const asText = ({ scenario: _name, ...rest }: Plan) => JSON.stringify(rest).replaceAll('"lww"', '"vv"')
-    expect(asText(planOf(grader, 'race-lww', seed))).toBe(asText(planOf(grader, 'race-vv', seed)))
+    expect(asText(buildScenarioPlan(grader, 'race-lww', seed))).toBe(
+      asText(buildScenarioPlan(grader, 'race-vv', seed)),
+    )
   })
 
   it('loses in lww mode what was acknowledged, and keeps it in vv mode', () => {
     const shown = (name: string) => {
-      const { facts } = run(right, planOf(grader, name))
-      return facts.operations
+      const { index } = simulateProgram(right, buildScenarioPlan(grader, name))
+      return index.operations
         .filter(({ request }) => request.type === 'vv_read' && request.key === 'cart')
         .slice(0, 3)
-        .map(({ answer }) => [answer?.body.conflict, shownIn(answer?.body)?.length])
+        .map(({ reply }) => [reply?.body.conflict, parseReadVersions(reply?.body)?.length])
     }
     expect(shown('race-vv')).toEqual([
       [true, 2],
@@ -58,22 +65,23 @@ describe('the race', () => {
 })
 
 it('a write that its node never shows is found out where nobody reads it, too', () => {
-  const unread = planOf(grader, 'behind-lww')
+  const unread = buildScenarioPlan(grader, 'behind-lww')
   const operations = unread.operations.filter(({ body }) => body.type !== 'vv_read')
-  const failing = (main: Main) => failedChecks(grader, run(main, { ...unread, operations }))
+  const failing = (main: ProgramMain) =>
+    findFailedChecks(grader, simulateProgram(main, { ...unread, operations }))
   expect(failing(right)).toEqual([])
   expect(failing(ownLoses)).toEqual(['reads'])
 })
 
 describe('of the known mistakes a run proves', () => {
-  const proved = (main: Main, name: string, seed: number) =>
-    provedMistakes(grader, run(main, planOf(grader, name, seed)))
+  const proved = (main: ProgramMain, name: string, seed: number) =>
+    detectMistakes(grader, simulateProgram(main, buildScenarioPlan(grader, name, seed)))
 
   it.each(grader.scenarios.map(({ name }) => name))('none of a right program in %s', (name) => {
     expect(proved(right, name, 2)).toEqual([])
   })
 
-  it.each<[string, Main, string]>([
+  it.each<[string, ProgramMain, string]>([
     ['reused-dot', reuses, 'talk-vv'],
     ['overwrites-siblings', overwrites, 'talk-vv'],
     ['keeps-covered-siblings', covered, 'talk-vv'],

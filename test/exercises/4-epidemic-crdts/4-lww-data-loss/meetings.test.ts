@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import { meetings, pairs } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/scenarios/meetings.ts'
-import type { Node } from '../../../../lib/node/api.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { noteSender } from '../../../support/programs.ts'
-import { eventsOf, request, run } from '../../../support/run.ts'
+import { eventsOfKind, request, simulateProgram } from '../../../support/run.ts'
 
 const nodes = ['n1', 'n2', 'n3']
 
 /** Who hears whom when every node sends every other a note in the middle of each phase, 100 ms long, and after the last. */
 function heard(phases: string[][][]): string[][] {
   const moments = Array.from({ length: phases.length + 1 }, (_, phase) => 100 * phase + 50)
-  const ran = run(noteSender as (node: Node) => void, {
+  const ran = simulateProgram(noteSender as (node: Node) => void, {
     nodes,
     faults: meetings(nodes, phases, 100),
     operations: moments.flatMap((at) =>
       nodes.map((node) => request(at, node, 'go', `c${at}${node.slice(1)}`)),
     ),
   })
-  const notes = eventsOf(ran, 'deliver').filter(
+  const notes = eventsOfKind(ran, 'deliver').filter(
     ({ src, dest }) => nodes.includes(src) && nodes.includes(dest),
   )
   return moments.map((from) =>

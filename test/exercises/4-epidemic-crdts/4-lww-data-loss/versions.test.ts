@@ -5,33 +5,33 @@ import { handsOutContext } from '../../../../exercises/4-epidemic-crdts/4-lww-da
 import { readsSiblings } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/read-siblings.ts'
 import { versionsReadTruly } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/reads-truly.ts'
 import { settles } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/settled-reads.ts'
-import type { Finding } from '../../../../lib/check/finding.ts'
-import { modeOf, versionsOf } from '../../../../lib/check/versions/versions.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { Story, versionsPlan } from '../../../../lib/scenario/versions.ts'
-import type { Plan } from '../../../../lib/trace/plan.ts'
+import type { Finding } from '../../../../lib/grading/checks/finding.ts'
+import { findVersionedWrites, getConflictMode } from '../../../../lib/grading/checks/versions/versions.ts'
+import { buildVersionsPlan, VersionedWorkload } from '../../../../lib/grading/scenarios/versions.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import silent from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/conflict-always-false.ts'
 import overwrites from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/overwrites-siblings.ts'
 import reuses from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/reused-dot.ts'
 import once from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/told-once.ts'
 import right from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/variants/push-to-all.ts'
-import { failureOf } from '../../../support/finding.ts'
-import type { Main } from '../../../support/plain-program.ts'
-import { run } from '../../../support/run.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
 
 /** Two nodes, each with a client that writes "x" blindly; much later both are read. */
-function race(main: Main, { mode = 'vv', ...more }: { mode?: 'vv' | 'lww' } & Partial<Plan> = {}) {
-  const story = new Story(['n1', 'n2'])
-  story.mode(mode)
+function race(main: ProgramMain, { mode = 'vv', ...more }: { mode?: 'vv' | 'lww' } & Partial<Plan> = {}) {
+  const story = new VersionedWorkload(['n1', 'n2'])
+  story.setMode(mode)
   story.write({ at: 100, client: 'c1', node: 'n1', key: 'x', value: 'a' })
   story.write({ at: 102, client: 'c2', node: 'n2', key: 'x', value: 'b' })
   story.readAll(5500)
-  return run(main, versionsPlan(story, { until: 6000, ...more }))
+  return simulateProgram(main, buildVersionsPlan(story, { until: 6000, ...more }))
 }
 
 /** One node and two clients: a, b, then c by the other one, then d with a context that covers b alone. */
-function talk(main: Main) {
-  const story = new Story(['n1'])
+function talk(main: ProgramMain) {
+  const story = new VersionedWorkload(['n1'])
   const say = (at: number, client: string, value: string, context = {}) => {
     story.write({ at, client, node: 'n1', key: 'x', value, context })
     story.read(at + 50, 'n1', 'x')
@@ -41,12 +41,12 @@ function talk(main: Main) {
   say(200, 'c1', 'b')
   say(300, 'c2', 'c')
   say(400, 'c1', 'd', { c1: 2 })
-  return run(main, versionsPlan(story, { until: 1000 }))
+  return simulateProgram(main, buildVersionsPlan(story, { until: 1000 }))
 }
 
 /** The right program, but for what it answers. */
 const answering =
-  (change: (type: string, answer: { [field: string]: unknown }) => object): Main =>
+  (change: (type: string, answer: { [field: string]: unknown }) => object): ProgramMain =>
   (node: Node) =>
     right({
       ...node,
@@ -60,11 +60,11 @@ const answering =
     })
 
 const holds = { kind: 'holds' }
-const message = (finding: Finding) => failureOf(finding).message
+const message = (finding: Finding) => expectFailure(finding).message
 
 describe('the vectors of a run', () => {
   it('count the writes of each client', () => {
-    expect(versionsOf(talk(right)).map(({ value, vc }) => [value, vc])).toEqual([
+    expect(findVersionedWrites(talk(right)).map(({ value, vc }) => [value, vc])).toEqual([
       ['a', { c1: 1 }],
       ['b', { c1: 2 }],
       ['c', { c2: 1 }],
@@ -140,14 +140,15 @@ describe('a read', () => {
   })
 
   it('shows in lww mode the last write of its node, whatever that had heard before', () => {
-    const story = new Story(['n1', 'n2'])
-    story.mode('lww')
+    const story = new VersionedWorkload(['n1', 'n2'])
+    story.setMode('lww')
     story.write({ at: 100, client: 'c1', node: 'n1', key: 'x', value: 'ahead' })
     story.write({ at: 400, client: 'c2', node: 'n2', key: 'x', value: 'behind' })
     story.read(400, 'n2', 'x')
-    const ran = (main: Main) => run(main, versionsPlan(story, { skew: { n1: 900 }, until: 450 }))
+    const ran = (main: ProgramMain) =>
+      simulateProgram(main, buildVersionsPlan(story, { skew: { n1: 900 }, until: 450 }))
     // It acknowledges what it does not take.
-    const deaf: Main = (node) =>
+    const deaf: ProgramMain = (node) =>
       right({
         ...node,
         on: (type, handler) =>
@@ -190,17 +191,17 @@ describe('five seconds after a race', () => {
   })
 
   it('the later one is everywhere in lww mode, by the clocks and not by the time', () => {
-    expect(modeOf(race(right, { mode: 'lww' }))).toBe('lww')
+    expect(getConflictMode(race(right, { mode: 'lww' }))).toBe('lww')
     expect(settles(race(right, { mode: 'lww' }), 5000)).toEqual(holds)
     expect(settles(race(right, { mode: 'lww', skew: { n1: 500 } }), 5000)).toEqual(holds)
     const ran = race(right, { mode: 'lww', skew: { n1: 500 } })
-    const shown = ran.facts.operations.map(({ answer }) => answer?.body.values).filter(Boolean)
+    const shown = ran.index.operations.map(({ reply }) => reply?.body.values).filter(Boolean)
     expect(shown).toEqual([[{ value: 'a', vc: { c1: 1 } }], [{ value: 'a', vc: { c1: 1 } }]])
   })
 
   it('a node that lacks one is refused', () => {
     const loss = { kind: 'loss' as const, from: 0, to: 1000, probability: 1 }
-    const finding = failureOf(settles(race(once, { faults: [loss] }), 5000))
+    const finding = expectFailure(settles(race(once, { faults: [loss] }), 5000))
     expect(finding.message).toBe(
       'At 5.5 s c103 read "x" at n1 and was answered "a" {c1:1}, with conflict false. Nothing had been written under "x", and no partition had stood, for 5.4 s. By now every node should answer "a" {c1:1} and "b" {c2:1}, with conflict true: none of their vectors covers another.',
     )

@@ -1,36 +1,40 @@
 import { describe, expect, it } from 'vitest'
 import { reportsAgree } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/cost-reports.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
-import { dividesByZero } from '../../../../lib/check/mistakes/divides-by-zero.ts'
+import { detectDivisionByZero } from '../../../../lib/grading/checks/mistakes/division-by-zero.ts'
 import leavesOutSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/leaves-out-a-kind.ts'
-import { failureOf } from '../../../support/finding.ts'
-import { evidenceOf, planOf } from '../../../support/graded.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import {
-  ask,
-  type Habits,
-  report,
-  requests,
-  type Stats,
-  store,
-  storePlan,
+  buildStorePlan,
+  createKvStore,
+  type KvStoreOverrides,
+  type KvStoreStats,
+  reportRequest,
+  reportType,
+  storeRequests,
   write,
 } from '../../../support/kv-store.ts'
-import { run } from '../../../support/run.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, createEvidenceFinder } from '../../../support/task-grading.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
 const nodes = ['n1', 'n2', 'n3']
 const operations = [
-  ...nodes.map((node) => ask(10, node)),
+  ...nodes.map((node) => reportRequest(10, node)),
   write(100, 'n1', 'x', 1001),
-  ask(105, 'n1'),
+  reportRequest(105, 'n1'),
   write(200, 'n1', 'x', 1002),
   write(300, 'n2', 'y', 1003),
-  ...nodes.map((node) => ask(1010, node)),
+  ...nodes.map((node) => reportRequest(1010, node)),
 ]
-const ran = (habits: Habits) => run(store({ againMs: 400, answers: true, ...habits }), storePlan(operations))
-const judged = (habits: Habits) => reportsAgree(ran(habits), report, requests)
-const says = (of: (stats: Stats) => object): Habits => ({ reports: of })
+const ran = (habits: KvStoreOverrides) =>
+  simulateProgram(
+    createKvStore({ resendAfterMs: 400, acksGossip: true, ...habits }),
+    buildStorePlan(operations),
+  )
+const judged = (habits: KvStoreOverrides) => reportsAgree(ran(habits), reportType, storeRequests)
+const says = (of: (stats: KvStoreStats) => object): KvStoreOverrides => ({ overrideReport: of })
 
 describe('reports of cost', () => {
   it('agree with the trace: retries count, answers do not', () => {
@@ -38,7 +42,7 @@ describe('reports of cost', () => {
   })
 
   it('leave out what a node sends to itself', () => {
-    expect(judged({ ticks: true })).toEqual({ kind: 'holds' })
+    expect(judged({ sendsToSelf: true })).toEqual({ kind: 'holds' })
   })
 
   it('may round the ratio to 1 %', () => {
@@ -68,20 +72,20 @@ describe('reports of cost', () => {
     ],
     ['a text', { total_writes: '0' }, 'its total_writes was "0".'],
   ])('fail with another %s', (_, fields, message) => {
-    expect(failureOf(judged(says(() => fields))).message).toContain(message)
+    expect(expectFailure(judged(says(() => fields))).message).toContain(message)
   })
 })
 
 describe('what was counted instead', () => {
-  const cases: [string, Habits, string][] = [
+  const cases: [string, KvStoreOverrides, string][] = [
     [
       'counts-answers-as-gossip',
-      says(({ sent, answers }) => ({ total_gossip_msgs: sent + answers })),
+      says(({ sent, replies }) => ({ total_gossip_msgs: sent + replies })),
       'By 1.01 s n3 had sent other nodes 6 messages, of which 6 were answers (they had an in_reply_to). Its total_gossip_msgs was 6: the answers count as well; so it was in every report.',
     ],
     [
       'misses-retries',
-      says(({ once }) => ({ total_gossip_msgs: once })),
+      says(({ firstSends }) => ({ total_gossip_msgs: firstSends })),
       'By 1.01 s n1 had sent other nodes 8 messages, answers left out. Of these 4 repeated an earlier one, with the same content to the same node. Its total_gossip_msgs was 4: that is without the repeats; so it was in every report.',
     ],
     [
@@ -128,22 +132,25 @@ describe('what was counted instead', () => {
   it('is not claimed to be constant where all was asked at once', () => {
     const early = operations.filter(({ at }) => at < 500)
     const habits = says(() => ({ total_gossip_msgs: 24 }))
-    const soon = run(store(habits), storePlan([...early, ask(305, 'n1'), ask(305, 'n2')]))
+    const soon = simulateProgram(
+      createKvStore(habits),
+      buildStorePlan([...early, reportRequest(305, 'n1'), reportRequest(305, 'n2')]),
+    )
     expect(evidence('constant-report', soon)).toBeUndefined()
   })
 
   it('is no number where the ratio is one of nothing', () => {
-    const ratio = { report, ratio: 'msgs_per_write', by: requests.write }
+    const ratio = { report: reportType, ratio: 'msgs_per_write', by: storeRequests.write }
     const divider = says(({ writes, sent }) => ({ msgs_per_write: sent / writes }))
-    expect(dividesByZero(ran(divider), ratio)).toContain(
+    expect(detectDivisionByZero(ran(divider), ratio)).toContain(
       'before any client had sent it a "bench_write". It could not answer',
     )
-    expect(dividesByZero(ran(says(() => ({ msgs_per_write: '0.00' }))), ratio)).toBeUndefined()
+    expect(detectDivisionByZero(ran(says(() => ({ msgs_per_write: '0.00' }))), ratio)).toBeUndefined()
   })
 
   it('is one kind of message where a constant would not do, and no constant where it would', () => {
     const evidenceIn = (name: string) => {
-      const ran = run(leavesOutSummaries, planOf(grader, name))
+      const ran = simulateProgram(leavesOutSummaries, buildScenarioPlan(grader, name))
       return ['leaves-out-a-kind', 'constant-report'].map((slug) => evidence(slug, ran))
     }
     expect(evidenceIn('replicas-5')).toEqual([undefined, undefined])

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest'
 import { faults, sizes } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/bounds.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
 import { measuredRuns } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/scenarios.ts'
-import { measureStore } from '../../../../lib/trace/store-measures.ts'
+import { measureStore } from '../../../../lib/simulator/trace/store-metrics.ts'
 import lossy from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/never-converges.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/solution.ts'
-import { failedChecks, planOf } from '../../../support/graded.ts'
-import { requests } from '../../../support/kv-store.ts'
-import { run } from '../../../support/run.ts'
+import { storeRequests } from '../../../support/kv-store.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, findFailedChecks } from '../../../support/task-grading.ts'
 
-const plan = (name: string) => planOf(grader, name, 1001)
+const plan = (name: string) => buildScenarioPlan(grader, name, 1001)
 const loads = measuredRuns.map(({ scenario }) => scenario)
 
 describe('the load', () => {
@@ -20,7 +20,7 @@ describe('the load', () => {
 
   it.each(loads)('has as many writes as the text says, and one node that takes none: %s', (name) => {
     const { nodes, operations } = plan(name)
-    const writes = operations.filter(({ body }) => body.type === requests.write)
+    const writes = operations.filter(({ body }) => body.type === storeRequests.write)
     expect(writes).toHaveLength({ 5: 15, 10: 20, 25: 35 }[nodes.length] ?? -1)
     expect(new Set(writes.map(({ node }) => node)).size).toBeLessThan(nodes.length)
     expect(new Set(writes.map(({ body }) => body.value)).size).toBe(writes.length)
@@ -45,13 +45,15 @@ describe('the load', () => {
 
 describe('a store', () => {
   it('that tells each write once agrees where nothing is lost, and not where a partition stands', () => {
-    expect(failedChecks(grader, run(lossy, plan('replicas-5')))).toEqual([])
-    expect(failedChecks(grader, run(lossy, plan('replicas-5-partition')))).toContain('converges')
+    expect(findFailedChecks(grader, simulateProgram(lossy, plan('replicas-5')))).toEqual([])
+    expect(findFailedChecks(grader, simulateProgram(lossy, plan('replicas-5-partition')))).toContain(
+      'converges',
+    )
   })
 
   it('that tells each write once costs one message for each other node, and takes one hop', () => {
     for (const replicas of sizes) {
-      const measures = measureStore(run(lossy, plan(`replicas-${replicas}`)).facts, requests)
+      const measures = measureStore(simulateProgram(lossy, plan(`replicas-${replicas}`)).index, storeRequests)
       expect(measures).toMatchObject({ msgsPerWrite: replicas - 1, unconverged: 0 })
       expect(measures.convergenceMs?.max).toBeLessThanOrEqual(20)
     }
@@ -60,8 +62,8 @@ describe('a store', () => {
   it('that repairs what was lost converges everywhere, later where the network is worse', () => {
     const median = (fault: string) => {
       const { unconverged, convergenceMs } = measureStore(
-        run(solution, plan(`replicas-25${fault}`)).facts,
-        requests,
+        simulateProgram(solution, plan(`replicas-25${fault}`)).index,
+        storeRequests,
       )
       expect(unconverged).toBe(0)
       return convergenceMs?.p50 ?? 0

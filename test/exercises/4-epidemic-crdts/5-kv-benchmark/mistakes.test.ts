@@ -1,19 +1,26 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import type { Plan } from '../../../../lib/trace/plan.ts'
-import { evidenceOf } from '../../../support/graded.ts'
-import { cutOff, type Habits, readKey, store, storePlan, write } from '../../../support/kv-store.ts'
-import { run } from '../../../support/run.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import {
+  buildStorePlan,
+  createKvStore,
+  isolateN3,
+  type KvStoreOverrides,
+  readKey,
+  write,
+} from '../../../support/kv-store.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { createEvidenceFinder } from '../../../support/task-grading.ts'
 
-const evidence = evidenceOf(grader)
+const evidence = createEvidenceFinder(grader)
 
-const ran = (habits: Habits, operations: Plan['operations'], changes: Partial<Plan> = {}) =>
-  run(store(habits), storePlan(operations, changes))
+const ran = (habits: KvStoreOverrides, operations: Plan['operations'], changes: Partial<Plan> = {}) =>
+  simulateProgram(createKvStore(habits), buildStorePlan(operations, changes))
 const tied = [write(1000, 'n1', 'x', 1001), write(1000, 'n2', 'x', 1002)]
 const apart = [write(1000, 'n1', 'x', 1001), write(1005, 'n2', 'x', 1002)]
-const cut = { faults: cutOff(500, 2000) }
-const laterOnly: Habits = { wins: (one, held) => one.at > held.at }
+const cut = { faults: isolateN3(500, 2000) }
+const laterOnly: KvStoreOverrides = { wins: (one, held) => one.at > held.at }
 
 describe('a tie', () => {
   it('is kept where each of two nodes ends with its own', () => {
@@ -23,7 +30,7 @@ describe('a tie', () => {
   })
 
   it('is not what is wrong where nothing was told, nothing tied, or all agree', () => {
-    expect(evidence('tie-keeps-own', ran({ ...laterOnly, tells: () => [] }, tied))).toBeUndefined()
+    expect(evidence('tie-keeps-own', ran({ ...laterOnly, selectPeers: () => [] }, tied))).toBeUndefined()
     expect(evidence('tie-keeps-own', ran({ wins: () => false }, apart))).toBeUndefined()
     expect(evidence('tie-keeps-own', ran({}, tied))).toBeUndefined()
     const stubborn = [...tied, write(2000, 'n1', 'y', 1), write(2005, 'n2', 'y', 2)]
@@ -41,8 +48,8 @@ describe('arrival decides', () => {
   it('not where the later wins, or a client’s write takes the place of what had won', () => {
     expect(evidence('arrival-order-wins', ran({}, [...apart, ...tied]))).toBeUndefined()
     const back = [...apart, write(1500, 'n1', 'x', 1001)]
-    expect(evidence('arrival-order-wins', ran({ tells: () => [] }, back))).toBeUndefined()
-    const smallest: Habits = { wins: (one, held) => Number(one.value) < Number(held.value) }
+    expect(evidence('arrival-order-wins', ran({ selectPeers: () => [] }, back))).toBeUndefined()
+    const smallest: KvStoreOverrides = { wins: (one, held) => Number(one.value) < Number(held.value) }
     expect(evidence('arrival-order-wins', ran(smallest, back))).toBeUndefined()
   })
 })
@@ -56,9 +63,9 @@ describe('replicas never agree', () => {
   })
 
   it('not where it is, or where it came and lost', () => {
-    expect(evidence('never-converges', ran({ againMs: 3000 }, apart, cut))).toBeUndefined()
+    expect(evidence('never-converges', ran({ resendAfterMs: 3000 }, apart, cut))).toBeUndefined()
     expect(evidence('never-converges', ran(laterOnly, tied))).toBeUndefined()
-    const stubborn: Habits = { wins: () => false, tells: (node) => node.peers.slice(0, 1) }
+    const stubborn: KvStoreOverrides = { wins: () => false, selectPeers: (node) => node.peers.slice(0, 1) }
     expect(evidence('never-converges', ran(stubborn, apart))).toBeUndefined()
   })
 
@@ -68,7 +75,7 @@ describe('replicas never agree', () => {
 })
 
 describe('what is falsy', () => {
-  const falsy: Habits = { keeps: (key) => key !== 'zero' }
+  const falsy: KvStoreOverrides = { shouldStore: (key) => key !== 'zero' }
   const operations = [write(100, 'n1', 'zero', 0), readKey(200, 'n1', 'zero')]
 
   it('is taken for missing where it was written and is not found', () => {
@@ -79,7 +86,7 @@ describe('what is falsy', () => {
 
   it('is not where other values are missing too', () => {
     const more = [...operations, write(300, 'n1', 'one', 1), readKey(400, 'n1', 'one')]
-    expect(evidence('falsy-is-missing', ran({ keeps: () => false }, more))).toBeUndefined()
+    expect(evidence('falsy-is-missing', ran({ shouldStore: () => false }, more))).toBeUndefined()
     expect(evidence('falsy-is-missing', ran({}, more))).toBeUndefined()
   })
 })
@@ -97,14 +104,16 @@ describe('keys in an object', () => {
         return { type: 'bench_read_ok', value: typeof held[key] }
       })
     }
-    expect(evidence('keys-in-an-object', run(main, storePlan(reads)))).toBe(
+    expect(evidence('keys-in-an-object', simulateProgram(main, buildStorePlan(reads)))).toBe(
       'At 110 ms n1 was asked for the key "constructor", which no client had ever written, and answered {"type":"bench_read_ok","value":"function","in_reply_to":1}. Every object has a field of that name.',
     )
   })
 
   it('are seen where "__proto__" is lost', () => {
     const operations = [...reads, write(200, 'n1', '__proto__', 7), readKey(300, 'n1', '__proto__')]
-    expect(evidence('keys-in-an-object', ran({ keeps: (key) => key !== '__proto__' }, operations))).toContain(
+    expect(
+      evidence('keys-in-an-object', ran({ shouldStore: (key) => key !== '__proto__' }, operations)),
+    ).toContain(
       'At 300 ms n1 was asked for the key "__proto__", which c3 had written there at 200 ms, and answered with error 20.',
     )
     expect(evidence('keys-in-an-object', ran({}, operations))).toBeUndefined()
@@ -123,7 +132,7 @@ describe('keys in an object', () => {
       })
     }
     const operations = [...reads, write(200, 'n1', '__proto__', { a: 1 })]
-    expect(evidence('keys-in-an-object', run(main, storePlan(operations)))).toMatch(
+    expect(evidence('keys-in-an-object', simulateProgram(main, buildStorePlan(operations)))).toMatch(
       /^c3 wrote under the key "__proto__" at 200 ms\. At 200 ms n1 could not send what it had made of that: .*entries is an object whose prototype was set/,
     )
   })
@@ -138,10 +147,10 @@ describe('keys in an object', () => {
       })
     }
     const operations = [...reads, write(110, 'n1', 'x', 1)]
-    expect(evidence('keys-in-an-object', run(main, storePlan(operations)))).toBeUndefined()
+    expect(evidence('keys-in-an-object', simulateProgram(main, buildStorePlan(operations)))).toBeUndefined()
   })
 
   it('are not seen where every missing key has an answer', () => {
-    expect(evidence('keys-in-an-object', ran({ reads: inherited }, reads))).toBeUndefined()
+    expect(evidence('keys-in-an-object', ran({ overrideRead: inherited }, reads))).toBeUndefined()
   })
 })

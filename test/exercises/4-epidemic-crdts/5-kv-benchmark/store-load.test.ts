@@ -3,11 +3,11 @@ import {
   askedApart,
   storeLoad,
 } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/scenarios/store-load.ts'
-import { createRandom } from '../../../../lib/random/random.ts'
-import { nodeIds } from '../../../../lib/scenario/topologies.ts'
+import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
 
 const load = { write: 'put', read: 'get', keys: ['x', 'y'], writes: 50, reads: 80, from: 100, to: 1100 }
-const of = (nodes: number, seed = 1) => storeLoad(createRandom(seed, 'load'), nodeIds(nodes), load)
+const of = (nodes: number, seed = 1) => storeLoad(createRng(seed, 'load'), nodeIds(nodes), load)
 
 describe('a load on a store', () => {
   it('spreads its requests evenly, in order', () => {
@@ -33,7 +33,7 @@ describe('a load on a store', () => {
 
 describe('what every node is asked once', () => {
   it('is asked at a time of its own, within the time given', () => {
-    const asked = askedApart(createRandom(1, 'x'), nodeIds(9), { type: 'report' }, { from: 10, to: 20 })
+    const asked = askedApart(createRng(1, 'x'), nodeIds(9), { type: 'report' }, { from: 10, to: 20 })
     expect(asked.map(({ node }) => node)).toEqual(nodeIds(9))
     for (const { at } of asked) expect(at >= 10 && at < 20).toBe(true)
   })

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { listsAreSound } from '../../../../exercises/5-beyond-the-track/1-swim/checks/lists.ts'
 import { messagesAreSmall } from '../../../../exercises/5-beyond-the-track/1-swim/checks/traffic.ts'
 import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { failedChecks, planOf, provedMistakes } from '../../../support/graded.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { runPlan } from '../../../support/run.ts'
+import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
 
 const alive = (node: string) => ({ node, state: 'alive', incarnation: 0 })
 type Entry = ReturnType<typeof alive>
@@ -25,7 +25,7 @@ it.each<[string, (all: Entry[]) => Entry[]]>([
   ['n2 is listed twice', (all) => [...all, { ...alive('n2'), state: 'suspect' }]],
   ['leave dropped nodes out', (all) => all.map((one) => ({ ...one, state: 'dead' }))],
 ])('says of a malformed list: %s', (problem, list) => {
-  expect(listsAreSound(runPlan(listing(list), planOf(grader, 'join')))).toMatchObject({
+  expect(listsAreSound(runPlan(listing(list), buildScenarioPlan(grader, 'join')))).toMatchObject({
     message: expect.stringContaining(problem),
   })
 })
@@ -38,10 +38,14 @@ it.each<[string, (at: number) => boolean, string[]]>([
 ])('judges a crashed node that is dropped %s, and guesses no mistake', (_, isDropped, failed) => {
   const ran = runPlan(
     listing((all, at) => all.slice(isDropped(at) ? 1 : 0)),
-    { ...planOf(grader, 'lossy'), faults: [{ kind: 'crash', node: 'n1', at: 2000 }], until: 40_000 },
+    {
+      ...buildScenarioPlan(grader, 'lossy'),
+      faults: [{ kind: 'crash', node: 'n1', at: 2000 }],
+      until: 40_000,
+    },
   )
-  expect(failedChecks(grader, ran)).toEqual(failed)
-  expect(provedMistakes(grader, ran)).toEqual([])
+  expect(findFailedChecks(grader, ran)).toEqual(failed)
+  expect(detectMistakes(grader, ran)).toEqual([])
 })
 
 it.each([
@@ -49,5 +53,5 @@ it.each([
   [9, 'fails'],
 ])('with %i names in a message the star %s', (amount, kind) => {
   const naming = (node: Node) => node.send('n1', { type: 'ping', news: node.nodeIds.slice(0, amount).join() })
-  expect(messagesAreSmall(runPlan(naming, planOf(grader, 'calm'))).kind).toBe(kind)
+  expect(messagesAreSmall(runPlan(naming, buildScenarioPlan(grader, 'calm'))).kind).toBe(kind)
 })

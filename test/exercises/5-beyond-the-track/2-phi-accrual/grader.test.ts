@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { entriesRise } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/heartbeats.ts'
 import { rightReplay } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/replay.ts'
 import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader.ts'
-import type { Node } from '../../../../lib/node/api.ts'
-import { failedChecks, planOf, provedMistakes } from '../../../support/graded.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { runPlan } from '../../../support/run.ts'
+import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
 
 type EntryOf = (startedAt: number, now: number) => number[]
 
@@ -19,7 +19,7 @@ function runWith(entry: EntryOf) {
     node.on('suspicion', () => ({ type: 'suspicion_ok', phi: { [peer]: 2 }, suspects: [] }))
   }
   return runPlan(program, {
-    ...planOf(grader, 'pair'),
+    ...buildScenarioPlan(grader, 'pair'),
     latency: { kind: 'constant', ms: 10 },
     faults: [{ kind: 'crash', node: 'n2', at: 10_500, restartAt: 30_000 }],
     polls: [{ from: 510, everyMs: 1000, rounds: [[{ type: 'suspicion', threshold: 1 }]] }],
@@ -42,8 +42,8 @@ it.each([
 })
 
 it('refuses made-up answers, and guesses no mistake', () => {
-  expect(failedChecks(grader, ran)).toEqual(['phi', 'suspects'])
-  expect(provedMistakes(grader, ran)).toEqual([])
+  expect(findFailedChecks(grader, ran)).toEqual(['phi', 'suspects'])
+  expect(detectMistakes(grader, ran)).toEqual([])
 })
 
 it.each<[string, EntryOf]>([

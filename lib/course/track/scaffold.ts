@@ -1,0 +1,30 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { solutionsFolder } from './solutions.ts'
+import type { Task } from './task.ts'
+
+/**
+ * The files that a new task begins with, by their absolute paths: a small example that can be graded as it stands. The
+ * repository alone has them: in a package there are none.
+ */
+export function buildTaskScaffold(
+  root: string,
+  task: Pick<Task, 'folder' | 'number' | 'title'>,
+): Map<string, string> {
+  const places = [
+    { template: path.join(root, 'exercises', 'template', 'task'), folder: task.folder },
+    { template: path.join(root, 'solutions', 'template', 'task'), folder: solutionsFolder(task) },
+  ]
+  const files = places
+    .filter(({ template }) => existsSync(template))
+    .flatMap(({ template, folder }) =>
+      readdirSync(template, { recursive: true, withFileTypes: true })
+        .filter((entry) => entry.isFile())
+        .map((entry) => path.join(entry.parentPath, entry.name))
+        .map((file): [string, string] => [
+          path.join(folder, path.relative(template, file)),
+          readFileSync(file, 'utf8').replaceAll('NUMBER', task.number).replaceAll('TITLE', task.title),
+        ]),
+    )
+  return new Map(files)
+}

@@ -1,0 +1,32 @@
+import type { Track } from '../load.ts'
+import { requireFragment } from './entries.ts'
+import { parseLinks, parseNames, parseTaskNumbers, type SourceLink } from './references.ts'
+import { readStudyFile } from './study-file.ts'
+
+/** What somebody may be asked, and what a good answer to it is. Texts are Markdown. */
+export type InterviewQuestion = {
+  question: string
+  /** Numbers of the tasks that are enough to answer it. */
+  tasks: string[]
+  concepts: string[]
+  answer: string
+  weakAnswerMisses: string
+  followUp: string
+  sources: SourceLink[]
+}
+
+export function loadInterviewQuestions(root: string, track: Track): InterviewQuestion[] {
+  const { entries, file } = readStudyFile(root, 'interview.md', {
+    fields: ['tasks', 'concepts'],
+    sections: ['Model answer', 'What a weak answer misses', 'Follow-up', 'Sources'],
+  })
+  return entries.map(({ title, fields, sections }) => ({
+    question: title,
+    tasks: parseTaskNumbers(requireFragment(fields, 'tasks'), file, track),
+    concepts: parseNames(requireFragment(fields, 'concepts')),
+    answer: requireFragment(sections, 'Model answer').text,
+    weakAnswerMisses: requireFragment(sections, 'What a weak answer misses').text,
+    followUp: requireFragment(sections, 'Follow-up').text,
+    sources: parseLinks(requireFragment(sections, 'Sources'), file),
+  }))
+}

@@ -1,0 +1,39 @@
+import type { Track } from '../load.ts'
+import { requireFragment } from './entries.ts'
+import { parseTaskNumbers, parseUrl } from './references.ts'
+import { readStudyFile } from './study-file.ts'
+
+/** Something worth reading. Its texts are Markdown; `about` may be empty. */
+export type ReadingItem = {
+  title: string
+  by: string
+  year: number
+  url: string
+  /** Numbers of the tasks that it deepens. */
+  tasks: string[]
+  about: string
+  lookFor: string
+}
+
+export function loadReadingList(root: string, track: Track): ReadingItem[] {
+  const { entries, file } = readStudyFile(root, 'reading.md', {
+    fields: ['by', 'year', 'url', 'tasks'],
+    sections: ['What to look for'],
+  })
+  return entries.map(({ title, fields, text, sections }) => {
+    const year = requireFragment(fields, 'year')
+    const url = requireFragment(fields, 'url')
+    if (!/^\d{4}$/.test(year.text)) throw new Error(notAYear(file, year.line, year.text))
+    return {
+      title,
+      by: requireFragment(fields, 'by').text,
+      year: Number(year.text),
+      url: parseUrl(url.text, file, url.line),
+      tasks: parseTaskNumbers(requireFragment(fields, 'tasks'), file, track),
+      about: text.text,
+      lookFor: requireFragment(sections, 'What to look for').text,
+    }
+  })
+}
+
+const notAYear = (file: string, line: number, text: string) => `${file}:${line}: "${text}" is no year.`

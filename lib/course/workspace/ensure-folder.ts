@@ -1,0 +1,22 @@
+import { mkdirSync, statSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { getErrorCode } from './disk-error.ts'
+
+/**
+ * Makes a folder and those above it that are missing. As mkdirSync with `recursive`, but that one reports a
+ * read-only disk as a missing folder (Node 20).
+ */
+export function ensureFolder(path: string): void {
+  try {
+    mkdirSync(path)
+  } catch (error) {
+    if (isFolder(path)) return
+    if (getErrorCode(error) !== 'ENOENT' || dirname(path) === path) throw error
+    ensureFolder(dirname(path))
+    ensureFolder(path)
+  }
+}
+
+function isFolder(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
+}

@@ -1,0 +1,33 @@
+import type { Contract } from '../../simulator/protocol/contract.ts'
+import type { Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
+import { raceKey } from './config.ts'
+
+const contract: Contract = {
+  write: { key: 'string', value: 'any' },
+  kv_read: { key: 'string' },
+  kv_merge: { entries: 'object' },
+}
+
+/** The same race for a store that knows no versions: it is asked with `write` and `kv_read`, and told no mode. */
+export function toLwwKvPlan(plan: Plan): Plan {
+  return {
+    ...plan,
+    contract,
+    observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: [raceKey] },
+    operations: plan.operations.flatMap(inItsWords),
+  }
+}
+
+function inItsWords(operation: PlannedOperation): PlannedOperation[] {
+  const { body } = operation
+  switch (body.type) {
+    case 'set_mode':
+      return []
+    case 'vv_write':
+      return [{ ...operation, body: { type: 'write', key: raceKey, value: body.value ?? null } }]
+    case 'vv_read':
+      return [{ ...operation, body: { type: 'kv_read', key: raceKey } }]
+    default:
+      return [operation]
+  }
+}

@@ -1,0 +1,125 @@
+// `#checks`, an entry point for exercises: the grader types, shared checks and helpers for writing checks.
+
+export type {
+  Check,
+  CoverageGoal,
+  Grader,
+  Mistake,
+  PerformanceLimits,
+  ScalingSpec,
+  Scenario,
+  ScheduleSpace,
+} from '../grade/grader.ts'
+export { type Finding, holds } from './finding.ts'
+export {
+  formatAllOf,
+  formatList,
+  formatNumber,
+  formatOccurrences,
+  formatTime,
+  formatType,
+  formatValue,
+  pluralize,
+} from './format.ts'
+export {
+  getMemberHistory,
+  type MembershipEntry,
+  membershipEntryAt,
+  parseMembershipEntry,
+} from './membership.ts'
+export { memoizePerRun } from './memoize-per-run.ts'
+export { checkNoEchoes } from './network/echoes.ts'
+export { checkNeighborsOnly, countEdges } from './network/edges.ts'
+export { distancesFrom, Forest, findCenters } from './network/graph.ts'
+export { describeMessageTypes } from './network/message-types.ts'
+export {
+  activePartitionAt,
+  findPartitionOnLink,
+  findPartitions,
+  lastHealTime,
+  type PartitionInterval,
+} from './network/partitions.ts'
+export { checkQuiescence } from './network/quiescence.ts'
+export {
+  checkAcyclic,
+  checkBalancedTree,
+  checkConnected,
+  checkDiameter,
+  checkMaxDegree,
+  checkSpanningTree,
+  checkSymmetric,
+  maxTreeDiameter,
+} from './overlay/overlay.ts'
+export { findTreeInfos, getReportedNeighbors } from './overlay/tree-info.ts'
+export { checkAvailability, findEventualReply } from './requests/availability.ts'
+export { checkReplies, couldReply, type ReplySchemas } from './requests/replies.ts'
+export { checkScript, type ScriptStep } from './requests/script.ts'
+export { findSettingsPeriods, type GossipSettings, type SettingsPeriod } from './rounds/gossip-settings.ts'
+export { findIdleIntervals, type IdleInterval } from './rounds/idle-intervals.ts'
+export { findGossipRounds, type GossipRound, getSelectedPeers } from './rounds/rounds.ts'
+export {
+  findBackgroundForwards,
+  findRoundsByTrigger,
+  findTimerRounds,
+  getSendTrigger,
+} from './rounds/triggers.ts'
+export { type Run, runEndTime } from './run.ts'
+export { describeReorderedRemoval, explainStall } from './spread-patterns/describe.ts'
+export { findReorderedRemoval } from './spread-patterns/reordered-removal.ts'
+export { binomialBounds } from './statistics/binomial-bounds.ts'
+export { chernoffBound } from './statistics/chernoff-bound.ts'
+export { chiSquareCriticalValue } from './statistics/chi-square-critical-value.ts'
+export { chiSquareTail } from './statistics/chi-square-tail.ts'
+export { gammaTail } from './statistics/gamma-tail.ts'
+export { logGamma } from './statistics/log-gamma.ts'
+export { pearsonChiSquare } from './statistics/pearson.ts'
+export { type AckedWrite, checkAckedWritesVisible, findAckedWrites } from './values/acked-writes.ts'
+export { checkAckedValuesAfterHeal, checkConvergenceAfterHeal } from './values/convergence-after-heal.ts'
+export { checkConvergenceDeadline } from './values/convergence-deadline.ts'
+export { customEncodingNote, usesCustomEncoding } from './values/encoded-values.ts'
+export {
+  type FirstArrival,
+  type FirstArrivals,
+  findFirstArrivals,
+  getPropagationPath,
+  treeMessageType,
+} from './values/first-arrivals.ts'
+export { findValueForwards, getWrittenValues, type ValueForward } from './values/forwarded-values.ts'
+export { checkMergeLaws, type MergeLawsSpec } from './values/merge-laws.ts'
+export { checkNewCount, findMerges, type MergeRequest, parseValueKeys } from './values/merges.ts'
+export { describeDeliveryOutcome, explainMissingValue } from './values/missing-values.ts'
+export { checkReadYourWrites } from './values/read-your-writes.ts'
+export { checkReads } from './values/reads.ts'
+export { getReplicaHistory, ReplicaHistory } from './values/replica-history.ts'
+export {
+  checkNoLostValues,
+  checkNoPhantoms,
+  coerceToOtherType,
+  getRemovalsByValue,
+  getWritesByValue,
+  isAcknowledged,
+  parseValueKey,
+  type SetWorkload,
+} from './values/set-workload.ts'
+export { findEmbeddedValues, findPayloadValues, findValuesInBody } from './values/values-in-message.ts'
+export {
+  areVectorsEqual,
+  dominates,
+  findMaximalVersions,
+  formatVector,
+  getVectorEntry,
+  isVersionVector,
+  mergeVectors,
+  sumVector,
+} from './versions/version-vector.ts'
+export {
+  type ConflictMode,
+  findSurvivingVersions,
+  findVersionedWrites,
+  formatKeyValue,
+  getConflictMode,
+  isDominated,
+  parseReadVersions,
+  type VersionedValue,
+  type VersionedWrite,
+} from './versions/versions.ts'

@@ -1,0 +1,56 @@
+import { createWriteStream, mkdirSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { pipeline } from 'node:stream/promises'
+import yauzl, { type Entry } from 'yauzl'
+import { createDiskFullError, getErrorCode } from '../../course/workspace/disk-error.ts'
+import type { SkippedFile } from './skipped.ts'
+
+/** What may still be written. Shared by all of a learner's archives, and decremented as they are extracted. */
+export type ExtractionBudget = { fileBytes: number; totalBytes: number; files: number }
+
+/**
+ * Extracts the regular files of a zip archive into `folder`, and returns the entries it left out. Returns undefined if
+ * the archive is corrupt or encrypted, misstates a size, or has too many entries or a duplicate, absolute or `..` path.
+ * Throws a UserError if the disk is full.
+ */
+export async function extractZip(
+  archive: string,
+  folder: string,
+  budget: ExtractionBudget,
+): Promise<SkippedFile[] | undefined> {
+  const zip = await yauzl.openPromise(archive, { autoClose: false }).catch(() => undefined)
+  if (zip === undefined) return undefined
+  try {
+    if (zip.entryCount > maxEntries) return undefined
+    const entries: Entry[] = []
+    for await (const entry of zip.eachEntry()) if (!entry.fileName.endsWith('/')) entries.push(entry)
+    const skipped: SkippedFile[] = []
+    // The learner's own files get the budget first.
+    for (const entry of entries.sort((a, b) => Number(isGenerated(a)) - Number(isGenerated(b)))) {
+      const path = entry.fileName
+      const bytes = Math.max(entry.uncompressedSize, entry.compressedSize)
+      if (path.split('/').length > maxDepth || path.length > maxPathLength) return undefined
+      const fits = bytes <= Math.min(budget.fileBytes, budget.totalBytes) && budget.files > 0
+      if (fits && !isSymlink(entry)) {
+        budget.totalBytes -= bytes
+        budget.files--
+        const target = join(folder, path)
+        mkdirSync(dirname(target), { recursive: true })
+        await pipeline(await zip.openReadStreamPromise(entry), createWriteStream(target, { flags: 'wx' }))
+      } else if (!isGenerated(entry)) skipped.push({ path, reason: fits ? 'symlink' : 'too-large' })
+    }
+    return skipped
+  } catch (error) {
+    if (getErrorCode(error) === 'ENOSPC') throw createDiskFullError(folder)
+    return undefined
+  } finally {
+    zip.close()
+  }
+}
+
+const maxEntries = 100_000
+const maxDepth = 32
+const maxPathLength = 512
+const isGenerated = ({ fileName }: Entry) => /(^|\/)(node_modules|\.git|__MACOSX)\//.test(fileName)
+/** The top four bits hold the Unix file type. */
+const isSymlink = (entry: Entry) => entry.externalFileAttributes >>> 28 === 0o12

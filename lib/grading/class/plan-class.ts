@@ -1,0 +1,83 @@
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { allTasks, type Track } from '../../course/track/load.ts'
+import type { Task } from '../../course/track/task.ts'
+import { withDiskErrors } from '../../course/workspace/disk-error.ts'
+import { isWithin } from '../../runtime/sandbox/confined/files.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { applyMapping, type MappingRow } from './mapping.ts'
+import type { ClassManifest } from './records.ts'
+import type { ReportFolder } from './report-folder.ts'
+import { readRoster } from './roster.ts'
+import { isInShard } from './shard.ts'
+import {
+  type ClassSubmission,
+  findSubmittedTasks,
+  listSkipCandidates,
+  selectSubmissions,
+} from './submissions.ts'
+
+export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'shard'> & {
+  /** The real path of the class folder. */
+  folder: string
+  report: ReportFolder
+  tempFolder: string
+  track: Track
+  /** Defaults to the tasks that files are named after. */
+  tasks: Task[] | undefined
+  mapping: MappingRow[]
+}
+
+/** Decides what this shard grades. Throws a UserError if the folders or options are unusable. */
+export async function planClass(
+  options: ClassOptions,
+): Promise<{ manifest: ClassManifest; submissions: ClassSubmission[] }> {
+  const { folder, report, tempFolder, track, version, seed, shard } = options
+  checkFolders(folder, report)
+  const roster = await readRoster(folder, report.path, tempFolder)
+  applyMapping(roster, options.mapping, folder, tempFolder)
+  if (roster.learners.length === 0)
+    throw new UserError(
+      'no-learners',
+      `${folder} has no submissions. Expected a folder, a program or a zip for each learner.`,
+    )
+  const requested = options.tasks ?? findSubmittedTasks(roster, track)
+  const tasks = allTasks(track).filter((task) => requested.includes(task))
+  if (tasks.length === 0)
+    throw new UserError(
+      'no-task',
+      'No file is named after a task. Name the task, for example with --task 1.1.',
+    )
+  return {
+    manifest: {
+      format: 'gossip-workbench-class/1',
+      version,
+      seed,
+      shard,
+      tasks: tasks.map(({ number }) => number),
+      learners: roster.learners.map(({ name }) => name).sort(),
+      files: [...roster.skipped, ...roster.learners.flatMap(listSkipCandidates)],
+    },
+    submissions: roster.learners
+      .filter(({ name }) => isInShard(shard, name))
+      .flatMap((learner) => selectSubmissions(learner, tasks, track)),
+  }
+}
+
+function checkFolders(folder: string, report: ReportFolder): void {
+  if (!existsSync(folder)) throw new UserError('no-folder', `There is no folder ${folder}.`)
+  if (!statSync(folder).isDirectory())
+    throw new UserError(
+      'no-folder',
+      `${folder} isn't a folder. If it's the zipped export of a class, unzip it first.`,
+    )
+  if (!isWithin(folder, report.path)) return
+  // The roster leaves out the report folder, so it mustn't be a learner's.
+  const isEmpty =
+    !existsSync(report.path) || withDiskErrors(report.path, () => readdirSync(report.path)).length === 0
+  if (dirname(report.path) !== folder || !(isEmpty || report.listOwnedFiles().size > 0))
+    throw new UserError(
+      'report-in-class',
+      `The report folder ${report.path} overlaps the submissions. Choose one outside ${folder} with --report.`,
+    )
+}

@@ -1,0 +1,112 @@
+import { isUtf8 } from 'node:buffer'
+import { lstatSync } from 'node:fs'
+import { basename } from 'node:path'
+import type { Task } from '../../course/track/task.ts'
+import { withDiskErrors } from '../../course/workspace/disk-error.ts'
+import {
+  type ExportName,
+  findClassroomPrefix,
+  parseExportName,
+  stripResubmissionSuffix,
+} from './export-names.ts'
+import {
+  type DiskEntry,
+  findIgnoreReason,
+  Inventory,
+  isProgram,
+  isZip,
+  listFolder,
+  type SubmittedFile,
+  stripExtension,
+} from './inventory.ts'
+import type { SkippedFile } from './skipped.ts'
+
+/** `name` is unique in the class: learners who share a name get their user ID appended. */
+export type RosterEntry = {
+  name: string
+  files: SubmittedFile[]
+  skipped: SkippedFile[]
+  /** The files that `--map` assigns to tasks. */
+  mapped?: Map<Task, SubmittedFile[]>
+}
+
+/** `skipped` holds the files that belong to no learner. */
+export type Roster = { learners: RosterEntry[]; skipped: SkippedFile[] }
+
+type Upload = ExportName & { path: string; location: Buffer; isFolder: boolean }
+
+/**
+ * Reads a class export from GitHub Classroom, Moodle or Canvas, or a hand-made folder with one entry per learner. Loose
+ * files and archives are unpacked into `tempFolder`. All three paths must be real paths.
+ */
+export async function readRoster(folder: string, reportFolder: string, tempFolder: string): Promise<Roster> {
+  const skipped: SkippedFile[] = []
+  const entries = withDiskErrors(folder, () =>
+    listFolder(Buffer.from(folder)).flatMap(({ name, location }) => {
+      // A learner's name may start with a dot, but "._" marks macOS metadata.
+      const reason = parseExportName(name) && !name.startsWith('._') ? undefined : findIgnoreReason(name)
+      if (reason !== undefined) skipped.push({ path: name, reason })
+      if (reason !== undefined || location.toString() === reportFolder) return []
+      return [{ path: name, location, stats: lstatSync(location) }]
+    }),
+  )
+  const folderNames = entries.filter(({ stats }) => stats.isDirectory()).map(({ path }) => path)
+  const prefix = findClassroomPrefix(basename(folder), folderNames)
+
+  const uploadsByLearner = new Map<string, Upload[]>()
+  for (const { path, location, stats } of entries) {
+    const isFolder = stats.isDirectory()
+    const exported = parseExportName(path)
+    if (exported === undefined && stats.isFile() && !isProgram(path) && !isZip(path)) {
+      skipped.push({ path, reason: 'no-learner' })
+      continue
+    }
+    const learner = isFolder ? path.slice(prefix.length) : stripExtension(path)
+    // A percent-encoded name could equal another learner's literal name.
+    const isEncoded = !isUtf8(location) || basename(location.toString()) !== path
+    const key = JSON.stringify(exported ? [exported.platform, exported.userId] : [learner, isEncoded])
+    const upload = { learner, uploadName: path, ...exported, path, location, isFolder }
+    uploadsByLearner.set(key, [...(uploadsByLearner.get(key) ?? []), upload])
+  }
+
+  const groups = [...uploadsByLearner.values()]
+  const names = assignUniqueNames(groups.map(([first]) => first as Upload))
+  const learners: RosterEntry[] = []
+  for (const [index, uploads] of groups.entries()) {
+    const inventory = new Inventory(tempFolder)
+    for (const { isFolder, path, location } of uploads)
+      if (isFolder) inventory.addFolder({ path, name: '.', location })
+    inventory.addCopies(restoreNames(uploads.filter(({ isFolder }) => !isFolder)))
+    await inventory.extractArchives()
+    learners.push({ name: names[index] as string, files: inventory.files, skipped: inventory.skipped })
+  }
+  return { learners, skipped }
+}
+
+function assignUniqueNames(authors: ExportName[]): string[] {
+  const names = new Set<string>()
+  for (const { learner, userId } of authors) {
+    const isShared = authors.filter((other) => other.learner === learner).length > 1
+    const preferred = isShared && userId !== undefined ? `${learner} (${userId})` : learner
+    let name = preferred
+    for (let count = 2; names.has(name); count++) name = `${preferred} #${count}`
+    names.add(name)
+  }
+  return [...names]
+}
+
+/** Gives loose files their original names, newest upload first, so that imports between them resolve. */
+function restoreNames(uploads: Upload[]): DiskEntry[] {
+  const newestFirst = uploads.toSorted(
+    (a, b) =>
+      (b.attachmentId ?? 0) - (a.attachmentId ?? 0) ||
+      stripExtension(b.uploadName).localeCompare(stripExtension(a.uploadName), 'en', { numeric: true }),
+  )
+  return newestFirst.flatMap(({ path, location, uploadName, attachmentId }): DiskEntry[] => {
+    const name = attachmentId === undefined ? uploadName : stripResubmissionSuffix(uploadName)
+    const restored = { path, location, name }
+    // "sha-1.ts" may be a helper's real name, so it's kept too. Go would compile both copies.
+    const keepsBoth = name !== uploadName && !name.endsWith('.go') && !isZip(name)
+    return keepsBoth ? [restored, { path, location, name: uploadName, isAlias: true }] : [restored]
+  })
+}

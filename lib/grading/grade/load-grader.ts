@@ -1,0 +1,23 @@
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Task } from '../../course/track/task.ts'
+import { readTaskSections } from '../../course/track/task-sections.ts'
+import type { Grader } from './grader.ts'
+
+/** Where the build puts a task's grader. */
+export function graderFile(root: string, task: Task): string {
+  return path.join(root, 'dist', path.relative(root, task.folder), 'grader.js')
+}
+
+/** A task's grader, as the build compiled it, with what the task's text says of each check. */
+export async function loadGrader(root: string, task: Task): Promise<Grader> {
+  const { default: grader } = (await import(pathToFileURL(graderFile(root, task)).href)) as {
+    default: Grader
+  }
+  const rules = new Map(readTaskSections(task).checks.map(({ name, rule }) => [name, rule]))
+  const checks = grader.checks.map((check) => {
+    const rule = rules.get(check.name)
+    return rule === undefined ? check : { ...check, rule }
+  })
+  return { ...grader, checks }
+}

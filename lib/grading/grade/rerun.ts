@@ -1,0 +1,27 @@
+import type { Bundle } from '../../runtime/sandbox/source-location.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { buildFailedResult, evaluateRun } from './evaluate.ts'
+import type { GradeEvent } from './grade-event.ts'
+import { type GradingContext, restrictGraderToPlan } from './restrict-grader.ts'
+import { runIdForPlan } from './run-id.ts'
+
+/** What a run that somebody has seen before shows with the program as it is now. */
+export async function rerunAndEvaluate(
+  job: GradingContext,
+  program: Bundle,
+  plan: Plan,
+): Promise<GradeEvent & { kind: 'again' }> {
+  const traces: Trace[] = []
+  const [grader] = await Promise.all([
+    restrictGraderToPlan(job, plan),
+    job.sandbox.run(program, [plan], (trace) => traces.push(trace)),
+  ])
+  const [trace] = traces as [Trace]
+  const run = { trace, index: indexTrace(trace) }
+  const failed = evaluateRun(grader, run).findings.flatMap(({ check, finding }) =>
+    finding.kind === 'fails' ? [buildFailedResult(check, job.task.number, { run, finding })] : [],
+  )
+  return { kind: 'again', id: runIdForPlan(job.task.number, plan), trace, failed }
+}

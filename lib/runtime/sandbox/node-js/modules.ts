@@ -1,0 +1,158 @@
+import { assert } from './assert.ts'
+import { Buffer, toBuffer } from './buffer.ts'
+import { EventEmitter } from './events.ts'
+import { createFsShim } from './fs.ts'
+import { createHash } from './hash.ts'
+import { format, inspect } from './inspect.ts'
+import { virtualEntryPath } from './names.ts'
+import { createInterface, Interface } from './readline.ts'
+import { StdinShim, WritableShim } from './streams.ts'
+import { timers, timersPromises } from './timers.ts'
+
+/** What the program's Node.js asks of the node that it runs on. */
+export type NodeJsHost = {
+  id: string
+  /** Gets every line that the program writes to standard output. */
+  onStdoutLine(line: string): void
+  log(text: string): void
+  /** Whether what comes next for the log is wanted. */
+  shouldLog(): boolean
+  /** Does something as soon as the code that runs now is done, and tells what it throws. */
+  defer(task: () => void): void
+  /** Called when the program ends itself; does not return. */
+  exit(how: string): never
+}
+
+export type NodeJsShim = { globals: object; input: StdinShim; output: WritableShim }
+
+/** Node.js around a program that reads standard input, as far as such programs need it. */
+export function createNodeJsShim(machine: NodeJsHost): NodeJsShim {
+  const input = new StdinShim(machine.defer)
+  const output = new WritableShim(1, machine.onStdoutLine)
+  const errors = new WritableShim(2, machine.log)
+  const process = processOf(machine, input, output, errors)
+  const print = (...parts: unknown[]) => output.write(`${format(...parts)}\n`)
+  const log = (...parts: unknown[]) => machine.shouldLog() && errors.write(`${format(...parts)}\n`)
+  const console = {
+    ...{ log: print, info: print, debug: print, dir: print, error: log, warn: log, trace: log },
+    assert: (holds: unknown, ...parts: unknown[]) => holds || log('Assertion failed:', ...parts),
+  }
+  const fs = createFsShim([output, errors])
+  const readline = { createInterface, Interface }
+  const builtIns: { [name: string]: unknown } = {
+    ...{ assert, 'assert/strict': assert, buffer: { Buffer }, console, crypto, events: EventEmitter },
+    ...{ fs, 'fs/promises': fs.promises, os: osOf(machine.id), path, perf_hooks: { performance }, process },
+    ...{ readline: { ...readline, promises: readline }, 'readline/promises': readline },
+    ...{ string_decoder: { StringDecoder }, timers, 'timers/promises': timersPromises },
+    ...{ tty: { isatty: () => false }, url, util },
+  }
+  return {
+    input,
+    output,
+    globals: {
+      ...{ process, Buffer, console, crypto, global: globalThis, ...timers },
+      ...{ __filename: virtualEntryPath, __dirname: '/' },
+      __builtIn: (name: string) => builtIns[name],
+      __meta: { url: `file://${virtualEntryPath}`, filename: virtualEntryPath, dirname: '/', main: true },
+    },
+  }
+}
+
+function processOf(
+  { exit, defer }: NodeJsHost,
+  stdin: StdinShim,
+  stdout: WritableShim,
+  stderr: WritableShim,
+): EventEmitter {
+  const hrtime = Object.assign(
+    () => [Math.floor(performance.now() / 1000), Math.round((performance.now() % 1000) * 1e6)],
+    { bigint: () => BigInt(Math.round(performance.now() * 1e6)) },
+  )
+  return Object.assign(new EventEmitter(), {
+    ...{ stdin, stdout, stderr, hrtime, platform: 'linux', arch: 'x64', version: 'v20.0.0' },
+    ...{
+      argv: ['node', virtualEntryPath],
+      argv0: 'node',
+      execArgv: [],
+      env: {},
+      exitCode: undefined,
+      title: 'node',
+    },
+    versions: { node: '20.0.0' },
+    pid: 2 + Math.floor(Math.random() * 30_000),
+    cwd: () => '/',
+    uptime: () => performance.now() / 1000,
+    memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
+    nextTick: (task: (...given: unknown[]) => unknown, ...given: unknown[]) => defer(() => task(...given)),
+    exit: (code = 0) => exit(`process.exit(${code})`),
+    abort: () => exit('process.abort()'),
+  })
+}
+
+const randomBytes = (size: number) => {
+  const bytes = Buffer.alloc(size)
+  return bytes.map(() => Math.floor(Math.random() * 256))
+}
+const getRandomValues = <View extends Uint8Array>(view: View): View => {
+  view.set(randomBytes(view.length))
+  return view
+}
+const crypto = {
+  createHash,
+  randomUUID: globalThis.crypto.randomUUID,
+  randomBytes,
+  randomInt: (from: number, to?: number) =>
+    to === undefined ? Math.floor(Math.random() * from) : from + Math.floor(Math.random() * (to - from)),
+  getRandomValues,
+  randomFillSync: getRandomValues,
+}
+
+const osOf = (hostname: string) => ({
+  ...{ EOL: '\n', hostname: () => hostname, platform: () => 'linux', type: () => 'Linux' },
+  ...{ tmpdir: () => '/tmp', homedir: () => '/', cpus: () => [{}], availableParallelism: () => 1 },
+})
+
+const join = (...parts: string[]) =>
+  parts
+    .filter((part) => part !== '')
+    .join('/')
+    .replace(/\/+/g, '/')
+const path = {
+  ...{ sep: '/', join, resolve: join },
+  basename: (name: string) => name.slice(name.lastIndexOf('/') + 1),
+  dirname: (name: string) => name.slice(0, Math.max(1, name.lastIndexOf('/'))),
+}
+
+const url = {
+  fileURLToPath: (address: string) => `${address}`.replace('file://', ''),
+  pathToFileURL: (name: string) => ({ href: `file://${name}`, toString: () => `file://${name}` }),
+}
+
+class StringDecoder {
+  write(chunk: string | ArrayLike<number>): string {
+    return toBuffer(chunk).toString()
+  }
+
+  end(): string {
+    return ''
+  }
+}
+
+type Task = (...given: unknown[]) => unknown
+
+const util = {
+  ...{ format, inspect, TextEncoder, TextDecoder },
+  formatWithOptions: (_options: unknown, ...parts: unknown[]) => format(...parts),
+  deprecate: (call: Task) => call,
+  inherits(made: { prototype: object }, from: { prototype: object }) {
+    Object.setPrototypeOf(made.prototype, from.prototype)
+  },
+  promisify:
+    (call: Task) =>
+    (...given: unknown[]) =>
+      call === timers.setTimeout
+        ? timersPromises.setTimeout(given[0] as number, given[1])
+        : new Promise((resolve, reject) => {
+            call(...given, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value)))
+          }),
+}

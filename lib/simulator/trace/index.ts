@@ -1,0 +1,34 @@
+// `#trace`, an entry point for exercises: plans, traces, events and protocol messages.
+
+export { canonicalJson } from '../protocol/canonical-json.ts'
+export type { Contract } from '../protocol/contract.ts'
+export { modifiedPrototypeMessage } from '../protocol/json-copy.ts'
+export {
+  type Body,
+  isClient,
+  isHeader,
+  type Json,
+  type Value,
+  valueKey,
+  withoutIds,
+} from '../protocol/message.ts'
+export { createClockReader, epochMs } from './clock.ts'
+export type { EventOf, PartitionLinks, TraceEvent } from './event.ts'
+export { envelopeBytes } from './metrics.ts'
+export type { Fault, Latency, ObserverConfig, Plan, PlanDraft, PlannedOperation, Topology } from './plan.ts'
+export { computePercentiles } from './store-metrics.ts'
+export {
+  containsValue,
+  isForward,
+  isToOtherNode,
+  type Operation,
+  type SentMessage,
+  type ValueReplicas,
+} from './trace-index.ts'
+export {
+  findStoreWrites,
+  formatStoreEntry,
+  type StoreRequestTypes,
+  type StoreWrite,
+  type TracePoint,
+} from './writes.ts'

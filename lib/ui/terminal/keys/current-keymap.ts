@@ -1,0 +1,38 @@
+import { fanoutKeys, guessKeys } from '../fanout/keys.ts'
+import { helpKeys } from '../help/keys.ts'
+import { lwwKeys } from '../lww/keys.ts'
+import { orderKeys } from '../order/keys.ts'
+import { readingKeys, runKeys, withoutTask } from '../run/keys.ts'
+import type { AppState } from '../state.ts'
+import { studyKeys, studyListKeys } from '../study/keys.ts'
+import { taskKeys } from '../task/keys.ts'
+import { searchKeys, trackKeys } from '../track/keys.ts'
+import type { Keymap } from './keymap.ts'
+
+/** The keys of whatever is on the screen. */
+export function keymapOf(state: AppState): Keymap {
+  return state.help === undefined ? keymapBelow(state) : helpKeys
+}
+
+/** The keys that the list of keys is about: those of the screen below it. */
+export function keymapBelow({ screen, track, study, run, fanout, task }: AppState): Keymap {
+  switch (screen) {
+    case 'track':
+      return track.searching ? searchKeys : trackKeys
+    case 'task':
+      return taskKeys
+    case 'run': {
+      const keys =
+        run?.exhibit === undefined || (run.pane !== 'run' && run.pane !== 'node') ? readingKeys : runKeys
+      return task === undefined ? withoutTask(keys) : keys
+    }
+    case 'fanout':
+      return fanout?.guess === undefined ? fanoutKeys : guessKeys
+    case 'lww':
+      return lwwKeys
+    case 'order':
+      return orderKeys
+    case 'study':
+      return study?.list === undefined ? studyKeys : studyListKeys
+  }
+}

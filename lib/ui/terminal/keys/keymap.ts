@@ -1,0 +1,86 @@
+import stringWidth from 'string-width'
+import type { Symbols } from '../../text/symbols.ts'
+import type { AppAction } from '../reduce.ts'
+import type { AppState } from '../state.ts'
+import type { Stride } from '../stride.ts'
+
+/** A key by name: "up", "enter", "esc", "space", "ctrl-c", or the character itself. */
+export type KeyName = string
+
+/** What a key asks for: a change of the state as it is, or something that the session has to work out or to do. */
+export type Intent = Request | Exclude<AppAction, { kind: Request['kind'] }>
+
+type Request =
+  | { kind: 'select' | 'scroll' | 'study-select'; by: Stride }
+  | { kind: 'open' | 'back' | 'quit' }
+  | { kind: 'grade' | 'explore' | 'hint' | 'edit' | 'watch' | 'pane' }
+  /** Asks about the run that is looked at, or else about the last one. */
+  | { kind: 'order' }
+  | { kind: 'lww-play' | 'study' | 'study-task' | 'next-task' | 'solution' }
+  /** Opens the study material at what this task is about. */
+  | { kind: 'read-about'; shelf: 'interview' | 'mistakes' | 'concepts' }
+
+/** A key of a screen, for the footer, the list of keys, and whoever presses it. */
+export type KeyBinding = {
+  keys: KeyName[]
+  /** A word or two for the footer; absent on a key that only the list of keys shows. */
+  label?: string | ((state: AppState) => string)
+  /** How several keys are written in the footer; the first of them otherwise. */
+  written?: (state: AppState) => string
+  /** What it does, as a sentence without its full stop. */
+  help: string
+  /** Where several keys ask for different things, what each does. */
+  intent: Intent | ((key: KeyName) => Intent)
+  /** True, or why not, as a sentence. */
+  enabled?(state: AppState): true | string
+}
+
+/** `typed` says what becomes of a character that is not in the list. */
+export type Keymap = { bindings: KeyBinding[]; typed?(character: string): Intent }
+
+export function bindingFor({ bindings }: Keymap, key: KeyName): KeyBinding | undefined {
+  return bindings.find(({ keys }) => keys.includes(key))
+}
+
+/** Why a key does nothing at the moment; undefined when it does something. */
+export function whyDisabled({ enabled }: KeyBinding, state: AppState): string | undefined {
+  const answer = enabled?.(state) ?? true
+  return answer === true ? undefined : answer
+}
+
+/** The keys that have a label and work now, as many as fit; the way to all the others always, and last. */
+export function footer(keymap: Keymap, state: AppState, width: number, symbols: Symbols): string {
+  const entries = keymap.bindings
+    .filter((binding) => binding.label !== undefined && whyDisabled(binding, state) === undefined)
+    .map((binding) => {
+      const label = typeof binding.label === 'function' ? binding.label(state) : binding.label
+      const keys = binding.written?.(state) ?? showKeys(binding.keys.slice(0, 1), symbols)
+      return { binding, text: `${keys} ${label}` }
+    })
+  const last = entries.find(({ binding }) => isHelp(binding))
+  let room = width - (last === undefined ? 0 : stringWidth(last.text) + gap.length)
+  const shown = entries.filter(({ binding, text }) => {
+    if (binding === last?.binding || room < stringWidth(text)) return false
+    room -= stringWidth(text) + gap.length
+    return true
+  })
+  return [...shown, ...(last === undefined ? [] : [last])].map(({ text }) => text).join(gap)
+}
+
+function isHelp({ intent }: KeyBinding): boolean {
+  return typeof intent !== 'function' && intent.kind === 'help'
+}
+
+/** How keys are written for people. */
+export function showKeys(keys: KeyName[], { arrows }: Symbols): string {
+  const names: { [key: KeyName]: string } = {
+    ...arrows,
+    'page-up': 'PgUp',
+    'page-down': 'PgDn',
+    home: 'Home',
+    end: 'End',
+  }
+  return keys.map((key) => (Object.hasOwn(names, key) ? names[key] : key)).join(' ')
+}
+
+const gap = '   '

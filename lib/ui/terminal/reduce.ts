@@ -1,0 +1,175 @@
+import type { GradeEvent } from '../../grading/grade/grade-event.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import type { TrackEntry } from '../text/track-text.ts'
+import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
+import { type LwwAction, openLww, pausedLww, reduceLww } from './lww/state.ts'
+import { type OrderAction, openOrder, reduceOrder } from './order/state.ts'
+import { type RunAction, reduceRun, startRun } from './run/reduce.ts'
+import type { RunState } from './run/state.ts'
+import type { LastGradingResult, TaskProgressSummary } from './services.ts'
+import type { AppState, TerminalSize } from './state.ts'
+import { reduceStudyList, type StudyListAction } from './study/list.ts'
+import { openStudy, reduceStudy, type StudyAction, type StudyTexts } from './study/state.ts'
+import type { TaskState } from './task/state.ts'
+import { reduceTrack, type TrackAction } from './track/state.ts'
+
+/** Everything that can change what is shown. */
+export type AppAction =
+  | { kind: 'resize'; size: TerminalSize }
+  | { kind: 'notice'; text: string }
+  | { kind: 'help'; open: boolean }
+  /** `limit` is the furthest that the text at hand can be scrolled. */
+  | { kind: 'scroll-to'; line: number; limit: number }
+  | TrackAction
+  | { kind: 'open'; task: TaskState }
+  /** To the details of the task, or back to its overview. */
+  | { kind: 'details' }
+  | { kind: 'back' }
+  | { kind: 'show-run' }
+  | { kind: 'progress'; entries: TrackEntry[]; task: TaskProgressSummary | undefined }
+  /** What a grading found that was not seen here. */
+  | { kind: 'result'; result: LastGradingResult; at: number }
+  | { kind: 'watching'; on: boolean }
+  | { kind: 'grade'; at: number }
+  | { kind: 'fanout' }
+  | FanoutAction
+  | { kind: 'lww' }
+  | LwwAction
+  /** Asks about two events of this run. */
+  | { kind: 'order'; trace: Trace }
+  | OrderAction
+  /** `texts` when they are opened for the first time. */
+  | { kind: 'study'; texts?: StudyTexts; seed: number }
+  | StudyAction
+  | StudyListAction
+  | RunAction
+
+export function reduce(state: AppState, action: AppAction): AppState {
+  switch (action.kind) {
+    case 'resize':
+      return { ...state, size: action.size }
+    case 'notice':
+      return { ...state, notice: action.text }
+    case 'help':
+      return { ...state, help: action.open ? 0 : undefined }
+    case 'scroll-to':
+      return scrollTo(state, action.line, action.limit)
+    case 'select':
+    case 'select-task':
+    case 'search':
+    case 'search-type':
+    case 'search-erase':
+    case 'search-end':
+      return { ...state, track: reduceTrack(state.track, action) }
+    case 'open':
+      return {
+        ...state,
+        ...{ screen: 'task', task: action.task, run: runOf(state, action.task) },
+        track: { ...state.track, searching: false },
+      }
+    case 'details':
+      return {
+        ...state,
+        task: state.task && { ...state.task, isDetailed: !state.task.isDetailed, scroll: 0 },
+      }
+    case 'back':
+      if (state.screen === 'order') return { ...state, screen: state.order?.from ?? 'track' }
+      // What was read about a result lies above it.
+      if (state.screen === 'study' && state.task !== undefined) return { ...state, screen: 'run' }
+      return state.screen === 'run'
+        ? { ...state, screen: 'task' }
+        : { ...state, screen: 'track', task: undefined, lww: state.lww && pausedLww(state.lww) }
+    case 'fanout':
+      return { ...state, screen: 'fanout', fanout: state.fanout ?? openFanout() }
+    case 'fanout-field':
+    case 'fanout-turn':
+    case 'fanout-sample':
+    case 'fanout-guess':
+    case 'guess-choose':
+    case 'guess-across':
+      return { ...state, fanout: state.fanout && reduceFanout(state.fanout, action) }
+    case 'lww':
+      return { ...state, screen: 'lww', lww: openLww(state.lww) }
+    case 'lww-raced':
+    case 'lww-failed':
+    case 'lww-step':
+    case 'lww-play':
+    case 'lww-skew':
+    case 'lww-seed':
+      return { ...state, lww: state.lww && reduceLww(state.lww, action) }
+    case 'order': {
+      const order = openOrder(action.trace)
+      return order === undefined
+        ? { ...state, notice: nothingToOrder }
+        : { ...state, screen: 'order', order: { ...order, from: state.screen } }
+    }
+    case 'order-answer':
+    case 'order-next':
+      return { ...state, order: state.order && { ...state.order, ...reduceOrder(state.order, action) } }
+    case 'tick':
+      return {
+        ...state,
+        run: state.run && reduceRun(state.run, action),
+        lww: state.lww && reduceLww(state.lww, action),
+      }
+    case 'study': {
+      const study = state.study ?? (action.texts && openStudy(action.texts, action.seed))
+      return study === undefined ? state : { ...state, screen: 'study', study }
+    }
+    case 'study-turn':
+    case 'study-shelf':
+    case 'study-draw':
+    case 'study-reveal':
+    case 'study-task':
+    case 'study-about':
+      return { ...state, study: state.study && reduceStudy(state.study, action) }
+    case 'study-list':
+    case 'study-find':
+    case 'study-erase':
+    case 'study-choose':
+    case 'study-select':
+      return { ...state, study: state.study && reduceStudyList(state.study, action) }
+    case 'show-run':
+      return { ...state, screen: state.run === undefined ? state.screen : 'run' }
+    case 'progress':
+      return {
+        ...state,
+        track: { ...state.track, entries: action.entries },
+        task: state.task && { ...state.task, progress: action.task ?? state.task.progress },
+      }
+    case 'result': {
+      const { result, at } = action
+      const event: GradeEvent = { kind: 'done', ...result }
+      const run = startRun(result.report.task, at)
+      return { ...state, run: reduceRun(run, { kind: 'event', event, still: true }) }
+    }
+    case 'watching':
+      return { ...state, task: state.task && { ...state.task, watching: action.on } }
+    case 'grade':
+      if (state.task === undefined) return state
+      return { ...state, screen: 'run', run: startRun(state.task.task.number, action.at, state.run?.exhibit) }
+    default:
+      return { ...state, run: state.run && reduceRun(state.run, action) }
+  }
+}
+
+/** A task's last result stays for when it is opened again. */
+function runOf({ run }: AppState, { task }: TaskState): RunState | undefined {
+  return run?.task === task.number ? run : undefined
+}
+
+function scrollTo(state: AppState, line: number, limit: number): AppState {
+  const scroll = Math.max(0, Math.min(line, limit))
+  if (state.help !== undefined) return { ...state, help: scroll }
+  if (state.screen === 'run') return { ...state, run: state.run && scrollRun(state.run, scroll) }
+  if (state.screen === 'study') return { ...state, study: state.study && { ...state.study, scroll } }
+  if (state.screen === 'lww') return { ...state, lww: state.lww && { ...state.lww, scroll } }
+  return { ...state, task: state.task && { ...state.task, scroll } }
+}
+
+function scrollRun(run: RunState, scroll: number): RunState {
+  if (run.pane !== 'messages' || run.exhibit === undefined) return { ...run, scroll }
+  return { ...run, exhibit: { ...run.exhibit, scroll } }
+}
+
+const nothingToOrder = 'In this run the nodes told each other too little to ask about.'

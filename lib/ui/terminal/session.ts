@@ -1,0 +1,298 @@
+import { allTasks } from '../../course/track/load.ts'
+import { pickNextHint } from '../../course/track/next-hint.ts'
+import type { Task } from '../../course/track/task.ts'
+import type { Report } from '../../grading/grade/report.ts'
+import type { TrackEntry } from '../text/track-text.ts'
+import { scrollingOf } from './current-screen.ts'
+import { errorSentence } from './error-sentence.ts'
+import { keymapOf } from './keys/current-keymap.ts'
+import { bindingFor, type Intent, type KeyBinding, type KeyName, whyDisabled } from './keys/keymap.ts'
+import { layoutOf } from './layout.ts'
+import { createRacing } from './lww/racing.ts'
+import { type AppAction, reduce } from './reduce.ts'
+import { createGrading } from './run/grading.ts'
+import { isMoving, isShrinking } from './run/reduce.ts'
+import { nextPane } from './run/screen.ts'
+import { failedChecksOf } from './run/state.ts'
+import type { ScreenContext } from './screen-view.ts'
+import type { LastGradingResult, TuiServices } from './services.ts'
+import { type AppState, initialState, type TerminalSize } from './state.ts'
+import { distance, type Stride } from './stride.ts'
+import { createStudying } from './study/opening.ts'
+import { studyTextHeight } from './study/screen.ts'
+import { createFollowing } from './task/following.ts'
+import { lineToEdit } from './task/keys.ts'
+import { createWatching } from './task/watching.ts'
+import { createTicker } from './ticker.ts'
+import { selectedEntry } from './track/state.ts'
+
+/** Why the screens are left: for good, or while an editor has the terminal. */
+export type Leaving = { kind: 'quit'; exitCode: number } | { kind: 'edit'; file: string; line?: number }
+
+/** One sitting at the screens: it holds their state, turns keys into changes, and asks the services for the rest. */
+export type TuiSession = {
+  readonly state: AppState
+  readonly tools: ScreenContext
+  readonly lastReport: Report | undefined
+  press(key: KeyName): void
+  /** Takes text where text is typed; nowhere does it stand for keys. */
+  paste(text: string): void
+  resize(size: TerminalSize): void
+  /** Puts a sentence in the line above the keys. */
+  say(text: string): void
+  /** Brings in the renderer of Markdown. */
+  bring(render: ScreenContext['render']): void
+  /** Stops all that goes on; resolves when the grading has let go, or soon anyway. */
+  close(): Promise<void>
+}
+
+export function createSession(
+  services: TuiServices,
+  given: {
+    size: TerminalSize
+    tools: ScreenContext
+    only?: LastGradingResult | undefined
+    onChange: () => void
+    onLeave: (leaving: Leaving) => void
+  },
+): TuiSession {
+  const { onChange, onLeave } = given
+  let { tools } = given
+  let state = initialState(
+    { size: given.size, noEditor: services.noEditor, spoken: tools.spoken },
+    services.track.subtracks,
+    [],
+  )
+  const ticker = createTicker(services.clock, (now) => dispatch({ kind: 'tick', now }))
+  const dispatch = (...actions: AppAction[]) => {
+    for (const action of actions) state = reduce(state, action)
+    ticker.keep((isMoving(state.run) || state.lww?.shownSince !== undefined) && !state.spoken)
+    onChange()
+    void racing.keepUp()
+  }
+  const say = (text: string) => dispatch({ kind: 'notice', text })
+  const grading = createGrading(services, { dispatch, state: () => state, finished: refresh })
+  const racing = createRacing(services, { dispatch, state: () => state })
+  const following = createFollowing(services, { dispatch, state: () => state, recorded: refresh })
+  const studying = createStudying(services, { dispatch, state: () => state })
+  const watching = createWatching(services, () => state.task && grading.start(state.task.task))
+  if (given.only) state = reduce({ ...state, screen: 'run' }, { kind: 'result', result: given.only, at: 0 })
+  else state = initialState(state, services.track.subtracks, attempt(entries) ?? [])
+
+  /** Lets a service fail without taking the screen with it. */
+  function attempt<Result>(run: () => Result): Result | undefined {
+    try {
+      return run()
+    } catch (error) {
+      say(errorSentence(error))
+      return undefined
+    }
+  }
+
+  function entries(): TrackEntry[] {
+    return allTasks(services.track).map((task) => {
+      const { status, stars } = services.progressOf(task)
+      return { task, status, stars }
+    })
+  }
+
+  function refresh(): void {
+    const task = state.task?.task
+    attempt(() => dispatch({ kind: 'progress', entries: entries(), task: task && services.progressOf(task) }))
+  }
+
+  function open(task: Task): void {
+    attempt(() =>
+      dispatch({
+        kind: 'open',
+        task: {
+          task,
+          ...{ file: services.fileOf(task), text: services.textOf(task), hints: services.hintsOf(task) },
+          ...{ progress: services.progressOf(task), isDetailed: false, watching: false, scroll: 0 },
+        },
+      }),
+    )
+    following.open()
+    attempt(services.prepare)
+  }
+
+  function back(): void {
+    if (state.screen === 'run') {
+      if (grading.stop()) say(gradingStopped)
+    } else if (state.screen !== 'study' && watching.stop()) say(watchingEnded)
+    dispatch({ kind: 'back' })
+    // Somebody may have graded in another window meanwhile.
+    if (state.screen === 'track') refresh()
+  }
+
+  /** Which of two events came first, in the run that is looked at, or else in the last one. */
+  function askOrder(): void {
+    const shown = state.run?.exhibit?.network.trace
+    attempt(() => {
+      const trace = shown ?? services.lastRun()
+      if (trace === undefined) say(noRunYet)
+      else dispatch({ kind: 'order', trace })
+    })
+  }
+
+  function nextTask(): void {
+    const tasks = allTasks(services.track)
+    const next = tasks[tasks.findIndex(({ number }) => number === state.task?.task.number) + 1]
+    if (next === undefined) {
+      say(noNextTask)
+      return
+    }
+    watching.stop()
+    grading.stop()
+    open(next)
+    dispatch({ kind: 'select-task', task: next.number })
+  }
+
+  function showHint(): void {
+    if (state.task === undefined) return
+    const { task, progress, hints } = state.task
+    const level = pickNextHint(hints, progress.hints, failedChecksOf(state.run))?.level ?? 1
+    const seen = [...new Set([...progress.hints, level])]
+    if (seen.length > progress.hints.length) {
+      attempt(() =>
+        Promise.resolve(services.recordHint(task, level)).catch((error: unknown) =>
+          say(errorSentence(error)),
+        ),
+      )
+      dispatch({ kind: 'progress', entries: state.track.entries, task: { ...progress, hints: seen } })
+    }
+    if (state.screen === 'run')
+      dispatch({ kind: 'pane', pane: state.run?.exhibit === undefined ? 'result' : 'hint' })
+    const { hintsAt, limit } = scrollingOf(state, tools)
+    dispatch({ kind: 'scroll-to', line: hintsAt[seen.indexOf(level)] ?? 0, limit })
+  }
+
+  function edit(): void {
+    const line = lineToEdit(state)
+    if (state.task !== undefined) onLeave({ kind: 'edit', file: state.task.file, ...(line && { line }) })
+  }
+
+  function toggleWatch(file: string): void {
+    const now = attempt(() => watching.toggle(file))
+    if (now === undefined) return
+    dispatch(
+      { kind: 'watching', on: now === 'on' },
+      { kind: 'notice', text: now === 'on' ? watchingOn : watchingOff },
+    )
+  }
+
+  function scroll(by: Stride): void {
+    const { first, height, limit } = scrollingOf(state, tools)
+    dispatch({ kind: 'scroll-to', line: first + distance(by, height), limit })
+  }
+
+  function act(intent: Intent) {
+    switch (intent.kind) {
+      case 'select':
+        return dispatch({ kind: 'select', by: distance(intent.by, layoutOf(state.size).body) })
+      case 'scroll':
+        return scroll(intent.by)
+      case 'open': {
+        const entry = selectedEntry(state.track)
+        return entry && open(entry.task)
+      }
+      case 'study-select':
+        return dispatch({
+          kind: 'study-select',
+          by: distance(intent.by, studyTextHeight(layoutOf(state.size))),
+        })
+      case 'lww-play':
+        return dispatch({ kind: 'lww-play', now: services.clock.now() })
+      case 'study':
+        return studying.open()
+      case 'read-about':
+        return studying.readAbout(intent.shelf)
+      case 'order':
+        return askOrder()
+      case 'solution':
+        return attempt(
+          () =>
+            state.task && dispatch({ kind: 'show-solution', solution: services.solutionOf(state.task.task) }),
+        )
+      case 'next-task':
+        return nextTask()
+      case 'study-task':
+        return dispatch({ kind: 'study-task', task: state.track.selected })
+      case 'pane':
+        return state.run && dispatch({ kind: 'pane', pane: nextPane(state.run, layoutOf(state.size)) })
+      case 'grade':
+        return state.task && grading.start(state.task.task)
+      case 'explore':
+        return state.task && grading.explore(state.task.task)
+      case 'hint':
+        return showHint()
+      case 'edit':
+        return edit()
+      case 'watch':
+        return state.task && toggleWatch(state.task.file)
+      case 'back':
+        return back()
+      case 'quit':
+        return onLeave({ kind: 'quit', exitCode: 0 })
+      default:
+        return dispatch(intent)
+    }
+  }
+
+  return {
+    get state() {
+      return state
+    },
+    get tools() {
+      return tools
+    },
+    get lastReport() {
+      return grading.lastReport && following.latest(grading.lastReport)
+    },
+    press(key) {
+      if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: interrupted })
+      if (isShrinking(state.run)) grading.hurry()
+      const keymap = keymapOf(state)
+      const binding = bindingFor(keymap, key)
+      if (state.notice !== '') dispatch({ kind: 'notice', text: '' })
+      if (binding !== undefined) {
+        const why = whyDisabled(binding, state)
+        return why === undefined ? act(intentOf(binding, key)) : say(why)
+      }
+      const character = key === 'space' ? ' ' : key
+      if ([...character].length === 1 && keymap.typed !== undefined) act(keymap.typed(character))
+    },
+    paste(text) {
+      const { typed } = keymapOf(state)
+      if (typed === undefined) say(notTyped)
+      else for (const character of text.replace(/\p{Cc}/gu, '')) act(typed(character))
+    },
+    resize: (size) => dispatch({ kind: 'resize', size }),
+    say,
+    bring(render) {
+      tools = { ...tools, render }
+      onChange()
+    },
+    async close() {
+      watching.stop()
+      following.stop()
+      ticker.keep(false)
+      await grading.close()
+    },
+  }
+}
+
+function intentOf({ intent }: KeyBinding, key: KeyName): Intent {
+  return typeof intent === 'function' ? intent(key) : intent
+}
+
+/** What a shell reports for a program that Ctrl-C ended. */
+export const interrupted = 130
+
+const noNextTask = 'That was the last task.'
+const noRunYet = 'This asks about a run of yours, and there is none yet: grade a program first.'
+const notTyped = 'Pasted text does nothing here.'
+const gradingStopped = 'Grading stopped.'
+const watchingOn = 'Watching: your program is graded whenever its file changes.'
+const watchingOff = 'No longer watching.'
+const watchingEnded = 'No longer watching the task you left.'

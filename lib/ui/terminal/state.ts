@@ -1,0 +1,61 @@
+import type { Subtrack } from '../../course/track/task.ts'
+import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
+import type { FanoutState } from './fanout/state.ts'
+import type { LwwState } from './lww/state.ts'
+import type { OrderState } from './order/state.ts'
+import type { RunState } from './run/state.ts'
+import type { StudyState } from './study/state.ts'
+import type { TaskState } from './task/state.ts'
+import type { TrackState } from './track/state.ts'
+
+/** All that the screens show is computed from this and nothing else. */
+export type AppState = {
+  size: TerminalSize
+  screen: 'track' | 'task' | 'run' | 'fanout' | 'lww' | 'order' | 'study'
+  /** How far the list of keys is scrolled; undefined while it is closed. */
+  help: number | undefined
+  /** A sentence about the last key, until the next one. */
+  notice: string
+  track: TrackState
+  /** The task that is open. */
+  task: TaskState | undefined
+  /** Its last grading, or the one that is going on. */
+  run: RunState | undefined
+  /** The fanout calculator, with what was last set on it. */
+  fanout: FanoutState | undefined
+  /** The race that loses a write, at the step that was last looked at. */
+  lww: LwwState | undefined
+  /** Which of two events came first, and the screen on which that was asked for. */
+  order: (OrderState & { from: AppState['screen'] }) | undefined
+  /** The study material, at what was last looked at. */
+  study: StudyState | undefined
+  /** Why there is no editor to open, if so. */
+  noEditor: string | undefined
+  /** Whether a screen reader reads the screens out: then nothing moves by itself. */
+  spoken: boolean
+}
+
+export type TerminalSize = { columns: number; rows: number }
+
+/** The beginning: on the list, at the first task of the track that is still to be done. */
+export function initialState(
+  given: Pick<AppState, 'size' | 'noEditor' | 'spoken'>,
+  subtracks: Subtrack[],
+  entries: TrackEntry[],
+): AppState {
+  const counted = excludeOptionalTasks(entries)
+  const first = counted.find(({ status }) => status !== 'passed') ?? counted[0]
+  return {
+    ...given,
+    screen: 'track',
+    help: undefined,
+    notice: '',
+    track: { subtracks, entries, selected: first?.task.number ?? '', query: '', searching: false },
+    task: undefined,
+    run: undefined,
+    fanout: undefined,
+    lww: undefined,
+    order: undefined,
+    study: undefined,
+  }
+}

@@ -1,0 +1,57 @@
+import type { Subtrack } from '../../../course/track/task.ts'
+import type { TrackEntry } from '../../text/track-text.ts'
+
+/** The list of tasks: which are shown, and where the cursor is. */
+export type TrackState = {
+  subtracks: Subtrack[]
+  entries: TrackEntry[]
+  /** Number of the task that the cursor is on. */
+  selected: string
+  query: string
+  /** Whether letters go into the query. */
+  searching: boolean
+}
+
+export type TrackAction =
+  | { kind: 'select'; by: number }
+  | { kind: 'select-task'; task: string }
+  | { kind: 'search' | 'search-erase' | 'search-end' }
+  | { kind: 'search-type'; text: string }
+
+export function reduceTrack(track: TrackState, action: TrackAction): TrackState {
+  switch (action.kind) {
+    case 'select':
+      return select(track, action.by)
+    case 'select-task':
+      return { ...track, selected: action.task, query: '' }
+    case 'search':
+      return { ...track, searching: true }
+    case 'search-type':
+      return select({ ...track, query: track.query + action.text }, 0)
+    case 'search-erase':
+      return select({ ...track, query: [...track.query].slice(0, -1).join('') }, 0)
+    case 'search-end':
+      return { ...track, searching: false, query: '' }
+  }
+}
+
+/** Moves the cursor among the tasks that are visible; one that is not moves to the first that is. */
+function select(track: TrackState, by: number): TrackState {
+  const visible = visibleEntries(track)
+  const index = visible.findIndex(({ task }) => task.number === track.selected)
+  const next = index === -1 ? 0 : Math.max(0, Math.min(visible.length - 1, index + by))
+  return { ...track, selected: visible[next]?.task.number ?? track.selected }
+}
+
+/** The tasks that the query leaves over: all its words are in the number, slug, title or level. */
+export function visibleEntries({ entries, query }: TrackState): TrackEntry[] {
+  const words = query.toLowerCase().split(/\s+/)
+  return entries.filter(({ task }) => {
+    const text = `${task.number} ${task.slug} ${task.title} ${task.level}`.toLowerCase()
+    return words.every((word) => text.includes(word))
+  })
+}
+
+export function selectedEntry(track: TrackState): TrackEntry | undefined {
+  return visibleEntries(track).find(({ task }) => task.number === track.selected)
+}

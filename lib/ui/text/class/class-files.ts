@@ -1,0 +1,56 @@
+import papaparse from 'papaparse'
+import type { ClassRecord } from '../../../grading/class/records.ts'
+import type { SkippedFile } from '../../../grading/class/skipped.ts'
+import { buildJunitSuite, type JunitSuite, renderJunitSuites } from '../reporters/junit.ts'
+import { sanitize } from '../text.ts'
+import { skipReasonText } from './skip-reasons.ts'
+
+/** One row for each learner and task. */
+export function renderGradesCsv(records: ClassRecord[]): string {
+  const rows = records.map(({ learner, task, outcome }) => {
+    if (outcome.kind !== 'graded') return [learner, task, outcome.kind, '0', '', '', outcome.why]
+    const { verdict, stars, checks, mistakes, problem } = outcome.report
+    const failed = checks.filter((check) => check.required && check.status === 'failed').map(({ id }) => id)
+    const slugs = mistakes.map(({ slug }) => slug)
+    return [learner, task, verdict, String(stars), failed.join(' '), slugs.join(' '), problem]
+  })
+  return renderCsv([['learner', 'task', 'verdict', 'stars', 'failed', 'mistakes', 'note'], ...rows])
+}
+
+export function renderSkippedCsv(files: SkippedFile[]): string {
+  const rows = files.map(({ learner = '', path, reason }) => [learner, path, reason, skipReasonText[reason]])
+  return renderCsv([['learner', 'file', 'reason', 'note'], ...rows])
+}
+
+/** Cells hold learners' text, so each becomes one line with no terminal escapes, formulas or workflow commands. */
+function renderCsv(rows: string[][]): string {
+  const escapeCell = (cell: string) =>
+    sanitize(cell)
+      .replaceAll('\n', ' ')
+      // In many locales, Excel splits cells at semicolons.
+      .replace(/;(?=[ "]{0,8}[=+\-@])/g, ";'")
+      .replaceAll('##[', '## [')
+  const cells = rows.map((row) => row.map(escapeCell))
+  return `${papaparse.unparse(cells, { escapeFormulae: /^\s*([=+\-@＝＋－＠]|::)/, newline: '\n' })}\n`
+}
+
+/** A class as JUnit XML, a suite for each learner and task. */
+export function renderClassJunit(records: ClassRecord[]): string {
+  return `${renderJunitSuites(records.map(classSuite)).join('\n')}\n`
+}
+
+function classSuite({ learner, task, title, outcome }: ClassRecord): JunitSuite {
+  const whose = `${learner}: `
+  if (outcome.kind === 'graded') {
+    const { report, lines } = outcome
+    return buildJunitSuite(
+      { report, path: report.file, fileArg: undefined, failureLines: new Map(lines) },
+      whose,
+    )
+  }
+  const result = outcome.kind === 'refused' ? ('failed' as const) : ('skipped' as const)
+  const only = { name: wasGraded, outcome: result, message: outcome.why, text: outcome.why }
+  return { name: `${whose}${task} ${title}`, file: '', durationMs: 0, cases: [only], systemOut: [] }
+}
+
+const wasGraded = 'There is a program to grade'

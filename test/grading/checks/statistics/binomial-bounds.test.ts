@@ -1,0 +1,29 @@
+import { describe, expect, it } from 'vitest'
+import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomial-bounds.ts'
+import { binomialAtLeast, binomialAtMost } from '../../../support/binomial-tails.ts'
+
+describe('plausible counts', () => {
+  it('leave out no more than the error, and one step less would', () => {
+    for (const [n, p, error] of [
+      [2000, 0.0298, 1e-6],
+      [50, 0.5, 0.01],
+      [400, 0.99, 1e-4],
+      [1000, 0.3, 1e-12],
+    ] as const) {
+      const { min, max } = binomialBounds(n, p, error)
+      expect(binomialAtMost(min - 1, n, p)).toBeLessThanOrEqual(error / 2)
+      expect(binomialAtMost(min, n, p)).toBeGreaterThan(error / 2)
+      expect(binomialAtLeast(max + 1, n, p)).toBeLessThanOrEqual(error / 2)
+      expect(binomialAtLeast(max, n, p)).toBeGreaterThan(error / 2)
+    }
+  })
+
+  it('are all counts where little is tried', () => {
+    expect(binomialBounds(3, 0.5, 1e-6)).toEqual({ min: 0, max: 3 })
+  })
+
+  it('are one where nothing is left to chance', () => {
+    expect(binomialBounds(5, 0, 0.01)).toEqual({ min: 0, max: 0 })
+    expect(binomialBounds(5, 1, 0.01)).toEqual({ min: 5, max: 5 })
+  })
+})

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest'
+import { normalizeRealTimeEvents } from '../../../lib/runtime/process/normalize-events.ts'
+import type { TraceEvent } from '../../../lib/simulator/trace/event.ts'
+
+it('what a process shows when it is first asked, it has known from its start', () => {
+  const events: TraceEvent[] = [
+    { kind: 'start', id: 0, at: 0, node: 'n1', again: false },
+    { kind: 'learn', id: 1, at: 12, node: 'n1', value: 'n2 is alive' },
+  ]
+  expect(normalizeRealTimeEvents(events, undefined)[1]).toMatchObject({ kind: 'learn', at: 0, cause: 0 })
+})

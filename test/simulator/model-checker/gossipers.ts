@@ -1,0 +1,39 @@
+import type { Node } from '../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../lib/simulator/protocol/message.ts'
+import { installBroadcastHandlers } from '../../support/programs.ts'
+
+/** Tells everybody all that it knows, five times a second. */
+export function gossiper(node: Node): void {
+  const seen = installBroadcastHandlers(node)
+  node.on('gossip', ({ messages }) => {
+    for (const message of messages) seen.add(message)
+  })
+  node.every(200, () => {
+    for (const peer of node.peers) node.send(peer, { type: 'gossip', messages: [...seen] })
+  })
+}
+
+/**
+ * Sends a batch until it is confirmed, and then the next. A confirmation does not say of which: one that comes late, or
+ * twice, stands for a batch that may never have arrived.
+ */
+export function confirmsAnything(node: Node): void {
+  const links = new Map(node.peers.map((peer) => [peer, { waiting: [] as Value[], sent: [] as Value[] }]))
+  const seen = installBroadcastHandlers(node, (message, src) => {
+    for (const [peer, { waiting }] of links) if (peer !== src) waiting.push(message)
+  })
+  node.on('batch', ({ messages }, { src }) => {
+    for (const message of messages) seen.add(message)
+    node.send(src, { type: 'received' })
+  })
+  node.on('received', (_, { src }) => {
+    const link = links.get(src)
+    if (link !== undefined) link.sent = []
+  })
+  node.every(200, () => {
+    for (const [peer, link] of links) {
+      if (link.sent.length === 0) link.sent = link.waiting.splice(0)
+      if (link.sent.length > 0) node.send(peer, { type: 'batch', messages: link.sent })
+    }
+  })
+}

@@ -1,0 +1,54 @@
+import { describe, expect, it } from 'vitest'
+import { computePercentiles, measureStore } from '../../../lib/simulator/trace/store-metrics.ts'
+import {
+  buildStorePlan,
+  createKvStore,
+  isolateN3,
+  readKey,
+  storeRequests,
+  write,
+} from '../../support/kv-store.ts'
+import { simulateProgram } from '../../support/run.ts'
+
+describe('what a store cost', () => {
+  it('is counted over the whole run, and told for each write', () => {
+    const operations = [write(100, 'n1', 'x', 1), write(200, 'n2', 'y', 2), readKey(205, 'n3', 'y')]
+    const { index } = simulateProgram(createKvStore({ acksGossip: true }), buildStorePlan(operations))
+    const bytes = index.serverMessages.reduce((sum, { event: { src, dest, body } }) => {
+      return sum + JSON.stringify({ src, dest, body }).length
+    }, 0)
+    expect(measureStore(index, storeRequests)).toEqual({
+      writes: 2,
+      convergenceMs: { p50: 10, p95: 10, max: 10 },
+      unconverged: 0,
+      // Two peers, each answering.
+      msgsPerWrite: 4,
+      bytesPerWrite: bytes / 2,
+      reads: 1,
+      staleReads: 1,
+    })
+  })
+
+  it('has no times where no write converged', () => {
+    const { index } = simulateProgram(
+      createKvStore(),
+      buildStorePlan([write(1000, 'n1', 'x', 1)], { faults: isolateN3(500, 2000) }),
+    )
+    expect(measureStore(index, storeRequests)).toMatchObject({ convergenceMs: null, unconverged: 1 })
+  })
+
+  it('is nothing where nobody wrote', () => {
+    const { index } = simulateProgram(createKvStore(), buildStorePlan([readKey(100, 'n1', 'x')]))
+    expect(measureStore(index, storeRequests)).toMatchObject({ writes: 0, msgsPerWrite: 0, bytesPerWrite: 0 })
+  })
+})
+
+describe('percentiles', () => {
+  it('are the ⌈n ÷ 2⌉th, the ⌈0.95 n⌉th and the last', () => {
+    const upTo = (most: number) => Array.from({ length: most }, (_, index) => most - index)
+    expect(computePercentiles(upTo(20))).toEqual({ p50: 10, p95: 19, max: 20 })
+    expect(computePercentiles(upTo(21))).toEqual({ p50: 11, p95: 20, max: 21 })
+    expect(computePercentiles([7])).toEqual({ p50: 7, p95: 7, max: 7 })
+    expect(computePercentiles([])).toEqual({ p50: 0, p95: 0, max: 0 })
+  })
+})

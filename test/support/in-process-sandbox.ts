@@ -1,0 +1,25 @@
+import type { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import type { Bundle } from '../../lib/runtime/sandbox/source-location.ts'
+import type { Plan } from '../../lib/simulator/trace/plan.ts'
+import type { Trace } from '../../lib/simulator/trace/trace.ts'
+import type { ProgramMain } from './in-process-program.ts'
+import { simulateProgram } from './run.ts'
+
+/** What runs these programs in this process, each under the name that its bundle has. */
+export function createInProcessSandbox(programs: { [name: string]: ProgramMain }) {
+  const sandbox = {
+    async run({ file }: Bundle, plans: Plan[], onTrace: (trace: Trace, index: number) => void) {
+      for (const [index, plan] of plans.entries())
+        onTrace(simulateProgram(programs[file] as ProgramMain, plan).trace, index)
+    },
+  }
+  return sandbox as unknown as Sandbox
+}
+
+export function createFakeBundle(file: string): Bundle {
+  return {
+    file,
+    code: '',
+    sourceMap: { file, version: 3, sources: [], sourcesContent: [], names: [], mappings: '', sourceRoot: '' },
+  }
+}

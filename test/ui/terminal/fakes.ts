@@ -1,0 +1,98 @@
+import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
+import type { Report } from '../../../lib/grading/grade/report.ts'
+import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import type { TaskProgressSummary, TuiClock, TuiServices } from '../../../lib/ui/terminal/services.ts'
+import { runRaceInProcess } from '../../support/race.ts'
+import { broadcast, floodTrace, ring } from '../text/flood.ts'
+import { passedReport } from '../text/report/reports.ts'
+import { studyTexts } from './study/texts.ts'
+import { basicBroadcast, hints, text, track } from './track.ts'
+
+/** Services that keep everything in memory; a test replaces what it is about. */
+export function fakeServices(
+  changes: Partial<TuiServices> = {},
+): TuiServices & { progress: TaskProgressSummary } {
+  const progress: TaskProgressSummary = { status: 'started', stars: 0, attempts: 2, hints: [] }
+  return {
+    progress,
+    track,
+    progressOf: (task) =>
+      task === basicBroadcast ? { ...progress } : { status: 'new', stars: 0, attempts: 0, hints: [] },
+    prepare() {},
+    textOf: () => text,
+    hintsOf: () => hints,
+    studyTexts: async () => studyTexts,
+    race: async (setting) => runRaceInProcess(setting),
+    fileOf: () => passedReport.file,
+    base: '/home/ada',
+    grade: async (_task, onEvent) => gradeAtOnce(passedReport, onEvent),
+    explore: async () => ({}),
+    solutionOf: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
+    lastResult: () => undefined,
+    lastRun: () => ringTrace(),
+    isCurrent: async () => true,
+    watchRecord: () => () => {},
+    recordHint(_task, level) {
+      progress.hints = [...progress.hints, level]
+    },
+    watch: () => () => {},
+    noEditor: undefined,
+    openEditor: async () => false,
+    clock: manualClock(),
+    ...changes,
+  }
+}
+
+/** All the events of a grading, one after the other. */
+export function gradeEvents(report: Report, exhibit: Trace = ringTrace()): GradeEvent[] {
+  const checks = report.checks.map(({ id, name, required }) => ({ id, name, required }))
+  const failed = report.checks.filter(({ status }) => status === 'failed')
+  const runs = 12
+  return [
+    { kind: 'planned', checks, runs },
+    ...Array.from({ length: runs }, (_, index) => ({
+      ...{ kind: 'run' as const, done: index + 1, runs, failed: index === 8 ? failed : [] },
+      trace: ringTrace(index + 1),
+    })),
+    { kind: 'done', report, featuredRun: exhibit },
+  ]
+}
+
+export function gradeAtOnce(report: Report, onEvent: (event: GradeEvent) => void): Report {
+  for (const event of gradeEvents(report)) onEvent(event)
+  return report
+}
+
+function ringTrace(seed = 3): Trace {
+  return floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed })
+}
+
+/** Time that passes only when it is told to. */
+export function manualClock(): TuiClock & { pass(ms: number): void; readonly running: number } {
+  let now = 1000
+  let timers: { ms: number; run: () => void; due: number }[] = []
+  return {
+    now: () => now,
+    every(ms, run) {
+      const timer = { ms, run, due: now + ms }
+      timers.push(timer)
+      return () => {
+        timers = timers.filter((other) => other !== timer)
+      }
+    },
+    get running() {
+      return timers.length
+    },
+    pass(ms) {
+      const until = now + ms
+      for (;;) {
+        const next = timers.filter(({ due }) => due <= until).sort((one, two) => one.due - two.due)[0]
+        if (next === undefined) break
+        now = next.due
+        next.due += next.ms
+        next.run()
+      }
+      now = until
+    },
+  }
+}

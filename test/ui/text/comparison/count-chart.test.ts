@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest'
+import { renderCountChart } from '../../../../lib/ui/text/comparison/count-chart.ts'
+import { plainPen } from '../pen.ts'
+
+const every = (ms: number, count: number) => Array.from({ length: count }, (_, index) => (index + 1) * ms)
+const chart = {
+  caption: 'sold',
+  limit: 5,
+  until: 1000,
+  cuts: [{ from: 500, to: 800 }],
+  moments: [every(100, 9), every(100, 5)],
+}
+
+describe('a chart of counts', () => {
+  const lines = renderCountChart(chart, ['mill', 'shop'], plainPen(46))
+
+  it('has a line for each contender, which goes up with its count and stays', () => {
+    expect(lines[0]).toMatch(/^ +9 │ +M+$/)
+    const last = lines.map((line) => line.at(-1))
+    expect(last.indexOf('M')).toBe(0)
+    expect(last.indexOf('S')).toBe(lines.findIndex((line) => /^ +5 │/.test(line)))
+  })
+
+  it('shows when the network was cut', () => {
+    const axis = lines.find((line) => line.includes('└')) ?? ''
+    const [from, to] = [axis.indexOf('╳'), axis.lastIndexOf('╳')].map(
+      (place) => (place - 4) / (axis.length - 5),
+    )
+    expect(from).toBeCloseTo(0.5, 1)
+    expect(to).toBeCloseTo(0.8, 1)
+    expect(lines.at(-1)).toContain('╳ the network is cut')
+  })
+
+  it('is left out where there is no room for it', () => {
+    expect(renderCountChart(chart, ['mill', 'shop'], plainPen(30))).toEqual([])
+  })
+})

@@ -1,0 +1,172 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../../lib/course/track/root.ts'
+import { loadConcepts } from '../../../../lib/course/track/study/concepts.ts'
+import {
+  type InterviewQuestion,
+  loadInterviewQuestions,
+} from '../../../../lib/course/track/study/interview.ts'
+import { loadPrerequisites, type Prerequisite } from '../../../../lib/course/track/study/prerequisites.ts'
+import { loadReadingList } from '../../../../lib/course/track/study/reading.ts'
+import { loadKnownMistakes } from '../../../../lib/grading/grade/known-mistakes.ts'
+import { loadMarkdownRenderer, type MarkdownRenderer } from '../../../../lib/ui/text/markdown.ts'
+import { paintAnsi } from '../../../../lib/ui/text/paint.ts'
+import { renderConcept, renderConceptList } from '../../../../lib/ui/text/study/concept-text.ts'
+import { renderMistake, renderMistakeOverview } from '../../../../lib/ui/text/study/mistake-text.ts'
+import { renderPrerequisite } from '../../../../lib/ui/text/study/prerequisite-text.ts'
+import {
+  renderAnswer,
+  renderQuestion,
+  renderQuestionWithAnswer,
+} from '../../../../lib/ui/text/study/question-text.ts'
+import { renderReading } from '../../../../lib/ui/text/study/reading-text.ts'
+import type { StudyRenderOptions } from '../../../../lib/ui/text/study/sections.ts'
+import { renderDependencies, renderTaskOrder } from '../../../../lib/ui/text/study/task-order-text.ts'
+import { screenReaderSymbols } from '../../../../lib/ui/text/symbols.ts'
+import { needlesslyWide } from '../copied.ts'
+import { plainPen } from '../pen.ts'
+
+const root = findPackageRoot()
+const track = loadTrack(root)
+let render: MarkdownRenderer
+
+beforeAll(async () => {
+  render = await loadMarkdownRenderer()
+})
+
+const penOf = (width: number): StudyRenderOptions => ({ ...plainPen(width), render })
+
+const question: InterviewQuestion = {
+  ...{ question: 'Why gossip?', tasks: ['1.3', '2.1'], concepts: ['fanout', 'digest'] },
+  ...{ answer: 'Because `n1` may be **down**.', weakAnswerMisses: 'The rest.', followUp: 'And then?' },
+  sources: [{ text: 'A paper', url: 'https://example.org/a-rather-long/address-that/stays-whole' }],
+}
+
+describe('a question', () => {
+  it('comes with its answer below it, set in, and with its sources', () => {
+    expect(renderQuestionWithAnswer(question, penOf(60))).toEqual([
+      ...['Why gossip?', 'Tasks 1.3, 2.1 · fanout, digest', ''],
+      ...['Model answer', '  Because `n1` may be down.', ''],
+      ...['What a weak answer misses', '  The rest.', '', 'Follow-up', '  And then?', ''],
+      ...['Sources', '  • A paper', '    https://example.org/a-rather-long/address-that/stays-whole'],
+    ])
+  })
+
+  it('can be asked without giving the answer away', () => {
+    expect(renderQuestion(question, penOf(60)).join('\n')).not.toContain('Because')
+    expect(renderAnswer(question, penOf(60)).join('\n')).toContain('Because')
+  })
+
+  it('keeps an address whole where it does not fit, so that it can be opened', () => {
+    expect(renderQuestionWithAnswer(question, penOf(30)).at(-1)?.trim()).toBe(question.sources[0]?.url)
+  })
+
+  it('reads its sources without signs to a screen reader', () => {
+    const pen = { ...penOf(60), symbols: { ...screenReaderSymbols, bullet: '' } }
+    expect(renderQuestionWithAnswer(question, pen)).toContain('  A paper')
+  })
+})
+
+describe('a prerequisite', () => {
+  it('says where it begins to be needed, who has it, and what to read', () => {
+    const clocks: Prerequisite = {
+      ...{
+        title: 'Clocks',
+        from: ['4.3'],
+        tasks: ['4.3', '4.4'],
+        practice: ['0.1'],
+        about: 'They `differ`.',
+      },
+      ...{ whoMaySkip: 'Whoever has **two**.', sources: [{ text: 'A paper', url: 'https://example.org/a' }] },
+    }
+    expect(renderPrerequisite(clocks, penOf(60))).toEqual([
+      ...['Clocks', 'Needed in 4.3 and all that builds on it · practised in 0.1', ''],
+      ...['  They `differ`.', '', 'Who may skip this', '  Whoever has two.', ''],
+      ...['What to read', '  • A paper', '    https://example.org/a'],
+    ])
+  })
+})
+
+describe('the order of the tasks', () => {
+  const tasks = allTasks(track)
+  const lineOf = (number: string) =>
+    renderTaskOrder(tasks, penOf(80)).find((line) => line.trim().startsWith(number))
+
+  it('is told by what each builds on, and what that builds on', () => {
+    expect(lineOf('0.1')).toMatch(/echo +optional; no task needs it$/)
+    expect(lineOf('1.1')).toMatch(/basic-broadcast +nothing: begin here$/)
+    expect(lineOf('1.5')).toMatch(/partition-healing +1\.1, 1\.3$/)
+    expect(lineOf('2.5')).toMatch(/tuning +1\.4, 2\.3; and so 1\.1, 1\.3, 2\.1$/)
+  })
+
+  it('has a line for every task', () => {
+    const numbers = renderTaskOrder(tasks, penOf(120)).flatMap(
+      (line) => /^ {2}(\d\.\d) /.exec(line)?.[1] ?? [],
+    )
+    expect(numbers).toEqual(tasks.map(({ number }) => number))
+  })
+
+  it('is told of one task by the names of those before it', () => {
+    const task = tasks.find(({ number }) => number === '2.2')
+    expect(task && renderDependencies(task, tasks, penOf(80))).toEqual([
+      'What 2.2 Calculate Minimum Fanout for Reliable Delivery builds on',
+      '',
+      '  1.1 Implement Basic Broadcast to All Nodes',
+      '  1.3 Implement Peer-to-Peer Gossip with Random Neighbors',
+      '  2.1 Implement Gossip Fanout with Random Peer Selection',
+    ])
+    const [warmUp] = tasks
+    expect(warmUp && renderDependencies(warmUp, tasks, penOf(80))).toEqual([
+      '0.1 Echo What You Are Sent builds on no other task.',
+    ])
+  })
+})
+
+describe.each([60, 80, 120])('all study texts at %i columns', (width) => {
+  const markdown = /\*\*|^#|[\uE000\uE001]|&lt;|\*#COLON/m
+
+  it('fit, questions', () => {
+    const lines = loadInterviewQuestions(root, track).flatMap((one) =>
+      renderQuestionWithAnswer(one, penOf(width)),
+    )
+    expect(needlesslyWide(lines, width)).toEqual([])
+    expect(lines.join('\n')).not.toMatch(markdown)
+  })
+
+  it('fit, mistakes', async () => {
+    const known = await loadKnownMistakes(root, allTasks(track), [])
+    const pen = penOf(width)
+    const lines = [...renderMistakeOverview(known, pen), ...known.flatMap((one) => renderMistake(one, pen))]
+    expect(needlesslyWide(lines, width)).toEqual([])
+  })
+
+  it('fit, concepts', () => {
+    const concepts = loadConcepts(root, track)
+    const pen = { ...penOf(width), paint: paintAnsi }
+    const lines = [...renderConceptList(concepts, pen), ...concepts.flatMap((one) => renderConcept(one, pen))]
+    expect(
+      needlesslyWide(
+        lines.filter((line) => !line.includes('https:')),
+        width,
+      ),
+    ).toEqual([])
+  })
+
+  it('fit, prerequisites', () => {
+    const pen = penOf(width)
+    const tasks = allTasks(track)
+    const lines = [
+      ...loadPrerequisites(root, track).flatMap((one) => renderPrerequisite(one, pen)),
+      ...renderTaskOrder(tasks, pen),
+      ...tasks.flatMap((task) => renderDependencies(task, tasks, pen)),
+    ]
+    expect(needlesslyWide(lines, width)).toEqual([])
+    expect(lines.join('\n')).not.toMatch(markdown)
+  })
+
+  it('fit, reading', () => {
+    const lines = loadReadingList(root, track).flatMap((one) => renderReading(one, penOf(width)))
+    expect(needlesslyWide(lines, width)).toEqual([])
+    expect(lines.join('\n')).not.toMatch(markdown)
+  })
+})
