@@ -1,18 +1,58 @@
-/** What a check found in one run. */
+import type { Body, Json, Value } from '../../simulator/protocol/message.ts'
+import type { Step } from './steps.ts'
+
+/** The result of one check on one run. */
 export type Finding =
   | { kind: 'holds' }
-  /** Nothing is wrong, because the run never came to what the check looks at; `why` is a sentence. */
+  /** The run never reached the situation that the check tests. `why` is shown to the learner. */
   | { kind: 'idle'; why: string }
+  | Violation
   | {
       kind: 'fails'
-      /** Full sentences: what was expected, what happened instead, where and when. */
       message: string
-      /** Simulated milliseconds of the first moment it was wrong. */
       at?: number
-      /** The causal chain, a sentence a step. */
       chain?: string[]
-      /** True where an answer has another shape than documented: what else is said of its content is not true then. */
       isMisshapen?: boolean
-    }
+      reason?: undefined
+      steps?: undefined
+      value?: undefined
+      isMalformed?: undefined
+      expected?: undefined
+      actual?: undefined
+    } // LEGACY
+
+export type Violation = {
+  kind: 'fails'
+  /** A stable kebab-case code for this way of failing, such as "message-storm". */
+  reason: string
+  /** What went wrong and what was expected. For display only. */
+  message: string
+  /** When the run first broke the rule, in simulated ms. */
+  at: number
+  /** The value that the failure is about. For a store, the ID of the entry (see `ReplicaRecord`). */
+  value?: Value | undefined
+  /** The required result or limit, and the observed one, for checks that compare the two. */
+  expected?: Json | Body | undefined
+  actual?: Json | Body | undefined
+  /** What led to the failure, in time order. */
+  steps: Step[]
+  /** A reply has the wrong shape, so the later checks, which read its contents, are skipped. */
+  isMalformed?: boolean | undefined
+  chain?: undefined
+  isMisshapen?: undefined // LEGACY
+}
 
 export const holds: Finding = { kind: 'holds' }
+
+type ViolationInput = Omit<Violation, 'kind' | 'at' | 'steps'> & {
+  /** Defaults to the time of the last step. */
+  at?: number | undefined
+  /** Falsy entries are dropped. Steps with equal times keep their order. */
+  steps: (Step | false | undefined)[]
+}
+
+/** Creates a failed finding. At least one step must point at an event, or at the node that should have acted. */
+export function fail(input: ViolationInput): Violation {
+  const steps = input.steps.flatMap((step) => step || []).sort((a, b) => a.at - b.at)
+  return { ...input, kind: 'fails', at: input.at ?? steps.at(-1)?.at ?? 0, steps }
+}

@@ -10,7 +10,7 @@ export type {
   Scenario,
   ScheduleSpace,
 } from '../grade/grader.ts'
-export { type Finding, holds } from './finding.ts'
+export { type Finding, fail, holds, type Violation } from './finding.ts'
 export {
   formatAllOf,
   formatList,
@@ -73,6 +73,7 @@ export { chiSquareTail } from './statistics/chi-square-tail.ts'
 export { gammaTail } from './statistics/gamma-tail.ts'
 export { logGamma } from './statistics/log-gamma.ts'
 export { pearsonChiSquare } from './statistics/pearson.ts'
+export { type Step, step } from './steps.ts'
 export { type AckedWrite, checkAckedWritesVisible, findAckedWrites } from './values/acked-writes.ts'
 export { checkAckedValuesAfterHeal, checkConvergenceAfterHeal } from './values/convergence-after-heal.ts'
 export { checkConvergenceDeadline } from './values/convergence-deadline.ts'

@@ -27,7 +27,8 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
     const finding = heldBack ?? check.evaluate(run)
     if (finding.kind === 'fails') {
       if (isUnreadable && check.validatesReads === true) heldBack = { kind: 'idle', why: notSeen }
-      if (finding.isMisshapen) heldBack = { kind: 'idle', why: notUnderstood }
+      if (finding.isMalformed || finding.isMisshapen /* LEGACY */)
+        heldBack = { kind: 'idle', why: notUnderstood }
       if (check.isPrerequisite) heldBack = { kind: 'idle', why: notFounded }
     }
     return { check, finding }
@@ -74,7 +75,8 @@ export function summarizeCheck(
 /** What a run that failed a check shows. */
 export function buildFailedResult(check: Check, task: string, { run, finding }: FailingRun): CheckResult {
   const { scenario, seed, shrunkFrom } = run.trace.plan
-  const { message, chain = [], at } = finding
+  const { message, reason, value, steps = [], at } = finding
+  const chain = finding.chain /* LEGACY */ ?? steps.map(({ text }) => text)
   return {
     id: check.id,
     name: check.name,
@@ -82,7 +84,10 @@ export function buildFailedResult(check: Check, task: string, { run, finding }: 
     status: 'failed',
     ...(check.rule !== undefined && { rule: check.rule }),
     message,
+    reason,
+    value,
     chain,
+    steps,
     scenario,
     seed,
     size: getRunSize(run),

@@ -1,4 +1,6 @@
+import type { Value } from '../../simulator/protocol/message.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
+import type { Step } from '../checks/steps.ts'
 
 /** What a grading found, whole: the one object behind the screen, `--json`, JUnit, TAP and HTML. */
 export type Report = {
@@ -55,6 +57,10 @@ export type CheckResult = {
   message: string
   /** The causal chain behind a failure, a sentence a step; empty otherwise. */
   chain: string[]
+  /** On a failed check, these come from its `Violation`. */
+  reason?: string | undefined
+  value?: Value | undefined
+  steps?: Step[]
   /** The failing run (the smallest that failed), absent on a passed check. */
   scenario?: string
   seed?: number

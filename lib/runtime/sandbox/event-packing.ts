@@ -38,7 +38,7 @@ export function packEvent(event: NewEvent, { topology }: Plan, packed: PackedEve
       else packed.push(timerTag, micros, cause, event.node)
       break
     case 'learn':
-      if (cause === noCause) packed.push(event)
+      if (cause === noCause || event.record !== undefined) packed.push(event)
       else packed.push(learnTag, micros, cause, event.node, event.value)
       break
     default:

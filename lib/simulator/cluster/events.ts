@@ -46,5 +46,7 @@ export function createTimerEvent(node: string, cause: Cause, at: number): NewEve
 export function createObservationEvent(sight: Observation, node: string, cause: Cause, at: number): NewEvent {
   return sight.kind === 'unreadable' || cause === undefined
     ? { ...sight, node, ...toCauseField(cause), at }
-    : { kind: sight.kind, value: sight.value, node, cause, at }
+    : sight.record !== undefined
+      ? { kind: sight.kind, value: sight.value, record: sight.record, node, cause, at }
+      : { kind: sight.kind, value: sight.value, node, cause, at }
 }

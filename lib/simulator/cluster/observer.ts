@@ -1,13 +1,12 @@
-import { canonicalJson } from '../protocol/canonical-json.ts'
 import type { Body, Json, Value } from '../protocol/message.ts'
+import type { ReplicaRecord } from '../trace/event.ts'
 import type { KeyObserverConfig, ObserverConfig } from '../trace/plan.ts'
+import { formatStoreEntry } from '../trace/writes.ts'
 import type { ProgramInstance } from './program.ts'
 
 /** What an observation found that was not so before. */
 export type Observation =
-  | { kind: 'learn'; value: Value }
-  | { kind: 'forget'; value: Value }
-  | { kind: 'repeat'; value: Value }
+  | { kind: 'learn' | 'forget' | 'repeat'; value: Value; record?: ReplicaRecord }
   | { kind: 'unreadable'; problem: string }
 
 /** Maelstrom's code for it. */
@@ -25,6 +24,7 @@ export class StateObserver {
   #list: unknown[] = []
   #known = new Set<unknown>()
   #repeated = new Set<unknown>()
+  readonly #records = new Map<Value, ReplicaRecord>()
   #problems = new Set<string>()
 
   constructor(observe: ObserverConfig) {
@@ -66,9 +66,14 @@ export class StateObserver {
       const given = answer[field]
       if (given === undefined) return this.#once(noField(request.type, field))
       if (each === true && !Array.isArray(given)) return this.#once(noList(request.type, field))
-      for (const item of each === true ? (given as Json[]) : [given]) held.push(holding(key, item, part))
+      for (const item of each === true ? (given as Json[]) : [given]) {
+        const value = selectPart(item, part)
+        const id = formatStoreEntry(key, value)
+        if (!this.#records.has(id)) this.#records.set(id, { key, value })
+        held.push(id)
+      }
     }
-    return this.#compare(held)
+    return this.#compareRecords(held)
   }
 
   #read(answer: Body | undefined): Observation[] {
@@ -92,9 +97,22 @@ export class StateObserver {
         if (!isValue(cell)) return this.#once(notAValue(request.type, `${field}[${texts.length}].${column}`))
         text += text === '' ? cell : ` ${cell}`
       }
+      if (!this.#records.has(text))
+        this.#records.set(
+          text,
+          Object.fromEntries(columns.map((column) => [column, (record as ReplicaRecord)[column] as Json])),
+        )
       texts.push(text)
     }
-    return this.#compare(texts)
+    return this.#compareRecords(texts)
+  }
+
+  #compareRecords(ids: string[]): Observation[] {
+    const observations = this.#compare(ids)
+    for (const observation of observations)
+      if (observation.kind !== 'unreadable')
+        observation.record = this.#records.get(observation.value) as ReplicaRecord
+    return observations
   }
 
   #beginsAsBefore(list: unknown[]): boolean {
@@ -152,11 +170,9 @@ export class StateObserver {
   }
 }
 
-/** What a node holds under a key, as the trace tells it. */
-function holding(key: string, item: Json, part: string | undefined): string {
+function selectPart(item: Json, part: string | undefined): Json {
   const isRecord = typeof item === 'object' && item !== null && !Array.isArray(item)
-  const told = part !== undefined && isRecord && Object.hasOwn(item, part) ? (item[part] as Json) : item
-  return `${key} = ${canonicalJson(told)}`
+  return part !== undefined && isRecord && Object.hasOwn(item, part) ? (item[part] as Json) : item
 }
 
 function isValue(value: unknown): value is Value {

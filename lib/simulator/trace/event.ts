@@ -1,4 +1,4 @@
-import type { Body, Value } from '../protocol/message.ts'
+import type { Body, Json, Value } from '../protocol/message.ts'
 
 /**
  * One thing that happened in a run. Times are simulated milliseconds since the run began, exact to
@@ -20,16 +20,22 @@ export type TraceEvent = { id: number; at: number; cause?: number } & (
   | { kind: 'drop'; message: number; src: string; dest: string; reason: DropReason; by?: string }
   | { kind: 'timer'; node: string }
   /** The observer saw a value appear in, or vanish from, the node's answer. */
-  | { kind: 'learn'; node: string; value: Value }
-  | { kind: 'forget'; node: string; value: Value }
+  | { kind: 'learn'; node: string; value: Value; record?: ReplicaRecord }
+  | { kind: 'forget'; node: string; value: Value; record?: ReplicaRecord }
   /** The observer saw a value more than once in one answer. */
-  | { kind: 'repeat'; node: string; value: Value }
+  | { kind: 'repeat'; node: string; value: Value; record?: ReplicaRecord }
   /** The observer could not use the node's answer, or asking it changed something. */
   | { kind: 'unreadable'; node: string; problem: string }
   | { kind: 'log'; node: string; text: string }
   /** A client gave up waiting for the answer to message `message`. */
   | { kind: 'give-up'; message: number; src: string; dest: string }
 )
+
+/**
+ * One entry of structured replica state: `{ key, value }` in a store, or the observed columns of a table such as a
+ * membership list. An event that has a record uses `value` as the entry's ID and label. Never parse that ID.
+ */
+export type ReplicaRecord = { [field: string]: Json }
 
 export type TraceEventKind = TraceEvent['kind']
 export type EventOf<K extends TraceEventKind> = Extract<TraceEvent, { kind: K }>

@@ -1,5 +1,5 @@
 import { type Body, isClient, isHeader, type Json, type Value, valueKey } from '../protocol/message.ts'
-import type { EventOf, TraceEvent } from './event.ts'
+import type { EventOf, ReplicaRecord, TraceEvent } from './event.ts'
 import type { Trace } from './trace.ts'
 
 /** A message's whole life. A duplicated message has two deliveries; one still on its way at the end has none. */
@@ -27,7 +27,12 @@ export type Operation = {
 }
 
 /** Who came to know a value, when, and through which event; `holders` are those who still know it at the end. */
-export type ValueReplicas = { value: Value; learned: Map<string, EventOf<'learn'>>; holders: Set<string> }
+export type ValueReplicas = {
+  value: Value
+  record: ReplicaRecord | undefined
+  learned: Map<string, EventOf<'learn'>>
+  holders: Set<string>
+}
 
 /** What is worth knowing about a run, gathered in one pass over its events. */
 export type TraceIndex = {
@@ -91,6 +96,7 @@ function gather(event: TraceEvent, facts: TraceIndex, open: Open): void {
       const key = valueKey(event.value)
       const known = facts.replicaState.get(key) ?? {
         value: event.value,
+        record: event.record,
         learned: new Map(),
         holders: new Set(),
       }

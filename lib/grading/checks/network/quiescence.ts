@@ -1,41 +1,48 @@
-import { isForward } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatNumber, formatOccurrences, formatTime, pluralize } from '../format.ts'
+import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatOccurrences, formatTime, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
+import { type Step, step } from '../steps.ts'
 
-/** No node-to-node message is sent later than `quietAfterMs` after the last client request. */
-export function checkQuiescence({ trace, index }: Run, quietAfterMs: number): Finding {
-  const deadline = index.lastInvokedAt + quietAfterMs
-  const { end } = trace
+/** Fails if nodes still send each other messages more than `quietAfterMs` after the last client request. */
+export function checkQuiescence({ trace: { end }, index }: Run, quietAfterMs: number): Finding {
+  const { serverMessages, operations } = index
+  const lastRequest = operations.at(-1)
   if (end.kind === 'capped' && (end.cap === 'messages' || end.cap === 'bytes')) {
-    const values = index.operations.filter(({ client }) => client !== 'c0').length
-    return {
-      kind: 'fails',
+    const requests = operations.filter(({ client }) => client !== 'c0').length
+    return fail({
+      reason: 'message-storm',
+      message: `Message storm: ${pluralize(requests, 'client request')} caused ${pluralize(serverMessages.length, 'message')}, so the run was stopped. Traffic should die down by itself.`,
       at: end.at,
-      message: `A message storm: after ${pluralize(values, 'client request')}, the nodes had sent ${formatNumber(index.serverMessages.length)} messages by ${formatTime(end.at)}, and the harness cut the run off. The network should fall silent by itself.`,
-      chain: busiest(index.serverMessages),
-    }
+      actual: serverMessages.length,
+      steps: [lastRequest && step.requested(lastRequest), describeBusiestLink(serverMessages)],
+    })
   }
-  const late = index.serverMessages.filter(({ event }) => event.at > deadline)
-  const last = late.at(-1)?.event
-  if (last === undefined) return holds
-  return {
-    kind: 'fails',
-    at: late[0]?.event.at ?? deadline,
-    message: `The last client request was made at ${formatTime(index.lastInvokedAt)}. The network should be silent from ${formatTime(deadline)} on, but ${pluralize(late.length, 'more message')} went between nodes, the last at ${formatTime(last.at)}: ${last.src} → ${last.dest} "${last.body.type}".`,
-    chain: busiest(late),
-  }
+  const deadline = index.lastInvokedAt + quietAfterMs
+  const late = serverMessages.filter(({ event }) => event.at > deadline)
+  const [first] = late
+  if (first === undefined) return holds
+  return fail({
+    reason: 'traffic-after-deadline',
+    message: `Traffic should stop ${formatTime(quietAfterMs)} after the last request, but the nodes sent ${pluralize(late.length, 'more message')}.`,
+    at: first.event.at,
+    actual: late.length,
+    steps: [lastRequest && step.requested(lastRequest), step.sent(first), describeBusiestLink(late)],
+  })
 }
 
-/** The link that carried most, as a place to start looking. */
-function busiest(messages: Run['index']['serverMessages']): string[] {
-  const links = new Map<string, number>()
-  // Answers only follow from what was asked.
-  const asked = messages.filter(isForward)
-  for (const { event } of asked.length > 0 ? asked : messages) {
-    const link = `${event.src} → ${event.dest} "${event.body.type}"`
-    links.set(link, (links.get(link) ?? 0) + 1)
+function describeBusiestLink(messages: SentMessage[]): Step | undefined {
+  const counts = new Map<string, { last: SentMessage; count: number }>()
+  // Replies are only a consequence of the requests.
+  for (const last of messages.some(isForward) ? messages.filter(isForward) : messages) {
+    const key = `${last.event.src} ${last.event.dest} ${last.event.body.type}`
+    counts.set(key, { last, count: (counts.get(key)?.count ?? 0) + 1 })
   }
-  const [most] = [...links].sort(([, a], [, b]) => b - a)
-  return most === undefined || most[1] === 1 ? [] : [`Most of it: ${most[0]}, ${formatOccurrences(most[1])}.`]
+  const [busiest] = [...counts.values()].sort((a, b) => b.count - a.count)
+  if (busiest === undefined || busiest.count === 1) return undefined
+  const { event } = busiest.last
+  return step.event(
+    event,
+    `${event.src} had sent "${event.body.type}" to ${event.dest} ${formatOccurrences(busiest.count)}, the most on any link.`,
+  )
 }

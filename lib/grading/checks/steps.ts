@@ -1,0 +1,180 @@
+import { type Body, isClient, isHeader, type Value } from '../../simulator/protocol/message.ts'
+import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
+import { formatList, formatTime, formatValue } from './format.ts'
+
+/** One step in the explanation of a failure. Pictures and the shrinker use the fields; `text` is only displayed. */
+export type Step = {
+  /** `missing` is something that should have happened, and `note` is context. Neither has a trace event. */
+  kind: TraceEvent['kind'] | 'missing' | 'note'
+  /** A sentence or two. Renderers add the time. */
+  text: string
+  /** In simulated ms. */
+  at: number
+  /** An index into `Trace.events`. That event involves `node` and `link`. */
+  eventId?: number
+  /** The node that acted, or should have. Never a client. */
+  node?: string | undefined
+  link?: { from: string; to: string } | undefined
+  value?: Value | undefined
+  /** Marks the step that shows the bug; see `findCauseStep`. */
+  isCause?: true
+}
+
+type Subject = Pick<Step, 'node' | 'link' | 'value'>
+
+/** The step to highlight: the marked one, else the last missing action, else the last step at a node. */
+export function findCauseStep(steps: Step[]): Step | undefined {
+  return (
+    steps.find(({ isCause }) => isCause) ??
+    steps.findLast(({ kind }) => kind === 'missing') ??
+    steps.findLast(({ node }) => node !== undefined)
+  )
+}
+
+/** Step constructors. They take the time, node and link from the trace, so a step can't disagree with its event. */
+export const step = {
+  /** Any event, described in the caller's words. */
+  event(event: TraceEvent, text: string, value?: Value): Step {
+    const subject = getSubject(event)
+    return {
+      kind: event.kind,
+      text,
+      at: event.at,
+      eventId: event.id,
+      ...subject,
+      value: value ?? subject.value,
+    }
+  },
+
+  /** Something that `subject.node` should have done at, or from, time `at`. */
+  missing(at: number, text: string, subject: Subject & { node: string }): Step {
+    return { kind: 'missing', text, at, ...subject }
+  },
+
+  /** Context that isn't a single event, such as a total or a calculation. */
+  note(at: number, text: string, subject: Subject = {}): Step {
+    return { kind: 'note', text, at, ...subject }
+  },
+
+  cause(cause: Step): Step {
+    return { ...cause, isCause: true }
+  },
+
+  requested({ sent, client, node, request }: Operation, value?: Value): Step {
+    const action =
+      request.type === 'broadcast'
+        ? `broadcast ${formatValue(request.message)}`
+        : `sent ${formatBody(request)}`
+    return step.event(sent.event, `${client} ${action} to ${node}.`, value)
+  },
+
+  /** The node's reply to a client, or its absence. */
+  replied({ sent, client, node, invokedAt, timedOutAt }: Operation, value?: Value): Step {
+    const reply = sent.reply?.event
+    return reply === undefined
+      ? step.missing(timedOutAt ?? invokedAt, `${node} never replied to ${client}.`, { node, value })
+      : step.event(reply, `${node} replied ${formatBody(reply.body)}.`, value)
+  },
+
+  /** Names `value` if given, and otherwise quotes the message. Also says why the message was dropped, if it was. */
+  sent({ event, deliveries, drops }: SentMessage, value?: Value): Step {
+    const payload = value === undefined ? formatBody(event.body) : formatValue(value)
+    // If one copy of a duplicated message arrived, only a drop by the receiver matters.
+    const drop = drops.find(
+      ({ reason }) => deliveries.length === 0 || reason === 'filter' || reason === 'unhandled',
+    )
+    const outcome = drop === undefined ? '' : ` ${describeDrop(drop, event.body)}`
+    return step.event(event, `${event.src} sent ${payload} to ${event.dest}.${outcome}`, value)
+  },
+
+  /** A message's first delivery. Falls back to `sent` if it never arrived. */
+  received(message: SentMessage, value?: Value): Step {
+    const [delivery] = message.deliveries
+    if (delivery === undefined) return step.sent(message, value)
+    const payload = value === undefined ? formatBody(message.event.body) : formatValue(value)
+    return step.event(delivery, `${delivery.dest} received ${payload} from ${delivery.src}.`, value)
+  },
+
+  /** `at` is when `from` could first have sent it. */
+  neverSent(at: number, from: string, to: string, value: Value): Step {
+    return step.missing(at, `${from} never sent ${formatValue(value)} to ${to}.`, {
+      node: from,
+      link: { from, to },
+      value,
+    })
+  },
+
+  neverRetried(at: number, { event: { src, dest } }: SentMessage, value?: Value): Step {
+    return step.missing(at, `${src} never retried.`, { node: src, link: { from: src, to: dest }, value })
+  },
+
+  /** A value appearing in, or disappearing from, a node's state. */
+  stateChanged(event: EventOf<'learn' | 'forget'>): Step {
+    const label = event.record === undefined ? formatValue(event.value) : event.value
+    return step.event(event, `${event.node} ${event.kind === 'learn' ? 'stored' : 'no longer had'} ${label}.`)
+  },
+
+  /** A crash, restart, pause, resume, clock jump, partition or heal. */
+  fault(event: FaultEvent): Step {
+    return step.event(event, describeFault(event))
+  },
+}
+
+type FaultEvent = EventOf<'crash' | 'start' | 'pause' | 'resume' | 'clock' | 'cut' | 'heal'>
+
+function getSubject(event: TraceEvent): Subject {
+  if ('node' in event) return { node: event.node, value: 'value' in event ? event.value : undefined }
+  if (!('src' in event)) return {}
+  const { src, dest } = event
+  if (isClient(src) || isClient(dest)) return { node: isClient(src) ? dest : src }
+  return { node: event.kind === 'deliver' ? dest : src, link: { from: src, to: dest } }
+}
+
+/** `write {"key":"x","value":1}` */
+function formatBody(body: Body): string {
+  const fields = Object.entries(body).filter(([field]) => !isHeader(field))
+  return fields.length === 0 ? body.type : `${body.type} ${formatValue(Object.fromEntries(fields) as Body)}`
+}
+
+function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): string {
+  switch (reason) {
+    case 'loss':
+      return 'The network lost the message.'
+    case 'cut':
+      return 'The partition dropped the message.'
+    case 'crashed':
+      return `${dest} was down when it arrived.`
+    case 'sender-crashed':
+      return `${src} crashed before the message left.`
+    case 'filter':
+      return `${dest}'s node.filter rejected the message.`
+    case 'unhandled':
+      return `${dest} has no handler for "${type}".`
+    case 'no-such-node':
+      return "That node doesn't exist."
+  }
+}
+
+function describeFault(event: FaultEvent): string {
+  switch (event.kind) {
+    case 'crash':
+      return `${event.node} crashed and lost its state.`
+    case 'start':
+      return `${event.node} ${event.again ? 'restarted' : 'started'}.`
+    case 'pause':
+      return `${event.node} paused.`
+    case 'resume':
+      return `${event.node} resumed.`
+    case 'clock':
+      return `${event.node}'s clock jumped ${event.stepMs < 0 ? 'back' : 'forward'} ${formatTime(Math.abs(event.stepMs))}.`
+    case 'cut': {
+      const [{ from, to } = { from: [], to: [] }, reverse] = event.links
+      return reverse === undefined
+        ? `A one-way partition blocked messages from ${formatList(from)} to ${formatList(to)}.`
+        : `A partition separated ${formatList(from)} from ${formatList(to)}.`
+    }
+    case 'heal':
+      return 'The partition healed.'
+  }
+}
