@@ -1,136 +1,97 @@
 import path from 'node:path'
-import { describe, expect, it } from 'vitest'
-import { type Source, sourcesIn, withoutComments } from './sources.ts'
+import { expect, it } from 'vitest'
+import { imports as entryPoints } from '../../package.json'
+import { readSources, stripComments } from './sources.ts'
 
-/**
- * What the code of each part of the house may import from others. `type` after a name allows types alone.
- * The command line may import everything.
- */
-const mayImport: { [part: string]: string[] } = {
-  bin: ['cli'],
-  exercises: ['grade type', 'compare', 'lww', 'scenario', 'check', 'theory', 'trace', 'random', 'protocol'],
-  protocol: [],
-  random: [],
-  theory: [],
-  epidemic: ['random', 'theory'],
-  scenario: ['check', 'trace', 'random', 'protocol'],
-  node: ['protocol'],
-  trace: ['protocol'],
-  sim: ['node', 'trace', 'random', 'protocol'],
-  process: ['sim', 'node', 'trace', 'protocol'],
-  explore: ['sim', 'trace', 'protocol'],
-  sandbox: ['explore', 'sim', 'node', 'trace', 'protocol'],
-  check: ['theory', 'trace', 'protocol'],
-  grade: ['check', 'explore', 'sandbox', 'trace', 'random', 'protocol', 'track'],
-  compare: ['check', 'sandbox', 'trace', 'protocol'],
-  workload: ['check', 'scenario', 'trace', 'random', 'protocol'],
-  lww: ['check', 'scenario', 'sandbox', 'trace', 'random', 'protocol'],
-  track: ['protocol'],
-  workspace: ['track', 'protocol'],
-  view: [
-    'trace',
-    'class type',
-    'grade type',
-    'compare type',
-    'lww',
-    'check',
-    'theory',
-    'epidemic type',
-    'workload type',
-    'track',
-    'protocol',
-  ],
-  class: ['grade', 'sandbox', 'workspace', 'track', 'protocol'],
-  page: ['class', 'tui', 'view', 'grade type', 'trace', 'track', 'protocol'],
-  tui: ['view', 'grade', 'lww', 'workspace', 'track', 'trace', 'theory', 'epidemic', 'random', 'protocol'],
+/** Each folder imports only from the folders after it. See docs/architecture.md. */
+const layers = ['cli', 'ui', 'demos', 'grading', 'course', 'theory', 'runtime', 'simulator']
+
+/** Further limits: these folders may import only from the listed ones, and from themselves. */
+const allowedImports: Record<string, string[]> = {
+  'simulator/protocol': [],
+  'simulator/node': ['simulator/protocol'],
+  'simulator/trace': ['simulator/protocol'],
+  theory: ['simulator/random', 'simulator/protocol'],
+  course: ['simulator/protocol'],
+  'grading/checks': ['theory', 'simulator/trace', 'simulator/protocol'],
+  'grading/scenarios': ['grading/checks', 'simulator/trace', 'simulator/protocol', 'simulator/random'],
+  'ui/text': ['demos', 'grading', 'course', 'theory', 'simulator'],
 }
 
-const ours = sourcesIn('bin', 'lib', 'exercises').filter(({ path: file }) => !isProgram(file))
+const importPattern =
+  /\b(?:(?:import|export)(?<typeOnly>\s+type)?\s(?<names>[^'"`;]*?)from\s*|import\s*\(\s*|import\s+)['"](?<specifier>[^'"]+)['"]/g
 
-describe('imports', () => {
-  it.each(Object.keys(mayImport))('of %s run one way', (part) => {
-    const found = importsOf(ours.filter((source) => partOf(source.path) === part))
-    const forbidden = found.filter((one) => one.part !== part && !allows(mayImport[part] ?? [], one))
-    expect(forbidden.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
-  })
-
-  it('never go round in a circle', () => {
-    let left = importsOf(ours)
-    // A file that imports none of the others, or that none of them imports, is in no circle. What remains is.
-    for (let before = 0; before !== left.length; ) {
-      before = left.length
-      const importing = new Set(left.map(({ from }) => from))
-      const imported = new Set(left.map(({ to }) => to))
-      left = left.filter(({ from, to }) => imported.has(from) && importing.has(to))
+const imports = readSources('bin', 'lib', 'exercises', 'solutions').flatMap(({ path: from, text }) =>
+  [...stripComments(text).matchAll(importPattern)].map((match) => {
+    const { typeOnly, names = '', specifier = '' } = match.groups ?? {}
+    const to = specifier.startsWith('.') ? path.posix.join(from, '..', specifier) : specifier
+    return {
+      from,
+      to,
+      isTypeOnly: typeOnly !== undefined,
+      names: names.match(/\b(?!type\b)\w+/g) ?? ([] as string[]),
     }
-    expect(left.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
-  })
+  }),
+)
+const withinLib = imports.filter(({ from, to }) => from.startsWith('lib/') && to.startsWith('lib/'))
+const entryFiles = Object.values(entryPoints).map((file) => path.posix.normalize(file))
 
-  it('reach no file of lib/ from one task alone: what only one task uses stands in its folder', () => {
-    const users = new Map<string, Set<string>>()
-    for (const { from, to } of importsOf(ours)) users.set(to, (users.get(to) ?? new Set()).add(from))
-    const known = new Map<string, Set<string>>()
-    /** The task whose folder a file is in, or all whose folders reach it; `elsewhere` where something else does. */
-    const tasksOf = (file: string): Set<string> => {
-      const task = /^exercises\/\d[^/]*\/\d[^/]*/.exec(file)?.[0]
-      const using = [...(users.get(file) ?? [])]
-      const tasks =
-        known.get(file) ??
-        new Set(
-          task ? [task] : using.length === 0 ? ['elsewhere'] : using.flatMap((user) => [...tasksOf(user)]),
-        )
-      known.set(file, tasks)
-      return tasks
-    }
-    const own = ours.filter(({ path: file }) => {
-      const tasks = tasksOf(file)
-      return file.startsWith('lib/') && tasks.size === 1 && !tasks.has('elsewhere')
-    })
-    expect(own.map(({ path: file }) => file)).toEqual([])
-  })
-
-  it('can be judged, because every file belongs to a part that has its rule', () => {
-    const parts = new Set(ours.map(({ path: file }) => partOf(file)))
-    expect([...parts].filter((part) => part !== 'cli' && !(part in mayImport))).toEqual([])
-  })
-
-  it('of learners’ programs are the types of gossip-workbench and nothing else', () => {
-    const programs = sourcesIn('exercises', 'solutions').filter(({ path: file }) => isProgram(file))
-    const others = importsOf(programs).filter(({ to, typeOnly }) => to !== 'gossip-workbench' || !typeOnly)
-    expect(others.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
-  })
+it('lib has exactly the documented folders', () => {
+  expect(new Set(readSources('lib').map((source) => source.path.split('/')[1]))).toEqual(new Set(layers))
 })
 
-type Import = { from: string; to: string; part: string; typeOnly: boolean }
+it('no folder imports from a higher layer', () => {
+  const rank = (file: string) => layers.indexOf(file.split('/')[1] ?? '')
+  expect(withinLib.filter(({ from, to }) => rank(to) < rank(from))).toEqual([])
+})
 
-function importsOf(sources: Source[]): Import[] {
-  return sources.flatMap(({ path: from, text }) =>
-    [...withoutComments(text).matchAll(importOrExport)].flatMap((match) => {
-      const { typeOnly, specifier = '' } = match.groups ?? {}
-      const relative = specifier.startsWith('.')
-      const to = relative ? path.posix.join(path.posix.dirname(from), specifier) : specifier
-      // Packages are no part of the house, and a program imports nothing relative.
-      if (!relative && !isProgram(from)) return []
-      return [{ from, to, part: partOf(to), typeOnly: typeOnly !== undefined }]
-    }),
+it.each(Object.entries(allowedImports))('%s imports only from %j', (folder, allowed) => {
+  const own = withinLib.filter(({ from }) => from.startsWith(`lib/${folder}/`) && !entryFiles.includes(from))
+  expect(own.filter(({ to }) => ![folder, ...allowed].some((name) => to.startsWith(`lib/${name}`)))).toEqual(
+    [],
   )
-}
+})
 
-const importOrExport =
-  /\b(?:(?:import|export)(?<typeOnly>\s+type)?\s[^'"`;]*?from\s*|import\s*\(\s*|import\s+)['"](?<specifier>[^'"]+)['"]/g
+it('exercises import lib only through the entry points', () => {
+  expect(imports.filter(({ from, to }) => from.startsWith('exercises/') && to.startsWith('lib/'))).toEqual([])
+})
 
-function allows(rules: string[], { part, typeOnly }: Import): boolean {
-  return rules.includes(part) || (typeOnly && rules.includes(`${part} type`))
-}
+it('there are no import cycles', () => {
+  let edges = imports
+  // Repeatedly removing sources and sinks leaves only the cycles.
+  for (let previousCount = 0; previousCount !== edges.length; ) {
+    previousCount = edges.length
+    const importers = new Set(edges.map(({ from }) => from))
+    const imported = new Set(edges.map(({ to }) => to))
+    edges = edges.filter(({ from, to }) => imported.has(from) && importers.has(to))
+  }
+  expect(edges).toEqual([])
+})
 
-/** "sim" for lib/simulator/cluster/event-queue.ts, "bin" for bin/workbench.ts; the path itself for a file outside all parts. */
-function partOf(file: string): string {
-  const [top = '', second = ''] = file.split('/')
-  if (top === 'lib') return second
-  return top === 'bin' || top === 'exercises' ? top : file
-}
+it("code that only one task uses is in that task's folder", () => {
+  const reexports = imports.filter(({ from }) => entryFiles.includes(from))
+  const singleUse = reexports.filter(({ to: file, names }) => {
+    const users = imports
+      .filter(({ from }) => !entryFiles.includes(from))
+      .filter(
+        (user) =>
+          user.to === file || (user.to in entryPoints && user.names.some((name) => names.includes(name))),
+      )
+    const tasks = new Set(users.map(({ from }) => /^exercises\/\d[^/]*\/\d[^/]*/.exec(from)?.[0]))
+    return tasks.size === 1 && !tasks.has(undefined)
+  })
+  expect(singleUse.map(({ to }) => to)).toEqual([])
+})
 
-/** What a learner writes, or could have written. */
-function isProgram(file: string): boolean {
-  return file.startsWith('solutions/') || path.posix.basename(file) === 'stub.ts'
-}
+it('stubs and solutions import only types from gossip-workbench', () => {
+  const inPrograms = imports.filter(({ from }) => from.startsWith('solutions/') || from.endsWith('/stub.ts'))
+  expect(inPrograms.filter(({ to, isTypeOnly }) => to !== 'gossip-workbench' || !isTypeOnly)).toEqual([])
+})
+
+it('exported type names are unique in lib', () => {
+  // The learner's API is published by itself, with its own Body and Message.
+  const names = readSources('lib')
+    .filter((source) => source.path !== 'lib/simulator/node/api.ts')
+    .flatMap(({ text }) => text.match(/(?<=^export (?:type|interface|class) )\w+/gm) ?? [])
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([])
+})

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { sourcesIn, withoutComments } from './sources.ts'
+import { readSources, stripComments } from './sources.ts'
 
 /** What the rest of the code is handed by bin/ and lib/cli/ instead of taking it from the process. */
 const forbidden: { [what: string]: RegExp } = {
@@ -33,7 +33,7 @@ const allowed = [
   })),
 ]
 
-const judged = sourcesIn('lib', 'exercises').filter(
+const judged = readSources('lib', 'exercises').filter(
   ({ path }) => !path.startsWith('lib/cli/') && !path.endsWith('.d.ts') && !path.endsWith('/stub.ts'),
 )
 
@@ -42,7 +42,7 @@ describe('below the command line', () => {
     const offences = judged
       .filter(({ path }) => !allowed.some((one) => one.what === what && path.startsWith(one.path)))
       .flatMap(({ path, text }) =>
-        withoutComments(text)
+        stripComments(text)
           .split('\n')
           .flatMap((line, index) => (pattern.test(line) ? [`${path}:${index + 1}: ${line.trim()}`] : [])),
       )
@@ -51,13 +51,13 @@ describe('below the command line', () => {
 
   it.each(allowed)('except $what in $path: $because', ({ path, what }) => {
     const users = judged.filter((source) => source.path.startsWith(path))
-    expect(users.some(({ text }) => forbidden[what]?.test(withoutComments(text)))).toBe(true)
+    expect(users.some(({ text }) => forbidden[what]?.test(stripComments(text)))).toBe(true)
   })
 })
 
 describe('every file', () => {
   it('has at most 300 lines', () => {
-    const long = sourcesIn('bin', 'lib', 'exercises')
+    const long = readSources('bin', 'lib', 'exercises')
       .map(({ path, text }) => ({ path, lines: text.trimEnd().split('\n').length }))
       .filter(({ lines }) => lines > 300)
     expect(long).toEqual([])

@@ -7,7 +7,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 /** A file of the workbench's own code; `path` is relative to the repository, with forward slashes. */
 export type Source = { path: string; text: string }
 
-export function sourcesIn(...folders: string[]): Source[] {
+export function readSources(...folders: string[]): Source[] {
   return folders.flatMap((folder) =>
     readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
       .map((file) => path.posix.join(folder, file.replaceAll(path.sep, '/')))
@@ -18,7 +18,7 @@ export function sourcesIn(...folders: string[]): Source[] {
 }
 
 /** The code without its comments, line by line as it was. */
-export function withoutComments(text: string): string {
+export function stripComments(text: string): string {
   const token = /\/\/[^\n]*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"/g
   return text.replace(token, (found) => (found.startsWith('/') ? found.replace(/[^\n]/g, '') : found))
 }
