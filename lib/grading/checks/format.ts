@@ -1,66 +1,88 @@
+// Shared by checks and the UI. Keep this file free of runtime imports: the CLI loads it at startup.
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 
-/** A simulated time as people say it: "318 ms", "1.25 s". */
-export function formatTime(ms: number): string {
-  const rounded = round(ms, 1)
-  if (rounded < 1000) return `${rounded} ms`
-  return `${round(ms / 1000, 2)} s`
+/** Up to two decimals: "12,345.68". */
+export function formatNumber(value: number): string {
+  return String(round(value, 2)).replace(/\B(?=(\d{3})+(?!\d)(?<!\.\d*))/g, ',')
 }
 
-/** A JSON value as text, cut short when long. */
+/** Three significant digits, or a whole number from 100 up: "0.00123", "45.7", "12,346". */
+export function formatMetric(value: number): string {
+  if (Math.abs(value) >= 100) return formatNumber(Math.round(value))
+  return String(Number((value * roundingBias).toPrecision(3)))
+}
+
+/** A time with enough precision to compare it with a limit: "318.4 ms", "10.25 s". */
+export function formatTime(ms: number): string {
+  const rounded = round(ms, 1)
+  return rounded < 1000 ? `${rounded} ms` : `${round(ms / 1000, 2)} s`
+}
+
+/** A duration rounded like any other metric, for tables and charts: "318 ms", "10.3 s". */
+export function formatDuration(ms: number): string {
+  return ms < 1000 ? `${formatMetric(ms)} ms` : `${formatMetric(ms / 1000)} s`
+}
+
+/** Always three decimals, so that timestamps line up: "2.460 s". */
+export function formatTimestamp(ms: number): string {
+  return `${(ms / 1000).toFixed(3)} s`
+}
+
+/** JSON, truncated to 60 characters. */
 export function formatValue(value: Json | Body | undefined): string {
   const text = value === undefined ? 'nothing' : JSON.stringify(value)
   if (text.length <= 60) return text
   return typeof value === 'string' ? `${text.slice(0, 58)}…"` : `${text.slice(0, 59)}…`
 }
 
-/** A message's type with its article: `a "broadcast"`, `an "offer"`. */
+/** A message type with its article: `a "broadcast"`, `an "offer"`. */
 export function formatType(type: Json | undefined): string {
   return `${/^([aeio]|u(?!ni|s))/i.test(String(type)) ? 'an' : 'a'} "${type}"`
 }
 
-/** "1 message", "2 messages", "50,000 messages" */
-export function pluralize(amount: number, noun: string, plural = `${noun}s`): string {
-  return `${formatNumber(amount)} ${amount === 1 ? noun : plural}`
+/** "1 message", "50,000 messages" */
+export function pluralize(count: number, noun: string, plural = `${noun}s`): string {
+  return `${formatNumber(count)} ${count === 1 ? noun : plural}`
 }
 
 /** "once", "twice", "1,200 times" */
-export function formatOccurrences(amount: number): string {
-  return amount === 1 ? 'once' : amount === 2 ? 'twice' : pluralize(amount, 'time')
+export function formatOccurrences(count: number): string {
+  return count === 1 ? 'once' : count === 2 ? 'twice' : pluralize(count, 'time')
 }
 
-/** "the one answer", "both answers", "all 12 answers" */
-export function formatAllOf(amount: number, noun: string, plural = `${noun}s`): string {
-  if (amount === 1) return `the one ${noun}`
-  return amount === 2 ? `both ${plural}` : `all ${pluralize(amount, noun, plural)}`
+/** "the one reply", "both replies", "all 12 replies" */
+export function formatAllOf(count: number, noun: string, plural = `${noun}s`): string {
+  if (count === 1) return `the one ${noun}`
+  return count === 2 ? `both ${plural}` : `all ${pluralize(count, noun, plural)}`
 }
 
-export function formatNumber(amount: number): string {
-  return String(round(amount, 2)).replace(/\B(?=(\d{3})+(?!\d)(?<!\.\d*))/g, ',')
+/** "a", "a and b", "a, b and c" */
+export function formatFullList(items: readonly string[]): string {
+  return items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
 }
 
-/** "n1, n2 and n3", or with many, "n1, n2, n3 and 12 others" */
-export function formatList(list: readonly string[], most = 4): string {
-  const shown = list.length <= most ? list : [...list.slice(0, most - 1), `${list.length - most + 1} others`]
-  const last = shown.at(-1) ?? 'none'
-  return shown.length <= 1 ? last : `${shown.slice(0, -1).join(', ')} and ${last}`
+/** Abbreviates long lists: "n1, n2, n3 and 12 others". */
+export function formatList(items: readonly string[], maxItems = 4): string {
+  if (items.length === 0) return 'none'
+  if (items.length <= maxItems) return formatFullList(items)
+  return formatFullList([...items.slice(0, maxItems - 1), `${items.length - maxItems + 1} others`])
 }
 
-function round(amount: number, digits: number): number {
-  const scale = 10 ** digits
-  // A hair more, or 1.005, which a computer holds as a little less, would go down.
-  return Math.round(amount * scale * (1 + 1e-12)) / scale
-}
-
-/** The size of a search: "2 nodes, 2 values, 1 fault" */
-export function formatSearchSize({
-  nodes,
-  values,
-  faults,
-}: {
-  nodes: number
-  values: number
-  faults: number
-}): string {
+/** The model checker's bounds: "2 nodes, 2 values, 1 fault". */
+export function formatSearchSize(size: { nodes: number; values: number; faults: number }): string {
+  const { nodes, values, faults } = size
   return [pluralize(nodes, 'node'), pluralize(values, 'value'), pluralize(faults, 'fault')].join(', ')
+}
+
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
+}
+
+/** Makes halves round up even when floating point stores them slightly low, as it does 1.005. */
+const roundingBias = 1 + 1e-12
+
+function round(value: number, digits: number): number {
+  if (Number.isInteger(value)) return value
+  const scale = 10 ** digits
+  return Math.round(value * scale * roundingBias) / scale
 }

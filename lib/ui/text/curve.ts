@@ -1,4 +1,4 @@
-import { formatDuration, formatMetric } from './format.ts'
+import { formatDuration, formatMetric } from '../../grading/checks/format.ts'
 import type { Canvas } from './render-options.ts'
 
 /**

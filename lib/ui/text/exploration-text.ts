@@ -1,7 +1,6 @@
-import { formatSearchSize, pluralize } from '../../grading/checks/format.ts'
+import { formatDuration, formatFullList, formatSearchSize, pluralize } from '../../grading/checks/format.ts'
 import type { CompletedSearch, Exploration, ExplorationProgress } from '../../grading/grade/explore-sizes.ts'
 import type { SearchSize } from '../../grading/grade/schedule-plan.ts'
-import { formatDuration, formatFullList } from './format.ts'
 import type { RenderOptions } from './render-options.ts'
 import { sanitize, wrap, wrapIndented } from './text.ts'
 

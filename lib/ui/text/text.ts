@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util'
 import stringWidth from 'string-width'
 import wrapAnsi from 'wrap-ansi'
 
-export { formatDuration, formatMetric, pluralize } from './format.ts'
+export { formatDuration, formatMetric, pluralize } from '../../grading/checks/format.ts'
 
 /** Text from outside, such as a program's own error, without anything that would move a terminal's cursor. */
 export function sanitize(text: string): string {

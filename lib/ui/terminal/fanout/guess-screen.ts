@@ -1,3 +1,4 @@
+import { formatMetric } from '../../../grading/checks/format.ts'
 import {
   formatQuizAnswer,
   formatQuizQuestion,
@@ -6,7 +7,6 @@ import {
   shortLogScalingExplanation,
 } from '../../text/epidemic/fanout-quiz.ts'
 import { renderReachChart } from '../../text/epidemic/reach-chart.ts'
-import { formatMetric } from '../../text/format.ts'
 import { wrap } from '../../text/text.ts'
 import type { ScreenLayout } from '../layout.ts'
 import type { ScreenContext, ScreenView } from '../screen-view.ts'

@@ -1,5 +1,5 @@
 import { fastClockNode } from '../../../demos/lww/config.ts'
-import { formatDuration, formatTimestamp } from '../../text/format.ts'
+import { formatDuration, formatTimestamp } from '../../../grading/checks/format.ts'
 import { describeRaceStep } from '../../text/lww/steps.ts'
 import { describeWriteOutcomes, renderRaceSummary, renderWriteOutcomeTable } from '../../text/lww/summary.ts'
 import { justify, padStart, wrap } from '../../text/text.ts'

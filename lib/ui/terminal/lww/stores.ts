@@ -1,6 +1,6 @@
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { RaceStep } from '../../../demos/lww/steps.ts'
-import { capitalize, formatFullList } from '../../text/format.ts'
+import { capitalize, formatFullList } from '../../../grading/checks/format.ts'
 import { formatVersion, formatVersions, strategyNames } from '../../text/lww/format.ts'
 import { describeRaceStep } from '../../text/lww/steps.ts'
 import { padEnd, wrap, wrapIndented } from '../../text/text.ts'

@@ -1,5 +1,5 @@
 import type { ComparisonResult, ComparisonTrialResult } from '../../../demos/compare/comparison.ts'
-import { capitalize, formatDuration, formatFullList, formatMetric } from '../format.ts'
+import { capitalize, formatDuration, formatFullList, formatMetric } from '../../../grading/checks/format.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'

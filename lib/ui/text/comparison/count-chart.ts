@@ -1,5 +1,5 @@
 import type { ComparisonChartData } from '../../../demos/compare/comparison.ts'
-import { formatDuration } from '../format.ts'
+import { formatDuration } from '../../../grading/checks/format.ts'
 import type { RenderOptions } from '../render-options.ts'
 
 const rows = 10

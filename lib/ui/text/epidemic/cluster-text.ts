@@ -1,4 +1,4 @@
-import { formatMetric, pluralize } from '../format.ts'
+import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 
 export function formatClusterSize({ nodes, crashed }: { nodes: number; crashed: number }): string {
   return `${pluralize(nodes, 'node')}${crashed === 0 ? '' : `, ${formatMetric(crashed)} of them crashed`}`

@@ -1,7 +1,7 @@
+import { pluralize } from '../../../grading/checks/format.ts'
 import type { RumorMetric } from '../../../theory/epidemic/demers.ts'
 import type { ComparedTable, PaperComparison } from '../../../theory/epidemic/paper-comparison.ts'
 import { computeCounterResidue } from '../../../theory/residue.ts'
-import { pluralize } from '../format.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'

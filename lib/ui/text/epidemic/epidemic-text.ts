@@ -1,6 +1,6 @@
+import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import type { EpidemicConfig, EpidemicResult, GossipMode } from '../../../theory/epidemic/epidemic.ts'
 import { computeExpectedRounds } from '../../../theory/expected-rounds.ts'
-import { formatMetric, pluralize } from '../format.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'

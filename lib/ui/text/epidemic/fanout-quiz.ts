@@ -1,5 +1,5 @@
+import { formatFullList, formatMetric } from '../../../grading/checks/format.ts'
 import { type ReachCurve, targetProbability } from '../../../theory/reach-curves.ts'
-import { formatFullList, formatMetric } from '../format.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple } from '../simple-line.ts'
 import { renderReachChart } from './reach-chart.ts'

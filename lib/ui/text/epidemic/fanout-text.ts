@@ -1,3 +1,4 @@
+import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import { type ErrorBounds, getErrorBounds } from '../../../theory/accuracy.ts'
 import type { DeliveryStats, InfectionModel, RoundLimit } from '../../../theory/delivery.ts'
 import type { GossipParams } from '../../../theory/gossip-params.ts'
@@ -7,7 +8,6 @@ import {
   computeTextbookEstimates,
   type TextbookEstimate,
 } from '../../../theory/textbook.ts'
-import { formatMetric, pluralize } from '../format.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'

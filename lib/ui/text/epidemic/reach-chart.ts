@@ -1,5 +1,5 @@
+import { formatMetric } from '../../../grading/checks/format.ts'
 import type { ReachCurve } from '../../../theory/reach-curves.ts'
-import { formatMetric } from '../format.ts'
 import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'

@@ -1,8 +1,8 @@
 import type { RaceOutcome, RaceWrite } from '../../../demos/lww/outcome.ts'
 import type { ValuesByReplica } from '../../../demos/lww/steps.ts'
+import { formatTimestamp } from '../../../grading/checks/format.ts'
 import { formatVector } from '../../../grading/checks/versions/version-vector.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
-import { formatTimestamp } from '../format.ts'
 
 /** What the two rules are called. */
 export const strategyNames: { [mode in ConflictMode]: string } = {

@@ -2,9 +2,9 @@ import { fastClockNode, type RaceConfig, raceKey } from '../../../demos/lww/conf
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { RaceWrite } from '../../../demos/lww/outcome.ts'
 import type { RaceStep } from '../../../demos/lww/steps.ts'
+import { formatDuration, formatFullList, formatTimestamp } from '../../../grading/checks/format.ts'
 import { dominates, formatVector } from '../../../grading/checks/versions/version-vector.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
-import { formatDuration, formatFullList, formatTimestamp } from '../format.ts'
 import { bothOrAll, findWriteByName, formatVersion } from './format.ts'
 
 /** What happens in a step, in a few words; and what comes of it under either rule, and why, in a sentence or two. */

@@ -1,7 +1,7 @@
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { RaceOutcome, RaceWrite, WriteOutcome } from '../../../demos/lww/outcome.ts'
+import { formatDuration, formatFullList, formatTimestamp, pluralize } from '../../../grading/checks/format.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
-import { formatDuration, formatFullList, formatTimestamp, pluralize } from '../format.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'

@@ -1,5 +1,5 @@
+import { formatDuration } from '../../../grading/checks/format.ts'
 import { getCausalOrder, type OrderQuestion } from '../../../simulator/trace/causality.ts'
-import { formatDuration } from '../format.ts'
 import type { Symbols } from '../symbols.ts'
 
 export const orderPrompt = 'A before B, after it, or neither?'
