@@ -2,54 +2,58 @@ import type { EventOf } from '../../simulator/trace/event.ts'
 import { memoizePerRun } from './memoize-per-run.ts'
 import type { Run } from './run.ts'
 
-/** What `holder`'s list says of `member` from `at` (ms) on. A member that left the list is "dropped". */
+/** `observer`'s view of `member`, starting at `at`. The state is "dropped" once the member leaves the list. */
 export type MembershipEntry = {
   at: number
   observer: string
   member: string
   state: string
   incarnation: number
-  /** The event that changed the list. */
+  /** The `learn` or `forget` event that reported the change. */
+  event: EventOf<'learn' | 'forget' | 'repeat'>
+  /** The ID of the event that triggered the change. */
   cause: number | undefined
 }
 
-/** Reads a record that was observed by the columns node, state and incarnation. */
-export function parseMembershipEntry({
-  at,
-  node,
-  value,
-  cause,
-}: EventOf<'learn' | 'forget' | 'repeat'>): MembershipEntry {
-  const [member = '', state = '', incarnation] = String(value).split(' ')
-  return { at, observer: node, member, state, incarnation: Number(incarnation), cause }
+export function parseMembershipEntry(event: MembershipEntry['event']): MembershipEntry {
+  const { node = '', state = '', incarnation } = event.record ?? {}
+  return {
+    at: event.at,
+    observer: event.node,
+    member: String(node),
+    state: String(state),
+    incarnation: Number(incarnation),
+    event,
+    cause: event.cause,
+  }
 }
 
 /** Every change to any node's entry for this member, in order. */
 export function getMemberHistory(run: Run, member: string): MembershipEntry[] {
-  return beliefsByMember(run).get(member) ?? []
+  return getHistoriesByMember(run).get(member) ?? []
 }
 
-/** The last of one member's changes on this node's list by then. */
+/** The entry in a member's history that `observer` had at time `at`. */
 export function membershipEntryAt(
-  beliefs: MembershipEntry[],
-  holder: string,
+  history: MembershipEntry[],
+  observer: string,
   at: number,
 ): MembershipEntry | undefined {
-  return beliefs.findLast((belief) => belief.observer === holder && belief.at <= at)
+  return history.findLast((entry) => entry.observer === observer && entry.at <= at)
 }
 
-const beliefsByMember = memoizePerRun(({ trace }) => {
-  const beliefs = new Map(trace.plan.nodes.map((node): [string, MembershipEntry[]] => [node, []]))
+const getHistoriesByMember = memoizePerRun(({ trace }) => {
+  const histories = new Map(trace.plan.nodes.map((node): [string, MembershipEntry[]] => [node, []]))
   const latest = new Map<string, unknown>()
   for (const event of trace.events) {
     if (event.kind !== 'learn' && event.kind !== 'forget') continue
-    const belief = parseMembershipEntry(event)
-    const pair = `${belief.observer} ${belief.member}`
+    const entry = parseMembershipEntry(event)
+    const pair = `${entry.observer} ${entry.member}`
     if (event.kind === 'learn') latest.set(pair, event.value)
-    // The observer reports a new record before it reports that the old one is gone.
-    else if (latest.get(pair) === event.value) belief.state = 'dropped'
+    // An update appears as a `learn` and then a `forget`, so only forgetting the latest record is a removal.
+    else if (latest.get(pair) === event.value) entry.state = 'dropped'
     else continue
-    beliefs.get(belief.member)?.push(belief)
+    histories.get(entry.member)?.push(entry)
   }
-  return beliefs
+  return histories
 })

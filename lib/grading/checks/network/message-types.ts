@@ -1,13 +1,15 @@
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { formatList, formatNumber } from '../format.ts'
+import { type Step, step } from '../steps.ts'
 
-/** What sorts of message forwards were, where there are several: an acknowledgement that is no answer counts, too. */
-export function describeMessageTypes(forwards: SentMessage[]): string[] {
-  const types = new Map<string, number>()
-  for (const { event } of forwards) types.set(event.body.type, (types.get(event.body.type) ?? 0) + 1)
-  if (types.size < 2) return []
-  const most = [...types]
+/** Counts forwards by type if there are several types. This exposes acks that weren't sent as replies. */
+export function describeMessageTypes(forwards: SentMessage[]): Step[] {
+  const counts = new Map<string, number>()
+  for (const { event } of forwards) counts.set(event.body.type, (counts.get(event.body.type) ?? 0) + 1)
+  if (counts.size < 2) return []
+  const totals = [...counts]
     .sort(([, a], [, b]) => b - a)
-    .map(([type, times]) => `${formatNumber(times)} × "${type}"`)
-  return [`They were ${formatList(most)}. Every message that is not an answer counts as a forward.`]
+    .map(([type, count]) => `${formatNumber(count)} × "${type}"`)
+  const text = `The forwards were ${formatList(totals)}. Every message that isn't a reply counts as a forward.`
+  return [step.note(forwards.at(-1)?.event.at ?? 0, text)]
 }

@@ -1,101 +1,87 @@
 import { withoutIds } from '../../../simulator/protocol/message.ts'
-import { formatAllOf, formatList, formatTime, formatType, formatValue, pluralize } from '../format.ts'
+import { formatList, formatOccurrences, formatTime, formatType, formatValue, pluralize } from '../format.ts'
+import { type Step, step } from '../steps.ts'
 import { findStallPattern } from './find.ts'
 import type { StallPattern } from './pattern.ts'
 import type { DeliveredMessage, ReorderedRemoval } from './reordered-removal.ts'
-import type { StalledLink } from './stall.ts'
+import { findStall, type StalledLink } from './stall.ts'
 import type { WaitChain } from './wait-chain.ts'
 
-/** Says in a sentence how a value stopped, where the trace shows a rule in it. */
-export function explainStall(end: StalledLink): string[] {
-  const pattern = findStallPattern(end)
-  return pattern === undefined ? [] : [tell(end, pattern)]
+const maxWaitsShown = 4
+
+/** One note on why a value stopped spreading, or none if the trace matches no known pattern. */
+export function explainStall(link: StalledLink): Step[] {
+  const stall = findStall(link)
+  const pattern = findStallPattern(link)
+  if (stall === undefined || pattern === undefined) return []
+  const { from, to } = link
+  const at = Math.max(stall.since.at, 'at' in pattern ? pattern.at : 0)
+  // Naming the newer value tells the shrinker to keep it.
+  const value = ('newer' in pattern ? pattern.newer : undefined) ?? link.value
+  return [step.note(at, describePattern(link, pattern), { node: from, link: { from, to }, value })]
 }
 
-function tell({ run, value, from, to }: StalledLink, pattern: StallPattern): string {
+function describePattern({ run, value, from, to }: StalledLink, pattern: StallPattern): string {
+  const label = formatValue(value)
   switch (pattern.kind) {
     case 'forgot':
-      return `From ${formatTime(pattern.at)} on ${from} itself no longer showed it.`
+      return `${from} itself no longer had ${label}.`
     case 'came-while-waiting': {
       const { request, requestedAt, repliedAt } = pattern
-      return `It came between ${from}'s "${request}" to ${to}, at ${formatTime(requestedAt)}, and the answer, at ${formatTime(repliedAt)}; nothing that came in between was sent to ${to}.`
+      return `${label} arrived while ${from}'s "${request}" to ${to} awaited a reply (${formatTime(requestedAt)} to ${formatTime(repliedAt)}). No value that arrived in that interval was sent to ${to}.`
     }
     case 'same-values': {
       const { messages, values } = pattern
-      const [only] = values
-      const held =
-        values.length === 1
-          ? `${formatValue(only)} alone`
-          : `the same ${values.length}, and not ${formatValue(value)}`
-      return `From ${formatTime(pattern.from)} on ${formatAllOf(messages, 'message')} with values that ${from} sent held ${held}.`
+      const contents =
+        values.length === 1 ? `only ${formatValue(values[0])}` : `the same ${values.length} values`
+      return `${from}'s remaining ${pluralize(messages, 'batch', 'batches')} all carried ${contents}, never ${label}.`
     }
     case 'full-lists': {
       const { messages, values, known } = pattern
-      return `From ${formatTime(pattern.from)} on ${from} knew ${known} values or more, and sent ${values} in each of ${pluralize(messages, 'message')}; ${formatValue(value)} was in none.`
+      return `${from} had at least ${known} values, but its remaining ${pluralize(messages, 'batch', 'batches')} carried only ${values} each, never ${label}.`
     }
-    case 'few-rounds': {
-      const { times } = pattern
-      const told =
-        times.length > 4
-          ? `the last at ${formatTime(times.at(-1) ?? 0)}`
-          : `at ${formatList(times.map(formatTime))}`
-      return `${from} sent it ${times.length} times, ${told}, and never again.`
-    }
+    case 'few-rounds':
+      return `${from} stopped sending ${label} after ${pluralize(pattern.times.length, 'round')}.`
     case 'counted-hops': {
       const { field, counts } = pattern
-      return `After ${pluralize(counts.length, 'hop')} it went no farther: "${field}" in its messages had gone ${formatList(counts.map(String), 8)}.`
+      return `${label} stopped after ${pluralize(counts.length, 'hop')}, on which "${field}" was ${formatList(counts.map(String), 8)}.`
     }
     case 'fell-silent': {
       const { at, type, values, sendsReplies } = pattern
-      const what = values === 0 ? formatType(type) : `${formatType(type)} of ${values} values`
-      return `${from} had sent its last message by then${sendsReplies ? ', answers aside' : ''}: ${what}, at ${formatTime(at)}.`
+      return `${from} had stopped sending${sendsReplies ? ', except for replies' : ''}. Its last message was ${formatType(type)}${values === 0 ? '' : ` with ${values} values`} at ${formatTime(at)}.`
     }
     case 'left-out': {
       const { messages, dests, sendsReplies, position } = pattern
-      const sent = formatAllOf(messages, 'message').replace(/^./, (first) => first.toUpperCase())
-      const whose = run.trace.plan.topology === undefined ? 'its peers' : 'its neighbours'
-      const stands = position === undefined ? '' : `, the ${position} of ${whose},`
-      return `${sent} that ${from} sent${sendsReplies ? ', answers aside,' : ''} went to ${formatList(dests)}; ${to}${stands} got none.`
+      const role = run.trace.plan.topology === undefined ? 'peer' : 'neighbor'
+      return `${sendsReplies ? 'Apart from replies, ' : ''}${from} sent ${pluralize(messages, 'message')} to ${formatList(dests)} and none to ${to}${position ? `, its ${position} ${role}` : ''}.`
     }
     case 'passed-over': {
-      const { at, type, values, newer } = pattern
-      const next = `${from}'s next ${formatValue(type)}, at ${formatTime(at)}, held`
+      const { type, values, newer } = pattern
       return newer === undefined
-        ? `${next} ${values} values that had come before, and no later one held it.`
-        : `${next} ${formatValue(newer)}, which had come later, and not ${formatValue(value)}.`
+        ? `${from}'s next "${type}" carried ${values} older values, and no later one carried ${label}.`
+        : `${from}'s next "${type}" carried the newer value ${formatValue(newer)} but not ${label}.`
     }
     case 'asked-in-vain': {
       const { times, requestBody, replyBody } = pattern
-      const often = times === 1 ? 'once; it' : `${times} times; the last time it`
-      return `Later ${to} asked ${from} ${often} sent ${formatValue(withoutIds(requestBody))} and got ${formatValue(withoutIds(replyBody))}.`
+      return `${to} later pulled from ${from} ${formatOccurrences(times)}. It last sent ${formatValue(withoutIds(requestBody))} and got ${formatValue(withoutIds(replyBody))}.`
     }
   }
 }
 
-/** Says who waited for whom. */
 export function describeWaitChain({ nodes, end }: WaitChain): string {
-  const waits = nodes
-    .slice(1)
-    .map((node, index) => `${nodes[index]}${index === 0 ? ' waited' : ''} for ${node}`)
-  const shown = end === 'circle' ? waits : waits.slice(0, mostWaits)
-  const all =
-    shown.join(', ') + (shown.length < waits.length ? `, and so on: ${nodes.length} nodes in a row` : '')
-  switch (end) {
-    case 'circle':
-      return `${all}: a circle.`
-    case 'silent':
-      return `${all}, and ${nodes.at(-1)} never answered.`
-    case 'open':
-      return `${all}.`
-  }
+  const waits = nodes.slice(1).map((node, i) => `${nodes[i]}${i === 0 ? ' waited' : ''} for ${node}`)
+  if (end === 'circle') return `${waits.join(', ')}: a circular wait.`
+  const rest = waits.length > maxWaitsShown ? `, and so on through ${nodes.length} nodes` : ''
+  const text = `${waits.slice(0, maxWaitsShown).join(', ')}${rest}.`
+  return end === 'silent' ? `${text} ${nodes.at(-1)} never replied.` : text
 }
 
-/** More would say the same. */
-const mostWaits = 4
-
-/** Says by which messages a removal came to a node before its element. */
-export function describeReorderedRemoval(node: string, { removed, added }: ReorderedRemoval): string {
-  const by = ({ sent: { event }, delivery }: DeliveredMessage) =>
-    `${formatType(event.body.type)} from ${event.src} at ${formatTime(delivery.at)}`
-  return `The removal came to ${node} first, in ${by(removed)}, and the element after it, in ${by(added)}.`
+export function describeReorderedRemoval(node: string, { removed, added }: ReorderedRemoval): Step[] {
+  const source = ({ sent: { event } }: DeliveredMessage) => `${formatType(event.body.type)} from ${event.src}`
+  return [
+    step.event(removed.delivery, `${node} received the removal first, in ${source(removed)}.`),
+    step.cause(
+      step.event(added.delivery, `${node} then received the element in ${source(added)} and stored it.`),
+    ),
+  ]
 }

@@ -33,7 +33,7 @@ export const usesCustomEncoding = memoizePerRun(({ trace, index }): boolean => {
 
 /** What to say in place of a claim that a value wasn't sent. */
 export const customEncodingNote =
-  "Your messages encode their values, so the workbench can't tell which of them carried it."
+  "Your messages encode their values, so the workbench can't tell which ones carried this value."
 
 function embeds(part: unknown, value: Value): boolean {
   const text = String(value)
