@@ -98,7 +98,10 @@ describe('the star for a search', () => {
     )
     const star = await graded(greetsOnce)
     expect(star).toMatchObject({ verdict: 'passed', stars: 0, status: 'failed' })
-    expect(star.chain?.join(' ')).toMatch(/"hello".* is lost/)
+    expect(star.reason).toBe('schedule-fails-check')
+    expect(star.steps).toContainEqual(
+      expect.objectContaining({ kind: 'send', at: 0, link: expect.anything() }),
+    )
     expect((await runWorkbench(['replay', `${star.replay}`, '--file', greetsOnce])).code).toBe(1)
   })
 })

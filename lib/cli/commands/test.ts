@@ -1,4 +1,4 @@
-import { getExitReason, rewordForRealTime } from '../../grading/grade/exit-reason.ts'
+import { getExitReason } from '../../grading/grade/exit-reason.ts'
 import { explainTestRun } from '../../grading/workloads/explain.ts'
 import { buildTestPlan } from '../../grading/workloads/plan.ts'
 import { computeTestResults } from '../../grading/workloads/results.ts'
@@ -30,8 +30,7 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
     if (event.kind === 'log') context.writeStderr(`${event.node}: ${sanitize(event.text)}\n`)
   const results = computeTestResults(trace, availability)
   const took = context.now() - startedAt
-  const ending = getExitReason(trace.end, file)
-  if (ending && lateMs) ending.problem = rewordForRealTime(ending.problem)
+  const ending = getExitReason(trace.end, file, { isRealTime: lateMs !== undefined })
   const shown =
     open || results.valid !== true ? explainTestRun(trace, results, lateMs !== undefined) : { trace }
   const code = open

@@ -5,6 +5,13 @@ import { skipReasons } from './skipped.ts'
 const taskNumber = z.string().regex(/^\d{1,3}\.\d{1,3}$/)
 const runSize = z.looseObject({ nodes: z.number(), requests: z.number() })
 const strings = z.array(z.string())
+const stepSchema = z.looseObject({
+  text: z.string(),
+  at: z.number(),
+  eventId: z.int().optional(),
+  node: z.string().optional(),
+  link: z.object({ from: z.string(), to: z.string() }).optional(),
+})
 
 /** The fields of a Report that the class report reads. */
 const reportSchema = z.looseObject({
@@ -34,7 +41,7 @@ const reportSchema = z.looseObject({
       required: z.boolean(),
       rule: z.string().optional(),
       message: z.string(),
-      chain: strings,
+      steps: z.array(stepSchema).optional(),
       size: runSize.optional(),
       shrunkFrom: runSize.optional(),
     }),

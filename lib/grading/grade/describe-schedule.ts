@@ -1,45 +1,36 @@
-import type { Plan } from '../../simulator/trace/plan.ts'
-import { formatList, formatTime, formatValue } from '../checks/format.ts'
+import { toMicros } from '../../simulator/cluster/event-queue.ts'
+import { formatTime, formatValue } from '../checks/format.ts'
 import type { Run } from '../checks/run.ts'
+import { type Step, step } from '../checks/steps.ts'
 
-type Step = { at: number; text: string }
-
-/** What a search chose for a run, in the order of time: the requests, the cuts, and each message that had a fault. */
-export function describeSchedule(run: Run): string[] {
-  const { plan } = run.trace
-  const requests = plan.operations
-    .filter(({ at }) => at <= (plan.calmAt ?? plan.until))
-    .map(({ at, client, node, body }) => ({ at, text: `${client} asks ${node} ${formatValue(body)}.` }))
-  return [...requests, ...cutSteps(plan), ...messageSteps(run)]
-    .filter(({ at }) => run.trace.end.kind === 'finished' || at <= run.trace.end.at)
-    .sort((a, b) => a.at - b.at)
-    .map(({ at, text }) => `At ${formatTime(at)} ${text}`)
+/** The model checker's choices in time order: requests, partitions, and lost, duplicated or delayed messages. */
+export function describeSchedule(run: Run): Step[] {
+  const { plan, events } = run.trace
+  const scheduleEnd = toMicros(plan.calmAt ?? plan.until)
+  const requests = run.index.operations
+    .filter(({ client, invokedAt }) => client !== 'c0' && toMicros(invokedAt) <= scheduleEnd)
+    .map((operation) => step.requested(operation))
+  const partitions = events.filter((event) => event.kind === 'cut' || event.kind === 'heal').map(step.fault)
+  return [...requests, ...partitions, ...describeMessageFaults(run)].sort((a, b) => a.at - b.at)
 }
 
-function cutSteps({ faults }: Plan): Step[] {
-  return faults.flatMap((fault) => {
-    if (fault.kind !== 'partition') return []
-    const ways = fault.links
-      .map(({ from, to }) => `from ${formatList(from)} to ${formatList(to)}`)
-      .join(' or ')
-    return { at: fault.from, text: `a cut begins: nothing gets ${ways} until ${formatTime(fault.to)}.` }
-  })
-}
-
-function messageSteps({ trace: { plan }, index }: Run): Step[] {
-  const usual = plan.latency.kind === 'constant' ? plan.latency.ms : 0
+function describeMessageFaults({ trace: { plan }, index }: Run): Step[] {
+  const latency = plan.latency.kind === 'constant' ? plan.latency.ms : 0
   const counts = new Map<string, number>()
-  return index.serverMessages.flatMap(({ event: { at, src, dest, body } }) => {
+  return index.serverMessages.flatMap((message) => {
+    const { at, src, dest, body } = message.event
     const link = `${src}>${dest}`
     counts.set(link, (counts.get(link) ?? 0) + 1)
-    const [first, second] = plan.fates?.[`${link}#${counts.get(link)}`] ?? [usual]
-    const message = `${src}'s ${formatValue(body)} to ${dest}`
-    if (first === undefined) return { at, text: `${message} is lost.` }
-    if (second !== undefined)
-      return { at: at + second, text: `${message}, sent at ${formatTime(at)}, arrives a second time.` }
-    // Microseconds only put in order what arrives at one moment.
-    return first < usual + 1
-      ? []
-      : { at: at + first, text: `${message}, sent at ${formatTime(at)}, arrives late.` }
+    const [delay, duplicateDelay] = plan.fates?.[`${link}#${counts.get(link)}`] ?? [latency]
+    if (delay === undefined) return step.sent(message)
+    // A delay under 1 ms isn't a fault: it only orders simultaneous deliveries.
+    if (duplicateDelay === undefined && delay < latency + 1) return []
+    const delivery = message.deliveries.at(-1)
+    if (delivery === undefined) return step.sent(message)
+    const fault = duplicateDelay === undefined ? 'delayed' : 'duplicated'
+    return step.event(
+      delivery,
+      `${dest} received a ${fault} ${formatValue(body)} that ${src} sent at ${formatTime(at)}.`,
+    )
   })
 }

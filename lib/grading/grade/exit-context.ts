@@ -1,34 +1,31 @@
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
-import type { EventOf } from '../../simulator/trace/event.ts'
+import { getHandlerLabel } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { formatTime, formatValue } from '../checks/format.ts'
 
-/**
- * What was special on the node on which a run ended, in sentences: that it is alone or had just come back, and the
- * message in hand. Whoever looks at the line alone may think of none of it.
- */
+/** Context that a stack trace doesn't show: the message being handled, a lack of peers, or an earlier restart. */
 export function describeExitContext({ plan, events, end }: Trace): string[] {
   if (!('node' in end) || end.node === '') return []
   const { node } = end
   const start = events.findLast((event) => event.kind === 'start' && event.node === node)
-  const arrivals = events.filter(
-    (event): event is EventOf<'deliver'> =>
-      event.kind === 'deliver' && event.dest === node && event.id > (start?.id ?? -1),
+  const sends = new Map(
+    events.flatMap((event) => (event.kind === 'send' && event.dest === node ? [[event.message, event]] : [])),
   )
-  const bodyOf = ({ message }: EventOf<'deliver'>) =>
-    events.find((event): event is EventOf<'send'> => event.kind === 'send' && event.message === message)?.body
-  const [last] = arrivals.slice(-1)
-  const said: string[] = []
-  if (last !== undefined && end.while.startsWith('the handler of'))
-    said.push(`It was handling ${formatValue(bodyOf(last))} from ${last.src}.`)
-  else if (last !== undefined && end.while === protocolViolation)
-    said.push(
-      `The last message it got was ${formatValue(bodyOf(last))} from ${last.src}, at ${formatTime(last.at)}.`,
+  const received = events.slice(start?.id).flatMap((event) => {
+    const send = event.kind === 'deliver' && sends.get(event.message)
+    return send ? { ...send, at: event.at } : []
+  })
+  const handled = received.findLast(({ body }) => end.while === getHandlerLabel(body.type))
+  const last = received.at(-1)
+  const notes: string[] = []
+  if (handled) notes.push(`It was handling ${formatValue(handled.body)} from ${handled.src}.`)
+  else if (last && end.while === protocolViolation)
+    notes.push(
+      `The last message it got was ${formatValue(last.body)} from ${last.src}, at ${formatTime(last.at)}.`,
     )
-  if (plan.nodes.length === 1) said.push(`${node} is alone in this run: it has no peers.`)
-  else if (plan.topology?.[node]?.length === 0)
-    said.push(`The topology of this run gives ${node} no neighbours.`)
+  if (plan.nodes.length === 1) notes.push(`${node} is alone in this run: it has no peers.`)
+  else if (plan.topology?.[node]?.length === 0) notes.push(`${node} has no neighbors in this topology.`)
   if (start?.kind === 'start' && start.again)
-    said.push(`${node} had been down, and started at ${formatTime(start.at)} with nothing remembered.`)
-  return said
+    notes.push(`${node} restarted at ${formatTime(start.at)} with empty state.`)
+  return notes
 }

@@ -1,90 +1,91 @@
 import path from 'node:path'
+import { formatLocation } from '../../runtime/sandbox/source-location.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
-import { type CapName, type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
+import {
+  type AbnormalExit,
+  type CapName,
+  type RunEnd,
+  startupLabel,
+  timerLabel,
+  unhandledRejectionLabel,
+} from '../../simulator/trace/event.ts'
 import type { Verdict } from './report.ts'
 
-/** What a run's end says about the program, when it was the program that ended it. */
+/** Why a run ended early, or undefined if it finished normally. */
 export type ExitReason = { verdict: Verdict; problem: string } | undefined
 
-/** `file` is the learner's file, named where no line is known. */
-export function getExitReason(end: RunEnd, file: string): ExitReason {
+/** `file` is the learner's program. The message falls back to its name if there is no source location. */
+export function getExitReason(end: RunEnd, file: string, { isRealTime = false } = {}): ExitReason {
+  if (end.kind === 'finished') return undefined
   const name = path.basename(file)
+  if (end.kind === 'no-program') return { verdict: 'build-error', problem: `${name} ${end.detail}.` }
+  const location = end.location ? formatLocation(end.location) : name
+  const activity = describeActivity(end, isRealTime)
   switch (end.kind) {
-    case 'finished':
-      return undefined
-    case 'no-program':
-      return { verdict: 'build-error', problem: `${name} ${end.detail}.` }
     case 'threw':
       return {
         verdict: 'threw',
-        problem: `${where(end.stack, name)}: ${end.error.replace(/\.$/, '')}. ${uncaught(end)}`,
+        problem: `${location}: ${end.error.replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}`.trimEnd(),
       }
     case 'stuck':
       return {
         verdict: 'stuck',
-        problem: `${where(end.stack, name)}: the program did not come back for 2 seconds of real time, ${inStep(end)}. Look for a loop that never ends.${name.endsWith('.go') ? busyGoroutine : ''}`,
+        problem: `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. Look for an infinite loop.${name.endsWith('.go') ? busyGoroutineHint : ''}`,
       }
     case 'out-of-memory':
       return {
         verdict: 'out-of-memory',
-        problem: `${where(end.stack, name)}: the program used more than the ${end.limitMb} MB of memory that a run may have${end.node === '' ? '' : `, ${inStep(end)}`}. Look for a list that only ever grows.`,
+        problem: `${location}: the program exceeded the ${end.limitMb} MB memory limit${end.node === '' ? '' : `, ${activity}`}. Look for a collection that grows without bound.`,
       }
     case 'capped':
       return {
         verdict: 'budget-exceeded',
-        problem: `${where(end.stack, name)}: ${capText(end.cap, end.limit)}, ${end.node === '' ? `at ${end.at} ms` : inStep(end)}.`,
+        problem: `${location}: ${describeCap(end.cap, end.limit)}, ${end.node === '' ? `at ${end.at} ms` : activity}.`,
       }
   }
 }
 
-/** The same problem where the clock was real. There every turn of a process is a timer, and start-up is time 0. */
-export function rewordForRealTime(problem: string): string {
-  return problem
-    .replace(', in a timer on ', ', on ')
-    .replace(' That was at 0 ms of simulated time.', '')
-    .replace(/ of simulated time\.$/, ' of the run.')
+const busyGoroutineHint =
+  ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, or build the program and pass the binary with --bin.'
+
+function describeThrow(end: AbnormalExit, isRealTime: boolean): string {
+  // A real process that fails to start has no meaningful timestamp.
+  if (end.while === protocolViolation)
+    return isRealTime && end.at === 0 ? '' : `That was ${describeTime(end.at, isRealTime)}.`
+  if (end.while === unhandledRejectionLabel)
+    return `It was thrown on ${end.node} in ${end.while}: await it, or catch its errors.`
+  return `It was thrown ${describeActivity(end, isRealTime)} and nothing caught it.`
 }
 
-const busyGoroutine =
-  ' In the simulation, a goroutine that polls without ever waiting holds up all others: add a time.Sleep, or build the program and name the binary with --bin.'
-
-function where(stack: string, name: string): string {
-  const [innermost] = stack.split('\n')
-  // Either "name (file:line:column)" or the place alone; a file's name may hold spaces and brackets, too.
-  const [, named, bare] = /^(?:[^(]*\((.+:\d+:\d+)\)|(.+:\d+:\d+))$/.exec(innermost ?? '') ?? []
-  return named ?? bare ?? name
+function describeActivity({ node, at, while: label }: AbnormalExit, isRealTime: boolean): string {
+  const onNode = node === '' ? '' : ` on ${node}`
+  if (label === startupLabel) return `while starting${onNode}`
+  if (label === unhandledRejectionLabel) return `in ${label}${onNode}`
+  const time = describeTime(at, isRealTime)
+  // A real process's output always enters the simulator through a timer, so that label would mislead.
+  return isRealTime && label === timerLabel ? `on ${node} ${time}` : `in ${label}${onNode} ${time}`
 }
 
-function uncaught(end: { node: string; at: number; while: string }): string {
-  if (end.while === protocolViolation) return `That was at ${end.at} ms of simulated time.`
-  if (end.while !== unhandledRejectionLabel) return `It was thrown ${inStep(end)} and nothing caught it.`
-  return `It was thrown on ${end.node} in a promise that nothing waited for: await it, or catch what it may throw.`
+function describeTime(ms: number, isRealTime: boolean): string {
+  return `at ${ms} ms of ${isRealTime ? 'the run' : 'simulated time'}`
 }
 
-function inStep({ node, at, while: during }: { node: string; at: number; while: string }): string {
-  const on = node === '' ? '' : ` on ${node}`
-  if (during === 'starting') return `while starting${on}`
-  return during === unhandledRejectionLabel
-    ? `in ${during}${on}`
-    : `in ${during}${on} at ${at} ms of simulated time`
-}
-
-function capText(cap: CapName, limit: number): string {
-  const most = limit.toLocaleString('en-US')
+function describeCap(cap: CapName, limit: number): string {
+  const max = limit.toLocaleString('en-US')
   switch (cap) {
     case 'messages':
-      return `a message storm: more than ${most} messages were sent in one run`
+      return `a message storm: more than ${max} messages were sent in one run`
     case 'repeats':
       return 'a message storm stalled the simulated clock'
     case 'events':
-      return `a storm of timers and messages: more than ${most} things happened in one run`
+      return `a storm of timers and messages: more than ${max} events in one run`
     case 'timers':
-      return `a timer storm: more than ${most} timers were waiting on one node`
+      return `a timer storm: more than ${max} timers were pending on one node`
     case 'bytes':
-      return `more than ${most} bytes were sent in one run`
+      return `more than ${max} bytes were sent in one run`
     case 'message-bytes':
-      return `a message of more than ${most} bytes`
+      return `a message of more than ${max} bytes`
     case 'log-lines':
-      return `more than ${most} lines were logged in one run`
+      return `more than ${max} lines were logged in one run`
   }
 }

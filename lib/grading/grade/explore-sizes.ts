@@ -2,32 +2,32 @@ import type { SearchStats } from '../../simulator/model-checker/search.ts'
 import { describeSchedule } from './describe-schedule.ts'
 import type { RunEvaluation } from './evaluate.ts'
 import { type ExploreOptions, exploreSchedules } from './explore.ts'
+import { formatStep } from './failure-details.ts'
 import type { ScheduleSpace } from './grader.ts'
 import type { SearchSize } from './schedule-plan.ts'
 
-/** A size of which every schedule was searched. */
+/** A size that was searched exhaustively without finding a counterexample. */
 export type CompletedSearch = SearchSize & Pick<SearchStats, 'schedules' | 'runs' | 'histories'>
 
 export type Exploration = {
-  /** Those in which nothing was found, in the order in which they were searched. */
   finished: CompletedSearch[]
   end: ExplorationEnd
-  /** What "every schedule" means here. */
+  /** The bounds within which the search was exhaustive. */
   model: Pick<ScheduleSpace, 'network' | 'messages'>
 }
 
 export type ExplorationEnd =
   | { kind: 'breaks'; size: SearchSize; evaluation: RunEvaluation; steps: string[] }
-  /** Every size that was asked for. */
+  /** Every requested size was searched. */
   | { kind: 'all' }
-  /** The time was up during this one. */
+  /** Time ran out while searching `size`. */
   | { kind: 'time'; size: SearchSize }
   | { kind: 'broken'; size: SearchSize; how: string }
 
-/** What is asked for; of what is not named, all that there is to try. */
+/** An omitted dimension is searched over its default range. */
 export type RequestedSearchSize = { [Dimension in keyof SearchSize]?: SearchSize[Dimension] | undefined }
 
-/** How far a search has come: the sizes that are done, and the figures of the one in hand. */
+/** `runs` and `histories` are counts for the current `size`. */
 export type ExplorationProgress = {
   finished: CompletedSearch[]
   size: SearchSize
@@ -36,16 +36,16 @@ export type ExplorationProgress = {
 }
 
 export const maxSearchNodes = 4
-const usualFaults = 3
+const defaultMaxFaults = 3
 
-/** The smallest first, so that what is found is as small as can be. A node adds most schedules, a fault fewest. */
+/** Smallest first, so that counterexamples are minimal. The weights reflect how fast each dimension adds schedules. */
 export function listSearchSizes(
   { requests, network }: ScheduleSpace,
-  wanted: RequestedSearchSize = {},
+  requested: RequestedSearchSize = {},
 ): SearchSize[] {
-  const sizes = range(wanted.nodes ?? 2, wanted.nodes ?? maxSearchNodes).flatMap((nodes) =>
-    range(wanted.values ?? 1, wanted.values ?? requests.length).flatMap((values) =>
-      range(0, hasFaults(network) ? (wanted.faults ?? usualFaults) : 0).map((faults) => ({
+  const sizes = range(requested.nodes ?? 2, requested.nodes ?? maxSearchNodes).flatMap((nodes) =>
+    range(requested.values ?? 1, requested.values ?? requests.length).flatMap((values) =>
+      range(0, hasFaults(network) ? (requested.faults ?? defaultMaxFaults) : 0).map((faults) => ({
         nodes,
         values,
         faults,
@@ -62,23 +62,23 @@ function hasFaults({ loses, doubles, lateMs, cut }: ScheduleSpace['network']): b
 
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, step) => from + step)
 
-/** Searches one size after the other until one breaks the program or the signal aborts. */
+/** Searches each size in turn until it finds a counterexample or the signal aborts. */
 export async function exploreSizes(
-  job: Omit<ExploreOptions, 'size' | 'onProgress'>,
+  options: Omit<ExploreOptions, 'size' | 'onProgress'>,
   sizes: SearchSize[],
-  onProgress: (searching: ExplorationProgress) => void = () => {},
+  onProgress: (progress: ExplorationProgress) => void = () => {},
 ): Promise<Exploration> {
   const finished: CompletedSearch[] = []
-  const { network, messages } = job.grader.schedules
+  const { network, messages } = options.grader.schedules
   const model = { network, messages }
   for (const size of sizes) {
-    const tell = ({ runs = 0, histories = 0 }) =>
+    const reportProgress = ({ runs = 0, histories = 0 }) =>
       onProgress({ finished: [...finished], size, runs, histories })
-    tell({})
-    const explored = await exploreSchedules({ ...job, size, onProgress: tell })
-    switch (explored.kind) {
+    reportProgress({})
+    const result = await exploreSchedules({ ...options, size, onProgress: reportProgress })
+    switch (result.kind) {
       case 'holds': {
-        const { schedules, runs, histories, isExhaustive } = explored.stats
+        const { schedules, runs, histories, isExhaustive } = result.stats
         if (!isExhaustive) return { finished, model, end: { kind: 'time', size } }
         finished.push({ ...size, schedules, runs, histories })
         break
@@ -89,10 +89,10 @@ export async function exploreSizes(
         return {
           finished,
           model,
-          end: { size, ...explored, steps: describeSchedule(explored.evaluation.run) },
+          end: { size, ...result, steps: describeSchedule(result.evaluation.run).map(formatStep) },
         }
       case 'broken':
-        return { finished, model, end: { size, ...explored } }
+        return { finished, model, end: { size, ...result } }
     }
   }
   return { finished, model, end: { kind: 'all' } }

@@ -1,9 +1,10 @@
+import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { solutionFile } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { type BundleResult, bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import { type Bundle, readCodeFrame, type SourceLocation } from '../../runtime/sandbox/source-location.ts'
+import { type BuildError, type Bundle, readCodeFrame } from '../../runtime/sandbox/source-location.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
@@ -13,7 +14,7 @@ import { getExitReason } from './exit-reason.ts'
 import type { GradeEvent } from './grade-event.ts'
 import type { Grader } from './grader.ts'
 import { type PlannedRun, planRuns } from './planned-runs.ts'
-import type { CheckResult, Diagnosis, Report, Verdict } from './report.ts'
+import type { CheckResult, Diagnosis, Report } from './report.ts'
 import { rerunAndEvaluate } from './rerun.ts'
 import { ResultCollector } from './result-collector.ts'
 import { runIdForPlan } from './run-id.ts'
@@ -23,50 +24,54 @@ import { shrinkFailure } from './shrink.ts'
 export type GradeOptions = {
   task: Task
   grader: Grader
-  /** The program, as an absolute path. */
+  /** Absolute path of the program. */
   file: string
-  /** What there is to run of it, where that is not to be made of the file. */
+  /** A prebuilt bundle to use instead of building `file`. */
   bundled?: BundleResult
-  /** Varies the dice of all runs; the same seed gives the same report, save its duration. */
+  /** The same seed gives the same report, apart from its duration. */
   seed: number
   sandbox: ProgramRunner
-  /** Milliseconds from any fixed point, for the report's duration. */
+  /** A monotonic clock in ms, for the report's duration. */
   now(): number
   onEvent?: (event: GradeEvent) => void
-  /** The plan of a run that somebody has seen, to be run before all others: does it hold now? Its event tells. */
+  /** A previously failing plan to run first. Its result is emitted as an `again` event and doesn't affect the report. */
   rerunPlan?: Plan
-  /** Ends the making smaller of a failing run when it aborts: the smallest so far is small enough. */
+  /** Stops shrinking early and keeps the smallest counterexample found so far. */
   shrinkSignal?: AbortSignal
 }
 
 export type GradeResult = {
   report: Report
-  /** The run worth looking at: the smallest that failed, or the grader's showpiece. */
+  /** The run to display: the smallest counterexample, or a run of the featured scenario. */
   featuredRun?: Trace | undefined
-  /** The runs that failed checks point at, by replay id. */
+  /** The counterexamples of the failed checks, with their replay IDs. */
   failures: { id: string; trace: Trace }[]
 }
 
-/** Grades a program against a task. Throws HarnessFailure when the harness, not the program, went wrong. */
-export async function grade(job: GradeOptions): Promise<GradeResult> {
-  return gradeRuns(job, planRuns(job.grader, job.seed), { shouldShrink: true, shouldSearch: true })
+/** Grades a program on all of a task's scenarios. Throws HarnessFailure on an internal error. */
+export async function grade(options: GradeOptions): Promise<GradeResult> {
+  return gradeRuns(options, planRuns(options.grader, options.seed), {
+    shouldShrink: true,
+    shouldSearch: true,
+  })
 }
 
-/**
- * Grades a program on these runs alone. `shrinks` makes the run that shows the first failure smaller. The runs end
- * after one that failed where `isEnough` says so of the mistakes known by then. `searches` lets a search of
- * schedules follow a pass.
- */
+type GradingMode = {
+  /** Shrinks the counterexample of the first failed check. */
+  shouldShrink: boolean
+  /** Runs the schedule search if the program passes. */
+  shouldSearch?: boolean
+  /** Called after a failing run with the mistakes diagnosed so far. Returning true skips the remaining runs. */
+  shouldStop?: (mistakes: Diagnosis[]) => boolean
+  isRealTime?: boolean
+}
+
 export async function gradeRuns(
-  job: GradeOptions,
+  options: GradeOptions,
   runs: PlannedRun[],
-  {
-    shouldShrink,
-    shouldSearch,
-    shouldStop,
-  }: { shouldShrink: boolean; shouldSearch?: boolean; shouldStop?: (mistakes: Diagnosis[]) => boolean },
+  { shouldShrink, shouldSearch, shouldStop, isRealTime = false }: GradingMode,
 ): Promise<GradeResult> {
-  const { task, grader, file, sandbox, now, rerunPlan, onEvent = () => {} } = job
+  const { task, grader, file, sandbox, now, rerunPlan, onEvent = () => {} } = options
   const startedAt = now()
   const collector = new ResultCollector(grader, runs)
   onEvent({
@@ -74,120 +79,142 @@ export async function gradeRuns(
     checks: grader.checks.map(({ id, name, gold }) => ({ id, name, required: gold !== true })),
     runs: runs.length,
   })
-  const bundled = job.bundled ?? (await bundleProgram(file))
+  const bundled = options.bundled ?? (await bundleProgram(file))
   if (bundled.kind === 'built') {
-    if (rerunPlan !== undefined) onEvent(await rerunAndEvaluate(job, bundled.bundle, rerunPlan))
+    if (rerunPlan !== undefined) onEvent(await rerunAndEvaluate(options, bundled.bundle, rerunPlan))
     const plans = runs.map(({ plan }) => plan)
-    let known = 0
-    const take = (trace: Trace, index: number) => {
+    let diagnosedRuns = 0
+    const onTrace = (trace: Trace, index: number) => {
       const failed = collector
         .addRun(trace)
-        .map((one) => buildFailedResult(one.check, task.number, one.failingRun))
+        .map((failure) => buildFailedResult(failure.check, task.number, failure.failingRun))
       onEvent({ kind: 'run', done: index + 1, runs: runs.length, trace, failed })
     }
-    const hasEnough = () => {
-      if (collector.failedRuns.length === known) return false
-      known = collector.failedRuns.length
+    const shouldStopEarly = () => {
+      if (collector.failedRuns.length === diagnosedRuns) return false
+      diagnosedRuns = collector.failedRuns.length
       return shouldStop?.(diagnose(grader, collector.failedRuns)) === true
     }
-    await sandbox.run(bundled.bundle, plans, take, shouldStop && { shouldStop: hasEnough })
-    if (shouldShrink) await shrinkFirst(job, bundled.bundle, collector)
+    await sandbox.run(bundled.bundle, plans, onTrace, shouldStop && { shouldStop: shouldStopEarly })
+    if (shouldShrink) await shrinkFirstFailure(options, bundled.bundle, collector)
   }
-  const ended =
+  const fatalError =
     bundled.kind === 'built'
-      ? await explainEnd(collector.fatalTrace, bundled.bundle, file)
-      : { verdict: 'build-error' as const, problem: bundled.problem.message, ...bundled.problem }
-  const judged = collector.results(task.number)
-  const isRight = bundled.kind === 'built' && ended === undefined && !judged.some(isFailed)
-  const { result, trace: found } =
-    (shouldSearch && isRight && (await runSearchCheck(job, bundled.bundle))) || {}
-  if (result && found)
-    onEvent({ kind: 'run', done: runs.length + 1, runs: runs.length + 1, trace: found, failed: [result] })
-  const checks = judged.map((check) => (check.id === result?.id ? result : check))
+      ? await explainExit(collector.fatalTrace, bundled.bundle, options, isRealTime)
+      : explainBuildError(bundled.problem, file)
+  const scenarioResults = collector.results(task.number)
+  const hasPassed = bundled.kind === 'built' && fatalError === undefined && !scenarioResults.some(isFailed)
+  const { result: searchResult, trace: counterexample } =
+    (shouldSearch && hasPassed && (await runSearchCheck(options, bundled.bundle))) || {}
+  if (searchResult && counterexample)
+    onEvent({
+      kind: 'run',
+      done: runs.length + 1,
+      runs: runs.length + 1,
+      trace: counterexample,
+      failed: [searchResult],
+    })
+  const checks = scenarioResults.map((check) => (check.id === searchResult?.id ? searchResult : check))
   const report: Report = {
     task: task.number,
     slug: task.slug,
     file,
     programHash: hashBundle(bundled),
-    verdict: ended?.verdict ?? (checks.some(isFailed) ? 'violated' : 'passed'),
-    problem: ended?.problem ?? '',
-    // Of a file that the learner imports, the sentence alone tells the place.
-    ...(ended?.place?.file === file && { line: ended.place.line }),
-    ...(ended?.frame !== undefined && { frame: ended.frame }),
-    ...(collector.fatalTrace && ended && { endedIn: runOf(task, collector.fatalTrace) }),
+    verdict: checks.some(isFailed) ? 'violated' : 'passed',
+    problem: '',
+    ...fatalError,
     stars: 0,
-    ...(shouldSearch && isRight && grader.schedules && { explorable: true }),
+    ...(shouldSearch && hasPassed && grader.schedules && { explorable: true }),
     durationMs: Math.round(now() - startedAt),
     checks,
     mistakes: diagnose(grader, collector.failedRuns),
     metrics: collector.metrics,
     ...(collector.measuredRun && { measured: collector.measuredRun }),
   }
-  if (report.verdict === 'passed' && grader.takeaways !== undefined) report.takeaways = grader.takeaways
-  if (report.verdict === 'passed')
-    report.stars = checks.filter((c) => !c.required && c.status === 'passed').length
-  if (report.verdict === 'passed' && collector.unmetCoverageGoal !== undefined)
-    throw new HarnessFailure(collector.unmetCoverageGoal)
-  const exhibit = collector.featuredRun()
-  onEvent({ kind: 'done', report, ...(exhibit === undefined ? {} : { featuredRun: exhibit }) })
+  if (report.verdict === 'passed') {
+    if (collector.unmetCoverageGoal !== undefined) throw new HarnessFailure(collector.unmetCoverageGoal)
+    if (grader.takeaways !== undefined) report.takeaways = grader.takeaways
+    report.stars = checks.filter(({ required, status }) => !required && status === 'passed').length
+  }
+  const featuredRun = collector.featuredRun()
+  onEvent({ kind: 'done', report, featuredRun })
   return {
     report,
-    ...(exhibit === undefined ? {} : { featuredRun: exhibit }),
+    featuredRun,
     failures: [
       ...collector.failures(task.number),
-      ...(found ? [{ id: runIdForPlan(task.number, found.plan), trace: found }] : []),
+      ...(counterexample
+        ? [{ id: runIdForPlan(task.number, counterexample.plan), trace: counterexample }]
+        : []),
     ],
   }
 }
 
-/** What the report shows first is worth being small. */
-async function shrinkFirst(job: GradeOptions, program: Bundle, collector: ResultCollector): Promise<void> {
+async function shrinkFirstFailure(
+  options: GradeOptions,
+  program: Bundle,
+  collector: ResultCollector,
+): Promise<void> {
   const first = collector.firstFailure()
   if (first === undefined) return
-  const reference = await bundleProgram(solutionFile(job.task))
+  const reference = await bundleProgram(solutionFile(options.task))
   if (reference.kind === 'build-error') throw new HarnessFailure(reference.problem.message)
-  const { task, grader, sandbox, onEvent = () => {}, shrinkSignal } = job
+  const { task, grader, sandbox, onEvent = () => {}, shrinkSignal } = options
   const { check } = first
-  const onSmaller = (failing: FailingRun) => {
+  const onShrink = (failing: FailingRun) => {
     const failed = buildFailedResult(check, task.number, failing)
     onEvent({ kind: 'shrinking', trace: failing.run.trace, failed })
   }
-  const small = await shrinkFailure({
-    ...{ grader, sandbox, program, reference: reference.bundle, ...first, onShrink: onSmaller },
-    ...(shrinkSignal && { shrinkSignal }),
+  const shrunk = await shrinkFailure({
+    ...first,
+    grader,
+    sandbox,
+    program,
+    reference: reference.bundle,
+    onShrink,
+    shrinkSignal,
   })
-  collector.replaceFailure(first.check, first.failingRun, small)
+  collector.replaceFailure(first.check, first.failingRun, shrunk)
 }
 
-async function explainEnd(
-  fatal: Trace | undefined,
-  bundle: Bundle,
-  file: string,
-): Promise<{ verdict: Verdict; problem: string; place?: SourceLocation; frame?: string } | undefined> {
-  const ending = fatal === undefined ? undefined : getExitReason(fatal.end, file)
-  if (fatal === undefined || ending === undefined) return undefined
-  const stack = 'stack' in fatal.end ? fatal.end.stack : ''
-  const place = innermost(stack, bundle)
-  if (place === undefined) return ending
-  const frame = await readCodeFrame(place)
-  return { ...ending, place, ...(frame !== undefined && { frame }) }
-}
+type FatalError = Pick<Report, 'verdict' | 'problem' | 'line' | 'sourceLine' | 'frame' | 'endedIn'>
 
-function runOf({ number }: Task, trace: Trace): NonNullable<Report['endedIn']> {
-  const { scenario, seed } = trace.plan
+function explainBuildError({ message, place: location, frame }: BuildError, file: string): FatalError {
   return {
-    scenario,
-    seed,
-    replay: runIdForPlan(number, trace.plan),
-    circumstances: describeExitContext(trace),
+    verdict: 'build-error',
+    problem: message,
+    ...(location?.file === file && { line: location.line }),
+    ...(frame !== undefined && { frame }),
   }
 }
 
-function innermost(stack: string, bundle: Bundle): SourceLocation | undefined {
-  const match = /([^\s()]+):(\d+):(\d+)/.exec(stack)
-  // A frame of a file the learner imports is named in the sentence; the frame shows the learner's own file.
-  if (match === null || path.basename(bundle.file) !== match[1]) return undefined
-  return { file: bundle.file, line: Number(match[2]), column: Number(match[3]) }
+async function explainExit(
+  trace: Trace | undefined,
+  bundle: Bundle,
+  { task, file }: GradeOptions,
+  isRealTime: boolean,
+): Promise<FatalError | undefined> {
+  const reason = trace && getExitReason(trace.end, file, { isRealTime })
+  if (trace === undefined || reason === undefined) return undefined
+  const { plan, end } = trace
+  const endedIn = {
+    scenario: plan.scenario,
+    seed: plan.seed,
+    replay: runIdForPlan(task.number, plan),
+    circumstances: describeExitContext(trace),
+  }
+  // Only the entry file gets a code frame. A location in an imported file appears in `problem`.
+  if (!('location' in end) || end.location.file !== path.basename(bundle.file)) return { ...reason, endedIn }
+  const { line, column } = end.location
+  const frame = await readCodeFrame({ file: bundle.file, line, column })
+  const source = await readFile(bundle.file, 'utf8').catch(() => undefined)
+  return {
+    ...reason,
+    endedIn,
+    ...(bundle.file === file && { line }),
+    ...(frame !== undefined && { frame }),
+    sourceLine: source?.split('\n')[line - 1]?.trim(),
+  }
 }
 
 function isFailed({ status, required }: CheckResult): boolean {

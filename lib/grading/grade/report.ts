@@ -2,37 +2,38 @@ import type { Value } from '../../simulator/protocol/message.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
 import type { Step } from '../checks/steps.ts'
 
-/** What a grading found, whole: the one object behind the screen, `--json`, JUnit, TAP and HTML. */
+/** The result of grading one program. The terminal, `--json`, JUnit, TAP and HTML output all derive from it. */
 export type Report = {
   /** Task number, such as "1.1". */
   task: string
   slug: string
-  /** The graded file, as an absolute path. */
+  /** Absolute path of the graded file. */
   file: string
-  /** Tells whether the file still is the program that was graded (`hashBundle` in `lib/runtime/sandbox/bundle.ts`). */
+  /** Detects whether the program has changed since it was graded; see `hashBundle`. */
   programHash: string
   verdict: Verdict
-  /** What ended the program, as one sentence naming file and line; empty for "passed" and "violated". */
+  /** The build error or fatal error, with its location. Empty for "passed" and "violated". */
   problem: string
-  /** The line of `file` that the problem is at, and those around it, when there is one to point at. */
+  /** The problem's line number in `file`, the code on that line, and a code frame around it. */
   line?: number
+  sourceLine?: string | undefined
   frame?: string
-  /** The run that the program ended, the id to run it again by, and what was special in it, in sentences. */
+  /** The run with the fatal error. `circumstances` comes from `describeExitContext`. */
   endedIn?: { scenario: string; seed: number; replay?: string; circumstances: string[] }
   stars: number
-  /** Present after a pass where `workbench explore` can go on from here. */
+  /** Set after a pass if the task supports `workbench explore`. */
   explorable?: true
-  /** 0 where it is left out, so that reports of the same program are the same. */
+  /** 0 if timing was omitted to keep the report reproducible. */
   durationMs: number
-  /** Present where the program ran by itself, as time passes: in how many of the task's scenarios. No run can be replayed. */
+  /** Set for real-time grading: how many of the task's scenarios ran. These runs can't be replayed. */
   realTime?: { scenarios: number; of: number }
-  /** In the order they were declared. */
+  /** In declaration order. */
   checks: CheckResult[]
   mistakes: Diagnosis[]
   metrics: { [name: string]: number }
-  /** The run that the metrics are of; absent when none came to its end. */
+  /** The run that `metrics` describes. */
   measured?: { scenario: string; seed: number }
-  /** The grader's, after a pass. */
+  /** The grader's takeaways, set after a pass. */
   takeaways?: string[]
 }
 
@@ -51,36 +52,35 @@ export type CheckResult = {
   status: 'passed' | 'failed' | 'skipped'
   /** False for a gold check: it earns a star and never fails the task. */
   required: boolean
-  /** What a failed check enforces, in the words of the task's text. */
+  /** The rule that a failed check enforces, quoted from the task description. */
   rule?: string
-  /** What went wrong, where and when, in full sentences; for a passed check, what was measured. */
   message: string
-  /** The causal chain behind a failure, a sentence a step; empty otherwise. */
+  /** `steps` as strings, kept for existing `--json` consumers. */
   chain: string[]
-  /** On a failed check, these come from its `Violation`. */
+  /** From a failed check's `Violation`. Reports saved by older versions lack these. */
   reason?: string | undefined
   value?: Value | undefined
   steps?: Step[]
-  /** The failing run (the smallest that failed), absent on a passed check. */
+  /** The smallest failing run. */
   scenario?: string
   seed?: number
-  /** What was left out of the failing run to make it smaller, when it was. */
+  /** The run's size before shrinking, if it was shrunk. */
   shrunkFrom?: RunSize
   size?: RunSize
-  /** What `workbench replay` takes. */
+  /** The ID to pass to `workbench replay`. */
   replay?: string
-  /** Simulated milliseconds of the first moment it was wrong. */
+  /** When the run first broke the rule, in simulated ms. */
   at?: number
 }
 
-/** A known mistake that the trace proves. */
+/** A known mistake that was detected in a trace. */
 export type Diagnosis = {
   slug: string
   title: string
   evidence: string
   cause: string
   fix: string
-  /** The run that the evidence is from: not always one that a check shows. */
+  /** The run that the evidence comes from. It may differ from the failed checks' runs. */
   scenario: string
   seed: number
   size: RunSize

@@ -1,68 +1,76 @@
-import type { Task } from '../../course/track/task.ts'
-import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { fail } from '../checks/finding.ts'
 import { formatSearchSize, pluralize } from '../checks/format.ts'
+import { findCauseStep, step } from '../checks/steps.ts'
 import { describeSchedule } from './describe-schedule.ts'
-import { buildFailedResult, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
+import { buildFailedResult, buildResult, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
 import { getExitReason } from './exit-reason.ts'
 import { canSearch, exploreSchedules, isExplorable } from './explore.ts'
-import type { Check, Grader } from './grader.ts'
 import type { CheckResult } from './report.ts'
+import type { GradingContext } from './restrict-grader.ts'
 
-/** The second is for programs with too many schedules of the first. `most` is effort: 300,000 take about a second. */
+/** The second size is a fallback for programs with too many schedules. An effort of 300,000 takes about a second. */
 const attempts = [
-  { size: { nodes: 2, values: 2, faults: 1 }, most: 220_000 },
-  { size: { nodes: 2, values: 1, faults: 1 }, most: 50_000 },
+  { size: { nodes: 2, values: 2, faults: 1 }, maxEffort: 220_000 },
+  { size: { nodes: 2, values: 1, faults: 1 }, maxEffort: 50_000 },
 ]
 
-/** A second message on each link would make every grading a second or two slower. */
-const messages = 1
+/** A second message per link would slow grading by a second or two. */
+const messagesPerLink = 1
 
-type Job = { task: Task; grader: Grader; sandbox: ProgramRunner }
-
-/** `trace` is the run that breaks the program. */
-type Searched = { result: CheckResult; trace?: Trace }
-
-/** Decides the gold check that is a search; undefined where the task has none, or nothing can be searched. */
+/** Runs the task's schedule-search gold check, if it has one. `trace` is the counterexample. */
 export async function runSearchCheck(
-  { task, grader: whole, sandbox }: Job,
+  { task, grader: taskGrader, sandbox }: GradingContext,
   program: Bundle,
-): Promise<Searched | undefined> {
-  const check = whole.checks.find(({ usesScheduleSearch }) => usesScheduleSearch)
-  if (check === undefined || !isExplorable(whole) || !canSearch(sandbox)) return undefined
-  const grader = { ...whole, schedules: { ...whole.schedules, messages } }
-  const told = (status: CheckResult['status'], message: string): Searched => ({
-    result: { id: check.id, name: check.name, required: false, status, message, chain: [] },
-  })
-  for (const { size, most } of attempts) {
-    const explored = await exploreSchedules({ task, grader, program, sandbox, size, maxEffort: most })
-    switch (explored.kind) {
-      case 'breaks':
-        return broken(check, task, explored.evaluation, program)
-      case 'broken':
-        return told('failed', `In a schedule of ${formatSearchSize(size)}, ${explored.how}.`)
-      case 'aborted':
-        return undefined
-      case 'holds':
-        if (explored.stats.isExhaustive)
-          return told(
-            'passed',
-            `Proved for ${formatSearchSize(size)} in the first exchange: ${pluralize(explored.stats.schedules, 'schedule')}.`,
-          )
+): Promise<{ result: CheckResult; trace?: Trace } | undefined> {
+  const check = taskGrader.checks.find(({ usesScheduleSearch }) => usesScheduleSearch)
+  if (check === undefined || !isExplorable(taskGrader) || !canSearch(sandbox)) return undefined
+  const grader = { ...taskGrader, schedules: { ...taskGrader.schedules, messages: messagesPerLink } }
+  for (const { size, maxEffort } of attempts) {
+    const search = await exploreSchedules({ task, grader, program, sandbox, size, maxEffort })
+    if (search.kind === 'aborted') return undefined
+    if (search.kind === 'breaks') {
+      const { run } = search.evaluation
+      const finding = explainCounterexample(search.evaluation, program)
+      return { result: buildFailedResult(check, task.number, { run, finding }), trace: run.trace }
+    }
+    if (search.kind === 'broken') {
+      const message = `In a schedule of ${formatSearchSize(size)}, ${search.how}.`
+      // The search died without producing a trace for steps to point at.
+      return { result: { ...buildResult(check, 'failed', message), reason: 'search-crashed', steps: [] } }
+    }
+    if (search.stats.isExhaustive) {
+      const message = `Proved for ${formatSearchSize(size)} in the first exchange: ${pluralize(search.stats.schedules, 'schedule')}.`
+      return { result: buildResult(check, 'passed', message) }
     }
   }
-  return told(
-    'skipped',
-    `Not judged: searching this program takes too long for a grading. Try \`npx workbench explore ${task.number}\`.`,
-  )
+  const message = `Not checked: this program has too many schedules to search while grading. Try \`npx workbench explore ${task.number}\`.`
+  return { result: buildResult(check, 'skipped', message) }
 }
 
-function broken(check: Check, task: Task, { run, findings }: RunEvaluation, { file }: Bundle): Searched {
-  const { trace } = run
-  const failed = findings.find(isRequiredFailure)?.finding
-  const { message, at = trace.end.at } =
-    failed?.kind === 'fails' ? failed : { message: getExitReason(trace.end, file)?.problem ?? '' }
-  const finding = { kind: 'fails' as const, message, at, chain: describeSchedule(run) }
-  return { result: buildFailedResult(check, task.number, { run, finding }), trace }
+function explainCounterexample({ run, findings }: RunEvaluation, { file }: Bundle) {
+  const { end } = run.trace
+  const schedule = describeSchedule(run)
+  const finding = findings.find(isRequiredFailure)?.finding
+  if (finding?.kind !== 'fails')
+    return fail({
+      reason: 'schedule-crashes-program',
+      message: getExitReason(end, file)?.problem ?? '',
+      at: end.at,
+      steps: [
+        ...schedule,
+        'node' in end &&
+          end.node !== '' &&
+          step.note(end.at, `${end.node} ended the run.`, { node: end.node }),
+      ],
+    })
+  const cause = findCauseStep(finding.steps ?? [] /* LEGACY */)
+  return fail({
+    reason: 'schedule-fails-check',
+    message: finding.message,
+    at: finding.at,
+    value: finding.value,
+    steps: [...schedule.filter(({ eventId }) => eventId !== cause?.eventId), cause && step.cause(cause)],
+  })
 }

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { SourceMap } from 'node:module'
 import path from 'node:path'
+import type { ExitSite } from '../../simulator/trace/event.ts'
 import { isGoProgram } from './go/code.ts'
 import { programScriptName } from './script-names.ts'
 
@@ -51,13 +52,15 @@ function goPlaces(stack: string, { sourceMap, file }: Bundle): SourceLocation[] 
     }))
 }
 
-/** A stack trace with the learner's own files and lines, and nothing else. */
-export function formatStack(stack: string, bundle: Bundle): string {
-  return parseStackLocations(stack, bundle)
-    .map((place) =>
-      place.name === undefined ? formatLocation(place) : `${place.name} (${formatLocation(place)})`,
-    )
+/** Maps a raw stack trace to the learner's source files and drops all other frames. */
+export function resolveStack(rawStack: string, bundle: Bundle): ExitSite {
+  const frames = parseStackLocations(rawStack, bundle)
+  if (frames[0] === undefined) return { stack: '' }
+  const { file, line, column } = frames[0]
+  const stack = frames
+    .map((frame) => (frame.name ? `${frame.name} (${formatLocation(frame)})` : formatLocation(frame)))
     .join('\n')
+  return { stack, location: { file: path.basename(file), line, column } }
 }
 
 /** "program.ts:12:5" */

@@ -1,12 +1,12 @@
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
-import { type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
+import { type ExitSite, type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { type AttemptOptions, type AttemptResult, maxResidentBytes, runAttempt } from './attempt.ts'
 import type { RunnerStep, WatchMode } from './ipc.ts'
 import { memoryLimitBytes, memoryLimitMb } from './limits.ts'
 import type { RunnerProcess } from './runner-process.ts'
-import { type Bundle, formatStack } from './source-location.ts'
+import { type Bundle, resolveStack } from './source-location.ts'
 
 /** So much processor time without a word calls for a closer look. */
 const suspectAfterMs = 500
@@ -69,7 +69,7 @@ async function outcomeOf(
         const { caught, stack } = await catchSwelling(job, maxResidentBytes)
         // Only what is still needed counts, and of that the process itself tells.
         if (caught.step !== undefined && caught.stack !== undefined)
-          return outcome(swollen(caught.step, formatStack(stack, bundle)), caught)
+          return outcome(swollen(caught.step, resolveStack(stack, bundle)), caught)
       }
       if (rejection === undefined || end.kind === 'threw')
         return outcome(readable(end, bundle), made, isReusable)
@@ -82,13 +82,14 @@ async function outcomeOf(
       if (made.step === undefined) throw lost(runner, 'its memory ran out before your program began')
       const { caught, stack } = await catchSwelling(job, 1.5 * memoryLimitBytes)
       // What grows from step to step passes the limit sooner or later, and no single step is to blame.
-      if (!isSame(caught.step, made.step)) return outcome(swollen({ ...nowhere, at: made.step.at }, ''))
+      if (!isSame(caught.step, made.step))
+        return outcome(swollen({ ...nowhere, at: made.step.at }, { stack: '' }))
       return outcome(swollen(made.step, await endlessLoopAround(stack, made.step, job)))
     }
     case 'silent': {
       const stack = await runner.interrupt()
       if (made.step === undefined || isOurs(stack)) throw lost(runner, silent(stack))
-      const seen = formatStack(stack, bundle) === '' ? (made.stack ?? '') : stack
+      const seen = resolveStack(stack, bundle).location ? stack : (made.stack ?? '')
       return outcome(stuck(made.step, await endlessLoopAround(seen, made.step, job)))
     }
     case 'lost':
@@ -109,9 +110,9 @@ async function catchSwelling(
 }
 
 /** The readable place of the loop that keeps a program where it was seen; if none is found, of where it was seen. */
-async function endlessLoopAround(stack: string, step: RunnerStep, job: TrialOptions): Promise<string> {
+async function endlessLoopAround(stack: string, step: RunnerStep, job: TrialOptions): Promise<ExitSite> {
   const { bundle } = job
-  const seen = formatStack(stack, bundle)
+  const seen = resolveStack(stack, bundle)
   const code = (await import('./loop-guards.ts')).insertLoopGuards(bundle.code, stack)
   if (code === undefined) return seen
   const [guarded, runner] = await repeat({ ...job, bundle: { ...bundle, code } }, 'steps')
@@ -120,24 +121,25 @@ async function endlessLoopAround(stack: string, step: RunnerStep, job: TrialOpti
   const { end, rejection } = guarded
   const error =
     end.kind === 'threw' && end.node === step.node && end.at === step.at ? end.error : rejection?.error
-  return formatStack(error ?? '', bundle) || seen
+  const loop = resolveStack(error ?? '', bundle)
+  return loop.location ? loop : seen
 }
 
 const isSame = (one: RunnerStep | undefined, other: RunnerStep) =>
   JSON.stringify(one) === JSON.stringify(other)
 
-function stuck({ node, during, at }: RunnerStep, stack: string): RunEnd {
-  return { kind: 'stuck', at, node, while: during, stack }
+function stuck({ node, during, at }: RunnerStep, site: ExitSite): RunEnd {
+  return { kind: 'stuck', at, node, while: during, ...site }
 }
 
-function swollen({ node, during, at }: RunnerStep, stack: string): RunEnd {
-  return { kind: 'out-of-memory', at, node, while: during, stack, limitMb: memoryLimitMb }
+function swollen({ node, during, at }: RunnerStep, site: ExitSite): RunEnd {
+  return { kind: 'out-of-memory', at, node, while: during, ...site, limitMb: memoryLimitMb }
 }
 
 const nowhere = { node: '', during: '' }
 
 function readable(end: RunEnd, bundle: Bundle): RunEnd {
-  return 'stack' in end ? { ...end, stack: formatStack(end.stack, bundle) } : end
+  return 'stack' in end ? { ...end, ...resolveStack(end.stack, bundle) } : end
 }
 
 /** Whether a stack trace was taken without a frame of the program's realm, or of the call that runs its promises. */

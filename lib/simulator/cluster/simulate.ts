@@ -1,5 +1,5 @@
 import { type Body, isClient, type Message } from '../protocol/message.ts'
-import type { DropReason, RunEnd } from '../trace/event.ts'
+import { type DropReason, getHandlerLabel, type RunEnd, startupLabel, timerLabel } from '../trace/event.ts'
 import type { Plan } from '../trace/plan.ts'
 import type { SimAction } from './action.ts'
 import { type ExceededCap, ResourceBudget } from './budget.ts'
@@ -36,7 +36,7 @@ export class Simulation implements SimContext {
   #messages = 0
   #asked = 0
   #end: RunEnd | undefined
-  #during = 'starting'
+  #during = startupLabel
   /** The message in hand, with its delivery as the cause of whatever becomes of it. */
   #receiving: InFlightMessage | undefined
 
@@ -109,7 +109,7 @@ export class Simulation implements SimContext {
 
   #start(node: SimNode, again: boolean): void {
     const id = this.#record({ kind: 'start', node: node.id, again })
-    this.#step(node, createRecordedCause(id), 'starting', () => node.start())
+    this.#step(node, createRecordedCause(id), startupLabel, () => node.start())
     if (again) this.#tellTopology(node)
   }
 
@@ -150,7 +150,7 @@ export class Simulation implements SimContext {
     const { message, messageId } = departure
     const delivered = this.#recorder.record(events.createDeliverEvent(departure, this.#ms))
     this.#receiving = { message, messageId, causeId: delivered }
-    this.#step(node, createRecordedCause(delivered), `the handler of "${message.body.type}"`, () =>
+    this.#step(node, createRecordedCause(delivered), getHandlerLabel(message.body.type), () =>
       node.receive(message),
     )
     this.#receiving = undefined
@@ -165,7 +165,7 @@ export class Simulation implements SimContext {
     }
     const { event } = setBy
     const record = () => this.#recorder.record(events.createTimerEvent(node.id, event, this.#ms))
-    this.#step(node, new TimerCause(event, record), 'a timer', () => node.fireTimer(timer))
+    this.#step(node, new TimerCause(event, record), timerLabel, () => node.fireTimer(timer))
   }
 
   /** Lets the program act, runs its promises, and looks at what it knows now. */

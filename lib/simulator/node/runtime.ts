@@ -1,5 +1,6 @@
 import { defineOwnProperty } from '../protocol/json-copy.ts'
 import type { Body, Message } from '../protocol/message.ts'
+import { getHandlerLabel } from '../trace/event.ts'
 import type * as Api from './api.ts'
 import { createNodeError, isNodeError } from './node-error.ts'
 import type { NodePort } from './port.ts'
@@ -125,7 +126,7 @@ export function createRuntime(port: NodePort): NodeRuntime {
     on(type, run) {
       if (typeof run !== 'function') throw new TypeError(needsFunction(`node.on("${type}", …)`))
       const where = port.skipStackTraces ? undefined : new ErrorConstructor()
-      handlers[type] = { run, during: `the handler of "${type}"`, where }
+      handlers[type] = { run, during: getHandlerLabel(type), where }
     },
     reply(message, body) {
       if (!isMessage(message)) throw new TypeError(notAMessage)

@@ -61,12 +61,22 @@ export type RunEnd =
   /** Simulated time was up, or nothing was left to happen. */
   | { kind: 'finished'; at: number }
   /** A cap on messages, events, timers or bytes ended a runaway. */
-  | { kind: 'capped'; at: number; cap: CapName; limit: number; node: string; while: string; stack: string }
+  | ({ kind: 'capped'; cap: CapName; limit: number } & AbnormalExit)
   /** The file exports no function to run. */
   | { kind: 'no-program'; at: number; detail: string }
-  | { kind: 'threw'; at: number; node: string; while: string; error: string; stack: string }
-  | { kind: 'stuck'; at: number; node: string; while: string; stack: string }
-  | { kind: 'out-of-memory'; at: number; node: string; while: string; stack: string; limitMb: number }
+  | ({ kind: 'threw'; error: string } & AbnormalExit)
+  | ({ kind: 'stuck' } & AbnormalExit)
+  | ({ kind: 'out-of-memory'; limitMb: number } & AbnormalExit)
+
+/** `node` is empty if no single node is responsible. `while` says what it was running; see the labels below. */
+export type AbnormalExit = { at: number; node: string; while: string } & ExitSite
+
+/** `location` is the innermost frame in the learner's code, and its `file` is a base name. */
+export type ExitSite = { stack: string; location?: { file: string; line: number; column: number } }
+
+export const startupLabel = 'starting'
+export const timerLabel = 'a timer'
+export const getHandlerLabel = (messageType: string) => `the handler of "${messageType}"`
 
 /** Where a rejection comes from that nobody handled; it is noticed only once the run is over. */
 export const unhandledRejectionLabel = 'a promise that nothing waited for'

@@ -67,7 +67,9 @@ function picture(stop: RunViewerState, width: number): string[] {
 function stopsOf(exhibit: RunViewerState): RunViewerState[] {
   const { timeline, why } = exhibit
   return timeline.flatMap(({ at }) => {
-    const told = (why?.steps ?? []).flatMap((step, number) => (step.at === at ? [number] : []))
+    const told = (why?.steps ?? []).flatMap((step, number) =>
+      step.at === at || (at === exhibit.at && number === exhibit.told) ? [number] : [],
+    )
     return (told.length === 0 ? [undefined] : told).map((step) => ({ ...exhibit, at, told: step }))
   })
 }

@@ -1,3 +1,4 @@
+import { formatStep } from '../../grading/grade/failure-details.ts'
 import type { CheckResult, Report } from '../../grading/grade/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { exhibitOf, type RunViewerState } from '../terminal/run/exhibit.ts'
@@ -46,7 +47,9 @@ export function renderReportSection({
 
 /** The sentences of a failed check, its steps as buttons that lead to their moments. */
 function explanation(check: CheckResult, pen: Parameters<typeof renderReproduction>[1]): string {
-  const steps = check.chain.map((step) => `<li><button type="button">${escapeMarkup(step)}</button></li>`)
+  const steps = (check.steps ?? []).map(
+    (step) => `<li><button type="button">${escapeMarkup(formatStep(step))}</button></li>`,
+  )
   return [
     `<h3>${ansiToHtml(pen.paint('bad', pen.symbols.failed))} ${escapeMarkup(check.name)}</h3>`,
     ...(check.rule === undefined ? [] : [renderParagraphs(renderCheckRule(check.rule, pen))]),

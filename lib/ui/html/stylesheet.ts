@@ -39,7 +39,7 @@ b { font-weight: normal; }
 ol { padding-left: 3ch; }
 button {
   font: inherit; color: inherit; background: none; border: 0; border-left: 3px solid transparent;
-  padding: .1rem .5rem; text-align: left; vertical-align: top; cursor: pointer;
+  padding: .1rem .5rem; text-align: left; vertical-align: top; cursor: pointer; white-space: pre-wrap;
 }
 button:hover { text-decoration: underline; }
 button[aria-current=step] { border-color: var(--cyan); font-weight: bold; }

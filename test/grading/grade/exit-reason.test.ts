@@ -1,106 +1,68 @@
 import { describe, expect, it } from 'vitest'
-import { getExitReason, rewordForRealTime } from '../../../lib/grading/grade/exit-reason.ts'
-import type { CapName, RunEnd } from '../../../lib/simulator/trace/event.ts'
+import { getExitReason } from '../../../lib/grading/grade/exit-reason.ts'
+import {
+  type CapName,
+  getHandlerLabel,
+  type RunEnd,
+  startupLabel,
+  timerLabel,
+} from '../../../lib/simulator/trace/event.ts'
 
 const file = '/home/ada/workspace/1-basic-broadcast.ts'
-const stack = 'run (1-basic-broadcast.ts:12:7)\nhelper.ts:3:1'
-const step = { at: 110, node: 'n2', while: 'the handler of "broadcast"', stack }
+const location = { file: 'helper.ts', line: 12, column: 7 }
+const exit = { at: 110, node: 'n2', while: getHandlerLabel('broadcast'), stack: '', location }
+const unattributed = { at: 70, node: '', while: '', stack: '' }
+const exitDetails = ['helper.ts:12:7', '"broadcast"', 'n2', '110 ms']
 
-describe('a run’s end says of the program', () => {
-  it('nothing, when time or quiet ended the run', () => {
+function expectReason(end: RunEnd, verdict: string, details: string[]): void {
+  const reason = getExitReason(end, file)
+  expect(reason?.verdict).toBe(verdict)
+  for (const detail of details) expect(reason?.problem).toContain(detail)
+}
+
+describe('getExitReason', () => {
+  it('returns undefined for a run that finished', () => {
     expect(getExitReason({ kind: 'finished', at: 900 }, file)).toBeUndefined()
-    expect(getExitReason({ kind: 'finished', at: 900 }, file)).toBeUndefined()
   })
 
-  it.each<[string, RunEnd, string, string]>([
-    [
-      'that it exports no program',
-      {
-        kind: 'no-program',
-        at: 0,
-        detail: 'must export a function by default; its default export is nothing',
-      },
-      'build-error',
-      '1-basic-broadcast.ts must export a function by default; its default export is nothing.',
-    ],
-    [
-      'what it threw, and where',
-      { kind: 'threw', ...step, error: 'TypeError: seen is undefined' },
-      'threw',
-      '1-basic-broadcast.ts:12:7: TypeError: seen is undefined. It was thrown in the handler of "broadcast" on n2 at 110 ms of simulated time and nothing caught it.',
-    ],
-    [
-      'what it threw at the start, without a time',
-      { kind: 'threw', ...step, at: 0, while: 'starting', error: 'Error: oops' },
-      'threw',
-      '1-basic-broadcast.ts:12:7: Error: oops. It was thrown while starting on n2 and nothing caught it.',
-    ],
-    [
-      'where it got stuck',
-      { kind: 'stuck', ...step },
-      'stuck',
-      '1-basic-broadcast.ts:12:7: the program did not come back for 2 seconds of real time, in the handler of "broadcast" on n2 at 110 ms of simulated time. Look for a loop that never ends.',
-    ],
-    [
-      'where its memory ran out',
-      { kind: 'out-of-memory', ...step, limitMb: 256 },
-      'out-of-memory',
-      '1-basic-broadcast.ts:12:7: the program used more than the 256 MB of memory that a run may have, in the handler of "broadcast" on n2 at 110 ms of simulated time. Look for a list that only ever grows.',
-    ],
-    [
-      'that its memory ran out, when nobody knows where',
-      { kind: 'out-of-memory', at: 0, node: '', while: '', stack: '', limitMb: 128 },
-      'out-of-memory',
-      '1-basic-broadcast.ts: the program used more than the 128 MB of memory that a run may have. Look for a list that only ever grows.',
-    ],
-  ])('%s', (_, end, verdict, problem) => {
-    expect(getExitReason(end, file)).toEqual({ verdict, problem })
-  })
+  it.each<[RunEnd, string, string[]]>([
+    [{ kind: 'no-program', at: 0, detail: 'has no export' }, 'build-error', ['broadcast.ts has no export']],
+    [{ kind: 'threw', ...exit, error: 'TypeError: oops' }, 'threw', [...exitDetails, 'TypeError: oops']],
+    [{ kind: 'stuck', ...exit }, 'stuck', exitDetails],
+    [{ kind: 'out-of-memory', ...exit, limitMb: 256 }, 'out-of-memory', [...exitDetails, '256 MB']],
+  ])('reports the verdict and details for $kind', expectReason)
 
-  it.each<[CapName, string]>([
-    ['messages', 'a message storm: more than 50,000 messages were sent in one run'],
-    ['events', 'a storm of timers and messages: more than 50,000 things happened in one run'],
-    ['timers', 'a timer storm: more than 50,000 timers were waiting on one node'],
-    ['bytes', 'more than 50,000 bytes were sent in one run'],
-    ['message-bytes', 'a message of more than 50,000 bytes'],
-    ['log-lines', 'more than 50,000 lines were logged in one run'],
-  ])('which cap it passed: %s', (cap, text) => {
-    expect(getExitReason({ kind: 'capped', ...step, cap, limit: 50_000 }, file)).toEqual({
-      verdict: 'budget-exceeded',
-      problem: `1-basic-broadcast.ts:12:7: ${text}, in the handler of "broadcast" on n2 at 110 ms of simulated time.`,
-    })
-  })
-
-  it('when it passed a cap outside any step of a node', () => {
-    const end: RunEnd = { kind: 'capped', at: 70, cap: 'events', limit: 400, node: '', while: '', stack: '' }
-    expect(getExitReason(end, file)?.problem).toBe(
-      '1-basic-broadcast.ts: a storm of timers and messages: more than 400 things happened in one run, at 70 ms.',
-    )
-  })
-
-  it.each([
-    ['my first try.ts:12:7', 'my first try.ts:12:7'],
-    ['run (my first try.ts:12:7)', 'my first try.ts:12:7'],
-    ['run (program (1).ts:12:7)', 'program (1).ts:12:7'],
-    ['program (1).ts:12:7', 'program (1).ts:12:7'],
-    ['new Broadcaster (program.ts:3:1)\nprogram.ts:9:1', 'program.ts:3:1'],
-  ])('the innermost line of the learner’s own: %j', (trace, place) => {
-    const end: RunEnd = { kind: 'stuck', ...step, stack: trace }
-    expect(getExitReason(end, file)?.problem).toMatch(`${place}: the program did not come back`)
-  })
-})
-
-it('in real time names neither simulated time nor a timer', () => {
-  const end: RunEnd = {
-    kind: 'capped',
-    at: 70,
-    cap: 'messages',
-    limit: 9,
-    node: 'n1',
-    while: 'a timer',
-    stack: '',
-  }
-  expect(rewordForRealTime(getExitReason(end, file)?.problem ?? '')).toMatch(
-    /in one run, on n1 at 70 ms of the run\.$/,
+  it.each<CapName>(['messages', 'events', 'timers', 'bytes', 'message-bytes', 'log-lines'])(
+    'reports the limit of the %s cap',
+    (cap) => {
+      expectReason({ kind: 'capped', ...exit, cap, limit: 50_000 }, 'budget-exceeded', [
+        ...exitDetails,
+        '50,000',
+      ])
+    },
   )
+
+  it.each<[RunEnd, string, string]>([
+    [{ kind: 'out-of-memory', ...unattributed, limitMb: 128 }, 'out-of-memory', '128 MB'],
+    [{ kind: 'capped', ...unattributed, cap: 'events', limit: 400 }, 'budget-exceeded', '70 ms'],
+  ])('falls back to the file name for $kind without a location', (end, verdict, detail) => {
+    expectReason(end, verdict, ['1-basic-broadcast.ts: ', detail])
+  })
+
+  it.each(['my first try.ts', 'program (1).ts'])('reports a location in %j', (name) => {
+    expectReason({ kind: 'stuck', ...exit, location: { ...location, file: name } }, 'stuck', [`${name}:12:7`])
+  })
+
+  it('omits the time for an error during startup', () => {
+    const end: RunEnd = { kind: 'threw', ...exit, while: startupLabel, error: 'oops' }
+    expectReason(end, 'threw', ['oops', 'n2'])
+    expect(getExitReason(end, file)?.problem).not.toContain('110')
+  })
+
+  it('mentions neither simulated time nor timers for a real-time run', () => {
+    const end: RunEnd = { kind: 'capped', ...exit, cap: 'messages', limit: 9, while: timerLabel }
+    const problem = getExitReason(end, file, { isRealTime: true })?.problem
+    expect(problem).toMatch(/n2.*110 ms/)
+    expect(problem).not.toMatch(/simulated|timer/)
+  })
 })

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { step } from '../../../lib/grading/checks/steps.ts'
 import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
 import type { CheckResult, Report } from '../../../lib/grading/grade/report.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
@@ -18,7 +19,9 @@ const old = floodTrace({ n1: [], n2: ['n1'] }, request, given)
 const mended = floodTrace(line(2), request, given)
 const known: CheckResult = {
   ...{ id: 'known', name: 'Every value arrives', required: true, status: 'failed', at: 100, ...given },
-  ...{ message: 'n2 never learns 42.', chain: ['n1 never sent 42 to n2.'] },
+  message: 'n2 never learns 42.',
+  chain: [],
+  steps: [step.neverSent(100, 'n1', 'n2', 42)],
 }
 
 function reportOf(checks: CheckResult[]): Report {
@@ -88,7 +91,7 @@ describe('a run that was seen to fail, when the program is graded again', () => 
 
   it('stands alone where the change made no difference to it', async () => {
     const shown = await gradedTwice({ ...old }, [known])
-    expect(shown()).toContain('▸ 1 n1 never sent 42 to n2.')
+    expect(shown()).toContain('▸ 1 0.10 s  n1 never sent 42 to n2.')
     expect(shown()).not.toContain('Before')
   })
 

@@ -220,8 +220,7 @@ describe('the run that is looked at', () => {
   })
 
   it('stops at each step that is told of the same moment', () => {
-    const { chain } = violatedReport.checks.find(({ id }) => id === 'silent') ?? { chain: [] }
-    expect(chain).toHaveLength(4)
+    expect(exhibit(failed).why?.steps).toHaveLength(4)
     const told = (...keys: (1 | -1)[]) =>
       toldOf(
         exhibit(

@@ -2,6 +2,7 @@ import type { NodePort } from '../../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../../simulator/node/runtime.ts'
 import { StdioNode } from '../../../simulator/node/stdio-node.ts'
 import { protocolViolation } from '../../../simulator/protocol/parse-line.ts'
+import { getHandlerLabel, startupLabel, timerLabel } from '../../../simulator/trace/event.ts'
 import type { MessageReceiver, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { Utf8Decoder } from '../realm/text-encoding.ts'
 import { GoMachine } from './go-machine.ts'
@@ -18,7 +19,7 @@ export function runGo(
   runtime: NodeRuntime,
   { wasm, maxLogLines }: { wasm: WasmContext; maxLogLines: number },
 ): MessageReceiver {
-  let during = 'starting'
+  let during = startupLabel
   // Kept as bytes: nodes log every message, and this is read only if one ends.
   const words = new Uint8Array(2 * longestWords)
   let size = 0
@@ -28,7 +29,7 @@ export function runGo(
   const machine = wasm.acquireMachine(() => new GoMachine(program, wasm)) as GoMachine
   const node = new StdioNode(port, {
     writeLine(line, type) {
-      during = `the handler of "${type}"`
+      during = getHandlerLabel(type)
       machine.writeStdin(`${line}\n`)
     },
     after: (ms, task) => runtime.setTimer(ms, task, false, 'init'),
@@ -53,7 +54,7 @@ export function runGo(
       words.set(last, size)
       size += last.length
     },
-    setTimer: (ms, task) => runtime.setTimer(ms, task, false, 'a timer'),
+    setTimer: (ms, task) => runtime.setTimer(ms, task, false, timerLabel),
     onExit(code) {
       const { problem, stack } = endOf(code, decoder.decode(words.subarray(0, size)))
       port.fail({ message: `${port.id} ${problem}`, stack }, protocolViolation)

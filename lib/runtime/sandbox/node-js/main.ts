@@ -2,6 +2,7 @@ import type { NodePort } from '../../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../../simulator/node/runtime.ts'
 import { StdioNode } from '../../../simulator/node/stdio-node.ts'
 import { protocolViolation, truncateLine } from '../../../simulator/protocol/parse-line.ts'
+import { getHandlerLabel, startupLabel } from '../../../simulator/trace/event.ts'
 import type { LoadedProgram, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { resolveDefaultExport } from '../realm/default-export.ts'
 import { runGo } from './go.ts'
@@ -29,7 +30,7 @@ export function run(
     }
   let exported: unknown
   let logged = 0
-  let during = 'starting'
+  let during = startupLabel
   const attempt = (task: () => void) => {
     try {
       task()
@@ -51,7 +52,7 @@ export function run(
   })
   const { input, output, globals } = nodeJs
   const put = (line: string, type: string) => {
-    during = `the handler of "${type}"`
+    during = getHandlerLabel(type)
     if (input.isClosed) port.fail({ message: `${port.id} ${closed}` }, protocolViolation)
     else attempt(() => input.push(`${line}\n`))
   }
@@ -67,7 +68,7 @@ export function run(
       exported = given
     },
   })
-  void (running as Promise<void>).catch((error) => port.fail(error, 'starting'))
+  void (running as Promise<void>).catch((error) => port.fail(error, startupLabel))
   if (typeof resolveDefaultExport(exported) === 'function' && !input.hasReader)
     return { kind: 'exports', exported }
   node.start()

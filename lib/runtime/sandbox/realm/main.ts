@@ -3,6 +3,7 @@ import { createRuntime } from '../../../simulator/node/runtime.ts'
 import { isThenable } from '../../../simulator/node/timers.ts'
 import { copyBody, defineOwnProperty } from '../../../simulator/protocol/json-copy.ts'
 import type { Body, Json, Message } from '../../../simulator/protocol/message.ts'
+import { startupLabel } from '../../../simulator/trace/event.ts'
 import type { HostBridge, LoadedProgram, MessageReceiver, RealmInstance, WasmContext } from './bridge.ts'
 import { countBuffers } from './buffers.ts'
 import { resolveDefaultExport } from './default-export.ts'
@@ -50,7 +51,7 @@ export function boot(bridge: HostBridge): RealmInstance {
     try {
       await starting
     } catch (error) {
-      port.fail(error, 'starting')
+      port.fail(error, startupLabel)
     }
   }
 
@@ -81,7 +82,7 @@ export function boot(bridge: HostBridge): RealmInstance {
         const result: unknown = main(runtime.node)
         if (isThenable(result)) void catchLater(result)
       } catch (error) {
-        port.fail(error, 'starting')
+        port.fail(error, startupLabel)
       }
       return undefined
     },

@@ -1,3 +1,4 @@
+import { step } from '../../../grading/checks/steps.ts'
 import type { Exploration, ExplorationProgress } from '../../../grading/grade/explore-sizes.ts'
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -133,11 +134,21 @@ function endOf({ outcome, past, smallest }: RunState): RunScreenFailure[] {
 export function endingCheck(report: Report, { plan, end }: Trace): CheckResult | undefined {
   if (report.problem === '') return undefined
   const { scenario, seed } = plan
-  const [, line, code = ''] = /^> *(\d+) \| (.*)$/m.exec(report.frame ?? '') ?? []
-  const chain = line === undefined ? [] : [`Line ${line}: ${code.trim()}`]
+  const { line, sourceLine, problem } = report
+  const node = ('node' in end && end.node) || undefined
+  const text = line && sourceLine ? `Line ${line}: ${sourceLine}` : node && `${node} ended the run.`
+  const steps = text ? [step.cause(step.note(end.at, text, { node }))] : []
   return {
-    ...{ id: 'end', name: describeVerdict(report), required: true, status: 'failed' },
-    ...{ message: report.problem, chain, at: end.at, scenario, seed },
+    id: 'end',
+    name: describeVerdict(report),
+    required: true,
+    status: 'failed',
+    message: problem,
+    chain: [],
+    steps,
+    at: end.at,
+    scenario,
+    seed,
   }
 }
 

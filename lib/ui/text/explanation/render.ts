@@ -1,40 +1,41 @@
 import type { RenderOptions } from '../render-options.ts'
-import { getCheckBadge, renderCheckRule } from '../report/check-text.ts'
+import { formatStepTimes, getCheckBadge, renderCheckRule } from '../report/check-text.ts'
 import { sanitize, wrapIndented } from '../text.ts'
 import type { FailureExplanation } from './steps.ts'
 
-/**
- * The failed check, its rule, what it found, and the steps that led there; the one that is `told` has a pointer. In more
- * than `most` lines the rule is left out.
- */
+/** Renders a failed check with a pointer at the selected step. Omits the rule if the output would exceed `maxLines`. */
 export function renderExplanation(
   { check, steps }: FailureExplanation,
-  told: number | undefined,
-  pen: RenderOptions,
-  most: number,
+  selectedStep: number | undefined,
+  style: RenderOptions,
+  maxLines: number,
 ): string[] {
-  const { paint, symbols, width } = pen
+  const { paint, symbols, width } = style
   const rule = check.rule === undefined ? [] : renderCheckRule(check.rule, { paint, width: width - 2 })
   const { glyph, tone } = getCheckBadge(check, symbols)
   const name = wrapIndented(`${paint(tone, glyph)} `, paint('strong', sanitize(check.name)), width)
-  const rest = [
+  const body = [
     ...wrapIndented('  ', sanitize(check.message), width),
     ...(steps.length > 0 ? [''] : []),
-    ...steps.flatMap((_, index) => renderExplanationStep({ steps }, index, index === told, pen)),
+    ...steps.flatMap((_, index) => renderExplanationStep({ steps }, index, index === selectedStep, style)),
   ]
-  const isShort = name.length + rule.length + rest.length <= most
-  return [...name, ...(isShort ? rule.map((line) => `  ${line}`) : []), ...rest]
+  const ruleFits = name.length + rule.length + body.length <= maxLines
+  return [...name, ...(ruleFits ? rule.map((line) => `  ${line}`) : []), ...body]
 }
 
-/** One step, with its number: the key that goes to it. */
+/** A step's number is also the key that selects it. */
 export function renderExplanationStep(
   { steps }: Pick<FailureExplanation, 'steps'>,
   index: number,
-  isTold: boolean,
-  pen: RenderOptions,
+  isSelected: boolean,
+  style: RenderOptions,
 ): string[] {
-  const { paint, symbols, width } = pen
+  const { paint, symbols, width } = style
   const text = sanitize(steps[index]?.text ?? '')
-  const lines = wrapIndented(`${isTold ? symbols.pointer : ' '} ${index + 1} `, text, width)
-  return isTold ? lines.map((line) => paint('strong', line)) : lines
+  const lines = wrapIndented(
+    `${isSelected ? symbols.pointer : ' '} ${index + 1} ${formatStepTimes(steps)[index]}  `,
+    text,
+    width,
+  )
+  return isSelected ? lines.map((line) => paint('strong', line)) : lines
 }

@@ -1,5 +1,7 @@
 import stringWidth from 'string-width'
-import { formatTime } from '../../../grading/checks/format.ts'
+import { formatTime, pluralize } from '../../../grading/checks/format.ts'
+import type { Step } from '../../../grading/checks/steps.ts'
+import { formatStepTime } from '../../../grading/grade/failure-details.ts'
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
 import type { RunSize } from '../../../simulator/trace/plan.ts'
 import type { Tone } from '../paint.ts'
@@ -8,26 +10,24 @@ import { renderSuggestedCommand } from '../suggested-command.ts'
 import type { Symbols } from '../symbols.ts'
 import { padEnd, sanitize, wrap, wrapIndented } from '../text.ts'
 
-/** `named` is the program as it was named with --file, which a replay must name, too. */
+/** `fileArg` is the user's --file argument, which replay commands must repeat. */
 export type ReportRenderOptions = RenderOptions & { fileArg?: string | undefined }
 
-/** One check: its outcome and name, and what was measured or how it failed, below it or on the same line. */
-export function renderCheck(check: CheckResult, pen: ReportRenderOptions): string[] {
-  const { paint, width } = pen
-  const { glyph, label, tone } = getCheckBadge(check, pen.symbols)
-  const head = `${paint(tone, `${glyph} ${padEnd(label, 7)}`)} `
+export function renderCheck(check: CheckResult, style: ReportRenderOptions): string[] {
+  const { paint, width } = style
+  const { glyph, label, tone } = getCheckBadge(check, style.symbols)
+  const prefix = `${paint(tone, `${glyph} ${padEnd(label, 7)}`)} `
   const name = paint('strong', check.name)
-  const line = `${head}${name}  ${paint('quiet', sanitize(check.message))}`
+  const line = `${prefix}${name}  ${paint('quiet', sanitize(check.message))}`
   if (check.status === 'passed' && stringWidth(line) <= width) return [line.trimEnd()]
-  return [...wrapIndented(head, name, width), ...details(check, pen)]
+  return [...wrapIndented(prefix, name, width), ...renderDetails(check, style)]
 }
 
-/** The checks that a program must pass and did not. */
+/** Excludes gold checks, which can't fail a task. */
 export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
   return checks.filter(({ required, status }) => required && status === 'failed')
 }
 
-/** The sign and the word for a check's outcome. A gold check is won or not: it cannot fail the task. */
 export function getCheckBadge(
   { status, required }: Pick<CheckResult, 'status' | 'required'>,
   symbols: Symbols,
@@ -46,33 +46,44 @@ export function getCheckBadge(
   }
 }
 
-function details(check: CheckResult, pen: ReportRenderOptions): string[] {
-  const { width, paint } = pen
+function renderDetails(check: CheckResult, style: ReportRenderOptions): string[] {
+  const { width, paint } = style
   const indent = width >= 60 ? 10 : 2
-  const inside = (lines: string[]) => lines.map((line) => (line === '' ? '' : ' '.repeat(indent) + line))
-  const room = Math.max(10, width - indent)
+  const indentLines = (lines: string[]) => lines.map((line) => (line === '' ? '' : ' '.repeat(indent) + line))
+  const innerWidth = Math.max(10, width - indent)
   if (check.status !== 'failed')
-    return inside(check.message === '' ? [] : wrap(paint('quiet', sanitize(check.message)), room))
-  const rule = check.rule === undefined ? [] : renderCheckRule(check.rule, { paint, width: room })
-  const lines = [...rule, ...wrap(sanitize(check.message), room)]
-  const steps = check.chain.flatMap((step, index) =>
-    wrapIndented(`${String(index + 1).padStart(3)}. `, sanitize(step), room),
-  )
-  return inside([...lines, ...steps, ...renderReproduction(check, { ...pen, width: room })])
+    return indentLines(check.message === '' ? [] : wrap(paint('quiet', sanitize(check.message)), innerWidth))
+  const rule = check.rule === undefined ? [] : renderCheckRule(check.rule, { paint, width: innerWidth })
+  const lines = [...rule, ...wrap(sanitize(check.message), innerWidth)]
+  const steps = renderSteps(check.steps ?? [], innerWidth)
+  return indentLines([...lines, ...steps, ...renderReproduction(check, { ...style, width: innerWidth })])
 }
 
-/** Which run shows a failure, and how to run it again. */
-export function renderReproduction(check: CheckResult, pen: ReportRenderOptions): string[] {
-  const run = runOf(check)
-  const lines = run === '' ? [] : wrap(pen.paint('quiet', run), pen.width)
+export function renderSteps(steps: Step[], width: number): string[] {
+  const times = formatStepTimes(steps)
+  return steps.flatMap(({ text }, index) =>
+    wrapIndented(`${String(index + 1).padStart(3)}. ${times[index]}  `, sanitize(text), width),
+  )
+}
+
+/** Pads the times to equal width so that they line up. */
+export function formatStepTimes(steps: { at: number }[]): string[] {
+  const times = steps.map(({ at }) => formatStepTime(at))
+  const width = Math.max(...times.map(({ length }) => length))
+  return times.map((time) => time.padStart(width))
+}
+
+/** Identifies the failing run and the command that replays it. */
+export function renderReproduction(check: CheckResult, style: ReportRenderOptions): string[] {
+  const run = describeRun(check)
+  const lines = run === '' ? [] : wrap(style.paint('quiet', run), style.width)
   if (check.replay === undefined) return lines
   return [
     ...lines,
-    ...renderSuggestedCommand('Replay it:', formatReplayCommand(check.replay, pen.fileArg), pen),
+    ...renderSuggestedCommand('Replay it:', formatReplayCommand(check.replay, style.fileArg), style),
   ]
 }
 
-/** What a failed check enforces, above what happened instead. */
 export function renderCheckRule(
   rule: string,
   { paint, width }: Pick<RenderOptions, 'paint' | 'width'>,
@@ -80,26 +91,23 @@ export function renderCheckRule(
   return wrapIndented('Rule: ', rule, width).map((line) => paint('quiet', line))
 }
 
-function runOf({ scenario, seed, at, size, shrunkFrom }: CheckResult): string {
+function describeRun({ scenario, seed, at, size, shrunkFrom }: CheckResult): string {
   if (scenario === undefined) return ''
-  const which = seed === undefined ? scenario : `${scenario}, seed ${seed}`
-  const since = at === undefined ? '' : `; wrong from ${formatTime(at)} on`
-  if (size === undefined || shrunkFrom === undefined) return `Smallest failing run: ${which}${since}.`
-  const less = `made smaller, from ${formatRunSize(shrunkFrom)} to ${formatRunSize(size)}`
-  return `Shown by ${which}, ${less}${since}.`
+  const run = seed === undefined ? scenario : `${scenario}, seed ${seed}`
+  const time = at === undefined ? '' : `; fails at ${formatTime(at)}`
+  if (size === undefined || shrunkFrom === undefined) return `Smallest failing run: ${run}${time}.`
+  return `Failing run: ${run}, shrunk from ${formatRunSize(shrunkFrom)} to ${formatRunSize(size)}${time}.`
 }
 
 export function formatRunSize({ nodes, requests }: RunSize): string {
-  return `${nodes} ${nodes === 1 ? 'node' : 'nodes'} and ${requests} ${requests === 1 ? 'request' : 'requests'}`
+  return `${pluralize(nodes, 'node')} and ${pluralize(requests, 'request')}`
 }
 
-/** Runs a run of the report again. */
-export function formatReplayCommand(replay: string, named: string | undefined): string {
+export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
   const command = `npx workbench replay ${replay}`
-  return named === undefined ? command : `${command} --file ${shellWord(sanitize(named))}`
+  return fileArg === undefined ? command : `${command} --file ${quoteForShell(sanitize(fileArg))}`
 }
 
-/** A file's name as a shell takes it for one word. */
-function shellWord(text: string): string {
+function quoteForShell(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 }

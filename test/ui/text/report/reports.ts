@@ -1,3 +1,4 @@
+import { step } from '../../../../lib/grading/checks/steps.ts'
 import type { CheckResult, Report } from '../../../../lib/grading/grade/report.ts'
 
 const passed = { status: 'passed' as const, required: true, chain: [] }
@@ -41,11 +42,12 @@ export const violatedReport: Report = {
       ...{ id: 'silent', name: 'The network falls silent', status: 'failed', required: true },
       message:
         'A client broadcast 42 at n1. Once every node knew it, at 30 ms, no more messages were expected; instead n2 sent the 50,000th at 812 ms, and the run was ended there.',
-      chain: [
-        'c1 asked n1 to broadcast 42 at 0 ms.',
-        'n1 sent 42 to n2 at 0 ms; it arrived at 10 ms.',
-        'n2 sent 42 to n1, which had it already, at 10 ms.',
-        'n1 sent 42 to n2 again at 20 ms, and so on for ever.',
+      chain: [],
+      steps: [
+        step.note(0, 'c1 broadcast 42 to n1.', { node: 'n1', value: 42 }),
+        step.note(10, 'n1 sent 42 to n2.', { node: 'n1', link: { from: 'n1', to: 'n2' } }),
+        step.note(10, 'n2 sent 42 back to n1.', { node: 'n2', link: { from: 'n2', to: 'n1' } }),
+        step.note(20, 'n1 sent 42 to n2 again.', { node: 'n1', link: { from: 'n1', to: 'n2' } }),
       ],
       ...{ scenario: 'ring-of-6', seed: 3, replay: '1.1-ring-of-6-3', at: 40 },
       size: { nodes: 2, requests: 1, faults: 0, messages: 50_000 },
@@ -86,5 +88,6 @@ export const brokenReport: Report = {
   ...{ verdict: 'threw', stars: 0, checks: [], metrics: {} },
   problem: 'n1 threw at 1-basic-broadcast.ts:7:13, in the handler of "broadcast": seen is not defined.',
   line: 7,
+  sourceLine: 'seen.add(message)',
   frame: '  6 | node.on("broadcast", ({ message }) => {\n> 7 |   seen.add(message)\n    |   ^\n  8 | })',
 }

@@ -1,0 +1,20 @@
+import type { Violation } from '../checks/finding.ts'
+import type { Step } from '../checks/steps.ts'
+
+/** The fields of a violation that appear in `--json` output. */
+export type FailureDetails = Pick<Violation, 'reason' | 'message' | 'at' | 'value' | 'steps'> & {
+  chain: string[]
+}
+
+export function toFailureDetails({ reason, message, at, value, steps }: Violation): FailureDetails {
+  return { reason, message, at, value, steps, chain: steps.map(formatStep) }
+}
+
+/** "1.20 s  n2 sent 7 to n3." */
+export function formatStep({ at, text }: Step): string {
+  return `${formatStepTime(at)}  ${text}`
+}
+
+export function formatStepTime(ms: number): string {
+  return `${(Math.round(ms / 10) / 100).toFixed(2)} s`
+}
