@@ -1,9 +1,9 @@
 import type { Node } from 'gossip-workbench'
 
-// This function runs once on every node. In it you say what the node does when a message arrives.
+// This function runs once on every node. It registers a handler for each message type.
 export default function (node: Node) {
-  // A client has sent { type: 'echo', echo: … }. Take what it sent from the first parameter, ({ echo }) => …,
-  // and return the answer in place of this error.
+  // A client sent { type: 'echo', echo: … }. Read the value from the first parameter, ({ echo }) => …, and
+  // return the reply instead of throwing this error.
   node.on('echo', () => {
     throw node.error(10, 'Not written yet: answer with an "echo_ok" that carries the same value.')
   })

@@ -2,15 +2,15 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   // topology: { n1: ['n2'], … }
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
@@ -19,9 +19,9 @@ export default function (node: Node) {
     throw node.error(10, 'Not written yet: store the message and gossip it to random neighbours.')
   })
 
-  // A round: what this node knows goes to 2 or 3 random neighbours, in a message that you design.
+  // One gossip round: send this node's values to 2 or 3 random neighbors. The message format is up to you.
   node.every(200, () => {
-    if (neighbours.length === 0) return
+    if (neighbors.length === 0) return
   })
 
   node.on('read', () => {

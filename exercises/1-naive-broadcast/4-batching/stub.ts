@@ -2,8 +2,8 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const seen = new Set<Value>()
   let maxBatch = 10
@@ -28,7 +28,7 @@ export default function (node: Node) {
     )
   })
 
-  // messages: [42, 'x', 7], from a neighbour: node.send(neighbour, { type: 'batch', messages })
+  // messages: [42, 'x', 7], from a neighbor: node.send(neighbor, { type: 'batch', messages })
   node.on('batch', () => {})
 
   node.on('read', () => {

@@ -2,8 +2,8 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const seen = new Set<Value>()
 
@@ -12,8 +12,8 @@ export default function (node: Node) {
     return { type: 'topology_ok' }
   })
 
-  // message: 42, from a client, or from a neighbour if you pass it on by
-  // await node.rpc(neighbour, { type: 'broadcast', message }), which throws when no answer comes
+  // message: 42, from a client, or from a neighbor that forwards it with
+  // await node.rpc(neighbor, { type: 'broadcast', message }), which throws on a timeout
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the message, and pass it on until every neighbour has it.')
   })

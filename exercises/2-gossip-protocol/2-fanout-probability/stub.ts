@@ -1,7 +1,7 @@
 import type { Node } from 'gossip-workbench'
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   // nodes: 25, target_prob: 0.99, rounds: 5 → min_fanout: 15, miss_prob: 0.007416
   node.on('calc_fanout', ({ nodes, target_prob, rounds }) => {

@@ -2,11 +2,11 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const seen = new Set<Value>()
-  // From clients; and to other nodes, answers left out.
+  // Broadcasts received from clients, and messages sent to other nodes (excluding replies).
   let received = 0
   let sent = 0
 

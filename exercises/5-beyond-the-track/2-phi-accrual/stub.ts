@@ -4,14 +4,15 @@ export default function (node: Node) {
   // node.now() survives a crash, but may jump. performance.now() restarts at 0, and never jumps.
 
   node.every(1000, () => {
-    // Send one peer { type: 'heartbeats', table: { n1: [generation, version], … } }, your own entry included.
+    // Send one peer { type: 'heartbeats', table: { n1: [generation, version], … } }, including your own
+    // entry.
   })
 
   // table: { n1: [generation, version], … }
   node.on('heartbeats', () => {})
 
   // threshold: 8 → suspicion_ok, phi: { n2: 0.31, n3: 9.2 }, suspects: ['n3']
-  // phi has every other node that you've heard of.
+  // phi has an entry for every peer whose heartbeat has reached this node.
   node.on('suspicion', () => {
     throw node.error(10, 'Not written yet: the handler of "suspicion"')
   })

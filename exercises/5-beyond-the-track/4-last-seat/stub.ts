@@ -1,11 +1,11 @@
 import type { Node } from 'gossip-workbench'
 
-/** It sells. What it lacks is a way to know, before it sells, that a seat is its own to sell. */
+/** This starter code oversells: nothing stops two nodes from selling the same seat concurrently. */
 export default function (node: Node) {
   let seats = 0
-  // The names of all sales: a set that only grows, as in 4.1.
+  // The IDs of all sales, in a grow-only set (task 4.1).
   const sales = new Set<string>()
-  const left = () => Math.max(0, seats - sales.size)
+  const seatsLeft = () => Math.max(0, seats - sales.size)
 
   // seats: 50 → open_ok
   node.on('open', (body) => {
@@ -15,16 +15,16 @@ export default function (node: Node) {
 
   // → buy_ok, or error 22: none left
   node.on('buy', () => {
-    if (left() === 0) throw node.error(22, 'none left')
+    if (seatsLeft() === 0) throw node.error(22, 'none left')
     sales.add(`${node.id}-${sales.size}`)
     return { type: 'buy_ok' }
   })
 
   // → left_ok, left: 10
-  node.on('left', () => ({ type: 'left_ok', left: left() }))
+  node.on('left', () => ({ type: 'left_ok', left: seatsLeft() }))
 
   node.on('sales', ({ names }) => {
-    for (const name of names) sales.add(name)
+    for (const saleId of names) sales.add(saleId)
   })
 
   node.every(100, () => {

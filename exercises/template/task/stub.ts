@@ -1,7 +1,7 @@
 import type { Node } from 'gossip-workbench'
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   // → hello_ok, node: 'n1'
   node.on('hello', () => {

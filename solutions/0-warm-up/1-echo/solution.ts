@@ -1,6 +1,6 @@
 import type { Node } from 'gossip-workbench'
 
-/** All that an answer needs is in the request, so the node remembers nothing, and requests cannot get in each other's way. */
+/** The reply depends only on the request, so the node is stateless and concurrent requests can't interfere. */
 export default function (node: Node) {
   node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo }))
 }

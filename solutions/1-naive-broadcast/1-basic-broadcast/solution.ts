@@ -3,27 +3,28 @@ import type { Node } from 'gossip-workbench'
 type Value = number | string
 
 /**
- * Flooding: the first time a node meets a value it tells every neighbour but the one it heard it from; after
- * that it only answers. Each node sends a value once over each of its edges, 2E in all, and each of the n−1
- * nodes that heard it from a neighbour spares one: 2E−(n−1) forwards, in whatever order messages arrive.
+ * Flooding: the first time a node sees a value, it forwards it to every neighbor except the sender.
+ *
+ * With n nodes and E edges, a broadcast costs 2E − (n − 1) messages: one in each direction on every edge,
+ * minus one for each node that skips its sender.
  */
 export default function (node: Node) {
-  // A Set compares values, not their text, so 1 and "1" stay apart.
+  // A Set doesn't coerce its keys, so 1 and "1" stay distinct.
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
-  // One handler for clients and neighbours: `send` asks for no answer, so to a neighbour none goes back.
+  // Handles both clients and neighbors. `node.send` is one-way, so only clients get the reply.
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
-      // Remember before passing on: whatever comes back finds the value known, and the flood ends.
+      // Deduplication ends the flood: a copy that comes back around a cycle isn't forwarded again.
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour !== src) node.send(neighbour, { type: 'broadcast', message })
+      for (const neighbor of neighbors) {
+        if (neighbor !== src) node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }

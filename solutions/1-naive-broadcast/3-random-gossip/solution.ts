@@ -2,58 +2,59 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-const roundEveryMs = 200
+const gossipIntervalMs = 200
 const fanout = 3
 
 /**
- * Push–pull gossip that knows when it is done. Every 200 ms a node sends all it knows to three random neighbours, and
- * each answers with what the sender lacks. So after an exchange both know the same, and the answer proves it. Sets
- * only grow, hence the number of values says which version of its set a node had: a neighbour is up to date as long
- * as it has confirmed as many values as we hold. When all have, there is nothing to say until something new comes.
+ * Push-pull gossip that stops once the nodes converge. Each round, a node pushes its full set to three random
+ * neighbors, and each replies with the values the sender is missing.
+ *
+ * The set only grows, so its size works as a version number. A neighbor is up to date if its last confirmed
+ * size equals ours. When every neighbor is up to date, the node sends nothing.
  */
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
-  /** How many values a neighbour was known to share with us. A node that has just started knows that of nobody. */
-  const confirmed = new Map<string, number>()
-  const isUpToDate = (neighbour: string) => confirmed.get(neighbour) === seen.size
+  /** How many values each neighbor is known to share with us. Empty after a restart, which forces a resync. */
+  const confirmedSizes = new Map<string, number>()
+  const isUpToDate = (neighbor: string) => confirmedSizes.get(neighbor) === seen.size
 
   function learn(messages: Value[]) {
     for (const message of messages) seen.add(message)
   }
 
-  function exchange(neighbour: string) {
+  function exchange(neighbor: string) {
     const sent = [...seen]
-    node.rpc(neighbour, { type: 'gossip', messages: sent }).then(
+    node.rpc(neighbor, { type: 'gossip', messages: sent }).then(
       ({ messages }) => {
         learn(messages)
-        // Its set is now what we sent and what it added: those two have nothing in common.
-        confirmed.set(neighbour, sent.length + messages.length)
+        // The neighbor now has the values we sent plus the ones it returned, and the two are disjoint.
+        confirmedSizes.set(neighbor, sent.length + messages.length)
       },
-      () => {}, // Lost, or nobody there. It is not confirmed, so it will be drawn again.
+      () => {}, // On a timeout, a stale neighbor stays stale and a later round retries.
     )
   }
 
-  node.every(roundEveryMs, () => {
-    const stale = shuffled(neighbours.filter((neighbour) => !isUpToDate(neighbour)))
+  node.every(gossipIntervalMs, () => {
+    const stale = shuffled(neighbors.filter((neighbor) => !isUpToDate(neighbor)))
     if (stale.length === 0) return
-    // The others only fill up the round: who needs nothing more loses nothing by being left out.
-    const others = shuffled(neighbours.filter(isUpToDate))
-    for (const neighbour of [...stale, ...others].slice(0, fanout)) exchange(neighbour)
+    // Stale neighbors go first. Up-to-date ones only fill the remaining slots.
+    const upToDate = shuffled(neighbors.filter(isUpToDate))
+    for (const neighbor of [...stale, ...upToDate].slice(0, fanout)) exchange(neighbor)
   })
 
   node.on('gossip', ({ messages }, { src }) => {
     learn(messages)
-    const known = new Set<Value>(messages)
-    const missing = [...seen].filter((value) => !known.has(value))
-    // It holds what it sent. If that is less than we hold, it may even have forgotten: it crashed and came back.
-    confirmed.set(src, messages.length)
+    const remoteValues = new Set<Value>(messages)
+    const missing = [...seen].filter((value) => !remoteValues.has(value))
+    // Overwrite the size even if it shrank: the sender may have restarted and lost its state.
+    confirmedSizes.set(src, messages.length)
     return { type: 'gossip_ok', messages: missing }
   })
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
@@ -64,7 +65,7 @@ export default function (node: Node) {
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 
-  /** A copy in random order, each order as likely as any other (Fisher and Yates). */
+  /** Returns a uniformly shuffled copy (Fisher-Yates). */
   function shuffled<T>(list: T[]): T[] {
     const copy = [...list]
     for (let last = copy.length - 1; last > 0; last--) {

@@ -3,12 +3,12 @@ import type { Message, Node, Timer } from 'gossip-workbench'
 type Value = number | string
 
 /**
- * Flooding with one buffer. A value leaves when ten wait or when it has waited 50 ms, whichever is first; then every
- * neighbour that may lack some of the buffer gets those values in one batch.
+ * Flooding with batching. The buffer is flushed when it holds `maxBatch` values or its oldest value has
+ * waited `maxDelayMs`, whichever comes first.
  *
- * Two ideas earn the stars. Everybody has the whole map, so a node that hears a value from `src` knows that the
- * neighbours of `src` hear it from there too, and leaves them out: on a complete graph nobody passes anything on.
- * And a client is answered only when another node has confirmed its value.
+ * Two refinements earn the bonus stars. A node skips the sender's neighbors, which the sender already covers,
+ * so nothing is relayed on a complete graph. And it acks a client only after another node has the value, so
+ * an acked value survives this node's crash.
  */
 export default function (node: Node) {
   const seen = new Set<Value>()
@@ -16,52 +16,52 @@ export default function (node: Node) {
   let maxBatch = 10
   let maxDelayMs = 50
 
-  let buffer: { value: Value; lacking: string[] }[] = []
+  let buffer: { value: Value; recipients: string[] }[] = []
   let timer: Timer | undefined
-  /** Values that no other node is known to have, and the clients that wait until one does. */
-  const unconfirmed = new Map<Value, Message[]>()
+  /** Values that no neighbor has acked yet, with the client requests waiting on each. */
+  const unacked = new Map<Value, Message[]>()
 
   function learn(value: Value, src: string) {
     if (seen.has(value)) return
-    // Stored first: what waits in the buffer is known all the same, and `read` shows it.
+    // Store before buffering, so that `read` includes values that haven't been flushed yet.
     seen.add(value)
-    const told = [src, ...(topology[src] ?? [])]
-    const lacking = (topology[node.id] ?? []).filter((neighbour) => !told.includes(neighbour))
-    if (lacking.length === 0) return
-    buffer.push({ value, lacking })
+    const covered = [src, ...(topology[src] ?? [])]
+    const recipients = (topology[node.id] ?? []).filter((neighbor) => !covered.includes(neighbor))
+    if (recipients.length === 0) return
+    buffer.push({ value, recipients })
     if (buffer.length >= maxBatch) flush()
-    // Only when none is running: the delay is that of the value which has waited longest.
+    // Never restart a running timer, or a steady trickle of values would keep postponing the flush.
     else timer ??= node.after(maxDelayMs, flush)
   }
 
   function flush() {
     timer?.cancel()
     timer = undefined
-    // Taken out before anything is sent, and once for all neighbours.
-    const leaving = buffer
+    // Swap the buffer out once, so that every neighbor's batch comes from the same snapshot.
+    const pending = buffer
     buffer = []
-    for (let from = 0; from < leaving.length; from += maxBatch) {
-      const batch = leaving.slice(from, from + maxBatch)
-      for (const neighbour of new Set(batch.flatMap(({ lacking }) => lacking))) {
-        const its = batch.filter(({ lacking }) => lacking.includes(neighbour))
-        void send(
-          neighbour,
-          its.map(({ value }) => value),
+    for (let start = 0; start < pending.length; start += maxBatch) {
+      const batch = pending.slice(start, start + maxBatch)
+      for (const neighbor of new Set(batch.flatMap(({ recipients }) => recipients))) {
+        const entries = batch.filter(({ recipients }) => recipients.includes(neighbor))
+        void sendBatch(
+          neighbor,
+          entries.map(({ value }) => value),
         )
       }
     }
   }
 
-  async function send(neighbour: string, messages: Value[]) {
+  async function sendBatch(neighbor: string, messages: Value[]) {
     try {
-      await node.rpc(neighbour, { type: 'batch', messages })
+      await node.rpc(neighbor, { type: 'batch', messages })
     } catch {
-      // The neighbour is down. The others got the same batch, and one answer is enough.
+      // The neighbor is down. An ack from any other neighbor is enough.
       return
     }
     for (const value of messages) {
-      for (const request of unconfirmed.get(value) ?? []) node.reply(request, { type: 'broadcast_ok' })
-      unconfirmed.delete(value)
+      for (const request of unacked.get(value) ?? []) node.reply(request, { type: 'broadcast_ok' })
+      unacked.delete(value)
     }
   }
 
@@ -75,20 +75,20 @@ export default function (node: Node) {
       throw node.error(12, 'A batch holds at least one value, and no delay is negative.')
     maxBatch = max_batch
     maxDelayMs = max_delay_ms
-    // What waits now was promised to leave under the old limits.
+    // Flush now, so that the new limits can't delay values buffered under the old ones.
     flush()
     return { type: 'configure_ok' }
   })
 
   node.on('broadcast', ({ message: value }, request) => {
-    const isAlone = (topology[node.id] ?? []).length === 0
-    const waiting = unconfirmed.get(value)
-    // Whatever was confirmed, or came from another node, somebody else has too.
-    if (isAlone || (seen.has(value) && waiting === undefined)) {
+    const hasNoNeighbors = (topology[node.id] ?? []).length === 0
+    const waiting = unacked.get(value)
+    // Ack immediately if there is no neighbor to replicate to, or another node already has the value.
+    if (hasNoNeighbors || (seen.has(value) && waiting === undefined)) {
       learn(value, request.src)
       return { type: 'broadcast_ok' }
     }
-    unconfirmed.set(value, [...(waiting ?? []), request])
+    unacked.set(value, [...(waiting ?? []), request])
     learn(value, request.src)
   })
 

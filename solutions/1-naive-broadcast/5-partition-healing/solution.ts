@@ -2,64 +2,64 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-/** What we still owe a neighbour. While `isResting` a batch was sent less than a second ago. */
-type Link = { unconfirmed: Set<Value>; isResting: boolean }
+/** Send state for one neighbor. `isThrottled` is true for `sendIntervalMs` after each batch. */
+type Link = { unacked: Set<Value>; isThrottled: boolean }
 
 /**
- * At most one batch a second goes over a link. It bounds everything: with four neighbours a node sends four batches
- * and four answers a second, whatever waits, and after a heal the other side hears from us within a second.
+ * Each link sends at most one batch per interval. This caps the retry rate however large the backlog grows,
+ * and still guarantees a retry within a second after a partition heals.
  */
-const pauseMs = 1000
+const sendIntervalMs = 1000
 
 /**
- * Flooding that does not believe in its own success: for every neighbour the node keeps what that neighbour has not
- * confirmed, and sends it again, all in one message, until it has. A partition is nothing special then. It is a time
- * in which no confirmations come.
+ * Flooding with at-least-once delivery. The node tracks each neighbor's unacked values and resends them in
+ * one batch until they are acked. A partition needs no special handling: it's just a long run of lost
+ * messages.
  */
 export default function (node: Node) {
   const seen = new Set<Value>()
   const links = new Map<string, Link>()
 
   function learn(value: Value, src: string) {
-    // Whoever tells us a value has it: nothing is owed there any more.
-    links.get(src)?.unconfirmed.delete(value)
+    // Receiving a value is an implicit ack, since the sender must already have it.
+    links.get(src)?.unacked.delete(value)
     if (seen.has(value)) return
     seen.add(value)
-    for (const [neighbour, link] of links) {
-      if (neighbour === src) continue
-      link.unconfirmed.add(value)
-      tell(neighbour, link)
+    for (const [neighbor, link] of links) {
+      if (neighbor === src) continue
+      link.unacked.add(value)
+      flush(neighbor, link)
     }
   }
 
-  function tell(neighbour: string, link: Link) {
-    if (link.isResting || link.unconfirmed.size === 0) return
-    link.isResting = true
-    node.after(pauseMs, () => {
-      link.isResting = false
-      tell(neighbour, link)
+  function flush(neighbor: string, link: Link) {
+    if (link.isThrottled || link.unacked.size === 0) return
+    link.isThrottled = true
+    node.after(sendIntervalMs, () => {
+      link.isThrottled = false
+      flush(neighbor, link)
     })
-    const messages = [...link.unconfirmed]
-    node.rpc(neighbour, { type: 'gossip', messages }).then(
+    const messages = [...link.unacked]
+    node.rpc(neighbor, { type: 'gossip', messages }).then(
       () => {
-        for (const message of messages) link.unconfirmed.delete(message)
+        for (const message of messages) link.unacked.delete(message)
       },
-      // No answer: lost on the way there, or on the way back, or cut off. All the same: it stays, and goes again.
+      // The request or its ack was lost. Resending is safe either way, because `learn` is idempotent.
       () => {},
     )
   }
 
   node.on('topology', ({ topology }) => {
-    for (const neighbour of topology[node.id] ?? []) {
-      if (links.has(neighbour)) continue
-      const link = { unconfirmed: new Set(seen), isResting: false }
-      links.set(neighbour, link)
-      tell(neighbour, link)
+    for (const neighbor of topology[node.id] ?? []) {
+      if (links.has(neighbor)) continue
+      const link = { unacked: new Set(seen), isThrottled: false }
+      links.set(neighbor, link)
+      flush(neighbor, link)
     }
     return { type: 'topology_ok' }
   })
 
-  // The client is answered as soon as the value is safe here. What the other side knows is not its concern.
+  // Ack without waiting for neighbors, so that the node stays available during a partition.
   node.on('broadcast', ({ message }, { src }) => {
     learn(message, src)
     return { type: 'broadcast_ok' }

@@ -3,9 +3,9 @@ import type { Node } from 'gossip-workbench'
 type Value = number | string
 
 /**
- * Forward-once gossip: who hears a value for the first time tells `fanout` random peers, and never speaks of it again.
- * Each node sends at most `fanout` messages for a value, and the wave dies out by itself. It need not have reached
- * everybody by then.
+ * Forward-once gossip: the first time a node sees a value, it forwards it to `fanout` random peers. That caps
+ * the cost at `fanout` messages per node, but delivery is probabilistic: a value can stop spreading before it
+ * reaches every node.
  */
 export default function (node: Node) {
   const seen = new Set<Value>()
@@ -18,7 +18,7 @@ export default function (node: Node) {
   })
 
   node.on('broadcast', ({ message }) => {
-    if (!seen.has(message)) hear(message, node.peers)
+    if (!seen.has(message)) storeAndForward(message, node.peers)
     return { type: 'broadcast_ok' }
   })
 
@@ -26,9 +26,9 @@ export default function (node: Node) {
     stats.received++
     if (seen.has(message)) stats.duplicates++
     else
-      hear(
+      storeAndForward(
         message,
-        // Left out before the draw, or else the wave would sometimes be one too small.
+        // Exclude the sender before sampling. Removing it afterward would reduce the fanout.
         node.peers.filter((peer) => peer !== src),
       )
   })
@@ -37,22 +37,22 @@ export default function (node: Node) {
 
   node.on('gossip_stats', () => ({ type: 'gossip_stats_ok', ...stats }))
 
-  function hear(message: Value, candidates: readonly string[]) {
+  function storeAndForward(message: Value, candidates: readonly string[]) {
     seen.add(message)
-    for (const peer of draw(fanout, candidates)) {
+    for (const peer of samplePeers(fanout, candidates)) {
       node.send(peer, { type: 'gossip', message })
       stats.forwarded++
     }
   }
 
-  /** So many different ones at random, or all if there are fewer: the beginning of a shuffle (Fisher and Yates). */
-  function draw(count: number, candidates: readonly string[]): string[] {
-    const urn = [...candidates]
-    const drawn: string[] = []
-    while (drawn.length < count && urn.length > 0) {
-      const [peer] = urn.splice(Math.floor(node.random() * urn.length), 1)
-      drawn.push(peer as string)
+  /** Picks up to `count` peers uniformly at random, without replacement. */
+  function samplePeers(count: number, candidates: readonly string[]): string[] {
+    const pool = [...candidates]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const [peer] = pool.splice(Math.floor(node.random() * pool.length), 1)
+      picked.push(peer as string)
     }
-    return drawn
+    return picked
   }
 }

@@ -1,43 +1,46 @@
 import type { Node } from 'gossip-workbench'
 
 /**
- * Two questions that look alike. The independent model follows one node that pushes, and asks whether it misses one
- * given other: a power. The epidemic model follows all of them, and asks whether anybody is missed: a Markov chain.
+ * Computes the minimum fanout under two models. In the independent model, a single node pushes, and the
+ * probability that it misses a given peer has a closed form. In the epidemic model, every informed node
+ * pushes, and the probability that any node is missed comes from a Markov chain.
  */
 export default function (node: Node) {
   node.on('calc_fanout', ({ nodes, target_prob, rounds, model = 'independent' }) => {
-    const missWith = (fanout: number) =>
-      model === 'epidemic' ? missAny(nodes, fanout, rounds) : missOne(nodes, fanout, rounds)
-    const fanout = smallestFanout(nodes - 1, target_prob, missWith)
-    return { type: 'calc_fanout_ok', min_fanout: fanout, miss_prob: missWith(fanout) }
+    const missProbability = (fanout: number) =>
+      model === 'epidemic'
+        ? epidemicMissProbability(nodes, fanout, rounds)
+        : independentMissProbability(nodes, fanout, rounds)
+    const fanout = smallestFanout(nodes - 1, target_prob, missProbability)
+    return { type: 'calc_fanout_ok', min_fanout: fanout, miss_prob: missProbability(fanout) }
   })
 
   node.on('simulate_gossip', ({ nodes, fanout, rounds, trials }) => {
-    const taken: number[] = []
+    const roundCounts: number[] = []
     for (let trial = 0; trial < trials; trial++) {
-      const needed = roundsToAll(nodes, fanout, rounds)
-      if (needed !== undefined) taken.push(needed)
+      const roundCount = runTrial(nodes, fanout, rounds)
+      if (roundCount !== undefined) roundCounts.push(roundCount)
     }
-    const sum = taken.reduce((total, needed) => total + needed, 0)
+    const sum = roundCounts.reduce((total, roundCount) => total + roundCount, 0)
     return {
       type: 'simulate_gossip_ok',
-      delivery_rate: taken.length / trials,
-      avg_rounds_to_all: taken.length === 0 ? null : sum / taken.length,
+      delivery_rate: roundCounts.length / trials,
+      avg_rounds_to_all: roundCounts.length === 0 ? null : sum / roundCounts.length,
     }
   })
 
-  /** One trial, in which `informed` is a list of nodes that grows. Undefined when the rounds are not enough. */
-  function roundsToAll(nodes: number, fanout: number, rounds: number): number | undefined {
+  /** Returns the number of rounds it took to inform every node, or undefined if `rounds` wasn't enough. */
+  function runTrial(nodes: number, fanout: number, rounds: number): number | undefined {
     const isInformed = new Array<boolean>(nodes).fill(false)
     const informed = [0]
     isInformed[0] = true
     for (let round = 0; round <= rounds; round++) {
       if (informed.length === nodes) return round
       if (round === rounds) break
-      // Who is told in this round begins in the next one: only those who know now are senders.
+      // Fix the sender count now: nodes informed in this round start sending in the next.
       const senders = informed.length
-      for (let place = 0; place < senders; place++) {
-        for (const peer of draw(informed[place] as number, nodes, fanout)) {
+      for (let index = 0; index < senders; index++) {
+        for (const peer of samplePeers(informed[index] as number, nodes, fanout)) {
           if (isInformed[peer]) continue
           isInformed[peer] = true
           informed.push(peer)
@@ -47,74 +50,84 @@ export default function (node: Node) {
     return undefined
   }
 
-  /** So many different nodes, none of them `self` (Floyd's method: of the first j numbers one, or else the j-th). */
-  function draw(self: number, nodes: number, fanout: number): Set<number> {
-    const drawn = new Set<number>()
+  /** Picks `fanout` distinct nodes other than `self`, using Floyd's sampling algorithm. */
+  function samplePeers(self: number, nodes: number, fanout: number): Set<number> {
+    const picked = new Set<number>()
     for (let j = nodes - fanout; j < nodes; j++) {
-      const number = 1 + Math.floor(node.random() * j)
-      // Numbers 1 to nodes − 1 stand for the others, counted on from the node itself.
-      const peer = (self + number) % nodes
-      drawn.add(drawn.has(peer) ? (self + j) % nodes : peer)
+      const offset = 1 + Math.floor(node.random() * j)
+      // Offsets run from 1 to nodes − 1, so a node never picks itself.
+      const peer = (self + offset) % nodes
+      picked.add(picked.has(peer) ? (self + j) % nodes : peer)
     }
-    return drawn
+    return picked
   }
 }
 
-/** Rounding errors are some 10⁻¹⁶, and the nearest that a miss may come to what is allowed is 10⁻⁶. */
+/** Well above floating-point error (about 1e-16) and below the smallest real difference in this task (1e-6). */
 const tolerance = 1e-9
 
-function smallestFanout(most: number, target: number, missWith: (fanout: number) => number): number {
-  // Only telling everybody is certain, however close to 0 a miss may be.
-  if (target === 1) return most
-  let fanout = Math.min(1, most)
-  while (fanout < most && missWith(fanout) > 1 - target + tolerance) fanout++
+function smallestFanout(
+  maxFanout: number,
+  target: number,
+  missProbability: (fanout: number) => number,
+): number {
+  // Only a full fanout guarantees delivery, however small the miss probability gets.
+  if (target === 1) return maxFanout
+  let fanout = Math.min(1, maxFanout)
+  while (fanout < maxFanout && missProbability(fanout) > 1 - target + tolerance) fanout++
   return fanout
 }
 
-/** The chance that one node, telling so many others in every round, never tells a given one. */
-function missOne(nodes: number, fanout: number, rounds: number): number {
+/** The probability that a single sender never picks a given peer. */
+function independentMissProbability(nodes: number, fanout: number, rounds: number): number {
   return nodes === 1 ? 0 : (1 - fanout / (nodes - 1)) ** rounds
 }
 
 /**
- * The chance that anybody is missed when all who know tell. chance[i] is that of exactly i being informed. In a round
- * i senders add one after the other to those told; so all states are done at once, from the largest number of senders
- * down: whoever comes in at i undergoes i sends.
+ * The probability that at least one node is still uninformed after `rounds` rounds. `distribution[i]` is the
+ * probability that exactly i nodes are informed.
+ *
+ * A round that starts with i informed nodes applies the single-sender transition i times. Counting down lets
+ * all states share that work, as in Horner's method: state i is added when i transitions remain.
  */
-function missAny(nodes: number, fanout: number, rounds: number): number {
+function epidemicMissProbability(nodes: number, fanout: number, rounds: number): number {
   if (nodes === 1) return 0
-  const told = hits(nodes, fanout)
-  let chance = new Array<number>(nodes + 1).fill(0)
-  chance[1] = 1
+  const transitions = buildTransitions(nodes, fanout)
+  let distribution = new Array<number>(nodes + 1).fill(0)
+  distribution[1] = 1
   for (let round = 0; round < rounds; round++) {
     let next = new Array<number>(nodes + 1).fill(0)
     for (let senders = nodes; senders > 0; senders--) {
-      next[senders] = at(next, senders) + at(chance, senders)
-      next = afterOne(next, told)
+      next[senders] = at(next, senders) + at(distribution, senders)
+      next = applySender(next, transitions)
     }
-    chance = next
+    distribution = next
   }
-  return chance.slice(0, nodes).reduce((sum, p) => sum + p, 0)
+  return distribution.slice(0, nodes).reduce((sum, p) => sum + p, 0)
 }
 
-function afterOne(chance: number[], told: number[][]): number[] {
-  const after = new Array<number>(chance.length).fill(0)
-  for (const [i, p] of chance.entries()) {
+function applySender(distribution: number[], transitions: number[][]): number[] {
+  const next = new Array<number>(distribution.length).fill(0)
+  for (const [i, p] of distribution.entries()) {
     if (p === 0) continue
-    for (const [fresh, hit] of (told[i] ?? []).entries()) after[i + fresh] = at(after, i + fresh) + p * hit
+    for (const [reached, q] of (transitions[i] ?? []).entries())
+      next[i + reached] = at(next, i + reached) + p * q
   }
-  return after
+  return next
 }
 
-/** By i informed, the chances that a sender tells 0, 1, 2, … who are not: of nodes − i among its nodes − 1 others. */
-function hits(nodes: number, fanout: number): number[][] {
+/**
+ * Entry [i][x] is the probability that one sender reaches x new nodes when i are informed. This is
+ * hypergeometric: nodes − i of the sender's nodes − 1 peers are uninformed.
+ */
+function buildTransitions(nodes: number, fanout: number): number[][] {
   return Array.from({ length: nodes + 1 }, (_, i) => {
-    const fresh = nodes - i
-    const ways = Array.from(
-      { length: Math.min(fresh, fanout) + 1 },
-      (_, x) => choose(fresh, x) * choose(i - 1, fanout - x),
+    const uninformed = nodes - i
+    const combinations = Array.from(
+      { length: Math.min(uninformed, fanout) + 1 },
+      (_, x) => choose(uninformed, x) * choose(i - 1, fanout - x),
     )
-    return ways.map((way) => way / choose(nodes - 1, fanout))
+    return combinations.map((count) => count / choose(nodes - 1, fanout))
   })
 }
 

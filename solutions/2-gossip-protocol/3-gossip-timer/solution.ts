@@ -3,9 +3,9 @@ import type { Node } from 'gossip-workbench'
 type Value = number | string
 
 /**
- * Push and pull on one timer. A round sends all that the node knows to random peers, whether or not anything is new:
- * who was lost last time, or has only just started, is drawn some time. The answer to a push carries what the sender
- * lacks, so after an exchange both know the same, and even a node that nobody ever draws learns all by asking.
+ * Periodic push-pull gossip. Each round pushes the full set to random peers even if nothing changed, which
+ * eventually repairs lost messages and restarted nodes. The reply carries the values the sender is missing,
+ * so a node catches up even if no peer ever picks it.
  */
 export default function (node: Node) {
   const seen = new Set<Value>()
@@ -22,12 +22,12 @@ export default function (node: Node) {
   node.on('gossip_round', () => ({
     type: 'gossip_round_ok',
     messages_sent: seen.size,
-    peers_contacted: round(),
+    peers_contacted: runRound(),
   }))
 
   node.on('gossip_sync', ({ messages }: { messages: Value[] }) => {
-    const theirs = new Set(messages)
-    const missing = [...seen].filter((value) => !theirs.has(value))
+    const remoteValues = new Set(messages)
+    const missing = [...seen].filter((value) => !remoteValues.has(value))
     return { type: 'gossip_sync_ok', new_count: learn(messages), messages: missing }
   })
 
@@ -39,35 +39,35 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 
   function tick() {
-    round()
+    runRound()
   }
 
-  /** How many peers were told. */
-  function round(): number {
-    const peers = draw(fanout)
+  /** Returns the number of peers contacted. */
+  function runRound(): number {
+    const peers = samplePeers(fanout)
     for (const peer of peers) {
       node.rpc(peer, { type: 'gossip_sync', messages: [...seen] }).then(
         ({ messages }) => learn(messages),
-        () => {}, // Lost, or nobody there: some later round will do.
+        () => {}, // On a timeout, a later round retries.
       )
     }
     return peers.length
   }
 
-  /** How many of them were new. */
+  /** Returns the number of new values. */
   function learn(messages: Value[]): number {
     const before = seen.size
     for (const message of messages) seen.add(message)
     return seen.size - before
   }
 
-  /** So many different peers, all of them if there are fewer. */
-  function draw(count: number): string[] {
-    const urn = [...node.peers]
-    const drawn: string[] = []
-    while (drawn.length < count && urn.length > 0) {
-      drawn.push(...urn.splice(Math.floor(node.random() * urn.length), 1))
+  /** Picks up to `count` peers uniformly at random, without replacement. */
+  function samplePeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
     }
-    return drawn
+    return picked
   }
 }

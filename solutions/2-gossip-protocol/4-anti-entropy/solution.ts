@@ -2,44 +2,47 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-const everyMs = 450
-const buckets = 64
+const syncIntervalMs = 450
+const bucketCount = 64
 
 /**
- * Values are dealt into 64 buckets by their hash, and each bucket has a digest of its own: the exclusive or of its
- * values' hashes, which no order changes and one step updates. The digest of the node is that of all buckets.
+ * Anti-entropy with a two-level hash tree. Values are hashed into 64 buckets. Each bucket's digest is the XOR
+ * of its values' hashes, which is order-independent and takes constant time to update. The root digest covers
+ * all values.
  *
- * An exchange compares the node's digests. Where they differ it compares those of the buckets, about a kilobyte, and
- * only buckets that differ are opened: so what it costs depends on the difference, not on how much both hold.
+ * An exchange compares root digests first. On a mismatch, it compares the bucket digests (about 1 KB) and
+ * transfers only the buckets that differ, so replicas that are nearly in sync send little data.
  */
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const whole = new Digest()
-  const parts = Array.from({ length: buckets }, () => new Digest())
+  const rootDigest = new Digest()
+  const bucketDigests = Array.from({ length: bucketCount }, () => new Digest())
 
-  node.every(everyMs, () => {
+  node.every(syncIntervalMs, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
-    // Whoever does not answer will be asked again some time.
+    // Ignore timeouts. A later round retries.
     if (peer !== undefined) exchange(peer).catch(() => {})
   })
 
   async function exchange(peer: string) {
-    const { theirs } = await node.rpc(peer, { type: 'compare', digest: whole.text })
-    if (theirs === undefined) return
-    const differing = parts.flatMap(({ text }, bucket) => (text === theirs[bucket] ? [] : [bucket]))
+    const { theirs: remoteDigests } = await node.rpc(peer, { type: 'compare', digest: rootDigest.text })
+    if (remoteDigests === undefined) return
+    const differing = bucketDigests.flatMap(({ text }, bucket) =>
+      text === remoteDigests[bucket] ? [] : [bucket],
+    )
     const { messages } = await node.rpc(peer, { type: 'open', differing, messages: valuesIn(differing) })
     learn(messages)
   }
 
   node.on('compare', ({ digest }) => {
-    return digest === whole.text
+    return digest === rootDigest.text
       ? { type: 'compare_ok' }
-      : { type: 'compare_ok', theirs: parts.map(({ text }) => text) }
+      : { type: 'compare_ok', theirs: bucketDigests.map(({ text }) => text) }
   })
 
   node.on('open', ({ differing, messages }) => {
-    const theirs = new Set(messages)
-    const missing = valuesIn(differing).filter((value) => !theirs.has(value))
+    const remoteValues = new Set(messages)
+    const missing = valuesIn(differing).filter((value) => !remoteValues.has(value))
     learn(messages)
     return { type: 'open_ok', messages: missing }
   })
@@ -49,32 +52,32 @@ export default function (node: Node) {
     return { type: 'broadcast_ok' }
   })
 
-  node.on('digest', () => ({ type: 'digest_ok', digest: whole.text, count: seen.size }))
+  node.on('digest', () => ({ type: 'digest_ok', digest: rootDigest.text, count: seen.size }))
 
   node.on('digest_sync', ({ remote_digest, remote_messages }) => {
-    if (remote_digest === whole.text) return { type: 'digest_sync_ok', match: true, transferred: 0 }
+    if (remote_digest === rootDigest.text) return { type: 'digest_sync_ok', match: true, transferred: 0 }
     const transferred = learn(remote_messages ?? [])
     return { type: 'digest_sync_ok', match: false, transferred, local_messages: [...seen] }
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 
-  /** How many of them were new. */
+  /** Returns the number of new values. */
   function learn(messages: Value[]): number {
     const before = seen.size
     for (const message of messages) {
       if (seen.has(message)) continue
       seen.add(message)
       const hash = hashOf(message)
-      whole.add(hash)
-      parts[hash[0] % buckets]?.add(hash)
+      rootDigest.add(hash)
+      bucketDigests[hash[0] % bucketCount]?.add(hash)
     }
     return seen.size - before
   }
 
-  function valuesIn(some: number[]): Value[] {
-    const wanted = new Set(some)
-    return [...seen].filter((value) => wanted.has(hashOf(value)[0] % buckets))
+  function valuesIn(buckets: number[]): Value[] {
+    const wanted = new Set(buckets)
+    return [...seen].filter((value) => wanted.has(hashOf(value)[0] % bucketCount))
   }
 }
 
@@ -94,7 +97,7 @@ class Digest {
   }
 }
 
-/** Two hashes of 32 bits (FNV-1a, with different beginnings) of the value's JSON, in which 1 and "1" differ. */
+/** Two 32-bit FNV-1a-style hashes. Hashing the JSON encoding keeps 1 and "1" distinct. */
 function hashOf(value: Value): [number, number] {
   const text = JSON.stringify(value)
   let [a, b] = [0x811c9dc5, 0x9747b28c]

@@ -1,26 +1,27 @@
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
-/** The values that clients gave to one node, by number from 0 on; there may be holes where some are on their way. */
-type Log = { origin: string; from: number; values: Value[] }
+/** Consecutive entries, starting at index `from`, in the log of values that clients sent to `origin`. */
+type LogSegment = { origin: string; from: number; values: Value[] }
 
-/** How long the hub collects what comes in. It is what the slowest value waits besides two hops. */
-const collectMs = 150
+/** How long the hub buffers values. A longer delay saves messages but adds latency. */
+const batchDelayMs = 150
 
 /**
- * One node is the hub. The others pass it what clients bring; it collects for a moment and tells everybody in one
- * message each. So a value takes two hops and a short wait, and messages do not grow with the number of values.
+ * Hub-and-spoke broadcast with anti-entropy. Nodes forward client values to the hub, which batches them and
+ * sends each batch to every node. A value takes two hops plus the batch delay, and all values in a batch
+ * share the cost of the fan-out.
  *
- * The hub is no point of failure for what is known, only for how fast it spreads: every interval each node compares
- * with the hub, and with fanout − 1 random peers, how far it has each node's values, and both fill each other's gaps.
- * That brings back whatever was lost, on whichever side of a partition.
+ * Losing the hub delays values but doesn't lose them. Every interval, each node compares version vectors with
+ * the hub and `fanout` − 1 random peers, and both sides fill each other's gaps. This repairs message loss and
+ * partitions.
  */
 export default function (node: Node) {
   const hub = node.nodeIds[0] ?? node.id
   const seen = new Set<Value>()
   const logs = new Map<string, (Value | undefined)[]>()
-  let collected: Log[] = []
-  let isCollecting = false
+  let buffer: LogSegment[] = []
+  let isFlushScheduled = false
   let received = 0
   let sent = 0
   let fanout = 1
@@ -46,62 +47,62 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     received++
-    const log = { origin: node.id, from: logOf(node.id).length, values: [message] }
-    if (node.id === hub) take([log])
+    const segment = { origin: node.id, from: logOf(node.id).length, values: [message] }
+    if (node.id === hub) receive([segment])
     else {
-      store([log])
-      tell(hub, { type: 'up', logs: [log] })
+      store([segment])
+      send(hub, { type: 'up', logs: [segment] })
     }
     return { type: 'broadcast_ok' }
   })
 
-  node.on('up', (body) => take(body.logs))
+  node.on('up', (body) => receive(body.logs))
   node.on('down', (body) => void store(body.logs))
 
   node.on('compare', ({ have, logs }) => {
-    take(logs)
-    return { type: 'compare_ok', have: prefixes(), logs: beyond(have) }
+    receive(logs)
+    return { type: 'compare_ok', have: versionVector(), logs: segmentsAfter(have) }
   })
 
-  /** Stores, and at the hub collects what was new, for all. */
-  function take(arrived: Log[]) {
-    const fresh = store(arrived)
-    if (node.id !== hub || fresh.length === 0) return
-    collected.push(...fresh)
-    if (isCollecting) return
-    isCollecting = true
-    node.after(collectMs, () => {
-      isCollecting = false
-      for (const peer of node.peers) tell(peer, { type: 'down', logs: collected })
-      collected = []
+  /** Stores the segments. The hub also buffers new ones for its next batch. */
+  function receive(segments: LogSegment[]) {
+    const newSegments = store(segments)
+    if (node.id !== hub || newSegments.length === 0) return
+    buffer.push(...newSegments)
+    if (isFlushScheduled) return
+    isFlushScheduled = true
+    node.after(batchDelayMs, () => {
+      isFlushScheduled = false
+      for (const peer of node.peers) send(peer, { type: 'down', logs: buffer })
+      buffer = []
     })
   }
 
   function repair() {
-    const urn = node.peers.filter((peer) => peer !== hub)
+    const pool = node.peers.filter((peer) => peer !== hub)
     const peers = node.id === hub ? [] : [hub]
-    while (peers.length < fanout && urn.length > 0)
-      peers.push(...urn.splice(Math.floor(node.random() * urn.length), 1))
-    for (const peer of peers) compare(peer).catch(() => {})
+    while (peers.length < fanout && pool.length > 0)
+      peers.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+    for (const peer of peers) syncWith(peer).catch(() => {})
   }
 
-  /** Both know at the end what either did. A question without an answer is asked again by the next round. */
-  async function compare(peer: string) {
+  /** One push-pull exchange. If it times out, a later round retries. */
+  async function syncWith(peer: string) {
     sent++
-    const answer = await node.rpc(peer, { type: 'compare', have: prefixes(), logs: [] })
-    take(answer.logs)
-    const missing = beyond(answer.have)
-    if (missing.length > 0) tell(peer, { type: 'up', logs: missing })
+    const reply = await node.rpc(peer, { type: 'compare', have: versionVector(), logs: [] })
+    receive(reply.logs)
+    const missing = segmentsAfter(reply.have)
+    if (missing.length > 0) send(peer, { type: 'up', logs: missing })
   }
 
-  function tell(peer: string, body: { type: string; logs: Log[] }) {
+  function send(peer: string, body: { type: string; logs: LogSegment[] }) {
     sent++
     node.send(peer, body)
   }
 
-  /** The parts of it that were unknown. */
-  function store(arrived: Log[]): Log[] {
-    return arrived.flatMap(({ origin, from, values }) => {
+  /** Returns the segments that contained new values. */
+  function store(segments: LogSegment[]): LogSegment[] {
+    return segments.flatMap(({ origin, from, values }) => {
       const log = logOf(origin)
       const isKnown = values.every((_, index) => log[from + index] !== undefined)
       for (const [index, value] of values.entries()) {
@@ -112,16 +113,16 @@ export default function (node: Node) {
     })
   }
 
-  /** For each node, how many of its values are known without a gap. */
-  function prefixes(): { [origin: string]: number } {
-    return Object.fromEntries([...logs].map(([origin, log]) => [origin, prefixOf(log)]))
+  /** The length of each origin's gap-free log prefix. Lost or reordered messages can leave gaps. */
+  function versionVector(): { [origin: string]: number } {
+    return Object.fromEntries([...logs].map(([origin, log]) => [origin, prefixLength(log)]))
   }
 
-  /** What is known beyond these. */
-  function beyond(have: { [origin: string]: number }): Log[] {
+  /** The segments that a peer with the version vector `have` is missing. */
+  function segmentsAfter(have: { [origin: string]: number }): LogSegment[] {
     return [...logs].flatMap(([origin, log]) => {
       const from = have[origin] ?? 0
-      const values = log.slice(from, prefixOf(log)) as Value[]
+      const values = log.slice(from, prefixLength(log)) as Value[]
       return values.length === 0 ? [] : [{ origin, from, values }]
     })
   }
@@ -133,7 +134,7 @@ export default function (node: Node) {
   }
 }
 
-function prefixOf(log: (Value | undefined)[]): number {
+function prefixLength(log: (Value | undefined)[]): number {
   let length = 0
   while (length < log.length && log[length] !== undefined) length++
   return length

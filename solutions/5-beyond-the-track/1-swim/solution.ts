@@ -2,27 +2,33 @@ import type { Node } from 'gossip-workbench'
 
 type Entry = { node: string; state: 'alive' | 'suspect' | 'dropped'; incarnation: number }
 
-const rank = { alive: 0, suspect: 1, dropped: 2 }
+const precedence = { alive: 0, suspect: 1, dropped: 2 }
 
-function isNewer(entry: Entry, held: Entry): boolean {
-  if (entry.incarnation !== held.incarnation) return entry.incarnation > held.incarnation
-  return rank[entry.state] > rank[held.state]
+function isNewer(entry: Entry, current: Entry): boolean {
+  if (entry.incarnation !== current.incarnation) return entry.incarnation > current.incarnation
+  return precedence[entry.state] > precedence[current.state]
 }
 
-/** SWIM: one ping a second, with the latest news riding on every ping and answer. */
+/**
+ * SWIM membership. Each node probes one random member per second, so its load doesn't grow with the cluster.
+ * If the ping times out, three other members try, which rules out a single bad link. If they fail too, the
+ * member becomes a suspect and has 10 s to refute the suspicion by incrementing its incarnation number.
+ *
+ * Membership updates piggyback on pings and acks, in the `news` field.
+ */
 export default function (node: Node) {
-  // Dropped nodes stay in the table, or old news would bring them back.
+  // Dropped nodes stay in the table as tombstones, so that a stale update can't resurrect them.
   const table = new Map<string, Entry>(
     node.nodeIds.map((id) => [id, { node: id, state: 'alive', incarnation: 0 }]),
   )
   const entryOf = (id: string) => table.get(id) as Entry
   let members = [...table.values()]
-  let latest: string[] = []
+  let recentlyUpdated: string[] = []
 
   function store(entry: Entry) {
     table.set(entry.node, entry)
     members = [...table.values()].filter(({ state }) => state !== 'dropped')
-    latest = [entry.node, ...latest.filter((id) => id !== entry.node)].slice(0, 4)
+    recentlyUpdated = [entry.node, ...recentlyUpdated.filter((id) => id !== entry.node)].slice(0, 4)
   }
 
   function apply(entry: Entry) {
@@ -32,46 +38,48 @@ export default function (node: Node) {
       return
     }
     store(entry)
-    // If a denial comes first, this loses against its higher number.
+    // No need to cancel this timer: a refutation has a higher incarnation, which makes the drop a no-op.
     if (entry.state === 'suspect') node.after(10_000, () => apply({ ...entry, state: 'dropped' }))
   }
 
-  // The receiver's own entry is how it learns that it has something to deny.
-  const newsFor = (peer: string) => [node.id, peer, ...latest].map(entryOf).filter(isNews)
-  const isNews = ({ state, incarnation }: Entry) => state !== 'alive' || incarnation > 0
+  // Include the receiver's own entry, so that it can refute a suspicion.
+  const updatesFor = (peer: string) => [node.id, peer, ...recentlyUpdated].map(entryOf).filter(hasChanged)
+  const hasChanged = ({ state, incarnation }: Entry) => state !== 'alive' || incarnation > 0
 
-  /** Rejects if no answer comes in time. */
+  /** Pings `peer`, or asks it to ping `target` (an indirect ping). Rejects on a timeout. */
   async function ping(peer: string, timeoutMs: number, target?: string) {
     const type = target === undefined ? 'ping' : 'ping_for'
-    const { news } = await node.rpc(peer, { type, target, news: newsFor(peer) }, { timeoutMs })
+    const { news } = await node.rpc(peer, { type, target, news: updatesFor(peer) }, { timeoutMs })
     news.forEach(apply)
   }
 
-  function draw(amount: number, except?: string): Entry[] {
+  function sampleMembers(count: number, except?: string): Entry[] {
     const pool = members.filter((entry) => entry.node !== node.id && entry.node !== except)
-    const drawn: Entry[] = []
-    while (drawn.length < amount && pool.length > 0)
-      drawn.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
-    return drawn
+    const picked: Entry[] = []
+    while (picked.length < count && pool.length > 0)
+      picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+    return picked
   }
 
   function probe(target: Entry) {
     ping(target.node, 300)
-      .catch(() => Promise.any(draw(3, target.node).map((helper) => ping(helper.node, 700, target.node))))
+      .catch(() =>
+        Promise.any(sampleMembers(3, target.node).map((helper) => ping(helper.node, 700, target.node))),
+      )
       .catch(() => apply({ ...target, state: 'suspect' }))
   }
 
-  node.every(1000, () => draw(1).forEach(probe))
+  node.every(1000, () => sampleMembers(1).forEach(probe))
 
   node.on('ping', ({ news }, { src }) => {
     news.forEach(apply)
-    return { type: 'ack', news: newsFor(src) }
+    return { type: 'ack', news: updatesFor(src) }
   })
 
   node.on('ping_for', async ({ target, news }, { src }) => {
     news.forEach(apply)
     await ping(target, 700)
-    return { type: 'ack', news: newsFor(src) }
+    return { type: 'ack', news: updatesFor(src) }
   })
 
   node.on('members', () => ({ type: 'members_ok', members }))

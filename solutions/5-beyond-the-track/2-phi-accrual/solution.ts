@@ -1,21 +1,29 @@
 import type { Node } from 'gossip-workbench'
 
 type Entry = [generation: number, version: number]
-type Peer = { entry: Entry; heardAt: number; gaps: number[] }
+type Peer = { entry: Entry; arrivedAt: number; intervals: number[] }
 
-const mean = (numbers: number[]) => numbers.reduce((sum, one) => sum + one, 0) / numbers.length
+const mean = (numbers: number[]) => numbers.reduce((sum, value) => sum + value, 0) / numbers.length
 
-/** −log₁₀ of the normal distribution's tail, by the logistic approximation of Bowling and others (2009). */
-function normalPhi(silence: number, gaps: number[]): number {
-  const usual = mean(gaps)
-  const deviation = Math.max(100, Math.sqrt(mean(gaps.map((gap) => (gap - usual) ** 2))))
-  const z = (silence - usual) / deviation
+/** −log₁₀ of the normal distribution's tail, using the logistic approximation of Bowling et al. (2009). */
+function normalPhi(elapsedMs: number, intervals: number[]): number {
+  const meanInterval = mean(intervals)
+  const deviation = Math.max(
+    100,
+    Math.sqrt(mean(intervals.map((interval) => (interval - meanInterval) ** 2))),
+  )
+  const z = (elapsedMs - meanInterval) / deviation
   return Math.log10(1 + Math.exp(Math.min(700, z * (1.5976 + 0.070566 * z * z))))
 }
 
-/** Cassandra's detector: gossip brings the heartbeats, and φ is worked out when somebody asks. */
+/**
+ * A phi accrual failure detector, as in Cassandra. Heartbeats spread by gossip, and each node keeps a sliding
+ * window of inter-arrival times per peer. φ is −log₁₀ of the probability that a live peer's heartbeat would
+ * be this late, so one threshold adapts to both fast and slow networks.
+ */
 export default function (node: Node) {
-  // The clock is all that survives a crash.
+  // Only the wall clock survives a crash, so it identifies restarts. It can also jump, so intervals use the
+  // monotonic `performance.now()`.
   const generation = node.now()
   let version = 0
   const peers = new Map<string, Peer>()
@@ -28,23 +36,27 @@ export default function (node: Node) {
   })
 
   node.on('heartbeats', ({ table }) => {
-    const heardAt = performance.now()
+    const arrivedAt = performance.now()
     for (const [id, entry] of Object.entries<Entry>(table)) {
       if (id === node.id) continue
-      const held = peers.get(id)
-      if (held === undefined || entry[0] > held.entry[0]) peers.set(id, { entry, heardAt, gaps: [] })
-      else if (entry[0] === held.entry[0] && entry[1] > held.entry[1])
-        peers.set(id, { entry, heardAt, gaps: [...held.gaps, heardAt - held.heardAt].slice(-20) })
+      const known = peers.get(id)
+      if (known === undefined || entry[0] > known.entry[0]) peers.set(id, { entry, arrivedAt, intervals: [] })
+      else if (entry[0] === known.entry[0] && entry[1] > known.entry[1])
+        peers.set(id, {
+          entry,
+          arrivedAt,
+          intervals: [...known.intervals, arrivedAt - known.arrivedAt].slice(-20),
+        })
     }
   })
 
   node.on('suspicion', ({ threshold, model }) => {
     const phi: Record<string, number> = {}
-    for (const [id, { heardAt, gaps }] of peers) {
-      const silence = performance.now() - heardAt
-      if (gaps.length < 5) phi[id] = 0
-      else if (model === 'normal') phi[id] = normalPhi(silence, gaps)
-      else phi[id] = silence / (mean(gaps) * Math.LN10)
+    for (const [id, { arrivedAt, intervals }] of peers) {
+      const elapsedMs = performance.now() - arrivedAt
+      if (intervals.length < 5) phi[id] = 0
+      else if (model === 'normal') phi[id] = normalPhi(elapsedMs, intervals)
+      else phi[id] = elapsedMs / (mean(intervals) * Math.LN10)
     }
     return {
       type: 'suspicion_ok',

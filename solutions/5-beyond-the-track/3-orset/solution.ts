@@ -1,25 +1,27 @@
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
-/** For each node that added the element, the number of its latest addition. */
+/** Maps a node ID to a counter. Each pair is a dot: the unique ID of one add. */
 type Dots = { [node: string]: number }
 
-const everyMs = 200
+const gossipIntervalMs = 200
 
 /**
- * Every addition has a name of its own: its node and a number. A node keeps the names of what is there, and for each node
- * the highest number it has seen. An addition that another lacks, though it has seen its number, was removed there: so a
- * removal is remembered without a tombstone (Bieniusa and others, 2012).
+ * An add-wins OR-Set without tombstones (Bieniusa et al., 2012). Each element keeps the dots of its adds, and
+ * the version vector `seen` summarizes every dot this replica has observed.
+ *
+ * If a replica has observed a dot but no longer stores it, that add was removed. So a merge keeps a dot only
+ * if both replicas store it or one hasn't observed it yet.
  */
 export default function (node: Node) {
   let elements = new Map<Element, Dots>()
   let seen: Dots = {}
 
   node.on('add', ({ element }) => {
-    const number = (seen[node.id] ?? 0) + 1
-    seen = { ...seen, [node.id]: number }
-    // One addition more takes the place of those that this node has heard of.
-    elements.set(element, { [node.id]: number })
+    const counter = (seen[node.id] ?? 0) + 1
+    seen = { ...seen, [node.id]: counter }
+    // The new dot supersedes all of the element's dots that this replica has observed.
+    elements.set(element, { [node.id]: counter })
     return { type: 'add_ok' }
   })
 
@@ -28,28 +30,28 @@ export default function (node: Node) {
     return { type: 'remove_ok' }
   })
 
-  node.on('state', (other: { elements: [Element, Dots][]; seen: Dots }) => {
-    const theirs = new Map(other.elements)
+  node.on('state', (remote: { elements: [Element, Dots][]; seen: Dots }) => {
+    const remoteElements = new Map(remote.elements)
     const merged = new Map<Element, Dots>()
-    for (const element of new Set([...elements.keys(), ...theirs.keys()])) {
-      const [mine, its] = [elements.get(element) ?? {}, theirs.get(element) ?? {}]
-      const kept: Dots = {}
-      for (const [id, number] of Object.entries(mine)) {
-        if (its[id] === number || number > (other.seen[id] ?? 0)) kept[id] = number
+    for (const element of new Set([...elements.keys(), ...remoteElements.keys()])) {
+      const [localDots, remoteDots] = [elements.get(element) ?? {}, remoteElements.get(element) ?? {}]
+      const liveDots: Dots = {}
+      for (const [id, counter] of Object.entries(localDots)) {
+        if (remoteDots[id] === counter || counter > (remote.seen[id] ?? 0)) liveDots[id] = counter
       }
-      for (const [id, number] of Object.entries(its)) {
-        if (number > (seen[id] ?? 0)) kept[id] = number
+      for (const [id, counter] of Object.entries(remoteDots)) {
+        if (counter > (seen[id] ?? 0)) liveDots[id] = counter
       }
-      if (Object.keys(kept).length > 0) merged.set(element, kept)
+      if (Object.keys(liveDots).length > 0) merged.set(element, liveDots)
     }
     elements = merged
-    // Only now: what is new is told by the numbers not seen before.
-    for (const [id, number] of Object.entries(other.seen)) {
-      seen = { ...seen, [id]: Math.max(seen[id] ?? 0, number) }
+    // Merge the version vectors last. The loop above needs the old one to tell new adds from removed ones.
+    for (const [id, counter] of Object.entries(remote.seen)) {
+      seen = { ...seen, [id]: Math.max(seen[id] ?? 0, counter) }
     }
   })
 
-  node.every(everyMs, () => {
+  node.every(gossipIntervalMs, () => {
     for (const peer of node.peers) node.send(peer, { type: 'state', elements: [...elements], seen })
   })
 

@@ -1,58 +1,62 @@
 import type { Node } from 'gossip-workbench'
 
-/** A buyer waits for 1 s. Who is cut off never answers, so it is not waited for as long. */
-const answersWithinMs = 400
+/** Well under the client's 1 s timeout, so that an unreachable peer can't stall a purchase. */
+const rpcTimeoutMs = 400
 
 /**
- * A node sells only what is its own, so nobody need agree to a sale. Rights to sell move by a count that only grows: what
- * one node has given another in all. Told twice, it is the same number; lost once, it is told again.
+ * A bounded counter using escrow. Each node sells only its own share of the seats, so a sale needs no
+ * coordination. When a node runs out, it requests seats from its peers.
+ *
+ * A grant carries the cumulative total given to that peer, which makes it idempotent: a duplicate changes
+ * nothing, and a lost grant is safe to resend.
  */
 export default function (node: Node) {
   let share = 0
   let sold = 0
-  const given = new Map<string, number>()
-  const got = new Map<string, number>()
+  const granted = new Map<string, number>()
+  const received = new Map<string, number>()
 
-  const total = (amounts: Map<string, number>) => [...amounts.values()].reduce((sum, one) => sum + one, 0)
-  const left = () => share + total(got) - total(given) - sold
+  const total = (amounts: Map<string, number>) =>
+    [...amounts.values()].reduce((sum, amount) => sum + amount, 0)
+  const seatsLeft = () => share + total(received) - total(granted) - sold
 
   node.on('open', ({ seats }) => {
-    const { length } = node.nodeIds
-    const isFirst = node.nodeIds.indexOf(node.id) < seats % length
-    share = Math.floor(seats / length) + (isFirst ? 1 : 0)
+    const { length: nodeCount } = node.nodeIds
+    const getsExtraSeat = node.nodeIds.indexOf(node.id) < seats % nodeCount
+    share = Math.floor(seats / nodeCount) + (getsExtraSeat ? 1 : 0)
     return { type: 'open_ok' }
   })
 
-  node.on('left', () => ({ type: 'left_ok', left: left() }))
+  node.on('left', () => ({ type: 'left_ok', left: seatsLeft() }))
 
-  // Half of what is left, rounded up, so that the last seat moves, too.
+  // Grant half of the remaining seats, rounded up so that the last seat can move too.
   node.on('ask', (_, { src }) => {
-    given.set(src, (given.get(src) ?? 0) + Math.ceil(left() / 2))
-    return { type: 'ask_ok', inAll: given.get(src) }
+    granted.set(src, (granted.get(src) ?? 0) + Math.ceil(seatsLeft() / 2))
+    return { type: 'ask_ok', inAll: granted.get(src) }
   })
 
-  function take(peer: string, inAll: number) {
-    got.set(peer, Math.max(got.get(peer) ?? 0, inAll))
+  function recordGrant(peer: string, totalGranted: number) {
+    received.set(peer, Math.max(received.get(peer) ?? 0, totalGranted))
   }
 
-  async function ask(peer: string) {
+  async function requestSeats(peer: string) {
     try {
-      const { inAll } = await node.rpc(peer, { type: 'ask' }, { timeoutMs: answersWithinMs })
-      take(peer, inAll)
+      const { inAll: totalGranted } = await node.rpc(peer, { type: 'ask' }, { timeoutMs: rpcTimeoutMs })
+      recordGrant(peer, totalGranted)
     } catch {
-      // Cut off, or the answer was lost: then what it gave us is told again.
+      // Timed out. If the peer granted seats, its periodic resend will deliver them.
     }
   }
 
-  // The buyers may have gone elsewhere by now, so nobody can be relied on to ask again.
-  node.on('given', ({ inAll }, { src }) => take(src, inAll))
+  // Resend the totals periodically. Otherwise, a lost reply could strand seats that neither node can sell.
+  node.on('given', ({ inAll: totalGranted }, { src }) => recordGrant(src, totalGranted))
   node.every(500, () => {
-    for (const [peer, inAll] of given) node.send(peer, { type: 'given', inAll })
+    for (const [peer, totalGranted] of granted) node.send(peer, { type: 'given', inAll: totalGranted })
   })
 
   node.on('buy', async () => {
-    if (left() === 0) await Promise.all(node.peers.map(ask))
-    if (left() === 0) throw node.error(22, 'none left')
+    if (seatsLeft() === 0) await Promise.all(node.peers.map(requestSeats))
+    if (seatsLeft() === 0) throw node.error(22, 'none left')
     sold++
     return { type: 'buy_ok' }
   })

@@ -1,12 +1,10 @@
-/**
- * Wrong: the handler makes the answer and does not return it. Nothing is sent, and the client waits until it gives up.
- */
+/** Bug: the handler builds the reply but doesn't return it, so the client times out. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
-  const answer = (echo: unknown) => ({ type: 'echo_ok', echo })
+  const buildReply = (echo: unknown) => ({ type: 'echo_ok', echo })
 
   node.on('echo', ({ echo }) => {
-    answer(echo)
+    buildReply(echo)
   })
 }

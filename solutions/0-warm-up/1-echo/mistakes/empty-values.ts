@@ -1,7 +1,4 @@
-/**
- * Wrong: it asks whether there is a value by testing it for truth, and 0, "", false and null count as false. They
- * are answered with a default instead.
- */
+/** Bug: a truthiness check replaces 0, "", false and null with a default. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {

@@ -1,14 +1,11 @@
-/**
- * Wrong: it keeps the value in a variable of the node and answers a moment later. With one request at a time that is
- * right. When a second one comes in between, both are answered with its value.
- */
+/** Bug: concurrent requests share one variable, so a delayed reply carries the latest request's value. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
-  let last: unknown
+  let lastValue: unknown
 
   node.on('echo', ({ echo }, message) => {
-    last = echo
-    node.after(20, () => node.reply(message, { type: 'echo_ok', echo: last }))
+    lastValue = echo
+    node.after(20, () => node.reply(message, { type: 'echo_ok', echo: lastValue }))
   })
 }

@@ -1,7 +1,4 @@
-/**
- * Wrong: it sends the value back as a message of its own, which names no request. It arrives, and the client, which may
- * have asked for many things, cannot tell what it is for and goes on waiting.
- */
+/** Bug: the reply has no `in_reply_to`, so the client can't match it to its request. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {

@@ -1,7 +1,4 @@
-/**
- * Wrong: it returns the body as it came. Value and pairing are right, but the answer to an "echo" is an "echo" again,
- * and who reads its type takes it for a request.
- */
+/** Bug: returns the request body unchanged, so the reply has type `echo` instead of `echo_ok`. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {

@@ -1,7 +1,4 @@
-/**
- * Wrong: it turns the value into text before it sends it back, as one would to print it. The message is JSON already,
- * so now there is JSON inside a string. With strings alone nothing shows.
- */
+/** Bug: serializes non-string values before replying, so they arrive JSON-encoded twice. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {

@@ -1,7 +1,4 @@
-/**
- * Built by hand: an answer is a message like any other that names its request in `in_reply_to`, so it can be sent as
- * one.
- */
+/** Builds the reply manually. A reply is an ordinary message whose `in_reply_to` is the request's `msg_id`. */
 import type { Node } from 'gossip-workbench'
 
 export default (node: Node) => {

@@ -1,7 +1,4 @@
-/*
- * Built in plain JavaScript: the whole body goes back under another type, answered with node.reply. The ids in it are
- * the request's, and are replaced by those of the answer.
- */
+/** Plain JavaScript. Copies the request body and changes its type; `node.reply` overwrites the message IDs. */
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {

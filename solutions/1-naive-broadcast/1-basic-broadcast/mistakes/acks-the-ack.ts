@@ -1,19 +1,15 @@
-/**
- * Wrong: it acknowledges every message from another node, acknowledgements included. The values spread as they
- * should, and then each pair of neighbours goes on thanking each other: one `broadcast_ok` calls forth the next,
- * for ever.
- */
+/** Bug: acks the acks too, so neighbors exchange `broadcast_ok` messages forever. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   function forward(message: Value, src: string) {
-    for (const neighbour of neighbours) {
-      if (neighbour !== src) node.send(neighbour, { type: 'broadcast', message })
+    for (const neighbor of neighbors) {
+      if (neighbor !== src) node.send(neighbor, { type: 'broadcast', message })
     }
   }
 
@@ -22,7 +18,7 @@ export default function (node: Node) {
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
@@ -35,7 +31,6 @@ export default function (node: Node) {
     acknowledge(src)
   })
 
-  // The neighbour has it. Let it know that we know.
   node.on('broadcast_ok', (_body, { src }) => acknowledge(src))
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

@@ -1,7 +1,4 @@
-/**
- * Wrong: to save memory, a value is struck off the list of known ones half a second after it came. Broadcast again
- * later, it is new to everybody, and floods the network once more.
- */
+/** Bug: deduplication entries expire after 500 ms, so a repeated broadcast floods the network again. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,14 +6,14 @@ type Value = number | string
 export default function (node: Node) {
   const values = new Set<Value>()
   const recent = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   function forward(message: Value, src: string) {
-    for (const to of neighbours) if (to !== src) node.send(to, { type: 'broadcast', message })
+    for (const to of neighbors) if (to !== src) node.send(to, { type: 'broadcast', message })
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

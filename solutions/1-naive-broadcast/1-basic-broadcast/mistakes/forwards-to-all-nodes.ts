@@ -1,8 +1,4 @@
-/**
- * Wrong: it sends to `node.peers`, which are all other nodes, and leaves the topology aside. Every value arrives,
- * and sooner than it should; but most messages run where there is no edge, and there are far too many of them.
- * Only a complete graph, where everybody is a neighbour, hides it.
- */
+/** Bug: ignores the topology and forwards to `node.peers`, which lists every other node in the cluster. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {

@@ -1,30 +1,27 @@
-/**
- * Wrong: the `broadcast` handler does its work and returns nothing, so no client ever gets its `broadcast_ok`.
- * Every value still reaches every node, while each client waits in vain and gives up.
- */
+/** Bug: the `broadcast` handler returns nothing, so clients time out waiting for `broadcast_ok`. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
-  const tellNeighbours = (message: Value, src: string) => {
-    for (const neighbour of neighbours) {
-      if (neighbour !== src) node.send(neighbour, { type: 'broadcast', message })
+  const forward = (message: Value, src: string) => {
+    for (const neighbor of neighbors) {
+      if (neighbor !== src) node.send(neighbor, { type: 'broadcast', message })
     }
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
   node.on('broadcast', ({ message }, { src }) => {
     if (seen.has(message)) return
     seen.add(message)
-    tellNeighbours(message, src)
+    forward(message, src)
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

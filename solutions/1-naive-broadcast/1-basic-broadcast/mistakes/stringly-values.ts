@@ -1,35 +1,31 @@
-/**
- * Wrong: it looks values up by their text, and `1` and `"1"` have the same. Whichever comes second counts as
- * known already: it is acknowledged, not stored, not passed on. With numbers alone, or strings alone, nothing
- * shows.
- */
+/** Bug: deduplicates by `String(value)`, so 1 and "1" collide and the second to arrive is lost. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
-  const byText = new Map<string, Value>()
-  let neighbours: string[] = []
+  const valuesByKey = new Map<string, Value>()
+  let neighbors: string[] = []
 
   function forward(message: Value, src: string) {
-    for (const neighbour of neighbours) {
-      if (neighbour !== src) node.send(neighbour, { type: 'broadcast', message })
+    for (const neighbor of neighbors) {
+      if (neighbor !== src) node.send(neighbor, { type: 'broadcast', message })
     }
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
   node.on('broadcast', ({ message }, { src }) => {
-    const text = String(message)
-    if (!byText.has(text)) {
-      byText.set(text, message)
+    const key = String(message)
+    if (!valuesByKey.has(key)) {
+      valuesByKey.set(key, message)
       forward(message, src)
     }
     return { type: 'broadcast_ok' }
   })
 
-  node.on('read', () => ({ type: 'read_ok', messages: [...byText.values()] }))
+  node.on('read', () => ({ type: 'read_ok', messages: [...valuesByKey.values()] }))
 }

@@ -1,37 +1,35 @@
-/**
- * Built on `await node.rpc`: a value goes to each neighbour as a request that the neighbour answers.
- */
+/** Flooding with `node.rpc`, so that neighbors ack each forwarded value. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   async function spread(message: Value, src: string) {
-    const others = neighbours.filter((neighbour) => neighbour !== src)
-    await Promise.all(others.map((neighbour) => pass(neighbour, message)))
+    const others = neighbors.filter((neighbor) => neighbor !== src)
+    await Promise.all(others.map((neighbor) => forward(neighbor, message)))
   }
 
-  async function pass(neighbour: string, message: Value) {
+  async function forward(neighbor: string, message: Value) {
     try {
-      await node.rpc(neighbour, { type: 'broadcast', message })
+      await node.rpc(neighbor, { type: 'broadcast', message })
     } catch (error) {
-      // Cannot happen while nothing is lost. A later task lives from what belongs here.
-      node.log(`${neighbour} did not confirm ${JSON.stringify(message)}: ${error}`)
+      // This task's network is reliable. On a lossy network, retry here (task 1.5).
+      node.log(`${neighbor} did not ack ${JSON.stringify(message)}: ${error}`)
     }
   }
 
   node.on('topology', async ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
   node.on('broadcast', async ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      // Not awaited: the one who asks should not wait for the far end of the network.
+      // Not awaited, so the reply doesn't wait for the neighbors' acks.
       void spread(message, src)
     }
     return { type: 'broadcast_ok' }

@@ -1,7 +1,4 @@
-/**
- * Built as a class with an outbox: clients say `broadcast`, nodes say `forward`, a message of its own that carries a
- * list, so that values which come within a millisecond leave together.
- */
+/** Flooding with an outbox: values that arrive within 1 ms share one `forward` message. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,13 +6,13 @@ type Value = number | string
 class Broadcaster {
   readonly #node: Node
   readonly #values = new Set<Value>()
-  #neighbours: readonly string[] = []
+  #neighbors: readonly string[] = []
   #outbox: { value: Value; source: string }[] = []
 
   constructor(node: Node) {
     this.#node = node
     node.on('topology', ({ topology }) => {
-      this.#neighbours = topology[node.id] ?? []
+      this.#neighbors = topology[node.id] ?? []
       return { type: 'topology_ok' }
     })
     node.on('broadcast', ({ message }, { src }) => {
@@ -36,9 +33,9 @@ class Broadcaster {
   }
 
   #flush() {
-    for (const neighbour of this.#neighbours) {
-      const values = this.#outbox.filter(({ source }) => source !== neighbour).map(({ value }) => value)
-      if (values.length > 0) this.#node.send(neighbour, { type: 'forward', values })
+    for (const neighbor of this.#neighbors) {
+      const values = this.#outbox.filter(({ source }) => source !== neighbor).map(({ value }) => value)
+      if (values.length > 0) this.#node.send(neighbor, { type: 'forward', values })
     }
     this.#outbox = []
   }

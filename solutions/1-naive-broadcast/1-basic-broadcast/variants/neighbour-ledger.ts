@@ -1,40 +1,37 @@
-/**
- * Built on a ledger of what each neighbour is known to have: whatever happens, the node then sends each neighbour
- * what is missing there.
- */
+/** Tracks which values each neighbor has, and sends it the missing ones after every broadcast. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
-  const mine = new Set<Value>()
-  /** By node id: what it told us, and what we sent it. */
-  const has = new Map<string, Set<Value>>(node.peers.map((peer) => [peer, new Set()]))
-  let neighbours: string[] = []
+  const seen = new Set<Value>()
+  /** For each peer, the values received from it or sent to it. */
+  const valuesByPeer = new Map<string, Set<Value>>(node.peers.map((peer) => [peer, new Set()]))
+  let neighbors: string[] = []
 
-  function settle() {
-    for (const neighbour of neighbours) {
-      const theirs = has.get(neighbour)
-      if (theirs === undefined) continue
-      for (const message of mine) {
-        if (theirs.has(message)) continue
-        theirs.add(message)
-        node.send(neighbour, { type: 'broadcast', message })
+  function sendMissing() {
+    for (const neighbor of neighbors) {
+      const neighborValues = valuesByPeer.get(neighbor)
+      if (neighborValues === undefined) continue
+      for (const message of seen) {
+        if (neighborValues.has(message)) continue
+        neighborValues.add(message)
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
   node.on('broadcast', ({ message }, { src }) => {
-    mine.add(message)
-    has.get(src)?.add(message)
-    settle()
+    seen.add(message)
+    valuesByPeer.get(src)?.add(message)
+    sendMissing()
     return { type: 'broadcast_ok' }
   })
 
-  node.on('read', () => ({ type: 'read_ok', messages: [...mine] }))
+  node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }

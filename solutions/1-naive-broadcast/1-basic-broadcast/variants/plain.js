@@ -1,26 +1,23 @@
-/*
- * Built in plain JavaScript: answers first with node.reply and works afterwards, and keeps values in a Map by their
- * JSON text. The types in comments are for editors.
- */
+/** Flooding in plain JavaScript. Replies before forwarding, and deduplicates values by their JSON encoding. */
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {
   /** @type {Map<string, string | number>} */
   const known = new Map()
   /** @type {string[]} */
-  let neighbours = []
+  let neighbors = []
 
   /** @param {string | number} value @param {string} from */
   function learn(value, from) {
     const key = JSON.stringify(value)
     if (known.has(key)) return
     known.set(key, value)
-    for (const id of neighbours) if (id !== from) node.send(id, { type: 'pass-on', value })
+    for (const id of neighbors) if (id !== from) node.send(id, { type: 'pass-on', value })
   }
 
   node.on('topology', (body, message) => {
     node.reply(message, { type: 'topology_ok' })
-    neighbours = structuredClone(body.topology[node.id] || [])
+    neighbors = structuredClone(body.topology[node.id] || [])
   })
 
   node.on('broadcast', (body, message) => {

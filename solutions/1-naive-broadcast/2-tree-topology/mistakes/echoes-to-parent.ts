@@ -1,20 +1,17 @@
-/**
- * Wrong: the tree is right, but a value goes to all neighbours in it, the one that had just sent it included. Each
- * edge is crossed there and back, and twice as many messages are sent as are needed.
- */
+/** Bug: also forwards each value back to its sender, which doubles the message count. */
 import type { Node } from 'gossip-workbench'
 
 type Topology = { [node: string]: string[] }
 
 export default function (node: Node) {
   const seen = new Set<number | string>()
-  const treeNeighbours: string[] = []
+  const treeNeighbors: string[] = []
 
   node.on('topology', ({ topology }) => {
     const parents = parentsFrom(topology, Object.keys(topology)[0] as string)
     for (const [child, parent] of parents) {
-      if (child === node.id && parent !== '') treeNeighbours.push(parent)
-      if (parent === node.id) treeNeighbours.push(child)
+      if (child === node.id && parent !== '') treeNeighbors.push(parent)
+      if (parent === node.id) treeNeighbors.push(child)
     }
     return { type: 'topology_ok' }
   })
@@ -22,7 +19,7 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of treeNeighbours) node.send(neighbour, { type: 'broadcast', message })
+      for (const neighbor of treeNeighbors) node.send(neighbor, { type: 'broadcast', message })
     }
     return { type: 'broadcast_ok' }
   })
@@ -33,10 +30,10 @@ export default function (node: Node) {
 function parentsFrom(topology: Topology, root: string): Map<string, string> {
   const parents = new Map([[root, '']])
   const queue = [root]
-  for (let here = queue.shift(); here !== undefined; here = queue.shift()) {
-    for (const next of topology[here] ?? []) {
+  for (let current = queue.shift(); current !== undefined; current = queue.shift()) {
+    for (const next of topology[current] ?? []) {
       if (parents.has(next)) continue
-      parents.set(next, here)
+      parents.set(next, current)
       queue.push(next)
     }
   }

@@ -1,26 +1,23 @@
-/**
- * Wrong: every node grows the tree from itself, so every node has a different one. Each is a spanning tree, but a
- * value follows one node's tree for a hop and then another's, and stops short of some nodes.
- */
+/** Bug: each node roots the tree at itself, so nodes disagree on its edges and values miss some nodes. */
 import type { Node } from 'gossip-workbench'
 
 type Topology = { [node: string]: string[] }
 
 export default function (node: Node) {
   const seen = new Set<number | string>()
-  let treeNeighbours: string[] = []
+  let treeNeighbors: string[] = []
 
   node.on('topology', ({ topology }) => {
     const tree = spanningTree(topology, node.id)
-    treeNeighbours = tree[node.id] ?? []
+    treeNeighbors = tree[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of treeNeighbours) {
-        if (neighbour !== src) node.send(neighbour, { type: 'broadcast', message })
+      for (const neighbor of treeNeighbors) {
+        if (neighbor !== src) node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -31,11 +28,11 @@ export default function (node: Node) {
 
 function spanningTree(topology: Topology, root: string): Topology {
   const tree: Topology = { [root]: [] }
-  const visit = (here: string) => {
-    for (const next of topology[here] ?? []) {
+  const visit = (current: string) => {
+    for (const next of topology[current] ?? []) {
       if (tree[next] !== undefined) continue
-      tree[next] = [here]
-      tree[here]?.push(next)
+      tree[next] = [current]
+      tree[current]?.push(next)
       visit(next)
     }
   }

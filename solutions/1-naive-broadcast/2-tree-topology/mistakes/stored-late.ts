@@ -1,14 +1,11 @@
-/**
- * Wrong: a value is stored when everybody behind has it, and not before. Until then the node takes it for new: a
- * client that broadcasts it once more meanwhile sends it through the whole tree again.
- */
+/** Bug: marks a value as seen only after the neighbors ack it, so a concurrent duplicate is forwarded again. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let treeNeighbours: string[] = []
+  let treeNeighbors: string[] = []
 
   node.on('topology', ({ topology }) => {
     const [root = node.id] = Object.keys(topology).sort()
@@ -16,7 +13,7 @@ export default function (node: Node) {
     for (const parent of parents.keys()) {
       for (const child of topology[parent] ?? []) if (!parents.has(child)) parents.set(child, parent)
     }
-    treeNeighbours = [...parents.keys()].filter(
+    treeNeighbors = [...parents.keys()].filter(
       (other) => parents.get(other) === node.id || parents.get(node.id) === other,
     )
     return { type: 'topology_ok' }
@@ -24,9 +21,9 @@ export default function (node: Node) {
 
   node.on('broadcast', async ({ message }, { src }) => {
     if (!seen.has(message)) {
-      const others = treeNeighbours.filter((neighbour) => neighbour !== src)
+      const others = treeNeighbors.filter((neighbor) => neighbor !== src)
       await Promise.all(
-        others.map((neighbour) => node.rpc(neighbour, { type: 'broadcast', message }, { timeoutMs: 2500 })),
+        others.map((neighbor) => node.rpc(neighbor, { type: 'broadcast', message }, { timeoutMs: 2500 })),
       )
       seen.add(message)
     }

@@ -1,7 +1,4 @@
-/**
- * Wrong: each value crosses a tree rooted where the value started. All nodes agree on it, it is as shallow as can be,
- * and it takes n−1 forwards, but it is not one tree for all values: there are as many as nodes.
- */
+/** Bug: roots a separate tree at each value's origin. The task requires one tree for all values. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -36,8 +33,8 @@ export default function (node: Node) {
 
 function childrenOf(id: string, topology: Topology, root: string): string[] {
   const parents = new Map([[root, root]])
-  for (const [here] of parents) {
-    for (const next of topology[here] ?? []) if (!parents.has(next)) parents.set(next, here)
+  for (const [current] of parents) {
+    for (const next of topology[current] ?? []) if (!parents.has(next)) parents.set(next, current)
   }
   return [...parents].filter(([child, parent]) => parent === id && child !== id).map(([child]) => child)
 }

@@ -1,6 +1,6 @@
 /**
- * Built as a class, and as Kruskal would: the edges in alphabetical order, each taken unless it closes a cycle. That
- * tree is as good as any but deep (no star). What arrives within 20 ms leaves for a neighbour in one message.
+ * Builds the tree with Kruskal's algorithm, taking edges in alphabetical order, and batches values for 20 ms.
+ * The tree is valid, but too deep to earn the bonus star.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -9,14 +9,14 @@ type Value = number | string
 class TreeBroadcaster {
   readonly #node: Node
   readonly #values = new Set<Value>()
-  /** By neighbour in the tree, what it is still to be told. */
+  /** Unsent values for each tree neighbor. */
   #outboxes = new Map<string, Value[]>()
-  #isFlushing = false
+  #isFlushScheduled = false
 
   constructor(node: Node) {
     this.#node = node
     node.on('topology', ({ topology }) => {
-      this.#outboxes = new Map(neighboursInTree(topology, node.id).map((id) => [id, []]))
+      this.#outboxes = new Map(neighborsInTree(topology, node.id).map((id) => [id, []]))
       return { type: 'topology_ok' }
     })
     node.on('broadcast', ({ message }, { src }) => {
@@ -31,40 +31,40 @@ class TreeBroadcaster {
     for (const value of values) {
       if (this.#values.has(value)) continue
       this.#values.add(value)
-      for (const [neighbour, outbox] of this.#outboxes) if (neighbour !== source) outbox.push(value)
+      for (const [neighbor, outbox] of this.#outboxes) if (neighbor !== source) outbox.push(value)
     }
-    if (this.#isFlushing) return
-    this.#isFlushing = true
+    if (this.#isFlushScheduled) return
+    this.#isFlushScheduled = true
     this.#node.after(20, () => this.#flush())
   }
 
   #flush() {
-    this.#isFlushing = false
-    for (const [neighbour, outbox] of this.#outboxes) {
+    this.#isFlushScheduled = false
+    for (const [neighbor, outbox] of this.#outboxes) {
       const values = outbox.splice(0)
-      if (values.length > 0) this.#node.send(neighbour, { type: 'values', values })
+      if (values.length > 0) this.#node.send(neighbor, { type: 'values', values })
     }
   }
 }
 
-function neighboursInTree(topology: { [id: string]: string[] }, me: string): string[] {
+function neighborsInTree(topology: { [id: string]: string[] }, nodeId: string): string[] {
   const edges = Object.entries(topology)
     .flatMap(([a, others]) => others.map((b) => (a < b ? [a, b] : [b, a]) as [string, string]))
     .sort(([a, b], [c, d]) => (a === c ? (b < d ? -1 : 1) : a < c ? -1 : 1))
-  // Each node points towards the one that speaks for its part of the forest.
-  const speaker = new Map(Object.keys(topology).map((id) => [id, id]))
-  const speakerOf = (id: string): string => {
-    const above = speaker.get(id) ?? id
-    return above === id ? id : speakerOf(above)
+  // Union-find: two nodes are already connected if they have the same root.
+  const parents = new Map(Object.keys(topology).map((id) => [id, id]))
+  const findRoot = (id: string): string => {
+    const parent = parents.get(id) ?? id
+    return parent === id ? id : findRoot(parent)
   }
-  const mine: string[] = []
+  const neighbors: string[] = []
   for (const [a, b] of edges) {
-    if (speakerOf(a) === speakerOf(b)) continue
-    speaker.set(speakerOf(a), speakerOf(b))
-    if (a === me) mine.push(b)
-    if (b === me) mine.push(a)
+    if (findRoot(a) === findRoot(b)) continue
+    parents.set(findRoot(a), findRoot(b))
+    if (a === nodeId) neighbors.push(b)
+    if (b === nodeId) neighbors.push(a)
   }
-  return mine
+  return neighbors
 }
 
 export default (node: Node) => {

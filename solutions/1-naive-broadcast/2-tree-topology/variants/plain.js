@@ -1,6 +1,6 @@
-/*
- * Built in plain JavaScript, depth first: a recursive walk from the first node by name. Its tree is a long one, so no
- * star. Values travel as text in a message of its own, with the number of hops so far, and are asked to be confirmed.
+/**
+ * Plain JavaScript. Forwards JSON-encoded values by RPC along a depth-first tree, which is too deep to earn
+ * the bonus star.
  */
 
 /** @param {import('gossip-workbench').Node} node */
@@ -8,7 +8,7 @@ export default function (node) {
   /** @type {(string | number)[]} */
   const known = []
   /** @type {string[]} */
-  const tree = []
+  const treeNeighbors = []
 
   node.on('topology', (body, message) => {
     node.reply(message, { type: 'topology_ok' })
@@ -18,8 +18,8 @@ export default function (node) {
       visited[id] = true
       for (const other of [...body.topology[id]].sort()) {
         if (visited[other]) continue
-        if (id === node.id) tree.push(other)
-        if (other === node.id) tree.push(id)
+        if (id === node.id) treeNeighbors.push(other)
+        if (other === node.id) treeNeighbors.push(id)
         visit(other)
       }
     }
@@ -29,10 +29,10 @@ export default function (node) {
   function learn(value, from, hops) {
     if (known.includes(value)) return
     known.push(value)
-    for (const id of tree) {
+    for (const id of treeNeighbors) {
       if (id === from) continue
       node.rpc(id, { type: 'pass-on', text: JSON.stringify(value), hops: hops + 1 }).catch((error) => {
-        node.log(`${id} did not take ${value}: ${error.message}`)
+        node.log(`${id} did not ack ${value}: ${error.message}`)
       })
     }
   }

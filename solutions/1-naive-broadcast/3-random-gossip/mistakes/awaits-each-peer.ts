@@ -1,29 +1,26 @@
-/**
- * Wrong: a round awaits the answer of one neighbour before it turns to the next. So each neighbour is told at another
- * instant, and where a message is lost the others of that round are told a second late.
- */
+/** Bug: awaits each neighbor in turn, so one lost message delays the rest of the round by a second. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   node.every(200, async () => {
-    const urn = [...neighbours]
-    for (let drawn = 0; drawn < 3 && urn.length > 0; drawn++) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
+    const pool = [...neighbors]
+    for (let i = 0; i < 3 && pool.length > 0; i++) {
+      const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
       try {
         await node.rpc(peer, { type: 'gossip', messages: [...seen] })
       } catch {
-        // It was lost. Some later round will do.
+        // Timed out. A later round retries.
       }
     }
   })
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

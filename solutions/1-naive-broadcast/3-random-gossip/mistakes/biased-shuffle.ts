@@ -1,17 +1,14 @@
-/**
- * Wrong: the list is "shuffled" by sorting it with a coin. A sort takes the answers for an order and compares no more
- * than it must, so what stands first in the list is likely to stay there: some places come up twice as often as others.
- */
+/** Bug: sorting with a random comparator is a biased shuffle, so some neighbors are picked far more often. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
@@ -26,7 +23,7 @@ export default function (node: Node) {
 
   node.every(200, () => {
     if (seen.size === 0) return
-    const shuffled = [...neighbours].sort(() => node.random() - 0.5)
+    const shuffled = [...neighbors].sort(() => node.random() - 0.5)
     for (const peer of shuffled.slice(0, 3)) node.send(peer, { type: 'gossip', messages: [...seen] })
   })
 

@@ -1,7 +1,4 @@
-/**
- * Wrong: every round goes to the first three neighbours in the list. Where nobody has more than three it works; in a
- * complete graph the list of nearly every node begins with n1, n2 and n3, and the rest of the cluster is told nothing.
- */
+/** Bug: always gossips to the first three neighbors, so most nodes in a dense graph receive nothing. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {

@@ -1,7 +1,4 @@
-/**
- * Wrong: the list that peers are drawn from begins with the node itself. Everything arrives, only later than it
- * might: on a grid's corner every third message tells the sender what it has just said.
- */
+/** Bug: includes itself among the gossip targets, which wastes messages. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -17,9 +14,9 @@ export default function (node: Node) {
 
   node.every(200, () => {
     const messages = [...seen]
-    const urn = [...members]
-    for (let draw = 0; draw < 3 && urn.length > 0; draw++) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
+    const pool = [...members]
+    for (let i = 0; i < 3 && pool.length > 0; i++) {
+      const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
       node.send(peer, { type: 'gossip', messages })
     }
   })

@@ -1,8 +1,4 @@
-/**
- * Wrong: a round carries only the value that was learned last. Each value is repeated until another one comes; of two
- * that come close together the first is dropped before it was told to anybody, and a node that restarts is taught one
- * value only.
- */
+/** Bug: gossips only the newest value, so older values stop spreading and restarted nodes never catch up. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -10,7 +6,7 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   let newest: Value | undefined
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   function learn(message: Value) {
     if (seen.has(message)) return
@@ -18,7 +14,7 @@ export default function (node: Node) {
     newest = message
   }
 
-  function shuffled(list: string[]): string[] {
+  function shuffle(list: string[]): string[] {
     const rest = [...list]
     const result: string[] = []
     while (rest.length > 0) result.push(...rest.splice(Math.floor(node.random() * rest.length), 1))
@@ -27,11 +23,11 @@ export default function (node: Node) {
 
   node.every(200, () => {
     if (newest === undefined) return
-    for (const peer of shuffled(neighbours).slice(0, 3)) node.send(peer, { type: 'gossip', message: newest })
+    for (const peer of shuffle(neighbors).slice(0, 3)) node.send(peer, { type: 'gossip', message: newest })
   })
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

@@ -1,33 +1,29 @@
-/**
- * Wrong: a node gossips a value when it learns it, to three random neighbours, and never again. Without loss that
- * often reaches everybody. With it some node has three messages lost on the way to it, or is simply not drawn, and
- * nobody tries a second time.
- */
+/** Bug: gossips each value only once, so a node that misses it never gets another chance. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
-  function drawThree(): string[] {
-    const urn = [...neighbours]
-    const drawn: string[] = []
-    while (drawn.length < 3 && urn.length > 0) {
-      drawn.push(...urn.splice(Math.floor(node.random() * urn.length), 1))
+  function pickThreeNeighbors(): string[] {
+    const pool = [...neighbors]
+    const picked: string[] = []
+    while (picked.length < 3 && pool.length > 0) {
+      picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
     }
-    return drawn
+    return picked
   }
 
   function learn(message: Value) {
     if (seen.has(message)) return
     seen.add(message)
-    for (const peer of drawThree()) node.send(peer, { type: 'gossip', message })
+    for (const peer of pickThreeNeighbors()) node.send(peer, { type: 'gossip', message })
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

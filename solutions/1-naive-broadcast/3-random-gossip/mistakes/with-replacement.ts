@@ -1,24 +1,21 @@
-/**
- * Wrong: each of the three peers is drawn from all neighbours, so the same one may be drawn again. In a large cluster
- * one round in eight wastes a message that way, and a node with two neighbours often tells only one of them.
- */
+/** Bug: samples neighbors with replacement, so a round can pick the same one twice. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
   const seen = new Set<number | string>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
-  const anyNeighbour = () => neighbours[Math.floor(node.random() * neighbours.length)]
+  const randomNeighbor = () => neighbors[Math.floor(node.random() * neighbors.length)]
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
   node.every(200, () => {
-    const fanout = Math.min(3, neighbours.length)
-    for (let draw = 0; draw < fanout; draw++) {
-      const peer = anyNeighbour()
+    const fanout = Math.min(3, neighbors.length)
+    for (let i = 0; i < fanout; i++) {
+      const peer = randomNeighbor()
       if (peer !== undefined) node.send(peer, { type: 'gossip', messages: [...seen] })
     }
   })

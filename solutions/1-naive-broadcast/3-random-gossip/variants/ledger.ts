@@ -1,7 +1,6 @@
 /**
- * Built as a class on a ledger: what each neighbour is known to have, by its acknowledgements and by what it sent us.
- * A round goes to those who lack something and brings just that, so rounds get smaller and at last stop. A node that
- * starts says so until each neighbour has answered, and who hears it takes a clean page for it.
+ * Delta gossip: tracks which values each neighbor has and sends only the missing ones, so traffic stops at
+ * convergence. On startup, a node sends `hello` so that its neighbors reset their record of its values.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -10,14 +9,14 @@ type Value = number | string
 class Gossiper {
   readonly #node: Node
   readonly #values = new Set<Value>()
-  /** By neighbour; none as long as it has not greeted us back. */
-  #pages = new Map<string, Set<Value> | undefined>()
+  /** The values each neighbor is known to have. Undefined until a `hello` has been exchanged. */
+  #valuesByNeighbor = new Map<string, Set<Value> | undefined>()
 
   constructor(node: Node) {
     this.#node = node
-    node.every(200, () => this.#round())
+    node.every(200, () => this.#runRound())
     node.on('topology', ({ topology }) => {
-      this.#pages = new Map((topology[node.id] ?? []).map((id: string) => [id, undefined]))
+      this.#valuesByNeighbor = new Map((topology[node.id] ?? []).map((id: string) => [id, undefined]))
       return { type: 'topology_ok' }
     })
     node.on('broadcast', ({ message }) => {
@@ -25,7 +24,7 @@ class Gossiper {
       return { type: 'broadcast_ok' }
     })
     node.on('hello', (_body, { src }) => {
-      this.#pages.set(src, new Set())
+      this.#valuesByNeighbor.set(src, new Set())
       return { type: 'hello_ok' }
     })
     node.on('news', ({ values }, { src }) => {
@@ -38,36 +37,39 @@ class Gossiper {
   #learn(values: Value[], from: string) {
     for (const value of values) {
       this.#values.add(value)
-      this.#pages.get(from)?.add(value)
+      this.#valuesByNeighbor.get(from)?.add(value)
     }
   }
 
-  #round() {
-    const waiting = [...this.#pages].filter(([, page]) => page === undefined || page.size < this.#values.size)
-    for (const [neighbour, page] of this.#draw(waiting, 3)) void this.#tell(neighbour, page)
+  #runRound() {
+    const stale = [...this.#valuesByNeighbor].filter(
+      ([, known]) => known === undefined || known.size < this.#values.size,
+    )
+    for (const [neighbor, known] of this.#sample(stale, 3)) void this.#sync(neighbor, known)
   }
 
-  async #tell(neighbour: string, page: Set<Value> | undefined) {
-    const values = [...this.#values].filter((value) => page?.has(value) !== true)
+  async #sync(neighbor: string, known: Set<Value> | undefined) {
+    const values = [...this.#values].filter((value) => known?.has(value) !== true)
     try {
-      if (page === undefined) {
-        await this.#node.rpc(neighbour, { type: 'hello' })
-        if (this.#pages.get(neighbour) === undefined) this.#pages.set(neighbour, new Set())
+      if (known === undefined) {
+        await this.#node.rpc(neighbor, { type: 'hello' })
+        if (this.#valuesByNeighbor.get(neighbor) === undefined)
+          this.#valuesByNeighbor.set(neighbor, new Set())
       } else {
-        await this.#node.rpc(neighbour, { type: 'news', values })
-        // On the page it had then: if the neighbour has started anew since, that one counts no more.
-        for (const value of values) page.add(value)
+        await this.#node.rpc(neighbor, { type: 'news', values })
+        // Update the set from before the RPC. If the neighbor has restarted since, this ack must not count.
+        for (const value of values) known.add(value)
       }
     } catch {
-      // Stays on the list of those to be told.
+      // Timed out. A later round retries.
     }
   }
 
-  #draw<T>(from: T[], count: number): T[] {
-    const urn = [...from]
+  #sample<T>(from: T[], count: number): T[] {
+    const pool = [...from]
     return Array.from(
-      { length: Math.min(count, urn.length) },
-      () => urn.splice(Math.floor(this.#node.random() * urn.length), 1)[0] as T,
+      { length: Math.min(count, pool.length) },
+      () => pool.splice(Math.floor(this.#node.random() * pool.length), 1)[0] as T,
     )
   }
 }

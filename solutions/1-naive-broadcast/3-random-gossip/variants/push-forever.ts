@@ -1,6 +1,6 @@
 /**
- * The least that does it: every 200 ms all values to two random neighbours, one way, for ever. A restarted node needs
- * no case of its own, because nobody ever stops telling it. Only silence is beyond it.
+ * The simplest approach: push all values to two random neighbors every 200 ms. Constant repetition handles
+ * message loss and restarts, but the traffic never stops.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -8,13 +8,13 @@ type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   node.every(200, () => {
     if (seen.size === 0) return
-    const urn = [...neighbours]
-    for (let draws = Math.min(2, urn.length); draws > 0; draws--) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
+    const pool = [...neighbors]
+    for (let remaining = Math.min(2, pool.length); remaining > 0; remaining--) {
+      const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
       node.send(peer, { type: 'gossip', messages: [...seen] })
     }
   })
@@ -24,7 +24,7 @@ export default function (node: Node) {
   })
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

@@ -1,7 +1,6 @@
-/*
- * Built in plain JavaScript on a deck of cards: the neighbours are shuffled, dealt two or three at a time until the
- * deck is used up, and shuffled again. Nobody waits longer than two decks for his turn. Values go round in a Map, and
- * a new one leaves at once if the last second leaves room for another round.
+/**
+ * Plain JavaScript. Takes gossip targets from a shuffled queue, which bounds how long a neighbor waits for
+ * its turn. A new value triggers an extra round, at most once per second.
  */
 
 /** @param {import('gossip-workbench').Node} node */
@@ -9,47 +8,47 @@ export default function (node) {
   /** @type {Map<string, string | number>} */
   const known = new Map()
   /** @type {string[]} */
-  let neighbours = []
+  let neighbors = []
   /** @type {string[]} */
-  let deck = []
-  let extraRoundAt = -Infinity
+  let queue = []
+  let lastExtraRoundAt = -Infinity
 
-  function deal() {
-    if (deck.length < Math.min(2, neighbours.length)) {
-      // What is left of the old deck goes on top of the new one, so that no card comes twice in a hand.
-      const fresh = neighbours.filter((id) => !deck.includes(id))
-      for (let i = fresh.length - 1; i > 0; i--) {
+  function pickTargets() {
+    if (queue.length < Math.min(2, neighbors.length)) {
+      // Skip neighbors that are still queued, so that a round never picks one twice.
+      const refill = neighbors.filter((id) => !queue.includes(id))
+      for (let i = refill.length - 1; i > 0; i--) {
         const j = Math.floor(Math.random() * (i + 1))
-        const card = /** @type {string} */ (fresh[i])
-        fresh[i] = /** @type {string} */ (fresh[j])
-        fresh[j] = card
+        const swapped = /** @type {string} */ (refill[i])
+        refill[i] = /** @type {string} */ (refill[j])
+        refill[j] = swapped
       }
-      deck = deck.concat(fresh)
+      queue = queue.concat(refill)
     }
-    return deck.splice(0, 3)
+    return queue.splice(0, 3)
   }
 
-  function round() {
+  function runRound() {
     const messages = Array.from(known.values())
-    for (const id of deal()) node.send(id, { type: 'share', messages })
+    for (const id of pickTargets()) node.send(id, { type: 'share', messages })
   }
 
   /** @param {(string | number)[]} values */
   function learn(values) {
     const before = known.size
     for (const value of values) known.set(JSON.stringify(value), value)
-    // Five rounds of three and one more in between are eighteen messages in any second.
-    if (known.size === before || performance.now() - extraRoundAt < 1000) return
-    extraRoundAt = performance.now()
-    round()
+    // Rate limit: five regular rounds plus one extra make at most 18 messages per second.
+    if (known.size === before || performance.now() - lastExtraRoundAt < 1000) return
+    lastExtraRoundAt = performance.now()
+    runRound()
   }
 
-  setInterval(round, 200)
+  setInterval(runRound, 200)
 
   node.on('topology', (body, message) => {
     node.reply(message, { type: 'topology_ok' })
-    neighbours = body.topology[node.id] || []
-    deck = []
+    neighbors = body.topology[node.id] || []
+    queue = []
   })
 
   node.on('broadcast', (body, message) => {

@@ -1,7 +1,4 @@
-/**
- * Wrong: `splice` takes the values out of the buffer inside the loop, so that the first neighbour gets them and each
- * of the others a list that is empty by then. With a single neighbour it works.
- */
+/** Bug: drains the buffer inside the send loop, so only the first neighbor gets the values. */
 import type { Node, Timer } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,7 +6,7 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   const buffer: Value[] = []
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let maxBatch = 10
   let maxDelayMs = 50
   let timer: Timer | undefined
@@ -17,8 +14,8 @@ export default function (node: Node) {
   function flush() {
     timer?.cancel()
     timer = undefined
-    for (const neighbour of neighbours) {
-      node.send(neighbour, { type: 'batch', messages: buffer.splice(0, maxBatch) })
+    for (const neighbor of neighbors) {
+      node.send(neighbor, { type: 'batch', messages: buffer.splice(0, maxBatch) })
     }
   }
 
@@ -31,7 +28,7 @@ export default function (node: Node) {
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

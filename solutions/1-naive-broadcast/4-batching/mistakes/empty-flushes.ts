@@ -1,7 +1,4 @@
-/**
- * Wrong: a timer sends the buffer every 50 ms, and nothing asks whether there is anything in it. All values arrive in
- * time, and long after the last of them every node still sends every neighbour twenty empty batches a second.
- */
+/** Bug: flushes even when the buffer is empty, so idle nodes send empty batches forever. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,14 +6,14 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   let buffer: Value[] = []
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let maxBatch = 10
   let timer = node.every(50, flush)
 
   function flush() {
     const messages = buffer
     buffer = []
-    for (const neighbour of neighbours) node.send(neighbour, { type: 'batch', messages })
+    for (const neighbor of neighbors) node.send(neighbor, { type: 'batch', messages })
   }
 
   function learn(value: Value) {
@@ -27,7 +24,7 @@ export default function (node: Node) {
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

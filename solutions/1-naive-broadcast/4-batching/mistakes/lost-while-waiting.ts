@@ -1,7 +1,4 @@
-/**
- * Wrong: it waits until its neighbours have confirmed a batch, and clears the buffer then. What came to the node during
- * the wait was not in the batch, and is thrown away with the rest.
- */
+/** Bug: clears the buffer after awaiting the acks, which discards values that arrived during the wait. */
 import type { Node, Timer } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,7 +6,7 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   let buffer: Value[] = []
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let maxBatch = 10
   let maxDelayMs = 50
   let timer: Timer | undefined
@@ -21,7 +18,7 @@ export default function (node: Node) {
     if (isWaiting || buffer.length === 0) return
     isWaiting = true
     const messages = buffer.slice(0, maxBatch)
-    await Promise.all(neighbours.map((neighbour) => node.rpc(neighbour, { type: 'batch', messages })))
+    await Promise.all(neighbors.map((neighbor) => node.rpc(neighbor, { type: 'batch', messages })))
     buffer = []
     isWaiting = false
   }
@@ -35,7 +32,7 @@ export default function (node: Node) {
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

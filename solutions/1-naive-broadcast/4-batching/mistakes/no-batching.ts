@@ -1,25 +1,22 @@
-/**
- * Wrong: it speaks of batches and fills each with one value, the moment that value comes. Every value arrives, and
- * the network carries as many messages as it did without batches.
- */
+/** Bug: sends each value immediately in a batch of one, which saves no messages. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   function learn(value: Value, src: string) {
     if (seen.has(value)) return
     seen.add(value)
-    for (const neighbour of neighbours) {
-      if (neighbour !== src) node.send(neighbour, { type: 'batch', messages: [value] })
+    for (const neighbor of neighbors) {
+      if (neighbor !== src) node.send(neighbor, { type: 'batch', messages: [value] })
     }
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

@@ -1,7 +1,4 @@
-/**
- * Wrong: a value enters `seen`, which `read` answers from, only when its batch leaves. Up to 50 ms long a node has
- * acknowledged a value and says that it does not know it.
- */
+/** Bug: adds a value to `seen` only on flush, so `read` omits acked values that are still buffered. */
 import type { Node, Timer } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,7 +6,7 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   const buffer = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let maxBatch = 10
   let maxDelayMs = 50
   let timer: Timer | undefined
@@ -17,7 +14,7 @@ export default function (node: Node) {
   function flush() {
     timer?.cancel()
     timer = undefined
-    for (const neighbour of neighbours) node.send(neighbour, { type: 'batch', messages: [...buffer] })
+    for (const neighbor of neighbors) node.send(neighbor, { type: 'batch', messages: [...buffer] })
     for (const value of buffer) seen.add(value)
     buffer.clear()
   }
@@ -25,12 +22,12 @@ export default function (node: Node) {
   function learn(value: Value) {
     if (seen.has(value) || buffer.has(value)) return
     buffer.add(value)
-    if (buffer.size >= maxBatch || neighbours.length === 0) flush()
+    if (buffer.size >= maxBatch || neighbors.length === 0) flush()
     else timer ??= node.after(maxDelayMs, flush)
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

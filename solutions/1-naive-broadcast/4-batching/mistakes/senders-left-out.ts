@@ -1,7 +1,4 @@
-/**
- * Wrong: along a tree, as in task 1.2, a batch goes to all neighbours but the one that sent last. That one misses the
- * values in it that came from others.
- */
+/** Bug: skips the latest sender for the whole batch, so that neighbor misses values from other senders. */
 import type { Node, Timer } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,26 +6,26 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   let buffer: Value[] = []
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let maxBatch = 10
   let maxDelayMs = 50
   let timer: Timer | undefined
-  let sender = ''
+  let lastSender = ''
 
   function flush() {
     timer?.cancel()
     timer = undefined
     const messages = buffer
     buffer = []
-    for (const neighbour of neighbours) {
-      if (neighbour !== sender) node.send(neighbour, { type: 'batch', messages })
+    for (const neighbor of neighbors) {
+      if (neighbor !== lastSender) node.send(neighbor, { type: 'batch', messages })
     }
   }
 
   function learn(value: Value, src: string) {
     if (seen.has(value)) return
     seen.add(value)
-    sender = src
+    lastSender = src
     buffer.push(value)
     if (buffer.length >= maxBatch) flush()
     else timer ??= node.after(maxDelayMs, flush)
@@ -40,7 +37,7 @@ export default function (node: Node) {
     for (const parent of parents.keys()) {
       for (const child of topology[parent] ?? []) if (!parents.has(child)) parents.set(child, parent)
     }
-    neighbours = [...parents.keys()].filter(
+    neighbors = [...parents.keys()].filter(
       (other) => parents.get(other) === node.id || parents.get(node.id) === other,
     )
     return { type: 'topology_ok' }

@@ -1,7 +1,4 @@
-/**
- * Wrong: it sends when ten values wait and has no timer. Under load all looks well; when the load ends, up to nine
- * values stay in the buffer, acknowledged, until somebody brings a tenth.
- */
+/** Bug: has no flush timer, so a partial batch stays in the buffer when traffic stops. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,7 +6,7 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   let buffer: Value[] = []
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let maxBatch = 10
 
   function learn(value: Value) {
@@ -17,13 +14,13 @@ export default function (node: Node) {
     seen.add(value)
     buffer.push(value)
     if (buffer.length >= maxBatch) {
-      for (const neighbour of neighbours) node.send(neighbour, { type: 'batch', messages: buffer })
+      for (const neighbor of neighbors) node.send(neighbor, { type: 'batch', messages: buffer })
       buffer = []
     }
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

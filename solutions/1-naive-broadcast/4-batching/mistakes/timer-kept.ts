@@ -1,6 +1,6 @@
 /**
- * Wrong: the timer is cancelled when its batch leaves, but the variable keeps it. From then on it looks as if a timer
- * were running, no other is started, and only a full buffer leaves.
+ * Bug: cancels the timer but doesn't clear the variable, so no new timer starts and only full batches are
+ * sent.
  */
 import type { Node, Timer } from 'gossip-workbench'
 
@@ -9,7 +9,7 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   let buffer: Value[] = []
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let maxBatch = 10
   let maxDelayMs = 50
   let timer: Timer | undefined
@@ -18,7 +18,7 @@ export default function (node: Node) {
     timer?.cancel()
     const messages = buffer
     buffer = []
-    for (const neighbour of neighbours) node.send(neighbour, { type: 'batch', messages })
+    for (const neighbor of neighbors) node.send(neighbor, { type: 'batch', messages })
   }
 
   function learn(value: Value) {
@@ -30,7 +30,7 @@ export default function (node: Node) {
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

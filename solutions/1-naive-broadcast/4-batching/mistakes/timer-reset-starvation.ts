@@ -1,7 +1,4 @@
-/**
- * Wrong: every value that comes cancels the timer and starts it again. While values come more often than every 50 ms
- * the timer never fires, and only a full buffer gets anything out.
- */
+/** Bug: restarts the timer on every value (a debounce), so under steady traffic only full batches are sent. */
 import type { Node, Timer } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,7 +6,7 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   let buffer: Value[] = []
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let maxBatch = 10
   let maxDelayMs = 50
   let timer: Timer | undefined
@@ -19,7 +16,7 @@ export default function (node: Node) {
     timer = undefined
     const messages = buffer
     buffer = []
-    for (const neighbour of neighbours) node.send(neighbour, { type: 'batch', messages })
+    for (const neighbor of neighbors) node.send(neighbor, { type: 'batch', messages })
   }
 
   function learn(value: Value) {
@@ -33,7 +30,7 @@ export default function (node: Node) {
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

@@ -1,65 +1,66 @@
 /**
- * Built on promises: a batch is a promise that its values share, a client's answer waits for it, and the neighbours
- * are told one after the other, each when the one before has answered.
+ * Each batch has a promise that resolves on the first neighbor's ack, and client replies await it. A batch is
+ * sent to one neighbor at a time.
  */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
-type Batch = { values: Value[]; isClosed: boolean; close: () => void; safe: Promise<void> }
+type Batch = { values: Value[]; isClosed: boolean; close: () => void; replicated: Promise<void> }
 
 export default function (node: Node) {
-  const known = new Map<Value, Promise<void>>()
+  const replicationByValue = new Map<Value, Promise<void>>()
   let limits = { batch: 10, delay: 50 }
-  let neighbours: string[] = []
-  let open: Batch | undefined
+  let neighbors: string[] = []
+  let openBatch: Batch | undefined
 
   function newBatch(): Batch {
     let close = () => {}
-    let confirm = () => {}
+    let markReplicated = () => {}
     const closed = new Promise<void>((resolve) => {
       close = resolve
     })
-    const safe = new Promise<void>((resolve) => {
-      confirm = resolve
+    const replicated = new Promise<void>((resolve) => {
+      markReplicated = resolve
     })
-    const batch: Batch = { values: [], isClosed: false, close, safe }
-    const wait = new Promise<void>((resolve) => setTimeout(resolve, limits.delay))
-    void Promise.race([closed, wait]).then(() => deliver(batch, confirm))
+    const batch: Batch = { values: [], isClosed: false, close, replicated }
+    const deadline = new Promise<void>((resolve) => setTimeout(resolve, limits.delay))
+    void Promise.race([closed, deadline]).then(() => deliver(batch, markReplicated))
     return batch
   }
 
-  async function deliver(batch: Batch, confirm: () => void) {
+  async function deliver(batch: Batch, markReplicated: () => void) {
     batch.isClosed = true
-    if (neighbours.length === 0) confirm()
-    for (const neighbour of neighbours) {
+    if (neighbors.length === 0) markReplicated()
+    for (const neighbor of neighbors) {
       try {
-        await node.rpc(neighbour, { type: 'batch', messages: batch.values })
-        confirm()
+        await node.rpc(neighbor, { type: 'batch', messages: batch.values })
+        markReplicated()
       } catch (error) {
-        node.log(`${neighbour} did not confirm: ${error}`)
+        node.log(`${neighbor} did not ack: ${error}`)
       }
     }
   }
 
   function learn(value: Value): Promise<void> {
-    const before = known.get(value)
-    if (before !== undefined) return before
-    if (open === undefined || open.isClosed || open.values.length >= limits.batch) open = newBatch()
-    open.values.push(value)
-    known.set(value, open.safe)
-    if (open.values.length >= limits.batch) open.close()
-    return open.safe
+    const existing = replicationByValue.get(value)
+    if (existing !== undefined) return existing
+    if (openBatch === undefined || openBatch.isClosed || openBatch.values.length >= limits.batch)
+      openBatch = newBatch()
+    openBatch.values.push(value)
+    replicationByValue.set(value, openBatch.replicated)
+    if (openBatch.values.length >= limits.batch) openBatch.close()
+    return openBatch.replicated
   }
 
   node.on('topology', async ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
   node.on('configure', async ({ max_batch, max_delay_ms }) => {
     limits = { batch: max_batch, delay: max_delay_ms }
-    open?.close()
-    open = undefined
+    openBatch?.close()
+    openBatch = undefined
     return { type: 'configure_ok' }
   })
 
@@ -73,5 +74,5 @@ export default function (node: Node) {
     return { type: 'batch_ok' }
   })
 
-  node.on('read', async () => ({ type: 'read_ok', messages: [...known.keys()] }))
+  node.on('read', async () => ({ type: 'read_ok', messages: [...replicationByValue.keys()] }))
 }

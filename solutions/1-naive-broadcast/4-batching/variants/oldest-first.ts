@@ -1,68 +1,69 @@
 /**
- * Built on time stamps: each value notes when it must leave, and one watchman looks at the oldest. A single value
- * that finds the line idle leaves at once, alone; while the neighbours have not answered, the next ones gather.
+ * Batching in the style of Nagle's algorithm: a value is sent immediately if no batch is in flight.
+ * Otherwise, values accumulate until the acks arrive, the batch fills up, or the oldest value reaches its
+ * deadline.
  */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
-  const due = new Map<Value, number>()
+  const deadlines = new Map<Value, number>()
   const seen = new Set<Value>()
-  const clients = new Map<Value, (() => void)[]>()
+  const pendingReplies = new Map<Value, (() => void)[]>()
   let limits = { max_batch: 10, max_delay_ms: 50 }
-  let neighbours: string[] = []
-  let unanswered = 0
+  let neighbors: string[] = []
+  let batchesInFlight = 0
 
-  function look() {
-    if (neighbours.length === 0) due.clear()
-    const [oldest] = due.values()
-    const isDue = oldest !== undefined && (oldest <= node.now() || unanswered === 0)
-    if (due.size >= limits.max_batch || isDue) {
-      const values = [...due.keys()].slice(0, limits.max_batch)
-      for (const value of values) due.delete(value)
-      void tell(values)
-      look()
-    } else if (oldest !== undefined) node.after(oldest - node.now(), look)
+  function flushIfDue() {
+    if (neighbors.length === 0) deadlines.clear()
+    const [oldest] = deadlines.values()
+    const isDue = oldest !== undefined && (oldest <= node.now() || batchesInFlight === 0)
+    if (deadlines.size >= limits.max_batch || isDue) {
+      const values = [...deadlines.keys()].slice(0, limits.max_batch)
+      for (const value of values) deadlines.delete(value)
+      void sendBatch(values)
+      flushIfDue()
+    } else if (oldest !== undefined) node.after(oldest - node.now(), flushIfDue)
   }
 
-  async function tell(messages: Value[]) {
-    unanswered++
-    const answers = neighbours.map((id) => node.rpc(id, { type: 'batch', messages }, { timeoutMs: 400 }))
-    const finished = Promise.allSettled(answers)
-    await Promise.any(answers).catch(() => {})
-    for (const value of messages) for (const answer of clients.get(value) ?? []) answer()
-    for (const value of messages) clients.delete(value)
+  async function sendBatch(messages: Value[]) {
+    batchesInFlight++
+    const acks = neighbors.map((id) => node.rpc(id, { type: 'batch', messages }, { timeoutMs: 400 }))
+    const finished = Promise.allSettled(acks)
+    await Promise.any(acks).catch(() => {})
+    for (const value of messages) for (const reply of pendingReplies.get(value) ?? []) reply()
+    for (const value of messages) pendingReplies.delete(value)
     await finished
-    unanswered--
-    look()
+    batchesInFlight--
+    flushIfDue()
   }
 
-  function take(values: Value[]) {
+  function enqueue(values: Value[]) {
     for (const value of values) {
       if (seen.has(value)) continue
       seen.add(value)
-      due.set(value, node.now() + limits.max_delay_ms)
+      deadlines.set(value, node.now() + limits.max_delay_ms)
     }
-    look()
+    flushIfDue()
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
-  node.on('configure', ({ type, msg_id, ...given }) => {
-    limits = given
+  node.on('configure', ({ type, msg_id, ...newLimits }) => {
+    limits = newLimits
     return { type: 'configure_ok' }
   })
   node.on('broadcast', ({ message }, request) => {
-    const answer = () => node.reply(request, { type: 'broadcast_ok' })
-    if (neighbours.length === 0 || (seen.has(message) && !clients.has(message))) answer()
-    else clients.set(message, [...(clients.get(message) ?? []), answer])
-    take([message])
+    const reply = () => node.reply(request, { type: 'broadcast_ok' })
+    if (neighbors.length === 0 || (seen.has(message) && !pendingReplies.has(message))) reply()
+    else pendingReplies.set(message, [...(pendingReplies.get(message) ?? []), reply])
+    enqueue([message])
   })
   node.on('batch', ({ messages }) => {
-    take(messages)
+    enqueue(messages)
     return { type: 'batch_ok' }
   })
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

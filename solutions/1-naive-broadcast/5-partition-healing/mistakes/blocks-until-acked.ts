@@ -1,22 +1,19 @@
-/**
- * Wrong: it answers a client only when every neighbour has confirmed the value. Nothing is lost, for nothing is
- * promised too early; but while the network is cut, the nodes at the cut answer no write at all.
- */
+/** Bug: waits for every neighbor's ack before replying, so writes are unavailable during a partition. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
-  async function deliver(message: Value, neighbour: string) {
+  async function deliver(message: Value, neighbor: string) {
     for (;;) {
       try {
-        await node.rpc(neighbour, { type: 'replicate', message }, { timeoutMs: 800 })
+        await node.rpc(neighbor, { type: 'replicate', message }, { timeoutMs: 800 })
         return
       } catch {
-        // Not there yet: try again.
+        // Timed out, so retry.
       }
     }
   }
@@ -24,12 +21,12 @@ export default function (node: Node) {
   async function spread(message: Value, src: string) {
     if (seen.has(message)) return
     seen.add(message)
-    const others = neighbours.filter((neighbour) => neighbour !== src)
-    await Promise.all(others.map((neighbour) => deliver(message, neighbour)))
+    const others = neighbors.filter((neighbor) => neighbor !== src)
+    await Promise.all(others.map((neighbor) => deliver(message, neighbor)))
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

@@ -1,7 +1,4 @@
-/**
- * Wrong: it tries five times, a second apart, and then takes the neighbour for dead. That gets a value through any
- * loss and any short cut; a partition of ten seconds outlasts it, and when it heals nobody tries any more.
- */
+/** Bug: gives up after five attempts, one second apart, so values never cross a longer partition. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -10,28 +7,28 @@ const maxAttempts = 5
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
-  async function deliver(message: Value, neighbour: string) {
+  async function deliver(message: Value, neighbor: string) {
     for (let attempt = 1; attempt <= maxAttempts; attempt++) {
       try {
-        await node.rpc(neighbour, { type: 'broadcast', message })
+        await node.rpc(neighbor, { type: 'broadcast', message })
         return
       } catch {
-        node.log(`${neighbour} did not confirm ${message}, attempt ${attempt}`)
+        node.log(`${neighbor} did not ack ${message}, attempt ${attempt}`)
       }
     }
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) if (neighbour !== src) void deliver(message, neighbour)
+      for (const neighbor of neighbors) if (neighbor !== src) void deliver(message, neighbor)
     }
     return { type: 'broadcast_ok' }
   })

@@ -1,7 +1,6 @@
 /**
- * Wrong: so that two neighbours do not both send everything, only the one that comes first in the list of nodes
- * repairs the link: it tells the other all it knows, again and again. What the other one knows crosses the link once,
- * when it is new, and if a partition drops it then it never comes over.
+ * Bug: repair runs only from lower-ranked to higher-ranked nodes, so values lost in the other direction are
+ * never resent.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -9,19 +8,20 @@ type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   const rank = (id: string) => node.nodeIds.indexOf(id)
 
   function learn(messages: Value[], src: string) {
-    const fresh = messages.filter((message) => !seen.has(message))
-    for (const message of fresh) seen.add(message)
-    for (const neighbour of neighbours) {
-      if (neighbour !== src && fresh.length > 0) node.send(neighbour, { type: 'values', messages: fresh })
+    const newValues = messages.filter((message) => !seen.has(message))
+    for (const message of newValues) seen.add(message)
+    for (const neighbor of neighbors) {
+      if (neighbor !== src && newValues.length > 0)
+        node.send(neighbor, { type: 'values', messages: newValues })
     }
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
@@ -33,8 +33,8 @@ export default function (node: Node) {
   node.on('values', ({ messages }, { src }) => learn(messages, src))
 
   node.every(500, () => {
-    for (const neighbour of neighbours) {
-      if (rank(node.id) < rank(neighbour)) node.send(neighbour, { type: 'values', messages: [...seen] })
+    for (const neighbor of neighbors) {
+      if (rank(node.id) < rank(neighbor)) node.send(neighbor, { type: 'values', messages: [...seen] })
     }
   })
 

@@ -1,6 +1,6 @@
 /**
- * Built on `await node.rpc` in a loop: each value has a task of its own for each neighbour, which ends when the
- * neighbour has answered. Short and right; with many values waiting it sends much, so it lacks a star.
+ * Runs one retry loop per value and neighbor. Simple and correct, but retry traffic grows with the backlog,
+ * which costs a bonus star.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -8,29 +8,29 @@ type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
-  async function deliver(message: Value, neighbour: string) {
+  async function deliver(message: Value, neighbor: string) {
     for (;;) {
       try {
-        await node.rpc(neighbour, { type: 'broadcast', message }, { timeoutMs: 700 })
+        await node.rpc(neighbor, { type: 'broadcast', message }, { timeoutMs: 700 })
         return
       } catch {
-        // The time-out was the pause. Again.
+        // Retry immediately. The timeout already spaces out the attempts.
       }
     }
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
-    for (const message of seen) for (const neighbour of neighbours) void deliver(message, neighbour)
+    neighbors = topology[node.id] ?? []
+    for (const message of seen) for (const neighbor of neighbors) void deliver(message, neighbor)
     return { type: 'topology_ok' }
   })
 
   node.on('broadcast', async ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) if (neighbour !== src) void deliver(message, neighbour)
+      for (const neighbor of neighbors) if (neighbor !== src) void deliver(message, neighbor)
     }
     return { type: 'broadcast_ok' }
   })

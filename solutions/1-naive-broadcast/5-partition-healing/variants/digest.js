@@ -1,6 +1,6 @@
-/*
- * Built in plain JavaScript on a digest: new values are passed on at once, and twice a second a node tells its
- * neighbours how many values it has and what they add up to. Who gets a sum that is not its own sends all it knows.
+/**
+ * Flooding plus anti-entropy in plain JavaScript. Every 500 ms, a node sends its neighbors a digest (a count
+ * and a checksum). A neighbor with a different digest sends back all its values.
  */
 
 /** @param {import('gossip-workbench').Node} node */
@@ -8,8 +8,8 @@ export default function (node) {
   /** @type {Map<string, string | number>} */
   const values = new Map()
   /** @type {string[]} */
-  let neighbours = []
-  let sum = 0
+  let neighbors = []
+  let checksum = 0
 
   /** @param {string} text */
   function hash(text) {
@@ -20,20 +20,20 @@ export default function (node) {
 
   /** @param {(string | number)[]} list @param {string} from */
   function learn(list, from) {
-    const fresh = []
+    const newValues = []
     for (const value of list) {
       const key = JSON.stringify(value)
       if (values.has(key)) continue
       values.set(key, value)
-      sum = (sum ^ hash(key)) >>> 0
-      fresh.push(value)
+      checksum = (checksum ^ hash(key)) >>> 0
+      newValues.push(value)
     }
-    if (fresh.length === 0) return
-    for (const id of neighbours) if (id !== from) node.send(id, { type: 'values', values: fresh })
+    if (newValues.length === 0) return
+    for (const id of neighbors) if (id !== from) node.send(id, { type: 'values', values: newValues })
   }
 
   node.on('topology', (body) => {
-    neighbours = body.topology[node.id] || []
+    neighbors = body.topology[node.id] || []
     return { type: 'topology_ok' }
   })
 
@@ -45,12 +45,13 @@ export default function (node) {
   node.on('values', (body, message) => learn(body.values, message.src))
 
   node.on('digest', (body, message) => {
-    if (body.count === values.size && body.sum === sum.toString(36)) return
+    if (body.count === values.size && body.sum === checksum.toString(36)) return
     if (values.size > 0) node.send(message.src, { type: 'values', values: [...values.values()] })
   })
 
   setInterval(() => {
-    for (const id of neighbours) node.send(id, { type: 'digest', count: values.size, sum: sum.toString(36) })
+    for (const id of neighbors)
+      node.send(id, { type: 'digest', count: values.size, sum: checksum.toString(36) })
   }, 500)
 
   node.on('read', () => ({ type: 'read_ok', messages: [...values.values()] }))

@@ -1,6 +1,6 @@
 /**
- * Built on numbered logs: each node numbers the values its clients gave it, and tells its neighbours how far it knows
- * everybody's log. They send back the part that is missing. A lost message needs no repair: the next one says it all.
+ * Keeps an append-only log per origin node. Nodes periodically send their log lengths (a version vector), and
+ * neighbors send back the missing entries. The next round makes up for any lost message.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -8,15 +8,15 @@ type Value = number | string
 type Entry = { origin: string; index: number; value: Value }
 
 export default function (node: Node) {
-  /** By the node that took them from a client, its values in order and without a gap. */
+  /** For each origin node, a gap-free prefix of the values that clients sent to it. */
   const logs: Record<string, Value[]> = Object.fromEntries(node.nodeIds.map((id) => [id, []]))
   const values = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   const lengths = () => Object.fromEntries(node.nodeIds.map((id) => [id, logs[id]?.length ?? 0]))
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
@@ -26,10 +26,10 @@ export default function (node: Node) {
     return { type: 'broadcast_ok' }
   })
 
-  // One question for each neighbour, the first of them after a random while: the nodes are not to ask in step.
+  // Start after a random delay (jitter), so that nodes don't poll in lockstep.
   node.after(600 * node.random(), () => {
     node.every(600, () => {
-      for (const neighbour of neighbours) node.send(neighbour, { type: 'have', lengths: lengths() })
+      for (const neighbor of neighbors) node.send(neighbor, { type: 'have', lengths: lengths() })
     })
   })
 

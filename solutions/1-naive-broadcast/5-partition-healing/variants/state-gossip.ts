@@ -1,6 +1,6 @@
 /**
- * Built as a class that tells its neighbours all it knows, twice a second, for ever, and otherwise tells nothing. No
- * acknowledgement and no memory of who has what: nothing can go wrong, and the network never comes to rest.
+ * Sends the full state to every neighbor every 500 ms. This needs no acks or per-neighbor state, but the
+ * traffic never stops.
  */
 import type { Node, Timer } from 'gossip-workbench'
 
@@ -10,14 +10,14 @@ class Gossiper {
   readonly #node: Node
   readonly #values: Value[] = []
   readonly #known = new Set<Value>()
-  #neighbours: string[] = []
-  #round: Timer | undefined
+  #neighbors: string[] = []
+  #timer: Timer | undefined
 
   constructor(node: Node) {
     this.#node = node
     node.on('topology', ({ topology }) => {
-      this.#neighbours = topology[node.id] ?? []
-      this.#round ??= node.every(500, () => this.#tellAll())
+      this.#neighbors = topology[node.id] ?? []
+      this.#timer ??= node.every(500, () => this.#sendState())
       return { type: 'topology_ok' }
     })
     node.on('broadcast', ({ message }) => {
@@ -28,10 +28,9 @@ class Gossiper {
     node.on('read', () => ({ type: 'read_ok', messages: this.#values }))
   }
 
-  #tellAll() {
+  #sendState() {
     if (this.#values.length === 0) return
-    for (const neighbour of this.#neighbours)
-      this.#node.send(neighbour, { type: 'state', values: this.#values })
+    for (const neighbor of this.#neighbors) this.#node.send(neighbor, { type: 'state', values: this.#values })
   }
 
   #merge(values: Value[]) {

@@ -1,7 +1,4 @@
-/**
- * Wrong: the peers are "shuffled" by sorting them with a coin. What stands first in the list is likely to stay there, so
- * some peers hear far more than others.
- */
+/** Bug: sorting with a random comparator is a biased shuffle, so some peers are picked far more often. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -14,7 +11,7 @@ export default function (node: Node) {
     return { type: 'configure_ok' }
   })
 
-  function hear(message: number | string, src: string) {
+  function storeAndForward(message: number | string, src: string) {
     seen.add(message)
     const others = node.peers.filter((peer) => peer !== src)
     others.sort(() => node.random() - 0.5)
@@ -25,14 +22,14 @@ export default function (node: Node) {
   }
 
   node.on('broadcast', ({ message }, { src }) => {
-    if (!seen.has(message)) hear(message, src)
+    if (!seen.has(message)) storeAndForward(message, src)
     return { type: 'broadcast_ok' }
   })
 
   node.on('gossip', ({ message }, { src }) => {
     stats.received++
     if (seen.has(message)) stats.duplicates++
-    else hear(message, src)
+    else storeAndForward(message, src)
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

@@ -1,7 +1,4 @@
-/**
- * Wrong: as many peers are drawn as the fanout says, even when there are fewer. Then an empty list is drawn from, and the
- * name that comes out is undefined.
- */
+/** Bug: doesn't cap the fanout at the number of peers, so it ends up sending to `undefined`. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -14,25 +11,25 @@ export default function (node: Node) {
     return { type: 'configure_ok' }
   })
 
-  function hear(message: number | string, src: string) {
+  function storeAndForward(message: number | string, src: string) {
     seen.add(message)
-    const urn = node.peers.filter((peer) => peer !== src)
-    for (let draw = 0; draw < fanout; draw++) {
-      const [peer] = urn.splice(Math.floor(node.random() * urn.length), 1) as [string]
+    const pool = node.peers.filter((peer) => peer !== src)
+    for (let i = 0; i < fanout; i++) {
+      const [peer] = pool.splice(Math.floor(node.random() * pool.length), 1) as [string]
       node.send(peer, { type: 'gossip', message })
       stats.forwarded++
     }
   }
 
   node.on('broadcast', ({ message }, { src }) => {
-    if (!seen.has(message)) hear(message, src)
+    if (!seen.has(message)) storeAndForward(message, src)
     return { type: 'broadcast_ok' }
   })
 
   node.on('gossip', ({ message }, { src }) => {
     stats.received++
     if (seen.has(message)) stats.duplicates++
-    else hear(message, src)
+    else storeAndForward(message, src)
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

@@ -1,6 +1,4 @@
-/**
- * Wrong: the peers are drawn from all others, among them the one that has just told the value.
- */
+/** Bug: doesn't exclude the sender when picking peers. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -13,29 +11,29 @@ export default function (node: Node) {
     return { type: 'configure_ok' }
   })
 
-  function hear(message: number | string) {
+  function storeAndForward(message: number | string) {
     seen.add(message)
-    for (const peer of shuffled(node.peers).slice(0, fanout)) {
+    for (const peer of shuffle(node.peers).slice(0, fanout)) {
       node.send(peer, { type: 'gossip', message })
       stats.forwarded++
     }
   }
 
   node.on('broadcast', ({ message }) => {
-    if (!seen.has(message)) hear(message)
+    if (!seen.has(message)) storeAndForward(message)
     return { type: 'broadcast_ok' }
   })
 
   node.on('gossip', ({ message }) => {
     stats.received++
     if (seen.has(message)) stats.duplicates++
-    else hear(message)
+    else storeAndForward(message)
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
   node.on('gossip_stats', () => ({ type: 'gossip_stats_ok', ...stats }))
 
-  function shuffled(list: readonly string[]): string[] {
+  function shuffle(list: readonly string[]): string[] {
     const copy = [...list]
     for (let last = copy.length - 1; last > 0; last--) {
       const other = Math.floor(node.random() * (last + 1))

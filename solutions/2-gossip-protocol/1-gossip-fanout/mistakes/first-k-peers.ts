@@ -1,7 +1,4 @@
-/**
- * Wrong: the first peers of the list are told, and nobody draws. All nodes have the same list, so all of them tell the
- * same few.
- */
+/** Bug: takes the first `fanout` peers instead of sampling, so every node gossips to the same few. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -14,7 +11,7 @@ export default function (node: Node) {
     return { type: 'configure_ok' }
   })
 
-  function hear(message: number | string, src: string) {
+  function storeAndForward(message: number | string, src: string) {
     seen.add(message)
     for (const peer of node.peers.filter((other) => other !== src).slice(0, fanout)) {
       node.send(peer, { type: 'gossip', message })
@@ -23,14 +20,14 @@ export default function (node: Node) {
   }
 
   node.on('broadcast', ({ message }, { src }) => {
-    if (!seen.has(message)) hear(message, src)
+    if (!seen.has(message)) storeAndForward(message, src)
     return { type: 'broadcast_ok' }
   })
 
   node.on('gossip', ({ message }, { src }) => {
     stats.received++
     if (seen.has(message)) stats.duplicates++
-    else hear(message, src)
+    else storeAndForward(message, src)
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

@@ -1,6 +1,4 @@
-/**
- * Wrong: the list is shuffled once, when the node starts, and every wave goes to the peers that came first then.
- */
+/** Bug: shuffles the peers only at startup, so every value goes to the same targets. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -13,9 +11,9 @@ export default function (node: Node) {
     return { type: 'configure_ok' }
   })
 
-  const order = shuffled(node.peers)
+  const order = shuffle(node.peers)
 
-  function hear(message: number | string, src: string) {
+  function storeAndForward(message: number | string, src: string) {
     seen.add(message)
     for (const peer of order.filter((other) => other !== src).slice(0, fanout)) {
       node.send(peer, { type: 'gossip', message })
@@ -24,20 +22,20 @@ export default function (node: Node) {
   }
 
   node.on('broadcast', ({ message }, { src }) => {
-    if (!seen.has(message)) hear(message, src)
+    if (!seen.has(message)) storeAndForward(message, src)
     return { type: 'broadcast_ok' }
   })
 
   node.on('gossip', ({ message }, { src }) => {
     stats.received++
     if (seen.has(message)) stats.duplicates++
-    else hear(message, src)
+    else storeAndForward(message, src)
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
   node.on('gossip_stats', () => ({ type: 'gossip_stats_ok', ...stats }))
 
-  function shuffled(list: readonly string[]): string[] {
+  function shuffle(list: readonly string[]): string[] {
     const copy = [...list]
     for (let last = copy.length - 1; last > 0; last--) {
       const other = Math.floor(node.random() * (last + 1))

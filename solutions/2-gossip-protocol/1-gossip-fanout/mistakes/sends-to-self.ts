@@ -1,6 +1,4 @@
-/**
- * Wrong: the peers are drawn from all nodes, and the node itself is one of them.
- */
+/** Bug: samples from `node.nodeIds`, which includes the node itself. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -13,29 +11,29 @@ export default function (node: Node) {
     return { type: 'configure_ok' }
   })
 
-  function hear(message: number | string, src: string) {
+  function storeAndForward(message: number | string, src: string) {
     seen.add(message)
-    for (const peer of shuffled(node.nodeIds.filter((other) => other !== src)).slice(0, fanout)) {
+    for (const peer of shuffle(node.nodeIds.filter((other) => other !== src)).slice(0, fanout)) {
       node.send(peer, { type: 'gossip', message })
       stats.forwarded++
     }
   }
 
   node.on('broadcast', ({ message }, { src }) => {
-    if (!seen.has(message)) hear(message, src)
+    if (!seen.has(message)) storeAndForward(message, src)
     return { type: 'broadcast_ok' }
   })
 
   node.on('gossip', ({ message }, { src }) => {
     stats.received++
     if (seen.has(message)) stats.duplicates++
-    else hear(message, src)
+    else storeAndForward(message, src)
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
   node.on('gossip_stats', () => ({ type: 'gossip_stats_ok', ...stats }))
 
-  function shuffled(list: readonly string[]): string[] {
+  function shuffle(list: readonly string[]): string[] {
     const copy = [...list]
     for (let last = copy.length - 1; last > 0; last--) {
       const other = Math.floor(node.random() * (last + 1))

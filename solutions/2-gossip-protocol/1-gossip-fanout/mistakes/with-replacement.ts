@@ -1,6 +1,4 @@
-/**
- * Wrong: each peer of a wave is drawn from all of them, so the same one may be drawn again.
- */
+/** Bug: samples with replacement, so it can pick the same peer twice. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -13,10 +11,10 @@ export default function (node: Node) {
     return { type: 'configure_ok' }
   })
 
-  function hear(message: number | string, src: string) {
+  function storeAndForward(message: number | string, src: string) {
     seen.add(message)
     const candidates = node.peers.filter((peer) => peer !== src)
-    for (let draw = 0; draw < Math.min(fanout, candidates.length); draw++) {
+    for (let i = 0; i < Math.min(fanout, candidates.length); i++) {
       const peer = candidates[Math.floor(node.random() * candidates.length)] as string
       node.send(peer, { type: 'gossip', message })
       stats.forwarded++
@@ -24,14 +22,14 @@ export default function (node: Node) {
   }
 
   node.on('broadcast', ({ message }, { src }) => {
-    if (!seen.has(message)) hear(message, src)
+    if (!seen.has(message)) storeAndForward(message, src)
     return { type: 'broadcast_ok' }
   })
 
   node.on('gossip', ({ message }, { src }) => {
     stats.received++
     if (seen.has(message)) stats.duplicates++
-    else hear(message, src)
+    else storeAndForward(message, src)
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

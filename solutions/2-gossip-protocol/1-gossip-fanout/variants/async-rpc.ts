@@ -1,7 +1,4 @@
-/**
- * Built on promises: a wave waits a little, then every forward is a request that the peer acknowledges. The peers are
- * drawn by giving each a random ticket and taking those with the lowest.
- */
+/** Forwards by RPC after a short random delay. Samples peers by sorting them on a random key. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -11,10 +8,10 @@ export default function (node: Node) {
 
   const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms))
 
-  function lottery(candidates: readonly string[]): string[] {
-    const tickets = candidates.map((peer) => ({ peer, number: node.random() }))
-    return tickets
-      .sort((a, b) => a.number - b.number)
+  function samplePeers(candidates: readonly string[]): string[] {
+    const keyedPeers = candidates.map((peer) => ({ peer, key: node.random() }))
+    return keyedPeers
+      .sort((a, b) => a.key - b.key)
       .slice(0, k)
       .map(({ peer }) => peer)
   }
@@ -22,7 +19,7 @@ export default function (node: Node) {
   async function spread(message: number | string, source: string) {
     values.set(message, 'known')
     await sleep(node.random() * 40)
-    const chosen = lottery(node.peers.filter((peer) => peer !== source))
+    const chosen = samplePeers(node.peers.filter((peer) => peer !== source))
     counts.forwarded += chosen.length
     await Promise.all(chosen.map((peer) => node.rpc(peer, { type: 'gossip', message })))
   }

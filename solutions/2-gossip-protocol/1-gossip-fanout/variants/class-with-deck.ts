@@ -1,6 +1,6 @@
 /**
- * Built as a class with a deck of cards: the peers are shuffled and dealt out, and shuffled again when the deck runs
- * out, so nobody waits long for a turn. A card that is the sender of the value goes under the deck.
+ * Takes gossip targets from a shuffled queue and refills it when it runs out, which spreads the load evenly.
+ * If the value's sender comes up, it moves to the back of the queue.
  */
 import type { Message, Node } from 'gossip-workbench'
 
@@ -10,7 +10,7 @@ class Gossiper {
   readonly #node: Node
   readonly #known: Value[] = []
   #fanout = 2
-  #deck: string[] = []
+  #queue: string[] = []
   #received = 0
   #forwarded = 0
   #duplicates = 0
@@ -22,12 +22,12 @@ class Gossiper {
       return { type: 'configure_ok' }
     })
     node.on('broadcast', ({ message }: { message: Value }, { src }: Message) => {
-      this.#hear(message, src)
+      this.#storeAndForward(message, src)
       return { type: 'broadcast_ok' }
     })
     node.on('gossip', ({ message }: { message: Value }, { src }: Message) => {
       this.#received++
-      if (!this.#hear(message, src)) this.#duplicates++
+      if (!this.#storeAndForward(message, src)) this.#duplicates++
     })
     node.on('read', () => ({ type: 'read_ok', messages: this.#known }))
     node.on('gossip_stats', () => ({
@@ -38,38 +38,38 @@ class Gossiper {
     }))
   }
 
-  /** False when the value was known. */
-  #hear(value: Value, src: string): boolean {
+  /** Returns false for a duplicate. */
+  #storeAndForward(value: Value, src: string): boolean {
     if (this.#known.includes(value)) return false
     this.#known.push(value)
-    for (const peer of this.#deal(src)) {
+    for (const peer of this.#pickTargets(src)) {
       this.#forwarded++
       this.#node.send(peer, { type: 'gossip', message: value })
     }
     return true
   }
 
-  #deal(src: string): string[] {
-    const hand: string[] = []
-    const rest: string[] = []
-    const most = this.#node.peers.filter((peer) => peer !== src).length
-    while (hand.length < Math.min(this.#fanout, most)) {
-      const card = this.#deck.pop() ?? this.#shuffle(hand)
-      if (card === src || hand.includes(card)) rest.push(card)
-      else hand.push(card)
+  #pickTargets(src: string): string[] {
+    const targets: string[] = []
+    const skipped: string[] = []
+    const candidateCount = this.#node.peers.filter((peer) => peer !== src).length
+    while (targets.length < Math.min(this.#fanout, candidateCount)) {
+      const candidate = this.#queue.pop() ?? this.#refillAndPop(targets)
+      if (candidate === src || targets.includes(candidate)) skipped.push(candidate)
+      else targets.push(candidate)
     }
-    this.#deck.unshift(...rest)
-    return hand
+    this.#queue.unshift(...skipped)
+    return targets
   }
 
-  /** A new deck of all that are not in the hand; its top card. */
-  #shuffle(hand: string[]): string {
-    this.#deck = this.#node.peers.filter((peer) => !hand.includes(peer))
-    for (let last = this.#deck.length - 1; last > 0; last--) {
+  /** Refills the queue with the peers not in `targets`, in random order, and pops one. */
+  #refillAndPop(targets: string[]): string {
+    this.#queue = this.#node.peers.filter((peer) => !targets.includes(peer))
+    for (let last = this.#queue.length - 1; last > 0; last--) {
       const other = Math.floor(this.#node.random() * (last + 1))
-      ;[this.#deck[last], this.#deck[other]] = [this.#deck[other] as string, this.#deck[last] as string]
+      ;[this.#queue[last], this.#queue[other]] = [this.#queue[other] as string, this.#queue[last] as string]
     }
-    return this.#deck.pop() as string
+    return this.#queue.pop() as string
   }
 }
 

@@ -1,4 +1,4 @@
-/** Wrong: the last digit decides. A miss of exactly 1 - target_prob comes out as a little more, and is refused. */
+/** Bug: compares floats without a tolerance, so rounding can reject a fanout that meets the target exactly. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -29,15 +29,16 @@ export default function (node: Node) {
     let round = 0
     while (informed.size < nodes && round < rounds) {
       round++
-      for (const sender of [...informed]) for (const peer of draw(sender, nodes, fanout)) informed.add(peer)
+      for (const sender of [...informed])
+        for (const peer of samplePeers(sender, nodes, fanout)) informed.add(peer)
     }
     return { done: informed.size === nodes, round }
   }
 
-  function draw(self: number, nodes: number, fanout: number): number[] {
-    const urn = Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== self)
+  function samplePeers(self: number, nodes: number, fanout: number): number[] {
+    const pool = Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== self)
     return Array.from({ length: fanout }, () => {
-      const [peer] = urn.splice(Math.floor(node.random() * urn.length), 1)
+      const [peer] = pool.splice(Math.floor(node.random() * pool.length), 1)
       return peer as number
     })
   }

@@ -1,4 +1,4 @@
-/** Wrong: only those who were told in the last round speak in the next, as in the task before. */
+/** Bug: simulates forward-once gossip: only newly informed nodes send, instead of all informed nodes. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -26,27 +26,27 @@ export default function (node: Node) {
 
   function gossip(nodes: number, fanout: number, rounds: number) {
     const informed = new Set([0])
-    let speakers = [0]
+    let senders = [0]
     let round = 0
     while (informed.size < nodes && round < rounds) {
       round++
-      const told: number[] = []
-      for (const sender of speakers) {
-        for (const peer of draw(sender, nodes, fanout)) {
+      const newlyInformed: number[] = []
+      for (const sender of senders) {
+        for (const peer of samplePeers(sender, nodes, fanout)) {
           if (informed.has(peer)) continue
           informed.add(peer)
-          told.push(peer)
+          newlyInformed.push(peer)
         }
       }
-      speakers = told
+      senders = newlyInformed
     }
     return { done: informed.size === nodes, round }
   }
 
-  function draw(self: number, nodes: number, fanout: number): number[] {
-    const urn = Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== self)
+  function samplePeers(self: number, nodes: number, fanout: number): number[] {
+    const pool = Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== self)
     return Array.from({ length: fanout }, () => {
-      const [peer] = urn.splice(Math.floor(node.random() * urn.length), 1)
+      const [peer] = pool.splice(Math.floor(node.random() * pool.length), 1)
       return peer as number
     })
   }

@@ -1,21 +1,20 @@
-/*
- * Built in plain JavaScript with async handlers. The fanout comes from the inverse of the formula, and is then put right
- * by one if rounding led astray. The epidemic is simulated with bits, and calculated from the numbers of the informed.
- * The average is rounded to two decimals, as it may be.
+/**
+ * Plain JavaScript. Inverts the formula to estimate the fanout, then corrects for rounding error. The
+ * epidemic model tracks the probability distribution of the number of informed nodes.
  */
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {
   node.on('calc_fanout', async ({ nodes, target_prob: target, rounds, model }) => {
     const miss = model === 'epidemic' ? epidemic : independent
-    const others = nodes - 1
-    if (others === 0) return { type: 'calc_fanout_ok', min_fanout: 0, miss_prob: 0 }
-    const enough = (/** @type {number} */ k) =>
-      k >= others || (target < 1 && miss(nodes, k, rounds) <= (1 - target) * (1 + 1e-9))
-    let k = model === 'epidemic' ? 1 : Math.ceil(others * (1 - (1 - target) ** (1 / rounds)))
-    k = Math.min(others, Math.max(1, k))
-    while (!enough(k)) k++
-    while (k > 1 && enough(k - 1)) k--
+    const peerCount = nodes - 1
+    if (peerCount === 0) return { type: 'calc_fanout_ok', min_fanout: 0, miss_prob: 0 }
+    const meetsTarget = (/** @type {number} */ k) =>
+      k >= peerCount || (target < 1 && miss(nodes, k, rounds) <= (1 - target) * (1 + 1e-9))
+    let k = model === 'epidemic' ? 1 : Math.ceil(peerCount * (1 - (1 - target) ** (1 / rounds)))
+    k = Math.min(peerCount, Math.max(1, k))
+    while (!meetsTarget(k)) k++
+    while (k > 1 && meetsTarget(k - 1)) k--
     return { type: 'calc_fanout_ok', min_fanout: k, miss_prob: miss(nodes, k, rounds) }
   })
 
@@ -23,8 +22,8 @@ export default function (node) {
     /** @type {number[]} */
     const successes = []
     for (let trial = 0; trial < trials; trial++) {
-      const needed = one(nodes, fanout, rounds)
-      if (needed !== null) successes.push(needed)
+      const roundCount = runTrial(nodes, fanout, rounds)
+      if (roundCount !== null) successes.push(roundCount)
     }
     const average = successes.length && successes.reduce((a, b) => a + b) / successes.length
     return {
@@ -35,7 +34,7 @@ export default function (node) {
   })
 
   /** @param {number} nodes @param {number} fanout @param {number} rounds */
-  function one(nodes, fanout, rounds) {
+  function runTrial(nodes, fanout, rounds) {
     let informed = new Uint8Array(nodes)
     informed[0] = 1
     for (let round = 0; ; round++) {
@@ -43,11 +42,11 @@ export default function (node) {
       if (round === rounds) return null
       const next = Uint8Array.from(informed)
       informed.forEach((bit, sender) => {
-        const told = new Set()
-        while (bit === 1 && told.size < fanout) {
+        const targets = new Set()
+        while (bit === 1 && targets.size < fanout) {
           const peer = Math.floor(Math.random() * nodes)
-          if (peer === sender || told.has(peer)) continue
-          told.add(peer)
+          if (peer === sender || targets.has(peer)) continue
+          targets.add(peer)
           next[peer] = 1
         }
       })
@@ -65,37 +64,37 @@ function independent(nodes, k, rounds) {
 
 /** @param {number} nodes @param {number} k @param {number} rounds */
 function epidemic(nodes, k, rounds) {
-  /** @type {Map<number, number>} chance by number of informed */
-  let now = new Map([[1, 1]])
+  /** @type {Map<number, number>} Maps a count of informed nodes to its probability. */
+  let distribution = new Map([[1, 1]])
   for (let round = 0; round < rounds; round++) {
     /** @type {Map<number, number>} */
-    const after = new Map()
-    for (const [informed, chance] of now) {
-      let told = new Map([[informed, chance]])
+    const afterRound = new Map()
+    for (const [informed, probability] of distribution) {
+      let beforeSender = new Map([[informed, probability]])
       for (let sender = 0; sender < informed; sender++) {
         /** @type {Map<number, number>} */
-        const more = new Map()
-        for (const [reached, p] of told) {
-          // Draw the k peers one after the other: so many of those left are fresh.
-          let row = new Map([[0, p]])
-          for (let drawn = 0; drawn < k; drawn++) {
+        const afterSender = new Map()
+        for (const [reached, p] of beforeSender) {
+          // Pick k peers one at a time, tracking the distribution of how many were uninformed.
+          let beforePick = new Map([[0, p]])
+          for (let pick = 0; pick < k; pick++) {
             /** @type {Map<number, number>} */
-            const longer = new Map()
-            for (const [fresh, q] of row) {
-              const hit = (nodes - reached - fresh) / (nodes - 1 - drawn)
-              longer.set(fresh + 1, (longer.get(fresh + 1) ?? 0) + q * hit)
-              longer.set(fresh, (longer.get(fresh) ?? 0) + q * (1 - hit))
+            const afterPick = new Map()
+            for (const [hits, q] of beforePick) {
+              const hitProbability = (nodes - reached - hits) / (nodes - 1 - pick)
+              afterPick.set(hits + 1, (afterPick.get(hits + 1) ?? 0) + q * hitProbability)
+              afterPick.set(hits, (afterPick.get(hits) ?? 0) + q * (1 - hitProbability))
             }
-            row = longer
+            beforePick = afterPick
           }
-          for (const [fresh, q] of row)
-            if (q > 0) more.set(reached + fresh, (more.get(reached + fresh) ?? 0) + q)
+          for (const [hits, q] of beforePick)
+            if (q > 0) afterSender.set(reached + hits, (afterSender.get(reached + hits) ?? 0) + q)
         }
-        told = more
+        beforeSender = afterSender
       }
-      for (const [reached, p] of told) after.set(reached, (after.get(reached) ?? 0) + p)
+      for (const [reached, p] of beforeSender) afterRound.set(reached, (afterRound.get(reached) ?? 0) + p)
     }
-    now = after
+    distribution = afterRound
   }
-  return 1 - (now.get(nodes) ?? 0)
+  return 1 - (distribution.get(nodes) ?? 0)
 }

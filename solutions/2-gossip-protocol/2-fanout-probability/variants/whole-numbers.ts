@@ -1,10 +1,10 @@
 /**
- * Built on whole numbers: a target is the decimal that it is written as, and both sides are multiplied until nothing is
- * a fraction, so there is nothing to round. Simulations shuffle a deck for every sender. No epidemic model.
+ * Binary-searches for the fanout in exact BigInt arithmetic, so it needs no floating-point tolerance. Doesn't
+ * implement the epidemic model.
  */
 import type { Node } from 'gossip-workbench'
 
-class Fanouts {
+class FanoutCalculator {
   readonly #node: Node
 
   constructor(node: Node) {
@@ -18,25 +18,25 @@ class Fanouts {
   }
 
   #calculate({ nodes, target_prob, rounds }: { nodes: number; target_prob: number; rounds: number }) {
-    const others = BigInt(nodes - 1)
+    const peerCount = BigInt(nodes - 1)
     const power = BigInt(rounds)
     const scale = 10n ** 17n
-    const allowed = scale - this.#scaled(target_prob)
+    const maxMiss = scale - this.#toFixedPoint(target_prob)
     let low = nodes === 1 ? 0n : 1n
-    let high = others
+    let high = peerCount
     while (low < high) {
       const middle = (low + high) / 2n
-      if ((others - middle) ** power * scale <= allowed * others ** power) high = middle
+      if ((peerCount - middle) ** power * scale <= maxMiss * peerCount ** power) high = middle
       else low = middle + 1n
     }
     const fanout = Number(low)
     const miss = nodes === 1 ? 0 : ((nodes - 1 - fanout) / (nodes - 1)) ** rounds
-    // Six places are enough.
+    // The task needs only six decimal places.
     return { type: 'calc_fanout_ok', min_fanout: fanout, miss_prob: Math.round(miss * 1e6) / 1e6 }
   }
 
-  /** 0.99 as 99000000000000000: read from its text, not computed. */
-  #scaled(probability: number): bigint {
+  /** Scales by 10^17, using the decimal digits to avoid a floating-point multiplication. */
+  #toFixedPoint(probability: number): bigint {
     const [whole = '0', fraction = ''] = probability.toFixed(17 - 2).split('.')
     return BigInt(whole + fraction.padEnd(17, '0'))
   }
@@ -60,7 +60,7 @@ class Fanouts {
       while (informed.size < nodes && round < rounds) {
         round++
         for (const sender of [...informed])
-          for (const peer of this.#deal(sender, nodes, fanout)) informed.add(peer)
+          for (const peer of this.#samplePeers(sender, nodes, fanout)) informed.add(peer)
       }
       if (informed.size < nodes) continue
       delivered++
@@ -73,17 +73,17 @@ class Fanouts {
     }
   }
 
-  #deal(sender: number, nodes: number, fanout: number): number[] {
-    const deck: number[] = []
-    for (let id = 0; id < nodes; id++) if (id !== sender) deck.push(id)
-    for (let card = 0; card < fanout; card++) {
-      const other = card + Math.floor(this.#node.random() * (deck.length - card))
-      ;[deck[card], deck[other]] = [deck[other] as number, deck[card] as number]
+  #samplePeers(sender: number, nodes: number, fanout: number): number[] {
+    const peers: number[] = []
+    for (let id = 0; id < nodes; id++) if (id !== sender) peers.push(id)
+    for (let index = 0; index < fanout; index++) {
+      const other = index + Math.floor(this.#node.random() * (peers.length - index))
+      ;[peers[index], peers[other]] = [peers[other] as number, peers[index] as number]
     }
-    return deck.slice(0, fanout)
+    return peers.slice(0, fanout)
   }
 }
 
 export default (node: Node) => {
-  new Fanouts(node)
+  new FanoutCalculator(node)
 }

@@ -1,4 +1,4 @@
-/* Wrong: a round awaits the answer of one peer before it turns to the next, and a lost message holds it up for a second. */
+/** Bug: awaits each peer in turn, so one lost message stalls the round for a second. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -6,37 +6,37 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   let fanout = 2
-  let timer = node.every(200, round)
+  let timer = node.every(200, runRound)
 
-  async function round() {
-    const peers = draw()
+  async function runRound() {
+    const peers = samplePeers()
     for (const peer of peers) {
       try {
         await node.rpc(peer, { type: 'gossip_sync', messages: [...seen] })
       } catch {
-        // It was lost. Some later round will do.
+        // Timed out. A later round retries.
       }
     }
     return peers.length
   }
 
-  function draw(): string[] {
-    const urn = [...node.peers]
-    const drawn: string[] = []
-    while (drawn.length < fanout && urn.length > 0)
-      drawn.push(...urn.splice(Math.floor(node.random() * urn.length), 1))
-    return drawn
+  function samplePeers(): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < fanout && pool.length > 0)
+      picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+    return picked
   }
 
   node.on('configure', (body) => {
     fanout = body.fanout
     timer.cancel()
-    timer = node.every(body.gossip_interval_ms, round)
+    timer = node.every(body.gossip_interval_ms, runRound)
     return { type: 'configure_ok' }
   })
 
   node.on('gossip_round', async () => {
-    return { type: 'gossip_round_ok', peers_contacted: await round(), messages_sent: seen.size }
+    return { type: 'gossip_round_ok', peers_contacted: await runRound(), messages_sent: seen.size }
   })
 
   node.on('gossip_sync', ({ messages }: { messages: Value[] }) => {

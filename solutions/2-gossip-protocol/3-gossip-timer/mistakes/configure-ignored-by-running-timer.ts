@@ -1,4 +1,4 @@
-/* Wrong: "configure" stores the new interval, but the timer was set at the start and keeps the old one. */
+/** Bug: `configure` stores the new interval but doesn't restart the timer. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -7,18 +7,18 @@ export default function (node: Node) {
   const seen = new Set<Value>()
   const settings = { fanout: 2, gossip_interval_ms: 200 }
 
-  function round(): string[] {
-    const urn = [...node.peers]
+  function runRound(): string[] {
+    const pool = [...node.peers]
     const peers: string[] = []
-    while (peers.length < settings.fanout && urn.length > 0) {
-      peers.push(...urn.splice(Math.floor(node.random() * urn.length), 1))
+    while (peers.length < settings.fanout && pool.length > 0) {
+      peers.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
     }
     for (const peer of peers) node.send(peer, { type: 'gossip_sync', messages: [...seen] })
     return peers
   }
 
   node.every(settings.gossip_interval_ms, () => {
-    round()
+    runRound()
   })
 
   node.on('configure', ({ fanout, gossip_interval_ms }) => {
@@ -27,7 +27,7 @@ export default function (node: Node) {
   })
 
   node.on('gossip_round', () => {
-    return { type: 'gossip_round_ok', peers_contacted: round().length, messages_sent: seen.size }
+    return { type: 'gossip_round_ok', peers_contacted: runRound().length, messages_sent: seen.size }
   })
 
   node.on('gossip_sync', ({ messages }: { messages: Value[] }) => {

@@ -1,4 +1,4 @@
-/* Wrong: new_count is how many values came, whether or not they were known. */
+/** Bug: `new_count` includes values that the node already had. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,17 +9,17 @@ export default function (node: Node) {
   let timer = node.every(200, tick)
 
   function tick() {
-    round()
+    runRound()
   }
 
-  function round(): number {
-    const urn = [...node.peers]
-    const drawn: string[] = []
-    while (drawn.length < fanout && urn.length > 0) {
-      drawn.push(...urn.splice(Math.floor(node.random() * urn.length), 1))
+  function runRound(): number {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < fanout && pool.length > 0) {
+      picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
     }
-    for (const peer of drawn) node.send(peer, { type: 'gossip_sync', messages: [...seen] })
-    return drawn.length
+    for (const peer of picked) node.send(peer, { type: 'gossip_sync', messages: [...seen] })
+    return picked.length
   }
 
   node.on('configure', (body) => {
@@ -30,7 +30,7 @@ export default function (node: Node) {
   })
 
   node.on('gossip_round', () => {
-    return { type: 'gossip_round_ok', peers_contacted: round(), messages_sent: seen.size }
+    return { type: 'gossip_round_ok', peers_contacted: runRound(), messages_sent: seen.size }
   })
 
   node.on('gossip_sync', ({ messages }: { messages: Value[] }) => {

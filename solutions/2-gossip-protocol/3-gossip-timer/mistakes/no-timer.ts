@@ -1,4 +1,4 @@
-/* Wrong: values are passed on as they come in, to a few random peers, and no timer ever repeats them. */
+/** Bug: gossips when values arrive but has no timer, so lost messages are never repaired. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -7,15 +7,15 @@ export default function (node: Node) {
   const seen = new Set<Value>()
   let fanout = 2
 
-  function round(): number {
-    const urn = [...node.peers]
-    let told = 0
-    while (told < fanout && urn.length > 0) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
+  function runRound(): number {
+    const pool = [...node.peers]
+    let contacted = 0
+    while (contacted < fanout && pool.length > 0) {
+      const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
       node.send(peer, { type: 'gossip_sync', messages: [...seen] })
-      told++
+      contacted++
     }
-    return told
+    return contacted
   }
 
   node.on('configure', (body) => {
@@ -24,19 +24,19 @@ export default function (node: Node) {
   })
 
   node.on('gossip_round', () => {
-    return { type: 'gossip_round_ok', peers_contacted: round(), messages_sent: seen.size }
+    return { type: 'gossip_round_ok', peers_contacted: runRound(), messages_sent: seen.size }
   })
 
   node.on('gossip_sync', ({ messages }: { messages: Value[] }) => {
     const before = seen.size
     for (const message of messages) seen.add(message)
-    if (seen.size > before) round()
+    if (seen.size > before) runRound()
     return { type: 'gossip_sync_ok', new_count: seen.size - before }
   })
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    runRound()
     return { type: 'broadcast_ok' }
   })
 

@@ -1,33 +1,33 @@
-/* Wrong: a round of the timer carries what came since the last one, each value once. */
+/** Bug: a periodic round sends only the values received since the last one, so nothing is resent. */
 import type { Node, Timer } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let fresh: Value[] = []
+  let newValues: Value[] = []
   let fanout = 2
   let timer: Timer = node.every(200, timedRound)
 
   function push(messages: Value[]): number {
-    const urn = [...node.peers]
-    const drawn: string[] = []
-    while (drawn.length < fanout && urn.length > 0) {
-      drawn.push(...urn.splice(Math.floor(node.random() * urn.length), 1))
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < fanout && pool.length > 0) {
+      picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
     }
-    for (const peer of drawn) node.send(peer, { type: 'gossip_sync', messages })
-    return drawn.length
+    for (const peer of picked) node.send(peer, { type: 'gossip_sync', messages })
+    return picked.length
   }
 
   function timedRound() {
-    push(fresh)
-    fresh = []
+    push(newValues)
+    newValues = []
   }
 
   function learn(messages: Value[]): number {
     const unknown = [...new Set(messages)].filter((message) => !seen.has(message))
     for (const message of unknown) seen.add(message)
-    fresh.push(...unknown)
+    newValues.push(...unknown)
     return unknown.length
   }
 

@@ -1,4 +1,4 @@
-/* Wrong: every round sets the timer for the next one, so a round that a client asks for starts a second chain. */
+/** Bug: every round schedules the next, so each `gossip_round` request starts an extra timer loop. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -8,27 +8,27 @@ export default function (node: Node) {
   let fanout = 2
   let interval = 200
 
-  function round(): number {
+  function runRound(): number {
     const peers = node.peers
-      .map((peer) => ({ peer, place: node.random() }))
-      .sort((a, b) => a.place - b.place)
+      .map((peer) => ({ peer, key: node.random() }))
+      .sort((a, b) => a.key - b.key)
       .slice(0, fanout)
     for (const { peer } of peers) node.send(peer, { type: 'gossip_sync', messages: [...seen] })
-    setTimeout(round, interval)
+    setTimeout(runRound, interval)
     return peers.length
   }
 
-  setTimeout(round, interval)
+  setTimeout(runRound, interval)
 
   node.on('configure', (body) => {
     fanout = body.fanout
     interval = body.gossip_interval_ms
-    setTimeout(round, interval)
+    setTimeout(runRound, interval)
     return { type: 'configure_ok' }
   })
 
   node.on('gossip_round', () => {
-    return { type: 'gossip_round_ok', peers_contacted: round(), messages_sent: seen.size }
+    return { type: 'gossip_round_ok', peers_contacted: runRound(), messages_sent: seen.size }
   })
 
   node.on('gossip_sync', ({ messages }: { messages: Value[] }) => {

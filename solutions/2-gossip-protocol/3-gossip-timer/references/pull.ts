@@ -1,4 +1,4 @@
-/* For comparison: every 100 ms each node asks one random peer, which answers with all it knows. */
+/** Pull gossip, for comparison: every 100 ms, each node requests a random peer's full set. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string

@@ -1,4 +1,7 @@
-/* For comparison: every 100 ms each node tells one random peer all it knows, and is told what it lacks. */
+/**
+ * Push-pull gossip, for comparison: every 100 ms, each node sends its full set to a random peer, which
+ * returns the values the sender is missing.
+ */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -12,10 +15,10 @@ export default function (node: Node) {
   })
 
   node.on('tell', ({ messages }: { messages: Value[] }, { src }) => {
-    const theirs = new Set(messages)
-    const lacking = [...seen].filter((message) => !theirs.has(message))
+    const remoteValues = new Set(messages)
+    const missing = [...seen].filter((message) => !remoteValues.has(message))
     learn(messages)
-    node.send(src, { type: 'told', messages: lacking })
+    node.send(src, { type: 'told', messages: missing })
   })
 
   node.on('told', ({ messages }: { messages: Value[] }) => learn(messages))

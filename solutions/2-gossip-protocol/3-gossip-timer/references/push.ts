@@ -1,4 +1,4 @@
-/* For comparison: every 100 ms each node tells one random peer all it knows. */
+/** Push gossip, for comparison: every 100 ms, each node sends its full set to a random peer. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string

@@ -1,6 +1,6 @@
-/*
- * For comparison: no gossip at all. n1 is the registry: it numbers all values in the order they come. Every 100 ms each
- * other node brings what the registry has not confirmed, and fetches what came after the last it knows.
+/**
+ * A central registry, for comparison with gossip. n1 keeps all values in arrival order. Every 100 ms, each
+ * other node uploads its unacked values and fetches the values after its last offset.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -9,8 +9,8 @@ type Value = number | string
 export default function (node: Node) {
   const [registry = node.id] = node.nodeIds
   const seen = new Set<Value>()
-  const unconfirmed = new Set<Value>()
-  let known = 0
+  const unacked = new Set<Value>()
+  let offset = 0
 
   node.on('sync', ({ messages, after }: { messages: Value[]; after: number }) => {
     for (const message of messages) seen.add(message)
@@ -22,15 +22,15 @@ export default function (node: Node) {
   })
 
   async function sync() {
-    const brought = [...unconfirmed]
-    const { messages, length } = await node.rpc(registry, { type: 'sync', messages: brought, after: known })
+    const uploaded = [...unacked]
+    const { messages, length } = await node.rpc(registry, { type: 'sync', messages: uploaded, after: offset })
     for (const message of messages) seen.add(message)
-    for (const message of brought) unconfirmed.delete(message)
-    known = Math.max(known, length)
+    for (const message of uploaded) unacked.delete(message)
+    offset = Math.max(offset, length)
   }
 
   node.on('broadcast', ({ message }) => {
-    if (node.id !== registry && !seen.has(message)) unconfirmed.add(message)
+    if (node.id !== registry && !seen.has(message)) unacked.add(message)
     seen.add(message)
     return { type: 'broadcast_ok' }
   })

@@ -1,6 +1,6 @@
-/*
- * Built on a loop that sleeps and makes a round, over and over, in place of a timer that rings. A `configure` wakes it:
- * each sleep races with the next change of settings. A client's round is answered when its exchanges are over.
+/**
+ * Push-pull gossip driven by an async loop. `configure` interrupts the loop's sleep so that a new interval
+ * applies immediately. `gossip_round` replies once its exchanges have finished.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -14,17 +14,18 @@ export default async function (node: Node) {
   async function exchange(peer: string) {
     try {
       const messages = [...seen]
-      const answer = await node.rpc(peer, { type: 'gossip_sync', messages }, { timeoutMs: 150 })
-      for (const message of answer.messages) seen.add(message)
+      const reply = await node.rpc(peer, { type: 'gossip_sync', messages }, { timeoutMs: 150 })
+      for (const message of reply.messages) seen.add(message)
     } catch {
-      // No answer in time.
+      // Timed out. A later round retries.
     }
   }
 
-  function peers() {
+  function samplePeers() {
     const chosen = new Set<string>()
-    const most = Math.min(settings.fanout, node.peers.length)
-    while (chosen.size < most) chosen.add(node.peers[Math.floor(Math.random() * node.peers.length)] as string)
+    const count = Math.min(settings.fanout, node.peers.length)
+    while (chosen.size < count)
+      chosen.add(node.peers[Math.floor(Math.random() * node.peers.length)] as string)
     return [...chosen]
   }
 
@@ -36,7 +37,7 @@ export default async function (node: Node) {
 
   node.on('gossip_round', async () => {
     const messages_sent = seen.size
-    const contacted = peers()
+    const contacted = samplePeers()
     await Promise.all(contacted.map(exchange))
     return { type: 'gossip_round_ok', peers_contacted: contacted.length, messages_sent }
   })
@@ -66,6 +67,6 @@ export default async function (node: Node) {
         resolve(false)
       }
     })
-    if (isDue) for (const peer of peers()) void exchange(peer)
+    if (isDue) for (const peer of samplePeers()) void exchange(peer)
   }
 }

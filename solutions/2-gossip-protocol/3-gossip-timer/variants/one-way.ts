@@ -1,6 +1,6 @@
-/*
- * Built as a class, pushing with one-way messages that nobody answers, and telling a new value at once besides. It
- * never asks, so a node that nobody draws stays ignorant: no star.
+/**
+ * Push-only gossip with one-way messages, plus an immediate push of each new client value. A node that no
+ * peer picks never catches up, so this misses the bonus star.
  */
 import type { Node, Timer } from 'gossip-workbench'
 
@@ -31,9 +31,9 @@ class Gossiper {
   }
 
   learn(values: Value[]): Value[] {
-    const fresh = [...new Set(values)].filter((value) => !this.#values.includes(value))
-    this.#values.push(...fresh)
-    return fresh
+    const newValues = [...new Set(values)].filter((value) => !this.#values.includes(value))
+    this.#values.push(...newValues)
+    return newValues
   }
 
   round(messages = this.#values) {
@@ -42,9 +42,9 @@ class Gossiper {
       const other = Math.floor(this.#node.random() * (last + 1))
       ;[peers[last], peers[other]] = [peers[other] as string, peers[last] as string]
     }
-    const drawn = peers.slice(0, this.#fanout)
-    for (const peer of drawn) this.#node.send(peer, { type: 'gossip_sync', messages })
-    return drawn.length
+    const picked = peers.slice(0, this.#fanout)
+    for (const peer of picked) this.#node.send(peer, { type: 'gossip_sync', messages })
+    return picked.length
   }
 }
 
@@ -63,8 +63,8 @@ export default function (node: Node) {
     return { type: 'gossip_sync_ok', new_count: gossiper.learn(messages).length }
   })
   node.on('broadcast', ({ message }) => {
-    const fresh = gossiper.learn([message])
-    if (fresh.length > 0) gossiper.round(fresh)
+    const newValues = gossiper.learn([message])
+    if (newValues.length > 0) gossiper.round(newValues)
     return { type: 'broadcast_ok' }
   })
   node.on('read', () => ({ type: 'read_ok', messages: [...gossiper.values] }))

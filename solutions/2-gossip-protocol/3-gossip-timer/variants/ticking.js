@@ -1,21 +1,21 @@
-/*
- * Built in plain JavaScript on a clock that looks every few milliseconds whether a round is due, a little earlier or
- * later each time so that nodes do not march in step. Peers are dealt from a shuffled deck. A peer that pushes too
- * little is told the rest by a message of its own, as long as there is a rest.
+/**
+ * Plain JavaScript. Polls every 8 ms to see whether a round is due, with jitter so that nodes don't
+ * synchronize. Cycles through the peers in random order, and returns any values a sender is missing in a
+ * separate message.
  */
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {
-  /** @type {Map<string, number | string>} by their JSON, in which 1 and "1" differ */
+  /** @type {Map<string, number | string>} Keyed by JSON encoding, so 1 and "1" stay distinct. */
   const values = new Map()
   let fanout = 2
   let interval = 200
-  let last = node.now()
-  let wait = nextWait()
+  let lastRoundAt = node.now()
+  let delayMs = nextDelay()
   /** @type {string[]} */
-  let deck = []
+  let pool = []
 
-  function nextWait() {
+  function nextDelay() {
     return interval * (0.92 + 0.09 * node.random())
   }
 
@@ -26,48 +26,49 @@ export default function (node) {
     return values.size - before
   }
 
-  function deal() {
+  function pickTargets() {
     const count = Math.min(fanout, node.peers.length)
     /** @type {string[]} */
-    const hand = []
-    while (hand.length < count) {
-      if (deck.length === 0) deck = [...node.peers]
-      const [card = ''] = deck.splice(Math.floor(node.random() * deck.length), 1)
-      if (!hand.includes(card)) hand.push(card)
+    const targets = []
+    while (targets.length < count) {
+      if (pool.length === 0) pool = [...node.peers]
+      const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
+      if (!targets.includes(peer)) targets.push(peer)
     }
-    return hand
+    return targets
   }
 
-  function round() {
-    const hand = deal()
-    for (const peer of hand) node.send(peer, { type: 'gossip_sync', messages: [...values.values()] })
-    return hand.length
+  function runRound() {
+    const targets = pickTargets()
+    for (const peer of targets) node.send(peer, { type: 'gossip_sync', messages: [...values.values()] })
+    return targets.length
   }
 
   setInterval(() => {
-    if (node.now() - last < wait) return
-    last = node.now()
-    wait = nextWait()
-    round()
+    if (node.now() - lastRoundAt < delayMs) return
+    lastRoundAt = node.now()
+    delayMs = nextDelay()
+    runRound()
   }, 8)
 
   node.on('configure', (body) => {
     fanout = body.fanout
     interval = body.gossip_interval_ms
-    last = node.now()
-    wait = nextWait()
+    lastRoundAt = node.now()
+    delayMs = nextDelay()
     return { type: 'configure_ok' }
   })
 
   node.on('gossip_round', () => {
-    return { type: 'gossip_round_ok', peers_contacted: round(), messages_sent: values.size }
+    return { type: 'gossip_round_ok', peers_contacted: runRound(), messages_sent: values.size }
   })
 
   node.on('gossip_sync', ({ messages }, { src }) => {
     const new_count = learn(messages)
-    const told = new Set(messages.map((/** @type {unknown} */ value) => JSON.stringify(value)))
-    const rest = [...values.values()].filter((value) => !told.has(JSON.stringify(value)))
-    if (rest.length > 0 && node.peers.includes(src)) node.send(src, { type: 'gossip_rest', messages: rest })
+    const remoteKeys = new Set(messages.map((/** @type {unknown} */ value) => JSON.stringify(value)))
+    const missing = [...values.values()].filter((value) => !remoteKeys.has(JSON.stringify(value)))
+    if (missing.length > 0 && node.peers.includes(src))
+      node.send(src, { type: 'gossip_rest', messages: missing })
     return { type: 'gossip_sync_ok', new_count }
   })
 

@@ -1,4 +1,4 @@
-/* Wrong: every exchange begins with all the values; the digest is only looked at when they have come. */
+/** Bug: sends the full set with every digest, so comparing digests saves no bandwidth. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -7,8 +7,8 @@ export default function (node: Node) {
   const seen = new Set<Value>()
 
   function digest(): string {
-    const texts = [...seen].map((value) => JSON.stringify(value))
-    return hash(texts.sort().join())
+    const encoded = [...seen].map((value) => JSON.stringify(value))
+    return hash(encoded.sort().join())
   }
 
   function learn(messages: Value[]): number {
@@ -43,7 +43,6 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** Two hashes of 32 bits, in hexadecimal. */
 function hash(text: string): string {
   let [a, b] = [0x811c9dc5, 0x1000193]
   for (let index = 0; index < text.length; index++) {

@@ -1,4 +1,4 @@
-/* Wrong: the values are joined as plain text, so 1 and "1" read the same, and so do "1,2" and 1, 2. */
+/** Bug: hashes an ambiguous encoding: [1] collides with ["1"], and [1, 2] with ["1,2"]. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -19,12 +19,12 @@ export default function (node: Node) {
   async function exchange() {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
-    const ask = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
-    const { match, local_messages } = await node.rpc(peer, ask)
+    const request = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
+    const { match, local_messages } = await node.rpc(peer, request)
     if (match) return
     learn(local_messages)
-    const theirs = new Set(local_messages)
-    const missing = [...seen].filter((value) => !theirs.has(value))
+    const remoteValues = new Set(local_messages)
+    const missing = [...seen].filter((value) => !remoteValues.has(value))
     if (missing.length === 0) return
     await node.rpc(peer, { type: 'digest_sync', remote_digest: digest(), remote_messages: missing })
   }
@@ -47,7 +47,6 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** Two hashes of 32 bits, in hexadecimal. */
 function hash(text: string): string {
   let [a, b] = [0x811c9dc5, 0x1000193]
   for (let index = 0; index < text.length; index++) {

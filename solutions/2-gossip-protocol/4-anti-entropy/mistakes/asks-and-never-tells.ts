@@ -1,4 +1,4 @@
-/* Wrong: the one who asks takes what comes back, and never sends what the other lacks. */
+/** Bug: the initiator pulls the peer's values but never pushes its own. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -7,8 +7,8 @@ export default function (node: Node) {
   const seen = new Set<Value>()
 
   function digest(): string {
-    const texts = [...seen].map((value) => JSON.stringify(value))
-    return hash(texts.sort().join())
+    const encoded = [...seen].map((value) => JSON.stringify(value))
+    return hash(encoded.sort().join())
   }
 
   function learn(messages: Value[]): number {
@@ -20,8 +20,8 @@ export default function (node: Node) {
   async function exchange() {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
-    const ask = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
-    const { match, local_messages } = await node.rpc(peer, ask)
+    const request = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
+    const { match, local_messages } = await node.rpc(peer, request)
     if (!match) learn(local_messages)
   }
 
@@ -43,7 +43,6 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** Two hashes of 32 bits, in hexadecimal. */
 function hash(text: string): string {
   let [a, b] = [0x811c9dc5, 0x1000193]
   for (let index = 0; index < text.length; index++) {

@@ -1,4 +1,4 @@
-/* Wrong: the digest says how many values there are, not which. */
+/** Bug: uses the set's size as its digest, so different sets of the same size appear to match. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -19,12 +19,12 @@ export default function (node: Node) {
   async function exchange() {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
-    const ask = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
-    const { match, local_messages } = await node.rpc(peer, ask)
+    const request = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
+    const { match, local_messages } = await node.rpc(peer, request)
     if (match) return
     learn(local_messages)
-    const theirs = new Set(local_messages)
-    const missing = [...seen].filter((value) => !theirs.has(value))
+    const remoteValues = new Set(local_messages)
+    const missing = [...seen].filter((value) => !remoteValues.has(value))
     if (missing.length === 0) return
     await node.rpc(peer, { type: 'digest_sync', remote_digest: digest(), remote_messages: missing })
   }

@@ -1,4 +1,4 @@
-/* Wrong: the exclusive or takes a value that comes a second time out of the digest again. */
+/** Bug: XORs duplicates into the digest, so a value received twice cancels itself out. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -25,11 +25,11 @@ export default function (node: Node) {
   async function exchange() {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
-    const ask = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
-    const { match, local_messages } = await node.rpc(peer, ask)
+    const request = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
+    const { match, local_messages } = await node.rpc(peer, request)
     if (match) return
-    const theirs = new Set(local_messages)
-    const missing = [...seen].filter((value) => !theirs.has(value))
+    const remoteValues = new Set(local_messages)
+    const missing = [...seen].filter((value) => !remoteValues.has(value))
     learn(local_messages)
     if (missing.length > 0) node.send(peer, { type: 'lacking', messages: missing })
   }
@@ -54,17 +54,16 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** Two hashes of 32 bits, whose bits are well mixed. */
 function hashes(text: string): [number, number] {
   let [a, b] = [0x811c9dc5, 0x1000193]
   for (let index = 0; index < text.length; index++) {
     a = Math.imul(a ^ text.charCodeAt(index), 0x01000193)
     b = Math.imul(b ^ text.charCodeAt(index), 0x5bd1e995)
   }
-  return [mixed(a), mixed(b)]
+  return [mix(a), mix(b)]
 }
 
-function mixed(bits: number): number {
-  const half = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b)
-  return half ^ (half >>> 13)
+function mix(bits: number): number {
+  const product = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b)
+  return product ^ (product >>> 13)
 }

@@ -1,16 +1,16 @@
-/* Wrong: the digest is kept until the next broadcast, and forgotten by nothing else that brings values. */
+/** Bug: only `broadcast` invalidates the cached digest, so it goes stale after a sync. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let kept: string | undefined
+  let cachedDigest: string | undefined
 
   function digest(): string {
-    const texts = [...seen].map((value) => JSON.stringify(value))
-    kept ??= hash(texts.sort().join())
-    return kept
+    const encoded = [...seen].map((value) => JSON.stringify(value))
+    cachedDigest ??= hash(encoded.sort().join())
+    return cachedDigest
   }
 
   function learn(messages: Value[]): number {
@@ -22,11 +22,11 @@ export default function (node: Node) {
   async function exchange() {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
-    const ask = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
-    const { match, local_messages } = await node.rpc(peer, ask)
+    const request = { type: 'digest_sync', remote_digest: digest(), remote_messages: null }
+    const { match, local_messages } = await node.rpc(peer, request)
     if (match) return
-    const theirs = new Set(local_messages)
-    const missing = [...seen].filter((value) => !theirs.has(value))
+    const remoteValues = new Set(local_messages)
+    const missing = [...seen].filter((value) => !remoteValues.has(value))
     learn(local_messages)
     if (missing.length > 0) node.send(peer, { type: 'lacking', messages: missing })
   }
@@ -37,7 +37,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    kept = undefined
+    cachedDigest = undefined
     return { type: 'broadcast_ok' }
   })
 
@@ -52,7 +52,6 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** Two hashes of 32 bits, in hexadecimal. */
 function hash(text: string): string {
   let [a, b] = [0x811c9dc5, 0x1000193]
   for (let index = 0; index < text.length; index++) {

@@ -1,16 +1,16 @@
-/*
- * Built on nothing but the requests of the task: nodes ask each other with digest_sync, first with the digest alone,
- * and where it differs both end up with everything. All values travel for one that is missing: no star.
+/**
+ * Reuses `digest_sync` between nodes: send the digest first, and exchange values on a mismatch. One missing
+ * value triggers a full state transfer, so this misses the bonus star.
  */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
-type Answer = { match: boolean; local_messages?: Value[] }
+type SyncReply = { match: boolean; local_messages?: Value[] }
 
 class Replica {
   readonly values: Value[] = []
 
-  /** Sorted JSON is the same in whatever order the values came; a long text is cut down to its hash. */
+  /** Sorts before hashing, so that the digest doesn't depend on arrival order. */
   get digest(): string {
     const text = this.values
       .map((value) => JSON.stringify(value))
@@ -24,11 +24,11 @@ class Replica {
     return `${high}/${low}/${text.length}`
   }
 
-  merge(others: Value[]): number {
-    const mine = new Set(this.values)
-    const fresh = [...new Set(others)].filter((value) => !mine.has(value))
-    this.values.push(...fresh)
-    return fresh.length
+  merge(incoming: Value[]): number {
+    const localValues = new Set(this.values)
+    const newValues = [...new Set(incoming)].filter((value) => !localValues.has(value))
+    this.values.push(...newValues)
+    return newValues.length
   }
 }
 
@@ -40,15 +40,18 @@ export default function (node: Node) {
     if (peer === undefined) return
     try {
       const sync = { type: 'digest_sync', remote_digest: replica.digest }
-      const { match, local_messages = [] }: Answer = await node.rpc(peer, { ...sync, remote_messages: null })
+      const { match, local_messages = [] }: SyncReply = await node.rpc(peer, {
+        ...sync,
+        remote_messages: null,
+      })
       if (match) return
       replica.merge(local_messages)
-      const theirs = new Set(local_messages)
-      const missing = replica.values.filter((value) => !theirs.has(value))
+      const remoteValues = new Set(local_messages)
+      const missing = replica.values.filter((value) => !remoteValues.has(value))
       if (missing.length > 0)
         await node.rpc(peer, { ...sync, remote_digest: replica.digest, remote_messages: missing })
     } catch {
-      // Nobody there, or a partition.
+      // Timed out. A later round retries.
     }
   }, 500)
 

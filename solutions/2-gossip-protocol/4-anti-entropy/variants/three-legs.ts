@@ -1,6 +1,6 @@
-/*
- * Built on one-way messages, as Scuttlebutt's gossip is: a digest goes out; whoever has another one sends back all it
- * holds; and the first sends what was not among that. Nobody waits for an answer. The digest is a number.
+/**
+ * A Scuttlebutt-style exchange of three one-way messages. `syn` carries a digest. On a mismatch, `ack`
+ * returns the peer's full set, and `ack2` carries the values the peer is missing.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -15,25 +15,25 @@ export default function (node: Node) {
     for (const message of messages) {
       if (seen.has(message)) continue
       seen.add(message)
-      // A sum does not depend on the order; below 2⁵³ it is exact.
+      // Addition is order-independent, and the modulus keeps the sum a safe integer.
       digest = (digest + fingerprint(message)) % 2 ** 52
     }
     return seen.size - before
   }
 
-  const begin = () => {
+  const startExchange = () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer !== undefined) node.send(peer, { type: 'syn', digest })
-    node.after(350 + 100 * node.random(), begin)
+    node.after(350 + 100 * node.random(), startExchange)
   }
-  node.after(100 * node.random(), begin)
+  node.after(100 * node.random(), startExchange)
 
   node.on('syn', (body, { src }) => {
     if (body.digest !== digest) node.send(src, { type: 'ack', messages: [...seen] })
   })
   node.on('ack', ({ messages }, { src }) => {
-    const theirs = new Set(messages)
-    const missing = [...seen].filter((value) => !theirs.has(value))
+    const remoteValues = new Set(messages)
+    const missing = [...seen].filter((value) => !remoteValues.has(value))
     learn(messages)
     if (missing.length > 0) node.send(src, { type: 'ack2', messages: missing })
   })
@@ -55,13 +55,13 @@ export default function (node: Node) {
 }
 
 /**
- * A number below 2⁵², one for each JSON text as far as luck goes. What is added up must be well mixed: with a plain
- * polynomial the fingerprints of 1 and 4 would have the same sum as those of 2 and 3.
+ * A 52-bit hash. It must be nonlinear because the digest is a sum: with a plain polynomial hash, {1, 4} and
+ * {2, 3} would collide.
  */
 function fingerprint(value: Value): number {
   let [a, b] = [1, 2]
-  for (const letter of JSON.stringify(value)) {
-    const code = letter.codePointAt(0) ?? 0
+  for (const char of JSON.stringify(value)) {
+    const code = char.codePointAt(0) ?? 0
     a = mix(a + code)
     b = mix(b ^ code)
   }

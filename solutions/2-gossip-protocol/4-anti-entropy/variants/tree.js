@@ -1,7 +1,6 @@
-/*
- * Built in plain JavaScript on a tree of digests, as Merkle's: 256 leaves by the first bits of a value's hash, 16
- * branches of 16 leaves, one root. Two nodes compare roots, then branches, then the leaves of those branches that
- * differ, one request for each level, and swap what is in the leaves that differ.
+/**
+ * A Merkle tree in plain JavaScript: one root, 16 branches and 256 leaves, with values assigned to leaves by
+ * hash prefix. Two nodes compare the tree level by level, then exchange the values in the leaves that differ.
  */
 
 /** @typedef {number | string} Value */
@@ -13,9 +12,9 @@ export default function (node) {
   /** @type {Leaf[]} */
   const leaves = Array.from({ length: 256 }, () => ({ high: 0, low: 0, values: [] }))
 
-  /** @param {Leaf[]} some */
-  function digestOf(some) {
-    return some.reduce((text, { high, low, values }) => {
+  /** @param {Leaf[]} subtree */
+  function digestOf(subtree) {
+    return subtree.reduce((text, { high, low, values }) => {
       return values.length === 0 ? `${text}.` : `${text}${mix(high).toString(36)}${mix(low).toString(36)}`
     }, '')
   }
@@ -25,48 +24,54 @@ export default function (node) {
     return leaves.slice(branch * 16, branch * 16 + 16)
   }
 
-  /** @param {Leaf[]} some */
-  function shortDigest(some) {
-    const text = digestOf(some)
-    return scramble(text, 5).toString(36) + scramble(text, 6).toString(36)
+  /** @param {Leaf[]} subtree */
+  function shortDigest(subtree) {
+    const text = digestOf(subtree)
+    return hash(text, 5).toString(36) + hash(text, 6).toString(36)
   }
 
-  function branches() {
+  function branchDigests() {
     return Array.from({ length: 16 }, (_, branch) => shortDigest(leavesOf(branch)))
   }
 
-  function root() {
+  function rootDigest() {
     return shortDigest(leaves)
   }
 
   /** @param {Value[]} values */
   function learn(values) {
-    let fresh = 0
+    let newCount = 0
     for (const value of values) {
       if (known.has(value)) continue
       known.add(value)
-      fresh++
+      newCount++
       const json = JSON.stringify(value)
-      const leaf = leaves[scramble(json, 1) >>> 24]
+      const leaf = leaves[hash(json, 1) >>> 24]
       if (leaf === undefined) continue
-      leaf.high ^= scramble(json, 2)
-      leaf.low ^= scramble(json, 3)
+      leaf.high ^= hash(json, 2)
+      leaf.low ^= hash(json, 3)
       leaf.values.push(value)
     }
-    return fresh
+    return newCount
   }
 
   async function exchange() {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
-    const { theirs } = await node.rpc(peer, { type: 'root', digest: root() })
-    if (theirs === undefined) return
-    const open = branches().flatMap((digest, branch) => (digest === theirs[branch] ? [] : [branch]))
-    const digests = open.map((branch) => leavesOf(branch).map((leaf) => digestOf([leaf])))
-    const { differ } = await node.rpc(peer, { type: 'leaves', open, digests })
-    const values = differ.flatMap((/** @type {number} */ leaf) => leaves[leaf]?.values ?? [])
-    const swapped = await node.rpc(peer, { type: 'swap', differ, values })
-    learn(swapped.values)
+    const { theirs: remoteDigests } = await node.rpc(peer, { type: 'root', digest: rootDigest() })
+    if (remoteDigests === undefined) return
+    const differingBranches = branchDigests().flatMap((digest, branch) =>
+      digest === remoteDigests[branch] ? [] : [branch],
+    )
+    const digests = differingBranches.map((branch) => leavesOf(branch).map((leaf) => digestOf([leaf])))
+    const { differ: differingLeaves } = await node.rpc(peer, {
+      type: 'leaves',
+      open: differingBranches,
+      digests,
+    })
+    const values = differingLeaves.flatMap((/** @type {number} */ leaf) => leaves[leaf]?.values ?? [])
+    const reply = await node.rpc(peer, { type: 'swap', differ: differingLeaves, values })
+    learn(reply.values)
   }
 
   setInterval(() => {
@@ -74,25 +79,28 @@ export default function (node) {
   }, 480)
 
   node.on('root', ({ digest }) => {
-    return digest === root() ? { type: 'root_ok' } : { type: 'root_ok', theirs: branches() }
+    return digest === rootDigest() ? { type: 'root_ok' } : { type: 'root_ok', theirs: branchDigests() }
   })
 
-  node.on('leaves', ({ open, digests }) => {
+  node.on('leaves', ({ open: differingBranches, digests }) => {
     /** @type {number[]} */
-    const differ = []
-    for (const [index, branch] of open.entries()) {
-      for (const [place, leaf] of leavesOf(branch).entries()) {
-        if (digestOf([leaf]) !== digests[index][place]) differ.push(branch * 16 + place)
+    const differingLeaves = []
+    for (const [index, branch] of differingBranches.entries()) {
+      for (const [offset, leaf] of leavesOf(branch).entries()) {
+        if (digestOf([leaf]) !== digests[index][offset]) differingLeaves.push(branch * 16 + offset)
       }
     }
-    return { type: 'leaves_ok', differ }
+    return { type: 'leaves_ok', differ: differingLeaves }
   })
 
-  node.on('swap', ({ differ, values }) => {
-    const told = new Set(values)
-    const own = differ.flatMap((/** @type {number} */ leaf) => leaves[leaf]?.values ?? [])
+  node.on('swap', ({ differ: differingLeaves, values }) => {
+    const remoteValues = new Set(values)
+    const localValues = differingLeaves.flatMap((/** @type {number} */ leaf) => leaves[leaf]?.values ?? [])
     learn(values)
-    return { type: 'swap_ok', values: own.filter((/** @type {Value} */ value) => !told.has(value)) }
+    return {
+      type: 'swap_ok',
+      values: localValues.filter((/** @type {Value} */ value) => !remoteValues.has(value)),
+    }
   })
 
   node.on('broadcast', ({ message }) => {
@@ -100,10 +108,10 @@ export default function (node) {
     return { type: 'broadcast_ok' }
   })
 
-  node.on('digest', () => ({ type: 'digest_ok', digest: root(), count: known.size }))
+  node.on('digest', () => ({ type: 'digest_ok', digest: rootDigest(), count: known.size }))
 
   node.on('digest_sync', ({ remote_digest, remote_messages }) => {
-    if (remote_digest === root()) return { type: 'digest_sync_ok', match: true, transferred: 0 }
+    if (remote_digest === rootDigest()) return { type: 'digest_sync_ok', match: true, transferred: 0 }
     const transferred = learn(remote_messages ?? [])
     return { type: 'digest_sync_ok', match: false, transferred, local_messages: [...known] }
   })
@@ -111,8 +119,8 @@ export default function (node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...known] }))
 }
 
-/** @param {string} text @param {number} seed a hash of 32 bits */
-function scramble(text, seed) {
+/** A seeded 32-bit hash. @param {string} text @param {number} seed */
+function hash(text, seed) {
   let state = Math.imul(seed, 0x9e3779b9)
   for (let index = 0; index < text.length; index++) {
     state = Math.imul(state ^ text.charCodeAt(index), 0x85ebca6b)
@@ -121,7 +129,7 @@ function scramble(text, seed) {
   return mix(state)
 }
 
-/** @param {number} bits spreads every bit over all (the end of MurmurHash3) */
+/** The MurmurHash3 finalizer. @param {number} bits */
 function mix(bits) {
   let mixed = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b)
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)

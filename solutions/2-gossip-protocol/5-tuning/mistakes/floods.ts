@@ -1,4 +1,4 @@
-/* Wrong: every new value goes to all neighbours at once, alone, and each message is answered. */
+/** Bug: floods every value without batching and acks every message, which exceeds the message budget. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -7,11 +7,11 @@ export default function (node: Node) {
   const seen = new Set<Value>()
   let received = 0
   let sent = 0
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let fanout = 1
   let timer = node.every(1000, repair)
 
-  function tell(peer: string, messages: Value[]) {
+  function send(peer: string, messages: Value[]) {
     sent++
     node.rpc(peer, { type: 'gossip', messages }).catch(() => {})
   }
@@ -19,15 +19,15 @@ export default function (node: Node) {
   function spread(message: Value, from: string) {
     if (seen.has(message)) return
     seen.add(message)
-    for (const neighbour of neighbours) if (neighbour !== from) tell(neighbour, [message])
+    for (const neighbor of neighbors) if (neighbor !== from) send(neighbor, [message])
   }
 
-  /** Tells a few neighbours everything, for what was lost. */
+  /** Pushes the full set to random neighbors to repair message loss. */
   function repair() {
-    const urn = [...neighbours]
-    for (let left = fanout; left > 0 && urn.length > 0; left--) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
-      tell(peer, [...seen])
+    const pool = [...neighbors]
+    for (let remaining = fanout; remaining > 0 && pool.length > 0; remaining--) {
+      const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
+      send(peer, [...seen])
     }
   }
 
@@ -58,7 +58,7 @@ export default function (node: Node) {
   }))
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

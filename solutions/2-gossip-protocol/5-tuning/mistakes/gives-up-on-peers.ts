@@ -1,4 +1,4 @@
-/* Wrong: whoever leaves a comparison without an answer is never asked again. */
+/** Bug: stops syncing with a peer permanently after a single timeout. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -6,62 +6,61 @@ type Value = number | string
 export default function (node: Node) {
   const hub = node.nodeIds[0] ?? node.id
   const seen = new Set<Value>()
-  const silent = new Set<string>()
+  const unresponsive = new Set<string>()
   let received = 0
   let sent = 0
   let fanout = 1
-  let collected: Value[] = []
+  let buffer: Value[] = []
   let timer = node.every(500, repair)
 
-  function tell(peer: string, type: string, messages: Value[]) {
+  function send(peer: string, type: string, messages: Value[]) {
     sent++
     node.send(peer, { type, messages })
   }
 
-  /** At the hub, what is new waits for the next delivery to all. */
-  function take(messages: Value[]) {
+  function receive(messages: Value[]) {
     for (const message of messages) {
       if (seen.has(message)) continue
       seen.add(message)
-      if (node.id === hub) collected.push(message)
+      if (node.id === hub) buffer.push(message)
     }
   }
 
   node.every(150, () => {
-    if (collected.length === 0) return
-    for (const peer of node.peers) tell(peer, 'down', collected)
-    collected = []
+    if (buffer.length === 0) return
+    for (const peer of node.peers) send(peer, 'down', buffer)
+    buffer = []
   })
 
   function repair() {
-    const urn = node.peers.filter((peer) => !silent.has(peer))
-    for (let left = fanout; left > 0 && urn.length > 0; left--) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
-      compare(peer).catch(() => silent.add(peer))
+    const pool = node.peers.filter((peer) => !unresponsive.has(peer))
+    for (let remaining = fanout; remaining > 0 && pool.length > 0; remaining--) {
+      const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
+      compare(peer).catch(() => unresponsive.add(peer))
     }
   }
 
   async function compare(peer: string) {
     sent++
     const { missing } = await node.rpc(peer, { type: 'compare', messages: [...seen] })
-    take(missing)
+    receive(missing)
   }
 
   node.on('compare', ({ messages }: { messages: Value[] }) => {
-    const theirs = new Set(messages)
-    take(messages)
-    return { type: 'compare_ok', missing: [...seen].filter((message) => !theirs.has(message)) }
+    const remoteValues = new Set(messages)
+    receive(messages)
+    return { type: 'compare_ok', missing: [...seen].filter((message) => !remoteValues.has(message)) }
   })
 
   node.on('broadcast', ({ message }) => {
     received++
-    take([message])
-    if (node.id !== hub) tell(hub, 'up', [message])
+    receive([message])
+    if (node.id !== hub) send(hub, 'up', [message])
     return { type: 'broadcast_ok' }
   })
 
-  node.on('up', ({ messages }) => take(messages))
-  node.on('down', ({ messages }) => take(messages))
+  node.on('up', ({ messages }) => receive(messages))
+  node.on('down', ({ messages }) => receive(messages))
 
   node.on('configure', (body) => {
     fanout = body.fanout

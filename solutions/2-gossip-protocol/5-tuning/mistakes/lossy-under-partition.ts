@@ -1,4 +1,4 @@
-/* Wrong: the hub delivers everything once; what a partition drops is not sent again. */
+/** Bug: the hub sends each batch only once, so values dropped by a partition are never resent. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -8,42 +8,41 @@ export default function (node: Node) {
   let received = 0
   let sent = 0
   const hub = node.nodeIds[0] ?? node.id
-  let collected: Value[] = []
-  let timer = node.every(150, deliver)
+  let buffer: Value[] = []
+  let timer = node.every(150, flush)
 
-  function tell(peer: string, type: string, messages: Value[]) {
+  function send(peer: string, type: string, messages: Value[]) {
     sent++
     node.send(peer, { type, messages })
   }
 
-  /** At the hub, what is new waits for the next delivery to all. */
-  function take(messages: Value[]) {
+  function receive(messages: Value[]) {
     for (const message of messages) {
       if (seen.has(message)) continue
       seen.add(message)
-      if (node.id === hub) collected.push(message)
+      if (node.id === hub) buffer.push(message)
     }
   }
 
-  function deliver() {
-    if (collected.length === 0) return
-    for (const peer of node.peers) tell(peer, 'down', collected)
-    collected = []
+  function flush() {
+    if (buffer.length === 0) return
+    for (const peer of node.peers) send(peer, 'down', buffer)
+    buffer = []
   }
 
   node.on('broadcast', ({ message }) => {
     received++
-    take([message])
-    if (node.id !== hub) tell(hub, 'up', [message])
+    receive([message])
+    if (node.id !== hub) send(hub, 'up', [message])
     return { type: 'broadcast_ok' }
   })
 
-  node.on('up', ({ messages }) => take(messages))
-  node.on('down', ({ messages }) => take(messages))
+  node.on('up', ({ messages }) => receive(messages))
+  node.on('down', ({ messages }) => receive(messages))
 
   node.on('configure', (body) => {
     timer.cancel()
-    timer = node.every(body.gossip_interval_ms, deliver)
+    timer = node.every(body.gossip_interval_ms, flush)
     return { type: 'configure_ok' }
   })
   node.on('gossip_stats', () => ({

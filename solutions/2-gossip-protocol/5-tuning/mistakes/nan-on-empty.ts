@@ -1,4 +1,4 @@
-/* Wrong: with no broadcasts yet, the ratio is 0 / 0, which is not a number, and no JSON. */
+/** Bug: `messages_per_op` is 0 / 0 before the first broadcast, and JSON can't represent NaN. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -8,48 +8,47 @@ export default function (node: Node) {
   let received = 0
   let sent = 0
   const hub = node.nodeIds[0] ?? node.id
-  let collected: Value[] = []
-  let mark = 0
+  let buffer: Value[] = []
+  let digest = 0
   let fanout = 1
   let timer = node.every(1000, repair)
-  node.every(150, deliver)
+  node.every(150, flush)
 
-  function tell(peer: string, type: string, messages: Value[]) {
+  function send(peer: string, type: string, messages: Value[]) {
     sent++
     node.send(peer, { type, messages })
   }
 
-  /** At the hub, what is new waits for the next delivery to all. */
-  function take(messages: Value[]) {
+  function receive(messages: Value[]) {
     for (const message of messages) {
       if (seen.has(message)) continue
       seen.add(message)
-      mark = (mark + hash(message)) | 0
-      if (node.id === hub) collected.push(message)
+      digest = (digest + hash(message)) | 0
+      if (node.id === hub) buffer.push(message)
     }
   }
 
-  function deliver() {
-    if (collected.length === 0) return
-    for (const peer of node.peers) tell(peer, 'down', collected)
-    collected = []
+  function flush() {
+    if (buffer.length === 0) return
+    for (const peer of node.peers) send(peer, 'down', buffer)
+    buffer = []
   }
 
-  /** Whoever has other values gets them all, and sends back what was not among them. */
+  /** Compares digests with peers, and exchanges values on a mismatch. */
   function repair() {
-    const urn = node.peers.filter((peer) => peer !== hub)
+    const pool = node.peers.filter((peer) => peer !== hub)
     const peers = node.id === hub ? [] : [hub]
-    while (peers.length < fanout && urn.length > 0) {
-      peers.push(...urn.splice(Math.floor(node.random() * urn.length), 1))
+    while (peers.length < fanout && pool.length > 0) {
+      peers.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
     }
     for (const peer of peers) {
       sent++
-      node.rpc(peer, { type: 'compare', mark }).then(
+      node.rpc(peer, { type: 'compare', mark: digest }).then(
         ({ messages = [] }: { messages?: Value[] }) => {
-          take(messages)
-          const theirs = new Set(messages)
-          const missing = [...seen].filter((message) => !theirs.has(message))
-          if (messages.length > 0 && missing.length > 0) tell(peer, 'up', missing)
+          receive(messages)
+          const remoteValues = new Set(messages)
+          const missing = [...seen].filter((message) => !remoteValues.has(message))
+          if (messages.length > 0 && missing.length > 0) send(peer, 'up', missing)
         },
         () => {},
       )
@@ -57,18 +56,18 @@ export default function (node: Node) {
   }
 
   node.on('compare', (body) => {
-    return body.mark === mark ? { type: 'compare_ok' } : { type: 'compare_ok', messages: [...seen] }
+    return body.mark === digest ? { type: 'compare_ok' } : { type: 'compare_ok', messages: [...seen] }
   })
 
   node.on('broadcast', ({ message }) => {
     received++
-    take([message])
-    if (node.id !== hub) tell(hub, 'up', [message])
+    receive([message])
+    if (node.id !== hub) send(hub, 'up', [message])
     return { type: 'broadcast_ok' }
   })
 
-  node.on('up', ({ messages }) => take(messages))
-  node.on('down', ({ messages }) => take(messages))
+  node.on('up', ({ messages }) => receive(messages))
+  node.on('down', ({ messages }) => receive(messages))
 
   node.on('configure', (body) => {
     fanout = body.fanout
@@ -88,11 +87,11 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** A number of 32 bits for each value; added up, they tell sets apart whatever the order. */
+/** A 32-bit hash. Summing these gives an order-independent digest of a set. */
 function hash(value: Value): number {
   let bits = 7
-  for (const letter of JSON.stringify(value)) {
-    bits = Math.imul(bits ^ (letter.codePointAt(0) ?? 0), 0x5bd1e995)
+  for (const char of JSON.stringify(value)) {
+    bits = Math.imul(bits ^ (char.codePointAt(0) ?? 0), 0x5bd1e995)
     bits ^= bits >>> 13
   }
   return bits

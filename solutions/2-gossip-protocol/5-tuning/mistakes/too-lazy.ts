@@ -1,4 +1,4 @@
-/* Wrong: two peers every 300 ms. That is cheap, and a value takes several rounds to everybody. */
+/** Bug: gossips to only two peers every 300 ms, which is too slow for the latency target. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -8,12 +8,12 @@ export default function (node: Node) {
   let received = 0
   let sent = 0
   let fanout = 2
-  let timer = node.every(300, round)
+  let timer = node.every(300, runRound)
 
-  function round() {
-    const urn = [...node.peers]
-    for (let left = fanout; left > 0 && urn.length > 0; left--) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
+  function runRound() {
+    const pool = [...node.peers]
+    for (let remaining = fanout; remaining > 0 && pool.length > 0; remaining--) {
+      const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
       sent++
       node.send(peer, { type: 'gossip', messages: [...seen] })
     }
@@ -32,7 +32,7 @@ export default function (node: Node) {
   node.on('configure', (body) => {
     fanout = body.fanout
     timer.cancel()
-    timer = node.every(body.gossip_interval_ms, round)
+    timer = node.every(body.gossip_interval_ms, runRound)
     return { type: 'configure_ok' }
   })
 

@@ -1,4 +1,4 @@
-/* For comparison: every new value goes to all neighbours at once, one way, but not back. */
+/** Flooding, for comparison: forwards each new value to every neighbor except the sender, without acks. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -7,16 +7,16 @@ export default function (node: Node) {
   const seen = new Set<Value>()
   let received = 0
   let sent = 0
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   node.on('broadcast', ({ message }, { src }) => {
     if (!node.peers.includes(src)) received++
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour === src) continue
+      for (const neighbor of neighbors) {
+        if (neighbor === src) continue
         sent++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -33,7 +33,7 @@ export default function (node: Node) {
   }))
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

@@ -1,4 +1,4 @@
-/* For comparison: every 100 ms each node tells two random peers all it knows. */
+/** Periodic gossip, for comparison: every 100 ms, each node pushes its full set to two random peers. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -8,12 +8,12 @@ export default function (node: Node) {
   let received = 0
   let sent = 0
   let fanout = 2
-  let timer = node.every(100, round)
+  let timer = node.every(100, runRound)
 
-  function round() {
-    const urn = [...node.peers]
-    for (let left = fanout; left > 0 && urn.length > 0; left--) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
+  function runRound() {
+    const pool = [...node.peers]
+    for (let remaining = fanout; remaining > 0 && pool.length > 0; remaining--) {
+      const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
       sent++
       node.send(peer, { type: 'gossip', messages: [...seen] })
     }
@@ -32,7 +32,7 @@ export default function (node: Node) {
   node.on('configure', (body) => {
     fanout = body.fanout
     timer.cancel()
-    timer = node.every(body.gossip_interval_ms, round)
+    timer = node.every(body.gossip_interval_ms, runRound)
     return { type: 'configure_ok' }
   })
 

@@ -1,4 +1,4 @@
-/* For comparison: each value goes along a tree in which every node has four children. */
+/** Tree broadcast, for comparison: forwards each value along a 4-ary tree. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -7,15 +7,15 @@ export default function (node: Node) {
   const seen = new Set<Value>()
   let received = 0
   let sent = 0
-  let neighbours: string[] = []
+  let neighbors: string[] = []
 
   function spread(message: Value, from: string) {
     if (seen.has(message)) return
     seen.add(message)
-    for (const neighbour of neighbours) {
-      if (neighbour === from) continue
+    for (const neighbor of neighbors) {
+      if (neighbor === from) continue
       sent++
-      node.send(neighbour, { type: 'tree', message })
+      node.send(neighbor, { type: 'tree', message })
     }
   }
 
@@ -27,13 +27,13 @@ export default function (node: Node) {
     return { type: 'broadcast_ok' }
   })
 
-  /** Every node has up to four children in the order of names, whatever the map says. */
+  /** Ignores the given topology and arranges the nodes in a 4-ary tree by index. */
   node.on('topology', () => {
-    const place = node.nodeIds.indexOf(node.id)
-    neighbours = node.nodeIds.filter((_, other) => {
+    const index = node.nodeIds.indexOf(node.id)
+    neighbors = node.nodeIds.filter((_, other) => {
       return (
-        (other > 0 && Math.floor((other - 1) / 4) === place) ||
-        (place > 0 && Math.floor((place - 1) / 4) === other)
+        (other > 0 && Math.floor((other - 1) / 4) === index) ||
+        (index > 0 && Math.floor((index - 1) / 4) === other)
       )
     })
     return { type: 'topology_ok' }

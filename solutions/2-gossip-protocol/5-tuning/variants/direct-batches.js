@@ -1,7 +1,7 @@
-/*
- * Built in plain JavaScript without any node in the middle: every 350 ms each node sends each other one what its own
- * clients brought and that one has not confirmed, and in the same message how much it has of the other's. One hop,
- * whoever is cut off; the price is as many messages as there are pairs, whatever there is to say.
+/**
+ * A full mesh in plain JavaScript. Every 350 ms, a node sends each peer the client values that the peer
+ * hasn't acked, and piggybacks its own cumulative ack. Values take one hop, but every round costs O(n²)
+ * messages, even when idle.
  */
 
 /** @typedef {number | string} Value */
@@ -10,43 +10,48 @@
 export default function (node) {
   const seen = new Set()
   /** @type {Value[]} */
-  const own = []
-  /** @type {Map<string, number>} how many of ours each peer has confirmed */
-  const confirmed = new Map()
-  /** @type {Map<string, number>} how many of theirs we have, without a gap */
-  const taken = new Map()
+  const clientValues = []
+  /** @type {Map<string, number>} How many of our values each peer has acked. */
+  const ackedCounts = new Map()
+  /** @type {Map<string, number>} How many consecutive values we have from each peer. */
+  const receivedCounts = new Map()
   let sent = 0
   let received = 0
   let fanout = Number.POSITIVE_INFINITY
-  let turn = 0
+  let nextPeerIndex = 0
   let timer = setInterval(send, 350)
 
   function send() {
-    // With a fanout set, so many of the peers in turn, and all of them when it is their time.
+    // Contacts all peers by default, or `fanout` × 5 of them in round-robin order once configured.
     const count = Math.min(node.peers.length, fanout * 5)
-    for (let left = count; left > 0; left--) {
-      const peer = node.peers[turn++ % node.peers.length]
+    for (let remaining = count; remaining > 0; remaining--) {
+      const peer = node.peers[nextPeerIndex++ % node.peers.length]
       if (peer === undefined) return
-      const from = confirmed.get(peer) ?? 0
+      const from = ackedCounts.get(peer) ?? 0
       sent++
-      node.send(peer, { type: 'mine', from, values: own.slice(from), have: taken.get(peer) ?? 0 })
+      node.send(peer, {
+        type: 'mine',
+        from,
+        values: clientValues.slice(from),
+        have: receivedCounts.get(peer) ?? 0,
+      })
     }
   }
 
   node.on('mine', ({ from, values, have }, { src }) => {
-    const before = taken.get(src) ?? 0
-    // What lies beyond a gap comes again: nothing is taken for confirmed that was not.
-    if (from <= before) {
+    const receivedCount = receivedCounts.get(src) ?? 0
+    // Ignore a batch that would leave a gap. It stays unacked, so the peer resends it.
+    if (from <= receivedCount) {
       for (const value of values) seen.add(value)
-      taken.set(src, Math.max(before, from + values.length))
+      receivedCounts.set(src, Math.max(receivedCount, from + values.length))
     }
-    confirmed.set(src, Math.max(confirmed.get(src) ?? 0, have))
+    ackedCounts.set(src, Math.max(ackedCounts.get(src) ?? 0, have))
   })
 
   node.on('broadcast', ({ message }) => {
     received++
     seen.add(message)
-    own.push(message)
+    clientValues.push(message)
     return { type: 'broadcast_ok' }
   })
 

@@ -1,6 +1,9 @@
-/*
- * Built as a class on a tree of two levels: five nodes each have a group, and tell each other and their groups at
- * once. Nothing is collected, so a value takes 24 messages and at most three hops. Random pairs compare digests, and send everything where that differs. No star: twelve messages for each operation.
+/**
+ * A two-level tree: five hubs forward values to each other and to their own groups. Random pairs of nodes
+ * compare digests to repair message loss.
+ *
+ * On 25 nodes, a value takes at most three hops and 24 messages. That's 12 messages per operation, too many
+ * for the bonus star.
  */
 import type { Node, Timer } from 'gossip-workbench'
 
@@ -9,10 +12,10 @@ type Value = number | string
 class Replica {
   readonly node: Node
   readonly values = new Set<Value>()
-  readonly heads: string[]
-  readonly head: string
-  /** The sum of the values' hashes: equal where the values are. */
-  mark = 0
+  readonly hubs: string[]
+  readonly hub: string
+  /** The sum of the values' hashes. */
+  digest = 0
   sent = 0
   received = 0
   fanout = 1
@@ -20,53 +23,53 @@ class Replica {
 
   constructor(node: Node) {
     this.node = node
-    this.heads = node.nodeIds.slice(0, 5)
-    this.head = this.heads[node.nodeIds.indexOf(node.id) % this.heads.length] ?? node.id
+    this.hubs = node.nodeIds.slice(0, 5)
+    this.hub = this.hubs[node.nodeIds.indexOf(node.id) % this.hubs.length] ?? node.id
     this.timer = node.every(700, this.repair)
   }
 
-  get others(): string[] {
-    const isHead = this.head === this.node.id
-    if (!isHead) return [this.head]
+  get treeNeighbors(): string[] {
+    const isHub = this.hub === this.node.id
+    if (!isHub) return [this.hub]
     const group = this.node.peers.filter((peer) => {
-      const place = this.node.nodeIds.indexOf(peer)
-      return !this.heads.includes(peer) && this.heads[place % this.heads.length] === this.node.id
+      const index = this.node.nodeIds.indexOf(peer)
+      return !this.hubs.includes(peer) && this.hubs[index % this.hubs.length] === this.node.id
     })
-    return [...this.heads.filter((head) => head !== this.node.id), ...group]
+    return [...this.hubs.filter((hub) => hub !== this.node.id), ...group]
   }
 
-  tell(peer: string, body: { type: string; values: Value[] }) {
+  send(peer: string, body: { type: string; values: Value[] }) {
     this.sent++
     this.node.send(peer, body)
   }
 
-  /** Stores what is new and passes it on along the tree, but for where it came from. */
-  spread(values: Value[], from: string, isTree = true) {
-    const fresh = values.filter((value) => !this.values.has(value))
-    for (const value of fresh) {
+  /** Stores new values and forwards them along the tree, away from the sender. */
+  spread(values: Value[], from: string, viaTree = true) {
+    const newValues = values.filter((value) => !this.values.has(value))
+    for (const value of newValues) {
       this.values.add(value)
-      this.mark = (this.mark + hash(value)) | 0
+      this.digest = (this.digest + hash(value)) | 0
     }
-    if (fresh.length === 0) return
-    // One head tells all the others.
-    const skips = isTree && this.heads.includes(from) ? this.heads : [from]
-    for (const peer of this.others) {
-      if (!skips.includes(peer)) this.tell(peer, { type: 'spread', values: fresh })
+    if (newValues.length === 0) return
+    // The first hub sends to all the other hubs, so they don't forward to each other.
+    const excluded = viaTree && this.hubs.includes(from) ? this.hubs : [from]
+    for (const peer of this.treeNeighbors) {
+      if (!excluded.includes(peer)) this.send(peer, { type: 'spread', values: newValues })
     }
   }
 
   readonly repair = () => {
-    const urn = [...this.node.peers]
-    for (let left = this.fanout; left > 0 && urn.length > 0; left--) {
-      const [peer = ''] = urn.splice(Math.floor(this.node.random() * urn.length), 1)
+    const pool = [...this.node.peers]
+    for (let remaining = this.fanout; remaining > 0 && pool.length > 0; remaining--) {
+      const [peer = ''] = pool.splice(Math.floor(this.node.random() * pool.length), 1)
       this.sent++
       this.node
-        .rpc(peer, { type: 'compare', mark: this.mark }, { timeoutMs: 600 })
+        .rpc(peer, { type: 'compare', mark: this.digest }, { timeoutMs: 600 })
         .then(({ values }) => {
           if (values === undefined) return
-          // Also a value that comes this way is passed on: others may wait for it behind this node.
+          // Forward repaired values too, since downstream nodes may also be missing them.
           this.spread(values, peer, false)
-          this.tell(peer, { type: 'spread', values: [...this.values] })
+          this.send(peer, { type: 'spread', values: [...this.values] })
         })
         .catch(() => {})
     }
@@ -82,8 +85,8 @@ export default function (node: Node) {
     return { type: 'broadcast_ok' }
   })
   node.on('spread', ({ values }, { src }) => replica.spread(values, src))
-  node.on('compare', ({ mark }) => {
-    const differs = mark !== replica.mark
+  node.on('compare', ({ mark: digest }) => {
+    const differs = digest !== replica.digest
     return { type: 'compare_ok', ...(differs ? { values: [...replica.values] } : {}) }
   })
   node.on('configure', ({ fanout, gossip_interval_ms }) => {
@@ -105,11 +108,11 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...replica.values] }))
 }
 
-/** A number of 32 bits for each value; added up, they tell sets apart whatever the order. */
+/** A 32-bit hash. Summing these gives an order-independent digest of a set. */
 function hash(value: Value): number {
   let bits = 7
-  for (const letter of JSON.stringify(value)) {
-    bits = Math.imul(bits ^ (letter.codePointAt(0) ?? 0), 0x5bd1e995)
+  for (const char of JSON.stringify(value)) {
+    bits = Math.imul(bits ^ (char.codePointAt(0) ?? 0), 0x5bd1e995)
     bits ^= bits >>> 13
   }
   return bits

@@ -1,22 +1,23 @@
+/** Bug: uses all-to-all heartbeats, so each node's load grows with the cluster. */
 import type { Node } from 'gossip-workbench'
 
-/** Sends everybody a heartbeat every second, and judges each peer by its silence. */
 export default function (node: Node) {
-  const heardAt = new Map<string, number>()
-  const silence = (id: string) => (id === node.id ? 0 : performance.now() - (heardAt.get(id) ?? 0))
-  const list = () =>
+  const lastHeartbeatAt = new Map<string, number>()
+  const msSinceHeartbeat = (id: string) =>
+    id === node.id ? 0 : performance.now() - (lastHeartbeatAt.get(id) ?? 0)
+  const listMembers = () =>
     node.nodeIds
-      .filter((id) => silence(id) < 12_000)
-      .map((id) => ({ node: id, state: silence(id) > 2000 ? 'suspect' : 'alive', incarnation: 0 }))
-  let members = list()
+      .filter((id) => msSinceHeartbeat(id) < 12_000)
+      .map((id) => ({ node: id, state: msSinceHeartbeat(id) > 2000 ? 'suspect' : 'alive', incarnation: 0 }))
+  let members = listMembers()
 
   node.every(1000, () => {
     for (const peer of node.peers) node.send(peer, { type: 'heartbeat' })
-    members = list()
+    members = listMembers()
   })
 
   node.on('heartbeat', (_, { src }) => {
-    heardAt.set(src, performance.now())
+    lastHeartbeatAt.set(src, performance.now())
   })
 
   node.on('members', () => ({ type: 'members_ok', members }))

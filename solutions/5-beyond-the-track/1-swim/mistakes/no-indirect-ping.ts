@@ -1,27 +1,27 @@
+/** Bug: suspects a node after one missed ping, without trying indirect pings. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { node: string; state: 'alive' | 'suspect' | 'dropped'; incarnation: number }
 
-const rank = { alive: 0, suspect: 1, dropped: 2 }
+const precedence = { alive: 0, suspect: 1, dropped: 2 }
 
-function isNewer(entry: Entry, held: Entry): boolean {
-  if (entry.incarnation !== held.incarnation) return entry.incarnation > held.incarnation
-  return rank[entry.state] > rank[held.state]
+function isNewer(entry: Entry, current: Entry): boolean {
+  if (entry.incarnation !== current.incarnation) return entry.incarnation > current.incarnation
+  return precedence[entry.state] > precedence[current.state]
 }
 
-/** Suspects whoever misses one ping. */
 export default function (node: Node) {
   const table = new Map<string, Entry>(
     node.nodeIds.map((id) => [id, { node: id, state: 'alive', incarnation: 0 }]),
   )
   const entryOf = (id: string) => table.get(id) as Entry
   let members = [...table.values()]
-  let latest: string[] = []
+  let recentlyUpdated: string[] = []
 
   function store(entry: Entry) {
     table.set(entry.node, entry)
     members = [...table.values()].filter(({ state }) => state !== 'dropped')
-    latest = [entry.node, ...latest.filter((id) => id !== entry.node)].slice(0, 4)
+    recentlyUpdated = [entry.node, ...recentlyUpdated.filter((id) => id !== entry.node)].slice(0, 4)
   }
 
   function apply(entry: Entry) {
@@ -34,32 +34,31 @@ export default function (node: Node) {
     if (entry.state === 'suspect') node.after(10_000, () => apply({ ...entry, state: 'dropped' }))
   }
 
-  const newsFor = (peer: string) => [node.id, peer, ...latest].map(entryOf).filter(isNews)
-  const isNews = ({ state, incarnation }: Entry) => state !== 'alive' || incarnation > 0
+  const updatesFor = (peer: string) => [node.id, peer, ...recentlyUpdated].map(entryOf).filter(hasChanged)
+  const hasChanged = ({ state, incarnation }: Entry) => state !== 'alive' || incarnation > 0
 
-  /** Rejects if no answer comes in time. */
   async function ping(peer: string, timeoutMs: number) {
-    const { news } = await node.rpc(peer, { type: 'ping', news: newsFor(peer) }, { timeoutMs })
+    const { news } = await node.rpc(peer, { type: 'ping', news: updatesFor(peer) }, { timeoutMs })
     news.forEach(apply)
   }
 
-  function draw(amount: number): Entry[] {
+  function sampleMembers(count: number): Entry[] {
     const pool = members.filter((entry) => entry.node !== node.id)
-    const drawn: Entry[] = []
-    while (drawn.length < amount && pool.length > 0)
-      drawn.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
-    return drawn
+    const picked: Entry[] = []
+    while (picked.length < count && pool.length > 0)
+      picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+    return picked
   }
 
   function probe(target: Entry) {
     ping(target.node, 300).catch(() => apply({ ...target, state: 'suspect' }))
   }
 
-  node.every(1000, () => draw(1).forEach(probe))
+  node.every(1000, () => sampleMembers(1).forEach(probe))
 
   node.on('ping', ({ news }, { src }) => {
     news.forEach(apply)
-    return { type: 'ack', news: newsFor(src) }
+    return { type: 'ack', news: updatesFor(src) }
   })
 
   node.on('members', () => ({ type: 'members_ok', members }))

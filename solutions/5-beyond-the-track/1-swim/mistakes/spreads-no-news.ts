@@ -1,15 +1,15 @@
+/** Bug: piggybacks only the sender's and receiver's entries, so updates about other nodes don't spread. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { node: string; state: 'alive' | 'suspect' | 'dropped'; incarnation: number }
 
-const rank = { alive: 0, suspect: 1, dropped: 2 }
+const precedence = { alive: 0, suspect: 1, dropped: 2 }
 
-function isNewer(entry: Entry, held: Entry): boolean {
-  if (entry.incarnation !== held.incarnation) return entry.incarnation > held.incarnation
-  return rank[entry.state] > rank[held.state]
+function isNewer(entry: Entry, current: Entry): boolean {
+  if (entry.incarnation !== current.incarnation) return entry.incarnation > current.incarnation
+  return precedence[entry.state] > precedence[current.state]
 }
 
-/** Tells a peer only about the two of them. */
 export default function (node: Node) {
   const table = new Map<string, Entry>(
     node.nodeIds.map((id) => [id, { node: id, state: 'alive', incarnation: 0 }]),
@@ -32,41 +32,42 @@ export default function (node: Node) {
     if (entry.state === 'suspect') node.after(10_000, () => apply({ ...entry, state: 'dropped' }))
   }
 
-  const newsFor = (peer: string) => [node.id, peer].map(entryOf).filter(isNews)
-  const isNews = ({ state, incarnation }: Entry) => state !== 'alive' || incarnation > 0
+  const updatesFor = (peer: string) => [node.id, peer].map(entryOf).filter(hasChanged)
+  const hasChanged = ({ state, incarnation }: Entry) => state !== 'alive' || incarnation > 0
 
-  /** Rejects if no answer comes in time. */
   async function ping(peer: string, timeoutMs: number, target?: string) {
     const type = target === undefined ? 'ping' : 'ping_for'
-    const { news } = await node.rpc(peer, { type, target, news: newsFor(peer) }, { timeoutMs })
+    const { news } = await node.rpc(peer, { type, target, news: updatesFor(peer) }, { timeoutMs })
     news.forEach(apply)
   }
 
-  function draw(amount: number, except?: string): Entry[] {
+  function sampleMembers(count: number, except?: string): Entry[] {
     const pool = members.filter((entry) => entry.node !== node.id && entry.node !== except)
-    const drawn: Entry[] = []
-    while (drawn.length < amount && pool.length > 0)
-      drawn.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
-    return drawn
+    const picked: Entry[] = []
+    while (picked.length < count && pool.length > 0)
+      picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+    return picked
   }
 
   function probe(target: Entry) {
     ping(target.node, 300)
-      .catch(() => Promise.any(draw(3, target.node).map((helper) => ping(helper.node, 700, target.node))))
+      .catch(() =>
+        Promise.any(sampleMembers(3, target.node).map((helper) => ping(helper.node, 700, target.node))),
+      )
       .catch(() => apply({ ...target, state: 'suspect' }))
   }
 
-  node.every(1000, () => draw(1).forEach(probe))
+  node.every(1000, () => sampleMembers(1).forEach(probe))
 
   node.on('ping', ({ news }, { src }) => {
     news.forEach(apply)
-    return { type: 'ack', news: newsFor(src) }
+    return { type: 'ack', news: updatesFor(src) }
   })
 
   node.on('ping_for', async ({ target, news }, { src }) => {
     news.forEach(apply)
     await ping(target, 700)
-    return { type: 'ack', news: newsFor(src) }
+    return { type: 'ack', news: updatesFor(src) }
   })
 
   node.on('members', () => ({ type: 'members_ok', members }))

@@ -1,16 +1,16 @@
 import type { Node } from 'gossip-workbench'
 
-/** What SWIM replaces: a heartbeat to everybody every second. A node is suspected once its next one is 1 s overdue. */
+/** All-to-all heartbeats, for comparison with SWIM. Suspects a node once its heartbeat is 1 s overdue. */
 export default function (node: Node) {
-  const heardAt = new Map<string, number>()
-  const isSilent = (id: string) => performance.now() - (heardAt.get(id) ?? 0) > 2000
+  const lastHeartbeatAt = new Map<string, number>()
+  const isSilent = (id: string) => performance.now() - (lastHeartbeatAt.get(id) ?? 0) > 2000
 
-  function beat() {
+  function sendHeartbeats() {
     for (const peer of node.peers) node.send(peer, { type: 'heartbeat' })
   }
 
-  beat()
-  node.every(1000, beat)
+  sendHeartbeats()
+  node.every(1000, sendHeartbeats)
 
   let suspects = new Set<string>()
   node.every(100, () => {
@@ -18,7 +18,7 @@ export default function (node: Node) {
   })
 
   node.on('heartbeat', (_, { src }) => {
-    heardAt.set(src, performance.now())
+    lastHeartbeatAt.set(src, performance.now())
   })
 
   node.on('members', ({ only = node.nodeIds }) => ({

@@ -5,22 +5,26 @@ type Member = { state: string; incarnation: number; sendsLeft: number; timer?: T
 
 const states = ['alive', 'suspect', 'dead']
 
-/** As in the paper: peers are pinged in a shuffled order, and each update is sent a limited number of times. */
+/**
+ * Follows the SWIM paper: probes peers in shuffled round-robin order, and piggybacks each update O(log n)
+ * times.
+ */
 export default function (node: Node) {
   const members = new Map<string, Member>(
     node.nodeIds.map((id) => [id, { state: 'alive', incarnation: 0, sendsLeft: 0 }]),
   )
   const member = (id: string) => members.get(id) as Member
-  const isListed = (id: string) => member(id).state !== 'dead'
+  const isMember = (id: string) => member(id).state !== 'dead'
   const sendsLeft = Math.ceil(4 * Math.log2(node.nodeIds.length))
-  const onAck = new Map<number, () => void>()
+  const ackCallbacks = new Map<number, () => void>()
   let sequence = 0
-  let turn: string[] = []
+  let probeQueue: string[] = []
 
   function update([id, state, incarnation]: Update) {
-    const held = member(id)
-    if ((incarnation - held.incarnation || states.indexOf(state) - states.indexOf(held.state)) <= 0) return
-    held.timer?.cancel()
+    const current = member(id)
+    if ((incarnation - current.incarnation || states.indexOf(state) - states.indexOf(current.state)) <= 0)
+      return
+    current.timer?.cancel()
     members.set(
       id,
       id === node.id
@@ -32,32 +36,32 @@ export default function (node: Node) {
   }
 
   function send(peer: string, type: string, seq: number, target?: string) {
-    const due = node.nodeIds
+    const pendingIds = node.nodeIds
       .filter((id) => member(id).sendsLeft > 0)
-      .sort((one, two) => member(two).sendsLeft - member(one).sendsLeft)
+      .sort((a, b) => member(b).sendsLeft - member(a).sendsLeft)
       .slice(0, 5)
-    for (const id of due) member(id).sendsLeft--
-    const updates = [node.id, peer, ...due].map((id) => [id, member(id).state, member(id).incarnation])
+    for (const id of pendingIds) member(id).sendsLeft--
+    const updates = [node.id, peer, ...pendingIds].map((id) => [id, member(id).state, member(id).incarnation])
     node.send(peer, { type, seq, target, updates })
   }
 
-  function ping(peer: string, acked: () => void): number {
-    onAck.set(++sequence, acked)
+  function ping(peer: string, onAcked: () => void): number {
+    ackCallbacks.set(++sequence, onAcked)
     send(peer, 'ping', sequence)
     return sequence
   }
 
   function shuffledPeers(): string[] {
     const order: string[] = []
-    for (const id of node.peers.filter(isListed))
+    for (const id of node.peers.filter(isMember))
       order.splice(Math.floor(node.random() * (order.length + 1)), 0, id)
     return order
   }
 
   node.every(1000, () => {
-    turn = turn.filter(isListed)
-    if (turn.length === 0) turn = shuffledPeers()
-    const target = turn.pop()
+    probeQueue = probeQueue.filter(isMember)
+    if (probeQueue.length === 0) probeQueue = shuffledPeers()
+    const target = probeQueue.pop()
     if (target === undefined) return
     const seq = ping(target, () => timer.cancel())
     let timer = node.after(300, () => {
@@ -79,14 +83,14 @@ export default function (node: Node) {
 
   node.on('ack', ({ seq, updates }) => {
     updates.forEach(update)
-    onAck.get(seq)?.()
-    onAck.delete(seq)
+    ackCallbacks.get(seq)?.()
+    ackCallbacks.delete(seq)
   })
 
   node.on('members', () => ({
     type: 'members_ok',
     members: node.nodeIds
-      .filter(isListed)
+      .filter(isMember)
       .map((id) => ({ node: id, state: member(id).state, incarnation: member(id).incarnation })),
   }))
 }

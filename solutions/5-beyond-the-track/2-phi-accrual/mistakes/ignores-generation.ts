@@ -1,11 +1,11 @@
+/** Bug: compares versions but not generations, so a restarted node's heartbeats look stale. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = [generation: number, version: number]
-type Peer = { entry: Entry; heardAt: number; gaps: number[] }
+type Peer = { entry: Entry; arrivedAt: number; intervals: number[] }
 
-const mean = (numbers: number[]) => numbers.reduce((sum, one) => sum + one, 0) / numbers.length
+const mean = (numbers: number[]) => numbers.reduce((sum, value) => sum + value, 0) / numbers.length
 
-/** Compares versions only. */
 export default function (node: Node) {
   const generation = node.now()
   let version = 0
@@ -19,22 +19,26 @@ export default function (node: Node) {
   })
 
   node.on('heartbeats', ({ table }) => {
-    const heardAt = performance.now()
+    const arrivedAt = performance.now()
     for (const [id, entry] of Object.entries<Entry>(table)) {
       if (id === node.id) continue
-      const held = peers.get(id)
-      if (held === undefined) peers.set(id, { entry, heardAt, gaps: [] })
-      else if (entry[1] > held.entry[1])
-        peers.set(id, { entry, heardAt, gaps: [...held.gaps, heardAt - held.heardAt].slice(-20) })
+      const known = peers.get(id)
+      if (known === undefined) peers.set(id, { entry, arrivedAt, intervals: [] })
+      else if (entry[1] > known.entry[1])
+        peers.set(id, {
+          entry,
+          arrivedAt,
+          intervals: [...known.intervals, arrivedAt - known.arrivedAt].slice(-20),
+        })
     }
   })
 
   node.on('suspicion', ({ threshold }) => {
     const phi: Record<string, number> = {}
-    for (const [id, { heardAt, gaps }] of peers) {
-      const silence = performance.now() - heardAt
-      if (gaps.length < 5) phi[id] = 0
-      else phi[id] = silence / (mean(gaps) * Math.LN10)
+    for (const [id, { arrivedAt, intervals }] of peers) {
+      const elapsedMs = performance.now() - arrivedAt
+      if (intervals.length < 5) phi[id] = 0
+      else phi[id] = elapsedMs / (mean(intervals) * Math.LN10)
     }
     return {
       type: 'suspicion_ok',

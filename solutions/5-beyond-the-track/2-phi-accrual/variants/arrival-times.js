@@ -1,29 +1,29 @@
-/** Keeps the last 21 arrival times: the mean gap is their span over the number of gaps. φ is rounded. */
+/** Keeps the last 21 arrival times, so the mean interval is their span divided by the number of intervals. */
 export default function (node) {
   const table = { [node.id]: [Math.floor(Date.now() / 1000), 0] }
   const arrivals = {}
 
-  function beat() {
+  function sendHeartbeat() {
     table[node.id][1]++
     node.send(node.peers[Math.floor(Math.random() * node.peers.length)], { type: 'heartbeats', table })
-    setTimeout(beat, 1000)
+    setTimeout(sendHeartbeat, 1000)
   }
-  setTimeout(beat, Math.random() * 1000)
+  setTimeout(sendHeartbeat, Math.random() * 1000)
 
   node.on('heartbeats', (body) => {
     for (const id of node.peers.filter((peer) => peer in body.table)) {
       const [generation, version] = body.table[id]
-      const [heldGeneration, heldVersion] = table[id] ?? [-1, -1]
-      if ((generation - heldGeneration || version - heldVersion) <= 0) continue
+      const [knownGeneration, knownVersion] = table[id] ?? [-1, -1]
+      if ((generation - knownGeneration || version - knownVersion) <= 0) continue
       table[id] = [generation, version]
-      arrivals[id] = [...(generation === heldGeneration ? arrivals[id].slice(-20) : []), performance.now()]
+      arrivals[id] = [...(generation === knownGeneration ? arrivals[id].slice(-20) : []), performance.now()]
     }
   })
 
   function phiOf(times) {
     if (times.length < 6) return 0
-    const gap = (times.at(-1) - times[0]) / (times.length - 1)
-    return Number((((performance.now() - times.at(-1)) / gap) * Math.LOG10E).toFixed(2))
+    const meanInterval = (times.at(-1) - times[0]) / (times.length - 1)
+    return Number((((performance.now() - times.at(-1)) / meanInterval) * Math.LOG10E).toFixed(2))
   }
 
   node.on('suspicion', ({ threshold }) => {

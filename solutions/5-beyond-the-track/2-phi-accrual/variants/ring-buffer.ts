@@ -1,40 +1,40 @@
 import type { Node } from 'gossip-workbench'
 
-/** One life of one peer: its gaps in a ring with a running sum, in whole milliseconds. */
-class Life {
+/** The heartbeat intervals (in ms) for one generation of a peer, in a ring buffer with a running sum. */
+class HeartbeatHistory {
   version = -1
   #ring = new Array<number>(20).fill(0)
-  #gaps = 0
+  #count = 0
   #sum = 0
-  #last: number | undefined
+  #lastArrivalAt: number | undefined
 
-  hear(version: number): void {
+  record(version: number): void {
     if (version <= this.version) return
     const now = Math.round(performance.now())
-    if (this.#last !== undefined) {
-      const slot = this.#gaps++ % 20
-      this.#sum += now - this.#last - (this.#ring[slot] ?? 0)
-      this.#ring[slot] = now - this.#last
+    if (this.#lastArrivalAt !== undefined) {
+      const slot = this.#count++ % 20
+      this.#sum += now - this.#lastArrivalAt - (this.#ring[slot] ?? 0)
+      this.#ring[slot] = now - this.#lastArrivalAt
     }
     this.version = version
-    this.#last = now
+    this.#lastArrivalAt = now
   }
 
   get phi(): number {
-    if (this.#gaps < 5) return 0
-    const rate = Math.min(20, this.#gaps) / this.#sum
-    return -Math.log10(Math.exp(-rate * (performance.now() - (this.#last ?? 0))))
+    if (this.#count < 5) return 0
+    const rate = Math.min(20, this.#count) / this.#sum
+    return -Math.log10(Math.exp(-rate * (performance.now() - (this.#lastArrivalAt ?? 0))))
   }
 }
 
 export default function (node: Node) {
   const startedAt = node.now()
-  const lives = new Map<string, [generation: number, life: Life]>()
-  let beats = 0
+  const histories = new Map<string, [generation: number, history: HeartbeatHistory]>()
+  let heartbeatCount = 0
 
   node.every(1000, () => {
-    const others = [...lives].map(([id, [generation, life]]) => [id, [generation, life.version]])
-    const table = Object.fromEntries([...others, [node.id, [startedAt, beats++]]])
+    const others = [...histories].map(([id, [generation, history]]) => [id, [generation, history.version]])
+    const table = Object.fromEntries([...others, [node.id, [startedAt, heartbeatCount++]]])
     node.send(node.peers[Math.floor(node.random() * node.peers.length)] as string, {
       type: 'heartbeats',
       table,
@@ -44,14 +44,14 @@ export default function (node: Node) {
   node.on('heartbeats', ({ table }) => {
     for (const id of node.peers.filter((peer) => peer in table)) {
       const [generation, version] = table[id]
-      if (generation > (lives.get(id)?.[0] ?? 0)) lives.set(id, [generation, new Life()])
-      const [current, life] = lives.get(id) ?? []
-      if (generation === current) life?.hear(version)
+      if (generation > (histories.get(id)?.[0] ?? 0)) histories.set(id, [generation, new HeartbeatHistory()])
+      const [current, history] = histories.get(id) ?? []
+      if (generation === current) history?.record(version)
     }
   })
 
   node.on('suspicion', ({ threshold }) => {
-    const phis = [...lives].map(([id, [, life]]) => [id, life.phi] as const)
+    const phis = [...histories].map(([id, [, history]]) => [id, history.phi] as const)
     const suspects = phis.filter(([, phi]) => phi > threshold).map(([id]) => id)
     return { type: 'suspicion_ok', phi: Object.fromEntries(phis), suspects }
   })

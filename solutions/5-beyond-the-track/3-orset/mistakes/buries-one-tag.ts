@@ -1,6 +1,4 @@
-/**
- * Wrong: a removal takes away one addition of the element. If it was added at two nodes, it is still there.
- */
+/** Bug: removes only one of the element's tags, so an element that was added twice stays in the set. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -11,7 +9,7 @@ export default function (node: Node) {
   let additions = 0
 
   const tagsOf = (element: Element) =>
-    [...added].filter(([tag, its]) => its === element && !removed.has(tag)).map(([tag]) => tag)
+    [...added].filter(([tag, candidate]) => candidate === element && !removed.has(tag)).map(([tag]) => tag)
 
   node.on('add', ({ element }) => {
     added.set(`${node.id}-${++additions}`, element)
@@ -25,9 +23,9 @@ export default function (node: Node) {
     return { type: 'remove_ok' }
   })
 
-  node.on('tags', (other) => {
-    for (const [tag, element] of other.added) added.set(tag, element)
-    for (const tag of other.removed) removed.add(tag)
+  node.on('tags', (remote) => {
+    for (const [tag, element] of remote.added) added.set(tag, element)
+    for (const tag of remote.removed) removed.add(tag)
   })
 
   node.every(200, () => {
@@ -37,7 +35,7 @@ export default function (node: Node) {
   })
 
   node.on('read', () => {
-    const there = [...added].filter(([tag]) => !removed.has(tag)).map(([, element]) => element)
-    return { type: 'read_ok', elements: [...new Set(there)] }
+    const present = [...added].filter(([tag]) => !removed.has(tag)).map(([, element]) => element)
+    return { type: 'read_ok', elements: [...new Set(present)] }
   })
 }

@@ -1,6 +1,4 @@
-/**
- * Wrong: a removal deletes the element, and nothing remembers that. To the union with another replica it looks like news.
- */
+/** Bug: keeps no record of removals, so the next merge resurrects the element. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

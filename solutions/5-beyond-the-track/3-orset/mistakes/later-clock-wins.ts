@@ -1,36 +1,34 @@
-/**
- * Wrong: of an addition and a removal the later one counts, by the clocks of the nodes that took them. Clocks differ.
- */
+/** Bug: resolves adds and removes by last-writer-wins, so clock skew decides the result. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
-type Word = { isThere: boolean; ts: number }
+type Register = { isThere: boolean; ts: number }
 
 export default function (node: Node) {
-  const words = new Map<Element, Word>()
-  const isThere = (element: Element) => words.get(element)?.isThere === true
-  const take = (element: Element, word: Word) => {
-    if (word.ts > (words.get(element)?.ts ?? 0)) words.set(element, word)
+  const registers = new Map<Element, Register>()
+  const contains = (element: Element) => registers.get(element)?.isThere === true
+  const merge = (element: Element, register: Register) => {
+    if (register.ts > (registers.get(element)?.ts ?? 0)) registers.set(element, register)
   }
 
   node.on('add', ({ element }) => {
-    take(element, { isThere: true, ts: node.now() })
+    merge(element, { isThere: true, ts: node.now() })
     return { type: 'add_ok' }
   })
 
   node.on('remove', ({ element }) => {
-    if (!isThere(element)) throw node.error(20, 'not in the set')
-    take(element, { isThere: false, ts: node.now() })
+    if (!contains(element)) throw node.error(20, 'not in the set')
+    merge(element, { isThere: false, ts: node.now() })
     return { type: 'remove_ok' }
   })
 
   node.on('words', ({ entries }) => {
-    for (const [element, word] of entries) take(element, word)
+    for (const [element, register] of entries) merge(element, register)
   })
 
   node.every(200, () => {
-    for (const peer of node.peers) node.send(peer, { type: 'words', entries: [...words] })
+    for (const peer of node.peers) node.send(peer, { type: 'words', entries: [...registers] })
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: [...words.keys()].filter(isThere) }))
+  node.on('read', () => ({ type: 'read_ok', elements: [...registers.keys()].filter(contains) }))
 }

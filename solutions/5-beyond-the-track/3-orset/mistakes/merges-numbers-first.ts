@@ -1,7 +1,4 @@
-/**
- * Wrong: the numbers seen are merged before the elements are compared. Then every addition of the other looks like one that
- * was seen before, and so like one that was removed here.
- */
+/** Bug: merges the version vectors before the elements, so every new remote add looks already removed. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -12,9 +9,9 @@ export default function (node: Node) {
   let seen: Dots = {}
 
   node.on('add', ({ element }) => {
-    const number = (seen[node.id] ?? 0) + 1
-    seen = { ...seen, [node.id]: number }
-    elements.set(element, { [node.id]: number })
+    const counter = (seen[node.id] ?? 0) + 1
+    seen = { ...seen, [node.id]: counter }
+    elements.set(element, { [node.id]: counter })
     return { type: 'add_ok' }
   })
 
@@ -23,22 +20,22 @@ export default function (node: Node) {
     return { type: 'remove_ok' }
   })
 
-  node.on('state', (other: { elements: [Element, Dots][]; seen: Dots }) => {
-    for (const [id, number] of Object.entries(other.seen)) {
-      seen = { ...seen, [id]: Math.max(seen[id] ?? 0, number) }
+  node.on('state', (remote: { elements: [Element, Dots][]; seen: Dots }) => {
+    for (const [id, counter] of Object.entries(remote.seen)) {
+      seen = { ...seen, [id]: Math.max(seen[id] ?? 0, counter) }
     }
-    const theirs = new Map(other.elements)
+    const remoteElements = new Map(remote.elements)
     const merged = new Map<Element, Dots>()
-    for (const element of new Set([...elements.keys(), ...theirs.keys()])) {
-      const [mine, its] = [elements.get(element) ?? {}, theirs.get(element) ?? {}]
-      const kept: Dots = {}
-      for (const [id, number] of Object.entries(mine)) {
-        if (its[id] === number || number > (other.seen[id] ?? 0)) kept[id] = number
+    for (const element of new Set([...elements.keys(), ...remoteElements.keys()])) {
+      const [localDots, remoteDots] = [elements.get(element) ?? {}, remoteElements.get(element) ?? {}]
+      const liveDots: Dots = {}
+      for (const [id, counter] of Object.entries(localDots)) {
+        if (remoteDots[id] === counter || counter > (remote.seen[id] ?? 0)) liveDots[id] = counter
       }
-      for (const [id, number] of Object.entries(its)) {
-        if (number > (seen[id] ?? 0)) kept[id] = number
+      for (const [id, counter] of Object.entries(remoteDots)) {
+        if (counter > (seen[id] ?? 0)) liveDots[id] = counter
       }
-      if (Object.keys(kept).length > 0) merged.set(element, kept)
+      if (Object.keys(liveDots).length > 0) merged.set(element, liveDots)
     }
     elements = merged
   })

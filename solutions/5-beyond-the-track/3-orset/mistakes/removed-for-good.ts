@@ -1,6 +1,4 @@
-/**
- * Wrong: the set of 4.2. What was removed once is never there again.
- */
+/** Bug: this is a 2P-Set (task 4.2), so a removed element can never be added again. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -8,7 +6,7 @@ type Element = number | string
 export default function (node: Node) {
   const added = new Set<Element>()
   const removed = new Set<Element>()
-  const isThere = (element: Element) => added.has(element) && !removed.has(element)
+  const contains = (element: Element) => added.has(element) && !removed.has(element)
 
   node.on('add', ({ element }) => {
     added.add(element)
@@ -16,14 +14,14 @@ export default function (node: Node) {
   })
 
   node.on('remove', ({ element }) => {
-    if (!isThere(element)) throw node.error(20, 'not in the set')
+    if (!contains(element)) throw node.error(20, 'not in the set')
     removed.add(element)
     return { type: 'remove_ok' }
   })
 
-  node.on('sets', (other) => {
-    for (const element of other.added) added.add(element)
-    for (const element of other.removed) removed.add(element)
+  node.on('sets', (remote) => {
+    for (const element of remote.added) added.add(element)
+    for (const element of remote.removed) removed.add(element)
   })
 
   node.every(200, () => {
@@ -32,5 +30,5 @@ export default function (node: Node) {
     }
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isThere) }))
+  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(contains) }))
 }

@@ -1,56 +1,53 @@
-/**
- * Wrong: a removal tells the others which element to drop, again and again until each has confirmed it. They drop it,
- * whoever has added it meanwhile.
- */
+/** Bug: replicates a remove by element instead of by tag, so it also deletes concurrent adds. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
 export default function (node: Node) {
   const elements = new Set<Element>()
-  /** What each peer has not confirmed yet, in order. */
-  const orders = new Map<string, { number: number; kind: string; element: Element }[]>()
-  const done = new Map<string, number>()
-  let number = 0
+  /** Each peer's unacked operations, oldest first. */
+  const outboxes = new Map<string, { number: number; kind: string; element: Element }[]>()
+  const lastApplied = new Map<string, number>()
+  let sequence = 0
 
-  function tell(kind: string, element: Element) {
-    number++
+  function replicate(kind: string, element: Element) {
+    sequence++
     for (const peer of node.peers) {
-      orders.set(peer, [...(orders.get(peer) ?? []), { number, kind, element }])
+      outboxes.set(peer, [...(outboxes.get(peer) ?? []), { number: sequence, kind, element }])
     }
   }
 
   node.on('add', ({ element }) => {
     elements.add(element)
-    tell('add', element)
+    replicate('add', element)
     return { type: 'add_ok' }
   })
 
   node.on('remove', ({ element }) => {
     if (!elements.delete(element)) throw node.error(20, 'not in the set')
-    tell('remove', element)
+    replicate('remove', element)
     return { type: 'remove_ok' }
   })
 
   node.on('orders', ({ list }, { src }) => {
-    for (const order of list) {
-      if (order.number <= (done.get(src) ?? 0)) continue
-      done.set(src, order.number)
-      if (order.kind === 'add') elements.add(order.element)
-      else elements.delete(order.element)
+    for (const operation of list) {
+      if (operation.number <= (lastApplied.get(src) ?? 0)) continue
+      lastApplied.set(src, operation.number)
+      if (operation.kind === 'add') elements.add(operation.element)
+      else elements.delete(operation.element)
     }
-    node.send(src, { type: 'done', upTo: done.get(src) ?? 0 })
+    node.send(src, { type: 'done', upTo: lastApplied.get(src) ?? 0 })
   })
 
   node.on('done', ({ upTo }, { src }) => {
-    orders.set(
+    outboxes.set(
       src,
-      (orders.get(src) ?? []).filter((order) => order.number > upTo),
+      (outboxes.get(src) ?? []).filter((operation) => operation.number > upTo),
     )
   })
 
   node.every(100, () => {
-    for (const [peer, list] of orders) if (list.length > 0) node.send(peer, { type: 'orders', list })
+    for (const [peer, list] of outboxes) if (list.length > 0) node.send(peer, { type: 'orders', list })
   })
 
   node.on('read', () => ({ type: 'read_ok', elements: [...elements] }))

@@ -1,7 +1,4 @@
-/**
- * Wrong: an addition is named by its node and its element, so the second of a node has the name of its first. Once that
- * was removed, the node can't add the element any more.
- */
+/** Bug: derives the tag from the node and element, so re-adding an element reuses a tombstoned tag. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -11,7 +8,7 @@ export default function (node: Node) {
   const removed = new Set<string>()
 
   const tagsOf = (element: Element) =>
-    [...added].filter(([tag, its]) => its === element && !removed.has(tag)).map(([tag]) => tag)
+    [...added].filter(([tag, candidate]) => candidate === element && !removed.has(tag)).map(([tag]) => tag)
 
   node.on('add', ({ element }) => {
     added.set(`${node.id} ${JSON.stringify(element)}`, element)
@@ -25,9 +22,9 @@ export default function (node: Node) {
     return { type: 'remove_ok' }
   })
 
-  node.on('tags', (other) => {
-    for (const [tag, element] of other.added) added.set(tag, element)
-    for (const tag of other.removed) removed.add(tag)
+  node.on('tags', (remote) => {
+    for (const [tag, element] of remote.added) added.set(tag, element)
+    for (const tag of remote.removed) removed.add(tag)
   })
 
   node.every(200, () => {
@@ -37,7 +34,7 @@ export default function (node: Node) {
   })
 
   node.on('read', () => {
-    const there = [...added].filter(([tag]) => !removed.has(tag)).map(([, element]) => element)
-    return { type: 'read_ok', elements: [...new Set(there)] }
+    const present = [...added].filter(([tag]) => !removed.has(tag)).map(([, element]) => element)
+    return { type: 'read_ok', elements: [...new Set(present)] }
   })
 }

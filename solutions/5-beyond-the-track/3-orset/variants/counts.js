@@ -1,35 +1,35 @@
 /**
- * For every element and node two counts that only grow: how often it was added there, and how many of these additions have
- * been removed. It is there while some addition is not removed. Merging takes the greater of two counts.
+ * Keeps two grow-only counters per element and node: the adds made on that node, and how many of them were
+ * removed. An element is present while any add remains. Merging takes the element-wise maximum.
  *
  * @param {import('gossip-workbench').Node} node
  */
 export default function (node) {
-  /** By element: by node [added, removed]. */
+  /** element → node ID → [added, removed] */
   const counts = new Map()
 
-  const of = (element) => counts.get(element) ?? {}
-  const isThere = (element) => Object.values(of(element)).some(([added, removed]) => added > removed)
+  const countsOf = (element) => counts.get(element) ?? {}
+  const contains = (element) => Object.values(countsOf(element)).some(([added, removed]) => added > removed)
 
   node.on('add', ({ element }) => {
-    const [added, removed] = of(element)[node.id] ?? [0, 0]
-    counts.set(element, { ...of(element), [node.id]: [added + 1, removed] })
+    const [added, removed] = countsOf(element)[node.id] ?? [0, 0]
+    counts.set(element, { ...countsOf(element), [node.id]: [added + 1, removed] })
     return { type: 'add_ok' }
   })
 
   node.on('remove', ({ element }) => {
-    if (!isThere(element)) throw node.error(20, 'not here')
-    const all = Object.entries(of(element)).map(([id, [added]]) => [id, [added, added]])
-    counts.set(element, Object.fromEntries(all))
+    if (!contains(element)) throw node.error(20, 'not here')
+    const allRemoved = Object.entries(countsOf(element)).map(([id, [added]]) => [id, [added, added]])
+    counts.set(element, Object.fromEntries(allRemoved))
     return { type: 'remove_ok' }
   })
 
   node.on('counts', ({ entries }) => {
-    for (const [element, theirs] of entries) {
-      const merged = { ...of(element) }
-      for (const [id, [added, removed]] of Object.entries(theirs)) {
-        const [mine, gone] = merged[id] ?? [0, 0]
-        merged[id] = [Math.max(mine, added), Math.max(gone, removed)]
+    for (const [element, remoteCounts] of entries) {
+      const merged = { ...countsOf(element) }
+      for (const [id, [added, removed]] of Object.entries(remoteCounts)) {
+        const [localAdded, localRemoved] = merged[id] ?? [0, 0]
+        merged[id] = [Math.max(localAdded, added), Math.max(localRemoved, removed)]
       }
       counts.set(element, merged)
     }
@@ -39,5 +39,5 @@ export default function (node) {
     for (const peer of node.peers) node.send(peer, { type: 'counts', entries: [...counts] })
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: [...counts.keys()].filter(isThere) }))
+  node.on('read', () => ({ type: 'read_ok', elements: [...counts.keys()].filter(contains) }))
 }

@@ -2,14 +2,14 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
-/** The first OR-Set: every addition has a tag, and removed tags are kept for ever. It is right, and it only grows. */
+/** The classic OR-Set: each add gets a unique tag, and removed tags become tombstones that are kept forever. */
 export default function (node: Node) {
   const added = new Map<string, Element>()
   const removed = new Set<string>()
   let additions = 0
 
   const tagsOf = (element: Element) =>
-    [...added].filter(([tag, its]) => its === element && !removed.has(tag)).map(([tag]) => tag)
+    [...added].filter(([tag, candidate]) => candidate === element && !removed.has(tag)).map(([tag]) => tag)
 
   node.on('add', ({ element }) => {
     added.set(`${node.id}-${++additions}`, element)
@@ -23,9 +23,9 @@ export default function (node: Node) {
     return { type: 'remove_ok' }
   })
 
-  node.on('tags', (other) => {
-    for (const [tag, element] of other.added) added.set(tag, element)
-    for (const tag of other.removed) removed.add(tag)
+  node.on('tags', (remote) => {
+    for (const [tag, element] of remote.added) added.set(tag, element)
+    for (const tag of remote.removed) removed.add(tag)
   })
 
   node.every(250, () => {
@@ -35,7 +35,7 @@ export default function (node: Node) {
   })
 
   node.on('read', () => {
-    const there = [...added].filter(([tag]) => !removed.has(tag)).map(([, element]) => element)
-    return { type: 'read_ok', elements: [...new Set(there)] }
+    const present = [...added].filter(([tag]) => !removed.has(tag)).map(([, element]) => element)
+    return { type: 'read_ok', elements: [...new Set(present)] }
   })
 }

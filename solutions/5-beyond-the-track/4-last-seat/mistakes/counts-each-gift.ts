@@ -1,40 +1,40 @@
 /**
- * Wrong: a gift is a plain message, "6 for you". One that comes twice is counted twice, and one that is lost is gone for
- * both.
+ * Bug: transfers aren't idempotent or retried, so a duplicate message creates seats and a lost one destroys
+ * them.
  */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
-  let left = 0
+  let seatsLeft = 0
 
   node.on('open', ({ seats }) => {
-    const { length } = node.nodeIds
-    left = Math.floor(seats / length) + (node.nodeIds.indexOf(node.id) < seats % length ? 1 : 0)
+    const { length: nodeCount } = node.nodeIds
+    seatsLeft = Math.floor(seats / nodeCount) + (node.nodeIds.indexOf(node.id) < seats % nodeCount ? 1 : 0)
     return { type: 'open_ok' }
   })
 
-  node.on('left', () => ({ type: 'left_ok', left }))
+  node.on('left', () => ({ type: 'left_ok', left: seatsLeft }))
 
   node.on('need', (_, { src }) => {
-    const seats = Math.ceil(left / 2)
+    const seats = Math.ceil(seatsLeft / 2)
     if (seats === 0) return
-    left -= seats
+    seatsLeft -= seats
     node.send(src, { type: 'gift', seats })
   })
 
   node.on('gift', ({ seats }) => {
-    left += seats
+    seatsLeft += seats
   })
 
   node.on('buy', async () => {
-    if (left === 0) {
+    if (seatsLeft === 0) {
       for (const peer of node.peers) node.send(peer, { type: 'need' })
-      for (let waited = 0; left === 0 && waited < 10; waited++) {
+      for (let polls = 0; seatsLeft === 0 && polls < 10; polls++) {
         await new Promise<void>((resolve) => node.after(50, resolve))
       }
     }
-    if (left === 0) throw node.error(22, 'none left')
-    left--
+    if (seatsLeft === 0) throw node.error(22, 'none left')
+    seatsLeft--
     return { type: 'buy_ok' }
   })
 }

@@ -1,23 +1,20 @@
-/**
- * Wrong: all seats are the first node's, and the others pass their buyers on to it. Nothing is sold twice, and whoever is
- * cut off from it sells nothing.
- */
+/** Bug: the first node owns every seat, so nodes partitioned from it can't sell any. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
   const owner = node.nodeIds[0] as string
-  let left = 0
+  let seatsLeft = 0
 
   node.on('open', ({ seats }) => {
-    if (node.id === owner) left = seats
+    if (node.id === owner) seatsLeft = seats
     return { type: 'open_ok' }
   })
 
-  node.on('left', () => ({ type: 'left_ok', left }))
+  node.on('left', () => ({ type: 'left_ok', left: seatsLeft }))
 
   function sell() {
-    if (left === 0) throw node.error(22, 'none left')
-    left--
+    if (seatsLeft === 0) throw node.error(22, 'none left')
+    seatsLeft--
     return { type: 'buy_ok' }
   }
   node.on('sell', sell)

@@ -1,48 +1,47 @@
-/**
- * Wrong: who has none left refuses at once, and asks the others so as to have some for the next buyer. The last seat comes
- * when its buyer has gone.
- */
+/** Bug: rejects the purchase without waiting for the seats it requests from its peers. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
   let share = 0
   let sold = 0
-  const given = new Map<string, number>()
-  const got = new Map<string, number>()
-  const total = (amounts: Map<string, number>) => [...amounts.values()].reduce((sum, one) => sum + one, 0)
-  const left = () => share + total(got) - total(given) - sold
+  const granted = new Map<string, number>()
+  const received = new Map<string, number>()
+  const total = (amounts: Map<string, number>) =>
+    [...amounts.values()].reduce((sum, amount) => sum + amount, 0)
+  const seatsLeft = () => share + total(received) - total(granted) - sold
 
   node.on('open', ({ seats }) => {
-    const { length } = node.nodeIds
-    share = Math.floor(seats / length) + (node.nodeIds.indexOf(node.id) < seats % length ? 1 : 0)
+    const { length: nodeCount } = node.nodeIds
+    share = Math.floor(seats / nodeCount) + (node.nodeIds.indexOf(node.id) < seats % nodeCount ? 1 : 0)
     return { type: 'open_ok' }
   })
 
-  node.on('left', () => ({ type: 'left_ok', left: left() }))
+  node.on('left', () => ({ type: 'left_ok', left: seatsLeft() }))
 
   node.on('ask', (_, { src }) => {
-    given.set(src, (given.get(src) ?? 0) + Math.ceil(left() / 2))
-    return { type: 'ask_ok', inAll: given.get(src) }
+    granted.set(src, (granted.get(src) ?? 0) + Math.ceil(seatsLeft() / 2))
+    return { type: 'ask_ok', inAll: granted.get(src) }
   })
 
-  const take = (peer: string, inAll: number) => got.set(peer, Math.max(got.get(peer) ?? 0, inAll))
-  node.on('given', ({ inAll }, { src }) => void take(src, inAll))
+  const recordGrant = (peer: string, totalGranted: number) =>
+    received.set(peer, Math.max(received.get(peer) ?? 0, totalGranted))
+  node.on('given', ({ inAll: totalGranted }, { src }) => void recordGrant(src, totalGranted))
   node.every(500, () => {
-    for (const [peer, inAll] of given) node.send(peer, { type: 'given', inAll })
+    for (const [peer, totalGranted] of granted) node.send(peer, { type: 'given', inAll: totalGranted })
   })
 
-  async function ask(peer: string) {
+  async function requestSeats(peer: string) {
     try {
-      const { inAll } = await node.rpc(peer, { type: 'ask' }, { timeoutMs: 400 })
-      take(peer, inAll)
+      const { inAll: totalGranted } = await node.rpc(peer, { type: 'ask' }, { timeoutMs: 400 })
+      recordGrant(peer, totalGranted)
     } catch {
-      // What it gave us is told again.
+      // Timed out. The peer resends its grants periodically.
     }
   }
 
   node.on('buy', () => {
-    if (left() === 0) {
-      for (const peer of node.peers) void ask(peer)
+    if (seatsLeft() === 0) {
+      for (const peer of node.peers) void requestSeats(peer)
       throw node.error(22, 'none left')
     }
     sold++

@@ -1,23 +1,20 @@
-/**
- * Wrong: each node sells while the sales it has heard of are fewer than the seats. Merging the counts makes all nodes
- * agree in the end, on how many too many were sold.
- */
+/** Bug: checks an eventually consistent sales count, so concurrent purchases oversell. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
   let seats = 0
   const sold = new Map<string, number>([[node.id, 0]])
-  const left = () => seats - [...sold.values()].reduce((sum, one) => sum + one, 0)
+  const seatsLeft = () => seats - [...sold.values()].reduce((sum, amount) => sum + amount, 0)
 
   node.on('open', (body) => {
     seats = body.seats
     return { type: 'open_ok' }
   })
 
-  node.on('left', () => ({ type: 'left_ok', left: Math.max(0, left()) }))
+  node.on('left', () => ({ type: 'left_ok', left: Math.max(0, seatsLeft()) }))
 
   node.on('buy', () => {
-    if (left() <= 0) throw node.error(22, 'none left')
+    if (seatsLeft() <= 0) throw node.error(22, 'none left')
     sold.set(node.id, (sold.get(node.id) ?? 0) + 1)
     return { type: 'buy_ok' }
   })

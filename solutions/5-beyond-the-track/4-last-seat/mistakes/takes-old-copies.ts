@@ -1,22 +1,22 @@
-/**
- * Wrong: nodes gossip a table of who may sell how many, and each takes the row that came last for the true one, its own
- * row among them. What it has just given away or sold comes back with somebody's older copy.
- */
+/** Bug: overwrites its seat table with any gossiped copy, so stale data restores seats it sold or gave away. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
   let table: { [id: string]: number } = {}
-  const left = () => table[node.id] ?? 0
+  const seatsLeft = () => table[node.id] ?? 0
 
   node.on('open', ({ seats }) => {
-    const { length } = node.nodeIds
+    const { length: nodeCount } = node.nodeIds
     table = Object.fromEntries(
-      node.nodeIds.map((id, place) => [id, Math.floor(seats / length) + (place < seats % length ? 1 : 0)]),
+      node.nodeIds.map((id, index) => [
+        id,
+        Math.floor(seats / nodeCount) + (index < seats % nodeCount ? 1 : 0),
+      ]),
     )
     return { type: 'open_ok' }
   })
 
-  node.on('left', () => ({ type: 'left_ok', left: left() }))
+  node.on('left', () => ({ type: 'left_ok', left: seatsLeft() }))
 
   node.on('table', ({ rows }) => {
     table = rows
@@ -28,23 +28,23 @@ export default function (node: Node) {
   })
 
   node.on('ask', (_, { src }) => {
-    const seats = Math.ceil(left() / 2)
-    table = { ...table, [node.id]: left() - seats, [src]: (table[src] ?? 0) + seats }
+    const seats = Math.ceil(seatsLeft() / 2)
+    table = { ...table, [node.id]: seatsLeft() - seats, [src]: (table[src] ?? 0) + seats }
     return { type: 'ask_ok', seats }
   })
 
   node.on('buy', async () => {
     for (const peer of node.peers) {
-      if (left() > 0) break
+      if (seatsLeft() > 0) break
       try {
         const { seats } = await node.rpc(peer, { type: 'ask' }, { timeoutMs: 200 })
-        table = { ...table, [node.id]: left() + seats }
+        table = { ...table, [node.id]: seatsLeft() + seats }
       } catch {
-        // Cut off, or lost.
+        // Timed out. Try the next peer.
       }
     }
-    if (left() === 0) throw node.error(22, 'none left')
-    table = { ...table, [node.id]: left() - 1 }
+    if (seatsLeft() === 0) throw node.error(22, 'none left')
+    table = { ...table, [node.id]: seatsLeft() - 1 }
     return { type: 'buy_ok' }
   })
 }

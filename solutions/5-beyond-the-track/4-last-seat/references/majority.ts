@@ -1,42 +1,42 @@
 import type { Node } from 'gossip-workbench'
 
-/** What a node has promised and taken in for one seat. */
+/** Paxos acceptor state for one seat: the highest promised ballot and the last accepted proposal. */
 type Vote = { promised: number; ballot: number; buyer: string }
 
-const none: Vote = { promised: 0, ballot: 0, buyer: '' }
-const votesWithinMs = 100
-/** A buyer waits for 1 s. */
-const triesForMs = 800
+const noVote: Vote = { promised: 0, ballot: 0, buyer: '' }
+const rpcTimeoutMs = 100
+/** Stays under the client's 1 s timeout. */
+const retryBudgetMs = 800
 
 /**
- * Every seat is sold by a vote, after Lamport's Paxos: whose it is has been decided once a majority has taken in the same
- * buyer. Nobody sells by what it holds itself, so a side without a majority sells nothing.
+ * Consensus, for comparison with escrow. Runs single-decree Paxos for each seat: it is sold once a majority
+ * accepts the same proposal. The minority side of a partition can't sell anything.
  */
 export default function (node: Node) {
   const votes = new Map<number, Vote>()
   let seats = 0
   /** The first seat that is not known to be sold. */
-  let next = 1
+  let nextSeat = 1
   let rounds = 0
-  let buyers = 0
-  /** One buyer after the other, or a node would compete with itself. */
-  let before: Promise<unknown> = Promise.resolve()
+  let buyerCount = 0
+  /** Serializes purchases, so that this node's proposals don't preempt each other. */
+  let previousSale: Promise<unknown> = Promise.resolve()
 
   node.on('open', (body) => {
     seats = body.seats
     return { type: 'open_ok' }
   })
-  node.on('left', () => ({ type: 'left_ok', left: Math.max(0, seats - next + 1) }))
+  node.on('left', () => ({ type: 'left_ok', left: Math.max(0, seats - nextSeat + 1) }))
 
   function promise(seat: number, ballot: number): Vote {
-    const vote = votes.get(seat) ?? none
+    const vote = votes.get(seat) ?? noVote
     if (ballot <= vote.promised) throw node.error(11, 'promised to another')
     votes.set(seat, { ...vote, promised: ballot })
     return vote
   }
 
   function accept(seat: number, ballot: number, buyer: string) {
-    if (ballot < (votes.get(seat) ?? none).promised) throw node.error(11, 'promised to another')
+    if (ballot < (votes.get(seat) ?? noVote).promised) throw node.error(11, 'promised to another')
     votes.set(seat, { promised: ballot, ballot, buyer })
   }
 
@@ -46,62 +46,65 @@ export default function (node: Node) {
     return { type: 'accept_ok' }
   })
   node.on('sold', ({ seat }) => {
-    next = Math.max(next, seat + 1)
+    nextSeat = Math.max(nextSeat, seat + 1)
   })
 
-  /** The answers of a majority, as soon as there is one; nothing if it doesn't come to that. */
-  // biome-ignore lint/suspicious/noExplicitAny: answers are whatever the nodes say
-  function majority(type: string, fields: object): Promise<any[] | undefined> {
+  /**
+   * Sends a request to all peers. Resolves to the replies once a majority (counting this node) agrees, or
+   * else to undefined.
+   */
+  // biome-ignore lint/suspicious/noExplicitAny: RPC replies are untyped
+  function requestQuorum(type: string, fields: object): Promise<any[] | undefined> {
     const needed = Math.floor(node.nodeIds.length / 2)
     return new Promise((resolve) => {
-      const answers: unknown[] = []
-      let open = node.peers.length
+      const replies: unknown[] = []
+      let pending = node.peers.length
       const settle = () => {
-        if (answers.length >= needed) resolve(answers)
-        else if (open === 0) resolve(undefined)
+        if (replies.length >= needed) resolve(replies)
+        else if (pending === 0) resolve(undefined)
       }
       for (const peer of node.peers) {
         node
-          .rpc(peer, { type, ...fields }, { timeoutMs: votesWithinMs })
-          .then((answer) => answers.push(answer))
+          .rpc(peer, { type, ...fields }, { timeoutMs: rpcTimeoutMs })
+          .then((reply) => replies.push(reply))
           .catch(() => {})
           .finally(() => {
-            open--
+            pending--
             settle()
           })
       }
     })
   }
 
-  /** Whose a seat is, by now; nothing where no majority could be had. */
-  async function decide(seat: number, buyer: string): Promise<string | undefined> {
+  /** Runs both Paxos phases. Returns the chosen buyer, or undefined if the ballot failed. */
+  async function propose(seat: number, buyer: string): Promise<string | undefined> {
     const ballot = ++rounds * node.nodeIds.length + node.nodeIds.indexOf(node.id)
     try {
-      const own = promise(seat, ballot)
-      const answers = await majority('promise', { seat, ballot })
-      if (answers === undefined) return undefined
-      const [latest = none] = [own, ...answers.map(({ vote }) => vote as Vote)].sort(
+      const localVote = promise(seat, ballot)
+      const replies = await requestQuorum('promise', { seat, ballot })
+      if (replies === undefined) return undefined
+      const [latest = noVote] = [localVote, ...replies.map(({ vote }) => vote as Vote)].sort(
         (a, b) => b.ballot - a.ballot,
       )
       const chosen = latest.ballot > 0 ? latest.buyer : buyer
       accept(seat, ballot, chosen)
-      return (await majority('accept', { seat, ballot, buyer: chosen })) && chosen
+      return (await requestQuorum('accept', { seat, ballot, buyer: chosen })) && chosen
     } catch {
-      // Promised to a later ballot of another node.
+      // This node has already promised a higher ballot.
       return undefined
     }
   }
 
-  async function sell(until: number): Promise<boolean> {
-    const buyer = `${node.id}-${++buyers}`
-    while (next <= seats && node.now() < until) {
-      const seat = next
-      const owner = await decide(seat, buyer)
+  async function sell(deadline: number): Promise<boolean> {
+    const buyer = `${node.id}-${++buyerCount}`
+    while (nextSeat <= seats && node.now() < deadline) {
+      const seat = nextSeat
+      const owner = await propose(seat, buyer)
       if (owner === undefined) {
         await new Promise<void>((resolve) => node.after(node.random() * 50, resolve))
         continue
       }
-      next = Math.max(next, seat + 1)
+      nextSeat = Math.max(nextSeat, seat + 1)
       for (const peer of node.peers) node.send(peer, { type: 'sold', seat })
       if (owner === buyer) return true
     }
@@ -109,10 +112,10 @@ export default function (node: Node) {
   }
 
   node.on('buy', async () => {
-    const until = node.now() + triesForMs
-    const turn = before.then(() => sell(until))
-    before = turn
-    if (!(await turn)) throw node.error(22, 'no seat, or no majority')
+    const deadline = node.now() + retryBudgetMs
+    const sale = previousSale.then(() => sell(deadline))
+    previousSale = sale
+    if (!(await sale)) throw node.error(22, 'no seat, or no majority')
     return { type: 'buy_ok' }
   })
 }

@@ -1,59 +1,64 @@
 /**
- * Asks one node after the other for a single seat. Each request has a name, and whoever has answered it once answers it
- * again in the same way: so an answer that was lost can be had by asking again, and nothing is given twice.
+ * Requests a single seat from one peer at a time. Each request has an ID that serves as an idempotency key:
+ * the peer caches its decision, so a retry never transfers a second seat.
  *
  * @param {import('gossip-workbench').Node} node
  */
 export default function (node) {
-  let own = 0
-  let asked = 0
-  /** By peer, the request that it has not answered yet. */
+  let seatsLeft = 0
+  let requestCount = 0
+  /** The ID of the outstanding request to each peer. */
   const pending = new Map()
-  /** By the name of a request, whether a seat was given for it. */
-  const answered = new Map()
+  /** For each request ID, whether this node granted a seat. */
+  const decisions = new Map()
 
   node.on('open', ({ seats }) => {
-    node.nodeIds.forEach((id, place) => {
-      if (id === node.id) own = Math.floor((seats + node.nodeIds.length - 1 - place) / node.nodeIds.length)
+    node.nodeIds.forEach((id, index) => {
+      if (id === node.id)
+        seatsLeft = Math.floor((seats + node.nodeIds.length - 1 - index) / node.nodeIds.length)
     })
     return { type: 'open_ok' }
   })
 
-  node.on('left', () => ({ type: 'left_ok', left: own }))
+  node.on('left', () => ({ type: 'left_ok', left: seatsLeft }))
 
-  node.on('take', ({ name }) => {
-    if (!answered.has(name)) {
-      answered.set(name, own > 0)
-      if (own > 0) own--
+  node.on('take', ({ name: requestId }) => {
+    if (!decisions.has(requestId)) {
+      decisions.set(requestId, seatsLeft > 0)
+      if (seatsLeft > 0) seatsLeft--
     }
-    return { type: 'take_ok', isYours: answered.get(name) }
+    return { type: 'take_ok', isYours: decisions.get(requestId) }
   })
 
-  async function take(peer) {
-    const name = pending.get(peer) ?? `${node.id}-${++asked}`
-    pending.set(peer, name)
+  async function requestSeat(peer) {
+    const requestId = pending.get(peer) ?? `${node.id}-${++requestCount}`
+    pending.set(peer, requestId)
     try {
-      const { isYours } = await node.rpc(peer, { type: 'take', name }, { timeoutMs: 200 })
-      // Two buyers may have waited for the same answer: the seat is one.
-      if (pending.get(peer) !== name) return
+      const { isYours: isGranted } = await node.rpc(
+        peer,
+        { type: 'take', name: requestId },
+        { timeoutMs: 200 },
+      )
+      // Concurrent calls can share a request ID. Count the seat only once.
+      if (pending.get(peer) !== requestId) return
       pending.delete(peer)
-      if (isYours) own++
+      if (isGranted) seatsLeft++
     } catch {
-      // Asked again, by the same name.
+      // Timed out. The timer below retries with the same ID.
     }
   }
 
   node.every(500, () => {
-    for (const peer of pending.keys()) void take(peer)
+    for (const peer of pending.keys()) void requestSeat(peer)
   })
 
   node.on('buy', async () => {
     for (const peer of node.peers) {
-      if (own > 0) break
-      await take(peer)
+      if (seatsLeft > 0) break
+      await requestSeat(peer)
     }
-    if (own === 0) throw node.error(22, 'sold out')
-    own--
+    if (seatsLeft === 0) throw node.error(22, 'sold out')
+    seatsLeft--
     return { type: 'buy_ok' }
   })
 }

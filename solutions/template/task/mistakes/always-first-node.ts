@@ -1,6 +1,4 @@
-/**
- * Wrong: it answers with the first name of the list that every node has. The first node is right by chance.
- */
+/** Bug: replies with the first node's ID instead of its own. */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
