@@ -54,7 +54,7 @@ type Slip = [task: string, falseName: string, file: string, from: string, to: st
 const slips: Slip[] = [
   ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
   ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
-  ['1.5', 'push-only-to-one-side', 'variants/async-rpc.ts', 'of neighbours', 'of neighbours.slice(0, 1)', 'line-in-two'],
+  ['1.5', 'push-only-to-one-side', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'line-in-two'],
   ['2.4', 'one-way-merge', 'variants/tree.js', 'known.has(value)', 'true', 'talk'],
   ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
   ['3.2', 'timeout-never-fires', 'mistakes/trusts-the-ack.ts', 'open.delete(src)', 'open.clear()', 'pair one-dies two-die comes-back'],
@@ -96,7 +96,7 @@ const races: [task: string, check: string, file: string, from: string, to: strin
   ['4.1', 'equal', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
   ['4.3', 'equal', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
   ['4.5', 'converges', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
-  ['5.4', 'oversold', 'solution.ts', 'Math.max(got.get(peer) ?? 0, inAll)', 'inAll', 'rush:1 rush:2 rush:3 rush:4 rush:5'],
+  ['5.4', 'oversold', 'solution.ts', 'Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted', 'rush:1 rush:2 rush:3 rush:4 rush:5'],
 ]
 
 it.each(races)(

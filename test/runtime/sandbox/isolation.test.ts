@@ -43,8 +43,8 @@ describe('nodes share nothing: a program that tells nobody loses its values, thr
 
   it('the body of a message, which is copied as it is sent', async () => {
     const program = desk.solution.replace(
-      'node.send(neighbour, { type:',
-      'changedLater(node, neighbour, { type:',
+      'node.send(neighbor, { type:',
+      'changedLater(node, neighbor, { type:',
     )
     expect(program).toContain('changedLater(node')
     const changedLater =
