@@ -39,7 +39,7 @@ describe('workbench fanout', () => {
 
   it('says the same in words, with the curve and what formulas say', async () => {
     const text = await fanout('--nodes 25 --target 0.99 --rounds 5')
-    expect(text).toMatch(/smallest K with P\(everybody is informed\) at least 0\.99 is 3\./)
+    expect(text).toMatch(/smallest K with P\(every node is informed\) at least 0\.99 is 3\./)
     expect(text).toMatch(/asks for 15\./)
     expect(text).toMatch(/▸ 3 {2}0\.994726/)
     expect(text).toMatch(/binomial chain .* 0\.979813 +-0\.0149/)
@@ -59,7 +59,7 @@ describe('workbench fanout', () => {
 
   it('answers a guess at how K grows with two pictures in which the curves part and meet', async () => {
     const text = await fanout('--guess 12')
-    expect(text).toMatch(/Right: 1,000 nodes need K = 12, after 7 for 25 and 9 for 100\./)
+    expect(text).toMatch(/Right: 1,000 nodes need K = 12, versus 7 for 25 and 9 for 100\./)
     const [apart = [], together = []] = text
       .split(/^P\(all\) by .*$/m)
       .slice(1)
@@ -98,7 +98,7 @@ describe('workbench fanout', () => {
       promise: { pAll: 5e-6, pMiss: 1e-5 },
       minFanout: 6,
     })
-    expect(await fanout(line)).toMatch(/P\(all\) is right within 5e-6/)
+    expect(await fanout(line)).toMatch(/P\(all\) is accurate within 5e-6/)
   })
 
   it('holds simulated runs against the chance, with the same result for the same seed', async () => {
@@ -110,7 +110,7 @@ describe('workbench fanout', () => {
     // A right simulation strays so far less than once in a thousand million.
     expect(Math.abs(trials.share - pAll)).toBeLessThan(6.2 * Math.sqrt((pAll * (1 - pAll)) / 4000))
     expect((await json(line)).trials).toEqual(trials)
-    expect(await fanout(line)).toMatch(/of 4,000 simulated runs informed everybody.*Wilson, 99 %/s)
+    expect(await fanout(line)).toMatch(/of 4,000 simulated runs informed every node.*Wilson, 99 %/s)
   })
 
   it('looks for the rounds when the fanout is given', async () => {
@@ -126,7 +126,7 @@ describe('workbench fanout', () => {
     expect((await json(line)).minFanout).toBeNull()
     expect(await fanout(line)).toMatch(/No K is enough for 0\.99/)
     expect(await fanout('--nodes 100 --target 0.99 --solve rounds --fanout 3 --model once')).toMatch(
-      /does not get to 0\.99, however many the rounds/,
+      /never reaches 0\.99, in any number of rounds/,
     )
   })
 

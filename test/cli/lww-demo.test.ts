@@ -40,7 +40,7 @@ describe('workbench lww-demo', () => {
     const told = text.replace(/\s+/g, ' ')
     const [, lost = ''] = told.match(/of 4 acknowledged writes one was lost: (\w+)\./) ?? []
     expect(told).toContain(`wrote ${lost} at`)
-    expect(told).toMatch(/clock is 500 ms ahead: \w+ is dated/)
+    expect(told).toMatch(/clock is 500 ms ahead: \w+ is stamped/)
     expect(told).toContain('of the same 4 writes none was lost')
     expect(text).toMatch(new RegExp(`^ +${lost} .*LOST +kept, beside`, 'm'))
     expect(Math.max(...text.split('\n').map((row) => row.length))).toBeLessThanOrEqual(80)
@@ -85,7 +85,7 @@ describe('workbench lww-demo', () => {
   it('says how much of the shares may be chance, and less for more runs', async () => {
     const points = async (trials: string) => {
       const { stdout } = await runWorkbench(['lww-demo', '--trials', trials])
-      return Number(/moves a share by up to (\d+) points/.exec(stdout.replace(/\s+/g, ' '))?.[1])
+      return Number(/Sampling error is up to (\d+) points/.exec(stdout.replace(/\s+/g, ' '))?.[1])
     }
     const [few, many] = await Promise.all([points('2'), points('6')])
     expect(few).toBeGreaterThan(many)

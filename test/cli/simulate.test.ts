@@ -15,7 +15,7 @@ describe('workbench simulate', () => {
     expect(text).toMatch(
       /round {2}informed {2}messages {2}learned it\n\s+0\s+1\s+0 {2}n1\n\s+1\s+3\s+2 {2}n\d+ from n1, n\d+ from n1\n/,
     )
-    expect(text).toMatch(/Everybody is informed after \d rounds and \d+ messages/)
+    expect(text).toMatch(/All nodes are informed after \d rounds and \d+ messages/)
     expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
   })
 
@@ -56,19 +56,21 @@ describe('workbench simulate', () => {
       expect(course.interested.at(-1)).toBe(0)
       expect(course.residue).toBeCloseTo(1 - course.informed.at(-1) / 500, 12)
     }
-    expect(await simulate('--nodes 500 --model feedback-counter --pull')).toMatch(/every node asks another/)
+    expect(await simulate('--nodes 500 --model feedback-counter --pull')).toMatch(
+      /every node pulls from another/,
+    )
   })
 
   it('says why a coin leaves out fewer than the formula of textbooks', async () => {
     const text = (await simulate('--nodes 20000 --model feedback-coin --k 1')).replace(/\s+/g, ' ')
-    expect(text).toMatch(/\(s = 0\.1[78]\d\).* which is 0\.203\. There one call follows another\./)
+    expect(text).toMatch(/\(s = 0\.1[78]\d\).* which is 0\.203\. That assumes sequential calls\./)
     expect(await simulate('--nodes 500 --model blind-coin')).not.toMatch(/Textbooks/)
   })
 
   it('draws the curve of a cluster that is too large to list', async () => {
     const text = await simulate('--nodes 100000 --fanout 1 --model push-pull')
     expect(text).toMatch(/round 0 {2}nodes informed/)
-    expect(text).toMatch(/Everybody is informed after \d+ rounds/)
+    expect(text).toMatch(/All nodes are informed after \d+ rounds/)
     expect(text.split('\n').length).toBeLessThan(60)
   })
 
@@ -77,7 +79,7 @@ describe('workbench simulate', () => {
     expect(text).toMatch(/Table 1: push, feedback, counter/)
     expect(text).toMatch(/Table 3: pull, feedback, counter/)
     expect(text).toMatch(/s {7}paper {5}\.18 .*\n {10}ours +0\.1\d+/)
-    expect(text).toMatch(/figures come out\. Those marked ✗ do not: t_ave\./)
+    expect(text).toMatch(/values match\. Those marked ✗ do not: t_ave\./)
     expect(text).toMatch(/0\.2032, 0\.0595, 0\.0198, 0\.0070, 0\.0025/)
     expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
   })

@@ -6,7 +6,7 @@ import { allTasks } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { loadKeyMistakes } from '../../lib/course/track/study/key-mistakes.ts'
 import { loadPrerequisites } from '../../lib/course/track/study/prerequisites.ts'
-import { needlesslyWide } from '../ui/text/copied.ts'
+import { findOverflowingLines } from '../ui/text/overflow.ts'
 import { runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, escapeSequence, track } from './workbench.ts'
 
@@ -52,7 +52,7 @@ describe.concurrent('interview', () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(stdout.match(/^Model answer$/gm)).toHaveLength(1)
     expect(stdout).not.toMatch(escapeSequence)
-    expect(needlesslyWide(stdout.split('\n'), 80)).toEqual([])
+    expect(findOverflowingLines(stdout.split('\n'), 80)).toEqual([])
   })
 
   it('gives one question as JSON, or all of them', async () => {
@@ -234,10 +234,10 @@ describe.concurrent('prerequisites', () => {
       loadPrerequisites(findPackageRoot(), track).length,
     )
     expect(stdout).toMatch(
-      /^How the tasks build on each other\n[\s\S]*\n {2}4\.5 kv-benchmark +4\.3; and so /m,
+      /^How the tasks build on each other\n[\s\S]*\n {2}4\.5 kv-benchmark +4\.3; indirectly /m,
     )
     expect(stdout).not.toMatch(escapeSequence)
-    expect(needlesslyWide(stdout.split('\n'), 80)).toEqual([])
+    expect(findOverflowingLines(stdout.split('\n'), 80)).toEqual([])
   })
 
   it('says of one task what it needs and which come before it', async () => {

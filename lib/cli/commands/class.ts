@@ -16,7 +16,7 @@ import { hasGoToolchain } from '../../runtime/sandbox/go/build.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { writeClassReport } from '../../ui/html/class-report.ts'
 import { renderReportSection } from '../../ui/html/report-section.ts'
-import { classText } from '../../ui/text/class/class-text.ts'
+import { renderClassOverview } from '../../ui/text/class/class-text.ts'
 import { formatPath, truncate } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
@@ -73,7 +73,7 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
 /** Writes and prints the report, and returns the exit code. */
 function publish(report: ReportFolder, manifest: ClassManifest, context: CliContext): number {
   const overview = writeClassReport(report, manifest)
-  context.print(...classText(overview, context.style), '')
+  context.print(...renderClassOverview(overview, context.style), '')
   context.print(`Report: ${formatPath(join(report.path, 'index.html'), context.cwd)}`)
   return overview.learners.some(({ standings }) => standings.some(({ kind }) => kind === 'broke')) ? 3 : 0
 }

@@ -2,7 +2,7 @@ import type { ClassOverview } from '../../grading/class/overview.ts'
 import type { ClassRecord } from '../../grading/class/records.ts'
 import { pageFile } from '../../grading/class/report-folder.ts'
 import { mistakesTitle, stuckTitle } from '../text/class/class-text.ts'
-import { markOf } from '../text/class/standing.ts'
+import { getStandingBadge } from '../text/class/standing.ts'
 import { escapeMarkup } from '../text/markup.ts'
 import { paintAnsi } from '../text/paint.ts'
 import { unicodeSymbols } from '../text/symbols.ts'
@@ -10,7 +10,6 @@ import { pluralize } from '../text/text.ts'
 import { ansiToHtml } from './ansi-to-html.ts'
 import { renderPage } from './page.ts'
 
-/** What a learner needs to read: all that came of each program. */
 export function renderLearnerPage(learner: string, records: ClassRecord[]): string {
   return renderPage(
     learner,
@@ -22,27 +21,27 @@ export function renderLearnerPage(learner: string, records: ClassRecord[]): stri
   )
 }
 
-/** What a teacher needs to see, with the way to each learner's page. */
+/** The teacher's overview, with links to each learner's page. */
 export function renderClassPage({ tasks, learners, mistakes, stuck, skipped }: ClassOverview): string {
   const head = tasks.map(
     ({ task, title }) => `<th scope="col" title="${escapeMarkup(title)}">${escapeMarkup(task)}</th>`,
   )
   const rows = learners.map(({ learner, standings }) => {
     const cells = standings.map((standing) => {
-      const { sign, word, tone } = markOf(standing, unicodeSymbols)
-      const mark = ansiToHtml(paintAnsi(tone, sign))
-      return `<td><a href="${address(learner, standing.task)}" title="${word}" aria-label="${sign} ${word}">${mark}</a></td>`
+      const { glyph, label, tone } = getStandingBadge(standing, unicodeSymbols)
+      const badge = ansiToHtml(paintAnsi(tone, glyph))
+      return `<td><a href="${learnerUrl(learner, standing.task)}" title="${label}" aria-label="${glyph} ${label}">${badge}</a></td>`
     })
-    return `<tr><th scope="row">${link(learner)}</th>${cells.join('')}</tr>`
+    return `<tr><th scope="row">${renderLink(learner)}</th>${cells.join('')}</tr>`
   })
   return renderPage('Class', [
-    groups(
+    renderGroups(
       mistakesTitle,
-      mistakes.map(({ title, ...rest }) => ({ ...rest, what: title })),
+      mistakes.map(({ title, ...rest }) => ({ ...rest, description: title })),
     ),
-    groups(
+    renderGroups(
       stuckTitle,
-      stuck.map(({ at, ...rest }) => ({ ...rest, what: at })),
+      stuck.map(({ at, ...rest }) => ({ ...rest, description: at })),
     ),
     `<p class="part">${legend}</p>`,
     `<table><thead><tr><td></td>${head.join('')}</tr></thead>`,
@@ -53,21 +52,25 @@ export function renderClassPage({ tasks, learners, mistakes, stuck, skipped }: C
   ])
 }
 
-function groups(title: string, all: { task: string; what: string; learners: string[] }[]): string {
-  if (all.length === 0) return ''
-  const items = all.map(({ task, what, learners }) => {
-    const who = learners.map((learner) => link(learner, task)).join(', ')
-    return `<li>${pluralize(learners.length, 'learner')}: ${escapeMarkup(`${task} ${what}`)} (${who})</li>`
+function renderGroups(
+  title: string,
+  groups: { task: string; description: string; learners: string[] }[],
+): string {
+  if (groups.length === 0) return ''
+  const items = groups.map(({ task, description, learners }) => {
+    const links = learners.map((learner) => renderLink(learner, task)).join(', ')
+    return `<li>${pluralize(learners.length, 'learner')}: ${escapeMarkup(`${task} ${description}`)} (${links})</li>`
   })
   return `<details><summary>${title}</summary><ul>${items.join('\n')}</ul></details>`
 }
 
-function link(learner: string, task = ''): string {
-  return `<a href="${address(learner, task)}">${escapeMarkup(learner)}</a>`
+function renderLink(learner: string, task = ''): string {
+  return `<a href="${learnerUrl(learner, task)}">${escapeMarkup(learner)}</a>`
 }
 
-function address(learner: string, task: string): string {
+function learnerUrl(learner: string, task: string): string {
   return escapeMarkup(`${pageFile(learner)}${task === '' ? '' : `#${task}`}`)
 }
 
-const legend = '✓ passed, ★ gold check, ✗ failed, – not submitted, ? not graded. Each sign opens its report.'
+const legend =
+  '✓ passed, ★ gold check, ✗ failed, – not submitted, ? not graded. Each symbol opens its report.'

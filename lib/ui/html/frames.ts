@@ -5,82 +5,91 @@ import { paintAnsi } from '../text/paint.ts'
 import { unicodeSymbols } from '../text/symbols.ts'
 import { ansiToHtml } from './ansi-to-html.ts'
 
-/** What a run looks like at every moment at which something happens, for a page that cannot draw by itself. */
+/** Prerendered frames of a run, so the page needs no rendering code. */
 export type RunAnimation = {
-  /** Every line of any picture once, as HTML. */
+  /** The distinct HTML lines of all frames. */
   lines: string[]
   frames: Frame[]
-  /** The frame to begin with: where the run goes wrong, or its end. */
+  /** Index of the initial frame: the failure, or else the end of the run. */
   first: number
 }
 
-/** `views` has a picture for each width, by the numbers of its lines; `told` is the step of the explanation. */
-type Frame = { at: number; since: number; told: number | undefined; title: string; views: number[][] }
+/** `views` has one array of indexes into `lines` per frame width. `step` is the active explanation step. */
+type Frame = { at: number; since: number; step: number | undefined; title: string; views: number[][] }
 
-/** Columns of a picture, for wide and for narrow screens. */
+/** Widths in columns, for wide and narrow screens. */
 export const frameWidths = [76, 42] as const
 
-/** What the run screen draws with. */
 export const htmlRenderContext: ScreenContext = {
-  ...{ paint: paintAnsi, symbols: unicodeSymbols, render: undefined, base: '', spoken: false },
+  paint: paintAnsi,
+  symbols: unicodeSymbols,
+  render: undefined,
+  base: '',
+  spoken: false,
   remember: (_, make) => make(),
 }
 
-export function buildAnimation(exhibit: RunViewerState): RunAnimation {
-  const stops = thinned(stopsOf(exhibit))
-  const numbers = new Map<string, number>()
-  const numberOf = (line: string) => {
-    const number = numbers.get(line) ?? numbers.size
-    numbers.set(line, number)
-    return number
+export function buildAnimation(viewer: RunViewerState): RunAnimation {
+  const states = downsample(listStates(viewer))
+  const lineIndexes = new Map<string, number>()
+  const internLine = (line: string) => {
+    const index = lineIndexes.get(line) ?? lineIndexes.size
+    lineIndexes.set(line, index)
+    return index
   }
-  const pictures = stops.map((stop) => frameWidths.map((width) => picture(stop, width)))
-  const heights = frameWidths.map((_, view) => Math.max(...pictures.map((views) => views[view]?.length ?? 0)))
-  const frames = stops.map((stop, index) => ({
-    ...{ at: stop.at, since: sinceOf(stop), told: toldOf(stop).step },
-    title: headline(stop, htmlRenderContext.symbols.separator),
-    // All as high as the highest, so that nothing below them moves.
-    views: (pictures[index] ?? []).map((lines, view) =>
-      Array.from({ length: heights[view] ?? 0 }, (_, row) => numberOf(ansiToHtml(lines[row] ?? ''))),
+  const rendered = states.map((state) => frameWidths.map((width) => renderFrame(state, width)))
+  const heights = frameWidths.map((_, view) => Math.max(...rendered.map((views) => views[view]?.length ?? 0)))
+  const frames = states.map((state, index) => ({
+    at: state.at,
+    since: sinceOf(state),
+    step: toldOf(state).step,
+    title: headline(state, htmlRenderContext.symbols.separator),
+    // Pad all frames to the same height so the content below doesn't jump.
+    views: (rendered[index] ?? []).map((lines, view) =>
+      Array.from({ length: heights[view] ?? 0 }, (_, row) => internLine(ansiToHtml(lines[row] ?? ''))),
     ),
   }))
-  const isShown = (stop: RunViewerState) =>
-    stop.at === exhibit.at && toldOf(stop).step === toldOf(exhibit).step
-  const shown = stops.findIndex(isShown)
-  const first = shown === -1 ? stops.findLastIndex(({ at }) => at <= exhibit.at) : shown
-  return { lines: [...numbers.keys()], frames, first: Math.max(0, first) }
+  const isInitial = (state: RunViewerState) =>
+    state.at === viewer.at && toldOf(state).step === toldOf(viewer).step
+  const exactMatch = states.findIndex(isInitial)
+  const first = exactMatch === -1 ? states.findLastIndex(({ at }) => at <= viewer.at) : exactMatch
+  return { lines: [...lineIndexes.keys()], frames, first: Math.max(0, first) }
 }
 
-/** The cluster, the time, and the node that the step speaks of. */
-function picture(stop: RunViewerState, width: number): string[] {
-  const { why } = stop
-  const node = why?.steps[toldOf(stop).step ?? -1]?.node ?? stop.node
-  const exhibit = { ...stop, node }
+function renderFrame(state: RunViewerState, width: number): string[] {
+  const node = state.why?.steps[toldOf(state).step ?? -1]?.node ?? state.node
+  const viewer = { ...state, node }
   return [
-    ...networkPane(exhibit, { width, height: tallest }, htmlRenderContext),
-    ...['', ...timelinePane(exhibit, width, htmlRenderContext)],
-    ...['', ...nodePane(exhibit, width, htmlRenderContext)],
+    ...networkPane(viewer, { width, height: maxNetworkHeight }, htmlRenderContext),
+    '',
+    ...timelinePane(viewer, width, htmlRenderContext),
+    '',
+    ...nodePane(viewer, width, htmlRenderContext),
   ]
 }
 
-/** Every moment at which something happens; where several steps are told of one, each has its own. */
-function stopsOf(exhibit: RunViewerState): RunViewerState[] {
-  const { timeline, why } = exhibit
+/** One state per keyframe, or one per explanation step if several share a time. */
+function listStates(viewer: RunViewerState): RunViewerState[] {
+  const { timeline, why } = viewer
   return timeline.flatMap(({ at }) => {
-    const told = (why?.steps ?? []).flatMap((step, number) =>
-      step.at === at || (at === exhibit.at && number === exhibit.told) ? [number] : [],
+    const stepIndexes = (why?.steps ?? []).flatMap((step, index) =>
+      step.at === at || (at === viewer.at && index === viewer.told) ? [index] : [],
     )
-    return (told.length === 0 ? [undefined] : told).map((step) => ({ ...exhibit, at, told: step }))
+    return (stepIndexes.length === 0 ? [undefined] : stepIndexes).map((step) => ({
+      ...viewer,
+      at,
+      told: step,
+    }))
   })
 }
 
-/** Of very many, those that tell a step and every so many of the others. */
-function thinned(stops: RunViewerState[]): RunViewerState[] {
-  const every = Math.ceil(stops.length / most)
-  return stops.filter(
-    (stop, index) => index % every === 0 || stop.told !== undefined || index === stops.length - 1,
+/** Samples about `maxFrames` states, always keeping explanation steps and the final state. */
+function downsample(states: RunViewerState[]): RunViewerState[] {
+  const stride = Math.ceil(states.length / maxFrames)
+  return states.filter(
+    (state, index) => index % stride === 0 || state.told !== undefined || index === states.length - 1,
   )
 }
 
-const most = 200
-const tallest = 22
+const maxFrames = 200
+const maxNetworkHeight = 22

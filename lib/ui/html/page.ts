@@ -3,10 +3,7 @@ import { escapeMarkup } from '../text/markup.ts'
 import { playerScript } from './player.ts'
 import { stylesheet } from './stylesheet.ts'
 
-/**
- * A whole page from its parts, which are HTML. It needs no other file, and a browser lets it ask for none; of scripts
- * it runs its own alone, whatever a part may hold.
- */
+/** Builds a self-contained page from HTML fragments. Its CSP blocks all requests and any script but ours. */
 export function renderPage(title: string, parts: string[]): string {
   const hash = createHash('sha256').update(playerScript).digest('base64')
   const policy = `default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'sha256-${hash}'`
@@ -17,7 +14,7 @@ export function renderPage(title: string, parts: string[]): string {
     '<meta charset="utf-8">',
     `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    // Without it a browser would ask for one.
+    // Prevents a favicon request.
     '<link rel="icon" href="data:,">',
     `<title>${escapeMarkup(title)}</title>`,
     `<style>${stylesheet}</style>`,

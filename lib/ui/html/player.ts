@@ -1,10 +1,10 @@
-/** What moves a page: the slider and the steps go to a moment, and all that is shown of the run goes there together. */
+/** Runs in the browser and keeps the slider, steps, diagram and message list on the same frame. */
 export const playerScript = `
 for (const run of document.querySelectorAll('.run')) {
   const { lines, frames } = JSON.parse(run.querySelector('script').textContent)
   const slider = run.querySelector('input')
   const title = run.querySelector('output')
-  const pictures = run.querySelectorAll('.moment pre')
+  const diagrams = run.querySelectorAll('.moment pre')
   const steps = run.querySelectorAll('.why button')
   const messages = run.querySelectorAll('[data-at]')
   const show = (index) => {
@@ -12,10 +12,10 @@ for (const run of document.querySelectorAll('.run')) {
     slider.value = index
     slider.setAttribute('aria-valuetext', frame.title)
     title.textContent = frame.title
-    pictures.forEach((picture, view) => {
-      picture.innerHTML = frame.views[view].map((line) => lines[line]).join('\\n')
+    diagrams.forEach((diagram, view) => {
+      diagram.innerHTML = frame.views[view].map((line) => lines[line]).join('\\n')
     })
-    steps.forEach((step, number) => step.setAttribute('aria-current', number === frame.told ? 'step' : 'false'))
+    steps.forEach((button, number) => button.setAttribute('aria-current', number === frame.step ? 'step' : 'false'))
     for (const message of messages) {
       const at = Number(message.dataset.at)
       message.className = at > frame.at ? 'later' : at > frame.since ? 'fresh' : ''
@@ -26,9 +26,9 @@ for (const run of document.querySelectorAll('.run')) {
     }
   }
   slider.addEventListener('input', () => show(Number(slider.value)))
-  steps.forEach((step, number) => {
-    const index = frames.findIndex(({ told }) => told === number)
-    step.addEventListener('click', () => index !== -1 && show(index))
+  steps.forEach((button, number) => {
+    const index = frames.findIndex(({ step }) => step === number)
+    button.addEventListener('click', () => index !== -1 && show(index))
   })
   show(Number(slider.value))
 }

@@ -1,4 +1,3 @@
-/** How pages look: on a wide and a narrow screen, in the light, in the dark, and on paper. */
 export const stylesheet = `
 :root {
   color-scheme: light dark;

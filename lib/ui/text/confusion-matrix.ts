@@ -1,21 +1,18 @@
 import type { ConfusionMatrix, ConfusionRow } from '../../grading/grade/confusion-matrix.ts'
 
-/**
- * A confusion matrix as lines: a row a program, a column a mistake, numbered as the rows of the mistakes are. In a cell
- * stands in which place the program was named so: 1 is the first.
- */
+/** One row per program and one column per mistake. A cell is the rank of that diagnosis, starting at 1. */
 export function renderConfusionMatrix({ task, slugs, rows }: ConfusionMatrix): string[] {
-  const number = (slug: string) => `${slugs.indexOf(slug) + 1}`
+  const mistakeNumber = (slug: string) => `${slugs.indexOf(slug) + 1}`
   const label = ({ program, expected }: ConfusionRow) =>
-    `${(expected === null ? '' : number(expected)).padStart(2)} ${program}`
+    `${(expected === null ? '' : mistakeNumber(expected)).padStart(2)} ${program}`
   const title = `${task} named as`
-  const wide = Math.max(title.length, ...rows.map((row) => label(row).length))
+  const labelWidth = Math.max(title.length, ...rows.map((row) => label(row).length))
   const cells = (texts: string[]) => texts.map((text) => text.padStart(3)).join('')
   return [
-    title.padEnd(wide) + cells(slugs.map(number)),
+    title.padEnd(labelWidth) + cells(slugs.map(mistakeNumber)),
     ...rows.map((row) => {
-      const places = slugs.map((slug) => row.named.indexOf(slug) + 1)
-      const line = label(row).padEnd(wide) + cells(places.map((place) => (place === 0 ? '.' : `${place}`)))
+      const ranks = slugs.map((slug) => row.named.indexOf(slug) + 1)
+      const line = label(row).padEnd(labelWidth) + cells(ranks.map((rank) => (rank === 0 ? '.' : `${rank}`)))
       return row.right ? line : `${line}  wrong`
     }),
   ]

@@ -2,13 +2,10 @@ import stringWidth from 'string-width'
 import type { Paint } from './paint.ts'
 import { padEnd, padStart, wrap, wrapIndented } from './text.ts'
 
-/** A table of a Markdown text; its cells may be painted already. */
+/** Cells may contain ANSI styles. */
 export type MarkdownTable = { head: string[]; rows: string[][]; align: (string | null)[] }
 
-/**
- * In columns where they fit, the widest of them made narrower if need be; where that would leave it too narrow to read,
- * row by row, each cell behind its column's heading.
- */
+/** Wraps the widest column to fit `width`. If that makes it too narrow, prints "heading: cell" pairs instead. */
 export function renderMarkdownTable(
   { head, rows, align }: MarkdownTable,
   width: number,
@@ -17,31 +14,30 @@ export function renderMarkdownTable(
   const widths = head.map((heading, column) =>
     Math.max(stringWidth(heading), ...rows.map((row) => stringWidth(row[column] ?? ''))),
   )
-  const needed = widths.reduce((sum, wide) => sum + wide + gap.length, 0)
+  const needed = widths.reduce((sum, columnWidth) => sum + columnWidth + gap.length, 0)
   const widest = widths.indexOf(Math.max(...widths))
   if (needed > width) widths[widest] = (widths[widest] ?? 0) - (needed - width)
-  if (needed > width && (widths[widest] ?? 0) < readable) return rowByRow(head, rows, width, paint)
-  const line = (cells: string[]) =>
+  if (needed > width && (widths[widest] ?? 0) < minColumnWidth) return renderAsList(head, rows, width, paint)
+  const renderLine = (cells: string[]) =>
     cells
       .map((cell, column) => {
-        const [wide = 0, pad = align[column] === 'right' ? padStart : padEnd] = [widths[column]]
-        return gap + pad(cell, wide)
+        const pad = align[column] === 'right' ? padStart : padEnd
+        return gap + pad(cell, widths[column] ?? 0)
       })
       .join('')
       .trimEnd()
-  const lines = (row: string[]) =>
+  const renderRow = (row: string[]) =>
     wrap(row[widest] ?? '', widths[widest] ?? 0).map((part, index) =>
-      line(row.map((cell, column) => (column === widest ? part : index === 0 ? cell : ''))),
+      renderLine(row.map((cell, column) => (column === widest ? part : index === 0 ? cell : ''))),
     )
-  return [head.map((heading) => paint('strong', heading)), ...rows].flatMap(lines).join('\n')
+  return [head.map((heading) => paint('strong', heading)), ...rows].flatMap(renderRow).join('\n')
 }
 
-function rowByRow(head: string[], rows: string[][], width: number, paint: Paint): string {
+function renderAsList(head: string[], rows: string[][], width: number, paint: Paint): string {
   const cells = (row: string[]) =>
     row.map((cell, column) => `${paint('strong', head[column] ?? '')}: ${cell}`)
   return rows.flatMap((row) => wrapIndented(gap, cells(row).join(', '), width)).join('\n')
 }
 
 const gap = '  '
-/** The narrowest column in which text can be read that is broken between its words. */
-const readable = 16
+const minColumnWidth = 16

@@ -1,4 +1,4 @@
-/** The package brings no types; these are the parts that we use. */
+/** The package ships no types, so this declares the parts we use. */
 declare module 'marked-terminal' {
   import type { MarkedExtension } from 'marked'
 
@@ -26,11 +26,11 @@ declare module 'marked-terminal' {
     showSectionPrefix: boolean
     reflowText: boolean
     emoji: boolean
-    /** Columns that lists, quotations and code are moved in by. */
+    /** Indent for lists, block quotes and code. */
     tab: number
   }
 
-  /** `theme` says how cli-highlight shows each sort of token. */
+  /** `theme` is passed to cli-highlight. */
   export function markedTerminal(
     options: TerminalOptions,
     highlight: { theme: { [token: string]: Style } },

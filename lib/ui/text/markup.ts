@@ -1,11 +1,11 @@
 import { sanitize } from './text.ts'
 
-/** Any text as HTML and XML show it: as it is, and never as markup. It may stand between tags and in quotes. */
+/** Escapes text for HTML or XML content and quoted attributes. */
 export function escapeMarkup(text: string): string {
   return sanitize(text)
-    .replace(noCharacters, '')
-    .replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`)
+    .replace(illegalCharacters, '')
+    .replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`)
 }
 
-/** XML allows them in no form (https://www.w3.org/TR/xml/#charsets). */
-const noCharacters = /[\uFFFE\uFFFF]|\p{Surrogate}/gu
+/** Illegal in XML even when escaped (https://www.w3.org/TR/xml/#charsets). */
+const illegalCharacters = /[\uFFFE\uFFFF]|\p{Surrogate}/gu

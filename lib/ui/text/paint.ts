@@ -1,6 +1,6 @@
 import { styleText } from 'node:util'
 
-/** What a piece of text means. Colour only repeats what signs and words already say. */
+/** A semantic text style. Color must never be the only way information is conveyed. */
 export type Tone =
   | 'good'
   | 'bad'
@@ -14,16 +14,16 @@ export type Tone =
   | 'code'
   | 'selected'
 
-/** Colours a piece of text; the text itself, and how wide it is, stay the same. */
+/** Styles text without changing its content or width. */
 export type Paint = (tone: Tone, text: string) => string
 
 export const paintPlain: Paint = (_tone, text) => text
 
-/** Paints with the terminal's own sixteen colours, so that its owner's theme decides how they look. */
+/** Uses only the 16 standard colors, so the user's terminal theme applies. */
 export const paintAnsi: Paint = (tone, text) =>
   text === '' ? text : styleText(styles[tone], text, { validateStream: false })
 
-/** Whether a terminal with this environment wants colour (no-color.org, and Node's FORCE_COLOR, which wins). */
+/** Follows no-color.org. FORCE_COLOR takes precedence, as it does in Node.js. */
 export function shouldUseColor(env: { readonly [name: string]: string | undefined }): boolean {
   const { FORCE_COLOR: force } = env
   if (force !== undefined) return force !== '0' && force !== 'false'

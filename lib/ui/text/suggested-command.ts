@@ -1,13 +1,13 @@
 import type { RenderOptions } from './render-options.ts'
 import { fitsOnOneLine } from './simple-line.ts'
 
-/** A command to go on with, behind what comes of it. It is there to be copied: if it does not fit, below, on a line alone. */
+/** If the command doesn't fit after its label, it gets its own line so that it can be copied unbroken. */
 export function renderSuggestedCommand(
-  what: string,
+  label: string,
   command: string,
   { width, paint, hideCommandHints }: RenderOptions,
 ): string[] {
   if (hideCommandHints) return []
   const painted = paint('accent', command)
-  return fitsOnOneLine(what, painted, width) ? [`${what} ${painted}`] : [what.trimEnd(), `  ${painted}`]
+  return fitsOnOneLine(label, painted, width) ? [`${label} ${painted}`] : [label.trimEnd(), `  ${painted}`]
 }

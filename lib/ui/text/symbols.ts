@@ -1,63 +1,62 @@
-/** The signs that the views draw with. Each is one column wide unless it says otherwise. */
+/** The glyphs used by all views. Each is one column wide unless noted. */
 export type Symbols = {
   passed: string
   failed: string
   star: string
   noStar: string
   skipped: string
-  /** Not known, not reached, not begun. */
+  /** Placeholder for a missing value or an unfinished item. */
   empty: string
-  /** Learned a moment ago. */
+  /** Marks a newly learned value. */
   fresh: string
   pointer: string
   bullet: string
-  /** Between the parts of a line, with its spaces. */
+  /** Includes the surrounding spaces. */
   separator: string
   rule: string
-  /** How much: from none to all, in equal steps. */
+  /** From lightest to darkest. */
   shades: readonly string[]
-  /** How high: from the lowest to the whole height of a line. */
+  /** Bar heights, from lowest to a full cell. */
   levels: readonly string[]
-  /** A stretch of time in which something was so; empty where that cannot be drawn. */
+  /** Fills an interval on a timeline. An empty string disables timelines. */
   span: string
   axis: { vertical: string; corner: string; horizontal: string }
   bar: { done: string; left: string }
   arrows: { up: string; down: string; left: string; right: string }
   network: NetworkSymbols
   play: string
-  /** Turns while something is going on. */
   spinner: readonly string[]
   pause: string
   /** May be wider than one column. */
   ellipsis: string
 }
 
-/** How a cluster is drawn: every state of a node and of an edge has a shape of its own, which colour only repeats. */
+/** Every node and edge state has its own glyph, so diagrams work without color. */
 type NetworkSymbols = {
-  /** A node that had the value from a client, one that just learned it, that knows it, that still will. */
+  /** A node that got the value from a client, just learned it, has it, or will get it later. */
   origin: string
   fresh: string
   knows: string
-  waits: string
-  /** One that never learns it in this run, that knew it and no longer does, that is down, that stands still. */
+  pending: string
+  /** A node that never gets the value, dropped it, crashed, or is paused. */
   never: string
   forgot: string
   down: string
-  still: string
-  /** Edges across and down: idle, used, and where the value should have gone and did not. */
+  paused: string
+  /** Edge strokes, as [horizontal, vertical]. */
   idle: readonly [string, string]
   used: readonly [string, string]
   missing: readonly [string, string]
-  /** In the middle of an edge: nothing was sent, the message was lost, a partition cuts it, there is no such edge. */
+  /** Edge markers: never sent, lost, partitioned, or sent outside the topology. */
   unsent: string
   lost: string
   cut: string
   stray: string
-  /** Where a line leaves a row and comes back to it, to pass below the nodes in between. */
+  /** The left and right corners of an edge routed below a row of nodes. */
   detour: readonly [string, string]
-  /** A message under way: up, down, left, right. */
+  /** Messages in flight. */
   arrowheads: { up: string; down: string; left: string; right: string }
-  /** Where slanting lines are drawn in dots, eight to a character, the first of these; empty where they cannot be. */
+  /** The blank braille character, used for diagonal lines. Empty if braille is unavailable. */
   brailleBase: string
 }
 
@@ -80,11 +79,24 @@ export const unicodeSymbols: Symbols = {
   bar: { done: '█', left: '░' },
   arrows: { up: '↑', down: '↓', left: '←', right: '→' },
   network: {
-    ...{ origin: '◆', fresh: '◉', knows: '●', waits: '○' },
-    ...{ never: '⊘', forgot: '◌', down: '✖', still: '‖' },
-    ...{ idle: ['─', '│'], used: ['━', '┃'], missing: ['╌', '┆'] },
-    ...{ unsent: '∅', lost: '×', cut: '╳', stray: '≠', detour: ['╰', '╯'] },
-    ...{ arrowheads: { up: '▴', down: '▾', left: '◂', right: '▸' }, brailleBase: '\u2800' },
+    origin: '◆',
+    fresh: '◉',
+    knows: '●',
+    pending: '○',
+    never: '⊘',
+    forgot: '◌',
+    down: '✖',
+    paused: '‖',
+    idle: ['─', '│'],
+    used: ['━', '┃'],
+    missing: ['╌', '┆'],
+    unsent: '∅',
+    lost: '×',
+    cut: '╳',
+    stray: '≠',
+    detour: ['╰', '╯'],
+    arrowheads: { up: '▴', down: '▾', left: '◂', right: '▸' },
+    brailleBase: '\u2800',
   },
   play: '▶',
   spinner: ['◐', '◓', '◑', '◒'],
@@ -111,11 +123,24 @@ export const asciiSymbols: Symbols = {
   bar: { done: '#', left: '.' },
   arrows: { up: '^', down: 'v', left: '<', right: '>' },
   network: {
-    ...{ origin: '@', fresh: '*', knows: '#', waits: 'o' },
-    ...{ never: '!', forgot: '?', down: 'x', still: '=' },
-    ...{ idle: ['-', '|'], used: ['=', 'H'], missing: ['.', ':'] },
-    ...{ unsent: '0', lost: '~', cut: '/', stray: '%', detour: ['\\', '/'] },
-    ...{ arrowheads: { up: '^', down: 'v', left: '<', right: '>' }, brailleBase: '' },
+    origin: '@',
+    fresh: '*',
+    knows: '#',
+    pending: 'o',
+    never: '!',
+    forgot: '?',
+    down: 'x',
+    paused: '=',
+    idle: ['-', '|'],
+    used: ['=', 'H'],
+    missing: ['.', ':'],
+    unsent: '0',
+    lost: '~',
+    cut: '/',
+    stray: '%',
+    detour: ['\\', '/'],
+    arrowheads: { up: '^', down: 'v', left: '<', right: '>' },
+    brailleBase: '',
   },
   play: '>',
   spinner: ['|', '/', '-', '\\'],
@@ -123,28 +148,28 @@ export const asciiSymbols: Symbols = {
   ellipsis: '...',
 }
 
-/** For text that is read out: signs that only repeat a word are left out, and what has a name is called by it. */
+/** Omits decorative glyphs and spells out the meaningful ones. */
 export const screenReaderSymbols: Symbols = {
   ...asciiSymbols,
-  ...{
-    passed: '',
-    failed: '',
-    noStar: '',
-    skipped: '',
-    star: 'star',
-    pointer: '',
-    bullet: '-',
-    separator: ', ',
-  },
+  passed: '',
+  failed: '',
+  noStar: '',
+  skipped: '',
+  star: 'star',
+  pointer: '',
+  bullet: '-',
+  separator: ', ',
   rule: '',
   empty: '-',
   fresh: ' new',
   span: '',
   arrows: { up: 'up arrow', down: 'down arrow', left: 'left arrow', right: 'right arrow' },
-  ...{ play: '', pause: '', spinner: [''] },
+  play: '',
+  pause: '',
+  spinner: [''],
 }
 
-/** ASCII where the terminal or its locale says that it knows nothing more; Unicode otherwise. */
+/** Uses Unicode unless the terminal or locale doesn't support it. */
 export function detectSymbols(env: { readonly [name: string]: string | undefined }): Symbols {
   if (env.TERM === 'dumb' || env.TERM === 'linux') return asciiSymbols
   const locale = env.LC_ALL || env.LC_CTYPE || env.LANG

@@ -4,33 +4,33 @@ import type { MarkdownRenderer } from './markdown.ts'
 import type { RenderOptions } from './render-options.ts'
 import { padEnd, wrapIndented } from './text.ts'
 
-/** What a learner needs to begin: the first layer of a task's text, and what is graded, below it. */
+/** The task's overview section, followed by its checks. */
 export function renderTaskOverview(
   { overview, checks }: Pick<TaskSections, 'overview' | 'checks'>,
   render: MarkdownRenderer,
-  pen: RenderOptions,
+  style: RenderOptions,
 ): string[] {
-  const { symbols, paint, width } = pen
+  const { symbols, paint, width } = style
   const title = `${symbols.rule.repeat(2)} What is graded `.trimStart()
   const rule = symbols.rule.repeat(Math.max(0, width - title.length))
-  return [...render(overview, pen), paint('quiet', title + rule), ...checkList(checks, pen)]
+  return [...render(overview, style), paint('quiet', title + rule), ...renderChecks(checks, style)]
 }
 
-/** In two columns where both have room, the second going on where the first ends. */
-function checkList(checks: CheckDescription[], { symbols, paint, width }: RenderOptions): string[] {
+/** Uses two columns if they fit. */
+function renderChecks(checks: CheckDescription[], { symbols, paint, width }: RenderOptions): string[] {
   const items = checks.map(({ name, gold }) => ({
-    sign: `  ${gold ? paint('gold', symbols.star) : paint('quiet', symbols.empty)} `,
+    prefix: `  ${gold ? paint('gold', symbols.star) : paint('quiet', symbols.empty)} `,
     name,
   }))
   const height = Math.ceil(items.length / 2)
-  const lines = items.map(({ sign, name }) => sign + name)
+  const lines = items.map(({ prefix, name }) => prefix + name)
   const [left, right] = [lines.slice(0, height), lines.slice(height)]
-  const column = widest(left)
-  if (column + widest(right) > width)
-    return items.flatMap(({ sign, name }) => wrapIndented(sign, name, width))
-  return left.map((line, row) => (row < right.length ? padEnd(line, column) + right[row] : line))
+  const leftWidth = maxWidth(left)
+  if (leftWidth + maxWidth(right) > width)
+    return items.flatMap(({ prefix, name }) => wrapIndented(prefix, name, width))
+  return left.map((line, row) => (row < right.length ? padEnd(line, leftWidth) + right[row] : line))
 }
 
-function widest(lines: string[]): number {
+function maxWidth(lines: string[]): number {
   return Math.max(0, ...lines.map((line) => stringWidth(line)))
 }

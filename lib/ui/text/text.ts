@@ -5,88 +5,86 @@ import wrapAnsi from 'wrap-ansi'
 
 export { formatDuration, formatMetric, pluralize } from '../../grading/checks/format.ts'
 
-/** Text from outside, such as a program's own error, without anything that would move a terminal's cursor. */
+/** Strips terminal escapes and control characters, except newlines, from untrusted text. */
 export function sanitize(text: string): string {
-  return stripVTControlCharacters(text).replaceAll('\t', '  ').replace(controls, '')
+  return stripVTControlCharacters(text).replaceAll('\t', '  ').replace(controlCharacters, '')
 }
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for; line feeds may stay
-const controls = /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u2069]/g
+// biome-ignore lint/suspicious/noControlCharactersInRegex: matching them is the purpose
+const controlCharacters = /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u2069]/g
 
 /**
- * Breaks a text, which may be coloured and hold line breaks, between words into lines of `width` columns. A word that
- * is longer, such as an address, and a command in backticks stay whole on a line that is longer: a terminal goes on in
- * its next line by itself, and what is copied from there or clicked is whole.
+ * Word-wraps text that may contain ANSI styles and newlines. Long words, such as URLs, and commands in backticks
+ * overflow instead of breaking, so they can be clicked or copied.
  */
 export function wrap(text: string, width: number): string[] {
-  const joined = text.replace(quotedCommand, makeNonBreaking)
-  return lines(joined, width, false).map((line) => line.replaceAll(joint, ' '))
+  const protectedText = text.replace(quotedCommand, makeNonBreaking)
+  return wrapLines(protectedText, width, false).map((line) => line.replaceAll(spacePlaceholder, ' '))
 }
 
-/** A text that `wrap` will not break. */
+/** Prevents `wrap` from breaking the text at its spaces. */
 export function makeNonBreaking(text: string): string {
-  return text.replaceAll(' ', joint)
+  return text.replaceAll(' ', spacePlaceholder)
 }
 
 const quotedCommand = /`npx workbench [^`\n]*`/g
-const joint = '\uE001'
+const spacePlaceholder = '\uE001'
 
-/** A line as a screen shows it, which has nothing beyond its edge: it goes on below its beginning, if need be within a word. */
+/** Wraps strictly to `width`, breaking words if needed and preserving the indent. */
 export function hardWrap(line: string, width: number): string[] {
   const indent = (/^ */.exec(line)?.[0] ?? '').slice(0, width / 2)
-  return lines(line.trimStart(), width - indent.length, true).map((part) => indent + part)
+  return wrapLines(line.trimStart(), width - indent.length, true).map((part) => indent + part)
 }
 
-function lines(text: string, width: number, hard: boolean): string[] {
-  // wrap-ansi takes a millisecond for a line, and most need no wrapping.
+function wrapLines(text: string, width: number, hard: boolean): string[] {
+  // Fast path: wrap-ansi takes about 1 ms per line.
   if (!text.includes('\n') && stringWidth(text) <= width) return [text.trim()]
   return wrapAnsi(text, Math.max(1, width), { hard })
     .split('\n')
     .map((line) => line.trimEnd())
 }
 
-/** Wraps `text` behind `first`; the lines that follow stand under its beginning. */
-export function wrapIndented(first: string, text: string, width: number): string[] {
-  const indent = Math.min(stringWidth(first), Math.max(0, width - 10))
+/** Wraps `text` after `prefix`, with a hanging indent. */
+export function wrapIndented(prefix: string, text: string, width: number): string[] {
+  const indent = Math.min(stringWidth(prefix), Math.max(0, width - 10))
   const [head = '', ...rest] = wrap(text, width - indent)
-  return [`${first}${head}`.trimEnd(), ...rest.map((line) => `${' '.repeat(indent)}${line}`)]
+  return [`${prefix}${head}`.trimEnd(), ...rest.map((line) => `${' '.repeat(indent)}${line}`)]
 }
 
-/** Shortens a line, which may be coloured, to `width` columns, saying with `ellipsis` that something is missing. */
+/** Truncates a line that may contain ANSI styles. `width` includes the ellipsis. */
 export function truncate(line: string, width: number, ellipsis: string): string {
   if (stringWidth(line) <= width) return line
-  let room = width - stringWidth(ellipsis)
-  if (room < 0) return ellipsis.slice(0, width)
+  let available = width - stringWidth(ellipsis)
+  if (available < 0) return ellipsis.slice(0, width)
   let clipped = ''
-  let cut = false
-  // All colours are kept, so that those which began before the cut end after it.
-  for (const part of line.split(colours)) {
+  let isFull = false
+  // Keep every escape sequence, so that open styles still get closed.
+  for (const part of line.split(ansiStyle)) {
     if (part.startsWith('\u001b')) clipped += part
-    else if (!cut) {
+    else if (!isFull) {
       graphemes ??= new Intl.Segmenter()
       for (const { segment } of graphemes.segment(part)) {
-        room -= stringWidth(segment)
-        cut = room < 0
-        clipped += cut ? ellipsis : segment
-        if (cut) break
+        available -= stringWidth(segment)
+        isFull = available < 0
+        clipped += isFull ? ellipsis : segment
+        if (isFull) break
       }
     }
   }
   return clipped
 }
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: colours begin with one
-const colours = /(\u001b\[[\d;]*m)/
-/** Made when first needed, which takes 10 ms. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI sequences start with ESC
+const ansiStyle = /(\u001b\[[\d;]*m)/
+/** Created lazily, because construction takes 10 ms. */
 let graphemes: Intl.Segmenter | undefined
 
-/** A path as a person would write it from `base`. */
+/** Relative to `base` if the file is inside it. */
 export function formatPath(file: string, base: string): string {
-  const short = relative(base, file)
-  return short === '' || short.startsWith('..') ? file : short
+  const relativePath = relative(base, file)
+  return relativePath === '' || relativePath.startsWith('..') ? file : relativePath
 }
 
-/** Shortens a path from its beginning: its end says which file it is. */
 export function truncateStart(path: string, width: number, ellipsis: string): string {
   return path.length <= width
     ? path
@@ -101,10 +99,10 @@ export function padStart(text: string, width: number): string {
   return ' '.repeat(Math.max(0, width - stringWidth(text))) + text
 }
 
-/** One line with something at both ends; where both do not fit, the left end is shortened. */
+/** Aligns `left` and `right` to the two edges, truncating `left` if needed. */
 export function justify(left: string, right: string, width: number, ellipsis: string): string {
   if (right === '') return truncate(left, width, ellipsis)
-  const room = width - stringWidth(right) - 1
-  if (room < 1) return truncate(right, width, ellipsis)
-  return `${padEnd(truncate(left, room, ellipsis), room)} ${right}`
+  const available = width - stringWidth(right) - 1
+  if (available < 1) return truncate(right, width, ellipsis)
+  return `${padEnd(truncate(left, available, ellipsis), available)} ${right}`
 }

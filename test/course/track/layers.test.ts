@@ -11,7 +11,7 @@ import type { Grader } from '../../../lib/grading/grade/grader.ts'
 import { layoutOf } from '../../../lib/ui/terminal/layout.ts'
 import { loadMarkdownRenderer } from '../../../lib/ui/text/markdown.ts'
 import { renderTaskOverview } from '../../../lib/ui/text/task-overview.ts'
-import { plainPen } from '../../ui/text/pen.ts'
+import { plainStyle } from '../../ui/text/style.ts'
 
 const all = allTasks(loadTrack(findPackageRoot()))
 const render = await loadMarkdownRenderer()
@@ -25,7 +25,7 @@ describe.each(all)('the text of $number', (task) => {
   const text = readTaskSections(task)
 
   it('begins with what fits a terminal of 80 columns and 24 lines, whole', () => {
-    const lines = renderTaskOverview(text, render, plainPen(78))
+    const lines = renderTaskOverview(text, render, plainStyle(78))
     const { body } = layoutOf({ columns: 80, rows: 24 })
     expect(lines.slice(body), `it has ${lines.length} lines, and there is room for ${body}`).toEqual([])
   })

@@ -72,7 +72,7 @@ async function gradedTwice(
 describe('a run that was seen to fail, when the program is graded again', () => {
   it('stands beside itself at the same moment, and both go on together', async () => {
     const shown = await gradedTwice(mended, [])
-    expect(shown()).toMatch(/^Before, at 100 ms · 1 of 2 know 42 +│ Now · 1 of 2 know 42 · 1 under way$/m)
+    expect(shown()).toMatch(/^Before, at 100 ms · 1 of 2 know 42 +│ Now · 1 of 2 know 42 · 1 in flight$/m)
     expect(shown()).toMatch(/^◆n1╌+∅╌+⊘n2 +│ ◆n1▸━+○n2$/m)
     expect(shown()).toContain('│ ✓ This run holds now.')
     expect(shown()).toContain('Passed')

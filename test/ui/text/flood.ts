@@ -5,14 +5,14 @@ import type { Body, Json, Message } from '../../../lib/simulator/protocol/messag
 import type { Plan, PlannedOperation, Topology } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 
-/** Real runs to draw: a flooding program on the simulator itself. */
+/** Simulates a flooding broadcast, to give renderer tests a real trace. */
 export function floodTrace(
   topology: Topology,
   operations: PlannedOperation[],
-  plan: Partial<Plan> = {},
+  overrides: Partial<Plan> = {},
 ): Trace {
   const recorder = createMemoryRecorder()
-  const whole: Plan = {
+  const plan: Plan = {
     scenario: 'drawing',
     seed: 1,
     nodes: Object.keys(topology),
@@ -23,10 +23,10 @@ export function floodTrace(
     until: 10_000,
     observe: { request: { type: 'read' }, reply: 'read_ok', field: 'messages' },
     contract: { broadcast: { message: 'value' }, topology: { topology: 'topology' }, read: {} },
-    ...plan,
+    ...overrides,
   }
-  const end = simulate(whole, flood, recorder)
-  return { version: 1, plan: whole, events: recorder.events, end }
+  const end = simulate(plan, flood, recorder)
+  return { version: 1, plan, events: recorder.events, end }
 }
 
 export function broadcast(at: number, node: string, message: number | string): PlannedOperation {
@@ -52,7 +52,7 @@ export function ring(length: number): Topology {
 }
 
 export function grid(side: number): Topology {
-  const near = (index: number) => {
+  const adjacent = (index: number) => {
     const [x, y] = [index % side, Math.floor(index / side)]
     return [
       x > 0 && index - 1,
@@ -64,9 +64,9 @@ export function grid(side: number): Topology {
   return Object.fromEntries(
     ids(side * side).map((id, index) => [
       id,
-      near(index)
-        .filter((neighbour) => neighbour !== false)
-        .map((neighbour) => `n${neighbour + 1}`),
+      adjacent(index)
+        .filter((neighbor) => neighbor !== false)
+        .map((neighbor) => `n${neighbor + 1}`),
     ]),
   )
 }
@@ -80,25 +80,25 @@ const flood: NodeProgram = { create: (host) => new Flood(host) }
 class Flood implements ProgramInstance {
   readonly #host: NodeHost
   readonly #seen = new Set<unknown>()
-  #neighbours: string[] = []
+  #neighbors: string[] = []
 
   constructor(host: NodeHost) {
     this.#host = host
   }
 
   receive({ src, body }: Message): void {
-    if (body.type === 'topology') this.#neighbours = (body.topology as Topology)[this.#host.id] ?? []
+    if (body.type === 'topology') this.#neighbors = (body.topology as Topology)[this.#host.id] ?? []
     if (body.type === 'broadcast' && !this.#seen.has(body.message)) {
       this.#seen.add(body.message)
-      for (const neighbour of this.#neighbours) {
-        if (neighbour !== src) this.#send(neighbour, { type: 'broadcast', message: body.message })
+      for (const neighbor of this.#neighbors) {
+        if (neighbor !== src) this.#send(neighbor, { type: 'broadcast', message: body.message })
       }
     }
     if (body.msg_id !== undefined) this.#send(src, { type: `${body.type}_ok` }, body.msg_id)
   }
 
-  query(_requests: readonly Body[], answer: (index: number, body: Body) => void): void {
-    answer(0, { type: 'read_ok', messages: [...this.#seen] as Json[] })
+  query(_requests: readonly Body[], reply: (index: number, body: Body) => void): void {
+    reply(0, { type: 'read_ok', messages: [...this.#seen] as Json[] })
   }
 
   #send(dest: string, body: Body, inReplyTo?: number): void {

@@ -6,8 +6,8 @@ import { readTaskHints, readTaskText } from '../../../lib/course/track/task-text
 import { loadMarkdownRenderer, type MarkdownRenderer } from '../../../lib/ui/text/markdown.ts'
 import { paintAnsi, paintPlain } from '../../../lib/ui/text/paint.ts'
 import { asciiSymbols } from '../../../lib/ui/text/symbols.ts'
-import { needlesslyWide } from './copied.ts'
-import { plainPen } from './pen.ts'
+import { findOverflowingLines } from './overflow.ts'
+import { plainStyle } from './style.ts'
 
 let render: MarkdownRenderer
 
@@ -15,29 +15,29 @@ beforeAll(async () => {
   render = await loadMarkdownRenderer()
 })
 
-const lines = (markdown: string, width = 60) => render(markdown, plainPen(width))
+const lines = (markdown: string, width = 60) => render(markdown, plainStyle(width))
 
 describe('prose', () => {
-  it('is joined and wrapped anew', () => {
+  it('is reflowed', () => {
     expect(lines('one two\nthree four', 9)).toEqual(['one two', 'three', 'four'])
   })
 
-  it('keeps its signs where there is no colour, and loses them where there is', () => {
+  it('keeps Markdown punctuation only when color is off', () => {
     expect(lines('## Why\n\nReturn `x`, **now**.')).toEqual(['## Why', '', 'Return `x`, now.'])
-    expect(render('## Why\n\nReturn `x`.', { ...plainPen(60), paint: paintAnsi })).toEqual([
+    expect(render('## Why\n\nReturn `x`.', { ...plainStyle(60), paint: paintAnsi })).toEqual([
       paintAnsi('title', 'Why'),
       '',
       `Return ${paintAnsi('code', 'x')}.`,
     ])
   })
 
-  it('shows entities as what they stand for', () => {
+  it('decodes HTML entities', () => {
     expect(lines('5 &lt; 6 & `a < b`')).toEqual(['5 < 6 & `a < b`'])
   })
 })
 
 describe('lists', () => {
-  it('hang under their first words, with their own formatting', () => {
+  it('use a hanging indent and render inline formatting', () => {
     expect(lines('- one **bold** `code` and\n  more words\n- two', 20)).toEqual([
       '  • one bold `code`',
       '    and more words',
@@ -45,9 +45,9 @@ describe('lists', () => {
     ])
   })
 
-  it('are numbered, and bulleted in ASCII', () => {
+  it('support numbers and ASCII bullets', () => {
     expect(lines('1. one\n2. two')).toEqual(['  1. one', '  2. two'])
-    expect(render('- one', { ...plainPen(60), symbols: asciiSymbols })).toEqual(['  * one'])
+    expect(render('- one', { ...plainStyle(60), symbols: asciiSymbols })).toEqual(['  * one'])
   })
 })
 
@@ -64,7 +64,7 @@ describe('code', () => {
 describe('tables', () => {
   const table = '| network | n |\n| --- | --: |\n| `line` of 5 | 5 |\n| grid | 25 |'
 
-  it('align their columns as told', () => {
+  it('respect column alignment', () => {
     expect(lines(table)).toEqual(['  network       n', '  `line` of 5   5', '  grid         25'])
   })
 
@@ -72,7 +72,7 @@ describe('tables', () => {
     expect(lines('| a |\n| --- |\n| `x: 1` |')).toEqual(['  a', '  `x: 1`'])
   })
 
-  it('wrap their widest column where they do not fit', () => {
+  it('wrap their widest column to fit', () => {
     const wide =
       '| n | what happens |\n| --: | --- |\n| 5 | cut in two for ten seconds |\n| 25 | all is quiet |'
     expect(lines(wide, 24)).toEqual([
@@ -83,28 +83,28 @@ describe('tables', () => {
     ])
   })
 
-  it('are told row by row where that would leave too little room', () => {
+  it('fall back to a list on a narrow terminal', () => {
     expect(lines(table, 14).join(' ').replace(/\s+/g, ' ')).toContain('network: grid, n: 25')
   })
 })
 
-describe('a command in a text', () => {
+describe('an inline command', () => {
   const command = '`npx workbench fanout --nodes 25 --model once`'
 
-  it.each([paintPlain, paintAnsi])('stays in one line, to be copied, even where it is longer', (paint) => {
-    const rendered = render(`It is less, as ${command} says of it.`, { ...plainPen(30), paint })
+  it.each([paintPlain, paintAnsi])('stays on one line even if it overflows', (paint) => {
+    const rendered = render(`Run ${command} to check.`, { ...plainStyle(30), paint })
     expect(rendered.map(stripVTControlCharacters)).toContain(
       paint === paintPlain ? command : command.replaceAll('`', ''),
     )
   })
 })
 
-describe('the texts that ship', () => {
-  it.each([38, 78, 118])('fit %i columns with nothing of Markdown left over', (width) => {
+describe('task descriptions and hints', () => {
+  it.each([38, 78, 118])('fit in %i columns with no leftover markup', (width) => {
     for (const task of allTasks(loadTrack(findPackageRoot()))) {
       for (const text of [readTaskText(task), ...readTaskHints(task).map((hint) => hint.text)]) {
-        const rendered = render(text, { ...plainPen(width), paint: paintAnsi })
-        expect(needlesslyWide(rendered, width)).toEqual([])
+        const rendered = render(text, { ...plainStyle(width), paint: paintAnsi })
+        expect(findOverflowingLines(rendered, width)).toEqual([])
         expect(rendered.join('\n')).not.toMatch(/\*\*|^#|[\uE000\uE001]|&lt;|\*#COLON/m)
       }
     }

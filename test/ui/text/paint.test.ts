@@ -3,17 +3,17 @@ import { paintAnsi, paintPlain, shouldUseColor } from '../../../lib/ui/text/pain
 import { asciiSymbols, detectSymbols, unicodeSymbols } from '../../../lib/ui/text/symbols.ts'
 
 describe('paint', () => {
-  it('adds colour around a text, or nothing', () => {
+  it('adds escape codes only in ANSI mode', () => {
     expect(paintAnsi('good', 'yes')).toBe('\u001b[32myes\u001b[39m')
     expect(paintPlain('good', 'yes')).toBe('yes')
   })
 
-  it('of an empty text is empty', () => {
+  it('leaves an empty string empty', () => {
     expect(paintAnsi('good', '')).toBe('')
   })
 })
 
-describe('colour', () => {
+describe('shouldUseColor', () => {
   it.each([
     [{}, true],
     [{ NO_COLOR: '1' }, false],
@@ -21,8 +21,8 @@ describe('colour', () => {
     [{ TERM: 'dumb' }, false],
     [{ FORCE_COLOR: '0' }, false],
     [{ FORCE_COLOR: '1', NO_COLOR: '1' }, true],
-  ])('with %o is wanted: %s', (env, wanted) => {
-    expect(shouldUseColor(env)).toBe(wanted)
+  ])('given %o returns %s', (env, expected) => {
+    expect(shouldUseColor(env)).toBe(expected)
   })
 })
 
@@ -37,7 +37,7 @@ describe('symbols', () => {
     expect(detectSymbols(env)).toBe(symbols)
   })
 
-  it('of ASCII are nothing but ASCII', () => {
+  it('include a pure ASCII set', () => {
     expect(JSON.stringify(asciiSymbols)).toMatch(/^[ -~]+$/)
   })
 })

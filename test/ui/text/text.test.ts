@@ -18,7 +18,7 @@ import {
 describe('wrap', () => {
   const anyText = fc.string({ unit: fc.constantFrom('a', 'bc', ' ', '-', 'é', '木', '🎉', '\n') })
 
-  it('never makes a line of several words wider than asked, and never breaks a word, whatever the text', () => {
+  it('fits the width without breaking words', () => {
     fc.assert(
       fc.property(anyText, fc.integer({ min: 2, max: 60 }), (text, width) => {
         const lines = wrap(text, width)
@@ -29,19 +29,19 @@ describe('wrap', () => {
     )
   })
 
-  it('keeps a command in backticks whole, to be copied', () => {
+  it('never breaks a command in backticks', () => {
     expect(wrap('See `npx workbench hint 1.1` for a hint', 12)).toEqual([
       ...['See', '`npx workbench hint 1.1`', 'for a hint'],
     ])
   })
 
-  it('begins the colour again on the next line', () => {
+  it('carries color over to the next line', () => {
     expect(wrap(paintAnsi('bad', 'one two'), 4)).toEqual([paintAnsi('bad', 'one'), paintAnsi('bad', 'two')])
   })
 })
 
-describe('within', () => {
-  it('never makes a line wider than asked, whatever the text', () => {
+describe('hardWrap', () => {
+  it('never exceeds the width', () => {
     fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom('a', 'bc', ' ', '-', 'é', '木', '🎉', '\n') }),
@@ -53,39 +53,39 @@ describe('within', () => {
     )
   })
 
-  it('goes on under the beginning of the line', () => {
+  it('preserves the indent', () => {
     expect(hardWrap('  https://example.org/', 12)).toEqual(['  https://ex', '  ample.org/'])
   })
 })
 
-describe('hang', () => {
-  it('puts the lines that follow under the first', () => {
+describe('wrapIndented', () => {
+  it('uses a hanging indent', () => {
     expect(wrapIndented('Fix  ', 'keep a set of values', 15)).toEqual(['Fix  keep a set', '     of values'])
   })
 
-  it('leaves room for words when the first part is as wide as the line', () => {
+  it('keeps the text when the prefix nearly fills the line', () => {
     const lines = wrapIndented('a long beginning ', 'word', 20)
     expect(lines.every((line) => stringWidth(line) <= 27)).toBe(true)
     expect(lines.join(' ')).toContain('word')
   })
 })
 
-describe('clip', () => {
-  it('says that something is missing', () => {
+describe('truncate', () => {
+  it('appends the ellipsis', () => {
     expect(truncate('broadcast', 6, '…')).toBe('broad…')
     expect(truncate('broadcast', 6, '...')).toBe('bro...')
   })
 
-  it('leaves alone what fits', () => {
+  it('leaves short text unchanged', () => {
     expect(truncate('broadcast', 9, '…')).toBe('broadcast')
   })
 
-  it('ends the colours that began before the cut', () => {
+  it('closes open ANSI styles', () => {
     const line = paintAnsi('bad', 'broad') + paintAnsi('good', 'cast')
     expect(truncate(line, 4, '…')).toBe('\u001b[31mbro…\u001b[39m\u001b[32m\u001b[39m')
   })
 
-  it('keeps to the width, whatever the characters', () => {
+  it('never exceeds the width', () => {
     const text = fc.string({ unit: fc.constantFrom('a', ' ', 'é', '木', '🎉', '\u001b[31m', '\u001b[39m') })
     fc.assert(
       fc.property(
@@ -103,14 +103,14 @@ describe('clip', () => {
     expect(truncateStart('/home/ada/task.ts', 8, '…')).toBe('…task.ts')
   })
 
-  it('has nothing to add where there is no room at all', () => {
+  it('handles a width no larger than the ellipsis', () => {
     expect(stringWidth(truncate('broadcast', 1, '…'))).toBeLessThanOrEqual(1)
     expect(stringWidth(truncate('broadcast', 2, '...'))).toBeLessThanOrEqual(2)
   })
 })
 
 describe('justify', () => {
-  it('sets the right part at the end', () => {
+  it('right-aligns the second part', () => {
     expect(justify('left', 'right', 14, '…')).toBe('left     right')
   })
 
@@ -119,17 +119,17 @@ describe('justify', () => {
   })
 })
 
-describe('clean', () => {
-  it('takes out what would move the cursor or colour the rest', () => {
+describe('sanitize', () => {
+  it('strips escape sequences and control characters', () => {
     expect(sanitize('a\u0007\u001b[2J\u001b[31mb\r\tc\u009b1A')).toBe('ab  c')
   })
 
-  it('keeps lines and every letter', () => {
+  it('keeps newlines and non-ASCII text', () => {
     expect(sanitize('zwei\nZeilen: é 木 🎉')).toBe('zwei\nZeilen: é 木 🎉')
   })
 })
 
-describe('numbers', () => {
+describe('number formatting', () => {
   it.each([
     [0, '0'],
     [999, '999'],
@@ -142,7 +142,7 @@ describe('numbers', () => {
     expect(formatMetric(number)).toBe(text)
   })
 
-  it('make words plural', () => {
+  it('pluralizes nouns', () => {
     expect([pluralize(1, 'node'), pluralize(2, 'node'), pluralize(1200, 'message')]).toEqual([
       '1 node',
       '2 nodes',
@@ -150,7 +150,7 @@ describe('numbers', () => {
     ])
   })
 
-  it('of time change their unit at a second', () => {
+  it('switches from milliseconds to seconds at 1,000 ms', () => {
     expect([formatDuration(0), formatDuration(999), formatDuration(1000), formatDuration(12_345)]).toEqual([
       '0 ms',
       '999 ms',

@@ -11,7 +11,7 @@ import {
   type TrackEntry,
 } from '../../../lib/ui/text/track-text.ts'
 import { track } from '../terminal/track.ts'
-import { plainPen } from './pen.ts'
+import { plainStyle } from './style.ts'
 
 const entries = (status: TrackEntry['status'], stars = 0): TrackEntry[] =>
   track.tasks.map((task) => ({ task, status, stars }))
@@ -20,31 +20,30 @@ const total = track.tasks.length
 const [passed] = entries('passed', 1) as [TrackEntry]
 
 describe('a task', () => {
-  it('is its number, title, level and how far the learner is', () => {
-    expect(renderTaskLine(passed, plainPen(80))).toBe(
+  it('shows its number, title, level and status', () => {
+    expect(renderTaskLine(passed, plainStyle(80))).toBe(
       '  ✓ 1.1 Implement Basic Broadcast to All Nodes               beginner · passed ★',
     )
   })
 
-  it('is called by its slug where there is little room', () => {
-    expect(renderTaskLine(passed, plainPen(40))).toBe('  ✓ 1.1 basic-broadcast         passed ★')
+  it('shows its slug on a narrow terminal', () => {
+    expect(renderTaskLine(passed, plainStyle(40))).toBe('  ✓ 1.1 basic-broadcast         passed ★')
   })
 
-  it.each(['new', 'started', 'passed'] as const)('that is %s says so in a word', (status) => {
+  it.each(['new', 'started', 'passed'] as const)('spells out the status "%s"', (status) => {
     const [entry] = entries(status) as [TrackEntry]
-    expect(renderTaskLine(entry, { ...plainPen(80), symbols: asciiSymbols })).toContain(status)
+    expect(renderTaskLine(entry, { ...plainStyle(80), symbols: asciiSymbols })).toContain(status)
   })
 })
 
-/** The warm-up and the tasks. */
-const all = (status: TrackEntry['status'], stars = 0): TrackEntry[] => [
+const entriesWithWarmUp = (status: TrackEntry['status'], stars = 0): TrackEntry[] => [
   ...track.optional.map((task) => ({ task, status, stars })),
   ...entries(status, stars),
 ]
 
 describe('the list', () => {
   it('has the warm-up above the track', () => {
-    const lines = renderTrack(track, all('new'), plainPen(80))
+    const lines = renderTrack(track, entriesWithWarmUp('new'), plainStyle(80))
     expect(lines.slice(0, 4)).toEqual([
       '0 Warm-up',
       '    0.1 Echo What You Are Sent                                    beginner · new',
@@ -55,21 +54,21 @@ describe('the list', () => {
   })
 
   it('has every task under its subtrack', () => {
-    const lines = renderTrack(track, entries('new'), plainPen(80))
+    const lines = renderTrack(track, entries('new'), plainStyle(80))
     expect(lines[0]).toBe('1 Naive broadcast')
     expect(lines.filter((line) => /\d\.\d/.test(line))).toHaveLength(total)
   })
 
-  it.each([40, 80, 120])('keeps %i columns and whole titles', (width) => {
-    const lines = renderTrack(track, entries('passed', 1), { ...plainPen(width), paint: paintAnsi })
+  it.each([40, 80, 120])('fits in %i columns without truncating titles', (width) => {
+    const lines = renderTrack(track, entries('passed', 1), { ...plainStyle(width), paint: paintAnsi })
     expect(Math.max(...lines.map((line) => stringWidth(line)))).toBeLessThanOrEqual(width)
-    const plain = renderTrack(track, entries('new'), plainPen(width)).join(' ').replace(/\s+/g, ' ')
+    const plain = renderTrack(track, entries('new'), plainStyle(width)).join(' ').replace(/\s+/g, ' ')
     for (const { title } of track.tasks) expect(plain).toContain(title)
   })
 })
 
-describe('the titles that ship', () => {
-  it('take one column a character, which is what they are measured as', () => {
+describe('bundled titles', () => {
+  it('use one column per character, as the layout assumes', () => {
     const shipped = loadTrack(findPackageRoot())
     for (const { title } of [...shipped.subtracks, ...allTasks(shipped)])
       expect(stringWidth(title)).toBe([...title].length)
@@ -81,8 +80,8 @@ describe('the summary', () => {
     [entries('new'), `0 of ${total} tasks passed.`],
     [[passed, ...entries('started').slice(1)], `1 of ${total} tasks passed, 1 star.`],
     [entries('passed', 2), `${total} of ${total} tasks passed, ${2 * total} stars.`],
-    [all('passed', 2), `${total} of ${total} tasks passed, ${2 * total} stars.`],
-  ])('counts what is passed and what is won, %#', (given, summary) => {
-    expect(formatTrackSummary(given)).toBe(summary)
+    [entriesWithWarmUp('passed', 2), `${total} of ${total} tasks passed, ${2 * total} stars.`],
+  ])('counts passed tasks and stars, %#', (input, summary) => {
+    expect(formatTrackSummary(input)).toBe(summary)
   })
 })

@@ -1,7 +1,7 @@
 import { renderExplanation, renderExplanationStep } from '../../text/explanation/render.ts'
 import { renderNetwork } from '../../text/network/render.ts'
 import { renderNodeDetails } from '../../text/node/render.ts'
-import { presenceAt } from '../../text/propagation/propagation.ts'
+import { formatValueLabel, presenceAt } from '../../text/propagation/propagation.ts'
 import { getCheckBadge } from '../../text/report/check-text.ts'
 import {
   type DiagramRow,
@@ -53,18 +53,14 @@ export function headline(
   const underWay = chart === undefined ? countInFlight(spread, at) : 0
   const cuts = network.partitions
     .filter(({ from, to }) => from <= at && at < to)
-    .map(({ name }) => `cut: ${name}`)
+    .map(({ name }) => `partition: ${name}`)
   return [
     name,
     ...(chart === undefined ? [] : [chart.summary(at, selected)]),
-    ...(value === undefined ? [] : [`${knowing} of ${nodes.length} ${verb} ${nameOf(value.value)}`]),
-    ...(underWay === 0 ? [] : [`${underWay} under way`]),
+    ...(value === undefined ? [] : [`${knowing} of ${nodes.length} ${verb} ${formatValueLabel(value)}`]),
+    ...(underWay === 0 ? [] : [`${underWay} in flight`]),
     ...cuts,
   ].join(separator)
-}
-
-export function nameOf(value: number | string): string {
-  return sanitize(typeof value === 'string' && value.includes(' = ') ? value : JSON.stringify(value))
 }
 
 /** Why it fails, with the step that is told now; with the check's rule as well, where all that takes at most so many lines. */
@@ -108,7 +104,7 @@ export function timelinePane(
   width: number,
   tools: ScreenContext,
 ): string[] {
-  return renderTimeline({ network, spread, why, timeline, at }, { ...tools, width })
+  return renderTimeline({ network, flow: spread, explanation: why, timeline, at }, { ...tools, width })
 }
 
 /** The messages up to the moment, an arrow for each; while the clock stands, those that follow too, as far as there is room. */

@@ -84,7 +84,7 @@ function wholeMessages(
   tools: ScreenContext,
 ): string[] {
   const rows = rowsUntil(diagram, at).flatMap((row) =>
-    row.kind === 'moment' && row.event.message !== undefined ? [row.event] : [],
+    row.kind === 'event' && row.event.message !== undefined ? [row.event] : [],
   )
   const latest = rows.filter((row) => row.at === rows.at(-1)?.at).slice(0, mostWhole)
   const whole = latest.flatMap(({ message }) => {

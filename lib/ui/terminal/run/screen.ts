@@ -1,4 +1,5 @@
 import type { CheckResult } from '../../../grading/grade/report.ts'
+import { formatValueLabel } from '../../text/propagation/propagation.ts'
 import type { Symbols } from '../../text/symbols.ts'
 import { justify, padEnd, sanitize, truncate, wrapIndented } from '../../text/text.ts'
 import { isLarge, position, type ScreenLayout } from '../layout.ts'
@@ -10,7 +11,6 @@ import {
   headline,
   messagesPane,
   messagesPosition,
-  nameOf,
   networkPane,
   nodePane,
   type PaneSize,
@@ -182,7 +182,7 @@ function stripLine(run: RunState, exhibit: RunViewerState, width: number, tools:
   const count =
     values.length < 2 || value === undefined ? '' : ` (${values.indexOf(value) + 1} of ${values.length})`
   const chosen =
-    value === undefined ? '' : `value ${paint('strong', nameOf(value.value))}${paint('quiet', count)}`
+    value === undefined ? '' : `value ${paint('strong', formatValueLabel(value))}${paint('quiet', count)}`
   const place = shown === -1 ? '' : `${shown + 1}: `
   const name = `${place}${runName(exhibit)}`
   const all = run.runs === 0 ? name : `${marks.join('')}${waiting}  ${name}`

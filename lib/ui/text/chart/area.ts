@@ -2,7 +2,7 @@ import { pickLevelGlyph } from '../curve.ts'
 import type { Canvas } from '../render-options.ts'
 import { formatDuration, formatMetric, padEnd, truncate } from '../text.ts'
 
-/** A number from 0 to `top` over the ms from 0 to `until`, drawn up to `at`. `markAt` is a sign for the time axis. */
+/** A time series over 0 to `until` ms, drawn up to `at`. `markerAt` returns a glyph for the time axis. */
 type AreaChart = {
   valueAt(at: number): number
   markerAt(at: number): string | undefined
@@ -13,45 +13,42 @@ type AreaChart = {
   caption: string
 }
 
-const tallest = 10
+const maxRows = 10
 
-/**
- * A filled curve with labelled lines. The highest line is exactly the upper edge of its row, so all that's drawn above
- * that row is over it.
- */
+/** The highest threshold is aligned with the top of a row, so anything drawn above that row exceeds it. */
 export function renderAreaChart(area: AreaChart, { width, height, paint, symbols }: Canvas): string[] {
   const { valueAt, markerAt, at, until, maxValue, thresholds, caption } = area
   const limit = Math.max(...thresholds)
-  const label = formatMetric(limit).length
-  const [rows, columns] = [Math.min(tallest, height - 2), width - label - 2]
+  const labelWidth = formatMetric(limit).length
+  const [rows, columns] = [Math.min(maxRows, height - 2), width - labelWidth - 2]
   if (rows < 2 || columns < 20) return []
   const rowsToLimit = Math.max(1, Math.min(rows - 1, Math.floor((rows * limit) / maxValue)))
-  const inRows = (value: number) => (value * rowsToLimit) / limit
+  const toRows = (value: number) => (value * rowsToLimit) / limit
   const times = Array.from({ length: columns }, (_, column) => (column / (columns - 1)) * until)
   const heights = times.map((time, column) =>
-    (times[column - 1] ?? -1) >= at ? 0 : inRows(valueAt(Math.min(time, at))),
+    (times[column - 1] ?? -1) >= at ? 0 : toRows(valueAt(Math.min(time, at))),
   )
   const plot = Array.from({ length: rows }, (_, row) => {
-    const line = thresholds.findLast((one) => Math.max(1, Math.round(inRows(one))) === row + 1)
-    const empty = line === undefined ? ' ' : paint('quiet', symbols.network.missing[0])
-    const cells = heights.map((high) =>
-      high > row
+    const threshold = thresholds.findLast((value) => Math.max(1, Math.round(toRows(value))) === row + 1)
+    const empty = threshold === undefined ? ' ' : paint('quiet', symbols.network.missing[0])
+    const cells = heights.map((barHeight) =>
+      barHeight > row
         ? paint(
             row < rowsToLimit ? 'accent' : 'bad',
-            pickLevelGlyph((high - row) * symbols.levels.length, symbols.levels),
+            pickLevelGlyph((barHeight - row) * symbols.levels.length, symbols.levels),
           )
         : empty,
     )
-    return `${(line === undefined ? '' : formatMetric(line)).padStart(label)} ${symbols.axis.vertical}${cells.join('')}`.trimEnd()
+    return `${(threshold === undefined ? '' : formatMetric(threshold)).padStart(labelWidth)} ${symbols.axis.vertical}${cells.join('')}`.trimEnd()
   })
   const end = formatDuration(until)
-  const room = columns - end.length - 1
+  const captionWidth = columns - end.length - 1
   return [
     ...plot.reverse(),
-    `${'0'.padStart(label)} ${symbols.axis.corner}${times.map((time) => markerAt(time) ?? symbols.axis.horizontal).join('')}`,
+    `${'0'.padStart(labelWidth)} ${symbols.axis.corner}${times.map((time) => markerAt(time) ?? symbols.axis.horizontal).join('')}`,
     paint(
       'quiet',
-      `${' '.repeat(label + 2)}${padEnd(truncate(caption, room, symbols.ellipsis), room)} ${end}`,
+      `${' '.repeat(labelWidth + 2)}${padEnd(truncate(caption, captionWidth, symbols.ellipsis), captionWidth)} ${end}`,
     ),
   ]
 }

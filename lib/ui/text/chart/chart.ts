@@ -5,19 +5,22 @@ import { createLevelsChart } from './levels.ts'
 import { createMembershipChart } from './membership.ts'
 import type { RunChart } from './run-chart.ts'
 
-/** The chart that a run's plan asks for. It's about the first node that the failure names, or else the first that fails. */
+/**
+ * Creates the chart that the plan specifies. It follows the node blamed for the failure, or the first faulty
+ * node.
+ */
 export function createRunChart(
   network: NetworkView,
-  why: FailureExplanation | undefined,
-  about = why?.violation.node,
+  explanation: FailureExplanation | undefined,
+  preferredNode = explanation?.violation.node,
 ): RunChart | undefined {
   const { chart, faults, nodes } = network.trace.plan
-  const subject = about ?? faults.find((fault) => 'node' in fault)?.node ?? nodes[0] ?? ''
+  const subject = preferredNode ?? faults.find((fault) => 'node' in fault)?.node ?? nodes[0] ?? ''
   switch (chart?.kind) {
     case undefined:
       return undefined
     case 'members':
-      return createMembershipChart(network, subject, why?.violation.at)
+      return createMembershipChart(network, subject, explanation?.violation.at)
     case 'levels':
       return createLevelsChart(network, subject, chart)
     case 'count':

@@ -3,31 +3,36 @@ import type { NetworkView } from '../network/network.ts'
 import { renderAreaChart } from './area.ts'
 import type { RunChart } from './run-chart.ts'
 
-/** How many such answers clients have got by each moment, against the limit. */
+/** Plots the cumulative number of replies of one type against a limit. */
 export function createCountChart(
   { index, partitions, trace }: NetworkView,
-  { reply, limit, caption }: ChartConfig & { kind: 'count' },
+  { reply: replyType, limit, caption }: ChartConfig & { kind: 'count' },
 ): RunChart {
-  const moments = index.operations.flatMap(({ reply: answer }) =>
-    answer?.body.type === reply ? [answer.at] : [],
+  const replyTimes = index.operations.flatMap(({ reply }) =>
+    reply?.body.type === replyType ? [reply.at] : [],
   )
-  const valueAt = (at: number) => moments.filter((moment) => moment <= at).length
+  const valueAt = (at: number) => replyTimes.filter((time) => time <= at).length
   const until = trace.end.at
   return {
-    keyframes: [0, ...moments, ...partitions.flatMap(({ from, to }) => [from, Math.min(to, until)]), until],
+    keyframes: [
+      0,
+      ...replyTimes,
+      ...partitions.flatMap(({ from, to }) => [from, Math.min(to, until)]),
+      until,
+    ],
     summary: (at) => `${valueAt(at)} of ${limit} ${caption}`,
     render(at, _node, canvas) {
       const { cut } = canvas.symbols.network
-      const markAt = (time: number) =>
+      const markerAt = (time: number) =>
         partitions.some(({ from, to }) => from <= time && time < to) ? cut : undefined
-      const legend = partitions.length === 0 ? caption : `${caption}; ${cut} the network is cut`
+      const legend = partitions.length === 0 ? caption : `${caption}; ${cut} partitioned`
       return renderAreaChart(
         {
           valueAt,
-          markerAt: markAt,
+          markerAt,
           at,
           until,
-          maxValue: moments.length,
+          maxValue: replyTimes.length,
           thresholds: [limit],
           caption: legend,
         },

@@ -7,14 +7,16 @@ import { padEnd } from '../text.ts'
 import { renderAreaChart } from './area.ts'
 import type { RunChart } from './run-chart.ts'
 
-/** From this width on, two nodes' curves stand side by side. */
-const roomForTwo = 56
+const minSideBySideWidth = 56
 
-/** What the selected node answered about the subject over time, and the next node beside it. Undefined if none did. */
+/**
+ * Plots a level, such as phi, that the selected node and an adjacent one report for `subject`. Returns undefined
+ * if no node reported one.
+ */
 export function createLevelsChart(
   { index, propagation }: NetworkView,
   subject: string,
-  { field, lines }: ChartConfig & { kind: 'levels' },
+  { field, lines: thresholds }: ChartConfig & { kind: 'levels' },
 ): RunChart | undefined {
   const points = index.operations.flatMap(({ node, reply }) => {
     const value = (reply?.body[field] as { [node: string]: Json } | null | undefined)?.[subject]
@@ -22,9 +24,9 @@ export function createLevelsChart(
   })
   if (points.length === 0) return undefined
   const others = propagation.nodes.filter((node) => node !== subject)
-  const pairFrom = (node: string) => {
-    const place = Math.max(0, Math.min(others.indexOf(node), others.length - 2))
-    const pair = others.slice(place, place + 2)
+  const pickObservers = (node: string) => {
+    const start = Math.max(0, Math.min(others.indexOf(node), others.length - 2))
+    const pair = others.slice(start, start + 2)
     return pair[1] === node ? pair.reverse() : pair
   }
   const isDown = (node: string, at: number) => healthAt(propagation, node, at) === 'down'
@@ -34,25 +36,25 @@ export function createLevelsChart(
     subject,
     keyframes: [0, ...points.map(({ at }) => at), propagation.end],
     summary: (at, node) =>
-      `${field} of ${subject}: ${pairFrom(node)
-        .map((one) => `${formatNumber(valueOn(one, at))} on ${one}`)
+      `${field} of ${subject}: ${pickObservers(node)
+        .map((observer) => `${formatNumber(valueOn(observer, at))} on ${observer}`)
         .join(', ')}`,
     render(at, node, canvas) {
-      const shown = pairFrom(node).slice(0, canvas.width < roomForTwo ? 1 : 2)
+      const shown = pickObservers(node).slice(0, canvas.width < minSideBySideWidth ? 1 : 2)
       const width = Math.floor((canvas.width + 2) / shown.length) - 2
       const { down } = canvas.symbols.network
-      const markAt = (time: number) => (isDown(subject, time) ? down : undefined)
+      const markerAt = (time: number) => (isDown(subject, time) ? down : undefined)
       const legend = propagation.health.has(subject) ? `; ${down} ${subject} is down` : ''
       const scale = {
         at,
         until: propagation.end,
-        maxValue: 1.25 * Math.max(...lines),
-        thresholds: lines,
-        markerAt: markAt,
+        maxValue: 1.25 * Math.max(...thresholds),
+        thresholds,
+        markerAt,
       }
-      const [left = [], right = []] = shown.map((one) =>
+      const [left = [], right = []] = shown.map((observer) =>
         renderAreaChart(
-          { ...scale, valueAt: (time) => valueOn(one, time), caption: `on ${one}${legend}` },
+          { ...scale, valueAt: (time) => valueOn(observer, time), caption: `on ${observer}${legend}` },
           { ...canvas, width },
         ),
       )

@@ -12,75 +12,76 @@ import type { RunChart } from './run-chart.ts'
 const states = ['alive', 'suspect', 'dropped']
 /** Shown before the first change and after the last. */
 const marginMs = 2000
-const narrowest = 24
+const minBlockWidth = 24
 
-/** A row for each node, with what its list says of the subject. Undefined if no list could be read. */
+/** One row per node, showing its view of `subject` over time. Undefined if no membership list was observed. */
 export function createMembershipChart(
   network: NetworkView,
   subject: string,
-  wrongAt?: number,
+  failedAt?: number,
 ): RunChart | undefined {
   const { propagation } = network
   const { nodes, end } = propagation
-  const beliefs = getMemberHistory(network, subject)
-  if (beliefs.length === 0) return undefined
-  const changes = [...beliefs.filter(({ at }) => at > 0), ...(propagation.health.get(subject) ?? [])].map(
+  const history = getMemberHistory(network, subject)
+  if (history.length === 0) return undefined
+  const changes = [...history.filter(({ at }) => at > 0), ...(propagation.health.get(subject) ?? [])].map(
     ({ at }) => at,
   )
-  const moments = changes.length === 0 ? [0, end] : [...changes, ...(wrongAt === undefined ? [] : [wrongAt])]
-  const from = Math.max(0, Math.min(...moments) - marginMs)
-  const to = Math.min(end, Math.max(...moments) + marginMs)
+  const times = changes.length === 0 ? [0, end] : [...changes, ...(failedAt === undefined ? [] : [failedAt])]
+  const from = Math.max(0, Math.min(...times) - marginMs)
+  const to = Math.min(end, Math.max(...times) + marginMs)
   const others = nodes.filter((node) => node !== subject)
 
-  function row(node: string, now: number, columns: number, pen: RenderOptions): string {
-    const own = beliefs.filter(({ observer }) => observer === node)
+  function renderRow(node: string, now: number, columns: number, style: RenderOptions): string {
+    const entries = history.filter(({ observer }) => observer === node)
     const step = (to - from) / columns
-    let shown = membershipEntryAt(own, node, from)
+    let current = membershipEntryAt(entries, node, from)
     return Array.from({ length: columns }, (_, column) => {
       const start = from + column * step
       if (start > now) return ' '
       const at = Math.min(now, start + step)
       const health = healthAt(propagation, node, at)
-      if (health !== 'up') return pen.paint('bad', pen.symbols.network[health === 'down' ? 'down' : 'still'])
-      const before = shown
-      // A suspicion that's denied within one column still gets that column.
-      shown =
-        own.findLast((one) => one.state !== 'alive' && start < one.at && one.at <= at) ??
-        membershipEntryAt(own, node, at)
-      return cell(shown, before, pen)
+      if (health !== 'up') return style.paint('bad', style.symbols.network[health])
+      const previous = current
+      // Show a suspicion even if it's refuted within the same column.
+      current =
+        entries.findLast((entry) => entry.state !== 'alive' && start < entry.at && entry.at <= at) ??
+        membershipEntryAt(entries, node, at)
+      return renderCell(current, previous, style)
     }).join('')
   }
 
-  /** Rows stand in several blocks side by side if one is too tall. */
-  function picture(at: number, selected: string, canvas: Canvas): string[] {
+  /** Splits the rows into side-by-side blocks if they don't fit the height. */
+  function render(at: number, selected: string, canvas: Canvas): string[] {
     const { width, height, paint, symbols } = canvas
-    const room = height - 2
-    if (room < 2 || width < narrowest) return []
-    const blocks = Math.min(Math.ceil(nodes.length / room), Math.floor(width / narrowest))
-    const places = blocks * room - 1
-    const skipped = Math.max(0, others.indexOf(selected) + 1 - places)
-    const shown = [subject, ...others.slice(skipped, skipped + places)]
-    const label = Math.max(...nodes.map(({ length }) => length))
-    const columns = Math.floor((width + 1) / blocks) - label - 2
+    const maxRows = height - 2
+    if (maxRows < 2 || width < minBlockWidth) return []
+    const blocks = Math.min(Math.ceil(nodes.length / maxRows), Math.floor(width / minBlockWidth))
+    const capacity = blocks * maxRows - 1
+    const skipped = Math.max(0, others.indexOf(selected) + 1 - capacity)
+    const shown = [subject, ...others.slice(skipped, skipped + capacity)]
+    const labelWidth = Math.max(...nodes.map(({ length }) => length))
+    const columns = Math.floor((width + 1) / blocks) - labelWidth - 2
     const rows = shown.map(
       (node) =>
-        `${paint(node === selected ? 'selected' : 'strong', node.padStart(label))} ${row(node, at, columns, canvas)}`,
+        `${paint(node === selected ? 'selected' : 'strong', node.padStart(labelWidth))} ${renderRow(node, at, columns, canvas)}`,
     )
-    const tall = Math.ceil(rows.length / blocks)
+    const blockHeight = Math.ceil(rows.length / blocks)
     const axis =
-      ' '.repeat(label + 1) + justify(formatDuration(from), formatDuration(to), columns, symbols.ellipsis)
-    const healths = new Set([...propagation.health.values()].flat().map(({ state }) => state))
+      ' '.repeat(labelWidth + 1) +
+      justify(formatDuration(from), formatDuration(to), columns, symbols.ellipsis)
+    const healthStates = new Set([...propagation.health.values()].flat().map(({ state }) => state))
     const legend = [
       ...(shown.length < nodes.length ? [`${shown.length} of ${nodes.length} rows`] : []),
-      ...states.map((state) => `${signOf(state, canvas)} ${state}`),
-      ...(healths.has('down') ? [`${symbols.network.down} down`] : []),
-      ...(healths.has('paused') ? [`${symbols.network.still} stalled`] : []),
+      ...states.map((state) => `${getStateGlyph(state, canvas)} ${state}`),
+      ...(healthStates.has('down') ? [`${symbols.network.down} down`] : []),
+      ...(healthStates.has('paused') ? [`${symbols.network.paused} stalled`] : []),
       '1 new incarnation',
     ]
     return [
-      ...Array.from({ length: tall }, (_, line) =>
+      ...Array.from({ length: blockHeight }, (_, line) =>
         rows
-          .filter((_, place) => place % tall === line)
+          .filter((_, index) => index % blockHeight === line)
           .join(' ')
           .trimEnd(),
       ),
@@ -90,12 +91,12 @@ export function createMembershipChart(
   }
 
   function summary(at: number): string {
-    const held = others
+    const views = others
       .filter((node) => healthAt(propagation, node, at) !== 'down')
-      .map((node) => membershipEntryAt(beliefs, node, at)?.state)
+      .map((node) => membershipEntryAt(history, node, at)?.state)
     const counts = states
-      .filter((state) => held.includes(state))
-      .map((state) => `${held.filter((one) => one === state).length} ${state}`)
+      .filter((state) => views.includes(state))
+      .map((state) => `${views.filter((view) => view === state).length} ${state}`)
     return `views of ${subject}: ${counts.join(', ')}`
   }
 
@@ -103,23 +104,26 @@ export function createMembershipChart(
     subject,
     keyframes: [from, ...changes, to],
     summary,
-    render: picture,
-    describeState: (at, node) => listOf(network, node, at),
+    render,
+    describeState: (at, node) => describeMembers(network, node, at),
   }
 }
 
-function cell(
-  belief: MembershipEntry | undefined,
-  before: MembershipEntry | undefined,
-  pen: RenderOptions,
+function renderCell(
+  entry: MembershipEntry | undefined,
+  previous: MembershipEntry | undefined,
+  style: RenderOptions,
 ): string {
-  if (belief === undefined) return ' '
-  const { state, incarnation } = belief
-  if (incarnation > (before?.incarnation ?? 0)) return pen.paint('fresh', String(incarnation).slice(-1))
-  return pen.paint(state === 'alive' ? 'good' : state === 'suspect' ? 'warn' : 'bad', signOf(state, pen))
+  if (entry === undefined) return ' '
+  const { state, incarnation } = entry
+  if (incarnation > (previous?.incarnation ?? 0)) return style.paint('fresh', String(incarnation).slice(-1))
+  return style.paint(
+    state === 'alive' ? 'good' : state === 'suspect' ? 'warn' : 'bad',
+    getStateGlyph(state, style),
+  )
 }
 
-function signOf(state: string, { symbols }: RenderOptions): string {
+function getStateGlyph(state: string, { symbols }: RenderOptions): string {
   return state === 'alive'
     ? symbols.axis.horizontal
     : state === 'suspect'
@@ -127,7 +131,7 @@ function signOf(state: string, { symbols }: RenderOptions): string {
       : symbols.empty
 }
 
-function listOf(network: NetworkView, node: string, at: number): string {
+function describeMembers(network: NetworkView, node: string, at: number): string {
   const { propagation } = network
   if (healthAt(propagation, node, at) === 'down') return ''
   const entries = propagation.nodes.flatMap(

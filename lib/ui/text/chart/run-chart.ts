@@ -1,15 +1,14 @@
 import type { Canvas } from '../render-options.ts'
 
-/** A run drawn over time, up to the moment `at` (simulated ms). `node` is the one that is selected. */
+/** A chart of a run up to the simulated time `at`, in ms. `node` is the selected node. */
 export type RunChart = {
-  /** The node that it's about, if it's about one. */
+  /** The node that the chart follows, if any. */
   subject?: string
-  /** The moments worth stopping at. */
+  /** Times that playback steps through. */
   keyframes: number[]
-  /** What it shows at that moment, in a few words. */
   summary(at: number, node: string): string
-  /** Nothing where there's no room. */
+  /** Returns no lines if the canvas is too small. */
   render(at: number, node: string, canvas: Canvas): string[]
-  /** What the node holds, where its values one by one would say little. */
+  /** Replaces the list of values in the node details pane. */
   describeState?(at: number, node: string): string
 }

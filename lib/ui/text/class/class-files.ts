@@ -34,23 +34,26 @@ function renderCsv(rows: string[][]): string {
   return `${papaparse.unparse(cells, { escapeFormulae: /^\s*([=+\-@＝＋－＠]|::)/, newline: '\n' })}\n`
 }
 
-/** A class as JUnit XML, a suite for each learner and task. */
+/** One test suite for each learner and task. */
 export function renderClassJunit(records: ClassRecord[]): string {
-  return `${renderJunitSuites(records.map(classSuite)).join('\n')}\n`
+  return `${renderJunitSuites(records.map(buildSuite)).join('\n')}\n`
 }
 
-function classSuite({ learner, task, title, outcome }: ClassRecord): JunitSuite {
-  const whose = `${learner}: `
+function buildSuite({ learner, task, title, outcome }: ClassRecord): JunitSuite {
+  const prefix = `${learner}: `
   if (outcome.kind === 'graded') {
     const { report, lines } = outcome
     return buildJunitSuite(
       { report, path: report.file, fileArg: undefined, failureLines: new Map(lines) },
-      whose,
+      prefix,
     )
   }
   const result = outcome.kind === 'refused' ? ('failed' as const) : ('skipped' as const)
-  const only = { name: wasGraded, outcome: result, message: outcome.why, text: outcome.why }
-  return { name: `${whose}${task} ${title}`, file: '', durationMs: 0, cases: [only], systemOut: [] }
+  const testCase = {
+    name: 'There is a program to grade',
+    outcome: result,
+    message: outcome.why,
+    text: outcome.why,
+  }
+  return { name: `${prefix}${task} ${title}`, file: '', durationMs: 0, cases: [testCase], systemOut: [] }
 }
-
-const wasGraded = 'There is a program to grade'

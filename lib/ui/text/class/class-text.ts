@@ -2,25 +2,28 @@ import type { ClassOverview, Standing } from '../../../grading/class/overview.ts
 import type { RenderOptions } from '../render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../text.ts'
 import { skipReasonText } from './skip-reasons.ts'
-import { markOf } from './standing.ts'
+import { getStandingBadge } from './standing.ts'
 
-/** A class as a teacher reads it: who is how far, which mistakes are made most, and where people are stuck. */
-export function classText(
+/** The teacher's overview: a progress grid, common mistakes, and where learners are stuck. */
+export function renderClassOverview(
   { tasks, learners, mistakes, stuck, skipped }: ClassOverview,
-  pen: RenderOptions,
+  style: RenderOptions,
 ): string[] {
-  const { paint, width, symbols } = pen
-  if (learners.length === 0) return [nobody]
-  const names = Math.min(Math.floor(width / 2), Math.max(...learners.map(({ learner }) => learner.length)))
+  const { paint, width, symbols } = style
+  if (learners.length === 0) return ['This shard has no learners.']
+  const nameWidth = Math.min(
+    Math.floor(width / 2),
+    Math.max(...learners.map(({ learner }) => learner.length)),
+  )
   const row = (name: string, cells: string[]) =>
     truncate(
-      `${padEnd(truncate(name, names, symbols.ellipsis), names)}  ${cells.join(' ')}`.trimEnd(),
+      `${padEnd(truncate(name, nameWidth, symbols.ellipsis), nameWidth)}  ${cells.join(' ')}`.trimEnd(),
       width,
       '',
     )
   const cell = (standing: Standing) => {
-    const { sign, tone } = markOf(standing, symbols)
-    return padEnd(paint(tone, sign), columnWidth)
+    const { glyph, tone } = getStandingBadge(standing, symbols)
+    return padEnd(paint(tone, glyph), columnWidth)
   }
   return [
     paint(
@@ -31,41 +34,44 @@ export function classText(
       ),
     ),
     ...learners.map(({ learner, standings }) => row(sanitize(learner), standings.map(cell))),
-    ...['', ...tasks.flatMap((task) => taskLines(task, learners, pen))],
-    ...refusedLines(learners, pen),
-    ...renderSkipped(skipped, pen),
-    ...groupLines(
+    '',
+    ...tasks.flatMap((task) => renderTaskTotals(task, learners, style)),
+    ...renderUngraded(learners, style),
+    ...renderSkipped(skipped, style),
+    ...renderGroups(
       mistakesTitle,
-      mistakes.map(({ title, ...rest }) => ({ ...rest, what: title })),
-      pen,
+      mistakes.map(({ title, ...rest }) => ({ ...rest, description: title })),
+      style,
     ),
-    ...groupLines(
+    ...renderGroups(
       stuckTitle,
-      stuck.map(({ at, ...rest }) => ({ ...rest, what: at })),
-      pen,
+      stuck.map(({ at, ...rest }) => ({ ...rest, description: at })),
+      style,
     ),
   ]
 }
 
-function taskLines(
+function renderTaskTotals(
   { task, title }: ClassOverview['tasks'][number],
   learners: ClassOverview['learners'],
   { width, symbols }: RenderOptions,
 ): string[] {
-  const words = learners.flatMap(({ standings }) =>
-    standings.filter((one) => one.task === task).map((one) => markOf(one, symbols).word),
+  const labels = learners.flatMap(({ standings }) =>
+    standings
+      .filter((standing) => standing.task === task)
+      .map((standing) => getStandingBadge(standing, symbols).label),
   )
-  const amounts = [...new Set(words)].map(
-    (word) => `${words.filter((other) => other === word).length} ${word}`,
+  const counts = [...new Set(labels)].map(
+    (label) => `${labels.filter((other) => other === label).length} ${label}`,
   )
-  return wrapIndented(`${padEnd(task, columnWidth)} `, `${title}: ${amounts.join(', ')}`, width)
+  return wrapIndented(`${padEnd(task, columnWidth)} `, `${title}: ${counts.join(', ')}`, width)
 }
 
-function refusedLines(learners: ClassOverview['learners'], { width, paint }: RenderOptions): string[] {
+function renderUngraded(learners: ClassOverview['learners'], { width, paint }: RenderOptions): string[] {
   const lines = learners.flatMap(({ learner, standings }) =>
-    standings.flatMap((one) =>
-      one.kind === 'refused' || one.kind === 'broke'
-        ? wrapIndented('  ', `${sanitize(learner)}, ${one.task}: ${sanitize(one.why)}`, width)
+    standings.flatMap((standing) =>
+      standing.kind === 'refused' || standing.kind === 'broke'
+        ? wrapIndented('  ', `${sanitize(learner)}, ${standing.task}: ${sanitize(standing.why)}`, width)
         : [],
     ),
   )
@@ -81,32 +87,31 @@ function renderSkipped(skipped: ClassOverview['skipped'], { width, paint }: Rend
   return ['', paint('title', 'Skipped files'), ...lines.flatMap((line) => wrapIndented('  ', line, width))]
 }
 
-type Group = { task: string; what: string; learners: string[] }
+type Group = { task: string; description: string; learners: string[] }
 
-function groupLines(title: string, groups: Group[], pen: RenderOptions): string[] {
+function renderGroups(title: string, groups: Group[], style: RenderOptions): string[] {
   if (groups.length === 0) return []
   return [
-    ...['', pen.paint('title', title)],
-    ...groups.flatMap(({ task, what, learners }) =>
+    '',
+    style.paint('title', title),
+    ...groups.flatMap(({ task, description, learners }) =>
       wrapIndented(
         `${String(learners.length).padStart(4)}  `,
-        `${task} ${sanitize(what)}: ${whoText(learners)}`,
-        pen.width,
+        `${task} ${sanitize(description)}: ${formatLearners(learners)}`,
+        style.width,
       ),
     ),
   ]
 }
 
-/** Names where they are few enough to be read. */
-function whoText(learners: string[]): string {
-  const named = learners.slice(0, mostNamed).map(sanitize).join(', ')
-  const others = learners.length - mostNamed
-  return others <= 0 ? named : `${named} and ${pluralize(others, 'other')}`
+function formatLearners(learners: string[]): string {
+  const names = learners.slice(0, maxNamesShown).map(sanitize).join(', ')
+  const others = learners.length - maxNamesShown
+  return others <= 0 ? names : `${names} and ${pluralize(others, 'other')}`
 }
 
-const nobody = 'This shard has no learners.'
 const columnWidth = 4
 const maxSkippedShown = 20
-const mostNamed = 5
+const maxNamesShown = 5
 export const mistakesTitle = 'Mistakes, by how many made them'
 export const stuckTitle = 'Where people are stuck'

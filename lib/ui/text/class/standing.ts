@@ -3,25 +3,24 @@ import type { Tone } from '../paint.ts'
 import { formatVerdictLabel } from '../report/verdict-label.ts'
 import type { Symbols } from '../symbols.ts'
 
-/** How a learner stands with a task, as a sign and in a word. */
-export function markOf(
+export function getStandingBadge(
   standing: Standing,
   { passed, failed, star, skipped }: Symbols,
-): { sign: string; word: string; tone: Tone } {
+): { glyph: string; label: string; tone: Tone } {
   switch (standing.kind) {
     case 'graded': {
       const { verdict, stars } = standing.report
       const isPassed = verdict === 'passed'
       return {
-        sign: isPassed ? passed + star.repeat(stars) : failed,
-        word: formatVerdictLabel(verdict),
+        glyph: isPassed ? passed + star.repeat(stars) : failed,
+        label: formatVerdictLabel(verdict),
         tone: isPassed ? 'good' : 'bad',
       }
     }
     case 'missing':
-      return { sign: skipped, word: 'not submitted', tone: 'quiet' }
+      return { glyph: skipped, label: 'not submitted', tone: 'quiet' }
     case 'refused':
     case 'broke':
-      return { sign: '?', word: 'not graded', tone: 'warn' }
+      return { glyph: '?', label: 'not graded', tone: 'warn' }
   }
 }

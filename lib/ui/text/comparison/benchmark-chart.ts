@@ -5,68 +5,74 @@ import type { RenderOptions } from '../render-options.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatDuration, formatMetric, padEnd, padStart, wrap } from '../text.ts'
 
-/** Columns before the bars: the fault, the number of replicas, and whose bar it is. */
+/** Space for the fault, the replica count and the series glyph. */
 const labelWidth = 17
-/** Columns behind a bar for its figure. */
-const figureWidth = 8
-const widestBar = 20
-/** With bars shorter than this there is only the table. */
-const narrowestBar = 5
+const valueWidth = 8
+const maxBarWidth = 20
+/** The bars are omitted if they would be narrower than this. */
+const minBarWidth = 5
 
-/** Two stores side by side, over cluster size and fault: bars and a table, plain text, whatever is coloured. */
+/** Compares the learner's store with the reference across cluster sizes and faults. */
 export function renderBenchmarkChart(
   { seed, cells }: BenchmarkResult,
   { width, paint }: RenderOptions,
 ): string[] {
-  const bar = Math.min(widestBar, Math.floor((width - labelWidth) / charted.length) - figureWidth - 2)
+  const barWidth = Math.min(
+    maxBarWidth,
+    Math.floor((width - labelWidth) / barMetrics.length) - valueWidth - 2,
+  )
   return [
-    ...wrap(title(seed), width).map((line) => paint('strong', line)),
+    ...wrap(`Your store and ours, in the same runs (seed ${seed})`, width).map((line) =>
+      paint('strong', line),
+    ),
     ...wrap(caption, width),
     '',
-    ...(bar < narrowestBar ? [] : [...bars(cells, bar, paint), '']),
+    ...(barWidth < minBarWidth ? [] : [...renderBars(cells, barWidth, paint), '']),
     ...renderTable({ head, rows: cells.flatMap(tableRows), align }, width, paint),
     '',
-    ...wrap(key, width),
-    ...(cells.some(({ own }) => own === undefined) ? wrap(notMeasured, width) : []),
+    ...wrap(legend, width),
+    ...(cells.some(({ own }) => own === undefined)
+      ? wrap('A missing result means that your store did not finish that run.', width)
+      : []),
   ]
 }
 
-type Charted = {
+type BarMetric = {
   name: string
-  /** Undefined where there is nothing to show. */
-  of(measures: StoreMetrics): number | undefined
-  text(amount: number): string
+  select(metrics: StoreMetrics): number | undefined
+  format(value: number): string
 }
 
-/** What the bars show; the table has the rest. */
-const charted: Charted[] = [
-  { name: 'median convergence', of: ({ convergenceMs }) => convergenceMs?.p50, text: formatDuration },
-  { name: 'messages per write', of: ({ msgsPerWrite }) => msgsPerWrite, text: formatMetric },
+const barMetrics: BarMetric[] = [
+  { name: 'median convergence', select: ({ convergenceMs }) => convergenceMs?.p50, format: formatDuration },
+  { name: 'messages per write', select: ({ msgsPerWrite }) => msgsPerWrite, format: formatMetric },
 ]
 
-function bars(cells: BenchmarkCell[], bar: number, paint: Paint): string[] {
-  const most = charted.map(({ of }) =>
+function renderBars(cells: BenchmarkCell[], barWidth: number, paint: Paint): string[] {
+  const maxima = barMetrics.map(({ select }) =>
     Math.max(
-      ...cells.flatMap(({ own, reference }) => [own && of(own), of(reference)]).map((one) => one ?? 0),
+      ...cells
+        .flatMap(({ own, reference }) => [own && select(own), select(reference)])
+        .map((value) => value ?? 0),
     ),
   )
-  const line = (label: string, sign: string, measures: StoreMetrics | undefined) =>
+  const line = (label: string, glyph: string, metrics: StoreMetrics | undefined) =>
     label +
-    charted
-      .map(({ of, text }, index) => {
-        const amount = measures && of(measures)
-        const length = Math.round(((amount ?? 0) / (most[index] || 1)) * bar)
-        const told = amount === undefined ? none : text(amount)
-        return `|${padEnd(sign.repeat(length), bar)}${padStart(told, figureWidth)} `
+    barMetrics
+      .map(({ select, format }, index) => {
+        const value = metrics && select(metrics)
+        const length = Math.round(((value ?? 0) / (maxima[index] || 1)) * barWidth)
+        const text = value === undefined ? placeholder : format(value)
+        return `|${padEnd(glyph.repeat(length), barWidth)}${padStart(text, valueWidth)} `
       })
       .join('')
       .trimEnd()
-  const heads = charted.map(({ name }) => padEnd(` ${name}`, bar + figureWidth + 2)).join('')
+  const headings = barMetrics.map(({ name }) => padEnd(` ${name}`, barWidth + valueWidth + 2)).join('')
   return [
-    paint('strong', `${' '.repeat(labelWidth)}${heads}`.trimEnd()),
+    paint('strong', `${' '.repeat(labelWidth)}${headings}`.trimEnd()),
     ...cells.flatMap(({ replicas, fault, own, reference }) => [
-      line(`${padEnd(fault, 10)}${padStart(String(replicas), 3)} ${signs.own}  `, signs.own, own),
-      line(`${' '.repeat(14)}${signs.reference}  `, signs.reference, reference),
+      line(`${padEnd(fault, 10)}${padStart(String(replicas), 3)} ${glyphs.own}  `, glyphs.own, own),
+      line(`${' '.repeat(14)}${glyphs.reference}  `, glyphs.reference, reference),
     ]),
   ]
 }
@@ -75,24 +81,27 @@ const head = ['fault', 'nodes', '', 'median', '95 %', 'longest', 'msgs', 'bytes'
 const align = ['left', 'right', 'left'] as const
 
 function tableRows({ fault, replicas, own, reference }: BenchmarkCell): string[][] {
-  const row = (who: string, measures: StoreMetrics) => {
-    const { convergenceMs: times, unconverged, msgsPerWrite, bytesPerWrite, reads, staleReads } = measures
-    const timed = (ms: number | undefined) => (ms === undefined ? none : formatDuration(ms))
+  const row = (owner: string, metrics: StoreMetrics) => {
+    const { convergenceMs: times, unconverged, msgsPerWrite, bytesPerWrite, reads, staleReads } = metrics
+    const formatMs = (ms: number | undefined) => (ms === undefined ? placeholder : formatDuration(ms))
     return [
-      ...[fault, String(replicas), who, timed(times?.p50), timed(times?.p95)],
-      unconverged > 0 ? never(unconverged) : timed(times?.max),
-      ...[formatMetric(msgsPerWrite), formatMetric(Math.round(bytesPerWrite)), `${staleReads}/${reads}`],
+      fault,
+      String(replicas),
+      owner,
+      formatMs(times?.p50),
+      formatMs(times?.p95),
+      unconverged > 0 ? `never (${unconverged})` : formatMs(times?.max),
+      formatMetric(msgsPerWrite),
+      formatMetric(Math.round(bytesPerWrite)),
+      `${staleReads}/${reads}`,
     ]
   }
   return [...(own === undefined ? [] : [row('yours', own)]), row('ours', reference)]
 }
 
-const signs = { own: '@', reference: 'o' }
-const title = (seed: number) => `Your store and ours, in the same runs (seed ${seed})`
+const glyphs = { own: '@', reference: 'o' }
 const caption =
-  'How long it took until every replica held a write, or a later one of its key, and how many messages. @ is yours, o is ours. Shorter is better, but the one is paid for with the other.'
-const key =
-  'Times are those of convergence; "never (2)" is of two writes that some replica never had. Messages and bytes are all that the nodes sent each other, answers too, for each write. Stale reads returned an older value than the newest acknowledged before.'
-const none = '-'
-const never = (writes: number) => `never (${writes})`
-const notMeasured = 'Where yours is missing, it did not run to the end.'
+  'Time until every replica has a write (or a later write to the same key), and the messages it takes. @ is yours, o is ours. Shorter bars are better, but speed costs messages.'
+const legend =
+  'Times are convergence times; "never (2)" means that two writes never reached some replica. Messages and bytes are per write and count all traffic between nodes, including replies. A stale read returns a value older than the last acknowledged write.'
+const placeholder = '-'

@@ -2,7 +2,6 @@ import type { Comparison } from '../../../demos/compare/comparison.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple } from '../simple-line.ts'
 
-/** What can be compared, by the names that are typed: the designs, the question, and how much is run for an answer. */
 export function renderComparisonList(
   comparisons: readonly Comparison[],
   { width, paint }: RenderOptions,
@@ -11,11 +10,11 @@ export function renderComparisonList(
     ...(index === 0 ? [] : ['']),
     ...wrapIndentedSimple('', `${slug}: ${title}`, width).map((line) => paint('title', line)),
     ...wrapIndentedSimple('  ', question, width),
-    ...wrapIndentedSimple('  ', size(contenders.length, trials.length), width).map((line) =>
+    ...wrapIndentedSimple('  ', formatSize(contenders.length, trials.length), width).map((line) =>
       paint('quiet', line),
     ),
   ])
 }
 
-const size = (programs: number, runs: number) =>
+const formatSize = (programs: number, runs: number) =>
   `${programs} programs, ${runs === 1 ? 'one run' : `${runs} runs`} each.`

@@ -3,80 +3,78 @@ import type { ProgramCost, ReferenceComparison } from '../../../grading/grade/re
 import type { RenderOptions } from '../render-options.ts'
 import { formatDuration, formatMetric, padEnd, padStart, wrap, wrapIndented } from '../text.ts'
 
-/** Rows and columns of the plot, without its scales. */
 const rows = 11
-const widest = 60
-/** Columns of the scale on the left. */
-const scale = 10
-/** Below this many columns there is only the table. */
-const narrowest = 30
+const maxPlotWidth = 60
+const axisWidth = 10
+/** The plot is omitted if it would be narrower than this. */
+const minPlotWidth = 30
 
-type Placed = ProgramCost & { sign: string }
+type Point = ProgramCost & { glyph: string }
 
-/** Programs by what they cost and how fast they are, as a plot and a table: plain text, whatever is coloured. */
+/** A scatter plot and a table of each program's message cost and latency. */
 export function renderCostChart(comparison: ReferenceComparison, { width, paint }: RenderOptions): string[] {
   const { own, others, limits } = comparison
-  const placed: Placed[] = [
-    ...(own === undefined ? [] : [{ ...own, sign: '@' }]),
-    ...others.map((other) => ({ ...other, sign: other.name.charAt(0).toUpperCase() })),
+  const points: Point[] = [
+    ...(own === undefined ? [] : [{ ...own, glyph: '@' }]),
+    ...others.map((other) => ({ ...other, glyph: other.name.charAt(0).toUpperCase() })),
   ]
-  const columns = Math.min(widest, width - scale - 1)
+  const columns = Math.min(maxPlotWidth, width - axisWidth - 1)
   return [
-    paint('strong', title),
+    paint('strong', 'Cost and speed'),
     ...wrap(caption, width),
-    ...(columns < narrowest ? [] : ['', ...plot(placed, columns)]),
+    ...(columns < minPlotWidth ? [] : ['', ...renderPlot(points, columns)]),
     '',
-    ...table(placed),
+    ...renderCostTable(points),
     '',
     ...(own === undefined
-      ? wrap(noOwn, width)
-      : limits.flatMap((limit) => wrapIndented('  ', verdict(own, limit), width))),
+      ? wrap('Yours is not shown: it did not deliver every value to every node.', width)
+      : limits.flatMap((limit) => wrapIndented('  ', describeLimits(own, limit), width))),
   ]
 }
 
-/** Messages on a scale of powers from left to right, the median time from the bottom up. */
-function plot(placed: Placed[], columns: number): string[] {
-  const powers = placed.map(({ perOp }) => Math.log10(Math.max(perOp, 0.1)))
-  const [least, most] = [Math.floor(Math.min(...powers)), Math.ceil(Math.max(...powers))]
-  const top = Math.max(...placed.map(({ medianMs }) => medianMs))
+/** The x-axis is messages per operation, on a log scale. The y-axis is median latency. */
+function renderPlot(points: Point[], columns: number): string[] {
+  const powers = points.map(({ perOp }) => Math.log10(Math.max(perOp, 0.1)))
+  const [minPower, maxPower] = [Math.floor(Math.min(...powers)), Math.ceil(Math.max(...powers))]
+  const maxLatency = Math.max(...points.map(({ medianMs }) => medianMs))
   const cells = Array.from({ length: rows }, () => new Array<string>(columns).fill(' '))
-  for (const { sign, perOp, medianMs } of placed) {
-    const span = Math.max(1, most - least)
-    const column = Math.round(((Math.log10(Math.max(perOp, 0.1)) - least) / span) * (columns - 1))
-    const row = Math.round((1 - (top === 0 ? 0 : medianMs / top)) * (rows - 1))
+  for (const { glyph, perOp, medianMs } of points) {
+    const span = Math.max(1, maxPower - minPower)
+    const column = Math.round(((Math.log10(Math.max(perOp, 0.1)) - minPower) / span) * (columns - 1))
+    const row = Math.round((1 - (maxLatency === 0 ? 0 : medianMs / maxLatency)) * (rows - 1))
     const line = cells[row]
     if (line === undefined) continue
-    // Whoever comes to the same place stands beside it.
-    const free = line.findIndex((cell, place) => place >= column && cell === ' ')
-    line[free < 0 ? column : free] = sign
+    // Shift overlapping points to the right.
+    const free = line.findIndex((cell, index) => index >= column && cell === ' ')
+    line[free < 0 ? column : free] = glyph
   }
   const label = (row: number) =>
     row % 5 === 0
-      ? padStart(formatDuration(Math.round((top * (rows - 1 - row)) / (rows - 1))), scale - 2)
-      : ' '.repeat(scale - 2)
+      ? padStart(formatDuration(Math.round((maxLatency * (rows - 1 - row)) / (rows - 1))), axisWidth - 2)
+      : ' '.repeat(axisWidth - 2)
   return [
     ...cells.map((line, row) => `${label(row)} |${line.join('').trimEnd()}`),
-    `${' '.repeat(scale - 1)}+${'-'.repeat(columns)}`,
-    `${' '.repeat(scale)}${ticks(least, Math.max(most, least + 1), columns)}`,
+    `${' '.repeat(axisWidth - 1)}+${'-'.repeat(columns)}`,
+    `${' '.repeat(axisWidth)}${renderTicks(minPower, Math.max(maxPower, minPower + 1), columns)}`,
   ]
 }
 
-/** 1, 10, 100 under their columns. */
-function ticks(least: number, most: number, columns: number): string {
+/** Labels the powers of ten. */
+function renderTicks(minPower: number, maxPower: number, columns: number): string {
   let line = ''
-  for (let power = least; power <= most; power++) {
+  for (let power = minPower; power <= maxPower; power++) {
     const text = String(10 ** power)
-    const at = Math.round(((power - least) / (most - least)) * (columns - 1))
+    const at = Math.round(((power - minPower) / (maxPower - minPower)) * (columns - 1))
     line = padEnd(line, Math.min(at, columns - text.length)) + text
   }
   return line
 }
 
-function table(placed: Placed[]): string[] {
+function renderCostTable(points: Point[]): string[] {
   const lines = [
     ['', 'program', 'messages/op', 'median', 'maximum'],
-    ...placed.map(({ sign, name, perOp, medianMs, maxMs }) => [
-      sign,
+    ...points.map(({ glyph, name, perOp, medianMs, maxMs }) => [
+      glyph,
       name,
       formatMetric(perOp),
       formatDuration(medianMs),
@@ -91,12 +89,10 @@ function table(placed: Placed[]): string[] {
   })
 }
 
-function verdict(own: ProgramCost, { name, perOp, medianMs, maxMs }: PerformanceLimits): string {
+function describeLimits(own: ProgramCost, { name, perOp, medianMs, maxMs }: PerformanceLimits): string {
   const isWithin = own.perOp < perOp && own.medianMs < medianMs && own.maxMs < maxMs
   return `${isWithin ? 'within' : 'outside'} the ${name} limits: under ${perOp} messages/op, ${formatDuration(medianMs)} median, ${formatDuration(maxMs)} maximum`
 }
 
-const title = 'Cost and speed'
 const caption =
-  'A short piece of the load, the same for every program. Further left is cheaper (messages for each operation), further down is faster (the median time to a value’s last node). @ is yours.'
-const noOwn = 'Yours is not shown: it did not bring every value everywhere in this load.'
+  'Every program ran the same short workload. Left is cheaper (messages per operation) and down is faster (median time for a value to reach every node). @ is yours.'

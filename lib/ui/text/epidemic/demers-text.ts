@@ -10,24 +10,24 @@ import type { Symbols } from '../symbols.ts'
 type Reproduction = {
   nodes: number
   runs: number
-  /** How many the paper's figures are taken to be means of. */
+  /** The number of runs that we assume the paper averaged over. */
   assumedRuns: number
   confidence: number
   tables: ComparedTable[]
 }
 
-const names: { [measure in RumorMetric]: string } = {
+const labels: { [metric in RumorMetric]: string } = {
   residue: 's',
   traffic: 'm',
   last: 't_last',
   average: 't_ave',
 }
-const shown = Object.keys(names) as RumorMetric[]
+const metrics = Object.keys(labels) as RumorMetric[]
 
-/** The tables of Demers et al. beside ours, and what does not come out. */
-export function renderDemersTables(reproduction: Reproduction, pen: RenderOptions): string[] {
+/** Compares our results with the tables in Demers et al. and marks the discrepancies. */
+export function renderDemersTables(reproduction: Reproduction, style: RenderOptions): string[] {
   const { confidence, tables } = reproduction
-  const { width, paint, symbols } = pen
+  const { width, paint, symbols } = style
   const percent = `${Math.round(confidence * 100)} %`
   const lines = tables.flatMap(({ way, when, stop, rows }, index) => [
     '',
@@ -35,10 +35,10 @@ export function renderDemersTables(reproduction: Reproduction, pen: RenderOption
     ...renderTable(
       {
         head: ['k', '', ...rows.map(({ k }) => String(k))],
-        rows: shown.flatMap((measure) => [
-          [names[measure], 'paper', ...rows.map((row) => paperCell(row[measure], symbols))],
-          ['', 'ours', ...rows.map((row) => places(row[measure].ours, row[measure].halfWidth))],
-          ['', '±', ...rows.map((row) => places(row[measure].halfWidth, row[measure].halfWidth))],
+        rows: metrics.flatMap((metric) => [
+          [labels[metric], 'paper', ...rows.map((row) => formatPaperCell(row[metric], symbols))],
+          ['', 'ours', ...rows.map((row) => formatEstimate(row[metric].ours, row[metric].halfWidth))],
+          ['', '±', ...rows.map((row) => formatEstimate(row[metric].halfWidth, row[metric].halfWidth))],
         ]),
         align: ['left', 'left'],
       },
@@ -48,42 +48,42 @@ export function renderDemersTables(reproduction: Reproduction, pen: RenderOption
   ])
   const cumulative = [1, 2, 3, 4, 5].map((k) => computeCounterResidue(k).toFixed(4)).join(', ')
   return [
-    ...wrapIndentedSimple('', heading(reproduction, percent), width),
+    ...wrapIndentedSimple('', formatHeading(reproduction, percent), width),
     ...lines,
     '',
-    ...wrapIndentedSimple('', conclusion(tables, symbols), width),
-    ...wrapIndentedSimple('', counted(cumulative), width),
+    ...wrapIndentedSimple('', formatConclusion(tables, symbols), width),
+    ...wrapIndentedSimple('', formatCounterNote(cumulative), width),
   ]
 }
 
-function paperCell({ paper, agrees }: PaperComparison, { failed, empty }: Symbols): string {
+function formatPaperCell({ paper, agrees }: PaperComparison, { failed, empty }: Symbols): string {
   if (agrees === null) return empty
   return agrees ? paper : `${failed || 'no:'} ${paper}`
 }
 
-/** As many places as the interval leaves any sense. */
-function places(number: number, halfWidth: number): string {
-  if (number === 0 || halfWidth < 1e-4) return number.toExponential(1)
-  return number.toFixed(Math.max(0, 1 - Math.floor(Math.log10(halfWidth))))
+/** Rounds to the precision that the confidence interval supports. */
+function formatEstimate(value: number, halfWidth: number): string {
+  if (value === 0 || halfWidth < 1e-4) return value.toExponential(1)
+  return value.toFixed(Math.max(0, 1 - Math.floor(Math.log10(halfWidth))))
 }
 
-function conclusion(tables: Reproduction['tables'], { failed }: Symbols): string {
+function formatConclusion(tables: Reproduction['tables'], { failed }: Symbols): string {
   const cells = tables.flatMap(({ rows }) =>
-    rows.flatMap((row) => shown.map((measure) => ({ measure, ...row[measure] }))),
+    rows.flatMap((row) => metrics.map((metric) => ({ metric, ...row[metric] }))),
   )
-  const missing = shown.filter((measure) =>
-    cells.some((cell) => cell.measure === measure && cell.agrees === false),
+  const mismatchedMetrics = metrics.filter((metric) =>
+    cells.some((cell) => cell.metric === metric && cell.agrees === false),
   )
-  const wrong = cells.filter(({ agrees }) => agrees === false).length
+  const mismatches = cells.filter(({ agrees }) => agrees === false).length
   const checked = cells.filter(({ agrees }) => agrees !== null).length
-  if (wrong === 0) return `All ${checked} figures of the paper come out.`
-  const which = missing.map((measure) => names[measure]).join(' and ')
-  return `${checked - wrong} of ${checked} figures come out. Those marked ${failed || 'no:'} do not: ${which}. ${missing.join() === 'average' ? onlyAverage : ''}`.trim()
+  if (mismatches === 0) return `All ${checked} values match the paper.`
+  const names = mismatchedMetrics.map((metric) => labels[metric]).join(' and ')
+  return `${checked - mismatches} of ${checked} values match. Those marked ${failed || 'no:'} do not: ${names}. ${mismatchedMetrics.join() === 'average' ? averageNote : ''}`.trim()
 }
 
-const heading = ({ nodes, runs, assumedRuns }: Reproduction, percent: string) =>
-  `Rumor mongering among ${pluralize(nodes, 'site')}: A. Demers et al., "Epidemic algorithms for replicated database maintenance", 1987, beside the mean of ${pluralize(runs, 'run')} of ours with its ${percent} interval. A printed figure comes out if a mean of ${assumedRuns} runs could have been rounded to it.`
-const onlyAverage =
-  'The rules that give all the rest give another t_ave, for which we know no reason: trust ours.'
-const counted = (residues: string) =>
-  `With a counter that adds up instead, and only the first of several calls at once being useful, s = e^(-(k+1)(1-s)): ${residues} for k = 1 to 5.`
+const formatHeading = ({ nodes, runs, assumedRuns }: Reproduction, percent: string) =>
+  `Rumor mongering among ${pluralize(nodes, 'site')}: A. Demers et al., "Epidemic algorithms for replicated database maintenance", 1987, compared with our mean of ${pluralize(runs, 'run')} and its ${percent} interval. A published value matches if a mean of ${assumedRuns} runs could round to it.`
+const averageNote =
+  'The rules that reproduce every other value give a different t_ave. We do not know why; use ours.'
+const formatCounterNote = (residues: string) =>
+  `If the counter is cumulative instead, and only the first of several simultaneous calls counts as useful, s = e^(-(k+1)(1-s)): ${residues} for k = 1 to 5.`

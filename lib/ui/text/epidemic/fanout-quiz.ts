@@ -4,45 +4,49 @@ import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple } from '../simple-line.ts'
 import { renderReachChart } from './reach-chart.ts'
 
-/** The question of how the fanout grows with the number of nodes, the answer to a guess, and both pictures. */
-export function renderFanoutQuiz(curves: readonly ReachCurve[], guess: number, pen: RenderOptions): string[] {
-  const told = (text: string) => wrapIndentedSimple('', text, pen.width)
-  const canvas = { ...pen, height: 14 }
+/** Asks how fanout scales with cluster size, grades the guess, and charts the answer. */
+export function renderFanoutQuiz(
+  curves: readonly ReachCurve[],
+  guess: number,
+  style: RenderOptions,
+): string[] {
+  const wrapText = (text: string) => wrapIndentedSimple('', text, style.width)
+  const canvas = { ...style, height: 14 }
   return [
-    ...told(formatQuizQuestion(curves)),
+    ...wrapText(formatQuizQuestion(curves)),
     '',
-    ...told(formatQuizAnswer(curves, guess)).map((line) => pen.paint('title', line)),
+    ...wrapText(formatQuizAnswer(curves, guess)).map((line) => style.paint('title', line)),
     '',
     ...renderReachChart(curves, 'K', canvas),
     '',
-    ...told(logScalingExplanation),
+    ...wrapText(logScalingExplanation),
     '',
     ...renderReachChart(curves, 'K - ln N', canvas),
   ]
 }
 
 export function formatQuizQuestion(curves: readonly ReachCurve[]): string {
-  const [few, many] = endsOf(curves)
-  return `Every node that hears a value tells K others, once. With ${formatMetric(few.nodes)} nodes K = ${few.minFanout} reaches all of them ${formatMetric(targetProbability * 100)} times in 100. Which K does that with ${formatMetric(many.nodes)}?`
+  const [smallest, largest] = getExtremes(curves)
+  return `Every node that gets a value sends it to K peers, once. With ${formatMetric(smallest.nodes)} nodes K = ${smallest.minFanout} reaches all of them ${formatMetric(targetProbability * 100)} times in 100. Which K does that with ${formatMetric(largest.nodes)}?`
 }
 
 export function formatQuizAnswer(curves: readonly ReachCurve[], guess: number): string {
-  const [few, many] = endsOf(curves)
-  const verdict = guess === many.minFanout ? 'Right' : `Not ${formatMetric(guess)}`
-  const between = curves.slice(1, -1).map(({ nodes, minFanout }) => `${minFanout} for ${formatMetric(nodes)}`)
-  const others = formatFullList([`${few.minFanout} for ${formatMetric(few.nodes)}`, ...between])
-  return `${verdict}: ${formatMetric(many.nodes)} nodes need K = ${many.minFanout}, after ${others}. The curve keeps its shape and moves to the right.`
+  const [smallest, largest] = getExtremes(curves)
+  const verdict = guess === largest.minFanout ? 'Right' : `Not ${formatMetric(guess)}`
+  const middle = curves.slice(1, -1).map(({ nodes, minFanout }) => `${minFanout} for ${formatMetric(nodes)}`)
+  const others = formatFullList([`${smallest.minFanout} for ${formatMetric(smallest.nodes)}`, ...middle])
+  return `${verdict}: ${formatMetric(largest.nodes)} nodes need K = ${largest.minFanout}, versus ${others}. The curve keeps its shape and moves to the right.`
 }
 
-/** For where there is no room for more than a line of 40 columns. */
+/** Fits in 40 columns. */
 export function formatShortQuizAnswer(curves: readonly ReachCurve[]): string {
   return formatFullList(curves.map(({ nodes, minFanout }) => `${minFanout} for ${formatMetric(nodes)}`))
 }
 
-export const logScalingExplanation = `It moves with ln N: take that away, and the curves nearly meet. Ten times as many nodes need ln 10 = ${formatMetric(Math.LN10)} more, however many there are.`
+export const logScalingExplanation = `It moves with ln N: subtract that, and the curves nearly meet. Ten times as many nodes need ln 10 = ${formatMetric(Math.LN10)} more, at any cluster size.`
 
 export const shortLogScalingExplanation = `10 times the nodes: ln 10 = ${formatMetric(Math.LN10)} more`
 
-function endsOf(curves: readonly ReachCurve[]): [few: ReachCurve, many: ReachCurve] {
+function getExtremes(curves: readonly ReachCurve[]): [smallest: ReachCurve, largest: ReachCurve] {
   return [curves.at(0) as ReachCurve, curves.at(-1) as ReachCurve]
 }

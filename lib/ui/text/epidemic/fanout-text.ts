@@ -15,148 +15,157 @@ import { formatClusterSize, formatLossClause } from './cluster-text.ts'
 import { formatProbability, formatProbabilityDelta, formatSmallProbability } from './probability.ts'
 import { renderRoundCurve } from './round-curve.ts'
 
-/** What was asked about, whatever the fanout. */
 export type FanoutAssumptions = Omit<GossipParams, 'fanout'> & { model: InfectionModel; rounds: RoundLimit }
 
-/** A share of simulated runs. */
+/** `share` is the fraction of trials that reached every node. `low` and `high` are its confidence interval. */
 export type TrialSummary = { trials: number; delivered: number; share: number; low: number; high: number }
 
 type FanoutReport = {
   question: FanoutAssumptions & { target: number }
   answer: { minFanout: number | null; method: 'exact' | 'hybrid' }
-  /** The fanouts to show. */
   rows: { fanout: number; delivery: DeliveryStats }[]
-  /** By the least fanout that does it, or by the largest there is. */
+  /** Statistics for the minimum sufficient fanout, or for N - 1 if none is sufficient. */
   delivery: DeliveryStats
-  /** Its P(all), where that is a fraction that can be read. */
+  /** P(all) as an exact fraction, if it's short enough to print. */
   fraction: string | undefined
   trials: TrialSummary | undefined
 }
 
-/** The smallest fanout, and all that goes with it. */
-export function renderFanoutReport(result: FanoutReport, pen: RenderOptions): string[] {
+export function renderFanoutReport(result: FanoutReport, style: RenderOptions): string[] {
   const { question, answer, rows, delivery, fraction, trials } = result
   const { nodes, crashed, rounds, model, target } = question
   const fanout = answer.minFanout ?? nodes - 1
   const { pAll } = delivery.reach
-  const spread = { ...question, fanout }
-  const verdict = answer.minFanout === null ? notEnough(target, fanout) : enough(target, fanout)
+  const params = { ...question, fanout }
+  const verdict =
+    answer.minFanout === null
+      ? `No K is enough for ${target}, even sending to all ${fanout} peers.`
+      : `The smallest K with P(every node is informed) at least ${target} is ${fanout}.`
   return [
-    ...wrapIndentedSimple('', settingText(question), pen.width),
-    ...wrapIndentedSimple('', verdict, pen.width).map((line) => pen.paint('title', line)),
-    ...textbookVerdict(question, pen),
+    ...wrapIndentedSimple('', describeAssumptions(question), style.width),
+    ...wrapIndentedSimple('', verdict, style.width).map((line) => style.paint('title', line)),
+    ...renderTextbookFanout(question, style),
     '',
-    ...fanoutTable(rows, answer.minFanout, question, pen),
+    ...renderFanoutTable(rows, answer.minFanout, question, style),
     ...(fraction === undefined ? [] : ['', `P(all) with K = ${fanout} is exactly ${fraction}.`]),
-    ...renderTrialSummary(trials, pAll, pen),
-    ...(rounds === 'inf' ? [] : ['', ...renderInformedCurve(delivery, nodes - crashed, pen)]),
-    ...between(formulaTable(computeTextbookEstimates(spread, model, rounds), pAll, pen)),
-    ...between(samplingLines(spread, model, rounds, pen)),
-    ...between(
+    ...renderTrialSummary(trials, pAll, style),
+    ...(rounds === 'inf' ? [] : ['', ...renderInformedCurve(delivery, nodes - crashed, style)]),
+    ...withLeadingBlank(renderFormulaTable(computeTextbookEstimates(params, model, rounds), pAll, style)),
+    ...withLeadingBlank(renderSamplingStrategies(params, model, rounds, style)),
+    ...withLeadingBlank(
       wrapIndentedSimple(
         '',
-        describeAccuracy(answer.method, getErrorBounds(spread, answer.method, rounds)),
-        pen.width,
+        describeAccuracy(answer.method, getErrorBounds(params, answer.method, rounds)),
+        style.width,
       ),
     ),
   ]
 }
 
-/** What comes of taking the formula of the last column for the chance that anybody is missed. */
-function textbookVerdict(
-  { target, ...setting }: FanoutReport['question'],
+/** The fanout you would get by mistaking the textbook formula for the probability that any node is missed. */
+function renderTextbookFanout(
+  { target, ...assumptions }: FanoutReport['question'],
   { width }: RenderOptions,
 ): string[] {
-  const { rounds, nodes } = setting
+  const { rounds, nodes } = assumptions
   if (rounds === 'inf' || nodes === 1 || target === 1) return []
   // (1 − K ÷ (N − 1))^R ≤ 1 − target, solved for K.
   const fanout = Math.ceil((nodes - 1) * (1 - (1 - target) ** (1 / rounds)) - 1e-9)
-  const ignored = setting.loss > 0 ? ` ${knowsNoLoss}` : ''
-  return wrapIndentedSimple('', `${textbookAsks(Math.max(1, fanout))}${ignored}`, width)
+  const caveat = assumptions.loss > 0 ? ' It ignores message loss.' : ''
+  const text = `The textbook's (1-K/(N-1))^R, the probability that a single sender misses a given node, asks for ${formatMetric(Math.max(1, fanout))}.`
+  return wrapIndentedSimple('', text + caveat, width)
 }
 
-function between(lines: string[]): string[] {
+function withLeadingBlank(lines: string[]): string[] {
   return lines.length === 0 ? [] : ['', ...lines]
 }
 
-/** What was assumed, in one sentence. */
-function settingText({ nodes, crashed, loss, model, rounds }: FanoutAssumptions): string {
-  const until = rounds === 'inf' ? 'until nobody is left to send' : `for ${pluralize(rounds, 'round')}`
-  const who = model === 'forever' ? everyRound : justOnce
-  return `${formatClusterSize({ nodes, crashed })}; ${who} ${until}${formatLossClause(loss)}.`
+function describeAssumptions({ nodes, crashed, loss, model, rounds }: FanoutAssumptions): string {
+  const until = rounds === 'inf' ? 'until no senders remain' : `for ${pluralize(rounds, 'round')}`
+  const rule =
+    model === 'forever'
+      ? 'every informed node sends to K distinct peers in every round,'
+      : 'a node sends to K distinct peers once, in the round after it is informed,'
+  return `${formatClusterSize({ nodes, crashed })}; ${rule} ${until}${formatLossClause(loss)}.`
 }
 
-/** The table over K. `chosen` is the row to look at. */
-function fanoutTable(
+/** One row per fanout, with a pointer at `chosen`. */
+function renderFanoutTable(
   rows: FanoutReport['rows'],
   chosen: number | null,
-  setting: FanoutAssumptions,
+  assumptions: FanoutAssumptions,
   { width, paint, symbols }: RenderOptions,
 ): string[] {
-  const alive = setting.nodes - setting.crashed
+  const alive = assumptions.nodes - assumptions.crashed
   const cells = rows.map(({ fanout, delivery: { reach, messages } }) => [
     `${fanout === chosen ? symbols.pointer : ' '} ${formatMetric(fanout)}`,
     formatProbability(reach.pAll),
     formatSmallProbability(reach.pMiss),
     formatProbability(1 - reach.missed / alive),
     formatMetric(Math.round(messages)),
-    formatSmallProbability(computeIndependentMiss({ ...setting, fanout }, setting.rounds)),
+    formatSmallProbability(computeIndependentMiss({ ...assumptions, fanout }, assumptions.rounds)),
   ])
   const head = ['K', 'P(all)', 'P(missed)', 'coverage', 'messages', '(1-K/(N-1))^R']
   return renderTable({ head, rows: cells }, width, paint)
 }
 
-/** A simulation beside the chance that was worked out. */
+/** Compares the simulation with the computed probability. */
 export function renderTrialSummary(
   trials: TrialSummary | undefined,
   pAll: number,
   { width }: RenderOptions,
 ): string[] {
   if (trials === undefined) return []
-  const { delivered, trials: all, share, low, high } = trials
-  const holds = pAll >= low && pAll <= high ? agrees : differs
-  const measured = `${formatMetric(delivered)} of ${pluralize(all, 'simulated run')} informed everybody: ${formatProbability(share)}`
+  const { delivered, trials: total, share, low, high } = trials
+  const verdict =
+    pAll >= low && pAll <= high
+      ? 'It agrees.'
+      : 'The computed probability is outside this interval, which happens by chance 1 time in 100.'
+  const measured = `${formatMetric(delivered)} of ${pluralize(total, 'simulated run')} informed every node: ${formatProbability(share)}`
   return [
     '',
     ...wrapIndentedSimple(
       '',
-      `${measured}, so P(all) is in ${formatProbability(low)} … ${formatProbability(high)} (Wilson, 99 %). ${holds}`,
+      `${measured}, so P(all) is in ${formatProbability(low)} … ${formatProbability(high)} (Wilson, 99 %). ${verdict}`,
       width,
     ),
   ]
 }
 
-/** What the formulas of textbooks give, and how far they are from the chance that was worked out. */
-function formulaTable(formulas: TextbookEstimate[], pAll: number, { width, paint }: RenderOptions): string[] {
+/** Textbook approximations and their errors. */
+function renderFormulaTable(
+  formulas: TextbookEstimate[],
+  pAll: number,
+  { width, paint }: RenderOptions,
+): string[] {
   if (formulas.length === 0) return []
-  const rows = formulas.map(({ name, formula, pAll: says }) => [
+  const rows = formulas.map(({ name, formula, pAll: estimate }) => [
     name,
     formula,
-    formatProbability(says),
-    formatProbabilityDelta(says - pAll),
+    formatProbability(estimate),
+    formatProbabilityDelta(estimate - pAll),
   ])
-  const head = ['often printed', 'formula', 'P(all)', 'error']
+  const head = ['approximation', 'formula', 'P(all)', 'error']
   return renderTable({ head, rows, align: ['left', 'left'] }, width, paint)
 }
 
-/** More nodes take longer, and differ less. */
-const mostSampled = 200
+/** Larger clusters are slow to compute, and the sampling strategies barely differ there. */
+const maxSamplingNodes = 200
 
-/** The chances by how a sender picks. */
-function samplingLines(
-  spread: GossipParams,
+/** P(all) under each peer sampling strategy. */
+function renderSamplingStrategies(
+  params: GossipParams,
   model: InfectionModel,
   rounds: RoundLimit,
   { width }: RenderOptions,
 ): string[] {
-  if (model === 'once' || rounds === 'inf' || spread.nodes > mostSampled || spread.fanout < 2) return []
-  const parts = samplings.map(
-    ({ name, sampling }) => `${name} ${computeReachWithSampling(spread, rounds, sampling).toFixed(3)}`,
+  if (model === 'once' || rounds === 'inf' || params.nodes > maxSamplingNodes || params.fanout < 2) return []
+  const parts = strategies.map(
+    ({ name, sampling }) => `${name} ${computeReachWithSampling(params, rounds, sampling).toFixed(3)}`,
   )
-  return wrapIndentedSimple('', `${samplingMatters} ${parts.join(', ')}.`, width)
+  return wrapIndentedSimple('', `P(all) by peer sampling strategy: ${parts.join(', ')}.`, width)
 }
 
-/** The expected curve of informed nodes. */
 export function renderInformedCurve(
   { byRound }: DeliveryStats,
   alive: number,
@@ -167,39 +176,26 @@ export function renderInformedCurve(
   return renderRoundCurve(informed, alive, { ...size, paint, symbols, caption: 'nodes informed, expected' })
 }
 
-/** How it was worked out, and how far that can be off. */
-export function describeAccuracy(method: 'exact' | 'hybrid', promise: ErrorBounds): string {
-  const how = method === 'exact' ? exactly : byHybrid
-  if (promise === undefined) return `${how} ${noPromise}`
+export function describeAccuracy(method: 'exact' | 'hybrid', bounds: ErrorBounds): string {
+  const description =
+    method === 'exact'
+      ? 'Computed exactly.'
+      : 'Computed exactly while few nodes are informed, then approximated by mean and variance.'
+  if (bounds === undefined)
+    return `${description} The error has been measured for fanouts up to 20 and 200 rounds only.`
   return method === 'exact'
-    ? `${how} P(missed) is right to a relative ${power(promise.pMiss)}.`
-    : `${how} P(all) is right within ${power(promise.pAll)}, P(missed) to a relative ${power(promise.pMiss)}.`
+    ? `${description} P(missed) is accurate to a relative ${formatExponential(bounds.pMiss)}.`
+    : `${description} P(all) is accurate within ${formatExponential(bounds.pAll)}, P(missed) to a relative ${formatExponential(bounds.pMiss)}.`
 }
 
 /** "5e-6" */
-function power(number: number): string {
+function formatExponential(number: number): string {
   return Number(number.toPrecision(2)).toExponential()
 }
 
-const samplings = [
+const strategies = [
   { name: 'distinct others (meant above)', sampling: { distinct: true, self: false } },
   { name: 'with replacement', sampling: { distinct: false, self: false } },
   { name: 'distinct, itself included', sampling: { distinct: true, self: true } },
   { name: 'both', sampling: { distinct: false, self: true } },
 ]
-
-const enough = (target: number, fanout: number) =>
-  `The smallest K with P(everybody is informed) at least ${target} is ${fanout}.`
-const notEnough = (target: number, fanout: number) =>
-  `No K is enough for ${target}: not even all ${fanout} others reach it in this time.`
-const textbookAsks = (fanout: number) =>
-  `The textbook's (1-K/(N-1))^R, which is the chance that one node pushing alone misses one given node, asks for ${formatMetric(fanout)}.`
-const agrees = 'It agrees.'
-const differs = 'The chance worked out is outside, which happens to 1 of 100 right ones.'
-const samplingMatters = 'P(all) by how a sender picks its K:'
-const everyRound = 'every informed node sends to K distinct others in every round,'
-const justOnce = 'a node sends to K distinct others, once, in the round after it learned,'
-const exactly = 'Worked out exactly.'
-const byHybrid = 'Worked out exactly while few are informed, by mean and variance after that.'
-const noPromise = 'How far that can be off has been measured for fanouts up to 20 and 200 rounds only.'
-const knowsNoLoss = 'It knows nothing of lost messages.'

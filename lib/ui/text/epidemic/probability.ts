@@ -1,22 +1,21 @@
-/** P(all) and the like: six places, and as many more as it takes not to show 1 for what can be told from it. */
-export function formatProbability(chance: number): string {
-  if (chance > 0 && chance < 1e-4) return formatSmallProbability(chance)
-  for (let places = 6; places < 16; places++) {
-    const text = chance.toFixed(places)
-    if (Number(text) < 1 || chance === 1) return text
+/** Six decimals, or more if needed to keep a probability below 1 from rounding up to 1. */
+export function formatProbability(probability: number): string {
+  if (probability > 0 && probability < 1e-4) return formatSmallProbability(probability)
+  for (let decimals = 6; decimals < 16; decimals++) {
+    const text = probability.toFixed(decimals)
+    if (Number(text) < 1 || probability === 1) return text
   }
   return '1.000000'
 }
 
-/** P(somebody is missed) and the like, which may be tiny: three digits that count. */
-export function formatSmallProbability(chance: number): string {
-  if (chance === 0) return '0'
-  return chance < 1e-3 ? chance.toExponential(2) : chance.toPrecision(3)
+/** Three significant digits, for probabilities that may be tiny. */
+export function formatSmallProbability(probability: number): string {
+  if (probability === 0) return '0'
+  return probability < 1e-3 ? probability.toExponential(2) : probability.toPrecision(3)
 }
 
-/** A difference with its sign. */
 export function formatProbabilityDelta(difference: number): string {
   if (difference === 0) return '0'
-  const size = Math.abs(difference)
-  return `${difference < 0 ? '-' : '+'}${formatSmallProbability(size)}`
+  const magnitude = Math.abs(difference)
+  return `${difference < 0 ? '-' : '+'}${formatSmallProbability(magnitude)}`
 }

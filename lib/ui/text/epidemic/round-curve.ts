@@ -1,7 +1,7 @@
 import { renderCurve } from '../curve.ts'
 import type { Canvas } from '../render-options.ts'
 
-/** The curve of how many are informed after 0, 1, … rounds. */
+/** `informed[r]` is the number of informed nodes after round r. */
 export function renderRoundCurve(
   informed: readonly number[],
   total: number,

@@ -21,54 +21,54 @@ type RoundsReport = {
   trials: TrialSummary | undefined
 }
 
-/** The fewest rounds, and the rounds on the way. */
-export function renderRoundsReport({ question, found, trials }: RoundsReport, pen: RenderOptions): string[] {
+/** The minimum number of rounds, with a table of the rounds leading up to it. */
+export function renderRoundsReport(
+  { question, found, trials }: RoundsReport,
+  style: RenderOptions,
+): string[] {
   const { nodes, crashed, loss, fanout, model, target } = question
   const { minRounds, delivery, method } = found
   const shown = minRounds === null ? delivery.byRound : delivery.byRound.slice(0, minRounds + 2)
-  const first = Math.max(0, shown.length - mostRows)
+  const first = Math.max(0, shown.length - maxRows)
   const rows = shown
     .slice(first)
     .map(({ pAll, pMiss, missed }, index) => [
-      `${first + index === minRounds ? pen.symbols.pointer : ' '} ${first + index}`,
-      ...[
-        formatProbability(pAll),
-        formatSmallProbability(pMiss),
-        formatProbability(1 - missed / (nodes - crashed)),
-      ],
+      `${first + index === minRounds ? style.symbols.pointer : ' '} ${first + index}`,
+      formatProbability(pAll),
+      formatSmallProbability(pMiss),
+      formatProbability(1 - missed / (nodes - crashed)),
       formatSmallProbability(computeIndependentMiss(question, first + index)),
     ])
   const head = ['R', 'P(all)', 'P(missed)', 'coverage', '(1-K/(N-1))^R']
-  const verdict = minRounds === null ? never(target) : fewest(target, minRounds)
-  const at = delivery.byRound[minRounds ?? delivery.byRound.length - 1]
+  const verdict =
+    minRounds === null
+      ? `P(every node is informed) never reaches ${target}, in any number of rounds.`
+      : `P(every node is informed) is at least ${target} after ${pluralize(minRounds, 'round')}, and not before.`
+  const finalRound = delivery.byRound[minRounds ?? delivery.byRound.length - 1]
   return [
     ...wrapIndentedSimple(
       '',
-      `${pluralize(nodes, 'node')}, ${formatMetric(crashed)} crashed, loss ${loss}, K = ${fanout}, ${sends[model]}`,
-      pen.width,
+      `${pluralize(nodes, 'node')}, ${formatMetric(crashed)} crashed, loss ${loss}, K = ${fanout}, ${modelDescriptions[model]}`,
+      style.width,
     ),
-    ...wrapIndentedSimple('', verdict, pen.width).map((line) => pen.paint('title', line)),
+    ...wrapIndentedSimple('', verdict, style.width).map((line) => style.paint('title', line)),
     '',
-    ...renderTable({ head, rows }, pen.width, pen.paint),
-    ...renderTrialSummary(trials, at?.pAll ?? 0, pen),
+    ...renderTable({ head, rows }, style.width, style.paint),
+    ...renderTrialSummary(trials, finalRound?.pAll ?? 0, style),
     '',
-    ...renderInformedCurve({ ...delivery, byRound: shown }, nodes - crashed, pen),
+    ...renderInformedCurve({ ...delivery, byRound: shown }, nodes - crashed, style),
     '',
     ...wrapIndentedSimple(
       '',
       describeAccuracy(method, getErrorBounds(question, method, delivery.byRound.length - 1)),
-      pen.width,
+      style.width,
     ),
   ]
 }
 
-const mostRows = 20
+const maxRows = 20
 
-const sends: { [model in InfectionModel]: string } = {
+const modelDescriptions: { [model in InfectionModel]: string } = {
   forever: 'and every informed node sends in every round.',
-  once: 'and a node sends once, in the round after it learned.',
+  once: 'and a node sends once, in the round after it is informed.',
 }
-const fewest = (target: number, rounds: number) =>
-  `P(everybody is informed) is at least ${target} after ${pluralize(rounds, 'round')}, and not before.`
-const never = (target: number) =>
-  `P(everybody is informed) does not get to ${target}, however many the rounds.`

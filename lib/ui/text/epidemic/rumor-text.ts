@@ -7,53 +7,59 @@ import { renderTable } from '../simple-table.ts'
 import { formatSmallProbability } from './probability.ts'
 import { renderRoundCurve } from './round-curve.ts'
 
-/** Cycles beyond these are left out of the table, not of the curve. */
-const mostCycles = 40
+/** Limits the table only. The curve shows every cycle. */
+const maxRows = 40
 
-/** A rumor cycle by cycle, and what the paper measures of it. */
+/** Shows a rumor cycle by cycle, with the metrics from Demers et al. */
 export function renderRumor(
   rumor: RumorConfig,
   seed: number,
-  course: RumorResult,
-  pen: RenderOptions,
+  result: RumorResult,
+  style: RenderOptions,
 ): string[] {
-  const { informed, interested, residue, traffic, last, average } = course
-  const { width, paint } = pen
+  const { informed, interested, residue, traffic, last, average } = result
+  const { width, paint } = style
   const rows = informed
-    .slice(0, mostCycles)
-    .map((number, cycle) => [formatMetric(cycle), formatMetric(number), formatMetric(interested[cycle] ?? 0)])
+    .slice(0, maxRows)
+    .map((count, cycle) => [formatMetric(cycle), formatMetric(count), formatMetric(interested[cycle] ?? 0)])
   const head = ['cycle', 'informed', 'interested']
-  const shape = { ...pen, width: Math.min(width, 72), height: 10, caption: 'nodes informed' }
-  const verdict = `${formatMetric(Math.round(residue * rumor.nodes))} of ${pluralize(rumor.nodes, 'node')} never learned it (s = ${formatSmallProbability(residue)}), for ${formatMetric(traffic)} messages a node (m); the last learned in cycle ${last} (t_last), the average one in cycle ${formatMetric(average)} (t_ave).`
+  const canvas = { ...style, width: Math.min(width, 72), height: 10, caption: 'nodes informed' }
+  const verdict = `${formatMetric(Math.round(residue * rumor.nodes))} of ${pluralize(rumor.nodes, 'node')} never learned it (s = ${formatSmallProbability(residue)}), for ${formatMetric(traffic)} messages per node (m); the last learned in cycle ${last} (t_last), the average one in cycle ${formatMetric(average)} (t_ave).`
   return [
-    ...wrapIndentedSimple('', `${formatMetric(rumor.nodes)} nodes; ${rules(rumor)} Seed ${seed}.`, width),
+    ...wrapIndentedSimple(
+      '',
+      `${formatMetric(rumor.nodes)} nodes; ${describeRules(rumor)} Seed ${seed}.`,
+      width,
+    ),
     '',
     ...renderTable({ head, rows }, width, paint),
     '',
-    ...renderRoundCurve(informed, rumor.nodes, shape),
+    ...renderRoundCurve(informed, rumor.nodes, canvas),
     '',
     ...wrapIndentedSimple('', verdict, width).map((line) => paint('title', line)),
-    ...(hasFormula(rumor) ? wrapIndentedSimple('', differs(computeCounterResidue(rumor.k)), width) : []),
+    ...(hasFormula(rumor)
+      ? wrapIndentedSimple('', formatTextbookNote(computeCounterResidue(rumor.k)), width)
+      : []),
   ]
 }
 
-/** Whether textbooks calculate the residue of such a rumor. */
+/** Whether the textbook residue formula applies. */
 function hasFormula({ way, when, stop }: RumorConfig): boolean {
   return way === 'push' && when === 'feedback' && stop === 'coin'
 }
 
-function rules({ way, when, stop, k }: RumorConfig): string {
+function describeRules({ way, when, stop, k }: RumorConfig): string {
   const calls =
     way === 'push'
-      ? 'who is interested calls another node in every cycle'
-      : 'every node asks another in every cycle'
-  const useless = when === 'feedback' ? 'useless call' : 'call'
-  const end =
+      ? 'each interested node calls another node in every cycle'
+      : 'every node pulls from another in every cycle'
+  const countedCall = when === 'feedback' ? 'useless call' : 'call'
+  const stopRule =
     stop === 'counter'
-      ? `after ${pluralize(k, useless)} in a row`
-      : `with probability 1/${k} after each ${useless}`
-  return `${calls}, and loses interest ${end}.`
+      ? `after ${pluralize(k, countedCall)} in a row`
+      : `with probability 1/${k} after each ${countedCall}`
+  return `${calls}, and loses interest ${stopRule}.`
 }
 
-const differs = (residue: number) =>
-  `Textbooks say s = e^(-(k+1)(1-s)), which is ${formatSmallProbability(residue)}. There one call follows another. Here all calls of a cycle come at once, and if several reach a node that does not know, none of them is useless.`
+const formatTextbookNote = (residue: number) =>
+  `Textbooks say s = e^(-(k+1)(1-s)), which is ${formatSmallProbability(residue)}. That assumes sequential calls. Here the calls in a cycle are simultaneous, so all that reach an uninformed node count as useful.`

@@ -4,7 +4,6 @@ import { formatTimestamp } from '../../../grading/checks/format.ts'
 import { formatVector } from '../../../grading/checks/versions/version-vector.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
 
-/** What the two rules are called. */
 export const strategyNames: { [mode in ConflictMode]: string } = {
   lww: 'last writer wins',
   vv: 'version vectors',
@@ -16,7 +15,7 @@ export function findWriteByName({ writes, resolution }: RaceOutcome, name: strin
   )
 }
 
-/** A version with what its rule goes by: "a2 (2.464 s)", or "a2 {c1:2}". */
+/** A version with its timestamp or vector: "a2 (2.464 s)" or "a2 {c1:2}". */
 export function formatVersion(name: string, mode: ConflictMode, outcome: RaceOutcome): string {
   const write = findWriteByName(outcome, name)
   if (write === undefined) return name
@@ -25,20 +24,18 @@ export function formatVersion(name: string, mode: ConflictMode, outcome: RaceOut
 }
 
 export function formatVersions(names: string[], mode: ConflictMode, outcome: RaceOutcome): string {
-  return names.length === 0 ? nothing : names.map((name) => formatVersion(name, mode, outcome)).join(' | ')
+  return names.length === 0 ? 'nothing' : names.map((name) => formatVersion(name, mode, outcome)).join(' | ')
 }
 
-/** Of every replica by itself, or of all at once where they hold the same. */
-export function formatReplicaStates(held: ValuesByReplica, text: (names: string[]) => string): string {
-  const texts = Object.entries(held).map(([node, names]) => ({ node, text: text(names) }))
-  const [first] = texts
-  if (first !== undefined && texts.every((one) => one.text === first.text))
-    return `${bothOrAll(texts.length)}: ${first.text}`
-  return texts.map((one) => `${one.node}: ${one.text}`).join(', ')
+/** Lists each replica's state, or a single state if they all agree. */
+export function formatReplicaStates(values: ValuesByReplica, format: (names: string[]) => string): string {
+  const states = Object.entries(values).map(([node, names]) => ({ node, text: format(names) }))
+  const [first] = states
+  if (first !== undefined && states.every((state) => state.text === first.text))
+    return `${bothOrAll(states.length)}: ${first.text}`
+  return states.map((state) => `${state.node}: ${state.text}`).join(', ')
 }
 
 export function bothOrAll(replicas: number): string {
   return replicas === 2 ? 'both' : 'all'
 }
-
-const nothing = 'nothing'

@@ -10,24 +10,23 @@ import { strategyNames } from './format.ts'
 import { buildLwwRows } from './rows.ts'
 import { renderRaceSummary, renderWriteOutcomeTable } from './summary.ts'
 
-/** The race under both rules side by side, what became of every write, and why. */
-export function renderLwwDemo(demo: LwwDemo, pen: RenderOptions): string[] {
-  const { width } = pen
+/** Shows the same race under last writer wins and version vectors, side by side. */
+export function renderLwwDemo(demo: LwwDemo, style: RenderOptions): string[] {
+  const { width } = style
   return [
-    ...wrapIndentedSimple('', settingText(demo), width),
+    ...wrapIndentedSimple('', describeConfig(demo), width),
     '',
-    ...wrapIndentedSimple('  ', rulesText(demo, 'lww'), width),
-    ...wrapIndentedSimple('  ', rulesText(demo, 'vv'), width),
+    ...wrapIndentedSimple('  ', describeStrategy(demo, 'lww'), width),
+    ...wrapIndentedSimple('  ', describeStrategy(demo, 'vv'), width),
     '',
-    ...timeline(demo, pen),
+    ...renderEventTable(demo, style),
     '',
-    ...renderRaceSummary(demo, pen),
+    ...renderRaceSummary(demo, style),
     '',
-    ...renderWriteOutcomeTable(demo, pen),
+    ...renderWriteOutcomeTable(demo, style),
   ]
 }
 
-/** How often, over many runs. */
 export function renderLossRates(
   losses: LostWriteStats[],
   seeds: number,
@@ -35,64 +34,64 @@ export function renderLossRates(
   { width, paint }: RenderOptions,
 ): string[] {
   const skews = [...new Set(losses.map(({ skewMs }) => skewMs))]
-  const ahead = skews.filter((ms) => ms > 0).map((ms) => formatDuration(ms))
+  const skewLabels = skews.filter((ms) => ms > 0).map((ms) => formatDuration(ms))
   const clientCounts = [...new Set(losses.map(({ clients }) => clients))]
   const rows = clientCounts.map((clients) => {
     const row = losses.filter((loss) => loss.clients === clients)
-    const shares = row.map(({ acknowledged, lost }) => share(lost.lww, acknowledged))
-    const all = row.reduce((sum, { acknowledged }) => sum + acknowledged, 0)
+    const rates = row.map(({ acknowledged, lost }) => formatPercent(lost.lww, acknowledged))
+    const total = row.reduce((sum, { acknowledged }) => sum + acknowledged, 0)
     const lost = row.reduce((sum, loss) => sum + loss.lost.vv, 0)
-    return [pluralize(clients, 'client'), ...shares, share(lost, all)]
+    return [pluralize(clients, 'client'), ...rates, formatPercent(lost, total)]
   })
   const head = [
     '',
-    ...skews.map((ms) => (ms === 0 ? 'lww, clocks true' : `≤ ${formatDuration(ms)} ahead`)),
+    ...skews.map((ms) => (ms === 0 ? 'lww, no skew' : `≤ ${formatDuration(ms)} ahead`)),
     strategyNames.vv,
   ]
   return [
-    ...wrapIndentedSimple('', howOften(seeds, replicas, ahead), width),
+    ...wrapIndentedSimple('', describeExperiment(seeds, replicas, skewLabels), width),
     '',
     ...renderTable({ head, rows, align: ['left'] }, width, paint),
-    ...wrapIndentedSimple('', chanceText(losses, seeds), width).map((line) => paint('quiet', line)),
+    ...wrapIndentedSimple('', describeSamplingError(losses, seeds), width).map((line) =>
+      paint('quiet', line),
+    ),
   ]
 }
 
-/** How much of the differences between shares may be chance. */
-function chanceText(losses: LostWriteStats[], seeds: number): string {
+function describeSamplingError(losses: LostWriteStats[], seeds: number): string {
   const errors = losses.flatMap(({ standardError }) => (standardError === null ? [] : [standardError]))
-  const more = `--trials ${10 * seeds} tells more exactly.`
-  if (errors.length === 0) return `One run a cell shows little but chance; ${more}`
-  return `Chance alone moves a share by up to ${(200 * Math.max(...errors)).toFixed(0)} points (two standard errors), so smaller differences mean nothing; ${more}`
+  const hint = `--trials ${10 * seeds} is more precise.`
+  if (errors.length === 0) return `One run per cell is mostly noise; ${hint}`
+  return `Sampling error is up to ${(200 * Math.max(...errors)).toFixed(0)} points (two standard errors), so ignore smaller differences; ${hint}`
 }
 
-function timeline(demo: LwwDemo, { width, paint }: RenderOptions): string[] {
+function renderEventTable(demo: LwwDemo, { width, paint }: RenderOptions): string[] {
   const rows = buildLwwRows(demo).map(({ at, event, lww, vv }) => [formatTimestamp(at), event, lww, vv])
   const head = ['time', 'what happens', strategyNames.lww, strategyNames.vv]
   return renderTable({ head, rows, align: ['right', 'left', 'left', 'left'] }, width, paint)
 }
 
-function settingText({ config }: LwwDemo): string {
+function describeConfig({ config }: LwwDemo): string {
   const { clients, writes, replicas, skewMs, seed } = config
   const skew =
     skewMs === 0
-      ? 'All clocks are right'
+      ? 'There is no clock skew'
       : `${fastClockNode(config)}'s clock is ${formatDuration(skewMs)} ahead`
-  return `${pluralize(clients, 'client')} ${clients === 1 ? 'writes' : 'write'} the key "cart" ${pluralize(writes, 'time')} each, at ${pluralize(replicas, 'replica')} that are cut off from each other from 0.5 s to 3 s. A client reads at its replica before it writes. ${skew}. Seed ${seed}. The same requests at the same times go to two stores:`
+  return `${pluralize(clients, 'client')} ${clients === 1 ? 'writes' : 'write'} the key "cart" ${pluralize(writes, 'time')} each, at ${pluralize(replicas, 'replica')} that are partitioned from 0.5 s to 3 s. A client reads at its replica before it writes. ${skew}. Seed ${seed}. The same requests at the same times go to two stores:`
 }
 
-/** How a store decides, and whose program it is. */
-function rulesText({ stores }: LwwDemo, mode: ConflictMode): string {
+function describeStrategy({ stores }: LwwDemo, mode: ConflictMode): string {
   return `${rules[mode]} (${stores[mode].isSubmission ? 'Yours.' : 'The model solution.'})`
 }
 
 const rules: { [mode in ConflictMode]: string } = {
-  lww: 'Last writer wins: a replica dates each write by its own clock, and of two versions the one with the later date stays.',
-  vv: 'Version vectors: a write carries what its client had read, and a version is dropped only for one whose writer had read it.',
+  lww: 'Last writer wins: a replica timestamps each write with its own clock, and the later timestamp wins.',
+  vv: 'Version vectors: a write records the versions that its client had read, and replaces only those.',
 }
 
-const howOften = (seeds: number, replicas: number, ahead: string[]) =>
-  `And how often, without any cut? ${pluralize(replicas, 'replica')} gossip every 200 ms; clients write the one key within two seconds, each after reading; clocks are true, or each is ahead by anything up to ${ahead.join(' or ')}; ${pluralize(seeds, 'run')} a cell. The share of acknowledged writes that are gone without a later writer having read them:`
+const describeExperiment = (seeds: number, replicas: number, skewLabels: string[]) =>
+  `How often does it happen without a partition? ${pluralize(replicas, 'replica')} gossip every 200 ms; clients read and then write one key within two seconds; clocks are exact, or each is ahead by up to ${skewLabels.join(' or ')}; ${pluralize(seeds, 'run')} per cell. The share of acknowledged writes lost before any later writer read them:`
 
-function share(part: number, whole: number): string {
+function formatPercent(part: number, whole: number): string {
   return whole === 0 ? '-' : `${((100 * part) / whole).toFixed(1)} %`
 }

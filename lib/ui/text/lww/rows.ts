@@ -4,18 +4,15 @@ import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
 import { formatReplicaStates, formatVersions } from './format.ts'
 import { describeRaceStep } from './steps.ts'
 
-/** A moment of the race, and what one replica, or all, came to hold in it under either rule. */
+/** An event in the race and the resulting replica state under each strategy. */
 export type LwwRow = { at: number; event: string } & { [mode in ConflictMode]: string }
 
-/**
- * The race as a table: what happens is the same under both rules, what comes of it is not. All that replicas hear of
- * each other stands in the row of the last hearing before clients read.
- */
+/** The gossip steps before the clients read are collapsed into one row. */
 export function buildLwwRows(demo: LwwDemo): LwwRow[] {
-  return buildRaceSteps(demo).flatMap((step, index, steps) => rowOf(step, steps[index - 1]?.at ?? 0, demo))
+  return buildRaceSteps(demo).flatMap((step, index, steps) => buildRow(step, steps[index - 1]?.at ?? 0, demo))
 }
 
-function rowOf(step: RaceStep, lastAt: number, demo: LwwDemo): LwwRow[] {
+function buildRow(step: RaceStep, previousAt: number, demo: LwwDemo): LwwRow[] {
   const { at, after } = step
   const { event } = describeRaceStep(step, demo)
   switch (step.kind) {
@@ -27,33 +24,30 @@ function rowOf(step: RaceStep, lastAt: number, demo: LwwDemo): LwwRow[] {
     case 'heal':
       return [{ at, event, lww: '', vv: '' }]
     case 'write':
-      return [{ at, event, ...inBoth((mode) => heldAt(step, step.write[mode].node, mode, demo)) }]
+      return [{ at, event, ...mapModes((mode) => formatReplica(step, step.write[mode].node, mode, demo)) }]
     case 'read':
       return [
         {
-          at: lastAt,
-          event: heardAll,
-          ...inBoth((mode) => formatReplicaStates(after[mode], short(mode, demo))),
+          at: previousAt,
+          event: 'the replicas converge',
+          ...mapModes((mode) => formatReplicaStates(after[mode], createFormatter(mode, demo))),
         },
       ]
     case 'settle':
-      return [{ at, event, lww: noSettling, vv: heldAt(step, step.write.node, 'vv', demo) }]
+      return [{ at, event, lww: 'nothing to resolve', vv: formatReplica(step, step.write.node, 'vv', demo) }]
   }
 }
 
-function inBoth(say: (mode: ConflictMode) => string): { [mode in ConflictMode]: string } {
-  return { lww: say('lww'), vv: say('vv') }
+function mapModes(format: (mode: ConflictMode) => string): { [mode in ConflictMode]: string } {
+  return { lww: format('lww'), vv: format('vv') }
 }
 
-function heldAt({ after }: RaceStep, node: string, mode: ConflictMode, demo: LwwDemo): string {
-  return `${node}: ${short(mode, demo)(after[mode][node] ?? [])}`
+function formatReplica({ after }: RaceStep, node: string, mode: ConflictMode, demo: LwwDemo): string {
+  return `${node}: ${createFormatter(mode, demo)(after[mode][node] ?? [])}`
 }
 
-/** With dates, which decide all where the last writer wins; for vectors there is no room. */
-function short(mode: ConflictMode, { outcomes }: LwwDemo): (names: string[]) => string {
+/** Includes timestamps but not vectors, which are too wide for the table. */
+function createFormatter(mode: ConflictMode, { outcomes }: LwwDemo): (names: string[]) => string {
   return (names) =>
     mode === 'vv' ? names.join(' | ') || 'nothing' : formatVersions(names, mode, outcomes.lww)
 }
-
-const heardAll = 'each replica has heard all'
-const noSettling = 'nothing to settle'

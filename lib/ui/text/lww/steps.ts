@@ -7,54 +7,62 @@ import { dominates, formatVector } from '../../../grading/checks/versions/versio
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
 import { bothOrAll, findWriteByName, formatVersion } from './format.ts'
 
-/** What happens in a step, in a few words; and what comes of it under either rule, and why, in a sentence or two. */
+/** A short label for the step, and an explanation of its effect under each strategy. */
 export type RaceStepDescription = { event: string } & { [mode in ConflictMode]: string }
 
 export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescription {
-  const all = bothOrAll(demo.config.replicas)
+  const quantifier = bothOrAll(demo.config.replicas)
   switch (step.kind) {
     case 'begin':
-      return { event: aboutTo(demo), lww: dating(demo.config), vv: vectorRule }
+      return { event: describeStart(demo), lww: describeLwwRule(demo.config), vv: vectorRule }
     case 'cut':
-      return { event: 'the network is cut', lww: cutOff(step), vv: sameRequests }
+      return {
+        event: 'the network splits',
+        lww: describePartition(step),
+        vv: 'Both stores get the same requests at the same times.',
+      }
     case 'write': {
       const { client, name, node } = step.write.lww
-      const ends = step.write.lww.fate.kind === 'refused' ? 'refused' : 'ok'
-      return { event: `${client} writes ${name} at ${node}: ${ends}`, ...written(step, demo) }
+      const status = step.write.lww.fate.kind === 'refused' ? 'refused' : 'ok'
+      return { event: `${client} writes ${name} at ${node}: ${status}`, ...describeWrite(step, demo) }
     }
     case 'heal':
-      return { event: 'the cut heals', ...healed }
+      return {
+        event: 'the partition heals',
+        lww: 'The replicas gossip their values and timestamps. The later timestamp wins.',
+        vv: 'The replicas gossip their values and vectors. A version is dropped only if another dominates it.',
+      }
     case 'hear':
       return {
-        event: `${step.node} hears of ${formatFullList(step.newValues)}`,
-        lww: heardByDate(step, demo),
-        vv: heardByVector(step, demo),
+        event: `${step.node} receives ${formatFullList(step.newValues)}`,
+        lww: describeLwwMerge(step, demo),
+        vv: describeVectorMerge(step, demo),
       }
     case 'read':
-      return { event: `clients read at ${all} replicas`, ...read(step, demo) }
+      return { event: `clients read at ${quantifier} replicas`, ...describeRead(step, demo) }
     case 'settle': {
       const { client, name, node } = step.write
-      return { event: `${client} writes ${name} at ${node}: ok`, ...settled(step, demo) }
+      return { event: `${client} writes ${name} at ${node}: ok`, ...describeResolution(step, demo) }
     }
     case 'end':
-      return { event: 'what became of the writes', lww: '', vv: '' }
+      return { event: 'the outcome of each write', lww: '', vv: '' }
   }
 }
 
-type Write = Extract<RaceStep, { kind: 'write' }>
-type Hear = Extract<RaceStep, { kind: 'hear' }>
-type Settle = Extract<RaceStep, { kind: 'settle' }>
+type WriteStep = Extract<RaceStep, { kind: 'write' }>
+type GossipStep = Extract<RaceStep, { kind: 'hear' }>
+type ResolveStep = Extract<RaceStep, { kind: 'settle' }>
 
-function written({ write: { lww, vv }, before }: Write, { config, outcomes }: LwwDemo) {
+function describeWrite({ write: { lww, vv }, before }: WriteStep, { config, outcomes }: LwwDemo) {
   const isAhead = lww.clock > lww.takenAt
-  const date = `${lww.node} dates ${lww.name} by its own clock: ${formatTimestamp(lww.clock)}${isAhead ? `, ${formatDuration(config.skewMs)} ahead of the true time` : ''}.`
+  const stamp = `${lww.node} stamps ${lww.name} with its clock: ${formatTimestamp(lww.clock)}${isAhead ? `, ${formatDuration(config.skewMs)} ahead of the true time` : ''}.`
   const old = before.lww[lww.node] ?? []
   const replaced =
     old.length === 0 ? '' : ` It replaces ${formatFullList(old)}, which ${lww.client} had read.`
-  return { lww: date + replaced, vv: vectorGot(vv, before.vv[vv.node] ?? [], { config, outcomes }) }
+  return { lww: stamp + replaced, vv: describeVector(vv, before.vv[vv.node] ?? [], { config, outcomes }) }
 }
 
-function vectorGot(
+function describeVector(
   { name, client, vc }: RaceWrite,
   old: string[],
   { outcomes }: Pick<LwwDemo, 'outcomes' | 'config'>,
@@ -62,92 +70,91 @@ function vectorGot(
   if (vc === undefined) return `${name} is kept.`
   const vector = formatVector(vc)
   if (old.length === 0)
-    return `No clock is asked. ${name} gets the vector ${vector}: one write of ${client}, this one, and no other.`
-  const below = old.flatMap((other) => {
-    const its = findWriteByName(outcomes.vv, other)?.vc
-    return its === undefined || !dominates(vc, its) ? [] : [formatVector(its)]
+    return `No clock is used. ${name} gets the vector ${vector}: it includes only this write by ${client}.`
+  const dominated = old.flatMap((other) => {
+    const otherVector = findWriteByName(outcomes.vv, other)?.vc
+    return otherVector === undefined || !dominates(vc, otherVector) ? [] : [formatVector(otherVector)]
   })
-  const end = below.length === old.length ? `: ${formatFullList(old)} may go.` : '.'
-  return `${client} had read ${formatFullList(old)}, so ${name} gets ${vector}, which covers ${formatFullList(below)}${end}`
+  const end = dominated.length === old.length ? `: ${formatFullList(old)} can be dropped.` : '.'
+  return `${client} had read ${formatFullList(old)}, so ${name} gets ${vector}, which dominates ${formatFullList(dominated)}${end}`
 }
 
-function heardByDate(
-  { node, newValues, before, after }: Hear,
+function describeLwwMerge(
+  { node, newValues, before, after }: GossipStep,
   { config, outcomes: { lww } }: LwwDemo,
 ): string {
-  const [had, has] = [before.lww[node] ?? [], after.lww[node] ?? []]
-  const winner = findWriteByName(lww, has[0] ?? '')
-  if (winner === undefined) return unchanged(node)
-  const gone = had.filter((name) => !has.includes(name))
-  const losers = (gone.length > 0 ? gone : newValues).flatMap((name) => findWriteByName(lww, name) ?? [])
+  const [previous, current] = [before.lww[node] ?? [], after.lww[node] ?? []]
+  const winner = findWriteByName(lww, current[0] ?? '')
+  if (winner === undefined) return describeNoChange(node)
+  const dropped = previous.filter((name) => !current.includes(name))
+  const losers = (dropped.length > 0 ? dropped : newValues).flatMap(
+    (name) => findWriteByName(lww, name) ?? [],
+  )
   const [loser] = losers.filter(({ name }) => name !== winner.name)
-  if (had.length === 0) return `${node} held nothing, and takes ${winner.name}.`
-  if (loser === undefined || loser.clock > winner.clock) return unchanged(node)
-  const dates =
+  if (previous.length === 0) return `${node} was empty and stores ${winner.name}.`
+  if (loser === undefined || loser.clock > winner.clock) return describeNoChange(node)
+  const reason =
     loser.clock === winner.clock
-      ? `both are dated ${formatTimestamp(winner.clock)}, and the larger name of a node wins the tie`
-      : `${winner.name} is dated ${formatTimestamp(winner.clock)}, later than ${loser.name}'s ${formatTimestamp(loser.clock)}`
-  if (gone.length === 0 && !Object.values(before.lww).flat().includes(loser.name))
+      ? `both are stamped ${formatTimestamp(winner.clock)}, and the larger node ID wins the tie`
+      : `${winner.name} is stamped ${formatTimestamp(winner.clock)}, later than ${loser.name}'s ${formatTimestamp(loser.clock)}`
+  if (dropped.length === 0 && !Object.values(before.lww).flat().includes(loser.name))
     return `Nothing changes at ${node}: no replica holds ${loser.name} any more.`
-  if (gone.length === 0) return `${node} keeps ${winner.name}, and not ${loser.name}: ${dates}.`
-  const drops = `${node} drops ${loser.name}: ${dates}.`
-  const yet =
+  if (dropped.length === 0) return `${node} keeps ${winner.name}, and not ${loser.name}: ${reason}.`
+  const dropNote = `${node} drops ${loser.name}: ${reason}.`
+  const skewNote =
     loser.takenAt > winner.takenAt
       ? ` Yet ${loser.name} was written ${formatDuration(loser.takenAt - winner.takenAt)} after ${winner.name}: ${winner.node}'s clock is ${formatDuration(config.skewMs)} ahead.`
       : ''
-  return `${drops}${yet}${loser.fate.kind === 'lost' ? ` ${loser.client}, who was told ok, hears nothing of it.` : ''}`
+  return `${dropNote}${skewNote}${loser.fate.kind === 'lost' ? ` ${loser.client} got an ack and is never notified.` : ''}`
 }
 
-function heardByVector({ node, before, after }: Hear, { outcomes: { vv } }: LwwDemo): string {
-  const [had, has] = [before.vv[node] ?? [], after.vv[node] ?? []]
-  const text = (names: string[]) => formatFullList(names.map((name) => formatVersion(name, 'vv', vv)))
-  const gained = has.filter((name) => !had.includes(name))
-  const gone = had.filter((name) => !has.includes(name))
-  if (gained.length === 0) return unchanged(node)
-  if (had.length === 0) return `${node} held nothing, and takes ${text(gained)}.`
-  if (gone.length > 0)
-    return `${text(gained)} covers ${text(gone)}: whoever wrote it had read what ${node} drops for it.`
-  const why =
-    has.length === 2
-      ? "neither vector covers the other, for neither client had read the other's write"
-      : "no vector covers another, for no client had read another's write"
-  return `${node} keeps ${text(has)} as siblings: ${why}.`
+function describeVectorMerge({ node, before, after }: GossipStep, { outcomes: { vv } }: LwwDemo): string {
+  const [previous, current] = [before.vv[node] ?? [], after.vv[node] ?? []]
+  const format = (names: string[]) => formatFullList(names.map((name) => formatVersion(name, 'vv', vv)))
+  const added = current.filter((name) => !previous.includes(name))
+  const dropped = previous.filter((name) => !current.includes(name))
+  if (added.length === 0) return describeNoChange(node)
+  if (previous.length === 0) return `${node} was empty and stores ${format(added)}.`
+  if (dropped.length > 0)
+    return `${format(added)} dominates ${format(dropped)}: its writer had read the older data, so ${node} drops it.`
+  const reason =
+    current.length === 2
+      ? "neither vector dominates, because neither client had read the other's write"
+      : "no vector dominates, because no client had read another's write"
+  return `${node} keeps ${format(current)} as siblings: ${reason}.`
 }
 
-function read({ after }: RaceStep, { config, outcomes: { lww } }: LwwDemo) {
-  const all = config.replicas === 2 ? 'Both' : 'All'
-  const answered = (mode: ConflictMode) => [...new Set(Object.values(after[mode]).flat())].sort()
+function describeRead({ after }: RaceStep, { config, outcomes: { lww } }: LwwDemo) {
+  const quantifier = config.replicas === 2 ? 'Both' : 'All'
+  const readValues = (mode: ConflictMode) => [...new Set(Object.values(after[mode]).flat())].sort()
   const lost = lww.writes.filter(({ fate }) => fate.kind === 'lost').map(({ name }) => name)
-  const silence =
+  const lossNote =
     lost.length === 0
       ? ''
-      : ` Nobody is told that ${formatFullList(lost)} ${lost.length === 1 ? 'was' : 'were'} ever there.`
-  const conflict = answered('vv').length < 2 ? '' : ' and that they are in conflict: a client can settle it'
+      : ` Nothing shows that ${formatFullList(lost)} ${lost.length === 1 ? 'was' : 'were'} ever there.`
+  const conflict = readValues('vv').length < 2 ? '' : ' and report a conflict for a client to resolve'
   return {
-    lww: `${all} answer ${formatFullList(answered('lww'))}.${silence}`,
-    vv: `${all} answer ${formatFullList(answered('vv'))}${conflict}.`,
+    lww: `${quantifier} return ${formatFullList(readValues('lww'))}.${lossNote}`,
+    vv: `${quantifier} return ${formatFullList(readValues('vv'))}${conflict}.`,
   }
 }
 
-function settled({ write, before }: Settle, demo: LwwDemo) {
+function describeResolution({ write, before }: ResolveStep, demo: LwwDemo) {
   const isLost = demo.outcomes.lww.writes.some(({ fate }) => fate.kind === 'lost')
   return {
-    lww: isLost ? 'There is nothing to settle: what is lost cannot be read.' : 'There is nothing to settle.',
-    vv: vectorGot(write, before.vv[write.node] ?? [], demo),
+    lww: isLost
+      ? 'There is nothing to resolve: a lost write cannot be read.'
+      : 'There is nothing to resolve.',
+    vv: describeVector(write, before.vv[write.node] ?? [], demo),
   }
 }
 
-const unchanged = (node: string) => `Nothing changes at ${node}.`
-const dating = (setting: RaceConfig) =>
-  `A replica dates each write by its own clock${setting.skewMs === 0 ? '' : `; ${fastClockNode(setting)}'s is ${formatDuration(setting.skewMs)} ahead`}. Of two versions the one with the later date stays.`
-const aboutTo = ({ outcomes: { lww } }: LwwDemo) =>
+const describeNoChange = (node: string) => `Nothing changes at ${node}.`
+const describeLwwRule = (config: RaceConfig) =>
+  `A replica stamps each write with its clock${config.skewMs === 0 ? '' : `; ${fastClockNode(config)}'s is ${formatDuration(config.skewMs)} ahead`}. The later timestamp wins.`
+const describeStart = ({ outcomes: { lww } }: LwwDemo) =>
   `${formatFullList([...new Set(lww.writes.map(({ client }) => client))].sort())} will write "${raceKey}"`
 const vectorRule =
-  "Each write carries a vector: how many writes of each client went into it, itself counted. A version goes only if another's vector covers its own: is as large or larger for every client."
-const cutOff = ({ after }: RaceStep) =>
-  `${formatFullList(Object.keys(after.lww))} are replicas of one store. They cannot hear each other now, and each goes on answering its clients.`
-const sameRequests = 'The same here: both stores get the same requests at the same times.'
-const healed = {
-  lww: 'The replicas gossip: each tells what it holds, with its date. The later date stays.',
-  vv: 'The replicas gossip: each tells what it holds, with its vector. A version goes only if another one covers it.',
-}
+  'Each write carries a vector that counts the writes it includes, per client. A version is dropped only if another vector dominates it: is at least as large for every client.'
+const describePartition = ({ after }: RaceStep) =>
+  `${formatFullList(Object.keys(after.lww))} are replicas of one store. They are now partitioned, and each keeps serving its clients.`

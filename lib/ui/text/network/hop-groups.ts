@@ -11,36 +11,36 @@ import {
 } from './network.ts'
 
 /**
- * A cell a node, those that are equally far from the value's origin together. With names where they have room; the
- * node in question always has its own. The places of nodes do not change with time.
+ * Draws one cell per node, grouped by hops from the value's origin. Nodes are labeled if there is space, and the
+ * selected node always is.
  */
 export function renderHopGroups(
   network: NetworkView,
-  spread: ValueFlow,
-  shown: NetworkCursor,
+  flow: ValueFlow,
+  cursor: NetworkCursor,
   canvas: Canvas,
 ): string[] {
   const { width, height, paint, symbols } = canvas
-  const groups = groupsOf(network, spread, height - 1)
+  const groups = groupByHops(network, flow, height - 1)
   const indent = Math.max(...groups.map(({ name }) => name.length)) + 2
-  const label = 2 + Math.max(...network.propagation.nodes.map((node) => node.length))
-  const rowsFor = (cell: number) => {
-    const perRow = Math.max(1, Math.floor((width - indent - label) / cell))
+  const labelWidth = 2 + Math.max(...network.propagation.nodes.map((node) => node.length))
+  const measureLayout = (cellWidth: number) => {
+    const perRow = Math.max(1, Math.floor((width - indent - labelWidth) / cellWidth))
     return {
-      cell,
+      cellWidth,
       perRow,
       rows: groups.reduce((sum, { nodes }) => sum + Math.ceil(nodes.length / perRow), 0),
     }
   }
-  const sizes = [label, 2, 1].map(rowsFor)
-  const { cell, perRow } = sizes.find(({ rows }) => rows < height) ?? rowsFor(1)
-  const looks = new Set<NodeMarker>()
+  const layouts = [labelWidth, 2, 1].map(measureLayout)
+  const { cellWidth, perRow } = layouts.find(({ rows }) => rows < height) ?? measureLayout(1)
+  const markers = new Set<NodeMarker>()
   const draw = (node: string) => {
-    const look = getNodeMarker(network, spread, node, shown)
-    if (spread.value !== undefined || look !== 'waits') looks.add(look)
-    const isChosen = node === shown.node
-    const name = isChosen ? paint('selected', node) : cell === label ? node : ''
-    return padEnd(paint(markerTones[look], symbols.network[look]) + name, cell)
+    const marker = getNodeMarker(network, flow, node, cursor)
+    if (flow.value !== undefined || marker !== 'pending') markers.add(marker)
+    const isSelected = node === cursor.node
+    const name = isSelected ? paint('selected', node) : cellWidth === labelWidth ? node : ''
+    return padEnd(paint(markerTones[marker], symbols.network[marker]) + name, cellWidth)
   }
   const lines = groups.flatMap(({ name, nodes }) =>
     Array.from({ length: Math.ceil(nodes.length / perRow) }, (_, row) => {
@@ -49,14 +49,14 @@ export function renderHopGroups(
       return truncate((heading + cells.join('')).trimEnd(), width, symbols.ellipsis)
     }),
   )
-  return [...lines.slice(0, Math.max(0, height - 1)), renderNetworkLegend(looks, canvas)]
+  return [...lines.slice(0, Math.max(0, height - 1)), renderNetworkLegend(markers, canvas)]
 }
 
 /**
- * By the way that the topology leaves to the value; where it doesn't keep to a topology, by the way that it took. With
- * few rows, several distances share one.
+ * Uses distance in the topology, or the hops the value actually took if the program ignores the topology. Merges
+ * adjacent distances to fit in `rows`.
  */
-function groupsOf(
+function groupByHops(
   { shape, propagation, trace }: NetworkView,
   { value, isCluttered }: ValueFlow,
   rows: number,
@@ -65,23 +65,21 @@ function groupsOf(
   if (value === undefined) return [{ name: 'nodes', nodes }]
   const origin = value.written?.node ?? nodes[0] ?? ''
   const distances = distancesFrom(trace.plan.topology ?? {}, origin)
-  const far = (node: string) =>
+  const hopsTo = (node: string) =>
     shape.edges.length > 0 && !isCluttered ? distances.get(node) : value.presence.get(node)?.[0]?.hops
-  const nearestFirst = nodes.toSorted((one, two) => (far(one) ?? 0) - (far(two) ?? 0))
-  const farthest = far(nearestFirst.at(-1) ?? '') ?? 0
-  const apart = nodes.filter((node) => far(node) === undefined)
-  const each = Math.max(1, Math.ceil(farthest / Math.max(1, rows - 1 - Math.sign(apart.length))))
-  const groups = [{ name: 'origin', nodes: nodes.filter((node) => far(node) === 0) }]
-  for (let first = 1; first <= farthest; first += each) {
-    const last = Math.min(farthest, first + each - 1)
+  const nearestFirst = nodes.toSorted((a, b) => (hopsTo(a) ?? 0) - (hopsTo(b) ?? 0))
+  const farthest = hopsTo(nearestFirst.at(-1) ?? '') ?? 0
+  const unreached = nodes.filter((node) => hopsTo(node) === undefined)
+  const hopsPerGroup = Math.max(1, Math.ceil(farthest / Math.max(1, rows - 1 - Math.sign(unreached.length))))
+  const groups = [{ name: 'origin', nodes: nodes.filter((node) => hopsTo(node) === 0) }]
+  for (let first = 1; first <= farthest; first += hopsPerGroup) {
+    const last = Math.min(farthest, first + hopsPerGroup - 1)
     const name = first === last ? pluralize(first, 'hop') : `${first}-${last} hops`
-    groups.push({ name, nodes: nearestFirst.filter((node) => isBetween(far(node), first, last)) })
+    groups.push({ name, nodes: nearestFirst.filter((node) => isBetween(hopsTo(node), first, last)) })
   }
-  return [...groups, { name: unreached, nodes: apart }].filter((group) => group.nodes.length > 0)
+  return [...groups, { name: 'never', nodes: unreached }].filter((group) => group.nodes.length > 0)
 }
 
 function isBetween(hops: number | undefined, first: number, last: number): boolean {
   return hops !== undefined && first <= hops && hops <= last
 }
-
-const unreached = 'never'

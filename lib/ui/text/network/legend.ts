@@ -4,43 +4,56 @@ import type { RenderOptions } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
 import type { NodeMarker } from './network.ts'
 
-/** What is to be seen on an edge besides who used it. */
-export type EdgeMarker = 'unsent' | 'lost' | 'cut' | 'stray' | 'flying'
+/** `stray` marks a message between nodes that aren't neighbors. */
+export type EdgeMarker = 'unsent' | 'lost' | 'cut' | 'stray' | 'inFlight'
 
-/** What the signs in a picture mean, those that say most first, and as many as have room. */
+/** Explains as many of the markers in use as fit on one line, most important first. */
 export function renderNetworkLegend(
-  seen: ReadonlySet<NodeMarker | EdgeMarker>,
+  usedMarkers: ReadonlySet<NodeMarker | EdgeMarker>,
   { symbols, paint, width }: RenderOptions,
 ): string {
-  const order = Object.keys(meanings) as (NodeMarker | EdgeMarker)[]
+  const order = Object.keys(labels) as (NodeMarker | EdgeMarker)[]
   let line = ''
-  for (const sign of order.filter((one) => seen.has(one))) {
-    const entry = `${paint(markerTones[sign], signOf(sign, symbols))} ${paint('quiet', meanings[sign])}`
-    const longer = line === '' ? entry : `${line}  ${entry}`
-    if (stringWidth(longer) <= width) line = longer
+  for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
+    const entry = `${paint(markerTones[marker], getGlyph(marker, symbols))} ${paint('quiet', labels[marker])}`
+    const extended = line === '' ? entry : `${line}  ${entry}`
+    if (stringWidth(extended) <= width) line = extended
   }
   return line
 }
 
-function signOf(sign: NodeMarker | EdgeMarker, { network }: Symbols): string {
-  return sign === 'flying' ? network.arrowheads.right : network[sign]
+function getGlyph(marker: NodeMarker | EdgeMarker, { network }: Symbols): string {
+  return marker === 'inFlight' ? network.arrowheads.right : network[marker]
 }
 
-export const markerTones: { [sign in NodeMarker | EdgeMarker]: Tone } = {
-  ...{ origin: 'accent', fresh: 'fresh', knows: 'accent', waits: 'quiet' },
-  ...{ never: 'bad', forgot: 'bad', down: 'bad', still: 'warn' },
-  ...{ unsent: 'bad', lost: 'bad', cut: 'warn', stray: 'accent', flying: 'warn' },
+export const markerTones: { [marker in NodeMarker | EdgeMarker]: Tone } = {
+  origin: 'accent',
+  fresh: 'fresh',
+  knows: 'accent',
+  pending: 'quiet',
+  never: 'bad',
+  forgot: 'bad',
+  down: 'bad',
+  paused: 'warn',
+  unsent: 'bad',
+  lost: 'bad',
+  cut: 'warn',
+  stray: 'accent',
+  inFlight: 'warn',
 }
 
-const meanings: { [sign in NodeMarker | EdgeMarker]: string } = {
-  ...{
-    never: 'never learns it',
-    unsent: 'never sent',
-    stray: 'sent to no neighbour',
-    lost: 'lost',
-    cut: 'cut',
-    down: 'down',
-  },
-  ...{ forgot: 'has it no more', still: 'stands still', flying: 'under way', fresh: 'just learned' },
-  ...{ origin: 'had it first', knows: 'knows it', waits: 'not yet' },
+const labels: { [marker in NodeMarker | EdgeMarker]: string } = {
+  never: 'never learns it',
+  unsent: 'never sent',
+  stray: 'not a neighbor',
+  lost: 'lost',
+  cut: 'partition',
+  down: 'down',
+  forgot: 'dropped it',
+  paused: 'paused',
+  inFlight: 'in flight',
+  fresh: 'just learned',
+  origin: 'had it first',
+  knows: 'knows it',
+  pending: 'not yet',
 }

@@ -13,7 +13,7 @@ import {
 import { detectShape, type TopologyShape } from './shape.ts'
 import { findMessagesCarrying, listTransmissions, type ValueTransmission } from './transmissions.ts'
 
-/** All that is asked of a run whenever something is drawn, read from its trace once. */
+/** Data derived once from a trace and shared by all views of the run. */
 export type NetworkView = {
   trace: Trace
   index: TraceIndex
@@ -22,22 +22,22 @@ export type NetworkView = {
   partitions: PartitionInterval[]
 }
 
-/** The way of one value through a run, or all messages where nobody wrote a value. */
+/** The messages that carry one value, or all messages if `value` is undefined. */
 export type ValueFlow = {
   value: PropagatedValue | undefined
-  /** By their numbers, those from and to clients too; undefined where all are meant. */
+  /** Message numbers, including client traffic. Undefined means all messages. */
   messages: Set<number> | undefined
   transmissions: ValueTransmission[]
-  /** From which node to which any of them went: "n1 n2". */
+  /** Directed links that were used, keyed like "n1 n2". */
   links: Set<string>
-  /** Whether so many of those are no edges of the shape that, drawn, they'd hide it. */
+  /** Whether drawing the links outside the topology would obscure its shape. */
   isCluttered: boolean
 }
 
-/** An edge on which the eye is to rest; `unsent` where nothing went over it and something should have. */
+/** The highlighted link. `unsent` means that an expected message was never sent on it. */
 export type FocusedLink = { from: string; to: string; unsent: boolean }
 
-/** A moment of a run: what was learned after `since` is new; `node` is the one in question. */
+/** The playback position and selection. Values learned after `since` are highlighted as new. */
 export type NetworkCursor = {
   at: number
   since: number
@@ -45,18 +45,18 @@ export type NetworkCursor = {
   focus: FocusedLink | undefined
 }
 
-export type NodeMarker = 'origin' | 'fresh' | 'knows' | 'waits' | 'never' | 'forgot' | 'down' | 'still'
+export type NodeMarker = 'origin' | 'fresh' | 'knows' | 'pending' | 'never' | 'forgot' | 'down' | 'paused'
 
 export function buildNetworkView(trace: Trace): NetworkView {
-  const facts = indexTrace(trace)
+  const index = indexTrace(trace)
   const { nodes, topology } = trace.plan
   const propagation = buildPropagation(trace)
   return {
     trace,
-    index: facts,
+    index,
     propagation,
     shape: detectShape(nodes, topology),
-    partitions: findPartitions({ trace, index: facts }),
+    partitions: findPartitions({ trace, index }),
   }
 }
 
@@ -64,20 +64,19 @@ export function buildValueFlow(
   { trace, index, shape }: NetworkView,
   value: PropagatedValue | undefined,
 ): ValueFlow {
-  const messages = value && findMessagesCarrying(index, value.value, trace.plan)
-  // What made a node give the value up need not name it: another write under its key, say.
+  const messages = value && findMessagesCarrying(index, value)
+  // Include messages that evicted the value without containing it, such as a newer write to the same key.
   for (const event of messages === undefined ? [] : trace.events) {
     const cause = event.kind === 'forget' && event.value === value?.value && trace.events[event.cause ?? -1]
     if (cause && cause.kind === 'deliver') messages?.add(cause.message)
   }
-  const carriages = listTransmissions(index, messages)
-  const links = new Set(carriages.map(({ from, to }) => `${from} ${to}`))
-  const across = new Set([...links].map((link) => link.split(' ').sort().join()))
-  for (const edge of shape.edges) across.delete(edge.toSorted().join())
-  return { value, messages, transmissions: carriages, links, isCluttered: across.size > mostAcross }
+  const transmissions = listTransmissions(index, messages)
+  const links = new Set(transmissions.map(({ from, to }) => `${from} ${to}`))
+  const extraEdges = new Set(transmissions.map(({ from, to }) => [from, to].sort().join()))
+  for (const edge of shape.edges) extraEdges.delete(edge.toSorted().join())
+  return { value, messages, transmissions, links, isCluttered: extraEdges.size > maxExtraEdges }
 }
 
-/** What is to be seen of a node at a moment. What it learned after `since` is new. */
 export function getNodeMarker(
   { propagation }: NetworkView,
   { value }: ValueFlow,
@@ -85,20 +84,19 @@ export function getNodeMarker(
   { at, since }: Pick<NetworkCursor, 'at' | 'since'>,
 ): NodeMarker {
   const state = healthAt(propagation, node, at)
-  if (state !== 'up') return state === 'down' ? 'down' : 'still'
-  if (value === undefined) return 'waits'
-  const known = presenceAt(value, node, at)
-  if (known !== undefined) {
-    if (value.written?.node === node && known.hops === 0) return 'origin'
-    return known.from > since ? 'fresh' : 'knows'
+  if (state !== 'up') return state
+  if (value === undefined) return 'pending'
+  const presence = presenceAt(value, node, at)
+  if (presence !== undefined) {
+    if (value.written?.node === node && presence.hops === 0) return 'origin'
+    return presence.from > since ? 'fresh' : 'knows'
   }
   if (hasDroppedValue(value, node, at)) return 'forgot'
-  const stretches = value.presence.get(node) ?? []
-  if (stretches.some(({ from }) => from > at)) return 'waits'
-  return (value.written?.at ?? 0) <= at ? 'never' : 'waits'
+  const intervals = value.presence.get(node) ?? []
+  if (intervals.some(({ from }) => from > at)) return 'pending'
+  return (value.written?.at ?? 0) <= at ? 'never' : 'pending'
 }
 
-/** Whether a message went between two nodes that the topology doesn't make neighbours. */
 export function isOutsideTopology(
   { trace: { plan } }: NetworkView,
   { from, to }: { from: string; to: string },
@@ -106,11 +104,11 @@ export function isOutsideTopology(
   return plan.topology !== undefined && !areNeighbors(plan.topology, from, to)
 }
 
-/** Whether a value should have gone from a node that knows it to a neighbour that never learns it, and never did. */
+/** Whether `from` has the value but never sends it to `to`, which never learns it. */
 export function isUnsent({ links, value }: ValueFlow, from: string, to: string, at: number): boolean {
   if (value === undefined || value.presence.has(to) || links.has(`${from} ${to}`)) return false
   return presenceAt(value, from, at) !== undefined
 }
 
-/** As many as there are between six nodes. */
-const mostAcross = 15
+/** The number of edges in a full mesh of six nodes. */
+const maxExtraEdges = 15

@@ -4,7 +4,7 @@ import type { Symbols } from '../symbols.ts'
 type Point = { x: number; y: number }
 export type Stroke = 'idle' | 'used' | 'missing'
 
-/** Characters in rows and columns, on which what is drawn later covers what was drawn before. */
+/** A character grid. Later drawing overwrites earlier drawing. */
 export class Plotter {
   readonly #cells = new Map<number, { text: string; tone: Tone | undefined; dots: number }>()
   readonly #symbols: Symbols
@@ -21,40 +21,43 @@ export class Plotter {
     for (const [index, character] of [...text].entries()) this.#put(x + index, y, character, tone)
   }
 
-  /** A straight line between two signs, these not included. Returns the places that it goes through, in order. */
+  /** Draws a line, excluding its endpoints, and returns the cells it crosses in order. */
   drawLine(from: Point, to: Point, stroke: Stroke, tone: Tone): Point[] {
-    const [across, down] = [to.x - from.x, to.y - from.y]
-    const signs = this.#symbols.network[stroke]
-    if (across !== 0 && down !== 0) return this.#slant(from, to, stroke, tone)
-    const length = Math.max(Math.abs(across), Math.abs(down))
-    const spots = Array.from({ length: Math.max(0, length - 1) }, (_, index) => ({
-      x: from.x + Math.sign(across) * (index + 1),
-      y: from.y + Math.sign(down) * (index + 1),
+    const [dx, dy] = [to.x - from.x, to.y - from.y]
+    const glyphs = this.#symbols.network[stroke]
+    if (dx !== 0 && dy !== 0) return this.#drawDiagonal(from, to, stroke, tone)
+    const length = Math.max(Math.abs(dx), Math.abs(dy))
+    const points = Array.from({ length: Math.max(0, length - 1) }, (_, index) => ({
+      x: from.x + Math.sign(dx) * (index + 1),
+      y: from.y + Math.sign(dy) * (index + 1),
     }))
-    for (const { x, y } of spots) this.#put(x, y, signs[down === 0 ? 0 : 1], tone)
-    return spots
+    for (const { x, y } of points) this.#put(x, y, glyphs[dy === 0 ? 0 : 1], tone)
+    return points
   }
 
-  /** The same past whatever stands on the straight way: below a row, else in a bow. */
+  /** Like `drawLine`, but bends around the nodes in between. */
   drawDetour(from: Point, to: Point, stroke: Stroke, tone: Tone): Point[] {
     if (from.y !== to.y) {
       const isFlat = Math.abs(to.x - from.x) > 2 * Math.abs(to.y - from.y)
-      const aside = isFlat ? { x: 0, y: 1 } : { x: 4, y: 0 }
-      const x = Math.round((from.x + to.x) / 2) + aside.x
-      const middle = { ...from, x, y: Math.round((from.y + to.y) / 2) + aside.y }
-      return [...this.#slant(from, middle, stroke, tone), ...this.#slant(middle, to, stroke, tone)]
+      const offset = isFlat ? { x: 0, y: 1 } : { x: 4, y: 0 }
+      const x = Math.round((from.x + to.x) / 2) + offset.x
+      const middle = { ...from, x, y: Math.round((from.y + to.y) / 2) + offset.y }
+      return [
+        ...this.#drawDiagonal(from, middle, stroke, tone),
+        ...this.#drawDiagonal(middle, to, stroke, tone),
+      ]
     }
-    const signs = this.#symbols.network
+    const glyphs = this.#symbols.network
     const below = { y: from.y + 1 }
     const [start, end] = [
       { ...from, ...below },
       { ...to, ...below },
     ]
-    const spots = this.drawLine(start, end, stroke, tone)
+    const points = this.drawLine(start, end, stroke, tone)
     const isForward = from.x < to.x
-    this.write(start, signs.detour[isForward ? 0 : 1], tone)
-    this.write(end, signs.detour[isForward ? 1 : 0], tone)
-    return spots
+    this.write(start, glyphs.detour[isForward ? 0 : 1], tone)
+    this.write(end, glyphs.detour[isForward ? 1 : 0], tone)
+    return points
   }
 
   render(paint: Paint): string[] {
@@ -69,28 +72,28 @@ export class Plotter {
     })
   }
 
-  /** In dots, two across and four down in each character; where there are no such characters, in points. */
-  #slant(from: Point, to: Point, stroke: Stroke, tone: Tone): Point[] {
-    const spots: Point[] = []
-    const [across, down] = [(to.x - from.x) * 2, (to.y - from.y) * 4]
-    const steps = Math.max(Math.abs(across), Math.abs(down))
+  /** Uses braille characters (2 by 4 dots per cell), or periods in ASCII mode. */
+  #drawDiagonal(from: Point, to: Point, stroke: Stroke, tone: Tone): Point[] {
+    const points: Point[] = []
+    const [dx, dy] = [(to.x - from.x) * 2, (to.y - from.y) * 4]
+    const steps = Math.max(Math.abs(dx), Math.abs(dy))
     for (let step = 0; step <= steps; step++) {
-      const [dotX, dotY] = [from.x * 2 + (across * step) / steps, from.y * 4 + 2 + (down * step) / steps]
+      const [dotX, dotY] = [from.x * 2 + (dx * step) / steps, from.y * 4 + 2 + (dy * step) / steps]
       const [x, y] = [Math.floor(dotX / 2), Math.floor(dotY / 4)]
       if ((x === from.x && y === from.y) || (x === to.x && y === to.y)) continue
-      const last = spots.at(-1)
-      if (last?.x !== x || last.y !== y) spots.push({ x, y })
+      const last = points.at(-1)
+      if (last?.x !== x || last.y !== y) points.push({ x, y })
       if (stroke !== 'used' && step % 4 > 1) continue
-      this.#dot(x, y, dotBits[Math.floor(dotY) % 4]?.[Math.floor(dotX) % 2] ?? 0, tone)
+      this.#addDot(x, y, dotBits[Math.floor(dotY) % 4]?.[Math.floor(dotX) % 2] ?? 0, tone)
     }
-    return spots
+    return points
   }
 
-  #dot(x: number, y: number, bit: number, tone: Tone): void {
+  #addDot(x: number, y: number, bit: number, tone: Tone): void {
     const { brailleBase } = this.#symbols.network
-    const all = (this.#cells.get(y * this.#width + x)?.dots ?? 0) | bit
-    const text = brailleBase === '' ? '.' : String.fromCodePoint((brailleBase.codePointAt(0) ?? 0) + all)
-    this.#put(x, y, text, tone, all)
+    const dots = (this.#cells.get(y * this.#width + x)?.dots ?? 0) | bit
+    const text = brailleBase === '' ? '.' : String.fromCodePoint((brailleBase.codePointAt(0) ?? 0) + dots)
+    this.#put(x, y, text, tone, dots)
   }
 
   #put(x: number, y: number, text: string, tone: Tone | undefined, dots = 0): void {
@@ -99,7 +102,7 @@ export class Plotter {
   }
 }
 
-/** Which dot of a braille character is which bit, row by row. */
+/** The bit for each braille dot, by row and column. */
 const dotBits = [
   [0x01, 0x08],
   [0x02, 0x10],

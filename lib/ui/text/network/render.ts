@@ -18,125 +18,144 @@ import { Plotter, type Stroke } from './plotter.ts'
 import type { ValueTransmission } from './transmissions.ts'
 
 /**
- * The cluster at a moment in its real shape, with who knows the value and where it is on its way. Where it has too many
- * nodes for that, or too many messages go across it, the nodes stand by their distance from the value's origin.
+ * Draws the topology at the cursor's time, with each node's state and the messages in flight. Falls back to
+ * grouping nodes by hop count if the graph is too large or cluttered.
  */
 export function renderNetwork(
   network: NetworkView,
-  spread: ValueFlow,
-  shown: NetworkCursor,
+  flow: ValueFlow,
+  cursor: NetworkCursor,
   canvas: Canvas,
 ): string[] {
   const { shape } = network
-  const room = { width: canvas.width, height: canvas.height - 1 }
-  const places =
-    shape.order.length <= mostInShape && !spread.isCluttered ? layoutNodes(shape, room) : undefined
-  if (places === undefined) return renderHopGroups(network, spread, shown, canvas)
+  const bounds = { width: canvas.width, height: canvas.height - 1 }
+  const positions =
+    shape.order.length <= maxGraphNodes && !flow.isCluttered ? layoutNodes(shape, bounds) : undefined
+  if (positions === undefined) return renderHopGroups(network, flow, cursor, canvas)
   const { symbols, paint } = canvas
-  const lowest = Math.max(...[...places.values()].map(({ y }) => y)) + 1
-  // Room for ways below the last row, from the beginning, so that nothing moves when they are drawn.
-  const hasStrays = spread.transmissions.some((carriage) => isOutsideTopology(network, carriage))
-  const height = Math.min(room.height, lowest + (hasStrays ? 1 : 0))
-  const plotter = new Plotter(room.width, height, symbols)
-  const seen = new Set<NodeMarker | EdgeMarker>(drawEdges(plotter, places, network, spread, shown, symbols))
-  for (const [node, place] of places) {
-    const look = getNodeMarker(network, spread, node, shown)
-    // Where no value is followed, all that one sees of a node is that it is up.
-    if (spread.value !== undefined || look !== 'waits') seen.add(look)
-    const { x, y } = place
-    const before = place.labelSide === 'left'
+  const graphHeight = Math.max(...[...positions.values()].map(({ y }) => y)) + 1
+  // Reserve a line for detours below the last row, so the layout doesn't shift when one appears.
+  const hasStrays = flow.transmissions.some((transmission) => isOutsideTopology(network, transmission))
+  const height = Math.min(bounds.height, graphHeight + (hasStrays ? 1 : 0))
+  const plotter = new Plotter(bounds.width, height, symbols)
+  const usedMarkers = new Set<NodeMarker | EdgeMarker>(
+    drawEdges(plotter, positions, network, flow, cursor, symbols),
+  )
+  for (const [node, position] of positions) {
+    const marker = getNodeMarker(network, flow, node, cursor)
+    // With no value selected, "not yet" would be meaningless in the legend.
+    if (flow.value !== undefined || marker !== 'pending') usedMarkers.add(marker)
+    const { x, y } = position
+    const isLabelLeft = position.labelSide === 'left'
     plotter.write(
-      { x: before ? x - node.length : x + 1, y },
+      { x: isLabelLeft ? x - node.length : x + 1, y },
       node,
-      node === shown.node ? 'selected' : undefined,
+      node === cursor.node ? 'selected' : undefined,
     )
-    plotter.write({ x, y }, symbols.network[look], markerTones[look])
+    plotter.write({ x, y }, symbols.network[marker], markerTones[marker])
   }
-  return [...plotter.render(paint), renderNetworkLegend(seen, canvas)]
+  return [...plotter.render(paint), renderNetworkLegend(usedMarkers, canvas)]
 }
 
 type Link = { from: string; to: string }
 
 function drawEdges(
   plotter: Plotter,
-  places: Map<string, NodePosition>,
+  positions: Map<string, NodePosition>,
   network: NetworkView,
-  spread: ValueFlow,
+  flow: ValueFlow,
   { at, focus }: NetworkCursor,
-  { network: signs }: Symbols,
+  { network: glyphs }: Symbols,
 ): Set<EdgeMarker> {
-  const seen = new Set<EdgeMarker>()
-  const taken = takenBy(places)
-  const edge = ({ from, to }: Link, stroke: Stroke, tone: Tone) => {
-    const [start, end] = [places.get(from), places.get(to)]
+  const usedMarkers = new Set<EdgeMarker>()
+  const occupied = findOccupiedCells(positions)
+  const drawEdge = ({ from, to }: Link, stroke: Stroke, tone: Tone) => {
+    const [start, end] = [positions.get(from), positions.get(to)]
     if (start === undefined || end === undefined) return []
-    const isBlocked = [...places.values()].some((other) => isBetween(other, start, end))
-    const way = isBlocked
+    const isBlocked = [...positions.values()].some((other) => isBetween(other, start, end))
+    const path = isBlocked
       ? plotter.drawDetour(start, end, stroke, tone)
       : plotter.drawLine(start, end, stroke, tone)
-    return way.filter(({ x, y }) => !taken.has(`${x} ${y}`))
+    return path.filter(({ x, y }) => !occupied.has(`${x} ${y}`))
   }
-  const mark = (spots: { x: number; y: number }[], share: number, kind: EdgeMarker, sign: string) => {
-    const spot = spots[Math.min(spots.length - 1, Math.floor(share * spots.length))]
-    if (spot === undefined) return
-    plotter.write(spot, sign, markerTones[kind])
-    seen.add(kind)
+  const drawMarker = (
+    points: { x: number; y: number }[],
+    fraction: number,
+    kind: EdgeMarker,
+    glyph: string,
+  ) => {
+    const point = points[Math.min(points.length - 1, Math.floor(fraction * points.length))]
+    if (point === undefined) return
+    plotter.write(point, glyph, markerTones[kind])
+    usedMarkers.add(kind)
   }
   const links = network.shape.edges.map(([from, to]) => ({ from, to }))
-  for (const link of links) edge(link, 'idle', 'quiet')
-  const begun = spread.transmissions.filter(({ sentAt }) => sentAt <= at)
-  const latest = [...new Map(begun.map((carriage) => [`${carriage.from} ${carriage.to}`, carriage])).values()]
-  // What is drawn later covers the rest: short ways that share a row with longer ones, and the one in question.
-  const rank = ({ from, to }: Link) =>
-    from === focus?.from && to === focus.to ? 1 : -Math.abs(columnOf(from, places) - columnOf(to, places))
-  latest.sort((one, two) => rank(one) - rank(two))
-  const sent = (carriage: ValueTransmission, stroke: Stroke, tone: Tone) => {
-    const spots = edge(carriage, stroke, tone)
-    if (isOutsideTopology(network, carriage)) mark(spots, 0.5, 'stray', signs.stray)
-    return spots
+  for (const link of links) drawEdge(link, 'idle', 'quiet')
+  const started = flow.transmissions.filter(({ sentAt }) => sentAt <= at)
+  const latest = [
+    ...new Map(
+      started.map((transmission) => [`${transmission.from} ${transmission.to}`, transmission]),
+    ).values(),
+  ]
+  // Draw short links over long ones, and the focused link on top.
+  const zIndex = ({ from, to }: Link) =>
+    from === focus?.from && to === focus.to
+      ? 1
+      : -Math.abs(columnOf(from, positions) - columnOf(to, positions))
+  latest.sort((a, b) => zIndex(a) - zIndex(b))
+  const drawTransmission = (transmission: ValueTransmission, stroke: Stroke, tone: Tone) => {
+    const points = drawEdge(transmission, stroke, tone)
+    if (isOutsideTopology(network, transmission)) drawMarker(points, 0.5, 'stray', glyphs.stray)
+    return points
   }
-  for (const carriage of latest)
-    if (carriage.endsAt <= at && carriage.outcome === 'arrives') sent(carriage, 'used', 'accent')
-  const both = links.flatMap(({ from, to }) => [
+  for (const transmission of latest)
+    if (transmission.endsAt <= at && transmission.outcome === 'arrives')
+      drawTransmission(transmission, 'used', 'accent')
+  const directedLinks = links.flatMap(({ from, to }) => [
     { from, to },
     { from: to, to: from },
   ])
-  const unsent = both.filter(({ from, to }) => isUnsent(spread, from, to, at))
+  const unsent = directedLinks.filter(({ from, to }) => isUnsent(flow, from, to, at))
   if (focus?.unsent === true) unsent.push(focus)
-  for (const link of unsent) mark(edge(link, 'missing', 'bad'), 0.5, 'unsent', signs.unsent)
-  for (const link of cutLinks(network, at)) mark(edge(link, 'idle', 'warn'), 0.5, 'cut', signs.cut)
-  for (const carriage of latest) {
-    if (carriage.endsAt > at) {
-      const spots = sent(carriage, 'used', 'warn')
-      const share = (at - carriage.sentAt) / (carriage.endsAt - carriage.sentAt)
-      mark(spots, Number.isFinite(share) ? share : 0, 'flying', headOf(carriage, places, signs.arrowheads))
-    } else if (carriage.outcome !== 'arrives') {
-      // Once the partition has healed it is no longer what keeps the value from its way.
-      const isCut =
-        carriage.outcome === 'cut' &&
-        findPartitionOnLink(network.partitions, carriage.from, carriage.to, at) !== undefined
-      const kind = isCut ? 'cut' : 'lost'
-      mark(sent(carriage, 'missing', markerTones[kind]), 0.7, kind, signs[kind])
+  for (const link of unsent) drawMarker(drawEdge(link, 'missing', 'bad'), 0.5, 'unsent', glyphs.unsent)
+  for (const link of findPartitionedLinks(network, at))
+    drawMarker(drawEdge(link, 'idle', 'warn'), 0.5, 'cut', glyphs.cut)
+  for (const transmission of latest) {
+    if (transmission.endsAt > at) {
+      const points = drawTransmission(transmission, 'used', 'warn')
+      const fraction = (at - transmission.sentAt) / (transmission.endsAt - transmission.sentAt)
+      drawMarker(
+        points,
+        Number.isFinite(fraction) ? fraction : 0,
+        'inFlight',
+        pickArrowhead(transmission, positions, glyphs.arrowheads),
+      )
+    } else if (transmission.outcome !== 'arrives') {
+      // After the partition heals, show the message as an ordinary loss.
+      const isPartitioned =
+        transmission.outcome === 'cut' &&
+        findPartitionOnLink(network.partitions, transmission.from, transmission.to, at) !== undefined
+      const kind = isPartitioned ? 'cut' : 'lost'
+      drawMarker(drawTransmission(transmission, 'missing', markerTones[kind]), 0.7, kind, glyphs[kind])
     }
   }
-  return seen
+  return usedMarkers
 }
 
-function columnOf(node: string, places: Map<string, NodePosition>): number {
-  return places.get(node)?.x ?? 0
+function columnOf(node: string, positions: Map<string, NodePosition>): number {
+  return positions.get(node)?.x ?? 0
 }
 
-/** Whether a node's sign stands on the straight way from one to another. */
+/** Whether `other` lies on the segment between `from` and `to`. */
 function isBetween(other: NodePosition, from: NodePosition, to: NodePosition): boolean {
-  const [across, down] = [to.x - from.x, to.y - from.y]
+  const [dx, dy] = [to.x - from.x, to.y - from.y]
   const [x, y] = [other.x - from.x, other.y - from.y]
-  const along = (x * across + y * down) / (across ** 2 + down ** 2)
-  const aside = Math.abs(x * down - y * across) / Math.max(Math.abs(across), Math.abs(down))
-  return along > 0 && along < 1 && aside < 0.6
+  const projection = (x * dx + y * dy) / (dx ** 2 + dy ** 2)
+  const distance = Math.abs(x * dy - y * dx) / Math.max(Math.abs(dx), Math.abs(dy))
+  return projection > 0 && projection < 1 && distance < 0.6
 }
 
-/** Links that a partition cuts now, as far as there is an edge to draw it on. */
-function cutLinks({ shape, partitions }: NetworkView, at: number): Link[] {
+function findPartitionedLinks({ shape, partitions }: NetworkView, at: number): Link[] {
   return shape.edges
     .map(([from, to]) => ({ from, to }))
     .filter(
@@ -145,25 +164,25 @@ function cutLinks({ shape, partitions }: NetworkView, at: number): Link[] {
     )
 }
 
-function headOf(
+function pickArrowhead(
   { from, to }: Link,
-  places: Map<string, NodePosition>,
+  positions: Map<string, NodePosition>,
   heads: Symbols['network']['arrowheads'],
 ): string {
-  const [start, end] = [places.get(from), places.get(to)]
+  const [start, end] = [positions.get(from), positions.get(to)]
   if (start === undefined || end === undefined) return ''
-  const [across, down] = [end.x - start.x, end.y - start.y]
-  if (Math.abs(across) >= Math.abs(down)) return across > 0 ? heads.right : heads.left
-  return down > 0 ? heads.down : heads.up
+  const [dx, dy] = [end.x - start.x, end.y - start.y]
+  if (Math.abs(dx) >= Math.abs(dy)) return dx > 0 ? heads.right : heads.left
+  return dy > 0 ? heads.down : heads.up
 }
 
-/** Where signs and names stand: a mark put there would be covered. */
-function takenBy(places: Map<string, NodePosition>): Set<string> {
-  const taken = new Set<string>()
-  for (const [node, { x, y, labelSide }] of places)
-    for (let by = 0; by <= node.length; by++) taken.add(`${labelSide === 'left' ? x - by : x + by} ${y}`)
-  return taken
+/** Cells covered by a node's glyph or label. */
+function findOccupiedCells(positions: Map<string, NodePosition>): Set<string> {
+  const occupied = new Set<string>()
+  for (const [node, { x, y, labelSide }] of positions)
+    for (let offset = 0; offset <= node.length; offset++)
+      occupied.add(`${labelSide === 'left' ? x - offset : x + offset} ${y}`)
+  return occupied
 }
 
-/** From here on a picture of all edges is no longer read. */
-const mostInShape = 39
+const maxGraphNodes = 39

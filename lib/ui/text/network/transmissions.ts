@@ -1,9 +1,9 @@
-import type { Json, Value } from '../../../simulator/protocol/message.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
 import type { DropReason } from '../../../simulator/trace/event.ts'
-import type { Plan } from '../../../simulator/trace/plan.ts'
 import { containsValue, type TraceIndex } from '../../../simulator/trace/trace-index.ts'
+import type { PropagatedValue } from '../propagation/propagation.ts'
 
-/** A message between two nodes that has the chosen value in it. One still on its way at the end has no `endsAt`. */
+/** A message between two nodes. `endsAt` is Infinity if it's still in flight when the run ends. */
 export type ValueTransmission = {
   message: number
   from: string
@@ -13,13 +13,13 @@ export type ValueTransmission = {
   outcome: 'arrives' | DropReason
 }
 
-/** The numbers of the messages that have a value in them, those from and to clients too. */
-export function findMessagesCarrying({ sent }: TraceIndex, value: Value, plan: Plan): Set<number> {
-  const wanted = toPayloadValue(value, plan)
-  return new Set(sent.flatMap(({ event }) => (containsValue(event.body, wanted) ? [event.message] : [])))
+/** Returns message numbers, including client traffic. */
+export function findMessagesCarrying({ sent }: TraceIndex, value: PropagatedValue): Set<number> {
+  const payload = toPayloadValue(value)
+  return new Set(sent.flatMap(({ event }) => (containsValue(event.body, payload) ? [event.message] : [])))
 }
 
-/** Of these messages those that one node sent another, in the order they were sent; without a choice all of them. */
+/** Node-to-node messages in send order, restricted to `messages` if given. */
 export function listTransmissions(
   { serverMessages }: TraceIndex,
   messages: ReadonlySet<number> | undefined,
@@ -27,15 +27,17 @@ export function listTransmissions(
   return serverMessages
     .filter(({ event }) => event.src !== event.dest && (messages?.has(event.message) ?? true))
     .map(({ event, deliveries: [delivery], drops: [drop] }) => ({
-      ...{ message: event.message, from: event.src, to: event.dest, sentAt: event.at },
+      message: event.message,
+      from: event.src,
+      to: event.dest,
+      sentAt: event.at,
       endsAt: (delivery ?? drop)?.at ?? Number.POSITIVE_INFINITY,
       outcome: delivery === undefined && drop !== undefined ? drop.reason : 'arrives',
     }))
 }
 
-/** Of a store the observer tells "key = value", and messages have the value alone. */
-export function toPayloadValue(value: Value, { observe }: Plan): Value {
-  if (observe === undefined || !('keys' in observe) || typeof value !== 'string') return value
-  const held: Json = JSON.parse(value.slice(value.indexOf(' = ') + 3))
-  return typeof held === 'string' || typeof held === 'number' ? held : value
+/** The value to look for in message bodies. For a store entry, that's the stored value rather than its ID. */
+function toPayloadValue({ value, record }: PropagatedValue): Value {
+  const stored = record?.value
+  return typeof stored === 'string' || typeof stored === 'number' ? stored : value
 }

@@ -3,6 +3,7 @@ import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView, ValueFlow } from '../network/network.ts'
 import {
+  formatValueLabel,
   hasDroppedValue,
   healthAt,
   type PresenceInterval,
@@ -14,87 +15,94 @@ import type { RenderOptions } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
 import { padEnd, sanitize, truncate, wrapIndented } from '../text.ts'
 
-/** What a node knows at a moment and from whom, what it lacks, what it had and dropped, and what it logged last. */
+/** Lists the values that a node has, lacks and has dropped at time `at`, and its latest log line. */
 export function renderNodeDetails(
   { trace, index, propagation }: NetworkView,
-  { value: chosen }: ValueFlow,
+  { value: selected }: ValueFlow,
   { node, at, stateSummary }: { node: string; at: number; stateSummary?: string | undefined },
-  pen: RenderOptions,
+  style: RenderOptions,
 ): string[] {
-  const { width, paint, symbols } = pen
+  const { width, paint, symbols } = style
   const isStore = trace.plan.observe !== undefined && 'keys' in trace.plan.observe
-  const begun = valuesAt(propagation, at)
-  const known = begun.flatMap((value) => {
-    const knowledge = presenceAt(value, node, at)
-    return knowledge === undefined ? [] : [{ value, knowledge }]
+  const existing = valuesAt(propagation, at)
+  const known = existing.flatMap((value) => {
+    const interval = presenceAt(value, node, at)
+    return interval === undefined ? [] : [{ value, interval }]
   })
-  const dropped = begun.filter((value) => hasDroppedValue(value, node, at))
-  const missing = begun.filter((value) => !value.presence.has(node) || isLater(value, node, at))
-  const part = (name: string, text: string) =>
+  const dropped = existing.filter((value) => hasDroppedValue(value, node, at))
+  const missing = existing.filter((value) => !value.presence.has(node) || arrivesLater(value, node, at))
+  const renderField = (name: string, text: string) =>
     text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, text, width)
-  const first = <Item extends { value: PropagatedValue }>(items: Item[]) =>
-    items.toSorted((one, two) => Number(two.value === chosen) - Number(one.value === chosen))
-  const asItems = (values: PropagatedValue[]) => first(values.map((value) => ({ value })))
+  const selectedFirst = <Item extends { value: PropagatedValue }>(items: Item[]) =>
+    items.toSorted((a, b) => Number(b.value === selected) - Number(a.value === selected))
+  const asItems = (values: PropagatedValue[]) => selectedFirst(values.map((value) => ({ value })))
   const state = healthAt(propagation, node, at)
-  const lacks = ({ value }: { value: PropagatedValue }) =>
-    value.presence.has(node) ? nameOf(value) : `${nameOf(value)} ${never}`
-  const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${states[state]}`)}`
-  const logs = part('logs', lastLog(trace.events, node, at))
-  if (stateSummary !== undefined) return [title, ...part('holds', sanitize(stateSummary)), ...logs]
+  const describeMissing = ({ value }: { value: PropagatedValue }) =>
+    value.presence.has(node) ? formatValueLabel(value) : `${formatValueLabel(value)} (never learns it)`
+  const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${healthLabels[state]}`)}`
+  const logs = renderField('logs', lastLog(trace.events, node, at))
+  if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
   return [
     title,
-    // What nobody writes, or no observer asks for, cannot be missing.
+    // Skip this field if the run tracks no values.
     ...(propagation.values.length === 0
       ? []
-      : part(
+      : renderField(
           isStore ? 'holds' : 'knows',
           known.length === 0
-            ? nothing
-            : shortened(first(known).map(({ value, knowledge }) => nameOf(value) + sourceOf(knowledge))),
+            ? 'nothing'
+            : joinTruncated(
+                selectedFirst(known).map(
+                  ({ value, interval }) => formatValueLabel(value) + describeSource(interval),
+                ),
+              ),
         )),
-    ...(isStore ? [] : part('lacks', paint('bad', shortened(asItems(missing).map(lacks))))),
-    ...part('had', shortened(asItems(dropped).map(({ value }) => droppedText(value, node, at)))),
-    ...(isStore || chosen === undefined
-      ? askedLines(index.operations, node, at).flatMap(([name, text]) =>
-          part(name, truncate(text, mostSaid * (width - 9), symbols.ellipsis)),
+    ...(isStore
+      ? []
+      : renderField('lacks', paint('bad', joinTruncated(asItems(missing).map(describeMissing))))),
+    ...renderField(
+      'had',
+      joinTruncated(asItems(dropped).map(({ value }) => describeDropped(value, node, at))),
+    ),
+    ...(isStore || selected === undefined
+      ? describeLastRequest(index.operations, node, at).flatMap(([name, text]) =>
+          renderField(name, truncate(text, maxMessageLines * (width - 9), symbols.ellipsis)),
         )
       : []),
     ...logs,
   ]
 }
 
-/** The last request that came to a node and what it answered. */
-function askedLines(operations: Operation[], node: string, at: number): [string, string][] {
-  const last = operations.findLast((one) => one.node === node && (one.sent.deliveries[0]?.at ?? at + 1) <= at)
+/** The node's latest client request and its reply, as [label, text] pairs. */
+function describeLastRequest(operations: Operation[], node: string, at: number): [string, string][] {
+  const last = operations.findLast(
+    (operation) => operation.node === node && (operation.sent.deliveries[0]?.at ?? at + 1) <= at,
+  )
   if (last === undefined) return []
-  const answered = last.sent.reply?.event
-  const whole = (body: Body) => {
+  const reply = last.sent.reply?.event
+  const formatBody = (body: Body) => {
     const { type, ...fields } = withoutIds(body)
     return `${type} ${Object.keys(fields).length === 0 ? '' : JSON.stringify(fields)}`
   }
-  const answer: [string, string][] =
-    answered === undefined || answered.at > at ? [] : [['said', sanitize(whole(answered.body))]]
+  const replyFields: [string, string][] =
+    reply === undefined || reply.at > at ? [] : [['sent', sanitize(formatBody(reply.body))]]
   return [
-    ['asked', `${sanitize(whole(last.request))} (${last.client}, ${formatExactTime(last.invokedAt)})`],
-    ...answer,
+    ['got', `${sanitize(formatBody(last.request))} (${last.client}, ${formatExactTime(last.invokedAt)})`],
+    ...replyFields,
   ]
 }
 
-function isLater({ presence }: PropagatedValue, node: string, at: number): boolean {
+function arrivesLater({ presence }: PropagatedValue, node: string, at: number): boolean {
   return (presence.get(node)?.[0]?.from ?? 0) > at
 }
 
-function nameOf({ value }: PropagatedValue): string {
-  return sanitize(typeof value === 'string' && value.includes(' = ') ? value : JSON.stringify(value))
+function describeSource({ from, source }: PresenceInterval): string {
+  return ` (${source === undefined ? 'local' : `from ${source}`}, ${formatExactTime(from)})`
 }
 
-function sourceOf({ from, source }: PresenceInterval): string {
-  return ` (${source === undefined ? 'by itself' : `from ${source}`}, ${formatExactTime(from)})`
-}
-
-function droppedText(value: PropagatedValue, node: string, at: number): string {
+function describeDropped(value: PropagatedValue, node: string, at: number): string {
   const last = value.presence.get(node)?.findLast(({ from }) => from <= at)
-  return `${nameOf(value)}, until ${formatExactTime(last?.to ?? at)}`
+  return `${formatValueLabel(value)}, until ${formatExactTime(last?.to ?? at)}`
 }
 
 function lastLog(events: NetworkView['trace']['events'], node: string, at: number): string {
@@ -104,14 +112,11 @@ function lastLog(events: NetworkView['trace']['events'], node: string, at: numbe
   return logged === undefined ? '' : sanitize(logged.text).replaceAll('\n', ' ')
 }
 
-function shortened(texts: string[]): string {
-  const shown = texts.slice(0, mostNamed).join(', ')
-  return texts.length <= mostNamed ? shown : `${shown} and ${texts.length - mostNamed} more`
+function joinTruncated(texts: string[]): string {
+  const shown = texts.slice(0, maxValuesShown).join(', ')
+  return texts.length <= maxValuesShown ? shown : `${shown} and ${texts.length - maxValuesShown} more`
 }
 
-const mostNamed = 4
-/** Lines of a message: nothing else would have room beside a long one. */
-const mostSaid = 3
-const states = { down: 'is down', paused: 'stands still' }
-const nothing = 'nothing'
-const never = '(never learns it)'
+const maxValuesShown = 4
+const maxMessageLines = 3
+const healthLabels = { down: 'is down', paused: 'is paused' }

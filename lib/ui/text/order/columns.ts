@@ -1,35 +1,37 @@
 import type { MessageStep } from '../../../simulator/trace/causality.ts'
 
-/** By name, unless a message would seem to end at somebody's event that it only passes: then in another order. */
-export function chooseColumnOrder(part: readonly MessageStep[]): string[] {
-  const names = [...new Set(part.map(({ participant }) => participant))].sort(byName)
-  const orders = permutationsOf(names).map((order) => ({ order, hits: hitsIn(order, part) }))
-  return orders.reduce((best, other) => (other.hits < best.hits ? other : best)).order
+/** Picks the column order in which the fewest arrows cross an unrelated event. Ties go to name order. */
+export function chooseColumnOrder(steps: readonly MessageStep[]): string[] {
+  const names = [...new Set(steps.map(({ participant }) => participant))].sort(byName)
+  const orders = permutationsOf(names).map((order) => ({ order, crossings: countCrossings(order, steps) }))
+  return orders.reduce((best, other) => (other.crossings < best.crossings ? other : best)).order
 }
 
-/** How often a message runs over an event that it has nothing to do with. */
-function hitsIn(order: readonly string[], part: readonly MessageStep[]): number {
-  const columns = part.map(({ participant }) => order.indexOf(participant))
-  const at = (row: number) => columns[row] ?? 0
-  return findMessageRows(part).reduce((sum, { sendRow, deliverRow }) => {
-    const isHit = (column: number, row: number) => {
-      const share = (column - at(sendRow)) / (at(deliverRow) - at(sendRow))
-      return share > 0 && share < 1 && Math.abs(sendRow + share * (deliverRow - sendRow) - row) < 0.75
+function countCrossings(order: readonly string[], steps: readonly MessageStep[]): number {
+  const columns = steps.map(({ participant }) => order.indexOf(participant))
+  const columnAt = (row: number) => columns[row] ?? 0
+  return findMessageRows(steps).reduce((sum, { sendRow, deliverRow }) => {
+    const isCrossed = (column: number, row: number) => {
+      const fraction = (column - columnAt(sendRow)) / (columnAt(deliverRow) - columnAt(sendRow))
+      return (
+        fraction > 0 && fraction < 1 && Math.abs(sendRow + fraction * (deliverRow - sendRow) - row) < 0.75
+      )
     }
-    return sum + columns.filter(isHit).length
+    return sum + columns.filter(isCrossed).length
   }, 0)
 }
 
-/** The rows in which each message leaves and arrives. */
-export function findMessageRows(part: readonly MessageStep[]): { sendRow: number; deliverRow: number }[] {
-  return part.flatMap(({ event }, arrived) => {
+export function findMessageRows(steps: readonly MessageStep[]): { sendRow: number; deliverRow: number }[] {
+  return steps.flatMap(({ event }, deliverRow) => {
     if (event.kind !== 'deliver') return []
-    const left = part.findIndex((one) => one.event.kind === 'send' && one.event.message === event.message)
-    return left === -1 ? [] : [{ sendRow: left, deliverRow: arrived }]
+    const sendRow = steps.findIndex(
+      (step) => step.event.kind === 'send' && step.event.message === event.message,
+    )
+    return sendRow === -1 ? [] : [{ sendRow, deliverRow }]
   })
 }
 
-/** In order: the list as it is comes first. */
+/** The original order comes first. */
 function permutationsOf(names: readonly string[]): string[][] {
   if (names.length < 2) return [[...names]]
   return names.flatMap((name, index) =>
@@ -38,6 +40,6 @@ function permutationsOf(names: readonly string[]): string[][] {
 }
 
 /** n2 before n10. */
-function byName(one: string, two: string): number {
-  return one.localeCompare(two, 'en', { numeric: true })
+function byName(a: string, b: string): number {
+  return a.localeCompare(b, 'en', { numeric: true })
 }

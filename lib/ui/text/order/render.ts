@@ -7,64 +7,56 @@ import { padEnd, padStart, sanitize, truncate } from '../text.ts'
 import { chooseColumnOrder, findMessageRows } from './columns.ts'
 
 const timeWidth = 10
-/** Columns from one participant to the next: as many as leave room for words. */
-const [widestGap, narrowestGap] = [10, 5]
-const textRoom = 34
+const [maxGap, minGap] = [10, 5]
+const textWidth = 34
 
-/**
- * Who took part, side by side, time downward, a line for each message that leaves and arrives in part (Lamport's
- * diagram). With `isAnswered` the way that leads from one event to the other stands out.
- */
+/** Draws a Lamport diagram with time running downward. Highlights the causal path once the quiz is answered. */
 export function renderOrderDiagram(
   { excerpt, a, b, causalPath = [] }: OrderQuestion,
   isAnswered: boolean,
   { width, height, paint, symbols }: Canvas,
 ): string[] {
   const names = chooseColumnOrder(excerpt)
-  const gap = Math.max(
-    narrowestGap,
-    Math.min(widestGap, Math.floor((width - timeWidth - textRoom) / names.length)),
-  )
-  const apart = Math.max(1, Math.min(3, Math.floor((height - 1) / excerpt.length)))
-  const plotter = new Plotter(names.length * gap, (excerpt.length - 1) * apart + 1, symbols)
-  const spotOf = (index: number) => ({
+  const gap = Math.max(minGap, Math.min(maxGap, Math.floor((width - timeWidth - textWidth) / names.length)))
+  const rowHeight = Math.max(1, Math.min(3, Math.floor((height - 1) / excerpt.length)))
+  const plotter = new Plotter(names.length * gap, (excerpt.length - 1) * rowHeight + 1, symbols)
+  const positionOf = (index: number) => ({
     x: names.indexOf(excerpt[index]?.participant ?? '') * gap,
-    y: index * apart,
+    y: index * rowHeight,
   })
-  const isOnWay = (index: number) => isAnswered && causalPath.includes(index)
+  const isOnPath = (index: number) => isAnswered && causalPath.includes(index)
   for (const x of names.keys())
-    for (let y = 0; y <= (excerpt.length - 1) * apart; y++)
+    for (let y = 0; y <= (excerpt.length - 1) * rowHeight; y++)
       plotter.write({ x: x * gap, y }, symbols.axis.vertical, 'quiet')
   for (const { sendRow, deliverRow } of findMessageRows(excerpt)) {
-    const leads = isOnWay(sendRow) && isOnWay(deliverRow)
-    plotter.drawLine(spotOf(sendRow), spotOf(deliverRow), 'used', leads ? 'fresh' : 'accent')
+    const isHighlighted = isOnPath(sendRow) && isOnPath(deliverRow)
+    plotter.drawLine(positionOf(sendRow), positionOf(deliverRow), 'used', isHighlighted ? 'fresh' : 'accent')
   }
   for (const index of excerpt.keys()) {
     const letter = index === a ? 'A' : index === b ? 'B' : undefined
-    const tone = letter === undefined ? (isOnWay(index) ? 'fresh' : undefined) : 'selected'
-    plotter.write(spotOf(index), letter ?? symbols.bullet, tone)
+    const tone = letter === undefined ? (isOnPath(index) ? 'fresh' : undefined) : 'selected'
+    plotter.write(positionOf(index), letter ?? symbols.bullet, tone)
   }
   const drawn = plotter.render(paint)
   const heading = ' '.repeat(timeWidth) + names.map((name) => padEnd(name, gap)).join('')
   const lines = drawn.map((line, y) => {
-    const happening = y % apart === 0 ? excerpt[y / apart] : undefined
-    if (happening === undefined) return ' '.repeat(timeWidth) + line
-    const time = paint('quiet', `${padStart(formatExactTime(happening.event.at), timeWidth - 2)}  `)
-    return `${time}${padEnd(line, names.length * gap)}${happeningText(happening)}`
+    const step = y % rowHeight === 0 ? excerpt[y / rowHeight] : undefined
+    if (step === undefined) return ' '.repeat(timeWidth) + line
+    const time = paint('quiet', `${padStart(formatExactTime(step.event.at), timeWidth - 2)}  `)
+    return `${time}${padEnd(line, names.length * gap)}${describeStep(step)}`
   })
   return [paint('strong', heading.trimEnd()), ...lines].map((line) => truncate(line, width, symbols.ellipsis))
 }
 
-/** The same as sentences. */
+/** The diagram as sentences, for screen readers. */
 export function describeOrderDiagram({ excerpt, a, b }: OrderQuestion): string[] {
-  return excerpt.map((happening, index) => {
+  return excerpt.map((step, index) => {
     const letter = index === a ? 'A: ' : index === b ? 'B: ' : ''
-    return `${letter}${happening.participant} at ${formatExactTime(happening.event.at)}, ${happeningText(happening)}.`
+    return `${letter}${step.participant} at ${formatExactTime(step.event.at)}, ${describeStep(step)}.`
   })
 }
 
-/** What was said and to whom, or by whom. */
-function happeningText({ event, body }: MessageStep): string {
-  const said = sanitize(summarizeBody(body)).replaceAll('\n', ' ')
-  return event.kind === 'send' ? `to ${event.dest}: ${said}` : `from ${event.src}: ${said}`
+function describeStep({ event, body }: MessageStep): string {
+  const summary = sanitize(summarizeBody(body)).replaceAll('\n', ' ')
+  return event.kind === 'send' ? `to ${event.dest}: ${summary}` : `from ${event.src}: ${summary}`
 }

@@ -4,10 +4,9 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatStoreEntry } from '../../../simulator/trace/writes.ts'
 import type { NodeHealth, PresenceInterval, PropagatedValue, Propagation } from './propagation.ts'
 
-/** Reads off a trace, once, who knew what when. */
 export function buildPropagation({ plan, events, end }: Trace): Propagation {
-  const reader = new Reader(events)
-  const moments = new Set<number>()
+  const tracker = new PresenceTracker(events)
+  const changeTimes = new Set<number>()
   const propagation: Propagation = {
     nodes: plan.nodes,
     values: [],
@@ -19,14 +18,14 @@ export function buildPropagation({ plan, events, end }: Trace): Propagation {
     end: end.at,
   }
   let pairs = 0
-  const change = (at: number, by: number) => {
-    pairs += by
+  const recordChange = (at: number, delta: number) => {
+    pairs += delta
     propagation.informed.push({ at, pairs })
-    moments.add(at)
+    changeTimes.add(at)
   }
-  const health = (node: string, at: number, state: NodeHealth) => {
+  const recordHealth = (node: string, at: number, state: NodeHealth) => {
     propagation.health.set(node, [...(propagation.health.get(node) ?? []), { at, state }])
-    moments.add(at)
+    changeTimes.add(at)
   }
 
   for (const event of events) {
@@ -34,89 +33,93 @@ export function buildPropagation({ plan, events, end }: Trace): Propagation {
     switch (event.kind) {
       case 'send': {
         if (!isClient(event.src) && !isClient(event.dest)) propagation.sendTimes.push(at)
-        for (const value of writtenBy(event, plan)) {
-          reader.valueOf(value).written ??= { at, node: event.dest, client: event.src }
-          moments.add(at)
+        for (const value of findWrittenValues(event, plan)) {
+          tracker.track(value).written ??= { at, node: event.dest, client: event.src }
+          changeTimes.add(at)
         }
         break
       }
       case 'learn':
-        reader.learn(event)
-        change(at, 1)
+        tracker.learn(event)
+        recordChange(at, 1)
         break
       case 'forget':
-        change(at, -reader.forget(event.node, event.value, at))
+        recordChange(at, -tracker.forget(event))
         break
       case 'crash':
-        change(at, -reader.forgetAll(event.node, at))
-        health(event.node, at, 'down')
+        recordChange(at, -tracker.forgetAll(event.node, at))
+        recordHealth(event.node, at, 'down')
         break
       case 'start':
-        if (event.again) health(event.node, at, 'up')
+        if (event.again) recordHealth(event.node, at, 'up')
         break
       case 'pause':
-        health(event.node, at, 'paused')
+        recordHealth(event.node, at, 'paused')
         break
       case 'resume':
-        health(event.node, at, 'up')
+        recordHealth(event.node, at, 'up')
         break
       case 'cut':
         propagation.partitions.push({ name: event.name, from: at, to: Number.POSITIVE_INFINITY })
-        moments.add(at)
+        changeTimes.add(at)
         break
       case 'heal': {
-        const cut = propagation.partitions.findLast(({ name, to }) => name === event.name && to > at)
-        if (cut !== undefined) cut.to = at
-        moments.add(at)
+        const partition = propagation.partitions.findLast(({ name, to }) => name === event.name && to > at)
+        if (partition !== undefined) partition.to = at
+        changeTimes.add(at)
         break
       }
       default:
     }
   }
-  const values = [...reader.values.values()]
+  const values = [...tracker.values.values()]
   propagation.values = [
     ...values.filter(({ written }) => written),
     ...values.filter(({ written }) => !written),
   ]
-  propagation.changeTimes = [...moments].sort((a, b) => a - b)
+  propagation.changeTimes = [...changeTimes].sort((a, b) => a - b)
   return propagation
 }
 
-/** The values in a client's request: what it puts under observed keys, or the fields that its contract calls values. */
-function writtenBy({ src, body }: EventOf<'send'>, { contract, observe }: Trace['plan']): Value[] {
+/** The values that a client request writes: entries under observed keys, or the contract's `value` fields. */
+function findWrittenValues({ src, body }: EventOf<'send'>, { contract, observe }: Trace['plan']): ValueRef[] {
   const fields = isClient(src) && Object.hasOwn(contract, body.type) ? contract[body.type] : undefined
   if (fields === undefined) return []
-  if (observe !== undefined && 'keys' in observe) return heldBy(body, observe.keys)
+  if (observe !== undefined && 'keys' in observe) return findWrittenEntries(body, observe.keys)
   return Object.keys(fields)
     .filter((field) => fields[field] === 'value')
     .map((field) => body[field.replace(/\?$/, '')])
     .filter(isValue)
+    .map((value) => ({ value }))
 }
 
-/** What a store that takes this in holds, as the observer tells it. */
-function heldBy({ key, value, entries }: Body, keys: string[]): Value[] {
-  const given: [string, Json | undefined][] = isRecord(entries)
-    ? Object.keys(entries).map((name) => [name, valueIn(entries[name])])
+type ValueRef = Pick<PropagatedValue, 'value' | 'record'>
+
+/** The entries of a write or merge request, with the IDs that the observer gives them. */
+function findWrittenEntries({ key, value, entries }: Body, keys: string[]): ValueRef[] {
+  const pairs: [string, Json | undefined][] = isRecord(entries)
+    ? Object.keys(entries).map((name) => [name, getEntryValue(entries[name])])
     : [[String(key), value]]
-  return given.flatMap(([name, held]) =>
-    held === undefined || !keys.includes(name) ? [] : [formatStoreEntry(name, held)],
+  return pairs.flatMap(([name, stored]) =>
+    stored === undefined || !keys.includes(name)
+      ? []
+      : [{ value: formatStoreEntry(name, stored), record: { key: name, value: stored } }],
   )
 }
 
-function valueIn(entry: Json | undefined): Json | undefined {
+function getEntryValue(entry: Json | undefined): Json | undefined {
   return isRecord(entry) ? entry.value : undefined
 }
 
-function isRecord(given: Json | undefined): given is { [key: string]: Json } {
-  return typeof given === 'object' && given !== null && !Array.isArray(given)
+function isRecord(json: Json | undefined): json is { [key: string]: Json } {
+  return typeof json === 'object' && json !== null && !Array.isArray(json)
 }
 
-function isValue(given: Json | undefined): given is Value {
-  return typeof given === 'number' || typeof given === 'string'
+function isValue(json: Json | undefined): json is Value {
+  return typeof json === 'number' || typeof json === 'string'
 }
 
-/** Follows causes, and keeps what is known so far. */
-class Reader {
+class PresenceTracker {
   readonly values = new Map<string, PropagatedValue>()
   readonly #events: readonly TraceEvent[]
 
@@ -124,63 +127,63 @@ class Reader {
     this.#events = events
   }
 
-  valueOf(value: Value): PropagatedValue {
+  track({ value, record }: ValueRef): PropagatedValue {
     const key = valueKey(value)
-    const known = this.values.get(key) ?? { value, presence: new Map() }
-    this.values.set(key, known)
-    return known
+    const tracked = this.values.get(key) ?? { value, record, presence: new Map() }
+    this.values.set(key, tracked)
+    return tracked
   }
 
   learn(event: EventOf<'learn'>): void {
-    const { presence } = this.valueOf(event.value)
-    const delivery = this.#deliveryBehind(event)
+    const { presence } = this.track(event)
+    const delivery = this.#findCausingDelivery(event)
     const learned: PresenceInterval = {
       from: event.at,
       to: Number.POSITIVE_INFINITY,
-      hops: delivery === undefined ? 0 : this.#hops(delivery, presence),
+      hops: delivery === undefined ? 0 : this.#countHops(delivery, presence),
       ...(delivery && { source: delivery.src }),
     }
     presence.set(event.node, [...(presence.get(event.node) ?? []), learned])
   }
 
-  /** Returns how many pairs were forgotten: 0 or 1. */
-  forget(node: string, value: Value, at: number): number {
-    return end(this.valueOf(value).presence.get(node), at)
+  /** Returns the number of (node, value) pairs removed: 0 or 1. */
+  forget(event: EventOf<'forget'>): number {
+    return closeInterval(this.track(event).presence.get(event.node), event.at)
   }
 
   forgetAll(node: string, at: number): number {
     let forgotten = 0
-    for (const { presence } of this.values.values()) forgotten += end(presence.get(node), at)
+    for (const { presence } of this.values.values()) forgotten += closeInterval(presence.get(node), at)
     return forgotten
   }
 
-  /** The arrival that made a node do this, perhaps by way of its timers. */
-  #deliveryBehind({ cause }: TraceEvent): EventOf<'deliver'> | undefined {
-    for (let at = cause; at !== undefined; ) {
-      const event: TraceEvent | undefined = this.#events[at]
+  /** Follows the chain of causes, through any timers, back to a delivery. */
+  #findCausingDelivery({ cause }: TraceEvent): EventOf<'deliver'> | undefined {
+    for (let id = cause; id !== undefined; ) {
+      const event: TraceEvent | undefined = this.#events[id]
       if (event?.kind === 'deliver') return event
-      at = event?.cause
+      id = event?.cause
     }
     return undefined
   }
 
-  /** One more than its sender had, as it sent. A sender that was never seen to know it merely passed it on. */
-  #hops(delivery: EventOf<'deliver'>, knowledge: Map<string, PresenceInterval[]>): number {
+  /** The sender's hop count plus one. Walks back through relays that never stored the value. */
+  #countHops(delivery: EventOf<'deliver'>, presence: Map<string, PresenceInterval[]>): number {
     let hops = 0
     for (let arrival: EventOf<'deliver'> | undefined = delivery; arrival !== undefined; ) {
       if (isClient(arrival.src)) return hops
       hops++
       const sent: TraceEvent | undefined = this.#events[arrival.cause ?? -1]
-      const sender = knowledge.get(arrival.src)?.findLast(({ from }) => from <= (sent?.at ?? 0))
+      const sender = presence.get(arrival.src)?.findLast(({ from }) => from <= (sent?.at ?? 0))
       if (sender !== undefined) return hops + sender.hops
-      arrival = sent && this.#deliveryBehind(sent)
+      arrival = sent && this.#findCausingDelivery(sent)
     }
     return hops
   }
 }
 
-function end(stretches: PresenceInterval[] | undefined, at: number): number {
-  const last = stretches?.at(-1)
+function closeInterval(intervals: PresenceInterval[] | undefined, at: number): number {
+  const last = intervals?.at(-1)
   if (last === undefined || last.to <= at) return 0
   last.to = at
   return 1

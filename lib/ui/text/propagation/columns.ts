@@ -12,7 +12,7 @@ import {
   presenceAt,
 } from './propagation.ts'
 
-/** A column of the table. Its width does not depend on the moment shown, so that nothing jumps as time passes. */
+/** `width` is fixed for the whole run, so the table doesn't shift during playback. */
 export type PropagationColumn = {
   heading: string
   width: number
@@ -21,11 +21,11 @@ export type PropagationColumn = {
 }
 
 export function createNodeColumn(propagation: Propagation, at: number): PropagationColumn {
-  const troubled = (node: string) =>
+  const healthLabels = (node: string) =>
     (propagation.health.get(node) ?? []).map(({ state }) => `${node} ${state}`)
   return {
     heading: 'node',
-    width: widest(['node', ...propagation.nodes, ...propagation.nodes.flatMap(troubled)]),
+    width: maxWidth(['node', ...propagation.nodes, ...propagation.nodes.flatMap(healthLabels)]),
     align: 'left',
     cell(node) {
       const state = healthAt(propagation, node, at)
@@ -34,60 +34,64 @@ export function createNodeColumn(propagation: Propagation, at: number): Propagat
   }
 }
 
-/** For a run with many values: how long after its broadcast each node learned this one. */
+/** For runs with several values: the delay until each node learned this value. */
 export function createValueColumn(
   value: PropagatedValue,
   at: number,
   canvas: PropagationCanvas,
 ): PropagationColumn {
   const heading = truncate(sanitize(JSON.stringify(value.value)), 8, canvas.symbols.ellipsis)
-  const texts = stretches(value).map((known) => delay(value, known))
+  const texts = listIntervals(value).map((interval) => formatDelay(value, interval))
   return {
-    // The last character of a cell is its mark.
+    // Cells reserve their last character for the "new" marker.
     heading: `${heading} `,
-    width: widest([heading, canvas.symbols.failed, ...texts]) + 1,
+    width: maxWidth([heading, canvas.symbols.failed, ...texts]) + 1,
     align: 'right',
     cell(node) {
-      const known = presenceAt(value, node, at)
-      return known ? marked(delay(value, known), known, canvas) : missing(value, node, at, canvas)
+      const interval = presenceAt(value, node, at)
+      return interval
+        ? presentCell(formatDelay(value, interval), interval, canvas)
+        : absentCell(value, node, at, canvas)
     },
   }
 }
 
-/** For a run with one value: when each node learned it, over how many hops, from whom. */
+/** For runs with one value: each node's delay, hop count and source. */
 export function createArrivalColumns(
   value: PropagatedValue,
   at: number,
   canvas: PropagationCanvas,
 ): PropagationColumn[] {
-  const known = (node: string) => presenceAt(value, node, at)
-  const elapsed = (knowledge: PresenceInterval) => formatDuration(sinceWritten(value, knowledge))
+  const intervalOf = (node: string) => presenceAt(value, node, at)
+  const elapsed = (interval: PresenceInterval) => formatDuration(sinceWritten(value, interval))
   return [
     {
       heading: 'after ',
-      width: widest(['after', ...stretches(value).map(elapsed)]) + 1,
+      width: maxWidth(['after', ...listIntervals(value).map(elapsed)]) + 1,
       align: 'right',
       cell(node) {
-        const knowledge = known(node)
-        return knowledge ? marked(elapsed(knowledge), knowledge, canvas) : missing(value, node, at, canvas)
+        const interval = intervalOf(node)
+        return interval
+          ? presentCell(elapsed(interval), interval, canvas)
+          : absentCell(value, node, at, canvas)
       },
     },
     {
       heading: 'hops',
       width: 4,
       align: 'right',
-      cell: (node) => ({ text: String(known(node)?.hops ?? '') }),
+      cell: (node) => ({ text: String(intervalOf(node)?.hops ?? '') }),
     },
     {
       heading: 'from',
-      width: widest(['from', ...stretches(value).map(({ source }) => source ?? '')]),
+      width: maxWidth(['from', ...listIntervals(value).map(({ source }) => source ?? '')]),
       align: 'left',
-      cell: (node) => ({ text: known(node)?.source ?? '' }),
+      cell: (node) => ({ text: intervalOf(node)?.source ?? '' }),
     },
   ]
 }
 
-/** A line of time for each node, drawn up to the moment shown: where it is solid the node knew the value. */
+/** A timeline for each node up to `at`, solid while the node has the value. */
 export function createTimeColumn(
   propagation: Propagation,
   value: PropagatedValue,
@@ -115,7 +119,7 @@ export function createTimeColumn(
   }
 }
 
-function marked(
+function presentCell(
   text: string,
   { from }: PresenceInterval,
   { since, symbols }: PropagationCanvas,
@@ -123,7 +127,7 @@ function marked(
   return from > since ? { text: `${text}${symbols.fresh}`, tone: 'fresh' } : { text: `${text} ` }
 }
 
-function missing(
+function absentCell(
   value: PropagatedValue,
   node: string,
   at: number,
@@ -134,19 +138,19 @@ function missing(
     : { text: `${symbols.empty} `, tone: 'quiet' }
 }
 
-/** Milliseconds without their unit, to be narrow; the table says what they are. */
-function delay(value: PropagatedValue, knowledge: PresenceInterval): string {
-  return formatMetric(sinceWritten(value, knowledge)).replaceAll(',', '')
+/** Omits the unit to save space. The legend supplies it. */
+function formatDelay(value: PropagatedValue, interval: PresenceInterval): string {
+  return formatMetric(sinceWritten(value, interval)).replaceAll(',', '')
 }
 
 function sinceWritten({ written }: PropagatedValue, { from }: PresenceInterval): number {
   return Math.round(from - (written?.at ?? 0))
 }
 
-function stretches({ presence }: PropagatedValue): PresenceInterval[] {
+function listIntervals({ presence }: PropagatedValue): PresenceInterval[] {
   return [...presence.values()].flat()
 }
 
-function widest(texts: string[]): number {
+function maxWidth(texts: string[]): number {
   return Math.max(...texts.map((text) => stringWidth(text)))
 }

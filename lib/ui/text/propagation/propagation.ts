@@ -1,46 +1,53 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
+import type { ReplicaRecord } from '../../../simulator/trace/event.ts'
 import type { Canvas } from '../render-options.ts'
+import { sanitize } from '../text.ts'
 
-/** Who knew what when, read from a trace once, so that any moment of it can be drawn at once. Times are simulated ms. */
+/** Which nodes had which values over the course of a run. Times are simulated ms, in ascending order. */
 export type Propagation = {
   nodes: string[]
-  /** In the order they were written; then those that no client wrote, in the order they turned up. */
+  /** In write order, followed by any values that no client wrote. */
   values: PropagatedValue[]
-  /** Each moment at which something that the table shows changes, ascending. */
+  /** Times at which replica state, node health or a partition changes. */
   changeTimes: number[]
-  /** When each node-to-node message was sent, ascending. */
+  /** Send times of node-to-node messages. */
   sendTimes: number[]
-  /** How many (node, value) pairs are known from each moment on, ascending in time. */
+  /** The number of (node, value) pairs present after each change. */
   informed: { at: number; pairs: number }[]
-  /** What became of each node, ascending in time; a node without entries is up throughout. */
+  /** Health transitions by node. A node with no entries is always up. */
   health: Map<string, { at: number; state: NodeHealth }[]>
   partitions: { name: string; from: number; to: number }[]
   end: number
 }
 
-/** What was learned after the moment `since` is marked as new. */
+/** Values learned after `since` are highlighted as new. */
 export type PropagationCanvas = Canvas & { since: number }
 
 export type NodeHealth = 'up' | 'down' | 'paused'
 
 export type PropagatedValue = {
   value: Value
-  /** Absent on a value that appeared without a client having written it. */
+  /** Set for structured state, such as a store entry. `value` is then its ID and label. */
+  record?: ReplicaRecord | undefined
+  /** Absent if no client wrote the value. */
   written?: { at: number; node: string; client: string }
   presence: Map<string, PresenceInterval[]>
 }
 
-/** A stretch of time in which a node knew a value. `to` is Infinity when it never forgot it. */
+/** An interval during which a node had a value. `to` is Infinity if it never dropped the value. */
 export type PresenceInterval = {
   from: number
   to: number
-  /** Messages between nodes that carried it here: 0 where a client or the node itself brought it. */
+  /** Node-to-node hops from the origin. */
   hops: number
-  /** The node or client it came from; absent when no message brought it. */
+  /** The sending node or client, if a message delivered the value. */
   source?: string
 }
 
-/** What a node knew of a value at a moment, if anything. */
+export function formatValueLabel({ value, record }: PropagatedValue): string {
+  return sanitize(record === undefined ? JSON.stringify(value) : String(value))
+}
+
 export function presenceAt(
   { presence }: PropagatedValue,
   node: string,
@@ -49,7 +56,6 @@ export function presenceAt(
   return presence.get(node)?.findLast(({ from, to }) => from <= at && at < to)
 }
 
-/** Whether a node had known a value before a moment, and no longer does. */
 export function hasDroppedValue({ presence }: PropagatedValue, node: string, at: number): boolean {
   const last = presence.get(node)?.findLast(({ from }) => from <= at)
   return last !== undefined && last.to <= at
@@ -59,12 +65,11 @@ export function healthAt({ health }: Propagation, node: string, at: number): Nod
   return health.get(node)?.findLast((entry) => entry.at <= at)?.state ?? 'up'
 }
 
-/** When the last thing that the table shows happens. */
 export function lastChangeTime({ changeTimes, end }: Propagation): number {
   return changeTimes.at(-1) ?? end
 }
 
-/** The values that a client has written, or a node shown, by then. */
+/** The values written or observed by time `at`. */
 export function valuesAt({ values }: Propagation, at: number): PropagatedValue[] {
   return values.filter(({ written, presence }) => (written?.at ?? firstSeen(presence)) <= at)
 }
@@ -74,6 +79,6 @@ export function countSendsUntil({ sendTimes }: Propagation, at: number): number 
   return next === -1 ? sendTimes.length : next
 }
 
-function firstSeen(knowledge: Map<string, PresenceInterval[]>): number {
-  return Math.min(...[...knowledge.values()].map(([first]) => first?.from ?? Number.POSITIVE_INFINITY))
+function firstSeen(presence: Map<string, PresenceInterval[]>): number {
+  return Math.min(...[...presence.values()].map(([first]) => first?.from ?? Number.POSITIVE_INFINITY))
 }

@@ -13,13 +13,9 @@ import {
 } from './propagation.ts'
 import { renderPropagationTable } from './table.ts'
 
-/** More nodes than this are shown by shade: a table of them is no longer read, only scrolled. */
-const mostRows = 40
+const maxTableNodes = 40
 
-/**
- * The state of a run at simulated moment `at`: which node knows which value, since when and from whom. Many nodes,
- * or little room, make it a map of shades above the curve of how much is known.
- */
+/** Shows which nodes have which values at time `at`: as a table if it fits, or else as a heat map. */
 export function renderPropagation(
   propagation: Propagation,
   at: number,
@@ -27,55 +23,60 @@ export function renderPropagation(
 ): string[] {
   const { width, height, paint, symbols } = canvas
   const title = formatPropagationSummary(propagation, at, symbols, width)
-  const lines = [paint('strong', title), ...body(propagation, at, { ...canvas, height: height - 1, since })]
+  const lines = [
+    paint('strong', title),
+    ...renderBody(propagation, at, { ...canvas, height: height - 1, since }),
+  ]
   return lines.slice(0, Math.max(0, height)).map((line) => truncate(line, width, symbols.ellipsis))
 }
 
-function body(propagation: Propagation, at: number, canvas: PropagationCanvas): string[] {
-  if (propagation.values.length === 0) return [noValues]
+function renderBody(propagation: Propagation, at: number, canvas: PropagationCanvas): string[] {
+  if (propagation.values.length === 0)
+    return ['No client wrote a value in this run, so there is nothing to spread.']
   const table =
-    propagation.nodes.length <= mostRows ? renderPropagationTable(propagation, at, canvas) : undefined
+    propagation.nodes.length <= maxTableNodes ? renderPropagationTable(propagation, at, canvas) : undefined
   return table ?? renderHeatMap(propagation, at, canvas)
 }
 
-/** The same state in one line, without the parts that have no room: what a screen reader says instead of the table. */
+/** A one-line summary, which also replaces the table for screen readers. Omits parts that don't fit. */
 export function formatPropagationSummary(
   propagation: Propagation,
   at: number,
   { separator }: Symbols,
   width = Number.POSITIVE_INFINITY,
 ): string {
-  const cuts = propagation.partitions
+  const partitions = propagation.partitions
     .filter(({ from, to }) => from <= at && at < to)
-    .map(({ name }) => [`cut: ${name}`])
-  // Each part in the wordings it may have, the fullest first.
-  const parts = [whoKnows(propagation, at), ...cuts, [pluralize(countSendsUntil(propagation, at), 'message')]]
+    .map(({ name }) => [`partition: ${name}`])
+  // Each part lists its alternative wordings, longest first.
+  const parts = [
+    describeCoverage(propagation, at),
+    ...partitions,
+    [pluralize(countSendsUntil(propagation, at), 'message')],
+  ]
   return parts.reduce(
     (line, wordings) => {
-      const longer = wordings.map((wording) => `${line}${separator}${wording}`)
-      return longer.find((candidate) => stringWidth(candidate) <= width) ?? line
+      const candidates = wordings.map((wording) => `${line}${separator}${wording}`)
+      return candidates.find((candidate) => stringWidth(candidate) <= width) ?? line
     },
     `at ${formatDuration(Math.round(at))}`,
   )
 }
 
-function whoKnows(propagation: Propagation, at: number): string[] {
+function describeCoverage(propagation: Propagation, at: number): string[] {
   const { nodes, values } = propagation
-  const begun = valuesAt(propagation, at)
-  const [only] = values
-  if (only === undefined) return []
-  if (begun.length === 0) return [nothingYet]
-  const share = `${nodes.filter((node) => begun.every((value) => presenceAt(value, node, at))).length} of`
-  const known =
+  const existing = valuesAt(propagation, at)
+  const [first] = values
+  if (first === undefined) return []
+  if (existing.length === 0) return ['no value written yet']
+  const count = `${nodes.filter((node) => existing.every((value) => presenceAt(value, node, at))).length} of`
+  const subject =
     values.length === 1
-      ? sanitize(JSON.stringify(only.value))
-      : `${formatAllOf(begun.length, 'value')}${begun.length < values.length ? ' so far' : ''}`
+      ? sanitize(JSON.stringify(first.value))
+      : `${formatAllOf(existing.length, 'value')}${existing.length < values.length ? ' so far' : ''}`
   const verb = nodes.length === 1 ? 'knows' : 'know'
   return [
-    `${share} ${pluralize(nodes.length, 'node')} ${verb} ${known}`,
-    `${share} ${nodes.length} ${verb} all`,
+    `${count} ${pluralize(nodes.length, 'node')} ${verb} ${subject}`,
+    `${count} ${nodes.length} ${verb} all`,
   ]
 }
-
-const noValues = 'No client wrote a value in this run, so there is nothing to spread.'
-const nothingYet = 'no value written yet'

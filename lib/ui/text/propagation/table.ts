@@ -9,8 +9,8 @@ import {
 import { hasDroppedValue, type Propagation, type PropagationCanvas, valuesAt } from './propagation.ts'
 
 /**
- * A row a node. Undefined when it does not fit the canvas. Rows that would stand too high stand side by side in
- * blocks, and of too many values the latest are shown, with a line that says how many are not.
+ * One row per node, split into side-by-side blocks if needed. Shows only the latest values if there are too many.
+ * Returns undefined if the table still doesn't fit.
  */
 export function renderPropagationTable(
   propagation: Propagation,
@@ -18,41 +18,55 @@ export function renderPropagationTable(
   canvas: PropagationCanvas,
 ): string[] | undefined {
   const table =
-    propagation.values.length === 1 ? oneValue(propagation, at, canvas) : manyValues(propagation, at, canvas)
+    propagation.values.length === 1
+      ? renderSingleValue(propagation, at, canvas)
+      : renderMultipleValues(propagation, at, canvas)
   if (table === undefined || table.length + 1 > canvas.height) return table
-  return [...table, canvas.paint('quiet', legend(propagation, canvas))]
+  return [...table, canvas.paint('quiet', formatLegend(propagation, canvas))]
 }
 
-function oneValue(propagation: Propagation, at: number, canvas: PropagationCanvas): string[] | undefined {
+function renderSingleValue(
+  propagation: Propagation,
+  at: number,
+  canvas: PropagationCanvas,
+): string[] | undefined {
   const [value] = propagation.values
   if (value === undefined) return undefined
   const columns = [createNodeColumn(propagation, at), ...createArrivalColumns(value, at, canvas)]
-  const room = Math.min(canvas.width - widthOf(columns) - 2, widestTime)
-  const timeFits = propagation.nodes.length + 1 <= canvas.height && room >= narrowestTime
-  if (!timeFits || canvas.symbols.span === '') return blocks(propagation, columns, canvas)
-  return blocks(propagation, [...columns, createTimeColumn(propagation, value, at, room, canvas)], canvas)
+  const timeWidth = Math.min(canvas.width - widthOf(columns) - 2, maxTimeWidth)
+  const timeFits = propagation.nodes.length + 1 <= canvas.height && timeWidth >= minTimeWidth
+  if (!timeFits || canvas.symbols.span === '') return renderBlocks(propagation, columns, canvas)
+  return renderBlocks(
+    propagation,
+    [...columns, createTimeColumn(propagation, value, at, timeWidth, canvas)],
+    canvas,
+  )
 }
 
-function manyValues(propagation: Propagation, at: number, canvas: PropagationCanvas): string[] | undefined {
+function renderMultipleValues(
+  propagation: Propagation,
+  at: number,
+  canvas: PropagationCanvas,
+): string[] | undefined {
   const node = createNodeColumn(propagation, at)
   const columns = propagation.values.map((value) => createValueColumn(value, at, canvas))
-  const whole = blocks(propagation, [node, ...columns], canvas)
-  if (whole !== undefined) return whole
+  const fullTable = renderBlocks(propagation, [node, ...columns], canvas)
+  if (fullTable !== undefined) return fullTable
   const shorter = { ...canvas, height: canvas.height - 1 }
-  const begun = Math.min(columns.length, valuesAt(propagation, at).length)
+  const writtenCount = Math.min(columns.length, valuesAt(propagation, at).length)
   for (let shown = columns.length - 1; shown > 0; shown--) {
-    const first = Math.max(0, begun - shown)
-    const table = blocks(propagation, [node, ...columns.slice(first, first + shown)], shorter)
+    const first = Math.max(0, writtenCount - shown)
+    const table = renderBlocks(propagation, [node, ...columns.slice(first, first + shown)], shorter)
     if (table === undefined) continue
-    // Few values in many blocks say less than a map of shades.
+    // A heat map is more useful than several blocks that hide most of the values.
     if (propagation.nodes.length >= shorter.height && shown < columns.length / 2) return undefined
     const later = columns.length - first - shown
-    return [...table, canvas.paint('quiet', hidden(first, later, canvas.symbols.ellipsis))]
+    return [...table, canvas.paint('quiet', describeHidden(first, later, canvas.symbols.ellipsis))]
   }
   return undefined
 }
 
-function blocks(
+function renderBlocks(
   { nodes }: Propagation,
   columns: PropagationColumn[],
   { width, height, paint }: PropagationCanvas,
@@ -64,15 +78,15 @@ function blocks(
   const heading = columns.map((column) => align(column, column.heading)).join(' ')
   const lines = [paint('quiet', Array(blockCount).fill(heading).join(' '.repeat(gap)).trimEnd())]
   for (let row = 0; row < perBlock; row++) {
-    const across = nodes
+    const cells = nodes
       .filter((_, index) => index % perBlock === row)
-      .map((node) => rowOf(node, columns, paint))
-    lines.push(across.join(' '.repeat(gap)).trimEnd())
+      .map((node) => renderRow(node, columns, paint))
+    lines.push(cells.join(' '.repeat(gap)).trimEnd())
   }
   return lines
 }
 
-function rowOf(node: string, columns: PropagationColumn[], paint: PropagationCanvas['paint']): string {
+function renderRow(node: string, columns: PropagationColumn[], paint: PropagationCanvas['paint']): string {
   return columns
     .map((column) => {
       const { text, tone } = column.cell(node)
@@ -90,18 +104,20 @@ function widthOf(columns: PropagationColumn[]): number {
 }
 
 const gap = 3
-const narrowestTime = 16
-const widestTime = 60
+const minTimeWidth = 16
+const maxTimeWidth = 60
 
-function legend({ values, nodes }: Propagation, { symbols }: PropagationCanvas): string {
-  const marks = [`${symbols.fresh} just learned`, `${symbols.empty} not known`]
-  const forgets = values.some((value) => nodes.some((node) => hasDroppedValue(value, node, Number.MAX_VALUE)))
-  if (forgets) marks.push(`${symbols.failed} forgotten`)
-  marks.unshift(values.length > 1 ? 'ms after its broadcast' : 'time after its broadcast')
-  return marks.join('   ')
+function formatLegend({ values, nodes }: Propagation, { symbols }: PropagationCanvas): string {
+  const entries = [`${symbols.fresh} just learned`, `${symbols.empty} not known`]
+  const hasDrops = values.some((value) =>
+    nodes.some((node) => hasDroppedValue(value, node, Number.MAX_VALUE)),
+  )
+  if (hasDrops) entries.push(`${symbols.failed} forgotten`)
+  entries.unshift(values.length > 1 ? 'ms after its broadcast' : 'time after its broadcast')
+  return entries.join('   ')
 }
 
-function hidden(earlier: number, later: number, ellipsis: string): string {
+function describeHidden(earlier: number, later: number, ellipsis: string): string {
   if (later === 0) return `${ellipsis} ${pluralize(earlier, 'earlier value')}`
   if (earlier === 0) return `${ellipsis} ${pluralize(later, 'later value')}`
   return `${ellipsis} ${earlier} earlier and ${pluralize(later, 'later value')}`

@@ -9,67 +9,66 @@ import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatDuration } from '../text.ts'
 
-/** A line of a space-time diagram: something that happened between two participants, or on one. */
+/** One row of a space-time diagram. */
 export type DiagramEvent = {
   at: number
-  /** Where the arrow starts; absent for what happens on one node. */
+  /** The sender. Absent for local events. */
   from?: string
-  /** Where it ends, or where it happens; absent for what happens to the whole network. */
+  /** The receiver, or the location of a local event. Absent for network-wide events. */
   to?: string
-  kind: 'arrival' | 'loss' | 'under way' | 'event' | 'network' | 'note'
-  /** Of a message it is written when it is asked for: of many thousands a few are ever read. */
+  kind: 'arrival' | 'loss' | 'in-flight' | 'event' | 'network' | 'note'
+  /** Computed lazily for messages, because only a few of the thousands are ever displayed. */
   text: string
-  /** The number of the message that it is about. */
+  /** The message number in the trace. */
   message?: number
 }
 
 /**
- * A trace as the moments worth a line, in order: arrivals (with what the receiver learned by them), losses, crashes,
- * partitions. Sends stand at their arrival or loss, or at the end; the harness's own topology requests are left out,
- * unless a node answers with an error, or the program ends in them.
+ * Selects the trace events to draw. A message appears when it's delivered or dropped, or at the end if it's still
+ * in flight. The harness's setup messages are hidden unless they cause an error reply or end the run.
  */
 export function buildDiagramEvents({ plan, events, end }: Trace): DiagramEvent[] {
   const sends = new Map<number, EventOf<'send'>>()
-  const learned = learnedBy(events)
-  const arrived = new Set<number>()
-  const moments: DiagramEvent[] = []
-  const ender = 'node' in end ? end.node : undefined
-  const fatal = events.findLast((event) => event.kind === 'deliver' && event.dest === ender)
-  // Of a store the observer tells "key = value", which is written out already.
+  const learned = groupLearnedByCause(events)
+  const completed = new Set<number>()
+  const rows: DiagramEvent[] = []
+  const failedNode = 'node' in end ? end.node : undefined
+  const fatalDelivery = events.findLast((event) => event.kind === 'deliver' && event.dest === failedNode)
+  // A store entry's ID is already a readable label.
   const isStore = plan.observe !== undefined && 'keys' in plan.observe
-  const named = (value: Value) => (isStore ? `${value}` : show(value))
+  const formatLabel = (value: Value) => (isStore ? `${value}` : abbreviate(value))
   for (const event of events) {
     if (event.kind === 'send') sends.set(event.message, event)
-    if (event.kind === 'deliver' || event.kind === 'drop') arrived.add(event.message)
-    const isOurs = event.kind === 'deliver' && isHarness(sends.get(event.message), plan.contract)
-    if (isOurs && event !== fatal) continue
-    const moment = momentOf(event, sends, learned, named)
-    if (moment !== undefined) moments.push(moment)
+    if (event.kind === 'deliver' || event.kind === 'drop') completed.add(event.message)
+    const isSetup = event.kind === 'deliver' && isSetupMessage(sends.get(event.message), plan.contract)
+    if (isSetup && event !== fatalDelivery) continue
+    const row = toDiagramEvent(event, sends, learned, formatLabel)
+    if (row !== undefined) rows.push(row)
   }
   for (const [message, { at, src, dest, body }] of sends) {
-    if (arrived.has(message)) continue
-    moments.push({
+    if (completed.has(message)) continue
+    rows.push({
       at: end.at,
       from: src,
       to: dest,
-      kind: 'under way',
-      text: `${summarizeBody(body)}: sent at ${formatDuration(at)}, still on its way`,
+      kind: 'in-flight',
+      text: `${summarizeBody(body)}: sent at ${formatDuration(at)}, still in flight`,
       message,
     })
   }
-  return moments
+  return rows
 }
 
-/** Puts first what is nearest to a moment in time. */
-export function byDistanceTo(at: number): (one: DiagramEvent, two: DiagramEvent) => number {
-  return (one, two) => Math.abs(one.at - at) - Math.abs(two.at - at)
+/** A comparator that puts the events closest to `at` first. */
+export function byDistanceTo(at: number): (a: DiagramEvent, b: DiagramEvent) => number {
+  return (a, b) => Math.abs(a.at - at) - Math.abs(b.at - at)
 }
 
-function momentOf(
+function toDiagramEvent(
   event: TraceEvent,
   sends: Map<number, EventOf<'send'>>,
   learned: Map<number, Value[]>,
-  named: (value: Value) => string,
+  formatLabel: (value: Value) => string,
 ): DiagramEvent | undefined {
   const { at } = event
   switch (event.kind) {
@@ -77,11 +76,15 @@ function momentOf(
       const send = sends.get(event.message)
       if (send === undefined) return undefined
       return {
-        ...{ at, from: event.src, to: event.dest, kind: 'arrival', message: event.message },
+        at,
+        from: event.src,
+        to: event.dest,
+        kind: 'arrival',
+        message: event.message,
         get text() {
-          const news = (learned.get(event.id) ?? []).map(named)
-          const learns = news.length === 0 ? '' : `; ${event.dest} learns ${news.join(', ')}`
-          return `${summarizeBody(send.body)}${learns}`
+          const labels = (learned.get(event.id) ?? []).map(formatLabel)
+          const suffix = labels.length === 0 ? '' : `; ${event.dest} learns ${labels.join(', ')}`
+          return `${summarizeBody(send.body)}${suffix}`
         },
       }
     }
@@ -89,22 +92,26 @@ function momentOf(
       const send = sends.get(event.message)
       if (send === undefined) return undefined
       return {
-        ...{ at, from: event.src, to: event.dest, kind: 'loss', message: event.message },
+        at,
+        from: event.src,
+        to: event.dest,
+        kind: 'loss',
+        message: event.message,
         get text() {
-          return `${summarizeBody(send.body)}: ${lossText(event)}`
+          return `${summarizeBody(send.body)}: ${describeDrop(event)}`
         },
       }
     }
     case 'start':
       return event.again
-        ? { at, to: event.node, kind: 'event', text: `${event.node} starts again, empty` }
+        ? { at, to: event.node, kind: 'event', text: `${event.node} restarts with no state` }
         : undefined
     case 'crash':
       return { at, to: event.node, kind: 'event', text: `${event.node} crashes` }
     case 'pause':
       return { at, to: event.node, kind: 'event', text: `${event.node} is paused` }
     case 'resume':
-      return { at, to: event.node, kind: 'event', text: `${event.node} goes on` }
+      return { at, to: event.node, kind: 'event', text: `${event.node} resumes` }
     case 'clock':
       return { at, to: event.node, kind: 'event', text: `${event.node}'s clock steps by ${event.stepMs} ms` }
     case 'cut':
@@ -116,7 +123,7 @@ function momentOf(
         at,
         to: event.node,
         kind: 'event',
-        text: `${event.node} no longer shows ${named(event.value)}`,
+        text: `${event.node} no longer shows ${formatLabel(event.value)}`,
       }
     case 'give-up':
       return { at, to: event.src, kind: 'event', text: `${event.src} gives up waiting for ${event.dest}` }
@@ -132,8 +139,8 @@ function momentOf(
   }
 }
 
-/** What each delivery taught its receiver, by the delivery's id. */
-function learnedBy(events: TraceEvent[]): Map<number, Value[]> {
+/** Maps an event ID to the values learned as a result of that event. */
+function groupLearnedByCause(events: TraceEvent[]): Map<number, Value[]> {
   const learned = new Map<number, Value[]>()
   for (const event of events) {
     if (event.kind !== 'learn' || event.cause === undefined) continue
@@ -142,15 +149,15 @@ function learnedBy(events: TraceEvent[]): Map<number, Value[]> {
   return learned
 }
 
-/** A task that has no topology answers that request with an error, and is right to. */
-function isHarness(send: EventOf<'send'> | undefined, contract: object): boolean {
+/** Error replies don't count as routine setup if the task requires a `topology` handler. */
+function isSetupMessage(send: EventOf<'send'> | undefined, contract: object): boolean {
   if (send === undefined) return false
   const { src, dest, body } = send
   if (body.type === 'error' && 'topology' in contract) return false
   return src === 'c0' || dest === 'c0' || (isClient(src) && isClient(dest))
 }
 
-function lossText({ reason, by, src, dest }: EventOf<'drop'>): string {
+function describeDrop({ reason, by, src, dest }: EventOf<'drop'>): string {
   switch (reason) {
     case 'loss':
       return 'lost'
@@ -161,7 +168,7 @@ function lossText({ reason, by, src, dest }: EventOf<'drop'>): string {
     case 'sender-crashed':
       return `${src} crashed before it left`
     case 'filter':
-      return `refused by ${dest}'s filter`
+      return `rejected by ${dest}'s filter`
     case 'unhandled':
       return `${dest} has no handler for it`
     case 'no-such-node':
@@ -169,18 +176,17 @@ function lossText({ reason, by, src, dest }: EventOf<'drop'>): string {
   }
 }
 
-/** A body in a few words: its type and its fields, without the ids. */
+/** The body's type and field values, without message IDs. */
 export function summarizeBody(body: Body): string {
   const { type, ...fields } = withoutIds(body)
-  const shown = Object.values(fields).map((field) => show(field as Json))
+  const shown = Object.values(fields).map((field) => abbreviate(field as Json))
   return [type, ...shown].join(' ')
 }
 
-function show(value: Json): string {
-  if (Array.isArray(value) && value.length > mostListed) return `[${value.length} items]`
+function abbreviate(value: Json): string {
+  if (Array.isArray(value) && value.length > maxListedItems) return `[${value.length} items]`
   const text = JSON.stringify(value)
   return text.length <= 30 ? text : `${text.slice(0, 27)}...`
 }
 
-/** A longer list is told by its length. */
-const mostListed = 6
+const maxListedItems = 6

@@ -15,30 +15,24 @@ import {
   renderUnsentArrow,
 } from './row.ts'
 
-/** A run's diagram, read from its trace once, so that any part of it can be drawn at once. */
+/** Built once per trace, so that any viewport renders quickly. */
 export type SpaceTimeDiagram = {
   nodes: string[]
   hasClients: boolean
-  /** Ascending in time. */
+  /** Sorted by time. */
   rows: DiagramRow[]
-  /** Whose columns come first where not all have room: the same for every part, so that columns keep their places. */
+  /** The columns to keep when not all fit. Fixed for the whole run, so scrolling doesn't move them. */
   priorityColumns: string[]
 }
 
-/**
- * `messages` are the only ones to be drawn, and `node` is the one that must not be missing. `all` are the moments of the
- * trace, where they were read before.
- */
+/** `messages` restricts the diagram, `node` always gets a column, and `allEvents` avoids rereading the trace. */
 export type DiagramFilter = {
   messages?: ReadonlySet<number> | undefined
   node?: string | undefined
   allEvents?: DiagramEvent[]
 }
 
-/**
- * From when on (in simulated ms) a run is wrong, the name of the check that says so, whether that is only about a star,
- * and what was not sent, if so.
- */
+/** When a check starts failing. `unsent` is the link on which an expected message was never sent. */
 export type FailureMarker = {
   at: number
   check: string
@@ -46,66 +40,69 @@ export type FailureMarker = {
   unsent?: { from: string; to: string }
 }
 
-/** A line of it: a moment, or the mark below what makes the run wrong. */
 export type DiagramRow =
-  | { kind: 'moment'; at: number; event: DiagramEvent }
-  | ({ kind: 'wrong' } & FailureMarker)
+  | { kind: 'event'; at: number; event: DiagramEvent }
+  | ({ kind: 'failure' } & FailureMarker)
 
 export function buildDiagram(
   trace: Trace,
-  wrong: FailureMarker | undefined,
-  choice: DiagramFilter = {},
+  failure: FailureMarker | undefined,
+  filter: DiagramFilter = {},
 ): SpaceTimeDiagram {
-  const { messages, node, allEvents = buildDiagramEvents(trace) } = choice
-  const moments = messages === undefined ? allEvents : allEvents.filter((moment) => isAbout(moment, messages))
-  const nearest = wrong === undefined ? moments : moments.toSorted(byDistanceTo(wrong.at))
-  const chosen = node === undefined ? [] : [{ to: node }]
-  const near: Pick<DiagramEvent, 'from' | 'to'>[] = [
-    ...(wrong?.unsent ? [wrong.unsent] : []),
-    ...chosen,
+  const { messages, node, allEvents = buildDiagramEvents(trace) } = filter
+  const events =
+    messages === undefined ? allEvents : allEvents.filter((event) => passesFilter(event, messages))
+  const nearest = failure === undefined ? events : events.toSorted(byDistanceTo(failure.at))
+  const selected = node === undefined ? [] : [{ to: node }]
+  const byPriority: Pick<DiagramEvent, 'from' | 'to'>[] = [
+    ...(failure?.unsent ? [failure.unsent] : []),
+    ...selected,
     ...nearest,
   ]
-  const first = listParticipantColumns(near)
+  const priorityColumns = listParticipantColumns(byPriority)
   const { nodes } = trace.plan
   return {
-    // Of many nodes, those that have no part in what is drawn need no column.
+    // In a large cluster, omit the nodes that aren't involved.
     nodes:
-      messages === undefined || nodes.length <= few ? nodes : nodes.filter((name) => first.includes(name)),
-    ...{ hasClients: involvesClients(moments), rows: rowsOf(moments, wrong), priorityColumns: first },
+      messages === undefined || nodes.length <= smallClusterSize
+        ? nodes
+        : nodes.filter((name) => priorityColumns.includes(name)),
+    hasClients: involvesClients(events),
+    rows: buildRows(events, failure),
+    priorityColumns,
   }
 }
 
-const few = 8
+const smallClusterSize = 8
 
-/** What happens to nodes and to the network is about every message; what a node logs is about none. */
-function isAbout({ message, kind }: DiagramEvent, messages: ReadonlySet<number>): boolean {
+/** Node and network events always pass the filter. Log lines never do. */
+function passesFilter({ message, kind }: DiagramEvent, messages: ReadonlySet<number>): boolean {
   return message === undefined ? kind !== 'note' : messages.has(message)
 }
 
-function rowsOf(moments: DiagramEvent[], wrong: FailureMarker | undefined): DiagramRow[] {
-  const rows: DiagramRow[] = moments.map((moment) => ({ kind: 'moment', at: moment.at, event: moment }))
-  if (wrong === undefined) return rows
-  const next = rows.findIndex(({ at }) => at > wrong.at)
-  return rows.toSpliced(next === -1 ? rows.length : next, 0, { kind: 'wrong', ...wrong })
+function buildRows(events: DiagramEvent[], failure: FailureMarker | undefined): DiagramRow[] {
+  const rows: DiagramRow[] = events.map((event) => ({ kind: 'event', at: event.at, event }))
+  if (failure === undefined) return rows
+  const next = rows.findIndex(({ at }) => at > failure.at)
+  return rows.toSpliced(next === -1 ? rows.length : next, 0, { kind: 'failure', ...failure })
 }
 
-/** What has happened by a moment in simulated ms, that moment included. What is still to come has no row. */
+/** `until` is inclusive. */
 export function rowsUntil({ rows }: SpaceTimeDiagram, until: number): DiagramRow[] {
   const next = rows.findIndex(({ at }) => at > until)
   return next === -1 ? rows : rows.slice(0, next)
 }
 
 export type DiagramViewport = RenderOptions & {
-  /** The row to begin with, and how many lines to draw at the most. */
+  /** Index of the first visible row. */
   first: number
   height: number
-  /** What happened after this moment, in simulated ms, is marked as new. Without it nothing is. */
+  /** Events after this time are highlighted as new. */
   since?: number
-  /** What happens after this one is still to come. */
+  /** Events after this time are dimmed. */
   now?: number
 }
 
-/** The part of a diagram that is in view, below the names of its columns. */
 export function renderDiagramViewport(
   diagram: SpaceTimeDiagram,
   rows: DiagramRow[],
@@ -123,42 +120,42 @@ export function renderDiagramViewport(
   const grid = layoutGrid(diagram.nodes, diagram.hasClients, diagram.priorityColumns, width)
   const plain = { ...options, paint: (_: Tone, text: string) => text }
   const lines = shown.map((row) => {
-    if (row.kind === 'wrong') return wrongLine(row, grid, options)
+    if (row.kind === 'failure') return renderFailureRow(row, grid, options)
     if (row.at > now) return options.paint('quiet', renderEventRow(row.event, grid, plain))
     return renderEventRow(row.event, grid, options, row.at > since)
   })
-  const absent = grid.hiddenNodeCount === 0 ? '' : options.paint('quiet', notShown(grid.hiddenNodeCount))
-  const heading = truncate(renderHeaderRow(grid, options) + absent, width, symbols.ellipsis)
-  return [heading, ...(rows.length === 0 ? [options.paint('quiet', nothingYet)] : lines)].slice(0, height)
+  const hiddenNote =
+    grid.hiddenNodeCount === 0 ? '' : options.paint('quiet', `  ${grid.hiddenNodeCount} not shown`)
+  const heading = truncate(renderHeaderRow(grid, options) + hiddenNote, width, symbols.ellipsis)
+  return [heading, ...(rows.length === 0 ? [options.paint('quiet', emptyMessage)] : lines)].slice(0, height)
 }
 
-function wrongLine(wrong: FailureMarker, grid: DiagramGrid, pen: RenderOptions): string {
-  const { at, isGold = false, unsent } = wrong
-  const { paint, symbols, width } = pen
-  const missing = unsent === undefined ? '' : renderUnsentArrow(unsent, grid, symbols)
-  const [sign, tone] = isGold ? [symbols.noStar, 'gold' as const] : [symbols.failed, 'bad' as const]
-  const line = renderTimeCell(at, paint(tone, sign), pen) + paint(tone, missing + failedFrom(wrong))
+function renderFailureRow(failure: FailureMarker, grid: DiagramGrid, style: RenderOptions): string {
+  const { at, isGold = false, unsent } = failure
+  const { paint, symbols, width } = style
+  const arrow = unsent === undefined ? '' : renderUnsentArrow(unsent, grid, symbols)
+  const [glyph, tone] = isGold ? [symbols.noStar, 'gold' as const] : [symbols.failed, 'bad' as const]
+  const line = renderTimeCell(at, paint(tone, glyph), style) + paint(tone, arrow + describeFailure(failure))
   return truncate(line, width, symbols.ellipsis)
 }
 
-/** The same part for the ear: a sentence a row. */
+/** The viewport as sentences, for screen readers. */
 export function describeDiagramViewport(
   rows: DiagramRow[],
   { first, height, since }: Omit<DiagramViewport, keyof RenderOptions>,
 ): string[] {
-  if (rows.length === 0) return [nothingYet]
+  if (rows.length === 0) return [emptyMessage]
   return rows.slice(first, first + height).map((row) => {
     const when = `${since !== undefined && row.at > since ? 'Now, at' : 'At'} ${formatExactTime(row.at)}`
-    if (row.kind === 'wrong') return `${when}: ${unsentText(row)}${failedFrom(row)}.`
+    if (row.kind === 'failure') return `${when}: ${describeUnsent(row)}${describeFailure(row)}.`
     const { from, to, text } = row.event
-    const who = from === undefined || to === undefined ? '' : `, ${from} to ${to}`
-    return `${when}${who}: ${sanitize(text).replaceAll('\n', ' ')}.`
+    const endpoints = from === undefined || to === undefined ? '' : `, ${from} to ${to}`
+    return `${when}${endpoints}: ${sanitize(text).replaceAll('\n', ' ')}.`
   })
 }
 
-const failedFrom = ({ check, isGold = false }: FailureMarker) =>
+const describeFailure = ({ check, isGold = false }: FailureMarker) =>
   `${isGold ? 'No gold' : 'FAILED'} from here on: ${sanitize(check)}`
-const unsentText = ({ unsent }: FailureMarker) =>
+const describeUnsent = ({ unsent }: FailureMarker) =>
   unsent === undefined ? '' : `${unsent.from} sends ${unsent.to} nothing. `
-const notShown = (nodes: number) => `  ${nodes} not shown`
-const nothingYet = 'No message has arrived yet.'
+const emptyMessage = 'No message has arrived yet.'

@@ -5,99 +5,99 @@ import type { Symbols } from '../symbols.ts'
 import { formatDuration, padEnd, padStart, sanitize, truncate } from '../text.ts'
 import type { DiagramEvent } from './events.ts'
 
-/** Who has a column of a space-time diagram, and how wide one is. */
 export type DiagramGrid = { columns: string[]; cellWidth: number; hiddenNodeCount: number }
 
-/**
- * Clients first, then all nodes in their order; where those have no room, first of all the columns in `first`.
- */
+/** Puts clients first, then the nodes in order. If not all columns fit, prefers those in `priority`. */
 export function layoutGrid(
   nodes: string[],
   withClients: boolean,
-  first: string[],
+  priority: string[],
   width: number,
 ): DiagramGrid {
-  const room = width - timeWidth - Math.min(textRoom, Math.floor((width - timeWidth) / 2))
-  const all = withClients ? [clients, ...nodes] : nodes
-  for (const gap of gaps) if (all.length * cellOf(all, gap) <= room) return grid(all, nodes, gap)
-  const [, tight] = gaps
+  const available = width - timeWidth - Math.min(textWidth, Math.floor((width - timeWidth) / 2))
+  const all = withClients ? [clientColumn, ...nodes] : nodes
+  for (const gap of gaps)
+    if (all.length * getCellWidth(all, gap) <= available) return createGrid(all, nodes, gap)
+  const [, compactGap] = gaps
   const chosen = new Set<string>()
-  for (const name of [...first, ...all]) {
+  for (const name of [...priority, ...all]) {
     if (!all.includes(name)) continue
-    const more = [...new Set([...chosen, name])]
-    if (more.length > 2 && more.length * cellOf(more, tight) > room) break
+    const candidate = [...new Set([...chosen, name])]
+    if (candidate.length > 2 && candidate.length * getCellWidth(candidate, compactGap) > available) break
     chosen.add(name)
   }
   const columns = all.filter((name) => chosen.has(name))
-  return grid(columns, nodes, columns.length * cellOf(columns, gaps[0]) <= room ? gaps[0] : tight)
+  return createGrid(
+    columns,
+    nodes,
+    columns.length * getCellWidth(columns, gaps[0]) <= available ? gaps[0] : compactGap,
+  )
 }
 
-/** The columns of those who take part in these moments, beginning with the first moments'. */
-export function listParticipantColumns(moments: Pick<DiagramEvent, 'from' | 'to'>[]): string[] {
+/** In order of first appearance. */
+export function listParticipantColumns(events: Pick<DiagramEvent, 'from' | 'to'>[]): string[] {
   const columns = new Set<string>()
-  for (const { from, to } of moments)
+  for (const { from, to } of events)
     for (const name of [columnOf(from), columnOf(to)]) if (name !== undefined) columns.add(name)
   return [...columns]
 }
 
-/** Whether anything of it has to do with a client. */
-export function involvesClients(moments: DiagramEvent[]): boolean {
-  return moments.some(({ from, to }) => columnOf(from) === clients || columnOf(to) === clients)
+export function involvesClients(events: DiagramEvent[]): boolean {
+  return events.some(({ from, to }) => columnOf(from) === clientColumn || columnOf(to) === clientColumn)
 }
 
-/** Clients share a column: which one it was matters little, and a workload may have hundreds. */
-const clients = 'c*'
+/** All clients share one column, because a workload may have hundreds. */
+const clientColumn = 'c*'
 
 function columnOf(name: string | undefined): string | undefined {
-  return name !== undefined && isClient(name) ? clients : name
+  return name !== undefined && isClient(name) ? clientColumn : name
 }
 
-function grid(columns: string[], nodes: string[], gap: number): DiagramGrid {
-  const absent = nodes.filter((node) => !columns.includes(node)).length
-  return { columns, cellWidth: cellOf(columns, gap), hiddenNodeCount: absent }
+function createGrid(columns: string[], nodes: string[], gap: number): DiagramGrid {
+  const hiddenNodeCount = nodes.filter((node) => !columns.includes(node)).length
+  return { columns, cellWidth: getCellWidth(columns, gap), hiddenNodeCount }
 }
 
-function cellOf(columns: string[], gap: number): number {
+function getCellWidth(columns: string[], gap: number): number {
   return Math.max(...columns.map((name) => name.length)) + gap
 }
 
-/** Between the names of two columns: for comfort, and where there is little room. */
+/** Normal and compact column spacing. */
 const gaps = [3, 1] as const
 export const timeWidth = 10
-/** What the words beside the picture need, where the picture can spare it. */
-const textRoom = 30
+/** Reserved for the description to the right of the arrows. */
+const textWidth = 30
 
 export function renderHeaderRow({ columns, cellWidth }: DiagramGrid, { paint }: RenderOptions): string {
   const names = ' '.repeat(timeWidth) + columns.map((name) => padEnd(name, cellWidth)).join('')
   return paint('strong', names.trimEnd())
 }
 
-/** `fresh`: it has happened just now. */
 export function renderEventRow(
-  moment: DiagramEvent,
+  event: DiagramEvent,
   grid: DiagramGrid,
-  pen: RenderOptions,
-  fresh = false,
+  style: RenderOptions,
+  isNew = false,
 ): string {
-  const { paint, symbols, width } = pen
-  const picture = draw(moment, grid, symbols)
-  const text = whoText(moment, grid, symbols) + sanitize(moment.text).replaceAll('\n', ' ')
-  const words = moment.kind === 'arrival' ? text : paint(toneOf(moment), text)
+  const { paint, symbols, width } = style
+  const arrow = drawArrow(event, grid, symbols)
+  const text = formatEndpoints(event, grid, symbols) + sanitize(event.text).replaceAll('\n', ' ')
+  const description = event.kind === 'arrival' ? text : paint(toneOf(event), text)
   return truncate(
-    renderTimeCell(moment.at, fresh ? paint('fresh', symbols.pointer) : '', pen) + picture + words,
+    renderTimeCell(event.at, isNew ? paint('fresh', symbols.pointer) : '', style) + arrow + description,
     width,
     symbols.ellipsis,
   )
 }
 
-/** When it was, behind a sign where there is one; a long time does not crowd it. */
-export function renderTimeCell(at: number, sign: string, { paint }: RenderOptions): string {
+/** A right-aligned time, preceded by an optional glyph. */
+export function renderTimeCell(at: number, glyph: string, { paint }: RenderOptions): string {
   const time = formatExactTime(at)
   const text = time.length < timeWidth - 3 ? `${padStart(time, timeWidth - 3)}  ` : ` ${time} `
-  return sign === '' ? paint('quiet', ` ${text}`) : sign + text
+  return glyph === '' ? paint('quiet', ` ${text}`) : glyph + text
 }
 
-/** Later than a second, too, moments a few milliseconds apart are told apart. */
+/** More precise than `formatDuration` above one second, to distinguish nearby events. */
 export function formatExactTime(ms: number): string {
   return ms < 1000 ? formatDuration(ms) : `${(ms / 1000).toFixed(ms < 10_000 ? 3 : 2)} s`
 }
@@ -106,14 +106,14 @@ function toneOf({ kind }: DiagramEvent): Tone {
   return kind === 'loss' ? 'bad' : 'warn'
 }
 
-/** Names both ends of an arrow that cannot be drawn whole. */
-function whoText({ from, to }: DiagramEvent, { columns }: DiagramGrid, { arrows }: Symbols): string {
+/** Names the sender and receiver if either has no column. */
+function formatEndpoints({ from, to }: DiagramEvent, { columns }: DiagramGrid, { arrows }: Symbols): string {
   if (from === undefined || to === undefined) return ''
-  const drawn = [from, to].every((name) => columns.includes(columnOf(name) ?? ''))
-  return drawn ? '' : `${from}${arrows.right}${to} `
+  const isVisible = [from, to].every((name) => columns.includes(columnOf(name) ?? ''))
+  return isVisible ? '' : `${from}${arrows.right}${to} `
 }
 
-/** An arrow that should be there and is not; where it has no room, in words. */
+/** A dashed arrow for a message that should have been sent. Falls back to "n1→n2" if a column is hidden. */
 export function renderUnsentArrow(
   { from, to }: { from: string; to: string },
   grid: DiagramGrid,
@@ -121,13 +121,13 @@ export function renderUnsentArrow(
 ): string {
   const { columns } = grid
   if (!columns.includes(from) || !columns.includes(to)) return `${from}${symbols.arrows.right}${to} `
-  const across = { ...symbols.axis, horizontal: symbols.network.missing[0] }
+  const axis = { ...symbols.axis, horizontal: symbols.network.missing[0] }
   const network = { ...symbols.network, lost: symbols.network.unsent }
-  return draw({ at: 0, from, to, kind: 'loss', text: '' }, grid, { ...symbols, axis: across, network })
+  return drawArrow({ at: 0, from, to, kind: 'loss', text: '' }, grid, { ...symbols, axis, network })
 }
 
-/** An upright for everybody, crossed by the arrow: "│  •──→  │", or "•──×│" where it never arrives. */
-function draw(
+/** Draws the lifelines and the arrow: "│  •──→  │", or "•──×│" for a dropped message. */
+function drawArrow(
   { from, to, kind }: DiagramEvent,
   { columns, cellWidth }: DiagramGrid,
   symbols: Symbols,
@@ -136,15 +136,15 @@ function draw(
   const row = Array.from({ length: columns.length * cellWidth }, (_, index) =>
     index % cellWidth === 0 ? axis.vertical : ' ',
   )
-  if (kind === 'network') return row.map((sign) => (sign === ' ' ? axis.horizontal : sign)).join('')
+  if (kind === 'network') return row.map((glyph) => (glyph === ' ' ? axis.horizontal : glyph)).join('')
   const end = to === undefined ? -1 : columns.indexOf(columnOf(to) ?? '') * cellWidth
   const start = from === undefined ? -1 : columns.indexOf(columnOf(from) ?? '') * cellWidth
   if (start >= 0 && end >= 0 && start !== end) {
     const step = Math.sign(end - start)
-    for (let place = start + step; place !== end; place += step) row[place] = axis.horizontal
+    for (let x = start + step; x !== end; x += step) row[x] = axis.horizontal
     row[start] = bullet
     if (kind === 'arrival') row[end] = step > 0 ? arrows.right : arrows.left
-    // It stops before the receiver, who never saw it, or hasn't yet.
+    // An undelivered message stops short of the receiver.
     else row[end - step] = kind === 'loss' ? network.lost : network.arrowheads[step > 0 ? 'right' : 'left']
   } else if (end >= 0) row[end] = bullet
   else if (start >= 0) row[start] = bullet

@@ -8,24 +8,22 @@ import {
   type StudyRenderOptions,
 } from './sections.ts'
 
-/** A term, what it means, where that is from and which tasks use it. */
-export function renderConcept({ term, tasks, text, sources }: Concept, pen: StudyRenderOptions): string[] {
+export function renderConcept({ term, tasks, text, sources }: Concept, style: StudyRenderOptions): string[] {
   return [
-    ...renderEntryHeader(term, [formatTaskNumbers(tasks)], pen),
+    ...renderEntryHeader(term, [formatTaskNumbers(tasks)], style),
     '',
-    ...renderIndented(text, pen),
+    ...renderIndented(text, style),
     '',
-    ...renderLinks(sources, pen),
+    ...renderLinks(sources, style),
   ]
 }
 
-/** All terms, a line each, and the tasks that use them. */
 export function renderConceptList(
   concepts: readonly Concept[],
   { width, paint }: StudyRenderOptions,
 ): string[] {
-  const widest = Math.max(...concepts.map(({ term }) => term.length))
+  const termWidth = Math.max(...concepts.map(({ term }) => term.length))
   return concepts.flatMap(({ term, tasks }) =>
-    wrapIndented(`${paint('strong', padEnd(term, widest))}  `, tasks.join(', '), width),
+    wrapIndented(`${paint('strong', padEnd(term, termWidth))}  `, tasks.join(', '), width),
   )
 }

@@ -7,23 +7,22 @@ import {
   type StudyRenderOptions,
 } from './sections.ts'
 
-/** Something that tasks take for granted, who has it, and how to come by it. */
 export function renderPrerequisite(
   { title, from, tasks, practice, about, whoMaySkip, sources }: Prerequisite,
-  pen: StudyRenderOptions,
+  style: StudyRenderOptions,
 ): string[] {
-  const beyond =
-    tasks.length === from.length ? '' : ` and all that builds on ${from.length === 1 ? 'it' : 'them'}`
-  const needed = `Needed in ${from.join(' and ')}${beyond}`
-  const practised = practice.length === 0 ? '' : `practised in ${practice.join(' and ')}`
+  const dependents =
+    tasks.length === from.length ? '' : ` and tasks that build on ${from.length === 1 ? 'it' : 'them'}`
+  const needed = `Needed in ${from.join(' and ')}${dependents}`
+  const practiced = practice.length === 0 ? '' : `practiced in ${practice.join(' and ')}`
   return [
-    ...renderEntryHeader(title, [needed, practised], pen),
+    ...renderEntryHeader(title, [needed, practiced], style),
     '',
-    ...renderIndented(about, pen),
+    ...renderIndented(about, style),
     '',
-    ...renderSection('Who may skip this', whoMaySkip, pen),
+    ...renderSection('Who may skip this', whoMaySkip, style),
     '',
-    pen.paint('strong', 'What to read'),
-    ...renderLinks(sources, pen),
+    style.paint('strong', 'What to read'),
+    ...renderLinks(sources, style),
   ]
 }

@@ -7,32 +7,29 @@ import {
   type StudyRenderOptions,
 } from './sections.ts'
 
-/** A question with all that belongs to it. */
-export function renderQuestionWithAnswer(question: InterviewQuestion, pen: StudyRenderOptions): string[] {
-  return [...renderQuestion(question, pen), '', ...renderAnswer(question, pen)]
+export function renderQuestionWithAnswer(question: InterviewQuestion, style: StudyRenderOptions): string[] {
+  return [...renderQuestion(question, style), '', ...renderAnswer(question, style)]
 }
 
-/** The question alone, as somebody would ask it. */
 export function renderQuestion(
   { question, tasks, concepts }: InterviewQuestion,
-  pen: StudyRenderOptions,
+  style: StudyRenderOptions,
 ): string[] {
-  return renderEntryHeader(question, [formatTaskNumbers(tasks), concepts.join(', ')], pen)
+  return renderEntryHeader(question, [formatTaskNumbers(tasks), concepts.join(', ')], style)
 }
 
-/** What is told when the question has been thought about. */
 export function renderAnswer(
   { answer, weakAnswerMisses, followUp, sources }: InterviewQuestion,
-  pen: StudyRenderOptions,
+  style: StudyRenderOptions,
 ): string[] {
   return [
-    ...renderSection('Model answer', answer, pen),
+    ...renderSection('Model answer', answer, style),
     '',
-    ...renderSection('What a weak answer misses', weakAnswerMisses, pen),
+    ...renderSection('What a weak answer misses', weakAnswerMisses, style),
     '',
-    ...renderSection('Follow-up', followUp, pen),
+    ...renderSection('Follow-up', followUp, style),
     '',
-    pen.paint('strong', 'Sources'),
-    ...renderLinks(sources, pen),
+    style.paint('strong', 'Sources'),
+    ...renderLinks(sources, style),
   ]
 }

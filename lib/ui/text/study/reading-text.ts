@@ -7,16 +7,15 @@ import {
   type StudyRenderOptions,
 } from './sections.ts'
 
-/** A work, where it is, and what to look for in it. */
 export function renderReading(
   { title, by, year, url, tasks, about, lookFor }: ReadingItem,
-  pen: StudyRenderOptions,
+  style: StudyRenderOptions,
 ): string[] {
   return [
-    ...renderEntryHeader(title, [`${by}, ${year}`, formatTaskNumbers(tasks)], pen),
-    pen.paint('accent', url),
-    ...(about === '' ? [] : ['', ...renderIndented(about, pen)]),
+    ...renderEntryHeader(title, [`${by}, ${year}`, formatTaskNumbers(tasks)], style),
+    style.paint('accent', url),
+    ...(about === '' ? [] : ['', ...renderIndented(about, style)]),
     '',
-    ...renderSection('What to look for', lookFor, pen),
+    ...renderSection('What to look for', lookFor, style),
   ]
 }

@@ -9,95 +9,100 @@ import { positionToTime, type Timeline, timeToPosition } from './timeline.ts'
 
 export type TimelineView = {
   network: NetworkView
-  spread: ValueFlow
-  why: FailureExplanation | undefined
+  flow: ValueFlow
+  explanation: FailureExplanation | undefined
   timeline: Timeline
   at: number
 }
 
 /**
- * The time of a run as a line, and above it how many nodes know the value, or how many messages are under way where
- * none is followed. What changes the run is marked on it, and
- * where it breaks; below stand its beginning, the moment shown and its end. Three lines.
+ * Renders three lines: a sparkline of the nodes that have the value (or of messages in flight, if no value is
+ * selected), a time axis with fault markers, and time labels.
  */
-export function renderTimeline(shown: TimelineView, pen: RenderOptions): string[] {
-  const { timeline, at, network, spread } = shown
-  const { width, paint, symbols } = pen
+export function renderTimeline(view: TimelineView, style: RenderOptions): string[] {
+  const { timeline, at, network, flow } = view
+  const { width, paint, symbols } = style
   const { nodes } = network.propagation
-  const isFollowed = spread.value !== undefined
-  const most = isFollowed ? `${nodes.length} of ${nodes.length}` : '000 under way'
-  const room = Math.max(2, width - most.length - 2)
-  const column = (moment: number) => Math.round(timeToPosition(timeline, moment) * (room - 1))
-  const now = column(at)
-  const amount = (moment: number) =>
-    isFollowed ? knowing(network, spread, moment) : countInFlight(spread, moment)
-  const amounts = Array.from({ length: room }, (_, index) =>
-    amount(index === now ? at : positionToTime(timeline, index / (room - 1))),
+  const hasValue = flow.value !== undefined
+  const widestLabel = hasValue ? `${nodes.length} of ${nodes.length}` : '000 in flight'
+  const axisWidth = Math.max(2, width - widestLabel.length - 2)
+  const column = (time: number) => Math.round(timeToPosition(timeline, time) * (axisWidth - 1))
+  const cursorColumn = column(at)
+  const countAt = (time: number) => (hasValue ? countHolders(network, flow, time) : countInFlight(flow, time))
+  const counts = Array.from({ length: axisWidth }, (_, index) =>
+    countAt(index === cursorColumn ? at : positionToTime(timeline, index / (axisWidth - 1))),
   )
-  const total = isFollowed ? nodes.length : Math.max(1, ...amounts)
-  const levels = amounts.map((count, index) => {
+  const total = hasValue ? nodes.length : Math.max(1, ...counts)
+  const levels = counts.map((count, index) => {
     const level = symbols.levels[Math.ceil((count / total) * symbols.levels.length) - 1] ?? ' '
-    return paint(index <= now ? 'accent' : 'quiet', level)
+    return paint(index <= cursorColumn ? 'accent' : 'quiet', level)
   })
   const axis = Array.from(
-    { length: room },
-    (): Mark => ({ at: 0, glyph: symbols.axis.horizontal, tone: 'quiet' }),
+    { length: axisWidth },
+    (): Marker => ({ at: 0, glyph: symbols.axis.horizontal, tone: 'quiet' }),
   )
-  for (const mark of marksOf(shown, pen)) axis[column(mark.at)] = mark
-  const line = axis.map(({ glyph, tone }, index) => paint(index === now ? 'selected' : tone, glyph))
-  const share = isFollowed ? `${amount(at)} of ${total}` : `${amount(at)} under way`
-  return [`${levels.join('')}  ${paint('strong', share)}`, line.join(''), timesLine(shown, now, room, pen)]
+  for (const marker of listMarkers(view, style)) axis[column(marker.at)] = marker
+  const line = axis.map(({ glyph, tone }, index) => paint(index === cursorColumn ? 'selected' : tone, glyph))
+  const label = hasValue ? `${countAt(at)} of ${total}` : `${countAt(at)} in flight`
+  return [
+    `${levels.join('')}  ${paint('strong', label)}`,
+    line.join(''),
+    renderTimeLabels(view, cursorColumn, axisWidth, style),
+  ]
 }
 
-type Mark = { at: number; glyph: string; tone: Tone }
+type Marker = { at: number; glyph: string; tone: Tone }
 
-/** What changes the run, in the order in which one may cover another: last, and so always seen, where it breaks. */
-function marksOf({ network, spread, why, timeline }: TimelineView, { symbols }: RenderOptions): Mark[] {
-  const { network: signs } = symbols
+/** Later markers overwrite earlier ones, so the failure comes last. */
+function listMarkers(
+  { network, flow, explanation, timeline }: TimelineView,
+  { symbols }: RenderOptions,
+): Marker[] {
+  const { network: glyphs } = symbols
   const { propagation, partitions } = network
-  const lost = spread.transmissions.filter(({ outcome }) => outcome !== 'arrives')
-  const marks: Mark[] = [
-    ...lost.map(({ endsAt }): Mark => ({ at: endsAt, glyph: signs.lost, tone: 'warn' })),
-    ...partitions.flatMap(({ from, to }): Mark[] => [
-      { at: from, glyph: signs.cut, tone: 'warn' },
-      { at: to, glyph: signs.used[0], tone: 'good' },
+  const lost = flow.transmissions.filter(({ outcome }) => outcome !== 'arrives')
+  const markers: Marker[] = [
+    ...lost.map(({ endsAt }): Marker => ({ at: endsAt, glyph: glyphs.lost, tone: 'warn' })),
+    ...partitions.flatMap(({ from, to }): Marker[] => [
+      { at: from, glyph: glyphs.cut, tone: 'warn' },
+      { at: to, glyph: glyphs.used[0], tone: 'good' },
     ]),
-    ...[...propagation.health.values()].flat().flatMap(({ at, state }): Mark[] => {
-      if (state === 'up') return [{ at, glyph: signs.knows, tone: 'good' }]
-      return [{ at, glyph: state === 'down' ? signs.down : signs.still, tone: 'bad' }]
+    ...[...propagation.health.values()].flat().flatMap(({ at, state }): Marker[] => {
+      if (state === 'up') return [{ at, glyph: glyphs.knows, tone: 'good' }]
+      return [{ at, glyph: glyphs[state], tone: 'bad' }]
     }),
   ]
-  const written = spread.value?.written
-  if (written !== undefined) marks.push({ at: written.at, glyph: signs.origin, tone: 'accent' })
-  if (why !== undefined) marks.push({ at: why.violation.at, ...getCheckBadge(why.check, symbols) })
+  const written = flow.value?.written
+  if (written !== undefined) markers.push({ at: written.at, glyph: glyphs.origin, tone: 'accent' })
+  if (explanation !== undefined)
+    markers.push({ at: explanation.violation.at, ...getCheckBadge(explanation.check, symbols) })
   const [first = 0, last = 0] = [timeline[0]?.at, timeline.at(-1)?.at]
-  return marks.filter(({ at }) => first <= at && at <= last)
+  return markers.filter(({ at }) => first <= at && at <= last)
 }
 
-function knowing({ propagation }: NetworkView, { value }: ValueFlow, at: number): number {
+function countHolders({ propagation }: NetworkView, { value }: ValueFlow, at: number): number {
   if (value === undefined) return 0
   return propagation.nodes.filter((node) => presenceAt(value, node, at) !== undefined).length
 }
 
-/** How many of the messages that are followed are between nodes at a moment. */
 export function countInFlight({ transmissions }: ValueFlow, at: number): number {
   return transmissions.filter(({ sentAt, endsAt }) => sentAt <= at && at < endsAt).length
 }
 
-/** The moment shown below its place; the two ends as far as they leave it room. */
-function timesLine(
+/** Labels the cursor, and also the start and end if they don't collide with it. */
+function renderTimeLabels(
   { timeline, at }: TimelineView,
-  now: number,
-  room: number,
+  cursorColumn: number,
+  axisWidth: number,
   { paint, symbols }: RenderOptions,
 ): string {
-  const [arrow, moment] = [symbols.arrows.up, formatExactTime(at)]
-  const hasRoom = now + moment.length + 2 <= room
-  const text = hasRoom ? `${arrow} ${moment}` : `${moment} ${arrow}`
-  const start = hasRoom ? now : Math.max(0, now + 1 - text.length)
+  const [arrow, time] = [symbols.arrows.up, formatExactTime(at)]
+  const fitsOnRight = cursorColumn + time.length + 2 <= axisWidth
+  const text = fitsOnRight ? `${arrow} ${time}` : `${time} ${arrow}`
+  const start = fitsOnRight ? cursorColumn : Math.max(0, cursorColumn + 1 - text.length)
   const [first, last] = [formatExactTime(timeline[0]?.at ?? 0), formatExactTime(timeline.at(-1)?.at ?? 0)]
   const left = first.length < start ? first : ''
-  const right = start + text.length + last.length < room ? last : ''
+  const right = start + text.length + last.length < axisWidth ? last : ''
   const before = paint('quiet', left) + ' '.repeat(start - left.length)
-  return `${before}${paint('strong', text)}${paint('quiet', right.padStart(room - start - text.length))}`.trimEnd()
+  return `${before}${paint('strong', text)}${paint('quiet', right.padStart(axisWidth - start - text.length))}`.trimEnd()
 }

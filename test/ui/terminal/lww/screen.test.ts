@@ -83,7 +83,7 @@ describe('the screen of the lost write', () => {
   it('shows what happened so far and nothing of what is to come', async () => {
     const { press, text } = await opened(medium)
     press('right', 'right')
-    expect(text()).toMatch(/^ +0\.500 s {2}the network is cut$/m)
+    expect(text()).toMatch(/^ +0\.500 s {2}the network splits$/m)
     expect(text()).toMatch(/^▸ +1\.095 s {2}c2 writes b1 at n2: ok$/m)
     expect(text()).not.toContain('a1')
     expect(text()).toContain('step 3 of 13')
@@ -94,7 +94,7 @@ describe('the screen of the lost write', () => {
     press(...toTheLoss)
     expect(text()).toMatch(/^Last writer wins +Version vectors$/m)
     expect(text()).toMatch(/^▸ n1 {2}b2 \(2\.700 s\) {2}✗ a2 dropped +▸ n1 {2}a2 \{c1:2\} \| b2 \{c2:2\}$/m)
-    expect(text()).toMatch(/^n1 drops a2: b2 is dated 2\.700 s, +n1 keeps a2 \{c1:2\} and b2 \{c2:2\} as$/m)
+    expect(text()).toMatch(/^n1 drops a2: b2 is stamped 2\.700 s, +n1 keeps a2 \{c1:2\} and b2 \{c2:2\} as$/m)
   })
 
   it('is what the README shows', async () => {

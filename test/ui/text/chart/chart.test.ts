@@ -11,41 +11,41 @@ import roundRobin from '../../../../solutions/5-beyond-the-track/1-swim/variants
 import sharesStay from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/shares-stay.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
-import { plainPen } from '../pen.ts'
+import { plainStyle } from '../style.ts'
 
-const charted = (...run: Parameters<typeof runPlan>) =>
+const buildChart = (...run: Parameters<typeof runPlan>) =>
   createRunChart(buildNetworkView(runPlan(...run).trace), undefined) as RunChart
-const drawn = (chart: RunChart, { at = 1e6, width = 80, height = 14 } = {}) =>
-  chart.render(at, 'n1', { ...plainPen(width), height })
+const render = (chart: RunChart, { at = 1e6, width = 80, height = 14 } = {}) =>
+  chart.render(at, 'n1', { ...plainStyle(width), height })
 
-const members = charted(roundRobin, { ...buildScenarioPlan(swim, 'stall'), until: 15_000 })
-const oversold = charted(mergedSet, { ...buildScenarioPlan(seats, 'cut'), until: 9000 })
-const levels = charted(
+const members = buildChart(roundRobin, { ...buildScenarioPlan(swim, 'stall'), until: 15_000 })
+const oversold = buildChart(mergedSet, { ...buildScenarioPlan(seats, 'cut'), until: 9000 })
+const levels = buildChart(
   (node: Node) => {
     node.on('suspicion', () => ({ type: 'suspicion_ok', phi: { n3: node.id === 'n1' ? 9 : 2 } }))
   },
   buildScenarioPlan(phi, 'far'),
 )
 
-it('shows a stall, the suspicion, and the denial that ends it', () => {
-  const [own, ...others] = drawn(members)
-  expect(own).toMatch(/ ─+‖+1─+$/)
+it('shows a stall, the suspicion and its refutation', () => {
+  const [subjectRow, ...others] = render(members)
+  expect(subjectRow).toMatch(/ ─+‖+1─+$/)
   expect(others.join('\n')).toMatch(/─░+1─/)
   expect(members.summary(15_000, 'n1')).toMatch(/: 11 alive$/)
 })
 
-it('draws nothing that has not happened yet', () => {
-  expect(drawn(members, { at: 4000 })[0]).toMatch(/ ─+‖+$/)
+it('draws only up to the current time', () => {
+  expect(render(members, { at: 4000 })[0]).toMatch(/ ─+‖+$/)
 })
 
 it('draws above the limit only if too many were sold', () => {
-  const above = (chart: RunChart) => drawn(chart).join('\n').split('52 │')[0]
+  const above = (chart: RunChart) => render(chart).join('\n').split('52 │')[0]
   expect(above(oversold)).toContain('█')
-  expect(above(charted(sharesStay, buildScenarioPlan(seats, 'cut')))).toMatch(/^[\s│]+$/)
+  expect(above(buildChart(sharesStay, buildScenarioPlan(seats, 'cut')))).toMatch(/^[\s│]+$/)
 })
 
-it('sets two nodes side by side against the thresholds', () => {
-  expect(drawn(levels).join('\n')).toMatch(/^8 │.█+ {2}8 │╌+$/m)
+it('plots two nodes side by side against the thresholds', () => {
+  expect(render(levels).join('\n')).toMatch(/^8 │.█+ {2}8 │╌+$/m)
   expect(levels.summary(5000, 'n1')).toBe('phi of n3: 9 on n1, 2 on n2')
 })
 
@@ -56,7 +56,7 @@ it.each([
   [120, 30],
 ])('stays within %i columns and %i lines', (width, height) => {
   for (const chart of [members, oversold, levels]) {
-    const lines = drawn(chart, { width, height })
+    const lines = render(chart, { width, height })
     expect(lines.length).toBeLessThanOrEqual(height)
     expect(lines.filter(({ length }) => length > width)).toEqual([])
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
 import { renderComparison } from '../../../../lib/ui/text/comparison/comparison-text.ts'
-import { plainPen } from '../pen.ts'
+import { plainStyle } from '../style.ts'
 
 const messages = {
   id: 'messages',
@@ -9,9 +9,14 @@ const messages = {
   unit: 'count',
   winnerLabel: 'fewest messages',
 } as const
-const equal = { id: 'equal', head: 'equal again', unit: 'ms', winnerLabel: 'soonest equal again' } as const
+const convergence = {
+  id: 'equal',
+  head: 'equal again',
+  unit: 'ms',
+  winnerLabel: 'soonest equal again',
+} as const
 
-const compared: ComparisonResult = {
+const result: ComparisonResult = {
   slug: 'cards',
   title: 'Postcards and letters',
   question: 'Which of them gets there sooner, and what does it cost to send one to everybody you know?',
@@ -29,23 +34,23 @@ const compared: ComparisonResult = {
     {
       name: 'calm',
       title: 'A fine day.',
-      metrics: [messages, equal],
+      metrics: [messages, convergence],
       rows: [
         [24, 50],
         [1234.5, 50],
         [30.88, 1510.4],
       ],
     },
-    { name: 'storm', title: 'A storm.', metrics: [equal], rows: [[null], [null], [null]] },
-    { name: 'still', title: 'No wind.', metrics: [equal], rows: [[0], [0], [0]] },
+    { name: 'storm', title: 'A storm.', metrics: [convergence], rows: [[null], [null], [null]] },
+    { name: 'still', title: 'No wind.', metrics: [convergence], rows: [[0], [0], [0]] },
   ],
 }
 
-const text = (width: number) => renderComparison(compared, plainPen(width))
+const render = (width: number) => renderComparison(result, plainStyle(width))
 
-describe('a comparison as text', () => {
-  it('tells who is compared, and a table for each trial', () => {
-    const lines = text(80)
+describe('renderComparison', () => {
+  it('lists the contenders and a table for each trial', () => {
+    const lines = render(80)
     expect(lines.slice(0, 7)).toEqual([
       'Postcards and letters',
       'Which of them gets there sooner, and what does it cost to send one to everybody',
@@ -55,8 +60,8 @@ describe('a comparison as text', () => {
       '  letter  an envelope, a stamp, and a good deal of patience besides',
       '  pigeon  grain',
     ])
-    const calm = lines.indexOf('A fine day.')
-    expect(lines.slice(calm, calm + 5)).toEqual([
+    const start = lines.indexOf('A fine day.')
+    expect(lines.slice(start, start + 5)).toEqual([
       'A fine day.',
       '          messages/value  equal again',
       '  card                24        50 ms',
@@ -65,24 +70,24 @@ describe('a comparison as text', () => {
     ])
   })
 
-  it('names who did best, all of them where several did', () => {
-    expect(text(80)).toContain('  Fewest messages: card. Soonest equal again: card and letter.')
+  it('names the winners, including ties', () => {
+    expect(render(80)).toContain('  Fewest messages: card. Soonest equal again: card and letter.')
   })
 
-  it('says never where it never came to that, and names nobody where all are alike', () => {
-    const lines = text(80)
+  it('prints "never" for missing results and no winner if all tie', () => {
+    const lines = render(80)
     expect(lines.filter((line) => / {2}never$/.test(line))).toHaveLength(3)
     expect(lines.slice(lines.indexOf('A storm.')).filter((line) => line.includes('Soonest'))).toEqual([])
   })
 
-  it('says that it was measured, with which seed, and how to have another', () => {
-    expect(text(120).slice(-2)).toEqual([
+  it('shows the seed and how to change it', () => {
+    expect(render(120).slice(-2)).toEqual([
       'Measured just now, all on the same requests and faults (seed 4).',
-      'Other dice: npx workbench compare cards --seed 5',
+      'Another seed: npx workbench compare cards --seed 5',
     ])
   })
 
   it.each([60, 80, 120])('fits %i columns', (width) => {
-    expect(Math.max(...text(width).map(({ length }) => length))).toBeLessThanOrEqual(width)
+    expect(Math.max(...render(width).map(({ length }) => length))).toBeLessThanOrEqual(width)
   })
 })

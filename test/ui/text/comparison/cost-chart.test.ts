@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ReferenceComparison } from '../../../../lib/grading/grade/references.ts'
 import { renderCostChart } from '../../../../lib/ui/text/comparison/cost-chart.ts'
-import { plainPen } from '../pen.ts'
+import { plainStyle } from '../style.ts'
 
 const comparison: ReferenceComparison = {
   seed: 1,
@@ -16,42 +16,42 @@ const comparison: ReferenceComparison = {
     { name: 'gold', perOp: 3, medianMs: 400, maxMs: 600 },
   ],
 }
-const lines = (width: number, changes: Partial<ReferenceComparison> = {}) =>
-  renderCostChart({ ...comparison, ...changes }, plainPen(width))
-const plotted = (all: string[]) => all.filter((line) => line.includes(' |'))
+const render = (width: number, changes: Partial<ReferenceComparison> = {}) =>
+  renderCostChart({ ...comparison, ...changes }, plainStyle(width))
+const plotRows = (lines: string[]) => lines.filter((line) => line.includes(' |'))
 
-describe('the chart', () => {
-  it('has the slowest on top, the dearest on the right, and a place for each', () => {
-    const plot = plotted(lines(80))
+describe('renderCostChart', () => {
+  it('plots latency upward and cost to the right, without overlap', () => {
+    const plot = plotRows(render(80))
     expect(plot[0]).toMatch(/^ +700 ms \| +F$/)
-    const beside = plot.find((line) => line.includes('T'))
-    expect(beside).toMatch(/\| +TH$/)
+    const sharedRow = plot.find((line) => line.includes('T'))
+    expect(sharedRow).toMatch(/\| +TH$/)
     const own = plot.find((line) => line.includes('@')) ?? ''
-    expect(own.indexOf('@')).toBeLessThan(beside?.indexOf('T') ?? 0)
-    expect(plot.indexOf(own)).toBeGreaterThan(plot.indexOf(beside ?? ''))
+    expect(own.indexOf('@')).toBeLessThan(sharedRow?.indexOf('T') ?? 0)
+    expect(plot.indexOf(own)).toBeGreaterThan(plot.indexOf(sharedRow ?? ''))
   })
 
-  it('names the figures of every program', () => {
-    const table = lines(80).join('\n')
+  it('lists the metrics of every program', () => {
+    const table = render(80).join('\n')
     expect(table).toMatch(/@ +yours +3 +300 ms +350 ms/)
     expect(table).toMatch(/F +flood +28 +700 ms +800 ms/)
   })
 
-  it('says which limits are kept: below them is within', () => {
-    const text = lines(200).join('\n')
+  it('treats limits as exclusive', () => {
+    const text = render(200).join('\n')
     expect(text).toContain('within the required limits')
     expect(text).toContain('outside the gold limits')
   })
 
-  it.each([20, 40, 60, 80, 200])('keeps to %i columns', (width) => {
-    expect(Math.max(...lines(width).map((line) => line.length))).toBeLessThanOrEqual(Math.max(width, 42))
+  it.each([20, 40, 60, 80, 200])('fits in %i columns', (width) => {
+    expect(Math.max(...render(width).map((line) => line.length))).toBeLessThanOrEqual(Math.max(width, 42))
   })
 
-  it('leaves the plot out where there is no room for it', () => {
-    expect(plotted(lines(30))).toEqual([])
+  it('omits the plot on a narrow terminal', () => {
+    expect(plotRows(render(30))).toEqual([])
   })
 
-  it('says why a program has no place', () => {
-    expect(lines(80, { own: undefined }).join(' ')).toContain('Yours is not shown')
+  it("explains why the learner's program is missing", () => {
+    expect(render(80, { own: undefined }).join(' ')).toContain('Yours is not shown')
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { renderCountChart } from '../../../../lib/ui/text/comparison/count-chart.ts'
-import { plainPen } from '../pen.ts'
+import { plainStyle } from '../style.ts'
 
 const every = (ms: number, count: number) => Array.from({ length: count }, (_, index) => (index + 1) * ms)
 const chart = {
@@ -11,27 +11,27 @@ const chart = {
   moments: [every(100, 9), every(100, 5)],
 }
 
-describe('a chart of counts', () => {
-  const lines = renderCountChart(chart, ['mill', 'shop'], plainPen(46))
+describe('renderCountChart', () => {
+  const lines = renderCountChart(chart, ['mill', 'shop'], plainStyle(46))
 
-  it('has a line for each contender, which goes up with its count and stays', () => {
+  it('draws a cumulative line for each contender', () => {
     expect(lines[0]).toMatch(/^ +9 │ +M+$/)
     const last = lines.map((line) => line.at(-1))
     expect(last.indexOf('M')).toBe(0)
     expect(last.indexOf('S')).toBe(lines.findIndex((line) => /^ +5 │/.test(line)))
   })
 
-  it('shows when the network was cut', () => {
+  it('marks the partition on the time axis', () => {
     const axis = lines.find((line) => line.includes('└')) ?? ''
     const [from, to] = [axis.indexOf('╳'), axis.lastIndexOf('╳')].map(
-      (place) => (place - 4) / (axis.length - 5),
+      (column) => (column - 4) / (axis.length - 5),
     )
     expect(from).toBeCloseTo(0.5, 1)
     expect(to).toBeCloseTo(0.8, 1)
-    expect(lines.at(-1)).toContain('╳ the network is cut')
+    expect(lines.at(-1)).toContain('╳ partitioned')
   })
 
-  it('is left out where there is no room for it', () => {
-    expect(renderCountChart(chart, ['mill', 'shop'], plainPen(30))).toEqual([])
+  it('renders nothing on a narrow terminal', () => {
+    expect(renderCountChart(chart, ['mill', 'shop'], plainStyle(30))).toEqual([])
   })
 })

@@ -8,106 +8,111 @@ import {
   type NetworkCursor,
 } from '../../../../lib/ui/text/network/network.ts'
 import { renderNetwork } from '../../../../lib/ui/text/network/render.ts'
-import { asciiSymbols } from '../../../../lib/ui/text/symbols.ts'
+import { asciiSymbols, type Symbols } from '../../../../lib/ui/text/symbols.ts'
 import { broadcast, floodTrace, grid, line, ring } from '../flood.ts'
-import { plainPen } from '../pen.ts'
+import { plainStyle } from '../style.ts'
 
 function draw(
   topology: Topology,
   at: number,
   {
     plan = {},
-    shown = {},
+    cursor = {},
     size = { width: 60, height: 16 },
-    symbols = plainPen(0).symbols,
+    symbols = plainStyle(0).symbols,
   }: {
     plan?: Partial<Plan>
-    shown?: Partial<NetworkCursor>
+    cursor?: Partial<NetworkCursor>
     size?: { width: number; height: number }
-    symbols?: object
+    symbols?: Symbols
   } = {},
 ): string[] {
   const network = buildNetworkView(floodTrace(topology, [broadcast(100, 'n1', 42)], plan))
-  const spread = buildValueFlow(network, network.propagation.values[0])
-  const moment = { at, since: at - 8, node: undefined, focus: undefined, ...shown }
-  return renderNetwork(network, spread, moment, {
-    ...plainPen(60),
+  const flow = buildValueFlow(network, network.propagation.values[0])
+  const fullCursor = { at, since: at - 8, node: undefined, focus: undefined, ...cursor }
+  return renderNetwork(network, flow, fullCursor, {
+    ...plainStyle(60),
     ...size,
-    ...{ symbols: symbols as never },
+    symbols,
   })
 }
 
-describe('a cluster at a moment', () => {
-  it('shows who knows the value, who just learned it, and where it is under way', () => {
+describe('renderNetwork', () => {
+  it('shows node states and messages in flight', () => {
     expect(draw(line(5), 115)).toEqual([
       '◆n1━━━━━━━━━━━◉n2━━━━━▸━━━━━○n3───────────○n4───────────○n5',
-      '▸ under way  ◉ just learned  ◆ had it first  ○ not yet',
+      '▸ in flight  ◉ just learned  ◆ had it first  ○ not yet',
     ])
   })
 
-  it('marks whom it never reaches, by which lost message', () => {
+  it('marks dropped messages and unreached nodes', () => {
     const links = [{ from: ['n2'], to: ['n3'] }]
-    const cut = { kind: 'partition', name: 'p', from: 0, to: 5000, links } as const
-    expect(draw(line(3), 130, { plan: { faults: [cut] } })[0]).toMatch(/^◆n1━+●n2╌+╳╌+⊘n3$/)
+    const partition = { kind: 'partition', name: 'p', from: 0, to: 5000, links } as const
+    expect(draw(line(3), 130, { plan: { faults: [partition] } })[0]).toMatch(/^◆n1━+●n2╌+╳╌+⊘n3$/)
     const crash = { kind: 'crash', node: 'n3', at: 0 } as const
     expect(draw(line(3), 130, { plan: { faults: [crash] } })[0]).toMatch(/^◆n1━+●n2╌+×╌+✖n3$/)
   })
 
-  it('marks an edge over which a value should have gone and did not', () => {
-    // n2 never hears of its neighbour n3, so it sends it nothing.
+  it('marks a link on which the value was never sent', () => {
+    // n2 doesn't list n3 as a neighbor.
     const oneSided = { n1: ['n2'], n2: ['n1'], n3: ['n2'] }
     expect(draw(oneSided, 130)[0]).toMatch(/^◆n1━+●n2╌+∅╌+⊘n3$/)
     const focus = { from: 'n1', to: 'n3', unsent: true }
-    expect(draw(fullMeshTopology(3), 50, { shown: { focus } }).join('')).toContain('∅')
+    expect(draw(fullMeshTopology(3), 50, { cursor: { focus } }).join('')).toContain('∅')
   })
 
-  it('draws what was sent where the topology has no edge, past the nodes in between, and says so', () => {
-    const sent = floodTrace(fullMeshTopology(3), [broadcast(100, 'n1', 42)])
-    const network = buildNetworkView({ ...sent, plan: { ...sent.plan, topology: line(3) } })
-    const spread = buildValueFlow(network, network.propagation.values[0])
-    const shown = { at: 200, since: 150, node: undefined, focus: undefined }
-    const text = renderNetwork(network, spread, shown, { ...plainPen(60), height: 16 })
+  it('draws a message outside the topology as a labeled detour', () => {
+    const trace = floodTrace(fullMeshTopology(3), [broadcast(100, 'n1', 42)])
+    const network = buildNetworkView({ ...trace, plan: { ...trace.plan, topology: line(3) } })
+    const flow = buildValueFlow(network, network.propagation.values[0])
+    const cursor = { at: 200, since: 150, node: undefined, focus: undefined }
+    const text = renderNetwork(network, flow, cursor, { ...plainStyle(60), height: 16 })
     expect(text.slice(0, 2)).toEqual(['◆n1━━━━━━━━━━━●n2━━━━━━━━━━━●n3', '╰━━━━━━━━━━━━━≠━━━━━━━━━━━━━╯'])
-    expect(text.at(-1)).toContain('≠ sent to no neighbour')
-    const underWay = renderNetwork(network, spread, { ...shown, at: 101 }, { ...plainPen(60), height: 16 })
-    expect(underWay[1]).toMatch(/^╰━+▸━+≠━+╯$/)
+    expect(text.at(-1)).toContain('≠ not a neighbor')
+    const inFlight = renderNetwork(network, flow, { ...cursor, at: 101 }, { ...plainStyle(60), height: 16 })
+    expect(inFlight[1]).toMatch(/^╰━+▸━+≠━+╯$/)
   })
 
-  it('groups the nodes by the hops that the value took, where its messages would hide the topology', () => {
-    const sent = floodTrace(fullMeshTopology(9), [broadcast(100, 'n1', 42)])
-    const network = buildNetworkView({ ...sent, plan: { ...sent.plan, topology: grid(3) } })
-    const shown = { at: 200, since: 150, node: undefined, focus: undefined }
-    const canvas = { ...plainPen(60), height: 16 }
-    const text = renderNetwork(network, buildValueFlow(network, network.propagation.values[0]), shown, canvas)
+  it('groups nodes by hop count if messages would obscure the topology', () => {
+    const trace = floodTrace(fullMeshTopology(9), [broadcast(100, 'n1', 42)])
+    const network = buildNetworkView({ ...trace, plan: { ...trace.plan, topology: grid(3) } })
+    const cursor = { at: 200, since: 150, node: undefined, focus: undefined }
+    const canvas = { ...plainStyle(60), height: 16 }
+    const text = renderNetwork(
+      network,
+      buildValueFlow(network, network.propagation.values[0]),
+      cursor,
+      canvas,
+    )
     expect(text.slice(0, 2)).toEqual(['origin  ◆n1', '1 hop   ●n2 ●n3 ●n4 ●n5 ●n6 ●n7 ●n8 ●n9'])
-    expect(renderNetwork(network, buildValueFlow(network, undefined), shown, canvas)[0]).toMatch(
+    expect(renderNetwork(network, buildValueFlow(network, undefined), cursor, canvas)[0]).toMatch(
       /^nodes +○n1 /,
     )
   })
 
-  it('draws a partition on the edges that it cuts, while it stands', () => {
+  it('marks partitioned edges until the partition heals', () => {
     const links = [{ from: ['n4'], to: ['n5'] }]
     const plan = { faults: [{ kind: 'partition', name: 'p', from: 20, to: 60, links } as const] }
     expect(draw(line(5), 40, { plan })[0]).toMatch(/n4─+╳─+○n5$/)
     expect(draw(line(5), 70, { plan })[0]).toMatch(/n4─+○n5$/)
   })
 
-  it('keeps every node in its place as time passes', () => {
+  it('keeps node positions stable over time', () => {
     for (const topology of [ring(6), grid(5), starTopology(7), fullMeshTopology(25), grid(7)]) {
-      const places = (at: number) =>
+      const positions = (at: number) =>
         draw(topology, at).map((text) => [...text.matchAll(/n\d+/g)].map((m) => m.index))
-      expect(places(125)).toEqual(places(99))
+      expect(positions(125)).toEqual(positions(99))
     }
   })
 
-  it('of many nodes groups them by their distance, and names the one in question', () => {
-    const text = draw(grid(10), 115, { shown: { node: 'n57' }, size: { width: 60, height: 12 } })
+  it('groups a large cluster by distance and labels only the selected node', () => {
+    const text = draw(grid(10), 115, { cursor: { node: 'n57' }, size: { width: 60, height: 12 } })
     expect(text[1]).toMatch(/^1-2 hops +◉ ◉ ○ ○ ○$/)
     expect(text.join('\n').match(/n\d+/g)).toEqual(['n57'])
     expect(text.join('').match(/[◆◉○](?! just| had| not)/g)).toHaveLength(100)
   })
 
-  it('fits any room, and every node is in it where it is not tiny', () => {
+  it('fits every node on canvases of different sizes', () => {
     for (const topology of [
       line(25),
       ring(5),
@@ -124,16 +129,16 @@ describe('a cluster at a moment', () => {
         const lines = draw(topology, 115, { size })
         expect(lines.length).toBeLessThanOrEqual(size.height)
         expect(Math.max(...lines.map((text) => stringWidth(text)))).toBeLessThanOrEqual(size.width)
-        const signs = lines
+        const glyphs = lines
           .slice(0, -1)
           .join('')
           .match(/[◆◉●○]/g)
-        expect(signs).toHaveLength(Object.keys(topology).length)
+        expect(glyphs).toHaveLength(Object.keys(topology).length)
       }
     }
   })
 
-  it('can be drawn with the letters of a typewriter', () => {
+  it('supports ASCII-only output', () => {
     expect(draw(ring(6), 115, { symbols: asciiSymbols }).join('')).toMatch(/^[ -~]*$/)
   })
 })

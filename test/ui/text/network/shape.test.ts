@@ -12,16 +12,16 @@ import { detectShape } from '../../../../lib/ui/text/network/shape.ts'
 
 const shape = (topology: Topology, nodes = Object.keys(topology)) => detectShape(nodes, topology)
 
-/** Each node but the first hangs from the one with half its number. */
+/** A binary tree in heap order. */
 const tree: Topology = Object.fromEntries(
   nodeIds(7).map((node, index) => {
     const number = index + 1
-    const near = [Math.floor(number / 2), 2 * number, 2 * number + 1].filter((one) => one >= 1 && one <= 7)
-    return [node, near.map((one) => `n${one}`)]
+    const neighbors = [Math.floor(number / 2), 2 * number, 2 * number + 1].filter((id) => id >= 1 && id <= 7)
+    return [node, neighbors.map((id) => `n${id}`)]
   }),
 )
 
-describe('the shape of a cluster', () => {
+describe('detectShape', () => {
   it.each([
     ['line', lineTopology(5)],
     ['line', lineTopology(2)],
@@ -30,27 +30,27 @@ describe('the shape of a cluster', () => {
     ['star', starTopology(6)],
     ['tree', tree],
     ['circle', fullMeshTopology(5)],
-  ])('is found to be a %s', (kind, topology) => {
+  ])('detects a %s', (kind, topology) => {
     expect(shape(topology).kind).toBe(kind)
   })
 
-  it('follows a line and a ring, however their nodes are numbered', () => {
+  it('orders lines and rings by adjacency, not by node ID', () => {
     expect(shape({ n1: ['n3'], n2: ['n3'], n3: ['n1', 'n2'] }).order).toEqual(['n1', 'n3', 'n2'])
     const mixed = { n1: ['n3', 'n4'], n2: ['n3', 'n4'], n3: ['n1', 'n2'], n4: ['n1', 'n2'] }
     expect(shape(mixed).order).toEqual(['n1', 'n3', 'n2', 'n4'])
   })
 
-  it('is a circle without edges where nobody has neighbours, or everybody is one', () => {
+  it('omits edges for a missing topology or a full mesh', () => {
     expect(detectShape(nodeIds(4), undefined)).toMatchObject({ kind: 'circle', edges: [] })
     expect(shape(fullMeshTopology(4)).edges).toEqual([])
   })
 
-  it('is no grid where an edge of it is missing', () => {
-    const torn = { ...gridTopology(3), n1: ['n2'], n4: ['n5', 'n7'] }
-    expect(shape(torn).kind).toBe('circle')
+  it('rejects a grid with a missing edge', () => {
+    const incomplete = { ...gridTopology(3), n1: ['n2'], n4: ['n5', 'n7'] }
+    expect(shape(incomplete).kind).toBe('circle')
   })
 
-  it('leaves out neighbours that are no part of the cluster', () => {
+  it('ignores neighbors outside the cluster', () => {
     expect(shape({ n1: ['n2'], n2: ['n1', 'n3'] }, ['n1', 'n2']).edges).toEqual([['n1', 'n2']])
   })
 })

@@ -9,20 +9,20 @@ const sent: MessageStep = {
   body,
 }
 const arrived: MessageStep = {
-  ...{
-    event: { id: 2, at: 9, kind: 'deliver', message: 1, src: 'n1', dest: 'n10' },
-    participant: 'n10',
-    body,
-  },
+  event: { id: 2, at: 9, kind: 'deliver', message: 1, src: 'n1', dest: 'n10' },
+  participant: 'n10',
+  body,
 }
-const heard = (who: string): MessageStep => ({
-  ...{ event: { id: 1, at: 5, kind: 'deliver', message: 7, src: 'c1', dest: who }, participant: who, body },
+const deliveryTo = (node: string): MessageStep => ({
+  event: { id: 1, at: 5, kind: 'deliver', message: 7, src: 'c1', dest: node },
+  participant: node,
+  body,
 })
 
-it('nodes stand in their order', () => {
-  expect(chooseColumnOrder([heard('n2'), sent, arrived])).toEqual(['n1', 'n2', 'n10'])
+it('sorts columns by node number', () => {
+  expect(chooseColumnOrder([deliveryTo('n2'), sent, arrived])).toEqual(['n1', 'n2', 'n10'])
 })
 
-it('unless a message would run over the event of a node that it only passes', () => {
-  expect(chooseColumnOrder([sent, heard('n2'), arrived])).toEqual(['n1', 'n10', 'n2'])
+it('reorders columns so that an arrow does not cross an unrelated event', () => {
+  expect(chooseColumnOrder([sent, deliveryTo('n2'), arrived])).toEqual(['n1', 'n10', 'n2'])
 })

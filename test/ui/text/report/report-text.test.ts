@@ -4,11 +4,11 @@ import { paintAnsi, paintPlain } from '../../../../lib/ui/text/paint.ts'
 import { describeVerdict, renderReport } from '../../../../lib/ui/text/report/report-text.ts'
 import { asciiSymbols } from '../../../../lib/ui/text/symbols.ts'
 import { formatPath } from '../../../../lib/ui/text/text.ts'
-import { needlesslyWide } from '../copied.ts'
-import { plainPen } from '../pen.ts'
+import { findOverflowingLines } from '../overflow.ts'
+import { plainStyle } from '../style.ts'
 import { brokenReport, passedReport, violatedReport } from './reports.ts'
 
-const penFor = (width: number) => ({ ...plainPen(width), base: '/home/ada' })
+const penFor = (width: number) => ({ ...plainStyle(width), base: '/home/ada' })
 const text = (report: Report, width = 80) => renderReport(report, penFor(width)).join('\n')
 
 describe('a report that passed', () => {
@@ -121,7 +121,7 @@ describe('the width', () => {
     for (const report of [passedReport, violatedReport, brokenReport]) {
       for (const paint of [paintPlain, paintAnsi]) {
         const lines = renderReport(report, { ...penFor(width), paint })
-        expect(needlesslyWide(lines, width)).toEqual([])
+        expect(findOverflowingLines(lines, width)).toEqual([])
       }
     }
     const words = text(violatedReport, width).replace(/\s+/g, ' ')

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../../lib/grading/grade/grade-event.ts'
 import { renderRerunResult } from '../../../../lib/ui/text/report/rerun-text.ts'
 import { broadcast, floodTrace, ring } from '../flood.ts'
-import { plainPen } from '../pen.ts'
+import { plainStyle } from '../style.ts'
 import { violatedReport } from './reports.ts'
 
 const trace = floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed: 3 })
 const say = (event: Partial<GradeEvent & { kind: 'again' }>) =>
   renderRerunResult(
     { kind: 'again', id: '1.1-ring-of-6-s3', trace, failed: [], ...event },
-    plainPen(500),
+    plainStyle(500),
   ).join('\n')
 
 describe('a run that is run again', () => {

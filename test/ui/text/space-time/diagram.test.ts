@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { renderSpaceTime } from '../../../../lib/ui/text/space-time/diagram.ts'
 import { broadcast, floodTrace, ring } from '../flood.ts'
-import { plainPen } from '../pen.ts'
+import { plainStyle } from '../style.ts'
 
-const pen = { ...plainPen(80), maxEvents: 20 }
+const style = { ...plainStyle(80), maxEvents: 20 }
 
-/** Two nodes and a client; n1 tells n2, which hears it `arrives` or not at all. */
-function pairOf(fate: 'arrives' | 'cut' | 'lost'): Trace {
+/** A client broadcasts to n1, which forwards the value to n2 with the given outcome. */
+function twoNodeTrace(outcome: 'arrives' | 'cut' | 'lost'): Trace {
   const send = { message: 1, src: 'n1', dest: 'n2', body: { type: 'broadcast', message: 42 } }
-  const ends = {
+  const finalEvents = {
     arrives: { id: 4, at: 20, kind: 'deliver', message: 1, src: 'n1', dest: 'n2', cause: 3 },
     cut: {
       id: 4,
@@ -49,15 +49,15 @@ function pairOf(fate: 'arrives' | 'cut' | 'lost'): Trace {
       { id: 1, at: 10, kind: 'deliver', message: 0, src: 'c1', dest: 'n1', cause: 0 },
       { id: 2, at: 10, kind: 'learn', node: 'n1', value: 42, cause: 1 },
       { id: 3, at: 10, kind: 'send', ...send, cause: 1 },
-      ends[fate],
+      finalEvents[outcome],
     ],
     end: { kind: 'finished', at: 100 },
   }
 }
 
 describe('a space-time diagram', () => {
-  it('draws a message as an arrow where it arrives, and says what it taught', () => {
-    expect(renderSpaceTime(pairOf('arrives'), pen)).toEqual([
+  it('draws an arrow at each delivery and lists the values learned', () => {
+    expect(renderSpaceTime(twoNodeTrace('arrives'), style)).toEqual([
       '          c*   n1   n2',
       '   10 ms  •────→    │    broadcast 42; n1 learns 42',
       '   20 ms  │    •────→    broadcast 42',
@@ -65,17 +65,17 @@ describe('a space-time diagram', () => {
   })
 
   it('stops an arrow before the receiver when a partition drops the message, and names it', () => {
-    expect(renderSpaceTime(pairOf('cut'), pen).at(-1)).toBe(
+    expect(renderSpaceTime(twoNodeTrace('cut'), style).at(-1)).toBe(
       '   10 ms  │    •───×│    broadcast 42: dropped by partition "halves"',
     )
   })
 
   it('says that the network lost a message', () => {
-    expect(renderSpaceTime(pairOf('lost'), pen).at(-1)).toContain('broadcast 42: lost')
+    expect(renderSpaceTime(twoNodeTrace('lost'), style).at(-1)).toContain('broadcast 42: lost')
   })
 
-  it('folds a long run, and keeps its beginning and what is around the moment that matters', () => {
-    const trace = pairOf('arrives')
+  it('folds a long run, keeping the start and the events around anchors', () => {
+    const trace = twoNodeTrace('arrives')
     for (let index = 0; index < 100; index++) {
       const at = 30 + index
       trace.events.push(
@@ -99,7 +99,7 @@ describe('a space-time diagram', () => {
         },
       )
     }
-    const lines = renderSpaceTime(trace, { ...pen, maxEvents: 9, anchors: [{ at: 80 }] })
+    const lines = renderSpaceTime(trace, { ...style, maxEvents: 9, anchors: [{ at: 80 }] })
     expect(lines).toHaveLength(1 + 9 + 2)
     expect(lines[1]).toContain('n1 learns 42')
     expect(lines.some((line) => line.includes('x 50'))).toBe(true)
@@ -107,61 +107,62 @@ describe('a space-time diagram', () => {
       expect.stringMatching(/^… \d+ more$/),
       expect.stringMatching(/^… \d+ more$/),
     ])
-    // Each landmark is there, and what went its way rather than what happened to be first.
-    const way = { from: 'n2', to: 'n1' }
-    const marked = renderSpaceTime(trace, {
-      ...pen,
+    // An anchor with a link selects the first message on that link.
+    const link = { from: 'n2', to: 'n1' }
+    const anchored = renderSpaceTime(trace, {
+      ...style,
       maxEvents: 4,
-      anchors: [{ at: 20, link: way }, { at: 60 }, { at: 90 }],
+      anchors: [{ at: 20, link }, { at: 60 }, { at: 90 }],
     })
-    expect(marked.slice(1).map((line) => line.split('  ').at(-1)?.trim())).toEqual([
+    expect(anchored.slice(1).map((line) => line.split('  ').at(-1)?.trim())).toEqual([
       ...['broadcast 42; n1 learns 42', 'broadcast 42', 'x 0', '… 29 more', 'x 30', '… 29 more', 'x 60'],
       '… 39 more',
     ])
   })
 
-  it('leaves out what nodes log where that would hide the run', () => {
-    const trace = pairOf('arrives')
+  it('omits log lines if they would crowd out other events', () => {
+    const trace = twoNodeTrace('arrives')
     const log = (id: number) => ({ id, at: 10, kind: 'log' as const, node: 'n1', text: `line ${id}` })
     const chatty = {
       ...trace,
       events: [...trace.events, ...Array.from({ length: 30 }, (_, at) => log(5 + at))],
     }
-    expect(renderSpaceTime(chatty, pen)).toEqual([
-      ...renderSpaceTime(trace, pen),
-      '30 lines that nodes logged are not shown.',
+    expect(renderSpaceTime(chatty, style)).toEqual([
+      ...renderSpaceTime(trace, style),
+      '30 log lines not shown.',
     ])
-    expect(renderSpaceTime(chatty, { ...pen, maxEvents: 40 })).toHaveLength(
-      renderSpaceTime(trace, pen).length + 30,
+    expect(renderSpaceTime(chatty, { ...style, maxEvents: 40 })).toHaveLength(
+      renderSpaceTime(trace, style).length + 30,
     )
   })
 
   it('shows a message that never arrived at the end of the run, and says when it was sent', () => {
-    const trace = pairOf('arrives')
-    expect(renderSpaceTime({ ...trace, events: trace.events.slice(0, -1) }, pen).at(-1)).toBe(
-      '  100 ms  │    •───▸│    broadcast 42: sent at 10 ms, still on its way',
+    const trace = twoNodeTrace('arrives')
+    expect(renderSpaceTime({ ...trace, events: trace.events.slice(0, -1) }, style).at(-1)).toBe(
+      '  100 ms  │    •───▸│    broadcast 42: sent at 10 ms, still in flight',
     )
   })
 
-  it('shows the first request of the workbench itself only where the program ends in it', () => {
-    const { plan } = pairOf('arrives')
+  it('shows a setup request only if the program crashes on it', () => {
+    const { plan } = twoNodeTrace('arrives')
     const sent = { message: 0, src: 'c0', dest: 'n1', at: 0 }
     const trace: Trace = {
-      ...{ version: 1, plan },
+      version: 1,
+      plan,
       events: [
         { ...sent, id: 0, kind: 'send', body: { type: 'topology', msg_id: 1 } },
         { ...sent, id: 1, kind: 'deliver', cause: 0 },
       ],
       end: { kind: 'threw', at: 0, node: 'n1', while: '', error: '', stack: '' },
     }
-    expect(renderSpaceTime(trace, pen).at(-1)).toBe('    0 ms  •────→    │    topology')
-    expect(renderSpaceTime({ ...trace, end: { kind: 'finished', at: 0 } }, pen)).toHaveLength(1)
+    expect(renderSpaceTime(trace, style).at(-1)).toBe('    0 ms  •────→    │    topology')
+    expect(renderSpaceTime({ ...trace, end: { kind: 'finished', at: 0 } }, style)).toHaveLength(1)
   })
 
-  it('tells moments apart that are milliseconds apart, however late', () => {
-    const late = pairOf('arrives')
+  it('keeps millisecond precision after the first second', () => {
+    const late = twoNodeTrace('arrives')
     const events = late.events.map((event) => ({ ...event, at: event.at + 3700 }))
-    expect(renderSpaceTime({ ...late, events }, pen).map((line) => line.slice(0, 9).trim())).toEqual([
+    expect(renderSpaceTime({ ...late, events }, style).map((line) => line.slice(0, 9).trim())).toEqual([
       '',
       '3.710 s',
       '3.720 s',
@@ -170,7 +171,7 @@ describe('a space-time diagram', () => {
 
   it('names the ends of an arrow that has no column', () => {
     const trace = floodTrace(ring(30), [broadcast(100, 'n1', 42)])
-    const [network, heading = '', ...lines] = renderSpaceTime(trace, { ...pen, maxEvents: 1000 })
+    const [network, heading = '', ...lines] = renderSpaceTime(trace, { ...style, maxEvents: 1000 })
     expect(network).toBe('Network: 30 nodes, 30 edges')
     const columns = heading.trim().split(/ +/)
     expect(columns.length).toBeGreaterThan(5)
@@ -178,15 +179,15 @@ describe('a space-time diagram', () => {
     const arrows = lines.filter((line) => line.includes('broadcast 42'))
     expect(arrows).toHaveLength(32)
     for (const line of arrows) {
-      const named = / (n\d+)→(n\d+) broadcast/.exec(line)
-      if (named === null) expect(line).toMatch(/•─+→|←─+•/)
-      else expect(columns.includes(named[1] ?? '') && columns.includes(named[2] ?? '')).toBe(false)
+      const endpoints = / (n\d+)→(n\d+) broadcast/.exec(line)
+      if (endpoints === null) expect(line).toMatch(/•─+→|←─+•/)
+      else expect(columns.includes(endpoints[1] ?? '') && columns.includes(endpoints[2] ?? '')).toBe(false)
     }
   })
 
-  it('never grows wider than asked', () => {
+  it('fits the given width', () => {
     for (const width of [40, 60, 120]) {
-      for (const line of renderSpaceTime(pairOf('cut'), { ...pen, width }))
+      for (const line of renderSpaceTime(twoNodeTrace('cut'), { ...style, width }))
         expect(line.length).toBeLessThanOrEqual(width)
     }
   })

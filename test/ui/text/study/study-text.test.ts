@@ -23,8 +23,8 @@ import { renderReading } from '../../../../lib/ui/text/study/reading-text.ts'
 import type { StudyRenderOptions } from '../../../../lib/ui/text/study/sections.ts'
 import { renderDependencies, renderTaskOrder } from '../../../../lib/ui/text/study/task-order-text.ts'
 import { screenReaderSymbols } from '../../../../lib/ui/text/symbols.ts'
-import { needlesslyWide } from '../copied.ts'
-import { plainPen } from '../pen.ts'
+import { findOverflowingLines } from '../overflow.ts'
+import { plainStyle } from '../style.ts'
 
 const root = findPackageRoot()
 const track = loadTrack(root)
@@ -34,17 +34,21 @@ beforeAll(async () => {
   render = await loadMarkdownRenderer()
 })
 
-const penOf = (width: number): StudyRenderOptions => ({ ...plainPen(width), render })
+const studyStyle = (width: number): StudyRenderOptions => ({ ...plainStyle(width), render })
 
 const question: InterviewQuestion = {
-  ...{ question: 'Why gossip?', tasks: ['1.3', '2.1'], concepts: ['fanout', 'digest'] },
-  ...{ answer: 'Because `n1` may be **down**.', weakAnswerMisses: 'The rest.', followUp: 'And then?' },
+  question: 'Why gossip?',
+  tasks: ['1.3', '2.1'],
+  concepts: ['fanout', 'digest'],
+  answer: 'Because `n1` may be **down**.',
+  weakAnswerMisses: 'The rest.',
+  followUp: 'And then?',
   sources: [{ text: 'A paper', url: 'https://example.org/a-rather-long/address-that/stays-whole' }],
 }
 
 describe('a question', () => {
-  it('comes with its answer below it, set in, and with its sources', () => {
-    expect(renderQuestionWithAnswer(question, penOf(60))).toEqual([
+  it('is followed by its indented answer and sources', () => {
+    expect(renderQuestionWithAnswer(question, studyStyle(60))).toEqual([
       ...['Why gossip?', 'Tasks 1.3, 2.1 · fanout, digest', ''],
       ...['Model answer', '  Because `n1` may be down.', ''],
       ...['What a weak answer misses', '  The rest.', '', 'Follow-up', '  And then?', ''],
@@ -53,62 +57,61 @@ describe('a question', () => {
   })
 
   it('can be asked without giving the answer away', () => {
-    expect(renderQuestion(question, penOf(60)).join('\n')).not.toContain('Because')
-    expect(renderAnswer(question, penOf(60)).join('\n')).toContain('Because')
+    expect(renderQuestion(question, studyStyle(60)).join('\n')).not.toContain('Because')
+    expect(renderAnswer(question, studyStyle(60)).join('\n')).toContain('Because')
   })
 
-  it('keeps an address whole where it does not fit, so that it can be opened', () => {
-    expect(renderQuestionWithAnswer(question, penOf(30)).at(-1)?.trim()).toBe(question.sources[0]?.url)
+  it('never wraps a URL', () => {
+    expect(renderQuestionWithAnswer(question, studyStyle(30)).at(-1)?.trim()).toBe(question.sources[0]?.url)
   })
 
-  it('reads its sources without signs to a screen reader', () => {
-    const pen = { ...penOf(60), symbols: { ...screenReaderSymbols, bullet: '' } }
-    expect(renderQuestionWithAnswer(question, pen)).toContain('  A paper')
+  it('omits source bullets if the symbol set has none', () => {
+    const style = { ...studyStyle(60), symbols: { ...screenReaderSymbols, bullet: '' } }
+    expect(renderQuestionWithAnswer(question, style)).toContain('  A paper')
   })
 })
 
 describe('a prerequisite', () => {
-  it('says where it begins to be needed, who has it, and what to read', () => {
+  it('shows the tasks that need it, who may skip it, and what to read', () => {
     const clocks: Prerequisite = {
-      ...{
-        title: 'Clocks',
-        from: ['4.3'],
-        tasks: ['4.3', '4.4'],
-        practice: ['0.1'],
-        about: 'They `differ`.',
-      },
-      ...{ whoMaySkip: 'Whoever has **two**.', sources: [{ text: 'A paper', url: 'https://example.org/a' }] },
+      title: 'Clocks',
+      from: ['4.3'],
+      tasks: ['4.3', '4.4'],
+      practice: ['0.1'],
+      about: 'They `differ`.',
+      whoMaySkip: 'Whoever has **two**.',
+      sources: [{ text: 'A paper', url: 'https://example.org/a' }],
     }
-    expect(renderPrerequisite(clocks, penOf(60))).toEqual([
-      ...['Clocks', 'Needed in 4.3 and all that builds on it · practised in 0.1', ''],
+    expect(renderPrerequisite(clocks, studyStyle(60))).toEqual([
+      ...['Clocks', 'Needed in 4.3 and tasks that build on it · practiced in 0.1', ''],
       ...['  They `differ`.', '', 'Who may skip this', '  Whoever has two.', ''],
       ...['What to read', '  • A paper', '    https://example.org/a'],
     ])
   })
 })
 
-describe('the order of the tasks', () => {
+describe('task order', () => {
   const tasks = allTasks(track)
   const lineOf = (number: string) =>
-    renderTaskOrder(tasks, penOf(80)).find((line) => line.trim().startsWith(number))
+    renderTaskOrder(tasks, studyStyle(80)).find((line) => line.trim().startsWith(number))
 
-  it('is told by what each builds on, and what that builds on', () => {
+  it('lists direct and transitive dependencies', () => {
     expect(lineOf('0.1')).toMatch(/echo +optional; no task needs it$/)
     expect(lineOf('1.1')).toMatch(/basic-broadcast +nothing: begin here$/)
     expect(lineOf('1.5')).toMatch(/partition-healing +1\.1, 1\.3$/)
-    expect(lineOf('2.5')).toMatch(/tuning +1\.4, 2\.3; and so 1\.1, 1\.3, 2\.1$/)
+    expect(lineOf('2.5')).toMatch(/tuning +1\.4, 2\.3; indirectly 1\.1, 1\.3, 2\.1$/)
   })
 
   it('has a line for every task', () => {
-    const numbers = renderTaskOrder(tasks, penOf(120)).flatMap(
+    const numbers = renderTaskOrder(tasks, studyStyle(120)).flatMap(
       (line) => /^ {2}(\d\.\d) /.exec(line)?.[1] ?? [],
     )
     expect(numbers).toEqual(tasks.map(({ number }) => number))
   })
 
-  it('is told of one task by the names of those before it', () => {
+  it("lists one task's dependencies by title", () => {
     const task = tasks.find(({ number }) => number === '2.2')
-    expect(task && renderDependencies(task, tasks, penOf(80))).toEqual([
+    expect(task && renderDependencies(task, tasks, studyStyle(80))).toEqual([
       'What 2.2 Calculate Minimum Fanout for Reliable Delivery builds on',
       '',
       '  1.1 Implement Basic Broadcast to All Nodes',
@@ -116,57 +119,63 @@ describe('the order of the tasks', () => {
       '  2.1 Implement Gossip Fanout with Random Peer Selection',
     ])
     const [warmUp] = tasks
-    expect(warmUp && renderDependencies(warmUp, tasks, penOf(80))).toEqual([
+    expect(warmUp && renderDependencies(warmUp, tasks, studyStyle(80))).toEqual([
       '0.1 Echo What You Are Sent builds on no other task.',
     ])
   })
 })
 
-describe.each([60, 80, 120])('all study texts at %i columns', (width) => {
-  const markdown = /\*\*|^#|[\uE000\uE001]|&lt;|\*#COLON/m
+describe.each([60, 80, 120])('study material at %i columns', (width) => {
+  const leftoverMarkup = /\*\*|^#|[\uE000\uE001]|&lt;|\*#COLON/m
 
-  it('fit, questions', () => {
-    const lines = loadInterviewQuestions(root, track).flatMap((one) =>
-      renderQuestionWithAnswer(one, penOf(width)),
+  it('fits interview questions', () => {
+    const lines = loadInterviewQuestions(root, track).flatMap((entry) =>
+      renderQuestionWithAnswer(entry, studyStyle(width)),
     )
-    expect(needlesslyWide(lines, width)).toEqual([])
-    expect(lines.join('\n')).not.toMatch(markdown)
+    expect(findOverflowingLines(lines, width)).toEqual([])
+    expect(lines.join('\n')).not.toMatch(leftoverMarkup)
   })
 
-  it('fit, mistakes', async () => {
+  it('fits mistakes', async () => {
     const known = await loadKnownMistakes(root, allTasks(track), [])
-    const pen = penOf(width)
-    const lines = [...renderMistakeOverview(known, pen), ...known.flatMap((one) => renderMistake(one, pen))]
-    expect(needlesslyWide(lines, width)).toEqual([])
+    const style = studyStyle(width)
+    const lines = [
+      ...renderMistakeOverview(known, style),
+      ...known.flatMap((entry) => renderMistake(entry, style)),
+    ]
+    expect(findOverflowingLines(lines, width)).toEqual([])
   })
 
-  it('fit, concepts', () => {
+  it('fits concepts', () => {
     const concepts = loadConcepts(root, track)
-    const pen = { ...penOf(width), paint: paintAnsi }
-    const lines = [...renderConceptList(concepts, pen), ...concepts.flatMap((one) => renderConcept(one, pen))]
+    const style = { ...studyStyle(width), paint: paintAnsi }
+    const lines = [
+      ...renderConceptList(concepts, style),
+      ...concepts.flatMap((entry) => renderConcept(entry, style)),
+    ]
     expect(
-      needlesslyWide(
+      findOverflowingLines(
         lines.filter((line) => !line.includes('https:')),
         width,
       ),
     ).toEqual([])
   })
 
-  it('fit, prerequisites', () => {
-    const pen = penOf(width)
+  it('fits prerequisites', () => {
+    const style = studyStyle(width)
     const tasks = allTasks(track)
     const lines = [
-      ...loadPrerequisites(root, track).flatMap((one) => renderPrerequisite(one, pen)),
-      ...renderTaskOrder(tasks, pen),
-      ...tasks.flatMap((task) => renderDependencies(task, tasks, pen)),
+      ...loadPrerequisites(root, track).flatMap((entry) => renderPrerequisite(entry, style)),
+      ...renderTaskOrder(tasks, style),
+      ...tasks.flatMap((task) => renderDependencies(task, tasks, style)),
     ]
-    expect(needlesslyWide(lines, width)).toEqual([])
-    expect(lines.join('\n')).not.toMatch(markdown)
+    expect(findOverflowingLines(lines, width)).toEqual([])
+    expect(lines.join('\n')).not.toMatch(leftoverMarkup)
   })
 
-  it('fit, reading', () => {
-    const lines = loadReadingList(root, track).flatMap((one) => renderReading(one, penOf(width)))
-    expect(needlesslyWide(lines, width)).toEqual([])
-    expect(lines.join('\n')).not.toMatch(markdown)
+  it('fits the reading list', () => {
+    const lines = loadReadingList(root, track).flatMap((entry) => renderReading(entry, studyStyle(width)))
+    expect(findOverflowingLines(lines, width)).toEqual([])
+    expect(lines.join('\n')).not.toMatch(leftoverMarkup)
   })
 })

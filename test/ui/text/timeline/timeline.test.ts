@@ -7,54 +7,54 @@ import {
   timeToPosition,
 } from '../../../../lib/ui/text/timeline/timeline.ts'
 
-const moments = fc.uniqueArray(fc.integer({ min: 0, max: 20_000 }), { minLength: 2, maxLength: 40 })
-const share = fc.float({ min: 0, max: 1, noNaN: true })
+const anyTimes = fc.uniqueArray(fc.integer({ min: 0, max: 20_000 }), { minLength: 2, maxLength: 40 })
+const anyPosition = fc.float({ min: 0, max: 1, noNaN: true })
 
 describe('a timeline', () => {
-  it('goes from the first moment to the last, in whatever order and however often they are given', () => {
+  it('sorts and deduplicates keyframes', () => {
     const timeline = buildTimeline([120, 100, 110, 100])
     expect(timeline.map(({ at }) => at)).toEqual([100, 110, 120])
     expect([positionToTime(timeline, 0), positionToTime(timeline, 1)]).toEqual([100, 120])
   })
 
-  it('never runs backwards', () => {
+  it('is monotonic', () => {
     fc.assert(
-      fc.property(moments, share, share, (given, one, two) => {
-        const timeline = buildTimeline(given)
-        const [early, late] = [Math.min(one, two), Math.max(one, two)]
+      fc.property(anyTimes, anyPosition, anyPosition, (times, a, b) => {
+        const timeline = buildTimeline(times)
+        const [early, late] = [Math.min(a, b), Math.max(a, b)]
         expect(positionToTime(timeline, early)).toBeLessThanOrEqual(positionToTime(timeline, late))
       }),
     )
   })
 
-  it('finds a moment at its place, and the place of a moment', () => {
+  it('round-trips between time and position', () => {
     fc.assert(
-      fc.property(moments, share, (given, place) => {
-        const timeline = buildTimeline(given)
-        for (const stop of timeline)
-          expect(positionToTime(timeline, timeToPosition(timeline, stop.at))).toBe(stop.at)
-        expect(timeToPosition(timeline, positionToTime(timeline, place))).toBeCloseTo(place, 6)
+      fc.property(anyTimes, anyPosition, (times, position) => {
+        const timeline = buildTimeline(times)
+        for (const keyframe of timeline)
+          expect(positionToTime(timeline, timeToPosition(timeline, keyframe.at))).toBe(keyframe.at)
+        expect(timeToPosition(timeline, positionToTime(timeline, position))).toBeCloseTo(position, 6)
       }),
     )
   })
 
-  it('gives a burst room beside a long wait', () => {
-    const place = buildTimeline([0, 1, 2, 3, 10_000])[3]?.place
-    expect(place).toBeGreaterThan(0.3)
-    expect(place).toBeLessThan(0.5)
+  it('stretches a burst that precedes a long wait', () => {
+    const position = buildTimeline([0, 1, 2, 3, 10_000])[3]?.place
+    expect(position).toBeGreaterThan(0.3)
+    expect(position).toBeLessThan(0.5)
   })
 
-  it('of a single moment is that moment throughout', () => {
+  it('handles a single keyframe', () => {
     expect(positionToTime(buildTimeline([70]), 0.5)).toBe(70)
   })
 
-  it('is gone along from stop to stop, and no further than its ends', () => {
+  it('steps between keyframes and stops at the ends', () => {
     const timeline = buildTimeline([0, 10, 20])
-    const near = (at: number) => [
+    const adjacent = (at: number) => [
       findAdjacentKeyframe(timeline, at, -1),
       findAdjacentKeyframe(timeline, at, 1),
     ]
-    expect([near(0), near(5), near(10), near(20)]).toEqual([
+    expect([adjacent(0), adjacent(5), adjacent(10), adjacent(20)]).toEqual([
       [0, 10],
       [0, 10],
       [0, 20],
