@@ -90,11 +90,11 @@ describe('the star for a search', () => {
 
   it('is missed by a program whose mistake a third node hides, which still passes', async () => {
     const greetsOnce = changed(
-      /node\.every\(everyMs, \(\) => \{\s+for \(const peer of node\.peers\)/,
+      /node\.every\(gossipIntervalMs, \(\) => \{\s+for \(const peer of node\.peers\)/,
       `const met = new Set()
        node.on('hello', (_, { src }) => void met.add(src))
        for (const peer of node.peers) node.send(peer, { type: 'hello' })
-       node.every(everyMs, () => { for (const peer of met)`,
+       node.every(gossipIntervalMs, () => { for (const peer of met)`,
     )
     const star = await graded(greetsOnce)
     expect(star).toMatchObject({ verdict: 'passed', stars: 0, status: 'failed' })

@@ -2,26 +2,26 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const seen = new Set<Value>()
   // This node's parent and children in your tree over node.nodeIds.
-  const treeNeighbours: string[] = []
+  const treeNeighbors: string[] = []
   let messageCount = 0
 
   node.on('topology', () => {
     return { type: 'topology_ok' }
   })
 
-  // message: 42, from a client, or from a neighbour if you pass it on by
-  // node.send(neighbour, { type: 'broadcast', message })
+  // Request: { message: 42 }, from a client or a neighbor. Forward it with
+  // node.send(neighbor, { type: 'broadcast', message })
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the message and pass it on to your neighbours in the tree.')
   })
 
   node.on('tree_info', () => {
-    return { type: 'tree_info_ok', neighbors: treeNeighbours, message_count: messageCount }
+    return { type: 'tree_info_ok', neighbors: treeNeighbors, message_count: messageCount }
   })
 
   node.on('read', () => {

@@ -2,12 +2,12 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const seen = new Set<Value>()
-  // Your tree of 3.1.
-  const treeNeighbours: string[] = []
+  // Reuse your tree from task 3.1.
+  const treeNeighbors: string[] = []
   let totalFailures = 0
   let directDeliveries = 0
 
@@ -15,15 +15,15 @@ export default function (node: Node) {
     return { type: 'topology_ok' }
   })
 
-  // message: 42, from a client, or from a neighbour, which waits for
-  // { type: 'broadcast_ack', message }
+  // Request: { message: 42 }, from a client or a neighbor.
+  // A neighbor expects { type: 'broadcast_ack', message } in return.
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the message, pass it on along the tree, and acknowledge it.')
   })
 
   node.on('broadcast_ack', () => {})
 
-  // What has waited for 500 ms has timed out, and goes to the silent neighbour's side of the tree.
+  // An ack times out after 500 ms. Send its value directly to that neighbor's side of the tree.
   node.on('check_acks', () => {
     return { type: 'check_acks_ok', pending: 0, timed_out: 0, direct_sent: 0 }
   })
@@ -37,7 +37,7 @@ export default function (node: Node) {
   })
 
   node.on('tree_info', () => {
-    return { type: 'tree_info_ok', neighbors: treeNeighbours, message_count: 0 }
+    return { type: 'tree_info_ok', neighbors: treeNeighbors, message_count: 0 }
   })
 
   node.on('read', () => {

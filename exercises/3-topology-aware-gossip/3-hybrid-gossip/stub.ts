@@ -3,25 +3,25 @@ import type { Node } from 'gossip-workbench'
 type Value = number | string
 type Arrival = { via: 'tree' | 'gossip'; hops: number }
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
-  // How each value first came here.
+  // How each value first arrived.
   const known = new Map<Value, Arrival>()
 
   node.on('topology', () => {
     return { type: 'topology_ok' }
   })
 
-  // message: 42, from a client
+  // Request: { message: 42 }, from a client.
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the message, and send a tree_broadcast to your neighbours.')
   })
 
-  // message: 42, from a neighbour in the tree, and what else you send along
+  // Request: { message: 42 } plus any fields you add, from a tree neighbor.
   node.on('tree_broadcast', () => {})
 
-  // Gossip: node.every(200, () => { … })
+  // Add gossip rounds here: node.every(200, () => { … })
 
   // value: 42 → delivered_via: 'gossip', hops: 2
   node.on('delivery_info', ({ value }: { value: Value }) => {

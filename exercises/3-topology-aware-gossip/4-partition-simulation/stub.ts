@@ -2,8 +2,8 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const seen = new Set<Value>()
 
@@ -11,7 +11,7 @@ export default function (node: Node) {
     return { type: 'topology_ok' }
   })
 
-  // blocked: ['n3'], in place of the list before
+  // Request: { blocked: ['n3'] }. Replaces the previous blocklist.
   node.on('partition', () => {
     throw node.error(10, 'Not written yet: keep the list, and send nothing to those in it.')
   })
@@ -20,12 +20,12 @@ export default function (node: Node) {
     throw node.error(10, 'Not written yet: block nobody any more.')
   })
 
-  // → blocked: ['n3'], is_partitioned: true, messages_dropped: 2
+  // Reply: { blocked: ['n3'], is_partitioned: true, messages_dropped: 2 }
   node.on('partition_status', () => {
     throw node.error(10, 'Not written yet: tell the list and the count.')
   })
 
-  // message: 42
+  // Request: { message: 42 }
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the message, and let the others come to know it.')
   })

@@ -2,8 +2,8 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const elements = new Set<Element>()
 
@@ -12,7 +12,7 @@ export default function (node: Node) {
     throw node.error(10, 'Not written yet: keep the element, and let the other replicas hear of it.')
   })
 
-  // elements: ['a', 'b'] → merge_ok, new_count: 2, for two were new here
+  // elements: ['a', 'b'] → merge_ok, new_count: 2 (how many were new to this replica)
   node.on('merge', () => {
     return { type: 'merge_ok', new_count: 0 }
   })

@@ -2,8 +2,8 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const added = new Set<Element>()
 
@@ -12,7 +12,7 @@ export default function (node: Node) {
     throw node.error(10, 'Not written yet: keep the element, and let the other replicas hear of it.')
   })
 
-  // element: 'x' → remove_ok; if it isn't there: throw node.error(20, …)
+  // element: 'x' → remove_ok. If it isn't in the set, throw node.error(20, …).
   node.on('remove', () => {
     return { type: 'remove_ok' }
   })

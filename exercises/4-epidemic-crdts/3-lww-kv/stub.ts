@@ -3,8 +3,8 @@ import type { Node } from 'gossip-workbench'
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 type Entry = { value: Json; ts: number; node: string }
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const held = new Map<string, Entry>()
 

@@ -1,7 +1,7 @@
 import type { Node } from 'gossip-workbench'
 
-// A handler gets a message's fields, and who sent it: ({ message }, { src }) => …
-// All that a node can do is told in ../.workbench/types/gossip-workbench.d.ts
+// A handler receives the message body and the full message: ({ message }, { src }) => …
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
   const store = new Map<string, unknown>()
   let writes = 0
@@ -18,7 +18,7 @@ export default function (node: Node) {
     return { type: 'bench_read_ok', value: store.get(key) }
   })
 
-  // → bench_report_ok. Messages to other nodes count, lost or not, and answers don't.
+  // Count every message sent to another node, including lost ones, but not replies.
   node.on('bench_report', () => {
     return {
       type: 'bench_report_ok',

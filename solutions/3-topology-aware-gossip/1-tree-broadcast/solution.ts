@@ -2,29 +2,30 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-/** With three children each, a hundred nodes are four edges deep, and no node has more than four neighbours. */
-const children = 3
+/** Keeps a 100-node tree four levels deep, with at most four neighbors per node. */
+const branchingFactor = 3
 
 /**
- * The tree is a matter of places in the list of nodes, which is the same everywhere: the parent of place i stands at
- * ⌊(i − 1) / 3⌋, before it, so there are n − 1 edges and no cycle. Each value crosses each of them once.
+ * Broadcasts over a spanning tree. Every node has the same `nodeIds` array, so all of them derive the same
+ * tree without coordinating. A tree has n − 1 edges and each value crosses each edge once, which is the
+ * minimum for reaching n nodes.
  */
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const neighbours = neighboursIn(node.nodeIds, node.id)
+  const neighbors = neighborsOf(node.nodeIds, node.id)
   let messageCount = 0
 
-  // The map is advice, and the tree has no need of it.
+  // The suggested topology is ignored: any node can reach any other, so we build our own overlay.
   node.on('topology', () => ({ type: 'topology_ok' }))
 
   node.on('broadcast', ({ message }, { src }) => {
-    // In a tree no value ever comes round again, but a client may broadcast it a second time.
+    // A tree has no cycles, but a client may broadcast the same value twice.
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour === src) continue
+      for (const neighbor of neighbors) {
+        if (neighbor === src) continue
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -32,20 +33,20 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** The parent of a node, which the root has not, and its children, of which leaves have none. */
-function neighboursIn(nodes: readonly string[], id: string): string[] {
-  const parentOf = (place: number) => Math.floor((place - 1) / children)
-  const mine = nodes.indexOf(id)
-  return nodes.filter((_, place) => {
-    const isParent = mine > 0 && place === parentOf(mine)
-    const isChild = place > 0 && parentOf(place) === mine
+/** Returns a node's parent and children. As in a heap, a parent precedes its children, which rules out cycles. */
+function neighborsOf(nodes: readonly string[], id: string): string[] {
+  const parentOf = (index: number) => Math.floor((index - 1) / branchingFactor)
+  const ownIndex = nodes.indexOf(id)
+  return nodes.filter((_, index) => {
+    const isParent = ownIndex > 0 && index === parentOf(ownIndex)
+    const isChild = index > 0 && parentOf(index) === ownIndex
     return isParent || isChild
   })
 }

@@ -2,44 +2,46 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-/** A neighbour that has not acknowledged a value for so long counts as silent. */
-const patienceMs = 500
-/** How long the node at which a value started waits for the others' receipts before it sends it to them itself. */
-const receiptsMs = 1000
+const ackTimeoutMs = 500
+/** How long a value's origin waits for receipts before falling back to direct delivery. */
+const receiptTimeoutMs = 1000
 
 /**
- * Values go along a tree, and each neighbour acknowledges at once. That tells that the neighbour has a value, and
- * nothing of those behind it: it may crash before it sends it on. So every node also sends a receipt straight to the
- * node where the value started, which delivers to those it has not heard of. `check_acks` drives both.
+ * Tree broadcast with a direct-delivery fallback, using two kinds of acknowledgment.
+ *
+ * A hop-by-hop ack shows only that the neighbor received the value: it may still crash before forwarding it.
+ * So every node also sends an end-to-end receipt to the value's origin, which delivers directly to any node
+ * whose receipt is missing. `check_acks` handles both timeouts.
  */
 export default function (node: Node) {
-  const tree = treeOf(node.nodeIds)
-  const neighbours = tree.get(node.id) ?? []
+  const tree = buildTree(node.nodeIds)
+  const neighbors = tree.get(node.id) ?? []
   const seen = new Set<Value>()
-  /** What has come by a message that spreads it; what was only caught up with may still have to be passed on. */
+  /** Separate from `seen`, because a value learned through catch-up may still need forwarding. */
   const handled = new Set<Value>()
-  const waiting = new Map<Value, Map<string, number>>()
+  /** For each value, the neighbors that haven't acked it and when it was sent to them. */
+  const pendingAcks = new Map<Value, Map<string, number>>()
   const receipts = new Map<Value, { since: number; missing: Set<string> }>()
   let messageCount = 0
   let totalFailures = 0
   let directDeliveries = 0
 
-  function passOn(message: Value, origin: string, src: string) {
+  function forward(message: Value, origin: string, src: string) {
     if (handled.has(message)) return
     handled.add(message)
     seen.add(message)
     const since = node.now()
-    const others = neighbours.filter((neighbour) => neighbour !== src)
-    for (const neighbour of others) node.send(neighbour, { type: 'broadcast', message, origin })
+    const others = neighbors.filter((neighbor) => neighbor !== src)
+    for (const neighbor of others) node.send(neighbor, { type: 'broadcast', message, origin })
     messageCount += others.length
-    waiting.set(message, new Map(others.map((neighbour) => [neighbour, since])))
+    pendingAcks.set(message, new Map(others.map((neighbor) => [neighbor, since])))
     if (origin === node.id) receipts.set(message, { since, missing: new Set(node.peers) })
     else node.send(origin, { type: 'receipt_ack', message })
   }
 
-  function sendDirectly(message: Value, origin: string, to: Iterable<string>): number {
+  function sendDirectly(message: Value, origin: string, recipients: Iterable<string>): number {
     let sent = 0
-    for (const dest of to) {
+    for (const dest of recipients) {
       if (dest === node.id) continue
       node.send(dest, { type: 'direct', message, origin })
       sent++
@@ -53,14 +55,14 @@ export default function (node: Node) {
   node.on('topology', () => ({ type: 'topology_ok' }))
 
   node.on('broadcast', ({ message, origin = node.id }, { src }) => {
-    // Also when the value is known: whoever sent it waits.
+    // Ack duplicates too, or the sender will time out.
     if (node.nodeIds.includes(src)) node.send(src, { type: 'broadcast_ack', message })
     if (!origins.has(message)) origins.set(message, origin)
-    passOn(message, origin, src)
+    forward(message, origin, src)
     return { type: 'broadcast_ok' }
   })
 
-  // Everybody else on this side of the tree is sent it too, so it goes no further from here.
+  // No forwarding: the sender delivers directly to every affected node.
   node.on('direct', ({ message, origin }) => {
     handled.add(message)
     seen.add(message)
@@ -68,7 +70,7 @@ export default function (node: Node) {
   })
 
   node.on('broadcast_ack', ({ message }, { src }) => {
-    waiting.get(message)?.delete(src)
+    pendingAcks.get(message)?.delete(src)
   })
 
   node.on('receipt_ack', ({ message }, { src }) => {
@@ -79,22 +81,26 @@ export default function (node: Node) {
     const now = node.now()
     let timedOut = 0
     let directSent = 0
-    for (const [message, since] of waiting) {
-      for (const [neighbour, sentAt] of since) {
-        if (now - sentAt < patienceMs) continue
-        since.delete(neighbour)
+    for (const [message, unacked] of pendingAcks) {
+      for (const [neighbor, sentAt] of unacked) {
+        if (now - sentAt < ackTimeoutMs) continue
+        unacked.delete(neighbor)
         timedOut++
-        directSent += sendDirectly(message, origins.get(message) ?? node.id, sideOf(tree, neighbour, node.id))
+        directSent += sendDirectly(
+          message,
+          origins.get(message) ?? node.id,
+          nodesVia(tree, neighbor, node.id),
+        )
       }
-      if (since.size === 0) waiting.delete(message)
+      if (unacked.size === 0) pendingAcks.delete(message)
     }
     for (const [message, { since, missing }] of receipts) {
-      if (now - since < receiptsMs) continue
+      if (now - since < receiptTimeoutMs) continue
       receipts.delete(message)
       directSent += sendDirectly(message, node.id, missing)
     }
     totalFailures += timedOut
-    const pending = [...waiting.values()].reduce((sum, since) => sum + since.size, 0)
+    const pending = [...pendingAcks.values()].reduce((sum, unacked) => sum + unacked.size, 0)
     return { type: 'check_acks_ok', pending, timed_out: timedOut, direct_sent: directSent }
   })
 
@@ -106,39 +112,39 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 
-  // Whoever starts may be starting again. What the neighbours hold is told as an answer, and goes no further.
+  // This may be a restart after a crash, so fetch any missed values from the neighbors.
   node.on('catch_up', () => ({ type: 'catch_up_ok', messages: [...seen] }))
-  for (const neighbour of neighbours) {
-    node.rpc(neighbour, { type: 'catch_up' }).then(
+  for (const neighbor of neighbors) {
+    node.rpc(neighbor, { type: 'catch_up' }).then(
       ({ messages }) => {
         for (const message of messages) seen.add(message)
       },
-      () => {}, // It is down itself; there are others.
+      () => {}, // That neighbor is down. Rely on the others.
     )
   }
 }
 
-/** Each node's neighbours in a binary tree over the list of nodes: the children of place i are at 2i + 1 and 2i + 2. */
-function treeOf(ids: readonly string[]): Map<string, string[]> {
+/** Returns the adjacency lists of a binary tree, where index i has children 2i + 1 and 2i + 2. */
+function buildTree(ids: readonly string[]): Map<string, string[]> {
   const tree = new Map<string, string[]>(ids.map((id) => [id, []]))
-  for (let place = 1; place < ids.length; place++) {
-    const [child, parent] = [ids[place] as string, ids[Math.floor((place - 1) / 2)] as string]
+  for (let index = 1; index < ids.length; index++) {
+    const [child, parent] = [ids[index] as string, ids[Math.floor((index - 1) / 2)] as string]
     tree.get(child)?.push(parent)
     tree.get(parent)?.push(child)
   }
   return tree
 }
 
-/** All that is cut off when the edge between these two is: the far node and whoever is behind it. */
-function sideOf(tree: Map<string, string[]>, far: string, near: string): Set<string> {
-  const side = new Set([far])
-  // What is added while a Set is walked is walked as well.
-  for (const id of side) for (const next of tree.get(id) ?? []) if (next !== near) side.add(next)
+/** Returns the nodes that `self` reaches through `neighbor`, including the neighbor. */
+function nodesVia(tree: Map<string, string[]>, neighbor: string, self: string): Set<string> {
+  const side = new Set([neighbor])
+  // Breadth-first search: iterating over a Set also visits the items added along the way.
+  for (const id of side) for (const next of tree.get(id) ?? []) if (next !== self) side.add(next)
   return side
 }

@@ -1,33 +1,34 @@
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
-type Known = { value: Value; via: 'tree' | 'gossip'; hops: number; at: number }
+type Delivery = { value: Value; via: 'tree' | 'gossip'; hops: number; at: number }
 
-const children = 3
-/** Half a second is longer than the tree takes, so what is older and missing somewhere was lost. */
-const settledMs = 500
-const roundMs = 200
+const branchingFactor = 3
+/** Longer than a tree broadcast takes, so that gossip repairs losses instead of racing the tree. */
+const minGossipAgeMs = 500
+const gossipIntervalMs = 200
 
 /**
- * The tree brings values at once. Every round a node tells a random peer the ids of what it has long known, not the
- * values; the peer asks for those that it lacks. So with nothing failing no value travels but by the tree.
+ * Eager push over a tree for low latency, plus lazy push for reliability. Each round, a node announces the
+ * IDs of its older values to a random peer, which requests any that it's missing. In a fault-free run, gossip
+ * carries only IDs and every value arrives through the tree.
  */
 export default function (node: Node) {
-  /** A Map tells 1 from "1". */
-  const known = new Map<Value, Known>()
-  /** By id, which the node gives a value that clients bring to it. Two nodes can have given one each. */
+  /** Unlike an object, a Map keeps 1 and "1" distinct. */
+  const known = new Map<Value, Delivery>()
+  /** The origin assigns the ID, so a value that clients broadcast at two nodes can have two IDs. */
   const byId = new Map<string, Value>()
-  const tree = neighboursIn(node.nodeIds, node.id)
+  const neighbors = neighborsOf(node.nodeIds, node.id)
 
-  function learn(id: string, { value, via, hops }: Omit<Known, 'at'>, from: string) {
+  function learn(id: string, { value, via, hops }: Omit<Delivery, 'at'>, from: string) {
     byId.set(id, value)
-    // The first arrival decides, and only it goes on.
+    // Only the first arrival counts as a delivery.
     if (known.has(value)) return
     known.set(value, { value, via, hops, at: node.now() })
     if (via === 'gossip') return
-    for (const neighbour of tree) {
-      if (neighbour !== from) {
-        node.send(neighbour, { type: 'tree_broadcast', id, message: value, hops: hops + 1 })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) {
+        node.send(neighbor, { type: 'tree_broadcast', id, message: value, hops: hops + 1 })
       }
     }
   }
@@ -43,10 +44,10 @@ export default function (node: Node) {
     learn(id, { value: message, via: 'tree', hops }, src)
   })
 
-  node.every(roundMs, () => {
+  node.every(gossipIntervalMs, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
-    const settled = [...byId].filter(([, value]) => age(value) >= settledMs).map(([id]) => id)
-    if (peer !== undefined && settled.length > 0) node.send(peer, { type: 'i_have', ids: settled })
+    const ids = [...byId].filter(([, value]) => age(value) >= minGossipAgeMs).map(([id]) => id)
+    if (peer !== undefined && ids.length > 0) node.send(peer, { type: 'i_have', ids })
   })
 
   function age(value: Value): number {
@@ -60,8 +61,8 @@ export default function (node: Node) {
 
   node.on('i_lack', ({ ids }: { ids: string[] }, { src }) => {
     const items = ids.flatMap((id) => {
-      const found = known.get(byId.get(id) as Value)
-      return found === undefined ? [] : [{ id, value: found.value, hops: found.hops + 1 }]
+      const delivery = known.get(byId.get(id) as Value)
+      return delivery === undefined ? [] : [{ id, value: delivery.value, hops: delivery.hops + 1 }]
     })
     node.send(src, { type: 'repair', items })
   })
@@ -71,9 +72,9 @@ export default function (node: Node) {
   })
 
   node.on('delivery_info', ({ value }) => {
-    const found = known.get(value)
-    if (found === undefined) throw node.error(20, `${JSON.stringify(value)} has not come here`)
-    return { type: 'delivery_info_ok', value, delivered_via: found.via, hops: found.hops }
+    const delivery = known.get(value)
+    if (delivery === undefined) throw node.error(20, `${JSON.stringify(value)} has not come here`)
+    return { type: 'delivery_info_ok', value, delivered_via: delivery.via, hops: delivery.hops }
   })
 
   node.on('hybrid_stats', () => {
@@ -89,13 +90,13 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', messages: [...known.keys()] }))
 }
 
-/** The tree of task 3.1: the parent of place i in the list stands at ⌊(i − 1) / 3⌋. */
-function neighboursIn(nodes: readonly string[], id: string): string[] {
-  const parentOf = (place: number) => Math.floor((place - 1) / children)
-  const mine = nodes.indexOf(id)
-  return nodes.filter((_, place) => {
-    const isParent = mine > 0 && place === parentOf(mine)
-    const isChild = place > 0 && parentOf(place) === mine
+/** The tree from task 3.1: the parent of index i is ⌊(i − 1) / 3⌋. */
+function neighborsOf(nodes: readonly string[], id: string): string[] {
+  const parentOf = (index: number) => Math.floor((index - 1) / branchingFactor)
+  const ownIndex = nodes.indexOf(id)
+  return nodes.filter((_, index) => {
+    const isParent = ownIndex > 0 && index === parentOf(ownIndex)
+    const isChild = index > 0 && parentOf(index) === ownIndex
     return isParent || isChild
   })
 }

@@ -2,13 +2,13 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-/** How often each node compares with every peer; with 20 ms there and back, all are equal well within a second. */
-const everyMs = 500
+/** With a 20 ms round trip, the nodes converge well within a second of healing. */
+const syncIntervalMs = 500
 
 /**
- * A partition made by the nodes themselves. There are two doors, and each is in one place: whatever comes in passes the
- * filter, whatever goes out passes `ask`. Nothing else in the program knows of partitions, and so nothing can forget
- * them. What was missed needs no list either: a round brings any two nodes together, whatever each of them lacks.
+ * Simulates a partition inside the node. The blocklist is enforced in just two places, `node.filter` for
+ * inbound messages and `request` for outbound ones, so no handler can forget to check it. Dropped messages
+ * need no retry queue: anti-entropy repairs any difference after healing.
  */
 export default function (node: Node) {
   const seen = new Set<Value>()
@@ -43,34 +43,34 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const peer of node.peers) compare(peer)
+      for (const peer of node.peers) syncWith(peer)
     }
     return { type: 'broadcast_ok' }
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 
-  // The answer holds what the other one lacks, so that after an exchange both know the same.
+  // Push-pull: reply with the values the sender is missing, so that one exchange updates both nodes.
   node.on('sync', ({ messages }: { messages: Value[] }) => {
     const theirs = new Set(messages)
-    const lacking = [...seen].filter((value) => !theirs.has(value))
+    const missing = [...seen].filter((value) => !theirs.has(value))
     learn(messages)
-    return { type: 'sync_ok', messages: lacking }
+    return { type: 'sync_ok', messages: missing }
   })
 
-  node.every(everyMs, () => {
-    for (const peer of node.peers) compare(peer)
+  node.every(syncIntervalMs, () => {
+    for (const peer of node.peers) syncWith(peer)
   })
 
-  function compare(peer: string) {
-    ask(peer, { type: 'sync', messages: [...seen] }).then(
+  function syncWith(peer: string) {
+    request(peer, { type: 'sync', messages: [...seen] }).then(
       ({ messages }) => learn(messages),
-      () => {}, // Given up, or blocked over there: the next round will do.
+      () => {}, // Blocked at either end. The next round retries.
     )
   }
 
-  /** The only way out. */
-  async function ask(
+  /** Every request to a peer must go through here. */
+  async function request(
     peer: string,
     body: { type: string; messages: Value[] },
   ): Promise<{ messages: Value[] }> {

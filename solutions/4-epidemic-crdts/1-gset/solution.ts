@@ -2,12 +2,12 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
-/** Five times a second a node tells everybody all that it holds, so a lost message is made up for soon. */
-const everyMs = 200
+const gossipIntervalMs = 200
 
 /**
- * The state is a set, and merging is union. Since a union forgets order and repetition there is nothing else to keep:
- * no acknowledgements, no list of what was told to whom. Sending too often costs bytes and can do no harm.
+ * A grow-only set (G-Set), the simplest state-based CRDT. Merge is set union, which is commutative,
+ * associative and idempotent, so reordered and duplicated messages are harmless. Every round resends the full
+ * state, which repairs message loss without acks.
  */
 export default function (node: Node) {
   const elements = new Set<Element>()
@@ -17,14 +17,14 @@ export default function (node: Node) {
     return { type: 'add_ok' }
   })
 
-  // Clients and replicas are treated alike. A replica sends it one-way, so what is returned to one goes nowhere.
+  // Serves both clients and peers. Peers use the one-way `node.send`, so they get no reply.
   node.on('merge', ({ elements: others }) => {
     const before = elements.size
     for (const element of others) elements.add(element)
     return { type: 'merge_ok', new_count: elements.size - before }
   })
 
-  node.every(everyMs, () => {
+  node.every(gossipIntervalMs, () => {
     for (const peer of node.peers) node.send(peer, { type: 'merge', elements: [...elements] })
   })
 

@@ -3,69 +3,70 @@ import type { Node } from 'gossip-workbench'
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 type Entry = { value: Json; ts: number; node: string }
 
-const everyMs = 200
+const gossipIntervalMs = 200
 
 /**
- * Seconds that a write is put ahead of what it must beat. Numbers as large as today's seconds are 2.4e-7 apart: less
- * than half of that would change nothing.
+ * The step that puts a write ahead of the entry it replaces. Doubles near the current Unix time are 2.4e-7
+ * apart, so a much smaller step, such as `Number.EPSILON`, would be lost to rounding.
  */
-const aLittle = 1e-6
+const epsilonSeconds = 1e-6
 
 /**
- * Every node keeps, for each key, the greatest entry that it has heard of, and tells a random peer all of them now and
- * then. Since "the greatest of" asks neither for order nor for repetition, nothing else is needed for replicas to agree.
+ * A map of last-writer-wins (LWW) registers. Entries are totally ordered by (timestamp, node ID), and a merge
+ * keeps the maximum for each key. That operation is commutative, associative and idempotent, so periodic
+ * full-state gossip is enough for the replicas to converge.
  */
 export default function (node: Node) {
-  const held = new Map<string, Entry>()
+  const store = new Map<string, Entry>()
 
-  /** True when what is held under the key has changed. */
-  function take(key: string, entry: Entry): boolean {
-    const before = held.get(key)
-    if (before !== undefined && compare(entry, before) <= 0) return false
-    held.set(key, entry)
+  /** Returns whether the entry won and was stored. */
+  function merge(key: string, entry: Entry): boolean {
+    const current = store.get(key)
+    if (current !== undefined && compare(entry, current) <= 0) return false
+    store.set(key, entry)
     return true
   }
 
-  function takeAll(entries: { [key: string]: Entry }): number {
-    return Object.entries(entries).filter(([key, entry]) => take(key, entry)).length
+  function mergeAll(entries: { [key: string]: Entry }): number {
+    return Object.entries(entries).filter(([key, entry]) => merge(key, entry)).length
   }
 
   node.on('write', ({ key, value }) => {
-    // The clock may have been set back, or be behind that of whoever wrote what is held.
+    // A write must beat the current entry, even if this clock jumped back or lags the last writer's.
     const now = node.now() / 1000
-    const before = held.get(key)
-    const ts = before === undefined ? now : Math.max(now, before.ts + aLittle)
-    take(key, { value, ts, node: node.id })
+    const current = store.get(key)
+    const ts = current === undefined ? now : Math.max(now, current.ts + epsilonSeconds)
+    merge(key, { value, ts, node: node.id })
     return { type: 'write_ok', ts }
   })
 
   node.on('kv_read', ({ key }) => {
-    const entry = held.get(key)
+    const entry = store.get(key)
     if (entry === undefined) throw node.error(20, `Nothing is held under ${JSON.stringify(key)}`)
     return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
   })
 
-  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: takeAll(entries) }))
+  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: mergeAll(entries) }))
 
-  // Both sides learn: the one that is told, and by its answer the one that told.
+  // Push-pull: the reply carries this node's state, so one exchange updates both replicas.
   node.on('sync', ({ entries }) => {
-    takeAll(entries)
-    return { type: 'sync_ok', entries: Object.fromEntries(held) }
+    mergeAll(entries)
+    return { type: 'sync_ok', entries: Object.fromEntries(store) }
   })
 
-  node.every(everyMs, async () => {
+  node.every(gossipIntervalMs, async () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
     try {
-      const answer = await node.rpc(peer, { type: 'sync', entries: Object.fromEntries(held) })
-      takeAll(answer.entries)
+      const reply = await node.rpc(peer, { type: 'sync', entries: Object.fromEntries(store) })
+      mergeAll(reply.entries)
     } catch {
-      // Lost, or cut off. The next round asks again.
+      // Timed out. The next round retries with a random peer.
     }
   })
 }
 
-/** Positive when `a` wins: by ts, then by node. */
+/** Positive if `a` wins. The node ID breaks ties, so every replica picks the same winner. */
 function compare(a: Entry, b: Entry): number {
   if (a.ts !== b.ts) return a.ts - b.ts
   return a.node < b.node ? -1 : a.node > b.node ? 1 : 0

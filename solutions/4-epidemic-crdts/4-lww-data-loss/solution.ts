@@ -1,27 +1,27 @@
 import type { Node } from 'gossip-workbench'
 
-/** How many writes of each client a version builds on. A client that is not named stands at 0. */
+/** A version vector: how many writes from each client are in a version's causal history (0 if absent). */
 type Vector = { [client: string]: number }
 
-/** One write: its value, what it builds on, and when and where it was taken. */
+/** One write. `vv` mode compares `vc`; `lww` mode compares `clock`, then `node`. */
 type Version = { value: unknown; vc: Vector; clock: number; node: string }
 
 /**
- * Two rules for the same store. `vv` keeps every version that no other one builds on, so writes that knew nothing of
- * each other stand side by side until somebody writes who has read both. `lww` keeps the version with the latest
- * clock, and nobody is told what became of the others.
+ * One store with two ways to handle conflicts. `vv` uses version vectors to detect concurrent writes, and
+ * keeps them as siblings until a client that has read them all writes again. `lww` keeps only the version
+ * with the latest timestamp, and silently loses the others.
  */
 export default function (node: Node) {
   let mode: 'lww' | 'vv' = 'vv'
   const store = new Map<string, Version[]>()
-  // How often each client has written each key: all its writes come here.
-  const counts = new Map<string, number>()
-  let ticked = 0
+  // Writes per client and key. A local count is enough, because each client always writes to the same node.
+  const writeCounts = new Map<string, number>()
+  let lastTimestamp = 0
 
-  /** This node's clock, but never the same twice: of two writes in one millisecond the second is the later. */
-  function tick(): number {
-    ticked = Math.max(node.now(), ticked + 1)
-    return ticked
+  /** Strictly increasing, so that two writes in the same millisecond stay in order. */
+  function nextTimestamp(): number {
+    lastTimestamp = Math.max(node.now(), lastTimestamp + 1)
+    return lastTimestamp
   }
 
   node.on('set_mode', (body) => {
@@ -30,80 +30,81 @@ export default function (node: Node) {
   })
 
   node.on('vv_write', ({ key, value, context }, { src }) => {
-    const write = `${src} ${key}`
-    const number = (counts.get(write) ?? 0) + 1
-    counts.set(write, number)
-    const vc = { ...context, [src]: number }
-    const version = { value, vc, clock: tick(), node: node.id }
-    const held = mode === 'lww' ? [] : (store.get(key) ?? [])
-    store.set(key, maximal([...held, version]))
+    const counterKey = `${src} ${key}`
+    const counter = (writeCounts.get(counterKey) ?? 0) + 1
+    writeCounts.set(counterKey, counter)
+    const vc = { ...context, [src]: counter }
+    const version = { value, vc, clock: nextTimestamp(), node: node.id }
+    const versions = mode === 'lww' ? [] : (store.get(key) ?? [])
+    store.set(key, pruneDominated([...versions, version]))
     return { type: 'vv_write_ok', vc }
   })
 
   node.on('vv_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, `nobody has written ${JSON.stringify(key)} as far as I know`)
+    const versions = store.get(key)
+    if (versions === undefined)
+      throw node.error(20, `nobody has written ${JSON.stringify(key)} as far as I know`)
     return {
       type: 'vv_read_ok',
-      values: held.map(({ value, vc }) => ({ value, vc })),
-      conflict: held.length > 1,
-      context: pointwiseMaximum(held.map(({ vc }) => vc)),
+      values: versions.map(({ value, vc }) => ({ value, vc })),
+      conflict: versions.length > 1,
+      context: elementwiseMax(versions.map(({ vc }) => vc)),
     }
   })
 
-  // A list of pairs, because an object cannot have every key: "__proto__" would be lost.
-  const everything = () => [...store]
+  // Pairs are safe for any key. Assigning "__proto__" on a plain object would lose the entry.
+  const snapshot = () => [...store]
 
   function merge(entries: [string, Version[]][]) {
     for (const [key, versions] of entries) {
-      const both = [...(store.get(key) ?? []), ...versions]
-      store.set(key, mode === 'lww' ? [both.reduce(latest)] : maximal(both))
+      const combined = [...(store.get(key) ?? []), ...versions]
+      store.set(key, mode === 'lww' ? [combined.reduce(latest)] : pruneDominated(combined))
     }
   }
 
   node.on('exchange', ({ entries }) => {
     merge(entries)
-    return { type: 'exchange_ok', entries: everything() }
+    return { type: 'exchange_ok', entries: snapshot() }
   })
 
   node.every(200, async () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
     try {
-      const answer = await node.rpc(peer, { type: 'exchange', entries: everything() }, { timeoutMs: 500 })
-      merge(answer.entries)
+      const reply = await node.rpc(peer, { type: 'exchange', entries: snapshot() }, { timeoutMs: 500 })
+      merge(reply.entries)
     } catch {
-      // Lost, or cut off. The next round asks somebody else, or the same again.
+      // Timed out. The next round retries with a random peer.
     }
   })
 }
 
-/** The versions that no other one builds on, each once. */
-function maximal(versions: Version[]): Version[] {
+/** Drops dominated and duplicate versions, leaving only concurrent siblings. */
+function pruneDominated(versions: Version[]): Version[] {
   return versions.filter((version, index) =>
-    versions.every((other, place) => {
-      if (!covers(other.vc, version.vc)) return true
-      // It covers the other in its turn only if both are the same write: then the first copy stays.
-      return covers(version.vc, other.vc) && index <= place
+    versions.every((other, otherIndex) => {
+      if (!dominates(other.vc, version.vc)) return true
+      // Equal vectors dominate each other and identify the same write. Keep the first copy.
+      return dominates(version.vc, other.vc) && index <= otherIndex
     }),
   )
 }
 
-/** Whether whoever wrote `above` had seen all that `below` had. */
-function covers(above: Vector, below: Vector): boolean {
-  return Object.entries(below).every(([client, count]) => (above[client] ?? 0) >= count)
+/** Whether `a` ≥ `b` for every client, meaning that the causal history of `a` includes that of `b`. */
+function dominates(a: Vector, b: Vector): boolean {
+  return Object.entries(b).every(([client, count]) => (a[client] ?? 0) >= count)
 }
 
-function pointwiseMaximum(vectors: Vector[]): Vector {
-  const all: Vector = {}
+function elementwiseMax(vectors: Vector[]): Vector {
+  const max: Vector = {}
   for (const vector of vectors) {
-    for (const [client, count] of Object.entries(vector)) all[client] = Math.max(all[client] ?? 0, count)
+    for (const [client, count] of Object.entries(vector)) max[client] = Math.max(max[client] ?? 0, count)
   }
-  return all
+  return max
 }
 
-/** No two writes of one node share a clock, so the node's name decides every tie. */
-function latest(one: Version, other: Version): Version {
-  if (one.clock !== other.clock) return one.clock > other.clock ? one : other
-  return one.node >= other.node ? one : other
+/** A node never reuses a timestamp, so the node ID breaks every tie. */
+function latest(a: Version, b: Version): Version {
+  if (a.clock !== b.clock) return a.clock > b.clock ? a : b
+  return a.node >= b.node ? a : b
 }

@@ -1,49 +1,49 @@
 import type { Node } from 'gossip-workbench'
 
-/** A value with all that decides which of two wins, and when its client wrote it. */
+/** A write. `at` is its timestamp; `node` and `seq` break ties. */
 type Entry = { key: string; value: unknown; at: number; node: string; seq: number }
 
-/** How far a node has come with the writes of each other one: its largest `seq` of them. */
+/** A digest of the store: the version of each key, without its value. */
 type Versions = [key: string, at: number, node: string, seq: number][]
 
 const fanout = 3
-const everyMs = 250
+const gossipIntervalMs = 250
 
 /**
- * News travels in a wave, at once: whoever hears of an entry for the first time tells three others. What the wave
- * leaves out, or the network drops, a round of anti-entropy brings: now and then each node sends somebody the versions
- * that it holds, and each gives the other what is newer.
+ * A last-writer-wins store that combines two kinds of gossip. Rumor mongering is fast: a node forwards each
+ * new entry to three random peers. It can miss nodes, so anti-entropy guarantees convergence: each round, a
+ * node compares digests with a random peer and they exchange newer entries.
  */
 export default function (node: Node) {
   const store = new Map<string, Entry>()
-  const lags: number[] = []
+  const latencies: number[] = []
   let writes = 0
   let messages = 0
 
-  /** Everything that is no answer leaves here, and is counted here. */
-  function tell(peer: string, body: { type: string; [field: string]: unknown }) {
+  /** All peer traffic goes through here, so the message count can't miss any. */
+  function send(peer: string, body: { type: string; [field: string]: unknown }) {
     messages++
     node.send(peer, body)
   }
 
   function spread(entries: Entry[], except: string) {
     const others = node.peers.filter((peer) => peer !== except)
-    for (let left = Math.min(fanout, others.length); left > 0; left--) {
+    for (let remaining = Math.min(fanout, others.length); remaining > 0; remaining--) {
       const [peer] = others.splice(Math.floor(node.random() * others.length), 1)
-      if (peer !== undefined) tell(peer, { type: 'news', entries })
+      if (peer !== undefined) send(peer, { type: 'news', entries })
     }
   }
 
-  /** Takes what wins over what is held here; returns that. */
+  /** Stores the entries that are newer than the local ones, and returns them. */
   function merge(entries: Entry[]): Entry[] {
-    const taken = entries.filter((entry) => {
-      const held = store.get(entry.key)
-      if (held !== undefined && !wins(entry, held)) return false
+    const accepted = entries.filter((entry) => {
+      const current = store.get(entry.key)
+      if (current !== undefined && !wins(entry, current)) return false
       store.set(entry.key, entry)
       return true
     })
-    for (const { at } of taken) lags.push(node.now() - at)
-    return taken
+    for (const { at } of accepted) latencies.push(node.now() - at)
+    return accepted
   }
 
   node.on('bench_write', ({ key, value }) => {
@@ -54,14 +54,14 @@ export default function (node: Node) {
   })
 
   node.on('news', ({ entries }, { src }) => {
-    const taken = merge(entries)
-    if (taken.length > 0) spread(taken, src)
+    const accepted = merge(entries)
+    if (accepted.length > 0) spread(accepted, src)
   })
 
-  // What we hold, to somebody who answers with what is newer there, and asks for what is newer here.
-  node.every(everyMs, () => {
+  // `reply: true` asks the peer to send its own digest back if it's behind, so both sides catch up.
+  node.every(gossipIntervalMs, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
-    if (peer !== undefined) tell(peer, { type: 'versions', versions: versionsOf(store), reply: true })
+    if (peer !== undefined) send(peer, { type: 'versions', versions: versionsOf(store), reply: true })
   })
 
   node.on('versions', ({ versions, reply }, { src }) => {
@@ -69,21 +69,21 @@ export default function (node: Node) {
       (versions as Versions).map(([key, at, from, seq]) => [key, { at, node: from, seq }]),
     )
     const newer = [...store.values()].filter((entry) => {
-      const other = theirs.get(entry.key)
-      return other === undefined || wins(entry, other)
+      const remote = theirs.get(entry.key)
+      return remote === undefined || wins(entry, remote)
     })
-    if (newer.length > 0) tell(src, { type: 'news', entries: newer })
-    const isBehind = [...theirs].some(([key, other]) => {
-      const held = store.get(key)
-      return held === undefined || wins(other, held)
+    if (newer.length > 0) send(src, { type: 'news', entries: newer })
+    const isBehind = [...theirs].some(([key, remote]) => {
+      const current = store.get(key)
+      return current === undefined || wins(remote, current)
     })
-    if (reply && isBehind) tell(src, { type: 'versions', versions: versionsOf(store), reply: false })
+    if (reply && isBehind) send(src, { type: 'versions', versions: versionsOf(store), reply: false })
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, `nobody has written ${JSON.stringify(key)}`)
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, `nobody has written ${JSON.stringify(key)}`)
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('bench_report', () => {
@@ -93,18 +93,18 @@ export default function (node: Node) {
       total_gossip_msgs: messages,
       msgs_per_write: writes === 0 ? 0 : messages / writes,
       keys_stored: store.size,
-      convergence_ms: percentiles(lags),
+      convergence_ms: percentiles(latencies),
     }
   })
 }
 
 type Stamp = Pick<Entry, 'at' | 'node' | 'seq'>
 
-/** The later one; of two in the same millisecond that of the node with the larger name, and its own later one. */
-function wins(one: Stamp, other: Stamp): boolean {
-  if (one.at !== other.at) return one.at > other.at
-  if (one.node !== other.node) return one.node > other.node
-  return one.seq > other.seq
+/** A total order, so every replica picks the same winner: timestamp, then node ID, then sequence number. */
+function wins(a: Stamp, b: Stamp): boolean {
+  if (a.at !== b.at) return a.at > b.at
+  if (a.node !== b.node) return a.node > b.node
+  return a.seq > b.seq
 }
 
 function versionsOf(store: Map<string, Entry>): Versions {
@@ -113,6 +113,6 @@ function versionsOf(store: Map<string, Entry>): Versions {
 
 function percentiles(times: number[]) {
   const sorted = [...times].sort((a, b) => a - b)
-  const ranked = (share: number) => sorted[Math.ceil(share * sorted.length) - 1] ?? 0
-  return { p50: ranked(0.5), p95: ranked(0.95), max: ranked(1) }
+  const percentile = (fraction: number) => sorted[Math.ceil(fraction * sorted.length) - 1] ?? 0
+  return { p50: percentile(0.5), p95: percentile(0.95), max: percentile(1) }
 }

@@ -1,16 +1,13 @@
-/**
- * Wrong: each node takes its neighbours by places in node.peers. That list lacks the node itself, so it is another one on
- * every node, and so is the tree.
- */
+/** Bug: indexes into `node.peers`, which omits the node itself, so each node computes a different tree. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const me = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * me + 1, 2 * me + 2, Math.floor((me - 1) / 2)].flatMap(
-    (place) => node.peers[place] ?? [],
+  const ownIndex = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * ownIndex + 1, 2 * ownIndex + 2, Math.floor((ownIndex - 1) / 2)].flatMap(
+    (index) => node.peers[index] ?? [],
   )
   let messageCount = 0
 
@@ -19,10 +16,10 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour === src) continue
+      for (const neighbor of neighbors) {
+        if (neighbor === src) continue
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -30,7 +27,7 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 

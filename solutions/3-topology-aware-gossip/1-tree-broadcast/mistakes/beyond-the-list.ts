@@ -1,16 +1,13 @@
-/**
- * Wrong: the children of node i are 2i and 2i + 1, as in a heap, and nobody looks whether there are so many nodes. The
- * last ones send to nodes that do not exist.
- */
+/** Bug: no bounds check on the children 2i and 2i + 1, so leaves send to nodes that don't exist. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const me = Number(node.id.slice(1))
-  const neighbours = [`n${2 * me}`, `n${2 * me + 1}`]
-  if (me > 1) neighbours.push(`n${Math.floor(me / 2)}`)
+  const ownIndex = Number(node.id.slice(1))
+  const neighbors = [`n${2 * ownIndex}`, `n${2 * ownIndex + 1}`]
+  if (ownIndex > 1) neighbors.push(`n${Math.floor(ownIndex / 2)}`)
   let messageCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -18,10 +15,10 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour === src) continue
+      for (const neighbor of neighbors) {
+        if (neighbor === src) continue
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -29,7 +26,7 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 

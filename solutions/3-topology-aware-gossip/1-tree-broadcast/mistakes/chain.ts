@@ -1,15 +1,12 @@
-/**
- * Wrong: every node is joined to the one before it in the list and the one behind it. That is a tree without branches, as
- * deep as there are nodes.
- */
+/** Bug: the tree is a chain, so its depth grows linearly with the cluster size. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const me = node.nodeIds.indexOf(node.id)
-  const neighbours = [node.nodeIds[me - 1], node.nodeIds[me + 1]].filter((id) => id !== undefined)
+  const ownIndex = node.nodeIds.indexOf(node.id)
+  const neighbors = [node.nodeIds[ownIndex - 1], node.nodeIds[ownIndex + 1]].filter((id) => id !== undefined)
   let messageCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -17,10 +14,10 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour === src) continue
+      for (const neighbor of neighbors) {
+        if (neighbor === src) continue
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -28,7 +25,7 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 

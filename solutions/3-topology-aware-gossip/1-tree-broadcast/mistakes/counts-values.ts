@@ -1,13 +1,11 @@
-/**
- * Wrong: the count goes up by one for a value that is passed on, to however many neighbours.
- */
+/** Bug: `message_count` counts forwarded values instead of messages sent. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const neighbours = neighboursIn(node.nodeIds, node.id)
+  const neighbors = neighborsOf(node.nodeIds, node.id)
   let messageCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -15,8 +13,8 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      const others = neighbours.filter((neighbour) => neighbour !== src)
-      for (const neighbour of others) node.send(neighbour, { type: 'broadcast', message })
+      const others = neighbors.filter((neighbor) => neighbor !== src)
+      for (const neighbor of others) node.send(neighbor, { type: 'broadcast', message })
       if (others.length > 0) messageCount++
     }
     return { type: 'broadcast_ok' }
@@ -24,17 +22,16 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** A parent and two children, by places in the list. */
-function neighboursIn(nodes: readonly string[], id: string): string[] {
-  const place = nodes.indexOf(id)
-  const places = [2 * place + 1, 2 * place + 2]
-  if (place > 0) places.push(Math.floor((place - 1) / 2))
-  return places.flatMap((other) => nodes[other] ?? [])
+function neighborsOf(nodes: readonly string[], id: string): string[] {
+  const index = nodes.indexOf(id)
+  const indexes = [2 * index + 1, 2 * index + 2]
+  if (index > 0) indexes.push(Math.floor((index - 1) / 2))
+  return indexes.flatMap((i) => nodes[i] ?? [])
 }

@@ -1,7 +1,4 @@
-/**
- * Wrong: a ring, with a short cut across it for every node. Nothing is lost and no way is long, and most nodes are told
- * from several sides.
- */
+/** Bug: the overlay is a ring with chords. Its cycles cause duplicate deliveries. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,11 +6,13 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   const { length } = node.nodeIds
-  const me = node.nodeIds.indexOf(node.id)
+  const ownIndex = node.nodeIds.indexOf(node.id)
   const half = Math.floor(length / 2)
-  const places = [me + 1, me - 1, me + half, me - half].map((place) => (place + length) % length)
-  const neighbours = [...new Set(places)]
-    .flatMap((place) => node.nodeIds[place] ?? [])
+  const indexes = [ownIndex + 1, ownIndex - 1, ownIndex + half, ownIndex - half].map(
+    (index) => (index + length) % length,
+  )
+  const neighbors = [...new Set(indexes)]
+    .flatMap((index) => node.nodeIds[index] ?? [])
     .filter((id) => id !== node.id)
   let messageCount = 0
 
@@ -22,10 +21,10 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour === src) continue
+      for (const neighbor of neighbors) {
+        if (neighbor === src) continue
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -33,7 +32,7 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 

@@ -1,14 +1,11 @@
-/**
- * Wrong: a node sends what clients give it to everybody, by itself. One copy for each node it is, and no tree: the one
- * that "tree_info" tells is not used.
- */
+/** Bug: sends each client value directly to every peer, bypassing the tree that `tree_info` reports. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const neighbours = neighboursIn(node.nodeIds, node.id)
+  const neighbors = neighborsOf(node.nodeIds, node.id)
   let messageCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -16,12 +13,12 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      if (!node.peers.includes(src)) tellAll(message)
+      if (!node.peers.includes(src)) sendToAll(message)
     }
     return { type: 'broadcast_ok' }
   })
 
-  function tellAll(message: Value) {
+  function sendToAll(message: Value) {
     for (const peer of node.peers) {
       messageCount++
       node.send(peer, { type: 'broadcast', message })
@@ -30,17 +27,16 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** A parent and two children, by places in the list. */
-function neighboursIn(nodes: readonly string[], id: string): string[] {
-  const place = nodes.indexOf(id)
-  const places = [2 * place + 1, 2 * place + 2]
-  if (place > 0) places.push(Math.floor((place - 1) / 2))
-  return places.flatMap((other) => nodes[other] ?? [])
+function neighborsOf(nodes: readonly string[], id: string): string[] {
+  const index = nodes.indexOf(id)
+  const indexes = [2 * index + 1, 2 * index + 2]
+  if (index > 0) indexes.push(Math.floor((index - 1) / 2))
+  return indexes.flatMap((i) => nodes[i] ?? [])
 }

@@ -1,41 +1,37 @@
-/**
- * Wrong: nobody looks whether a value is new. In a tree nothing comes round, so it seems needless; but when a client
- * broadcasts a value a second time, it goes through the whole tree once more.
- */
+/** Bug: no deduplication. A value that a client broadcasts twice crosses the tree twice. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const neighbours = neighboursIn(node.nodeIds, node.id)
+  const neighbors = neighborsOf(node.nodeIds, node.id)
   let messageCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
 
   node.on('broadcast', ({ message }, { src }) => {
     seen.add(message)
-    for (const neighbour of neighbours) {
-      if (neighbour === src) continue
+    for (const neighbor of neighbors) {
+      if (neighbor === src) continue
       messageCount++
-      node.send(neighbour, { type: 'broadcast', message })
+      node.send(neighbor, { type: 'broadcast', message })
     }
     return { type: 'broadcast_ok' }
   })
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** A parent and two children, by places in the list. */
-function neighboursIn(nodes: readonly string[], id: string): string[] {
-  const place = nodes.indexOf(id)
-  const places = [2 * place + 1, 2 * place + 2]
-  if (place > 0) places.push(Math.floor((place - 1) / 2))
-  return places.flatMap((other) => nodes[other] ?? [])
+function neighborsOf(nodes: readonly string[], id: string): string[] {
+  const index = nodes.indexOf(id)
+  const indexes = [2 * index + 1, 2 * index + 2]
+  if (index > 0) indexes.push(Math.floor((index - 1) / 2))
+  return indexes.flatMap((i) => nodes[i] ?? [])
 }

@@ -1,13 +1,11 @@
-/**
- * Wrong: a value goes to all neighbours in the tree, the one among them that it came from.
- */
+/** Bug: forwards each value to every neighbor, including the sender. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const neighbours = neighboursIn(node.nodeIds, node.id)
+  const neighbors = neighborsOf(node.nodeIds, node.id)
   let messageCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -15,9 +13,9 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
+      for (const neighbor of neighbors) {
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -25,17 +23,16 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** A parent and two children, by places in the list. */
-function neighboursIn(nodes: readonly string[], id: string): string[] {
-  const place = nodes.indexOf(id)
-  const places = [2 * place + 1, 2 * place + 2]
-  if (place > 0) places.push(Math.floor((place - 1) / 2))
-  return places.flatMap((other) => nodes[other] ?? [])
+function neighborsOf(nodes: readonly string[], id: string): string[] {
+  const index = nodes.indexOf(id)
+  const indexes = [2 * index + 1, 2 * index + 2]
+  if (index > 0) indexes.push(Math.floor((index - 1) / 2))
+  return indexes.flatMap((i) => nodes[i] ?? [])
 }

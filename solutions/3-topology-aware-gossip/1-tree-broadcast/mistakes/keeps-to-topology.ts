@@ -1,6 +1,6 @@
 /**
- * Wrong: this is the tree of task 1.2, breadth first over the map that the topology brings. On a line it is a line, on a
- * star a star, and where the map is in pieces, so is the tree.
+ * Bug: builds a BFS tree over the suggested topology, as in task 1.2. That fails when the topology is a line,
+ * a star or disconnected.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -9,7 +9,7 @@ type Topology = { [node: string]: string[] }
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let messageCount = 0
 
   node.on('topology', ({ topology }: { topology: Topology }) => {
@@ -18,8 +18,8 @@ export default function (node: Node) {
     for (const parent of parents.keys()) {
       for (const child of topology[parent] ?? []) if (!parents.has(child)) parents.set(child, parent)
     }
-    neighbours = (topology[node.id] ?? []).filter(
-      (other) => parents.get(other) === node.id || parents.get(node.id) === other,
+    neighbors = (topology[node.id] ?? []).filter(
+      (peer) => parents.get(peer) === node.id || parents.get(node.id) === peer,
     )
     return { type: 'topology_ok' }
   })
@@ -27,10 +27,10 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour === src) continue
+      for (const neighbor of neighbors) {
+        if (neighbor === src) continue
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -38,7 +38,7 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 

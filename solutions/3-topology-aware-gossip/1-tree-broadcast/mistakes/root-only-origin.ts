@@ -1,15 +1,13 @@
-/**
- * Wrong: values go to the children. What starts at the root reaches everybody; what starts at a leaf stays there.
- */
+/** Bug: forwards only to children, so a value reaches every node only if it starts at the root. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const neighbours = neighboursIn(node.nodeIds, node.id)
-  const me = node.nodeIds.indexOf(node.id)
-  const children = neighbours.filter((id) => node.nodeIds.indexOf(id) > me)
+  const neighbors = neighborsOf(node.nodeIds, node.id)
+  const ownIndex = node.nodeIds.indexOf(node.id)
+  const children = neighbors.filter((id) => node.nodeIds.indexOf(id) > ownIndex)
   let messageCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -17,9 +15,9 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of children) {
+      for (const neighbor of children) {
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -27,17 +25,16 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** A parent and two children, by places in the list. */
-function neighboursIn(nodes: readonly string[], id: string): string[] {
-  const place = nodes.indexOf(id)
-  const places = [2 * place + 1, 2 * place + 2]
-  if (place > 0) places.push(Math.floor((place - 1) / 2))
-  return places.flatMap((other) => nodes[other] ?? [])
+function neighborsOf(nodes: readonly string[], id: string): string[] {
+  const index = nodes.indexOf(id)
+  const indexes = [2 * index + 1, 2 * index + 2]
+  if (index > 0) indexes.push(Math.floor((index - 1) / 2))
+  return indexes.flatMap((i) => nodes[i] ?? [])
 }

@@ -1,16 +1,13 @@
-/**
- * Wrong: 2i and 2i + 1 are the children of place i where the first place is 1. A list counts from 0, and place 0 becomes
- * its own child.
- */
+/** Bug: uses the 1-based child formula (2i, 2i + 1) on 0-based indexes, so the root is its own child. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const me = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * me, 2 * me + 1].flatMap((place) => node.nodeIds[place] ?? [])
-  if (me > 0) neighbours.push(node.nodeIds[Math.floor(me / 2)] ?? '')
+  const ownIndex = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * ownIndex, 2 * ownIndex + 1].flatMap((index) => node.nodeIds[index] ?? [])
+  if (ownIndex > 0) neighbors.push(node.nodeIds[Math.floor(ownIndex / 2)] ?? '')
   let messageCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -18,10 +15,10 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour === src) continue
+      for (const neighbor of neighbors) {
+        if (neighbor === src) continue
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -29,7 +26,7 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 

@@ -1,7 +1,4 @@
-/**
- * Wrong: all nodes hang on the first in the list. It is a tree of two hops at most, and its middle sends every value to
- * everybody.
- */
+/** Bug: the tree is a star, so the hub has to send every value to every node. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,7 +6,7 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   const [hub = node.id] = node.nodeIds
-  const neighbours = node.id === hub ? [...node.peers] : [hub]
+  const neighbors = node.id === hub ? [...node.peers] : [hub]
   let messageCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -17,10 +14,10 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     if (!seen.has(message)) {
       seen.add(message)
-      for (const neighbour of neighbours) {
-        if (neighbour === src) continue
+      for (const neighbor of neighbors) {
+        if (neighbor === src) continue
         messageCount++
-        node.send(neighbour, { type: 'broadcast', message })
+        node.send(neighbor, { type: 'broadcast', message })
       }
     }
     return { type: 'broadcast_ok' }
@@ -28,7 +25,7 @@ export default function (node: Node) {
 
   node.on('tree_info', () => ({
     type: 'tree_info_ok',
-    neighbors: neighbours,
+    neighbors,
     message_count: messageCount,
   }))
 

@@ -1,7 +1,4 @@
-/**
- * Wrong: the tree is reckoned from the node at which a value starts, as if that were the first in the list. Every value
- * crosses a tree, and every origin has another one.
- */
+/** Bug: roots a different tree at each value's origin instead of using one shared tree. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -36,21 +33,21 @@ export default function (node: Node) {
     }
   }
 
-  /** The list turned so that the origin stands first. */
-  function turned(origin: string): string[] {
+  /** Rotates the node IDs so that the origin comes first. */
+  function rotateTo(origin: string): string[] {
     const start = node.nodeIds.indexOf(origin)
     return [...node.nodeIds.slice(start), ...node.nodeIds.slice(0, start)]
   }
 
   function childrenFrom(origin: string): string[] {
-    const order = turned(origin)
-    const me = order.indexOf(node.id)
-    return order.slice(2 * me + 1, 2 * me + 3)
+    const order = rotateTo(origin)
+    const ownIndex = order.indexOf(node.id)
+    return order.slice(2 * ownIndex + 1, 2 * ownIndex + 3)
   }
 
   function parentFrom(origin: string): string[] {
-    const order = turned(origin)
-    const me = order.indexOf(node.id)
-    return me === 0 ? [] : order.slice(Math.floor((me - 1) / 2)).slice(0, 1)
+    const order = rotateTo(origin)
+    const ownIndex = order.indexOf(node.id)
+    return ownIndex === 0 ? [] : order.slice(Math.floor((ownIndex - 1) / 2)).slice(0, 1)
   }
 }

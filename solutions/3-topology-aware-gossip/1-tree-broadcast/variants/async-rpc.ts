@@ -1,7 +1,7 @@
 /**
- * Built on `await node.rpc`: a node answers a value only when its whole side of the tree has it, so a client's
- * `broadcast_ok` means that everybody knows. The tree halves the list of names again and again: the middle of each
- * part is the parent of the middles of its halves.
+ * Forwards with `await node.rpc`. A node replies only after every downstream node has the value, so
+ * `broadcast_ok` means that the whole cluster has it. The overlay is a balanced binary search tree over the
+ * node IDs.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -9,31 +9,33 @@ type Value = number | string
 
 export default function (node: Node) {
   const values = new Map<string, Value>()
-  const links: string[] = []
-  let copies = 0
+  const neighbors: string[] = []
+  let messageCount = 0
 
-  halve([...node.nodeIds].sort(), undefined)
+  buildTree([...node.nodeIds].sort(), undefined)
 
-  function halve(part: string[], parent: string | undefined): void {
-    const middle = part[Math.floor(part.length / 2)]
+  function buildTree(ids: string[], parent: string | undefined): void {
+    const middle = ids[Math.floor(ids.length / 2)]
     if (middle === undefined) return
-    if (parent === node.id) links.push(middle)
-    if (middle === node.id && parent !== undefined) links.push(parent)
-    const place = part.indexOf(middle)
-    halve(part.slice(0, place), middle)
-    halve(part.slice(place + 1), middle)
+    if (parent === node.id) neighbors.push(middle)
+    if (middle === node.id && parent !== undefined) neighbors.push(parent)
+    const index = ids.indexOf(middle)
+    buildTree(ids.slice(0, index), middle)
+    buildTree(ids.slice(index + 1), middle)
   }
 
-  async function pass(neighbour: string, value: Value): Promise<void> {
-    copies++
-    await node.rpc(neighbour, { type: 'pass', value, from: node.id }, { timeoutMs: 3000 })
+  async function forward(neighbor: string, value: Value): Promise<void> {
+    messageCount++
+    await node.rpc(neighbor, { type: 'pass', value, from: node.id }, { timeoutMs: 3000 })
   }
 
   async function learn(value: Value, source: string): Promise<void> {
     const key = JSON.stringify(value)
     if (values.has(key)) return
     values.set(key, value)
-    await Promise.all(links.filter((link) => link !== source).map((link) => pass(link, value)))
+    await Promise.all(
+      neighbors.filter((neighbor) => neighbor !== source).map((neighbor) => forward(neighbor, value)),
+    )
   }
 
   node.on('topology', async () => ({ type: 'topology_ok' }))
@@ -50,8 +52,8 @@ export default function (node: Node) {
 
   node.on('tree_info', async () => ({
     type: 'tree_info_ok',
-    neighbors: links,
-    message_count: copies,
+    neighbors,
+    message_count: messageCount,
   }))
 
   node.on('read', async () => ({ type: 'read_ok', messages: [...values.values()] }))

@@ -1,20 +1,19 @@
 /**
- * Built as a class, and with a tree that nodes agree on by talking: the first in the list invites four, who answer with
- * a yes and invite four of the rest in turn, until nobody is left. What arrives within 15 ms leaves for a neighbour in
- * one message.
+ * Builds the tree with `join` messages: the root picks four children and splits the remaining nodes among
+ * them, and each child does the same. Values are batched per neighbor for 15 ms.
  */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-const most = 4
+const maxChildren = 4
 
 class Overlay {
   readonly #node: Node
   readonly #known = new Set<Value>()
   readonly #outboxes = new Map<string, Value[]>()
-  #copies = 0
-  #isWaiting = false
+  #messageCount = 0
+  #isFlushScheduled = false
 
   constructor(node: Node) {
     this.#node = node
@@ -22,50 +21,52 @@ class Overlay {
       if (node.id === node.nodeIds[0]) this.#invite([...node.peers])
       return { type: 'topology_ok' }
     })
-    node.on('join', ({ yours }: { yours: string[] }, { src }) => {
+    node.on('join', ({ yours: descendants }: { yours: string[] }, { src }) => {
       this.#outboxes.set(src, [])
-      this.#invite(yours)
+      this.#invite(descendants)
     })
     node.on('broadcast', ({ message }) => {
-      this.#take([message], undefined)
+      this.#receive([message], undefined)
       return { type: 'broadcast_ok' }
     })
-    node.on('values', ({ values }, { src }) => this.#take(values, src))
+    node.on('values', ({ values }, { src }) => this.#receive(values, src))
     node.on('tree_info', () => ({
       type: 'tree_info_ok',
       neighbors: [...this.#outboxes.keys()],
-      message_count: this.#copies,
+      message_count: this.#messageCount,
     }))
     node.on('read', () => ({ type: 'read_ok', messages: [...this.#known] }))
   }
 
-  /** Deals these nodes out to the first few of them, who become this node's children. */
+  /** Makes the first few nodes children of this one and assigns the rest to them round-robin. */
   #invite(others: string[]) {
-    for (const [place, child] of others.slice(0, most).entries()) {
-      const yours = others.filter((_, index) => index >= most && index % most === place)
+    for (const [childIndex, child] of others.slice(0, maxChildren).entries()) {
+      const descendants = others.filter(
+        (_, index) => index >= maxChildren && index % maxChildren === childIndex,
+      )
       this.#outboxes.set(child, [])
-      this.#node.send(child, { type: 'join', yours })
+      this.#node.send(child, { type: 'join', yours: descendants })
     }
   }
 
-  #take(values: Value[], source: string | undefined) {
+  #receive(values: Value[], source: string | undefined) {
     for (const value of values) {
       if (this.#known.has(value)) continue
       this.#known.add(value)
-      for (const [neighbour, outbox] of this.#outboxes) if (neighbour !== source) outbox.push(value)
+      for (const [neighbor, outbox] of this.#outboxes) if (neighbor !== source) outbox.push(value)
     }
-    if (this.#isWaiting) return
-    this.#isWaiting = true
+    if (this.#isFlushScheduled) return
+    this.#isFlushScheduled = true
     this.#node.after(15, () => this.#flush())
   }
 
   #flush() {
-    this.#isWaiting = false
-    for (const [neighbour, outbox] of this.#outboxes) {
+    this.#isFlushScheduled = false
+    for (const [neighbor, outbox] of this.#outboxes) {
       const values = outbox.splice(0)
       if (values.length === 0) continue
-      this.#copies += values.length
-      this.#node.send(neighbour, { type: 'values', values })
+      this.#messageCount += values.length
+      this.#node.send(neighbor, { type: 'values', values })
     }
   }
 }

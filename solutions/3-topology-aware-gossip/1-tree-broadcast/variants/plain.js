@@ -1,32 +1,32 @@
-/*
- * Built in plain JavaScript, with as many children as the limit on neighbours leaves room for: seven. Every value
- * travels with its hops, is asked to be confirmed, and is sent again after 300 ms of silence.
+/**
+ * Uses the widest tree that the neighbor limit allows: seven children per node. Each forward carries a hop
+ * count and is retried every 300 ms until it's acked.
  */
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {
-  const names = node.nodeIds.slice()
-  const parentOf = (place) => (place === 0 ? -1 : Math.floor((place - 1) / 7))
-  const me = names.indexOf(node.id)
-  const tree = names.filter((_, place) => parentOf(place) === me || place === parentOf(me))
+  const ids = node.nodeIds.slice()
+  const parentOf = (index) => (index === 0 ? -1 : Math.floor((index - 1) / 7))
+  const ownIndex = ids.indexOf(node.id)
+  const neighbors = ids.filter((_, index) => parentOf(index) === ownIndex || index === parentOf(ownIndex))
   /** @type {(string | number)[]} */
   const known = []
   let sent = 0
 
-  function tell(id, value, hops) {
+  function forward(id, value, hops) {
     sent += 1
-    const ask = () =>
+    const attempt = () =>
       node.rpc(id, { type: 'pass-on', item: value, hops }, { timeoutMs: 300 }).catch((error) => {
         node.log(`${id} did not take it: ${error.message}`)
-        ask()
+        attempt()
       })
-    ask()
+    attempt()
   }
 
   function learn(value, from, hops) {
     if (known.indexOf(value) !== -1) return
     known.push(value)
-    for (const id of tree) if (id !== from) tell(id, value, hops + 1)
+    for (const id of neighbors) if (id !== from) forward(id, value, hops + 1)
   }
 
   node.on('topology', (_body, message) => {
@@ -43,7 +43,7 @@ export default function (node) {
     learn(body.item, message.src, body.hops)
   })
 
-  node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: tree, message_count: sent }))
+  node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors, message_count: sent }))
 
   node.on('read', () => ({ type: 'read_ok', messages: known.slice() }))
 }

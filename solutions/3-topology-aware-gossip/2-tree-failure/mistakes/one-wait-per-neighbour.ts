@@ -1,32 +1,32 @@
+/** Bug: tracks one pending ack per neighbor, so each value overwrites the previous one. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
-type Waiting = { message: Value; since: number }
+type Forward = { message: Value; since: number }
 
-/** Waits for each neighbour with one value: the next one takes its place. */
 export default function (node: Node) {
-  const neighbours = neighboursOf(node.nodeIds, node.id)
+  const neighbors = neighborsOf(node.nodeIds, node.id)
   const seen = new Set<Value>()
-  const waiting = new Map<string, Waiting>()
+  const pendingAcks = new Map<string, Forward>()
   let failures = 0
-  let direct = 0
+  let directCount = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
 
   node.on('broadcast', ({ message }, { src }) => {
-    if (neighbours.includes(src)) node.send(src, { type: 'broadcast_ack', message })
+    if (neighbors.includes(src)) node.send(src, { type: 'broadcast_ack', message })
     if (seen.has(message)) return { type: 'broadcast_ok' }
     seen.add(message)
-    for (const id of neighbours) {
+    for (const id of neighbors) {
       if (id === src) continue
       node.send(id, { type: 'broadcast', message })
-      waiting.set(id, { message, since: node.now() })
+      pendingAcks.set(id, { message, since: node.now() })
     }
     return { type: 'broadcast_ok' }
   })
 
   node.on('broadcast_ack', ({ message }, { src }) => {
-    if (waiting.get(src)?.message === message) waiting.delete(src)
+    if (pendingAcks.get(src)?.message === message) pendingAcks.delete(src)
   })
 
   node.on('direct', ({ message }) => {
@@ -36,38 +36,36 @@ export default function (node: Node) {
   node.on('check_acks', () => {
     let timedOut = 0
     let sent = 0
-    for (const [silent, { message, since }] of waiting) {
+    for (const [suspect, { message, since }] of pendingAcks) {
       if (node.now() - since < 500) continue
-      waiting.delete(silent)
+      pendingAcks.delete(suspect)
       timedOut++
-      for (const id of behind(node.nodeIds, silent, node.id)) {
+      for (const id of nodesVia(node.nodeIds, suspect, node.id)) {
         node.send(id, { type: 'direct', message })
         sent++
       }
     }
     failures += timedOut
-    direct += sent
-    return { type: 'check_acks_ok', pending: waiting.size, timed_out: timedOut, direct_sent: sent }
+    directCount += sent
+    return { type: 'check_acks_ok', pending: pendingAcks.size, timed_out: timedOut, direct_sent: sent }
   })
 
   node.on('failure_stats', () => ({
     type: 'failure_stats_ok',
     total_failures: failures,
-    direct_deliveries: direct,
+    direct_deliveries: directCount,
   }))
-  node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: neighbours, message_count: 0 }))
+  node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors, message_count: 0 }))
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** In a binary tree over the list of nodes. */
-function neighboursOf(ids: readonly string[], id: string): string[] {
-  const place = ids.indexOf(id)
-  const places = [Math.floor((place - 1) / 2), 2 * place + 1, 2 * place + 2]
-  return places.flatMap((other) => ids[other] ?? [])
+function neighborsOf(ids: readonly string[], id: string): string[] {
+  const index = ids.indexOf(id)
+  const indexes = [Math.floor((index - 1) / 2), 2 * index + 1, 2 * index + 2]
+  return indexes.flatMap((i) => ids[i] ?? [])
 }
 
-/** The neighbour and everybody behind it. */
-function behind(ids: readonly string[], neighbour: string, me: string): string[] {
-  const further = neighboursOf(ids, neighbour).filter((id) => id !== me)
-  return [neighbour, ...further.flatMap((id) => behind(ids, id, neighbour))]
+function nodesVia(ids: readonly string[], neighbor: string, self: string): string[] {
+  const downstream = neighborsOf(ids, neighbor).filter((id) => id !== self)
+  return [neighbor, ...downstream.flatMap((id) => nodesVia(ids, id, neighbor))]
 }

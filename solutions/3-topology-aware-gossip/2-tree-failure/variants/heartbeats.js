@@ -1,82 +1,89 @@
 /**
- * Acknowledges at once, and watches the neighbours' pulse: when one is silent for too long, the values that it was
- * sent shortly before go to its side of the tree again, acknowledged or not. One timer for each value and neighbour.
+ * Acks immediately and detects crashes with heartbeats. A neighbor may crash between acking and forwarding,
+ * so when its heartbeats stop, recent values go directly to its side of the tree.
  * @param {import('gossip-workbench').Node} node
  */
 export default function (node) {
   const ids = node.nodeIds
-  const place = ids.indexOf(node.id)
-  // Two rows of at most seven children each, and so on down.
-  const up = place === 0 ? [] : [ids[Math.floor((place - 1) / 7)]]
-  const down = ids.filter((_, other) => other > 0 && Math.floor((other - 1) / 7) === place)
-  const neighbours = [...up, ...down]
+  const index = ids.indexOf(node.id)
+  // Each node has up to seven children.
+  const parent = index === 0 ? [] : [ids[Math.floor((index - 1) / 7)]]
+  const ownChildren = ids.filter(
+    (_, otherIndex) => otherIndex > 0 && Math.floor((otherIndex - 1) / 7) === index,
+  )
+  const neighbors = [...parent, ...ownChildren]
   const seen = new Set()
-  /** @type {Map<string, { heardAt: number, isSilent: boolean, recent: { message: number | string, at: number }[] }>} */
-  const pulses = new Map(neighbours.map((id) => [id, { heardAt: node.now(), isSilent: false, recent: [] }]))
+  /** @type {Map<string, { lastHeartbeatAt: number, isSuspected: boolean, recent: { message: number | string, at: number }[] }>} */
+  const monitors = new Map(
+    neighbors.map((id) => [id, { lastHeartbeatAt: node.now(), isSuspected: false, recent: [] }]),
+  )
   /** @type {Map<string, import('gossip-workbench').Timer>} */
   const timers = new Map()
   let failures = 0
-  let direct = 0
+  let directDeliveries = 0
   let forwarded = 0
 
   /** @param {string} id @returns {string[]} */
-  const below = (id) => {
-    const children = ids.filter((_, other) => other > 0 && ids[Math.floor((other - 1) / 7)] === id)
-    return [id, ...children.flatMap(below)]
+  const subtree = (id) => {
+    const children = ids.filter(
+      (_, otherIndex) => otherIndex > 0 && ids[Math.floor((otherIndex - 1) / 7)] === id,
+    )
+    return [id, ...children.flatMap(subtree)]
   }
 
-  /** @param {string} neighbour @param {number | string} message */
-  const deliver = (neighbour, message) => {
-    const mine = new Set(below(node.id))
-    const side = up.includes(neighbour) ? ids.filter((id) => !mine.has(id)) : below(neighbour)
-    for (const id of side) {
+  /** @param {string} neighbor @param {number | string} message */
+  const sendDirectly = (neighbor, message) => {
+    const ownSubtree = new Set(subtree(node.id))
+    const recipients = parent.includes(neighbor) ? ids.filter((id) => !ownSubtree.has(id)) : subtree(neighbor)
+    for (const id of recipients) {
       node.send(id, { type: 'rescue', messages: [message] })
-      direct++
+      directDeliveries++
     }
   }
 
-  /** @param {string} neighbour @param {number | string} message */
-  const keyOf = (neighbour, message) => JSON.stringify([neighbour, message])
+  /** @param {string} neighbor @param {number | string} message */
+  const keyOf = (neighbor, message) => JSON.stringify([neighbor, message])
 
   /** @param {number | string} message @param {string} src */
   const spread = (message, src) => {
     if (seen.has(message)) return
     seen.add(message)
-    for (const neighbour of neighbours) {
-      if (neighbour === src) continue
-      node.send(neighbour, { type: 'broadcast', message })
+    for (const neighbor of neighbors) {
+      if (neighbor === src) continue
+      node.send(neighbor, { type: 'broadcast', message })
       forwarded++
-      pulses.get(neighbour)?.recent.push({ message, at: node.now() })
+      monitors.get(neighbor)?.recent.push({ message, at: node.now() })
       const timer = node.after(500, () => {
-        timers.delete(keyOf(neighbour, message))
+        timers.delete(keyOf(neighbor, message))
         failures++
-        deliver(neighbour, message)
-        const pulse = pulses.get(neighbour)
-        if (pulse !== undefined) pulse.recent = pulse.recent.filter((one) => one.message !== message)
+        sendDirectly(neighbor, message)
+        const monitor = monitors.get(neighbor)
+        if (monitor !== undefined)
+          monitor.recent = monitor.recent.filter((entry) => entry.message !== message)
       })
-      timers.set(keyOf(neighbour, message), timer)
+      timers.set(keyOf(neighbor, message), timer)
     }
   }
 
   node.every(100, () => {
-    for (const [neighbour, pulse] of pulses) {
-      node.send(neighbour, { type: 'pulse' })
+    for (const [neighbor, monitor] of monitors) {
+      node.send(neighbor, { type: 'pulse' })
       const now = node.now()
-      // One that was still heard of a second after a value came has sent it on.
-      pulse.recent = pulse.recent.filter(({ at }) => pulse.heardAt - at < 1000)
-      const wasSilent = pulse.isSilent
-      pulse.isSilent = now - pulse.heardAt > 400
-      if (!pulse.isSilent || wasSilent) continue
-      for (const { message } of pulse.recent) {
-        if (!timers.has(keyOf(neighbour, message))) deliver(neighbour, message)
+      // A neighbor that was still alive a second after we sent a value has forwarded it.
+      monitor.recent = monitor.recent.filter(({ at }) => monitor.lastHeartbeatAt - at < 1000)
+      const wasSuspected = monitor.isSuspected
+      monitor.isSuspected = now - monitor.lastHeartbeatAt > 400
+      if (!monitor.isSuspected || wasSuspected) continue
+      for (const { message } of monitor.recent) {
+        if (!timers.has(keyOf(neighbor, message))) sendDirectly(neighbor, message)
       }
-      pulse.recent = pulse.recent.filter(({ message }) => timers.has(keyOf(neighbour, message)))
+      monitor.recent = monitor.recent.filter(({ message }) => timers.has(keyOf(neighbor, message)))
     }
   })
 
   node.on('pulse', (_, { src }) => {
-    const pulse = pulses.get(src)
-    if (pulse !== undefined) pulse.heardAt = node.now()
+    const monitor = monitors.get(src)
+    if (monitor !== undefined) monitor.lastHeartbeatAt = node.now()
   })
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -105,8 +112,8 @@ export default function (node) {
   node.on('failure_stats', () => ({
     type: 'failure_stats_ok',
     total_failures: failures,
-    direct_deliveries: direct,
+    direct_deliveries: directDeliveries,
   }))
-  node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: neighbours, message_count: forwarded }))
+  node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors, message_count: forwarded }))
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }

@@ -2,17 +2,17 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-/** What this node still waits for before it can say that everybody behind it has a value. */
-type Errand = { from: string | undefined; since: number; open: Set<string> }
+/** A forwarded value that is still waiting for acks from downstream neighbors. */
+type PendingForward = { from: string | undefined; since: number; unacked: Set<string> }
 
 /**
- * An acknowledgement here means that the whole subtree has the value: it goes out when those of all neighbours behind
- * have come, so there is nothing else that need be checked. When somebody is silent, everybody on the way to it waits
- * in vain, and all of them send directly.
+ * A node acks only after all its downstream neighbors have, so an ack covers the whole subtree. The trade-off
+ * is redundant traffic: when a node crashes, every node upstream of it times out and falls back to direct
+ * delivery.
  */
 export default function (node: Node) {
   const tree = new Tree(node.nodeIds)
-  const errands = new Map<Value, Errand>()
+  const forwards = new Map<Value, PendingForward>()
   const seen = new Set<Value>()
   const total = { failures: 0, direct: 0, forwarded: 0 }
 
@@ -20,10 +20,10 @@ export default function (node: Node) {
     if (to !== undefined) node.send(to, { type: 'broadcast_ack', message })
   }
 
-  function settle(message: Value, errand: Errand) {
-    if (errand.open.size > 0) return
-    errands.delete(message)
-    acknowledge(message, errand.from)
+  function ackIfComplete(message: Value, forward: PendingForward) {
+    if (forward.unacked.size > 0) return
+    forwards.delete(message)
+    acknowledge(message, forward.from)
   }
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -31,24 +31,24 @@ export default function (node: Node) {
   node.on('broadcast', ({ message }, { src }) => {
     const from = node.nodeIds.includes(src) ? src : undefined
     if (seen.has(message)) {
-      if (!errands.has(message)) acknowledge(message, from)
+      if (!forwards.has(message)) acknowledge(message, from)
       return { type: 'broadcast_ok' }
     }
     seen.add(message)
-    const behind = tree.neighbours(node.id).filter((id) => id !== src)
-    for (const id of behind) node.send(id, { type: 'broadcast', message })
-    total.forwarded += behind.length
-    const errand = { from, since: node.now(), open: new Set(behind) }
-    errands.set(message, errand)
-    settle(message, errand)
+    const downstream = tree.neighbors(node.id).filter((id) => id !== src)
+    for (const id of downstream) node.send(id, { type: 'broadcast', message })
+    total.forwarded += downstream.length
+    const forward = { from, since: node.now(), unacked: new Set(downstream) }
+    forwards.set(message, forward)
+    ackIfComplete(message, forward)
     return { type: 'broadcast_ok' }
   })
 
   node.on('broadcast_ack', ({ message }, { src }) => {
-    const errand = errands.get(message)
-    if (errand === undefined) return
-    errand.open.delete(src)
-    settle(message, errand)
+    const forward = forwards.get(message)
+    if (forward === undefined) return
+    forward.unacked.delete(src)
+    ackIfComplete(message, forward)
   })
 
   node.on('delivery', ({ message }) => {
@@ -58,22 +58,22 @@ export default function (node: Node) {
   node.on('check_acks', () => {
     let timedOut = 0
     let sent = 0
-    for (const [message, errand] of errands) {
-      if (node.now() - errand.since < 500) continue
-      for (const silent of errand.open) {
+    for (const [message, forward] of forwards) {
+      if (node.now() - forward.since < 500) continue
+      for (const unresponsive of forward.unacked) {
         timedOut++
-        for (const id of tree.behind(silent, node.id)) {
+        for (const id of tree.downstream(unresponsive, node.id)) {
           node.send(id, { type: 'delivery', message })
           sent++
         }
       }
-      errand.open.clear()
-      settle(message, errand)
+      forward.unacked.clear()
+      ackIfComplete(message, forward)
     }
     total.failures += timedOut
     total.direct += sent
     let pending = 0
-    for (const { open } of errands.values()) pending += open.size
+    for (const { unacked } of forwards.values()) pending += unacked.size
     return { type: 'check_acks_ok', pending, timed_out: timedOut, direct_sent: sent }
   })
 
@@ -82,13 +82,13 @@ export default function (node: Node) {
   })
 
   node.on('tree_info', () => {
-    return { type: 'tree_info_ok', neighbors: tree.neighbours(node.id), message_count: total.forwarded }
+    return { type: 'tree_info_ok', neighbors: tree.neighbors(node.id), message_count: total.forwarded }
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-/** Each node but the first hangs on one of those before it, three on each. */
+/** A tree with up to three children per node, laid out like a heap. */
 class Tree {
   readonly #ids: readonly string[]
 
@@ -96,18 +96,20 @@ class Tree {
     this.#ids = ids
   }
 
-  neighbours(id: string): string[] {
-    const place = this.#ids.indexOf(id)
-    const parent = Math.floor((place - 1) / 3)
+  neighbors(id: string): string[] {
+    const index = this.#ids.indexOf(id)
+    const parent = Math.floor((index - 1) / 3)
     return this.#ids.filter(
-      (_, other) => (place > 0 && other === parent) || (other > 0 && Math.floor((other - 1) / 3) === place),
+      (_, otherIndex) =>
+        (index > 0 && otherIndex === parent) ||
+        (otherIndex > 0 && Math.floor((otherIndex - 1) / 3) === index),
     )
   }
 
-  /** Who is behind this neighbour, the neighbour left out: it has been sent the value already. */
-  behind(neighbour: string, me: string): string[] {
-    return this.neighbours(neighbour)
-      .filter((id) => id !== me)
-      .flatMap((id) => [id, ...this.behind(id, neighbour)])
+  /** Returns the nodes beyond this neighbor. Excludes the neighbor, which was already sent the value. */
+  downstream(neighbor: string, self: string): string[] {
+    return this.neighbors(neighbor)
+      .filter((id) => id !== self)
+      .flatMap((id) => [id, ...this.downstream(id, neighbor)])
   }
 }

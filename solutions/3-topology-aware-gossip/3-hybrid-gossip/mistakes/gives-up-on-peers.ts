@@ -1,4 +1,4 @@
-/** Wrong: a peer that did not answer once is never asked again. After a partition each side has struck off the other. */
+/** Bug: drops a peer forever after one timeout, so gossip never crosses a healed partition. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -7,9 +7,9 @@ type Item = { value: Value; hops: number }
 
 export default function (node: Node) {
   const known = new Map<Value, Arrival>()
-  const place = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * place + 1, 2 * place + 2, Math.floor((place - 1) / 2)].flatMap(
-    (other) => node.nodeIds[other] ?? [],
+  const index = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * index + 1, 2 * index + 2, Math.floor((index - 1) / 2)].flatMap(
+    (i) => node.nodeIds[i] ?? [],
   )
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -25,22 +25,22 @@ export default function (node: Node) {
     if (known.has(value)) return
     known.set(value, { via, hops, at: node.now() })
     if (via === 'gossip') return
-    for (const neighbour of neighbours) {
-      if (neighbour !== from) node.send(neighbour, { type: 'tree_broadcast', message: value, hops: hops + 1 })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) node.send(neighbor, { type: 'tree_broadcast', message: value, hops: hops + 1 })
     }
   }
 
   const dead = new Set<string>()
-  const asked = new Set<string>()
+  const awaitingReply = new Set<string>()
 
   node.every(200, () => {
     const peers = node.peers.filter((peer) => !dead.has(peer))
     const peer = peers[Math.floor(node.random() * peers.length)]
     if (peer === undefined) return
-    asked.add(peer)
+    awaitingReply.add(peer)
     node.send(peer, { type: 'have', values: [...known.keys()] })
     node.after(150, () => {
-      if (asked.has(peer)) dead.add(peer)
+      if (awaitingReply.has(peer)) dead.add(peer)
     })
   })
 
@@ -52,7 +52,7 @@ export default function (node: Node) {
   })
 
   node.on('lacking', ({ items }: { items: Item[] }, { src }) => {
-    asked.delete(src)
+    awaitingReply.delete(src)
     for (const { value, hops } of items) learn(value, 'gossip', hops, src)
   })
 

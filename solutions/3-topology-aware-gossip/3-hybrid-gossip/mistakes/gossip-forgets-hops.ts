@@ -1,7 +1,4 @@
-/**
- * Wrong: gossip brings values and no hops, and what came by it is taken to have come in one. The node that it came from
- * may have been many hops away from the client.
- */
+/** Bug: gossip omits hop counts, so every gossiped value is recorded as one hop. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,9 +6,9 @@ type Arrival = { via: 'tree' | 'gossip'; hops: number; at: number }
 
 export default function (node: Node) {
   const known = new Map<Value, Arrival>()
-  const place = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * place + 1, 2 * place + 2, Math.floor((place - 1) / 2)].flatMap(
-    (other) => node.nodeIds[other] ?? [],
+  const index = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * index + 1, 2 * index + 2, Math.floor((index - 1) / 2)].flatMap(
+    (i) => node.nodeIds[i] ?? [],
   )
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -27,8 +24,8 @@ export default function (node: Node) {
     if (known.has(value)) return
     known.set(value, { via, hops, at: node.now() })
     if (via === 'gossip') return
-    for (const neighbour of neighbours) {
-      if (neighbour !== from) node.send(neighbour, { type: 'tree_broadcast', message: value, hops: hops + 1 })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) node.send(neighbor, { type: 'tree_broadcast', message: value, hops: hops + 1 })
     }
   }
 

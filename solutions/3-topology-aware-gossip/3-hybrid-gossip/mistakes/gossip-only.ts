@@ -1,7 +1,4 @@
-/**
- * Wrong: there is no tree. A node stores what it is given, and tells two random peers all it knows whenever its timer rings.
- * Nothing is lost, and every value takes several rounds.
- */
+/** Bug: no tree. Gossip delivers every value, but takes several rounds. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -23,10 +20,10 @@ export default function (node: Node) {
   }
 
   node.every(200, () => {
-    const urn = [...node.peers]
+    const candidates = [...node.peers]
     const items = [...known].map(([value, { hops }]) => ({ value, hops: hops + 1 }))
-    for (let left = 2; left > 0 && urn.length > 0 && items.length > 0; left--) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
+    for (let remaining = 2; remaining > 0 && candidates.length > 0 && items.length > 0; remaining--) {
+      const [peer = ''] = candidates.splice(Math.floor(node.random() * candidates.length), 1)
       node.send(peer, { type: 'gossip', items })
     }
   })

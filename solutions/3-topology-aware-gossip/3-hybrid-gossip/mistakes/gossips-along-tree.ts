@@ -1,6 +1,4 @@
-/**
- * Wrong: a round tells a neighbour in the tree. Where a node has crashed, gossip ends where the tree does.
- */
+/** Bug: gossips only with tree neighbors, so it can't route around a crashed node. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,9 +7,9 @@ type Item = { value: Value; hops: number }
 
 export default function (node: Node) {
   const known = new Map<Value, Arrival>()
-  const place = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * place + 1, 2 * place + 2, Math.floor((place - 1) / 2)].flatMap(
-    (other) => node.nodeIds[other] ?? [],
+  const index = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * index + 1, 2 * index + 2, Math.floor((index - 1) / 2)].flatMap(
+    (i) => node.nodeIds[i] ?? [],
   )
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -27,13 +25,13 @@ export default function (node: Node) {
     if (known.has(value)) return
     known.set(value, { via, hops, at: node.now() })
     if (via === 'gossip') return
-    for (const neighbour of neighbours) {
-      if (neighbour !== from) node.send(neighbour, { type: 'tree_broadcast', message: value, hops: hops + 1 })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) node.send(neighbor, { type: 'tree_broadcast', message: value, hops: hops + 1 })
     }
   }
 
   node.every(200, () => {
-    const peer = neighbours[Math.floor(node.random() * neighbours.length)]
+    const peer = neighbors[Math.floor(node.random() * neighbors.length)]
     const items = [...known]
       .filter(([, { at }]) => node.now() - at >= 500)
       .map(([value, { hops }]) => ({ value, hops: hops + 1 }))

@@ -1,7 +1,4 @@
-/**
- * Wrong: gossip tells all that a node knows, what has just come too. It races the tree and often wins, so that a part of
- * the values comes the dear way.
- */
+/** Bug: gossips values that have only just arrived, so gossip races the tree and often wins. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -10,9 +7,9 @@ type Item = { value: Value; hops: number }
 
 export default function (node: Node) {
   const known = new Map<Value, Arrival>()
-  const place = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * place + 1, 2 * place + 2, Math.floor((place - 1) / 2)].flatMap(
-    (other) => node.nodeIds[other] ?? [],
+  const index = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * index + 1, 2 * index + 2, Math.floor((index - 1) / 2)].flatMap(
+    (i) => node.nodeIds[i] ?? [],
   )
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -28,8 +25,8 @@ export default function (node: Node) {
     if (known.has(value)) return
     known.set(value, { via, hops, at: node.now() })
     if (via === 'gossip') return
-    for (const neighbour of neighbours) {
-      if (neighbour !== from) node.send(neighbour, { type: 'tree_broadcast', message: value, hops: hops + 1 })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) node.send(neighbor, { type: 'tree_broadcast', message: value, hops: hops + 1 })
     }
   }
 

@@ -1,6 +1,4 @@
-/**
- * Wrong: a node passes a value on with the hops it got it with. Everybody is one hop away from everywhere.
- */
+/** Bug: doesn't increment the hop count when forwarding, so it never exceeds 1. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -9,9 +7,9 @@ type Item = { value: Value; hops: number }
 
 export default function (node: Node) {
   const known = new Map<Value, Arrival>()
-  const place = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * place + 1, 2 * place + 2, Math.floor((place - 1) / 2)].flatMap(
-    (other) => node.nodeIds[other] ?? [],
+  const index = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * index + 1, 2 * index + 2, Math.floor((index - 1) / 2)].flatMap(
+    (i) => node.nodeIds[i] ?? [],
   )
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -27,13 +25,13 @@ export default function (node: Node) {
     if (known.has(value)) return
     known.set(value, { via, hops, at: node.now() })
     if (via === 'gossip') return
-    for (const neighbour of neighbours) {
-      if (neighbour !== from)
-        node.send(neighbour, { type: 'tree_broadcast', message: value, hops: Math.max(1, hops) })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from)
+        node.send(neighbor, { type: 'tree_broadcast', message: value, hops: Math.max(1, hops) })
     }
   }
 
-  // What is new is left to the tree.
+  // Skip recent values, which the tree is still delivering.
   node.every(200, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     const items = [...known]

@@ -1,6 +1,4 @@
-/**
- * Wrong: the counts are of what other nodes brought. A value from the node's own client is known and counts nowhere.
- */
+/** Bug: the delivery counts omit values from the node's own clients. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -11,9 +9,9 @@ export default function (node: Node) {
   const known = new Map<Value, Arrival>()
   let byTree = 0
   let byGossip = 0
-  const place = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * place + 1, 2 * place + 2, Math.floor((place - 1) / 2)].flatMap(
-    (other) => node.nodeIds[other] ?? [],
+  const index = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * index + 1, 2 * index + 2, Math.floor((index - 1) / 2)].flatMap(
+    (i) => node.nodeIds[i] ?? [],
   )
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -31,12 +29,12 @@ export default function (node: Node) {
     if (via === 'gossip') byGossip++
     else if (hops > 0) byTree++
     if (via === 'gossip') return
-    for (const neighbour of neighbours) {
-      if (neighbour !== from) node.send(neighbour, { type: 'tree_broadcast', message: value, hops: hops + 1 })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) node.send(neighbor, { type: 'tree_broadcast', message: value, hops: hops + 1 })
     }
   }
 
-  // What is new is left to the tree.
+  // Skip recent values, which the tree is still delivering.
   node.every(200, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     const items = [...known]

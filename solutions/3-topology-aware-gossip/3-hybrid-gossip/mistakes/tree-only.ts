@@ -1,6 +1,4 @@
-/**
- * Wrong: there is no gossip. What the tree loses is lost, and a node that has crashed cuts off all behind it.
- */
+/** Bug: no gossip, so values lost to a dropped message or a crashed node are never repaired. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -8,9 +6,9 @@ type Arrival = { hops: number }
 
 export default function (node: Node) {
   const known = new Map<Value, Arrival>()
-  const place = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * place + 1, 2 * place + 2, Math.floor((place - 1) / 2)].flatMap(
-    (other) => node.nodeIds[other] ?? [],
+  const index = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * index + 1, 2 * index + 2, Math.floor((index - 1) / 2)].flatMap(
+    (i) => node.nodeIds[i] ?? [],
   )
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -25,8 +23,8 @@ export default function (node: Node) {
   function learn(value: Value, hops: number, from: string) {
     if (known.has(value)) return
     known.set(value, { hops })
-    for (const neighbour of neighbours) {
-      if (neighbour !== from) node.send(neighbour, { type: 'tree_broadcast', message: value, hops: hops + 1 })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) node.send(neighbor, { type: 'tree_broadcast', message: value, hops: hops + 1 })
     }
   }
 

@@ -1,7 +1,4 @@
-/**
- * Wrong: the tree's messages have the name that the clients' have, as in task 3.1. Nobody who sees one can tell that it
- * came along the tree.
- */
+/** Bug: tree messages have type `broadcast` instead of `tree_broadcast`, so the grader can't identify them. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -10,9 +7,9 @@ type Item = { value: Value; hops: number }
 
 export default function (node: Node) {
   const known = new Map<Value, Arrival>()
-  const place = node.nodeIds.indexOf(node.id)
-  const neighbours = [2 * place + 1, 2 * place + 2, Math.floor((place - 1) / 2)].flatMap(
-    (other) => node.nodeIds[other] ?? [],
+  const index = node.nodeIds.indexOf(node.id)
+  const neighbors = [2 * index + 1, 2 * index + 2, Math.floor((index - 1) / 2)].flatMap(
+    (i) => node.nodeIds[i] ?? [],
   )
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -26,12 +23,12 @@ export default function (node: Node) {
     if (known.has(value)) return
     known.set(value, { via, hops, at: node.now() })
     if (via === 'gossip') return
-    for (const neighbour of neighbours) {
-      if (neighbour !== from) node.send(neighbour, { type: 'broadcast', message: value, hops: hops + 1 })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) node.send(neighbor, { type: 'broadcast', message: value, hops: hops + 1 })
     }
   }
 
-  // What is new is left to the tree.
+  // Skip recent values, which the tree is still delivering.
   node.every(200, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     const items = [...known]

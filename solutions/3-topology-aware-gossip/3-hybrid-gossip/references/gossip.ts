@@ -1,4 +1,4 @@
-/* For comparison: every 200 ms each node tells two random peers all it knows. */
+/** Comparison baseline: every 200 ms, each node pushes its full state to two random peers. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -7,9 +7,9 @@ export default function (node: Node) {
   const seen = new Set<Value>()
 
   node.every(200, () => {
-    const urn = [...node.peers]
-    for (let left = 2; left > 0 && urn.length > 0; left--) {
-      const [peer = ''] = urn.splice(Math.floor(node.random() * urn.length), 1)
+    const candidates = [...node.peers]
+    for (let remaining = 2; remaining > 0 && candidates.length > 0; remaining--) {
+      const [peer = ''] = candidates.splice(Math.floor(node.random() * candidates.length), 1)
       node.send(peer, { type: 'gossip', messages: [...seen] })
     }
   })

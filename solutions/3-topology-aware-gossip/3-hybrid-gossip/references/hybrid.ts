@@ -1,22 +1,22 @@
-/* For comparison: a tree for speed, and every 200 ms a random peer is told all, for what the tree lost. */
+/** Comparison baseline: a tree for low latency, plus full-state gossip every 200 ms to repair losses. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  const place = node.nodeIds.indexOf(node.id)
-  /** Up to three children in the order of names, and a parent. */
-  const neighbours = node.nodeIds.filter((_, other) => {
-    const isChild = other > 0 && Math.floor((other - 1) / 3) === place
-    return isChild || (place > 0 && Math.floor((place - 1) / 3) === other)
+  const index = node.nodeIds.indexOf(node.id)
+  /** This node's parent and up to three children. */
+  const neighbors = node.nodeIds.filter((_, otherIndex) => {
+    const isChild = otherIndex > 0 && Math.floor((otherIndex - 1) / 3) === index
+    return isChild || (index > 0 && Math.floor((index - 1) / 3) === otherIndex)
   })
 
   function spread(message: Value, from: string) {
     if (seen.has(message)) return
     seen.add(message)
-    for (const neighbour of neighbours) {
-      if (neighbour !== from) node.send(neighbour, { type: 'tree_broadcast', message })
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) node.send(neighbor, { type: 'tree_broadcast', message })
     }
   }
 

@@ -1,7 +1,6 @@
 /**
- * Built on `await node.rpc`: the tree's messages are answered, and sent again to who is silent; and every 300 ms a node
- * sends a random peer a digest of what it has long known, and where theirs differ, they swap what the other lacks. The
- * values that stand for the difference are asked for by name, which is nearly as good as lazy.
+ * Tree forwards are RPCs, retried on timeout. Every 300 ms, a node also runs push-pull anti-entropy with a
+ * random peer: it sends hashes of its older values, and the two exchange only the missing ones.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -11,84 +10,88 @@ type Item = { value: Value; hops: number }
 export default function (node: Node) {
   const items = new Map<string, Item & { via: string; since: number }>()
   const half = Math.ceil(node.nodeIds.length / 2)
-  const tree = node.nodeIds.filter(
-    (other) => other !== node.id && (above(other) === node.id || above(node.id) === other),
+  const neighbors = node.nodeIds.filter(
+    (id) => id !== node.id && (parentOf(id) === node.id || parentOf(node.id) === id),
   )
 
-  /** The first node has two children, who stand for the two halves of the list, and below them it goes on by twos. */
-  function above(id: string): string | undefined {
-    const place = node.nodeIds.indexOf(id)
-    if (place === 0) return undefined
-    if (place === 1 || place === half) return node.nodeIds[0]
-    const start = place < half ? 1 : half
-    return node.nodeIds[start + Math.floor((place - start - 1) / 2)]
+  /** The root has two children, each the root of a binary tree over half of the nodes. */
+  function parentOf(id: string): string | undefined {
+    const index = node.nodeIds.indexOf(id)
+    if (index === 0) return undefined
+    if (index === 1 || index === half) return node.nodeIds[0]
+    const start = index < half ? 1 : half
+    return node.nodeIds[start + Math.floor((index - start - 1) / 2)]
   }
 
   const keyOf = (value: Value) => JSON.stringify(value)
-  const others = () => [...node.peers].sort(() => node.random() - 0.5)
+  const shufflePeers = () => [...node.peers].sort(() => node.random() - 0.5)
 
-  function settled(): [string, Item][] {
+  function olderItems(): [string, Item][] {
     return [...items].filter(([, { since }]) => node.now() - since > 600)
   }
 
-  function take(value: Value, via: string, hops: number, from: string): void {
+  function learn(value: Value, via: string, hops: number, from: string): void {
     const key = keyOf(value)
     if (items.has(key)) return
     items.set(key, { value, hops, via, since: node.now() })
-    for (const id of tree) if (id !== from) void push(id, { value, hops: hops + 1 }, 3)
+    for (const id of neighbors) if (id !== from) void push(id, { value, hops: hops + 1 }, 3)
   }
 
-  async function push(id: string, item: Item, tries: number): Promise<void> {
+  async function push(id: string, item: Item, attempts: number): Promise<void> {
     try {
       await node.rpc(id, { type: 'tree_broadcast', ...item }, { timeoutMs: 400 })
     } catch {
-      if (tries > 1) await push(id, item, tries - 1)
+      if (attempts > 1) await push(id, item, attempts - 1)
     }
   }
 
-  async function rounds(): Promise<void> {
+  async function gossipLoop(): Promise<void> {
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, 300))
-      const [peer] = others()
-      if (peer !== undefined && settled().length > 0) await swap(peer).catch(() => {})
+      const [peer] = shufflePeers()
+      if (peer !== undefined && olderItems().length > 0) await syncWith(peer).catch(() => {})
     }
   }
 
-  async function swap(peer: string): Promise<void> {
-    const mine = settled().map(([key]) => hash(key))
-    const { lacking, unknown } = await node.rpc(peer, { type: 'compare', digest: mine.sort() })
-    for (const { value, hops } of lacking as Item[]) take(value, 'gossip', hops + 1, peer)
+  async function syncWith(peer: string): Promise<void> {
+    const localHashes = olderItems().map(([key]) => hash(key))
+    const { lacking: missing, unknown } = await node.rpc(peer, {
+      type: 'compare',
+      digest: localHashes.sort(),
+    })
+    for (const { value, hops } of missing as Item[]) learn(value, 'gossip', hops + 1, peer)
     const wanted = new Set<string>(unknown)
-    const given = settled().filter(([key]) => wanted.has(hash(key)))
-    if (given.length > 0) await node.rpc(peer, { type: 'give', given: given.map(([, item]) => item) })
+    const missingItems = olderItems().filter(([key]) => wanted.has(hash(key)))
+    if (missingItems.length > 0)
+      await node.rpc(peer, { type: 'give', given: missingItems.map(([, item]) => item) })
   }
 
   node.on('compare', async ({ digest }) => {
-    const theirs = new Set<string>(digest)
-    const mine = new Set([...items.keys()].map(hash))
+    const remoteHashes = new Set<string>(digest)
+    const localHashes = new Set([...items.keys()].map(hash))
     return {
       type: 'compare_ok',
-      lacking: settled().flatMap(([key, { value, hops }]) =>
-        theirs.has(hash(key)) ? [] : [{ value, hops }],
+      lacking: olderItems().flatMap(([key, { value, hops }]) =>
+        remoteHashes.has(hash(key)) ? [] : [{ value, hops }],
       ),
-      unknown: [...theirs].filter((one) => !mine.has(one)),
+      unknown: [...remoteHashes].filter((itemHash) => !localHashes.has(itemHash)),
     }
   })
 
-  node.on('give', async ({ given }, { src }) => {
-    for (const { value, hops } of given as Item[]) take(value, 'gossip', hops + 1, src)
+  node.on('give', async ({ given: missingItems }, { src }) => {
+    for (const { value, hops } of missingItems as Item[]) learn(value, 'gossip', hops + 1, src)
     return { type: 'give_ok' }
   })
 
   node.on('topology', async () => ({ type: 'topology_ok' }))
 
   node.on('broadcast', async ({ message }, { src }) => {
-    take(message, 'tree', 0, src)
+    learn(message, 'tree', 0, src)
     return { type: 'broadcast_ok' }
   })
 
   node.on('tree_broadcast', async ({ value, hops }, { src }) => {
-    take(value, 'tree', hops, src)
+    learn(value, 'tree', hops, src)
     return { type: 'tree_broadcast_ok' }
   })
 
@@ -99,13 +102,13 @@ export default function (node: Node) {
   })
 
   node.on('hybrid_stats', async () => {
-    const all = Array.from(items.values(), ({ via }) => via)
-    const gossip = all.filter((via) => via === 'gossip').length
+    const routes = Array.from(items.values(), ({ via }) => via)
+    const gossip = routes.filter((via) => via === 'gossip').length
     return {
       type: 'hybrid_stats_ok',
-      tree_deliveries: all.length - gossip,
+      tree_deliveries: routes.length - gossip,
       gossip_deliveries: gossip,
-      total: all.length,
+      total: routes.length,
     }
   })
 
@@ -114,10 +117,10 @@ export default function (node: Node) {
     messages: Array.from(items.values(), ({ value }) => value),
   }))
 
-  void rounds()
+  void gossipLoop()
 }
 
-/** Two 32-bit hashes side by side: a clash among some hundred values is out of the question. */
+/** Concatenates two 32-bit hashes, which makes a collision among a few hundred values very unlikely. */
 function hash(text: string): string {
   let [a, b] = [5381, 52711]
   for (let index = 0; index < text.length; index++) {

@@ -1,22 +1,25 @@
-/*
- * Built in plain JavaScript, without ids: every 400 ms each node tells two random peers all that it has known for a
- * second, values and hops. That is simple, and as eager as can be: no star.
+/**
+ * Eager gossip without IDs: every 400 ms, a node pushes all values at least a second old to two random peers.
+ * This is simple, but resends too many values to earn the star.
  */
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {
   const known = []
   const find = (value) => known.find((item) => item.value === value)
-  const me = node.nodeIds.indexOf(node.id)
-  const tree = node.nodeIds.filter((_, other) => {
-    return other !== me && (Math.floor((other - 1) / 2) === me || Math.floor((me - 1) / 2) === other)
+  const ownIndex = node.nodeIds.indexOf(node.id)
+  const neighbors = node.nodeIds.filter((_, otherIndex) => {
+    return (
+      otherIndex !== ownIndex &&
+      (Math.floor((otherIndex - 1) / 2) === ownIndex || Math.floor((ownIndex - 1) / 2) === otherIndex)
+    )
   })
 
   function learn(value, via, hops, from) {
     if (find(value)) return
     known.push({ value, via, hops, at: Date.now() })
-    // What gossip brought goes along the tree as well: the side that was cut off learns it the faster.
-    for (const id of tree) {
+    // Forward gossiped values along the tree too, so that an isolated subtree catches up faster.
+    for (const id of neighbors) {
       if (id !== from) node.send(id, { type: 'tree_broadcast', payload: { value, hops: hops + 1 } })
     }
   }

@@ -1,4 +1,4 @@
-/** Wrong: each list is added to those before it. */
+/** Bug: `partition` adds to the blocklist instead of replacing it. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -35,7 +35,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
@@ -43,9 +43,9 @@ export default function (node: Node) {
     for (const message of messages) seen.add(message)
   })
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) send(peer, { type: 'state', messages: [...seen] })
   }
 

@@ -1,4 +1,4 @@
-/** Wrong: the handler of "sync" looks at the list, but not what comes back from a "sync" of its own. */
+/** Bug: checks the blocklist for `sync` requests, but not for their replies. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -29,7 +29,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
@@ -42,9 +42,9 @@ export default function (node: Node) {
     return { type: 'sync_ok', messages: [...seen] }
   })
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) {
       if (blocked.has(peer)) dropped++
       else sync(peer).catch(() => {})

@@ -1,4 +1,4 @@
-/** Wrong: while cut off, the filter lets in only the peers that are left, and a client is none. */
+/** Bug: during a partition, the filter admits only unblocked peers, which locks out clients. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -10,8 +10,8 @@ export default function (node: Node) {
 
   node.filter(({ src }) => {
     if (blocked.size === 0) return true
-    const open = node.peers.filter((peer) => !blocked.has(peer))
-    if (open.includes(src)) return true
+    const reachable = node.peers.filter((peer) => !blocked.has(peer))
+    if (reachable.includes(src)) return true
     dropped++
     return false
   })
@@ -37,7 +37,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
@@ -45,9 +45,9 @@ export default function (node: Node) {
     for (const message of messages) seen.add(message)
   })
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) send(peer, { type: 'state', messages: [...seen] })
   }
 

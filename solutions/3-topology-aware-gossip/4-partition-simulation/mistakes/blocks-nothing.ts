@@ -1,4 +1,4 @@
-/** Wrong: the list is kept and told, and nothing else ever looks at it. */
+/** Bug: stores and reports the blocklist, but never enforces it. */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -28,7 +28,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
@@ -36,9 +36,9 @@ export default function (node: Node) {
     for (const message of messages) seen.add(message)
   })
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) node.send(peer, { type: 'state', messages: [...seen] })
   }
 

@@ -1,4 +1,4 @@
-/** Wrong: looks at the list before it sends, and not at all when something arrives. */
+/** Bug: stops sending to blocked peers, but still accepts their messages. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -29,7 +29,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
@@ -37,9 +37,9 @@ export default function (node: Node) {
     for (const message of messages) seen.add(message)
   })
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) send(peer, { type: 'state', messages: [...seen] })
   }
 

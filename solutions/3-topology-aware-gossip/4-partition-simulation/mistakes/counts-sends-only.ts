@@ -1,4 +1,4 @@
-/** Wrong: the filter refuses without counting. */
+/** Bug: doesn't count the inbound messages that the filter drops. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -31,7 +31,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
@@ -39,9 +39,9 @@ export default function (node: Node) {
     for (const message of messages) seen.add(message)
   })
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) send(peer, { type: 'state', messages: [...seen] })
   }
 

@@ -1,4 +1,4 @@
-/** Wrong: the heal tidies up, and sets the count back with the rest. */
+/** Bug: `heal` resets the count of dropped messages. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -36,7 +36,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
@@ -44,9 +44,9 @@ export default function (node: Node) {
     for (const message of messages) seen.add(message)
   })
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) send(peer, { type: 'state', messages: [...seen] })
   }
 

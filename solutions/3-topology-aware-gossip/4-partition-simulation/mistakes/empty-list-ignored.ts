@@ -1,4 +1,4 @@
-/** Wrong: a "partition" with nobody in it is taken for a slip. */
+/** Bug: ignores an empty `blocked` array, which should clear the blocklist. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -35,7 +35,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
@@ -43,9 +43,9 @@ export default function (node: Node) {
     for (const message of messages) seen.add(message)
   })
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) send(peer, { type: 'state', messages: [...seen] })
   }
 

@@ -1,4 +1,4 @@
-/** Wrong: no round takes place while anybody is blocked. */
+/** Bug: skips gossip rounds while any peer is blocked, even with the reachable peers. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string

@@ -1,4 +1,4 @@
-/** Wrong: what blocked peers send is put aside, and read after the heal. */
+/** Bug: buffers messages from blocked peers until the partition heals, instead of dropping them. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -6,7 +6,7 @@ type Value = number | string
 export default function (node: Node) {
   const seen = new Set<Value>()
   let blocked = new Set<string>()
-  let waiting: { src: string; messages: Value[] }[] = []
+  let buffered: { src: string; messages: Value[] }[] = []
   let dropped = 0
 
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -32,31 +32,31 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
   node.on('state', ({ messages }: { messages: Value[] }, { src }) => {
     if (blocked.has(src)) {
       dropped++
-      waiting.push({ src, messages })
+      buffered.push({ src, messages })
       return
     }
     learn(messages)
   })
 
   function catchUp() {
-    for (const { src, messages } of waiting) if (!blocked.has(src)) learn(messages)
-    waiting = waiting.filter(({ src }) => blocked.has(src))
+    for (const { src, messages } of buffered) if (!blocked.has(src)) learn(messages)
+    buffered = buffered.filter(({ src }) => blocked.has(src))
   }
 
   function learn(messages: Value[]) {
     for (const message of messages) seen.add(message)
   }
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) send(peer, { type: 'state', messages: [...seen] })
   }
 

@@ -1,4 +1,4 @@
-/** Wrong: each value is told once, when it comes; what was given up is never made up for. */
+/** Bug: no anti-entropy. Values dropped during a partition are never resent. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string

@@ -1,4 +1,4 @@
-/** Wrong: tells each blocked peer to block this node in return. */
+/** Bug: asks each blocked peer to block this node too, instead of keeping the blocklist local. */
 import type { Body, Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -47,7 +47,7 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    round()
+    gossip()
     return { type: 'broadcast_ok' }
   })
 
@@ -55,9 +55,9 @@ export default function (node: Node) {
     for (const message of messages) seen.add(message)
   })
 
-  node.every(400, round)
+  node.every(400, gossip)
 
-  function round() {
+  function gossip() {
     for (const peer of node.peers) send(peer, { type: 'state', messages: [...seen] })
   }
 

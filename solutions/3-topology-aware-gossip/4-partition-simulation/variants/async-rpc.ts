@@ -1,7 +1,7 @@
 /**
- * Built on `await node.rpc` and without the filter: each peer has a loop of its own, which asks it for what is missing,
- * and looks at the list before the question and again when the answer is there. A blocked peer is not asked at all,
- * so no send is given up: what this node drops are arrivals alone.
+ * Runs one pull loop per peer, without `node.filter`. The loop checks the blocklist before the request and
+ * again on the reply, since it may have changed in between. Blocked peers are skipped, so only inbound
+ * messages count as dropped.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -12,19 +12,19 @@ export default function (node: Node) {
   const blocked = new Set<string>()
   let dropped = 0
 
-  const pause = (ms: number) => new Promise<void>((done) => node.after(ms, done))
+  const sleep = (ms: number) => new Promise<void>((resolve) => node.after(ms, resolve))
 
-  async function follow(peer: string) {
-    await pause(400 * node.random())
+  async function pullLoop(peer: string) {
+    await sleep(400 * node.random())
     for (;;) {
-      await pause(400)
+      await sleep(400)
       if (blocked.has(peer)) continue
       try {
         const { values } = await node.rpc(peer, { type: 'pull', known: seen }, { timeoutMs: 600 })
         if (blocked.has(peer)) dropped++
         else for (const value of values) learn(value)
       } catch {
-        // No answer: it blocks us, or somebody else's list came in between. Later.
+        // Timed out, probably because the peer blocks this node. The next iteration retries.
       }
     }
   }
@@ -45,7 +45,7 @@ export default function (node: Node) {
 
   node.on('partition', async (body) => {
     blocked.clear()
-    for (const name of body.blocked) blocked.add(name)
+    for (const peer of body.blocked) blocked.add(peer)
     return { type: 'partition_ok' }
   })
 
@@ -68,5 +68,5 @@ export default function (node: Node) {
 
   node.on('read', () => ({ type: 'read_ok', messages: seen }))
 
-  for (const peer of node.peers) void follow(peer)
+  for (const peer of node.peers) void pullLoop(peer)
 }

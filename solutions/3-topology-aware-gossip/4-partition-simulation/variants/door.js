@@ -1,45 +1,45 @@
-/*
- * Built in plain JavaScript as a class, a door that every message passes, in and out. Twice a second each node tells
- * two random peers a sum over what it knows; who has another sum answers with all it knows, and is answered likewise.
+/**
+ * All inbound and outbound peer traffic passes through a firewall class. Every 200 ms, a node sends a digest
+ * of its values to two random peers. If the digests differ, they exchange their full state.
  */
 
 /** @typedef {import('gossip-workbench').Node} Node */
 
-class Door {
+class Firewall {
   /** @param {Node} node */
   constructor(node) {
     this.node = node
     /** @type {Record<string, true>} */
-    this.closed = Object.create(null)
-    this.turnedAway = 0
-    node.filter((message) => !this.isClosedTo(message.src))
+    this.blocked = Object.create(null)
+    this.dropped = 0
+    node.filter((message) => !this.dropIfBlocked(message.src))
   }
 
   /** @param {string} peer */
-  isClosedTo(peer) {
-    if (!this.closed[peer] || this.node.peers.indexOf(peer) < 0) return false
-    this.turnedAway += 1
+  dropIfBlocked(peer) {
+    if (!this.blocked[peer] || this.node.peers.indexOf(peer) < 0) return false
+    this.dropped += 1
     return true
   }
 
-  /** @param {string[]} names */
-  close(names) {
-    this.closed = Object.create(null)
-    for (const name of names) this.closed[name] = true
+  /** @param {string[]} peers */
+  setBlocked(peers) {
+    this.blocked = Object.create(null)
+    for (const peer of peers) this.blocked[peer] = true
   }
 
   /** @param {string} peer @param {import('gossip-workbench').Body} body */
   send(peer, body) {
-    if (!this.isClosedTo(peer)) this.node.send(peer, body)
+    if (!this.dropIfBlocked(peer)) this.node.send(peer, body)
   }
 }
 
 /** @param {Node} node */
 export default function (node) {
-  const door = new Door(node)
+  const firewall = new Firewall(node)
   /** @type {Map<string, string | number>} */
   const values = new Map()
-  let sum = 0
+  let checksum = 0
 
   /** @param {string} text */
   function hash(text) {
@@ -48,57 +48,57 @@ export default function (node) {
     return Math.imul(h ^ (h >>> 15), 2246822519) >>> 0
   }
 
-  /** @param {(string | number)[]} list */
-  function learn(list) {
-    for (const value of list) {
+  /** @param {(string | number)[]} incoming */
+  function learn(incoming) {
+    for (const value of incoming) {
       const key = JSON.stringify(value)
       if (values.has(key)) continue
       values.set(key, value)
-      sum = (sum ^ hash(key)) >>> 0
+      checksum = (checksum ^ hash(key)) >>> 0
     }
   }
 
-  const mark = () => `${values.size}:${sum}`
-  const all = () => [...values.values()]
+  const digest = () => `${values.size}:${checksum}`
+  const allValues = () => [...values.values()]
 
   node.every(200, () => {
     const peers = [...node.peers]
-    for (let drawn = 0; drawn < 2 && peers.length > 0; drawn++) {
+    for (let count = 0; count < 2 && peers.length > 0; count++) {
       const [peer] = peers.splice(Math.floor(Math.random() * peers.length), 1)
-      if (peer) door.send(peer, { type: 'mark', mark: mark() })
+      if (peer) firewall.send(peer, { type: 'mark', mark: digest() })
     }
   })
 
   node.on('mark', (body, { src }) => {
-    if (body.mark !== mark()) door.send(src, { type: 'all', values: all(), back: true })
+    if (body.mark !== digest()) firewall.send(src, { type: 'all', values: allValues(), back: true })
   })
 
   node.on('all', (body, { src }) => {
     learn(body.values)
-    if (body.back) door.send(src, { type: 'all', values: all(), back: false })
+    if (body.back) firewall.send(src, { type: 'all', values: allValues(), back: false })
   })
 
   node.on('topology', () => ({ type: 'topology_ok' }))
   node.on('partition', (body) => {
-    door.close(body.blocked)
+    firewall.setBlocked(body.blocked)
     return { type: 'partition_ok' }
   })
   node.on('heal', () => {
-    door.close([])
+    firewall.setBlocked([])
     return { type: 'heal_ok' }
   })
   node.on('partition_status', () => {
-    const blocked = Object.keys(door.closed)
+    const blocked = Object.keys(firewall.blocked)
     return {
       type: 'partition_status_ok',
       blocked,
       is_partitioned: blocked.length > 0,
-      messages_dropped: door.turnedAway,
+      messages_dropped: firewall.dropped,
     }
   })
   node.on('broadcast', (body) => {
     learn([body.message])
     return { type: 'broadcast_ok' }
   })
-  node.on('read', () => ({ type: 'read_ok', messages: all() }))
+  node.on('read', () => ({ type: 'read_ok', messages: allValues() }))
 }

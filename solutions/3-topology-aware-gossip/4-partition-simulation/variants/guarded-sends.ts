@@ -1,7 +1,7 @@
 /**
- * Built without the filter. Every handler for other nodes goes through `fromPeer`, every message to them through
- * `tell`; nothing is ever asked, so there are no answers to let through. New values are told at once, and twice a
- * second a node tells everybody all it knows.
+ * Enforces the blocklist with two wrappers, `onPeerMessage` and `send`, instead of `node.filter`. All peer
+ * messages are one-way, so no RPC reply can bypass them. New values are pushed immediately, and the full
+ * state every 500 ms.
  */
 import type { Body, Node } from 'gossip-workbench'
 
@@ -9,24 +9,24 @@ type Value = number | string
 
 export default function (node: Node) {
   const seen = new Set<Value>()
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   let blocked: string[] = []
-  let lost = 0
+  let dropped = 0
 
-  function tell(peer: string, body: Body) {
-    if (blocked.includes(peer)) lost += 1
+  function send(peer: string, body: Body) {
+    if (blocked.includes(peer)) dropped += 1
     else node.send(peer, body)
   }
 
-  function fromPeer(type: string, run: (body: { messages: Value[] }) => void) {
+  function onPeerMessage(type: string, handler: (body: { messages: Value[] }) => void) {
     node.on(type, (body, { src }) => {
-      if (blocked.includes(src)) lost += 1
-      else run(body)
+      if (blocked.includes(src)) dropped += 1
+      else handler(body)
     })
   }
 
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id] ?? []
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
@@ -41,29 +41,29 @@ export default function (node: Node) {
   })
 
   node.on('partition_status', () => {
-    const names = [...new Set(blocked)].sort()
+    const peers = [...new Set(blocked)].sort()
     return {
       type: 'partition_status_ok',
-      blocked: names,
-      is_partitioned: names.length > 0,
-      messages_dropped: lost,
+      blocked: peers,
+      is_partitioned: peers.length > 0,
+      messages_dropped: dropped,
     }
   })
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    for (const peer of neighbours) tell(peer, { type: 'news', messages: [message] })
+    for (const peer of neighbors) send(peer, { type: 'news', messages: [message] })
     return { type: 'broadcast_ok' }
   })
 
   const learn = ({ messages }: { messages: Value[] }) => {
     for (const message of messages) seen.add(message)
   }
-  fromPeer('news', learn)
-  fromPeer('state', learn)
+  onPeerMessage('news', learn)
+  onPeerMessage('state', learn)
 
   setInterval(() => {
-    for (const peer of neighbours) tell(peer, { type: 'state', messages: [...seen] })
+    for (const peer of neighbors) send(peer, { type: 'state', messages: [...seen] })
   }, 500)
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

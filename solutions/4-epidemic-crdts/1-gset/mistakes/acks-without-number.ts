@@ -1,21 +1,18 @@
+/** Bug: acks have no sequence number, so a late or duplicate ack confirms the next batch, even if it was lost. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
-/**
- * Wrong: a batch is sent until it's acknowledged, but the ack doesn't say which batch it means. One that comes late or
- * twice confirms the next batch, which may have been lost.
- */
 export default function (node: Node) {
   const elements = new Set<Element>()
   const queued = new Map<string, Element[]>(node.peers.map((peer) => [peer, []]))
-  const unconfirmed = new Map<string, Element[]>()
+  const unacked = new Map<string, Element[]>()
 
-  function learn(list: Element[], src: string): number {
-    const news = [...new Set(list)].filter((element) => !elements.has(element))
-    for (const element of news) elements.add(element)
-    for (const [peer, queue] of queued) if (peer !== src) queue.push(...news)
-    return news.length
+  function learn(incoming: Element[], src: string): number {
+    const added = [...new Set(incoming)].filter((element) => !elements.has(element))
+    for (const element of added) elements.add(element)
+    for (const [peer, queue] of queued) if (peer !== src) queue.push(...added)
+    return added.length
   }
 
   node.on('add', ({ element }, { src }) => {
@@ -31,14 +28,14 @@ export default function (node: Node) {
   })
 
   node.on('ack', (_, { src }) => {
-    unconfirmed.delete(src)
+    unacked.delete(src)
   })
 
   node.every(200, () => {
     for (const [peer, queue] of queued) {
-      const batch = unconfirmed.get(peer) ?? queue.splice(0)
+      const batch = unacked.get(peer) ?? queue.splice(0)
       if (batch.length === 0) continue
-      unconfirmed.set(peer, batch)
+      unacked.set(peer, batch)
       node.send(peer, { type: 'batch', elements: batch })
     }
   })

@@ -1,7 +1,4 @@
-/**
- * Wrong: a merge keeps what both sides hold. That obeys the three laws as a union does, but the set shrinks: what one
- * replica alone knows is thrown away.
- */
+/** Bug: merges by intersection instead of union, which discards elements that only one side has. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

@@ -1,7 +1,4 @@
-/**
- * Wrong: elements are kept in an array. A merge leaves out what is there already, but it looks at the array as it was
- * before, so an element that stands in the list twice gets in twice; and "add" does not look at all.
- */
+/** Bug: stores duplicates. `add` never checks for them, and `merge` misses repeats within one request. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

@@ -1,6 +1,4 @@
-/**
- * Wrong: guards against a missing element with if (element), which is false for 0 and "" as well.
- */
+/** Bug: `if (element)` drops the valid elements 0 and "". */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

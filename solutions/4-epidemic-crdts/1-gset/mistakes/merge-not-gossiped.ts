@@ -1,18 +1,15 @@
-/**
- * Wrong: a node gossips what clients added to it, and nothing else. What a client hands over with a merge stays where
- * it was merged.
- */
+/** Bug: gossips only the elements from `add`, so those from a client's `merge` never replicate. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
 export default function (node: Node) {
   const elements = new Set<Element>()
-  const ours = new Set<Element>()
+  const localAdds = new Set<Element>()
 
   node.on('add', ({ element }) => {
     elements.add(element)
-    ours.add(element)
+    localAdds.add(element)
     return { type: 'add_ok' }
   })
 
@@ -23,7 +20,7 @@ export default function (node: Node) {
   })
 
   node.every(200, () => {
-    for (const peer of node.peers) node.send(peer, { type: 'merge', elements: [...ours] })
+    for (const peer of node.peers) node.send(peer, { type: 'merge', elements: [...localAdds] })
   })
 
   node.on('read', () => ({ type: 'read_ok', elements: [...elements] }))

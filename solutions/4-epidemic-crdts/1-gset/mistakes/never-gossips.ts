@@ -1,6 +1,4 @@
-/**
- * Wrong: a fine set, and nobody else hears of it.
- */
+/** Bug: never replicates its state to other nodes. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

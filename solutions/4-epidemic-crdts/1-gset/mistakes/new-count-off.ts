@@ -1,6 +1,4 @@
-/**
- * Wrong: new_count is the size of the set after the merge, not the number of elements that were new.
- */
+/** Bug: `new_count` is the size of the merged set instead of the number of new elements. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

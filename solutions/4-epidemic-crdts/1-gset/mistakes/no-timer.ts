@@ -1,7 +1,4 @@
-/**
- * Wrong: tells the whole set whenever it has grown, and only then. After the last write nobody speaks any more, whoever
- * missed it.
- */
+/** Bug: gossips only when the set grows, so losses after the last write are never repaired. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -9,7 +6,7 @@ type Element = number | string
 export default function (node: Node) {
   const elements = new Set<Element>()
 
-  function take(others: Element[]) {
+  function merge(others: Element[]) {
     const before = elements.size
     for (const element of others) elements.add(element)
     const count = elements.size - before
@@ -18,11 +15,11 @@ export default function (node: Node) {
   }
 
   node.on('add', ({ element }) => {
-    take([element])
+    merge([element])
     return { type: 'add_ok' }
   })
 
-  node.on('merge', ({ elements: others }) => ({ type: 'merge_ok', new_count: take(others) }))
+  node.on('merge', ({ elements: others }) => ({ type: 'merge_ok', new_count: merge(others) }))
 
   node.on('read', () => ({ type: 'read_ok', elements: [...elements] }))
 }

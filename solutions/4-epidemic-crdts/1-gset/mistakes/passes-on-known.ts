@@ -1,6 +1,4 @@
-/**
- * Wrong: gossips whenever gossip comes, whether or not it held anything new. Every message makes three more.
- */
+/** Bug: gossips on every merge, even if nothing changed, which causes a message storm. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

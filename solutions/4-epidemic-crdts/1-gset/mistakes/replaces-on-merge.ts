@@ -1,7 +1,4 @@
-/**
- * Wrong: a merge takes the other's set in place of its own. Two replicas that gossip to each other swap what they hold,
- * and what only one of them knew is soon gone.
- */
+/** Bug: `merge` replaces the local set instead of taking the union. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

@@ -1,6 +1,4 @@
-/**
- * Wrong: the set is an object whose keys are the elements. All keys are strings, so 1 becomes "1".
- */
+/** Bug: stores elements as object keys, which turns 1 into "1". */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {

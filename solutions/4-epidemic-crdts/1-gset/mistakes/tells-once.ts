@@ -1,14 +1,11 @@
-/**
- * Wrong: every 200 ms a node tells everybody what is new to it, and forgets that it was new. What is lost on the way is
- * not told again.
- */
+/** Bug: sends each new element once and never retries. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
 export default function (node: Node) {
   const elements = new Set<Element>()
-  let news: Element[] = []
+  let added: Element[] = []
 
   function learn(element: Element) {
     if (elements.has(element)) return 0
@@ -17,7 +14,7 @@ export default function (node: Node) {
   }
 
   node.on('add', ({ element }) => {
-    if (learn(element) === 1) news.push(element)
+    if (learn(element) === 1) added.push(element)
     return { type: 'add_ok' }
   })
 
@@ -26,15 +23,15 @@ export default function (node: Node) {
     for (const element of others) {
       if (learn(element) === 0) continue
       count++
-      if (!node.peers.includes(src)) news.push(element)
+      if (!node.peers.includes(src)) added.push(element)
     }
     return { type: 'merge_ok', new_count: count }
   })
 
   node.every(200, () => {
-    if (news.length === 0) return
-    for (const peer of node.peers) node.send(peer, { type: 'merge', elements: news })
-    news = []
+    if (added.length === 0) return
+    for (const peer of node.peers) node.send(peer, { type: 'merge', elements: added })
+    added = []
   })
 
   node.on('read', () => ({ type: 'read_ok', elements: [...elements] }))

@@ -1,19 +1,19 @@
-// For each peer the node keeps what that peer has not confirmed, and sends only that, until it has. What comes from
-// a peer need not be told to it. Nothing is sent when nothing is owed.
+// Delta replication: sends each peer only the elements it hasn't acked, and retries until it does. Traffic
+// stops once the replicas converge.
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {
-  const held = new Set()
-  const owed = new Map(node.peers.map((peer) => [peer, new Set()]))
+  const state = new Set()
+  const unacked = new Map(node.peers.map((peer) => [peer, new Set()]))
 
-  function learn(list, from) {
+  function learn(incoming, from) {
     let count = 0
-    for (const element of list) {
-      owed.get(from)?.delete(element)
-      if (held.has(element)) continue
-      held.add(element)
+    for (const element of incoming) {
+      unacked.get(from)?.delete(element)
+      if (state.has(element)) continue
+      state.add(element)
       count += 1
-      for (const [peer, elements] of owed) if (peer !== from) elements.add(element)
+      for (const [peer, elements] of unacked) if (peer !== from) elements.add(element)
     }
     return count
   }
@@ -25,10 +25,10 @@ export default function (node) {
 
   node.on('merge', ({ elements }, { src }) => ({ type: 'merge_ok', new_count: learn(elements, src) }))
 
-  node.on('read', () => ({ type: 'read_ok', elements: Array.from(held) }))
+  node.on('read', () => ({ type: 'read_ok', elements: Array.from(state) }))
 
   setInterval(() => {
-    for (const [peer, elements] of owed) {
+    for (const [peer, elements] of unacked) {
       if (elements.size === 0) continue
       const delta = [...elements]
       node.rpc(peer, { type: 'merge', elements: delta }, { timeoutMs: 300 }).then(

@@ -1,56 +1,56 @@
-/*
- * News is told to everybody the moment it comes. What gets lost is found by counting: every half second a node says
- * how many elements it holds, in a list sorted the same everywhere, and who differs asks for the rest and gives its own.
+/**
+ * Pushes new elements to every peer immediately. To repair losses, nodes compare digests (here, simply the
+ * sorted elements) every 500 ms and exchange their full state on a mismatch.
  */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
 export default function (node: Node) {
-  const byText = new Map<string, Element>()
+  const byKey = new Map<string, Element>()
 
-  const everything = () => [...byText.values()]
-  const digest = () => [...byText.keys()].sort().join(' ')
+  const snapshot = () => [...byKey.values()]
+  const digest = () => [...byKey.keys()].sort().join(' ')
 
-  function take(elements: Element[]): Element[] {
-    const news: Element[] = []
+  function merge(elements: Element[]): Element[] {
+    const added: Element[] = []
     for (const element of elements) {
-      const text = JSON.stringify(element)
-      if (byText.has(text)) continue
-      byText.set(text, element)
-      news.push(element)
+      const key = JSON.stringify(element)
+      if (byKey.has(key)) continue
+      byKey.set(key, element)
+      added.push(element)
     }
-    return news
+    return added
   }
 
-  function announce(news: Element[]) {
-    if (news.length > 0) for (const peer of node.peers) node.send(peer, { type: 'news', news })
+  function announce(added: Element[]) {
+    if (added.length > 0) for (const peer of node.peers) node.send(peer, { type: 'news', news: added })
   }
 
   node.on('add', ({ element }) => {
-    announce(take([element]))
+    announce(merge([element]))
     return { type: 'add_ok' }
   })
   node.on('merge', ({ elements }) => {
-    const news = take(elements)
-    announce(news)
-    return { type: 'merge_ok', new_count: news.length }
+    const added = merge(elements)
+    announce(added)
+    return { type: 'merge_ok', new_count: added.length }
   })
-  node.on('news', ({ news }) => {
-    take(news)
+  node.on('news', ({ news: added }) => {
+    merge(added)
   })
 
   node.on('digest', (body, { src }) => {
-    if (body.digest !== digest()) node.send(src, { type: 'state', elements: everything(), wanted: true })
+    if (body.digest !== digest()) node.send(src, { type: 'state', elements: snapshot(), wanted: true })
   })
   node.on('state', ({ elements, wanted }, { src }) => {
-    take(elements)
-    if (wanted) node.send(src, { type: 'state', elements: everything(), wanted: false })
+    merge(elements)
+    if (wanted) node.send(src, { type: 'state', elements: snapshot(), wanted: false })
   })
 
   node.every(500, () => {
     for (const peer of node.peers) node.send(peer, { type: 'digest', digest: digest() })
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: everything() }))
+  node.on('read', () => ({ type: 'read_ok', elements: snapshot() }))
 }

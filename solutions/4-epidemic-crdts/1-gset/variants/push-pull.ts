@@ -1,6 +1,6 @@
-/*
- * Each round asks one random peer, tells it all and hears all: both sides are merged by one class. A round is awaited,
- * so a peer that cannot be reached costs a time-out, which is short.
+/**
+ * Push-pull anti-entropy: each round exchanges the full state with one random peer. Rounds run one at a time,
+ * so the timeout is short to keep an unreachable peer from stalling gossip.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -24,7 +24,7 @@ class GrowOnlySet {
   }
 }
 
-const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms))
+const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms))
 
 export default function (node: Node) {
   const set = new GrowOnlySet()
@@ -44,7 +44,7 @@ export default function (node: Node) {
 
   async function gossip() {
     for (;;) {
-      await pause(80)
+      await sleep(80)
       const peer = node.peers[Math.floor(Math.random() * node.peers.length)]
       if (peer === undefined) return
       try {
@@ -55,7 +55,7 @@ export default function (node: Node) {
         )
         set.merge(mine)
       } catch {
-        // Lost, or cut off; somebody else next time.
+        // Timed out. The next round retries with a random peer.
       }
     }
   }

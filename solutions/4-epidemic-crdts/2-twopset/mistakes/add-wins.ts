@@ -1,7 +1,4 @@
-/**
- * Wrong: an element that somebody still tells of is taken for added again, and its tombstone dropped. Everybody who has
- * not heard of the removal tells of it, so nothing stays removed.
- */
+/** Bug: merging an add clears the tombstone, so stale replicas resurrect removed elements. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -9,7 +6,7 @@ type Element = number | string
 export default function (node: Node) {
   const added = new Set<Element>()
   const removed = new Set<Element>()
-  const isThere = (element: Element) => added.has(element) && !removed.has(element)
+  const isPresent = (element: Element) => added.has(element) && !removed.has(element)
 
   node.on('add', ({ element }) => {
     added.add(element)
@@ -17,7 +14,7 @@ export default function (node: Node) {
   })
 
   node.on('remove', ({ element }) => {
-    if (!isThere(element)) throw node.error(20, 'not in the set')
+    if (!isPresent(element)) throw node.error(20, 'not in the set')
     removed.add(element)
     return { type: 'remove_ok' }
   })
@@ -37,5 +34,5 @@ export default function (node: Node) {
     }
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isThere) }))
+  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isPresent) }))
 }

@@ -1,6 +1,4 @@
-/**
- * Wrong: a fine set, and nobody else hears of it.
- */
+/** Bug: never replicates its state to other nodes. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -8,7 +6,7 @@ type Element = number | string
 export default function (node: Node) {
   const added = new Set<Element>()
   const removed = new Set<Element>()
-  const isThere = (element: Element) => added.has(element) && !removed.has(element)
+  const isPresent = (element: Element) => added.has(element) && !removed.has(element)
 
   node.on('add', ({ element }) => {
     added.add(element)
@@ -16,7 +14,7 @@ export default function (node: Node) {
   })
 
   node.on('remove', ({ element }) => {
-    if (!isThere(element)) throw node.error(20, 'not in the set')
+    if (!isPresent(element)) throw node.error(20, 'not in the set')
     removed.add(element)
     return { type: 'remove_ok' }
   })
@@ -27,5 +25,5 @@ export default function (node: Node) {
     return { type: 'merge_ok' }
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isThere) }))
+  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isPresent) }))
 }

@@ -1,6 +1,4 @@
-/**
- * Wrong: there is one set, and remove deletes from it. The others still hold the element, and their gossip brings it back.
- */
+/** Bug: no tombstones. Gossip from other replicas resurrects deleted elements. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

@@ -1,7 +1,4 @@
-/**
- * Wrong: an add takes the tombstone away. The element is back, here and for a while, until gossip brings the tombstone
- * again.
- */
+/** Bug: `add` clears the tombstone, so the element reappears until gossip restores the tombstone. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -9,7 +6,7 @@ type Element = number | string
 export default function (node: Node) {
   const added = new Set<Element>()
   const removed = new Set<Element>()
-  const isThere = (element: Element) => added.has(element) && !removed.has(element)
+  const isPresent = (element: Element) => added.has(element) && !removed.has(element)
 
   node.on('add', ({ element }) => {
     removed.delete(element)
@@ -18,7 +15,7 @@ export default function (node: Node) {
   })
 
   node.on('remove', ({ element }) => {
-    if (!isThere(element)) throw node.error(20, 'not in the set')
+    if (!isPresent(element)) throw node.error(20, 'not in the set')
     removed.add(element)
     return { type: 'remove_ok' }
   })
@@ -35,5 +32,5 @@ export default function (node: Node) {
     }
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isThere) }))
+  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isPresent) }))
 }

@@ -1,6 +1,4 @@
-/**
- * Wrong: the tombstone is set before the node looks whether the element is there. What was refused leaves a trace.
- */
+/** Bug: writes the tombstone before validating, so a rejected remove still blocks future adds. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -8,7 +6,7 @@ type Element = number | string
 export default function (node: Node) {
   const added = new Set<Element>()
   const removed = new Set<Element>()
-  const isThere = (element: Element) => added.has(element) && !removed.has(element)
+  const isPresent = (element: Element) => added.has(element) && !removed.has(element)
 
   node.on('add', ({ element }) => {
     added.add(element)
@@ -16,9 +14,9 @@ export default function (node: Node) {
   })
 
   node.on('remove', ({ element }) => {
-    const wasThere = isThere(element)
+    const wasPresent = isPresent(element)
     removed.add(element)
-    if (!wasThere) throw node.error(20, 'not in the set')
+    if (!wasPresent) throw node.error(20, 'not in the set')
     return { type: 'remove_ok' }
   })
 
@@ -34,5 +32,5 @@ export default function (node: Node) {
     }
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isThere) }))
+  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isPresent) }))
 }

@@ -1,6 +1,4 @@
-/**
- * Wrong: remove never refuses. It does nothing where there is nothing to remove, and says that it did.
- */
+/** Bug: removing an absent element succeeds instead of returning error 20. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -8,7 +6,7 @@ type Element = number | string
 export default function (node: Node) {
   const added = new Set<Element>()
   const removed = new Set<Element>()
-  const isThere = (element: Element) => added.has(element) && !removed.has(element)
+  const isPresent = (element: Element) => added.has(element) && !removed.has(element)
 
   node.on('add', ({ element }) => {
     added.add(element)
@@ -16,7 +14,7 @@ export default function (node: Node) {
   })
 
   node.on('remove', ({ element }) => {
-    if (isThere(element)) removed.add(element)
+    if (isPresent(element)) removed.add(element)
     return { type: 'remove_ok' }
   })
 
@@ -32,5 +30,5 @@ export default function (node: Node) {
     }
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isThere) }))
+  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isPresent) }))
 }

@@ -1,6 +1,4 @@
-/**
- * Wrong: remove asks whether the element was ever added, which it still was after it has been removed.
- */
+/** Bug: `remove` ignores tombstones, so removing an element a second time succeeds. */
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
@@ -8,7 +6,7 @@ type Element = number | string
 export default function (node: Node) {
   const added = new Set<Element>()
   const removed = new Set<Element>()
-  const isThere = (element: Element) => added.has(element) && !removed.has(element)
+  const isPresent = (element: Element) => added.has(element) && !removed.has(element)
 
   node.on('add', ({ element }) => {
     added.add(element)
@@ -33,5 +31,5 @@ export default function (node: Node) {
     }
   })
 
-  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isThere) }))
+  node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isPresent) }))
 }

@@ -2,9 +2,9 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
-const everyMs = 200
+const gossipIntervalMs = 200
 
-/** A set that only grows. There is no way to take an element out, and it says so. */
+/** A grow-only set (G-Set). It rejects `remove` as unsupported. */
 export default function (node: Node) {
   const added = new Set<Element>()
 
@@ -21,7 +21,7 @@ export default function (node: Node) {
     for (const element of elements) added.add(element)
   })
 
-  node.every(everyMs, () => {
+  node.every(gossipIntervalMs, () => {
     for (const peer of node.peers) node.send(peer, { type: 'state', elements: [...added] })
   })
 

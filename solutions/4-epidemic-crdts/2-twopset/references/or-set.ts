@@ -1,14 +1,14 @@
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
-/** Names one add, and no other anywhere: who took it, and the how manyth it was there. */
+/** Uniquely identifies an add: the node ID and a per-node sequence number. */
 type Tag = string
 
-const everyMs = 200
+const gossipIntervalMs = 200
 
 /**
- * An observed-remove set: every add has a tag of its own, and a remove takes away the tags that its node has seen. An
- * add that the remover had not seen therefore stays (Shapiro, Preguiça, Baquero and Zawirski, 2011, specification 15).
+ * An observed-remove set (OR-Set). Each add gets a unique tag, and a remove tombstones only the tags its node
+ * has observed, so a concurrent add wins (Shapiro et al., 2011, specification 15).
  */
 export default function (node: Node) {
   const added = new Map<Tag, Element>()
@@ -16,7 +16,7 @@ export default function (node: Node) {
   let adds = 0
 
   const tagsOf = (element: Element) =>
-    [...added].filter(([tag, its]) => its === element && !removed.has(tag)).map(([tag]) => tag)
+    [...added].filter(([tag, tagged]) => tagged === element && !removed.has(tag)).map(([tag]) => tag)
 
   node.on('add', ({ element }) => {
     adds += 1
@@ -36,7 +36,7 @@ export default function (node: Node) {
     for (const tag of body.removed) removed.add(tag)
   })
 
-  node.every(everyMs, () => {
+  node.every(gossipIntervalMs, () => {
     for (const peer of node.peers)
       node.send(peer, { type: 'state', added: [...added], removed: [...removed] })
   })

@@ -1,57 +1,57 @@
-// Removal takes the element out of the set itself and leaves a tombstone: the two sets never overlap. News, adds and
-// tombstones alike, waits for each peer until that peer has confirmed it.
+// Delta replication: adds and tombstones are resent to each peer until it acks them. A remove also deletes
+// the element, so the two sets are disjoint.
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {
   const present = new Set()
-  const graves = new Set()
-  const owed = new Map()
-  for (const peer of node.peers) owed.set(peer, { add_set: new Set(), remove_set: new Set() })
+  const tombstones = new Set()
+  const unacked = new Map()
+  for (const peer of node.peers) unacked.set(peer, { add_set: new Set(), remove_set: new Set() })
 
-  function tellLater(field, element, from) {
-    for (const [peer, news] of owed) if (peer !== from) news[field].add(element)
+  function enqueue(field, element, from) {
+    for (const [peer, pending] of unacked) if (peer !== from) pending[field].add(element)
   }
 
-  function admit(element, from) {
-    if (present.has(element) || graves.has(element)) return
+  function add(element, from) {
+    if (present.has(element) || tombstones.has(element)) return
     present.add(element)
-    tellLater('add_set', element, from)
+    enqueue('add_set', element, from)
   }
 
-  function bury(element, from) {
-    if (graves.has(element)) return
+  function remove(element, from) {
+    if (tombstones.has(element)) return
     present.delete(element)
-    graves.add(element)
-    tellLater('remove_set', element, from)
+    tombstones.add(element)
+    enqueue('remove_set', element, from)
   }
 
   node.on('add', ({ element }, { src }) => {
-    admit(element, src)
+    add(element, src)
     return { type: 'add_ok' }
   })
 
   node.on('remove', ({ element }, { src }) => {
     if (!present.has(element)) throw node.error(20)
-    bury(element, src)
+    remove(element, src)
     return { type: 'remove_ok' }
   })
 
   node.on('merge', ({ add_set, remove_set }, { src }) => {
-    for (const element of remove_set) bury(element, src)
-    for (const element of add_set) admit(element, src)
+    for (const element of remove_set) remove(element, src)
+    for (const element of add_set) add(element, src)
     return { type: 'merge_ok' }
   })
 
   node.on('read', () => ({ type: 'read_ok', elements: [...present] }))
 
   setInterval(async () => {
-    for (const [peer, news] of owed) {
-      const delta = { add_set: [...news.add_set], remove_set: [...news.remove_set] }
+    for (const [peer, pending] of unacked) {
+      const delta = { add_set: [...pending.add_set], remove_set: [...pending.remove_set] }
       if (delta.add_set.length + delta.remove_set.length === 0) continue
       node.rpc(peer, { type: 'merge', ...delta }, { timeoutMs: 200 }).then(
         () => {
           for (const field of ['add_set', 'remove_set'])
-            for (const element of delta[field]) news[field].delete(element)
+            for (const element of delta[field]) pending[field].delete(element)
         },
         () => {},
       )

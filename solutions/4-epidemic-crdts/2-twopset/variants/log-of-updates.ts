@@ -1,6 +1,6 @@
-/*
- * Every node numbers its own updates and keeps all updates of all nodes; a peer is asked for what it has beyond the
- * numbers that are known here. What is in the set is worked out from the log when somebody asks.
+/**
+ * Replicates a log of operations, numbered per origin node. A node sends its log lengths (a version vector)
+ * to its peers, which respond with the updates it's missing. Reads derive the set from the log.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -10,16 +10,18 @@ type Update = { by: string; number: number; does: 'add' | 'remove'; element: Ele
 export default function (node: Node) {
   const log = new Map<string, Update[]>(node.nodeIds.map((id) => [id, []]))
 
-  const all = () => [...log.values()].flat()
+  const allUpdates = () => [...log.values()].flat()
   const elements = () => {
-    const gone = new Set(all().flatMap((update) => (update.does === 'remove' ? [update.element] : [])))
-    const held = new Set(all().flatMap((update) => (update.does === 'add' ? [update.element] : [])))
-    return [...held].filter((element) => !gone.has(element))
+    const removed = new Set(
+      allUpdates().flatMap((update) => (update.does === 'remove' ? [update.element] : [])),
+    )
+    const added = new Set(allUpdates().flatMap((update) => (update.does === 'add' ? [update.element] : [])))
+    return [...added].filter((element) => !removed.has(element))
   }
 
-  function append(does: Update['does'], element: Element) {
-    const mine = log.get(node.id)
-    mine?.push({ by: node.id, number: mine.length, does, element })
+  function append(operation: Update['does'], element: Element) {
+    const ownLog = log.get(node.id)
+    ownLog?.push({ by: node.id, number: ownLog.length, does: operation, element })
   }
 
   node.on('add', ({ element }) => {
@@ -39,14 +41,14 @@ export default function (node: Node) {
   node.on('read', () => ({ type: 'read_ok', elements: elements() }))
 
   node.on('beyond', ({ lengths }, { src }) => {
-    const updates = all().filter(({ by, number }) => number >= (lengths[by] ?? 0))
+    const updates = allUpdates().filter(({ by, number }) => number >= (lengths[by] ?? 0))
     if (updates.length > 0) node.send(src, { type: 'updates', updates })
   })
   node.on('updates', ({ updates }) => {
     for (const update of updates) {
-      const known = log.get(update.by)
-      // In order and each once: what comes too early is asked for again.
-      if (known !== undefined && known.length === update.number) known.push(update)
+      const originLog = log.get(update.by)
+      // Skip duplicates and out-of-order updates. The next round fetches anything still missing.
+      if (originLog !== undefined && originLog.length === update.number) originLog.push(update)
     }
   })
 

@@ -1,6 +1,6 @@
-/*
- * One map instead of two sets: an element is unknown, "in" or "out", and its state only ever moves that way. A merge is
- * the later of the two states. Rounds are awaited and go to one random peer, which answers with its own map.
+/**
+ * Uses one map instead of two sets. An element only moves forward, from unknown to "in" to "out", so a merge
+ * keeps the later phase. Each round is a push-pull exchange with one random peer.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -14,12 +14,12 @@ class Phases {
     return this.#phases.get(element) === 'in'
   }
 
-  take(element: Element, phase: Phase): void {
+  advance(element: Element, phase: Phase): void {
     if (this.#phases.get(element) !== 'out') this.#phases.set(element, phase)
   }
 
   merge(entries: [Element, Phase][]): void {
-    for (const [element, phase] of entries) this.take(element, phase)
+    for (const [element, phase] of entries) this.advance(element, phase)
   }
 
   get entries(): [Element, Phase][] {
@@ -35,17 +35,17 @@ export default function (node: Node) {
   const phases = new Phases()
 
   node.on('add', async ({ element }) => {
-    phases.take(element, 'in')
+    phases.advance(element, 'in')
     return { type: 'add_ok' }
   })
   node.on('remove', async ({ element }) => {
     if (!phases.has(element)) throw node.error(20, `${element} is not here`)
-    phases.take(element, 'out')
+    phases.advance(element, 'out')
     return { type: 'remove_ok' }
   })
   node.on('merge', async ({ add_set, remove_set }) => {
-    for (const element of add_set) phases.take(element, 'in')
-    for (const element of remove_set) phases.take(element, 'out')
+    for (const element of add_set) phases.advance(element, 'in')
+    for (const element of remove_set) phases.advance(element, 'out')
     return { type: 'merge_ok' }
   })
   node.on('read', () => ({ type: 'read_ok', elements: phases.elements }))
@@ -55,7 +55,7 @@ export default function (node: Node) {
     return { type: 'exchange_ok', entries: phases.entries }
   })
 
-  async function round() {
+  async function gossip() {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
     const { entries } = await node.rpc(
@@ -65,5 +65,5 @@ export default function (node: Node) {
     )
     phases.merge(entries)
   }
-  node.every(100, () => round().catch(() => {}))
+  node.every(100, () => gossip().catch(() => {}))
 }

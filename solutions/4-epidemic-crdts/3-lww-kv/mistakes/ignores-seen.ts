@@ -1,48 +1,48 @@
-/* Wrong: a write beats what this node wrote last, and not what it has heard from others. */
+/** Bug: timestamps advance past this node's own writes, but not past entries from other nodes. */
 import type { Node } from 'gossip-workbench'
 
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 type Entry = { value: Json; ts: number; node: string }
 
 export default function (node: Node) {
-  const held = new Map<string, Entry>()
+  const store = new Map<string, Entry>()
 
-  function take(key: string, entry: Entry): boolean {
-    const mine = held.get(key)
-    if (mine !== undefined && compare(entry, mine) <= 0) return false
-    held.set(key, entry)
+  function merge(key: string, entry: Entry): boolean {
+    const current = store.get(key)
+    if (current !== undefined && compare(entry, current) <= 0) return false
+    store.set(key, entry)
     return true
   }
 
-  function takeAll(entries: { [key: string]: Entry }): number {
+  function mergeAll(entries: { [key: string]: Entry }): number {
     let updated = 0
-    for (const [key, entry] of Object.entries(entries)) if (take(key, entry)) updated++
+    for (const [key, entry] of Object.entries(entries)) if (merge(key, entry)) updated++
     return updated
   }
 
-  let last = 0
+  let lastTs = 0
 
   node.on('write', ({ key, value }) => {
-    last = Math.max(node.now() / 1000, last + 0.001)
-    take(key, { value, ts: last, node: node.id })
-    return { type: 'write_ok', ts: last }
+    lastTs = Math.max(node.now() / 1000, lastTs + 0.001)
+    merge(key, { value, ts: lastTs, node: node.id })
+    return { type: 'write_ok', ts: lastTs }
   })
 
   node.on('kv_read', ({ key }) => {
-    const entry = held.get(key)
+    const entry = store.get(key)
     if (entry === undefined) throw node.error(20, 'not found')
     return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
   })
 
-  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: takeAll(entries) }))
+  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: mergeAll(entries) }))
 
   node.on('gossip', ({ entries }) => {
-    takeAll(entries)
+    mergeAll(entries)
   })
 
   node.every(200, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
-    if (peer !== undefined) node.send(peer, { type: 'gossip', entries: Object.fromEntries(held) })
+    if (peer !== undefined) node.send(peer, { type: 'gossip', entries: Object.fromEntries(store) })
   })
 }
 

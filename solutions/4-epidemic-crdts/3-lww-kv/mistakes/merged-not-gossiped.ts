@@ -1,49 +1,49 @@
-/* Wrong: only what is written here is passed on, and not what a kv_merge brings. */
+/** Bug: gossips only local writes, so entries from `kv_merge` never replicate. */
 import type { Node } from 'gossip-workbench'
 
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 type Entry = { value: Json; ts: number; node: string }
 
 export default function (node: Node) {
-  const held = new Map<string, Entry>()
+  const store = new Map<string, Entry>()
 
-  const mine = new Set<string>()
+  const localKeys = new Set<string>()
 
-  function take(key: string, entry: Entry): boolean {
-    const mine = held.get(key)
-    if (mine !== undefined && compare(entry, mine) <= 0) return false
-    held.set(key, entry)
+  function merge(key: string, entry: Entry): boolean {
+    const current = store.get(key)
+    if (current !== undefined && compare(entry, current) <= 0) return false
+    store.set(key, entry)
     return true
   }
 
-  function takeAll(entries: { [key: string]: Entry }): number {
+  function mergeAll(entries: { [key: string]: Entry }): number {
     let updated = 0
-    for (const [key, entry] of Object.entries(entries)) if (take(key, entry)) updated++
+    for (const [key, entry] of Object.entries(entries)) if (merge(key, entry)) updated++
     return updated
   }
 
   node.on('write', ({ key, value }) => {
-    const ts = Math.max(node.now() / 1000, (held.get(key)?.ts ?? 0) + 0.001)
-    take(key, { value, ts, node: node.id })
-    mine.add(key)
+    const ts = Math.max(node.now() / 1000, (store.get(key)?.ts ?? 0) + 0.001)
+    merge(key, { value, ts, node: node.id })
+    localKeys.add(key)
     return { type: 'write_ok', ts }
   })
 
   node.on('kv_read', ({ key }) => {
-    const entry = held.get(key)
+    const entry = store.get(key)
     if (entry === undefined) throw node.error(20, 'not found')
     return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
   })
 
-  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: takeAll(entries) }))
+  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: mergeAll(entries) }))
 
   node.on('gossip', ({ entries }) => {
-    takeAll(entries)
+    mergeAll(entries)
   })
 
   node.every(200, () => {
     const entries = Object.fromEntries(
-      [...held].filter(([key, entry]) => mine.has(key) && entry.node === node.id),
+      [...store].filter(([key, entry]) => localKeys.has(key) && entry.node === node.id),
     )
     for (const peer of node.peers) node.send(peer, { type: 'gossip', entries })
   })

@@ -1,46 +1,46 @@
-/* Wrong: what is held is exact, and answers round it to milliseconds. */
+/** Bug: replies round timestamps to milliseconds, so they don't match the stored ones. */
 import type { Node } from 'gossip-workbench'
 
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 type Entry = { value: Json; ts: number; node: string }
 
 export default function (node: Node) {
-  const held = new Map<string, Entry>()
+  const store = new Map<string, Entry>()
 
-  function take(key: string, entry: Entry): boolean {
-    const mine = held.get(key)
-    if (mine !== undefined && compare(entry, mine) <= 0) return false
-    held.set(key, entry)
+  function merge(key: string, entry: Entry): boolean {
+    const current = store.get(key)
+    if (current !== undefined && compare(entry, current) <= 0) return false
+    store.set(key, entry)
     return true
   }
 
-  function takeAll(entries: { [key: string]: Entry }): number {
+  function mergeAll(entries: { [key: string]: Entry }): number {
     let updated = 0
-    for (const [key, entry] of Object.entries(entries)) if (take(key, entry)) updated++
+    for (const [key, entry] of Object.entries(entries)) if (merge(key, entry)) updated++
     return updated
   }
 
   node.on('write', ({ key, value }) => {
-    const ts = Math.max(node.now() / 1000, (held.get(key)?.ts ?? 0) + 1e-6)
-    take(key, { value, ts, node: node.id })
+    const ts = Math.max(node.now() / 1000, (store.get(key)?.ts ?? 0) + 1e-6)
+    merge(key, { value, ts, node: node.id })
     return { type: 'write_ok', ts: toMilliseconds(ts) }
   })
 
   node.on('kv_read', ({ key }) => {
-    const entry = held.get(key)
+    const entry = store.get(key)
     if (entry === undefined) throw node.error(20, 'not found')
     return { type: 'kv_read_ok', key, value: entry.value, ts: toMilliseconds(entry.ts) }
   })
 
-  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: takeAll(entries) }))
+  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: mergeAll(entries) }))
 
   node.on('gossip', ({ entries }) => {
-    takeAll(entries)
+    mergeAll(entries)
   })
 
   node.every(200, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
-    if (peer !== undefined) node.send(peer, { type: 'gossip', entries: Object.fromEntries(held) })
+    if (peer !== undefined) node.send(peer, { type: 'gossip', entries: Object.fromEntries(store) })
   })
 }
 

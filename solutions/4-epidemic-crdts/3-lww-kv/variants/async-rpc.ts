@@ -1,6 +1,6 @@
-/*
- * Built without rounds: each peer has a queue of keys that it has not confirmed, and a loop of its own that sends them
- * until it has. Nodes use kv_merge among themselves, so an entry travels in the shape in which clients bring it.
+/**
+ * Delta replication: one loop per peer resends changed keys until the peer acks them. Replicas use the same
+ * `kv_merge` request as clients.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -8,27 +8,27 @@ type Entry = { value: unknown; ts: number; node: string }
 
 export default function (node: Node) {
   const entries = new Map<string, Entry>()
-  const owed = new Map<string, Set<string>>(node.peers.map((peer) => [peer, new Set()]))
+  const unacked = new Map<string, Set<string>>(node.peers.map((peer) => [peer, new Set()]))
 
   function accept(key: string, entry: Entry, from?: string): boolean {
-    const mine = entries.get(key)
-    if (mine !== undefined && !isGreater(entry, mine)) return false
+    const current = entries.get(key)
+    if (current !== undefined && !isGreater(entry, current)) return false
     entries.set(key, entry)
-    for (const [peer, keys] of owed) if (peer !== from) keys.add(key)
+    for (const [peer, keys] of unacked) if (peer !== from) keys.add(key)
     return true
   }
 
-  async function feed(peer: string, keys: Set<string>) {
+  async function replicateTo(peer: string, keys: Set<string>) {
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, 100))
       const batch = [...keys].map((key): [string, Entry | undefined] => [key, entries.get(key)])
       if (batch.length === 0) continue
       try {
         await node.rpc(peer, { type: 'kv_merge', entries: Object.fromEntries(batch) }, { timeoutMs: 300 })
-        // Something newer may have come meanwhile; that is still owed.
+        // A key that changed while the request was in flight must be sent again.
         for (const [key, sent] of batch) if (entries.get(key) === sent) keys.delete(key)
       } catch {
-        // It stays in the queue.
+        // Timed out. The keys stay queued for the next attempt.
       }
     }
   }
@@ -48,12 +48,12 @@ export default function (node: Node) {
   })
 
   node.on('kv_merge', (body, { src }) => {
-    const brought = Object.entries(body.entries as { [key: string]: Entry })
-    const updated = brought.filter(([key, entry]) => accept(key, entry, src)).length
+    const incoming = Object.entries(body.entries as { [key: string]: Entry })
+    const updated = incoming.filter(([key, entry]) => accept(key, entry, src)).length
     return { type: 'kv_merge_ok', updated }
   })
 
-  for (const [peer, keys] of owed) feed(peer, keys)
+  for (const [peer, keys] of unacked) replicateTo(peer, keys)
 }
 
 function isGreater(a: Entry, b: Entry): boolean {

@@ -1,7 +1,6 @@
-/*
- * Built on a clock of its own, which is never behind anything that this node has heard of, whatever the key: a hybrid
- * logical clock (Kulkarni and others, 2014). Nothing is replaced either: the store is a list of all entries ever
- * written, which only grows, and the one that wins is looked for when somebody reads.
+/**
+ * Timestamps come from a hybrid logical clock (Kulkarni et al., 2014), which never falls behind a timestamp
+ * the node has seen for any key. The store is an append-only log, and reads pick the winner.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -17,9 +16,9 @@ class Log {
   }
 
   add(entry: Entry): void {
-    const text = JSON.stringify([entry.key, entry.ts, entry.node])
-    if (this.#known.has(text)) return
-    this.#known.add(text)
+    const id = JSON.stringify([entry.key, entry.ts, entry.node])
+    if (this.#known.has(id)) return
+    this.#known.add(id)
     this.#entries.push(entry)
   }
 
@@ -35,13 +34,13 @@ class Log {
 class HybridClock {
   #last = 0
 
-  /** Greater than everything before. */
+  /** Returns a timestamp greater than any issued or observed so far. */
   tick(now: number): number {
     this.#last = now > this.#last ? now : this.#last + 0.0005
     return this.#last
   }
 
-  hear(ts: number): void {
+  observe(ts: number): void {
     if (ts > this.#last) this.#last = ts
   }
 }
@@ -50,12 +49,12 @@ export default function (node: Node) {
   const log = new Log()
   const clock = new HybridClock()
 
-  function hear(entry: Entry) {
-    clock.hear(entry.ts)
+  function observe(entry: Entry) {
+    clock.observe(entry.ts)
     log.add(entry)
   }
 
-  function tellAll() {
+  function gossip() {
     for (const peer of node.peers) node.send(peer, { type: 'log', entries: log.all })
   }
 
@@ -74,16 +73,16 @@ export default function (node: Node) {
   node.on('kv_merge', (body) => {
     let updated = 0
     for (const [key, entry] of Object.entries<{ value: Json; ts: number; node: string }>(body.entries)) {
-      const before = log.winner(key)
-      hear({ key, value: entry.value, ts: entry.ts, node: entry.node })
-      if (log.winner(key) !== before) updated++
+      const current = log.winner(key)
+      observe({ key, value: entry.value, ts: entry.ts, node: entry.node })
+      if (log.winner(key) !== current) updated++
     }
     return { type: 'kv_merge_ok', updated }
   })
 
-  node.on('log', ({ entries }) => entries.forEach(hear))
+  node.on('log', ({ entries }) => entries.forEach(observe))
 
-  node.every(500, tellAll)
+  node.every(500, gossip)
 }
 
 function beats(a: Entry, b: Entry): boolean {

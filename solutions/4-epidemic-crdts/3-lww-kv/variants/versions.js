@@ -1,6 +1,6 @@
-/*
- * Built in plain JavaScript on a comparison of versions: a node tells a peer the ts and node of each of its keys, the
- * peer answers with the entries that are newer there, and with the keys of which it would like to hear.
+/**
+ * Anti-entropy by version comparison: a node sends the (timestamp, node ID) of each key. The peer responds
+ * with its newer entries and requests the keys for which its own copy is stale or missing.
  */
 
 /** @typedef {{ value: any, ts: number, node: string }} Entry */
@@ -12,8 +12,8 @@ function versionOf({ ts, node }) {
 
 /** @param {any[]} a @param {any[]} b */
 function isLater(a, b) {
-  const place = a.findIndex((part, index) => part !== b[index])
-  return place >= 0 && a[place] > b[place]
+  const firstDifference = a.findIndex((part, index) => part !== b[index])
+  return firstDifference >= 0 && a[firstDifference] > b[firstDifference]
 }
 
 /** @param {import('gossip-workbench').Node} node */
@@ -22,32 +22,32 @@ export default function (node) {
   const store = new Map()
 
   /** @param {[string, Entry][]} entries */
-  function adopt(entries) {
-    let adopted = 0
+  function merge(entries) {
+    let updated = 0
     for (const [key, entry] of entries) {
-      const mine = store.get(key)
-      if (mine && !isLater(versionOf(entry), versionOf(mine))) continue
+      const current = store.get(key)
+      if (current && !isLater(versionOf(entry), versionOf(current))) continue
       store.set(key, entry)
-      adopted++
+      updated++
     }
-    return adopted
+    return updated
   }
 
   node.on('write', ({ key, value }) => {
     const now = Date.now() / 1000
-    const mine = store.get(key)
-    const ts = mine && mine.ts >= now ? mine.ts + 0.001 : now
+    const current = store.get(key)
+    const ts = current && current.ts >= now ? current.ts + 0.001 : now
     store.set(key, { value, ts, node: node.id })
     return { type: 'write_ok', ts }
   })
 
   node.on('kv_read', ({ key }) => {
-    const mine = store.get(key)
-    if (!mine) throw node.error(20)
-    return { type: 'kv_read_ok', key, value: mine.value, ts: mine.ts }
+    const current = store.get(key)
+    if (!current) throw node.error(20)
+    return { type: 'kv_read_ok', key, value: current.value, ts: current.ts }
   })
 
-  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: adopt(Object.entries(entries)) }))
+  node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: merge(Object.entries(entries)) }))
 
   node.on('versions', ({ versions }, { src }) => {
     const theirs = new Map(versions)
@@ -56,8 +56,8 @@ export default function (node) {
       return version === undefined || isLater(versionOf(entry), version)
     })
     const wanted = [...theirs].filter(([key, version]) => {
-      const mine = store.get(key)
-      return mine === undefined || isLater(version, versionOf(mine))
+      const current = store.get(key)
+      return current === undefined || isLater(version, versionOf(current))
     })
     if (newer.length > 0) node.send(src, { type: 'entries', list: newer })
     if (wanted.length > 0) node.send(src, { type: 'wanted', keys: wanted.map(([key]) => key) })
@@ -69,7 +69,7 @@ export default function (node) {
   })
 
   node.on('entries', ({ list }) => {
-    adopt(list)
+    merge(list)
   })
 
   setInterval(() => {

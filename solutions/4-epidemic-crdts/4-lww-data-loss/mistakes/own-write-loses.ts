@@ -1,7 +1,4 @@
-/**
- * Wrong: in lww mode a client's write goes the way of what other nodes send, and only the later clock stays. Where the
- * node's own clock is behind, the write is gone at once.
- */
+/** Bug: in LWW mode, a local write is merged like a remote one, so it's lost if the node's clock is behind. */
 import type { Node } from 'gossip-workbench'
 
 type Vector = { [client: string]: number }
@@ -10,20 +7,20 @@ type Version = { value: unknown; vc: Vector; time: number; by: string }
 export default function (node: Node) {
   let mode = 'vv'
   const store = new Map<string, Version[]>()
-  const highest = new Map<string, Vector>()
+  const maxCounters = new Map<string, Vector>()
 
-  function note(key: string, vc: Vector): Vector {
-    const known = { ...highest.get(key) }
-    for (const client in vc) known[client] = Math.max(known[client] ?? 0, vc[client] ?? 0)
-    highest.set(key, known)
-    return known
+  function observe(key: string, vc: Vector): Vector {
+    const counters = { ...maxCounters.get(key) }
+    for (const client in vc) counters[client] = Math.max(counters[client] ?? 0, vc[client] ?? 0)
+    maxCounters.set(key, counters)
+    return counters
   }
 
-  function take(entries: [string, Version[]][]): void {
+  function merge(entries: [string, Version[]][]): void {
     for (const [key, versions] of entries) {
-      for (const { vc } of versions) note(key, vc)
-      const both = [...(store.get(key) ?? []), ...versions]
-      store.set(key, mode === 'lww' ? [newest(both)] : siblings(both))
+      for (const { vc } of versions) observe(key, vc)
+      const combined = [...(store.get(key) ?? []), ...versions]
+      store.set(key, mode === 'lww' ? [newest(combined)] : prune(combined))
     }
   }
 
@@ -33,44 +30,46 @@ export default function (node: Node) {
   })
 
   node.on('vv_write', ({ key, value, context }, { src }) => {
-    const vc = { ...context, [src]: (note(key, context)[src] ?? 0) + 1 }
-    take([[key, [{ value, vc, time: node.now(), by: node.id }]]])
+    const vc = { ...context, [src]: (observe(key, context)[src] ?? 0) + 1 }
+    merge([[key, [{ value, vc, time: node.now(), by: node.id }]]])
     return { type: 'vv_write_ok', vc }
   })
 
   node.on('vv_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'no such key')
-    const values = held.map(({ value, vc }) => ({ value, vc }))
+    const versions = store.get(key)
+    if (versions === undefined) throw node.error(20, 'no such key')
+    const values = versions.map(({ value, vc }) => ({ value, vc }))
     return { type: 'vv_read_ok', values, conflict: values.length > 1 }
   })
 
-  node.on('state', ({ entries }) => take(entries))
+  node.on('state', ({ entries }) => merge(entries))
 
   node.every(150, () => {
     for (const peer of node.peers) node.send(peer, { type: 'state', entries: [...store] })
   })
 }
 
-function siblings(versions: Version[]): Version[] {
-  const once = versions.filter(
-    (version, index) => versions.findIndex(({ vc }) => same(vc, version.vc)) === index,
+function prune(versions: Version[]): Version[] {
+  const unique = versions.filter(
+    (version, index) => versions.findIndex(({ vc }) => isEqual(vc, version.vc)) === index,
   )
-  return once.filter((version) => !once.some(({ vc }) => !same(vc, version.vc) && atLeast(vc, version.vc)))
+  return unique.filter(
+    (version) => !unique.some(({ vc }) => !isEqual(vc, version.vc) && dominates(vc, version.vc)),
+  )
 }
 
-function atLeast(one: Vector, other: Vector): boolean {
-  return Object.keys(other).every((client) => (one[client] ?? 0) >= (other[client] ?? 0))
+function dominates(a: Vector, b: Vector): boolean {
+  return Object.keys(b).every((client) => (a[client] ?? 0) >= (b[client] ?? 0))
 }
 
-function same(one: Vector, other: Vector): boolean {
-  return atLeast(one, other) && atLeast(other, one)
+function isEqual(a: Vector, b: Vector): boolean {
+  return dominates(a, b) && dominates(b, a)
 }
 
 function newest(versions: Version[]): Version {
-  return versions.reduce((best, one) => (isLater(one, best) ? one : best))
+  return versions.reduce((best, version) => (isLater(version, best) ? version : best))
 }
 
-function isLater(one: Version, other: Version): boolean {
-  return one.time === other.time ? one.by > other.by : one.time > other.time
+function isLater(a: Version, b: Version): boolean {
+  return a.time === b.time ? a.by > b.by : a.time > b.time
 }

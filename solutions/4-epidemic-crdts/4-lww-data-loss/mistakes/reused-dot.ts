@@ -1,6 +1,6 @@
 /**
- * Wrong: it numbers a client's writes from the context alone. A client that writes twice without reading gets the same
- * vector for both, so to every replica the second write is the first one again, and its value is thrown away.
+ * Bug: derives the client's counter from the context alone. Two writes without a read in between get the same
+ * vector, and the second is discarded as a duplicate.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -19,21 +19,21 @@ export default function (node: Node) {
   node.on('vv_write', ({ key, value, context }, { src }) => {
     const vc = { ...context, [src]: (context[src] ?? 0) + 1 }
     const version = { value, vc, time: node.now(), by: node.id }
-    store.set(key, mode === 'lww' ? [version] : siblings([...(store.get(key) ?? []), version]))
+    store.set(key, mode === 'lww' ? [version] : prune([...(store.get(key) ?? []), version]))
     return { type: 'vv_write_ok', vc }
   })
 
   node.on('vv_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'no such key')
-    const values = held.map(({ value, vc }) => ({ value, vc }))
+    const versions = store.get(key)
+    if (versions === undefined) throw node.error(20, 'no such key')
+    const values = versions.map(({ value, vc }) => ({ value, vc }))
     return { type: 'vv_read_ok', values, conflict: values.length > 1 }
   })
 
   node.on('state', ({ entries }) => {
     for (const [key, versions] of entries) {
-      const both = [...(store.get(key) ?? []), ...versions]
-      store.set(key, mode === 'lww' ? [newest(both)] : siblings(both))
+      const combined = [...(store.get(key) ?? []), ...versions]
+      store.set(key, mode === 'lww' ? [newest(combined)] : prune(combined))
     }
   })
 
@@ -42,23 +42,25 @@ export default function (node: Node) {
   })
 }
 
-function siblings(versions: Version[]): Version[] {
-  const once = versions.filter(
-    (version, index) => versions.findIndex(({ vc }) => same(vc, version.vc)) === index,
+function prune(versions: Version[]): Version[] {
+  const unique = versions.filter(
+    (version, index) => versions.findIndex(({ vc }) => isEqual(vc, version.vc)) === index,
   )
-  return once.filter((version) => !once.some(({ vc }) => !same(vc, version.vc) && atLeast(vc, version.vc)))
+  return unique.filter(
+    (version) => !unique.some(({ vc }) => !isEqual(vc, version.vc) && dominates(vc, version.vc)),
+  )
 }
 
-function atLeast(one: Vector, other: Vector): boolean {
-  return Object.keys(other).every((client) => (one[client] ?? 0) >= (other[client] ?? 0))
+function dominates(a: Vector, b: Vector): boolean {
+  return Object.keys(b).every((client) => (a[client] ?? 0) >= (b[client] ?? 0))
 }
 
-function same(one: Vector, other: Vector): boolean {
-  return atLeast(one, other) && atLeast(other, one)
+function isEqual(a: Vector, b: Vector): boolean {
+  return dominates(a, b) && dominates(b, a)
 }
 
 function newest(versions: Version[]): Version {
-  return versions.reduce((best, one) =>
-    one.time > best.time || (one.time === best.time && one.by > best.by) ? one : best,
+  return versions.reduce((best, version) =>
+    version.time > best.time || (version.time === best.time && version.by > best.by) ? version : best,
   )
 }

@@ -1,6 +1,4 @@
-/**
- * Wrong: a write is sent to all other nodes when it comes, and never again. Whoever was cut off just then never hears of it.
- */
+/** Bug: sends each write once and never retries, so partitioned nodes miss it. */
 import type { Node } from 'gossip-workbench'
 
 type Vector = { [client: string]: number }
@@ -9,13 +7,13 @@ type Version = { value: unknown; vc: Vector; time: number; by: string }
 export default function (node: Node) {
   let mode = 'vv'
   const store = new Map<string, Version[]>()
-  const highest = new Map<string, Vector>()
+  const maxCounters = new Map<string, Vector>()
 
-  function note(key: string, vc: Vector): Vector {
-    const known = { ...highest.get(key) }
-    for (const client in vc) known[client] = Math.max(known[client] ?? 0, vc[client] ?? 0)
-    highest.set(key, known)
-    return known
+  function observe(key: string, vc: Vector): Vector {
+    const counters = { ...maxCounters.get(key) }
+    for (const client in vc) counters[client] = Math.max(counters[client] ?? 0, vc[client] ?? 0)
+    maxCounters.set(key, counters)
+    return counters
   }
 
   node.on('set_mode', (body) => {
@@ -24,47 +22,49 @@ export default function (node: Node) {
   })
 
   node.on('vv_write', ({ key, value, context }, { src }) => {
-    const vc = { ...context, [src]: (note(key, context)[src] ?? 0) + 1 }
-    note(key, vc)
+    const vc = { ...context, [src]: (observe(key, context)[src] ?? 0) + 1 }
+    observe(key, vc)
     const version = { value, vc, time: node.now(), by: node.id }
-    store.set(key, mode === 'lww' ? [version] : siblings([...(store.get(key) ?? []), version]))
+    store.set(key, mode === 'lww' ? [version] : prune([...(store.get(key) ?? []), version]))
     for (const peer of node.peers) node.send(peer, { type: 'state', entries: [[key, [version]]] })
     return { type: 'vv_write_ok', vc }
   })
 
   node.on('vv_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'no such key')
-    const values = held.map(({ value, vc }) => ({ value, vc }))
+    const versions = store.get(key)
+    if (versions === undefined) throw node.error(20, 'no such key')
+    const values = versions.map(({ value, vc }) => ({ value, vc }))
     return { type: 'vv_read_ok', values, conflict: values.length > 1 }
   })
 
   node.on('state', ({ entries }) => {
     for (const [key, versions] of entries) {
-      for (const { vc } of versions) note(key, vc)
-      const both = [...(store.get(key) ?? []), ...versions]
-      store.set(key, mode === 'lww' ? [newest(both)] : siblings(both))
+      for (const { vc } of versions) observe(key, vc)
+      const combined = [...(store.get(key) ?? []), ...versions]
+      store.set(key, mode === 'lww' ? [newest(combined)] : prune(combined))
     }
   })
 }
 
-function siblings(versions: Version[]): Version[] {
-  const once = versions.filter(
-    (version, index) => versions.findIndex(({ vc }) => same(vc, version.vc)) === index,
+function prune(versions: Version[]): Version[] {
+  const unique = versions.filter(
+    (version, index) => versions.findIndex(({ vc }) => isEqual(vc, version.vc)) === index,
   )
-  return once.filter((version) => !once.some(({ vc }) => !same(vc, version.vc) && atLeast(vc, version.vc)))
+  return unique.filter(
+    (version) => !unique.some(({ vc }) => !isEqual(vc, version.vc) && dominates(vc, version.vc)),
+  )
 }
 
-function atLeast(one: Vector, other: Vector): boolean {
-  return Object.keys(other).every((client) => (one[client] ?? 0) >= (other[client] ?? 0))
+function dominates(a: Vector, b: Vector): boolean {
+  return Object.keys(b).every((client) => (a[client] ?? 0) >= (b[client] ?? 0))
 }
 
-function same(one: Vector, other: Vector): boolean {
-  return atLeast(one, other) && atLeast(other, one)
+function isEqual(a: Vector, b: Vector): boolean {
+  return dominates(a, b) && dominates(b, a)
 }
 
 function newest(versions: Version[]): Version {
-  return versions.reduce((best, one) =>
-    one.time > best.time || (one.time === best.time && one.by > best.by) ? one : best,
+  return versions.reduce((best, version) =>
+    version.time > best.time || (version.time === best.time && version.by > best.by) ? version : best,
   )
 }

@@ -1,6 +1,6 @@
 /**
- * Built on comparing marks: nodes tell each other a mark of each key, and send the versions of those keys alone whose
- * marks differ. Vectors are texts here, sorted, so that equal ones are equal texts.
+ * Digest-based anti-entropy: nodes compare per-key digests (`marks` messages) and exchange versions only for
+ * the keys that differ. A digest is the key's version vectors, sorted and serialized.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -10,34 +10,34 @@ type State = { key: string; versions: Version[] }
 
 export default function (node: Node) {
   const states = new Map<string, Version[]>()
-  const largest = new Map<string, number>()
-  let keep: (versions: Version[]) => Version[] = maximal
+  const maxCounters = new Map<string, number>()
+  let resolve: (versions: Version[]) => Version[] = pruneDominated
 
-  const entryName = (key: string, client: string) => JSON.stringify([key, client])
+  const counterKey = (key: string, client: string) => JSON.stringify([key, client])
 
-  function learnEntries(key: string, entries: readonly Entry[]) {
+  function observe(key: string, entries: readonly Entry[]) {
     for (const [client, count] of entries) {
-      const name = entryName(key, client)
-      largest.set(name, Math.max(largest.get(name) ?? 0, count))
+      const id = counterKey(key, client)
+      maxCounters.set(id, Math.max(maxCounters.get(id) ?? 0, count))
     }
   }
 
   function put({ key, versions }: State) {
-    for (const { entries } of versions) learnEntries(key, entries)
-    states.set(key, keep([...(states.get(key) ?? []), ...versions]))
+    for (const { entries } of versions) observe(key, entries)
+    states.set(key, resolve([...(states.get(key) ?? []), ...versions]))
   }
 
   node.on('set_mode', ({ mode }) => {
-    keep = mode === 'lww' ? latest : maximal
+    resolve = mode === 'lww' ? latest : pruneDominated
     return { type: 'set_mode_ok' }
   })
 
   node.on('vv_write', ({ key, value, context }, { src }) => {
-    const given: Entry[] = Object.entries(context)
-    learnEntries(key, given)
-    const own = (largest.get(entryName(key, src)) ?? 0) + 1
-    const entries: Entry[] = [...given.filter(([client]) => client !== src), [src, own]]
-    if (keep === latest) states.delete(key)
+    const contextEntries: Entry[] = Object.entries(context)
+    observe(key, contextEntries)
+    const counter = (maxCounters.get(counterKey(key, src)) ?? 0) + 1
+    const entries: Entry[] = [...contextEntries.filter(([client]) => client !== src), [src, counter]]
+    if (resolve === latest) states.delete(key)
     put({ key, versions: [{ value, entries, stamp: [node.now(), node.id] }] })
     return { type: 'vv_write_ok', vc: Object.fromEntries(entries) }
   })
@@ -49,13 +49,13 @@ export default function (node: Node) {
     return { type: 'vv_read_ok', values, conflict: values.length > 1 }
   })
 
-  const mark = (versions: Version[]) => versions.map(nameOf).sort().join(' ')
-  const marks = (): [key: string, mark: string][] =>
-    [...states].map(([key, versions]) => [key, mark(versions)])
+  const digest = (versions: Version[]) => versions.map(versionId).sort().join(' ')
+  const digests = (): [key: string, mark: string][] =>
+    [...states].map(([key, versions]) => [key, digest(versions)])
 
   node.on('marks', (body) => {
     const theirs = new Map<string, string>(body.marks)
-    const different = [...states].filter(([key, versions]) => theirs.get(key) !== mark(versions))
+    const different = [...states].filter(([key, versions]) => theirs.get(key) !== digest(versions))
     const unknown = [...theirs.keys()].filter((key) => !states.has(key))
     return {
       type: 'marks_ok',
@@ -69,43 +69,43 @@ export default function (node: Node) {
   })
 
   async function compareWith(peer: string) {
-    const answer = await node.rpc(peer, { type: 'marks', marks: marks() })
-    for (const state of answer.states as State[]) put(state)
-    const wanted = (answer.wanted as string[]).flatMap((key) => ({ key, versions: states.get(key) ?? [] }))
+    const reply = await node.rpc(peer, { type: 'marks', marks: digests() })
+    for (const state of reply.states as State[]) put(state)
+    const wanted = (reply.wanted as string[]).flatMap((key) => ({ key, versions: states.get(key) ?? [] }))
     if (wanted.length > 0) node.send(peer, { type: 'states', states: wanted })
   }
 
-  let turn = 0
+  let round = 0
   node.every(300, () => {
-    const peer = node.peers[turn++ % node.peers.length]
+    const peer = node.peers[round++ % node.peers.length]
     if (peer !== undefined) compareWith(peer).catch(() => {})
   })
 }
 
-function nameOf({ entries }: Version): string {
-  return JSON.stringify([...entries].sort(([one], [other]) => (one < other ? -1 : 1)))
+function versionId({ entries }: Version): string {
+  return JSON.stringify([...entries].sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-function maximal(versions: Version[]): Version[] {
-  const once = new Map(versions.map((version) => [nameOf(version), version]))
-  return [...once].flatMap(([name, version]) => {
-    const covered = [...once].some(
-      ([other, { entries }]) => other !== name && covers(entries, version.entries),
+function pruneDominated(versions: Version[]): Version[] {
+  const unique = new Map(versions.map((version) => [versionId(version), version]))
+  return [...unique].flatMap(([id, version]) => {
+    const isDominated = [...unique].some(
+      ([otherId, { entries }]) => otherId !== id && dominates(entries, version.entries),
     )
-    return covered ? [] : [version]
+    return isDominated ? [] : [version]
   })
 }
 
-function covers(above: readonly Entry[], below: readonly Entry[]): boolean {
-  const counts = new Map(above)
-  return below.every(([client, count]) => (counts.get(client) ?? 0) >= count)
+function dominates(a: readonly Entry[], b: readonly Entry[]): boolean {
+  const counts = new Map(a)
+  return b.every(([client, count]) => (counts.get(client) ?? 0) >= count)
 }
 
 function latest(versions: Version[]): Version[] {
-  const [last] = [...versions].sort((one, other) => {
-    const [clock, name] = one.stamp
-    const [otherClock, otherName] = other.stamp
-    return clock === otherClock ? (name < otherName ? 1 : -1) : otherClock - clock
+  const [last] = [...versions].sort((a, b) => {
+    const [clock, nodeId] = a.stamp
+    const [otherClock, otherNodeId] = b.stamp
+    return clock === otherClock ? (nodeId < otherNodeId ? 1 : -1) : otherClock - clock
   })
   return last === undefined ? [] : [last]
 }

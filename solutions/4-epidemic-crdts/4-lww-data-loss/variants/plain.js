@@ -1,10 +1,10 @@
 /**
- * Built as a log: a node keeps every write it has ever heard of, in a set that only grows, and works out what remains
- * when it is asked. So putting two nodes' logs together is a union, and what is covered needs no removing.
+ * Keeps every write in a grow-only log, so merging is set union. Superseded versions are filtered out on read
+ * instead of being deleted.
  */
 export default function (node) {
   let mode = 'vv'
-  const log = new Map() // by key, then by who wrote and the how manieth: "c1 3"
+  const log = new Map() // key → write ID (client and counter, such as "c1 3") → write
 
   function writesOf(key) {
     if (!log.has(key)) log.set(key, new Map())
@@ -15,7 +15,7 @@ export default function (node) {
     writesOf(key).set(`${write.client} ${write.vc[write.client]}`, write)
   }
 
-  function covers(a, b) {
+  function dominates(a, b) {
     return a !== b && Object.keys(b.vc).every((client) => (a.vc[client] || 0) >= b.vc[client])
   }
 
@@ -23,9 +23,9 @@ export default function (node) {
     return a.clock > b.clock || (a.clock === b.clock && a.node > b.node)
   }
 
-  function remaining(key) {
+  function currentVersions(key) {
     const writes = [...writesOf(key).values()]
-    if (mode === 'vv') return writes.filter((write) => !writes.some((other) => covers(other, write)))
+    if (mode === 'vv') return writes.filter((write) => !writes.some((other) => dominates(other, write)))
     return writes.filter((write) => !writes.some((other) => isLater(other, write)))
   }
 
@@ -35,16 +35,16 @@ export default function (node) {
   })
 
   node.on('vv_write', ({ key, value, context }, { src }) => {
-    const known = [context, ...[...writesOf(key).values()].map(({ vc }) => vc)].map((vc) => vc[src] || 0)
-    const vc = { ...context, [src]: Math.max(...known) + 1 }
-    // As in the task before: later than anything that this node has seen under the key.
-    const seen = [...writesOf(key).values()].map(({ clock }) => clock + 1)
-    add(key, { client: src, value, vc, clock: Math.max(node.now(), ...seen), node: node.id })
+    const counters = [context, ...[...writesOf(key).values()].map(({ vc }) => vc)].map((vc) => vc[src] || 0)
+    const vc = { ...context, [src]: Math.max(...counters) + 1 }
+    // As in task 4.3, the timestamp must exceed every one this node has seen for the key.
+    const minTimestamps = [...writesOf(key).values()].map(({ clock }) => clock + 1)
+    add(key, { client: src, value, vc, clock: Math.max(node.now(), ...minTimestamps), node: node.id })
     return { type: 'vv_write_ok', vc }
   })
 
   node.on('vv_read', ({ key }) => {
-    const values = remaining(key).map(({ value, vc }) => ({ value, vc }))
+    const values = currentVersions(key).map(({ value, vc }) => ({ value, vc }))
     if (values.length === 0) throw node.error(20, 'no such key')
     return { type: 'vv_read_ok', values, conflict: values.length > 1 }
   })

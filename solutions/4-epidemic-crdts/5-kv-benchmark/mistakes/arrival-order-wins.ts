@@ -1,30 +1,30 @@
+/** Bug: never compares timestamps, so the last entry to arrive wins. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { key: string; value: unknown; at: number; node: string; seq: number }
 
-/** Whatever somebody tells is the latest there is. */
 export default function (node: Node) {
   const store = new Map<string, Entry>()
   let writes = 0
   let messages = 0
 
-  function take(entry: Entry) {
+  function merge(entry: Entry) {
     store.set(entry.key, entry)
   }
 
   node.on('bench_write', ({ key, value }) => {
     writes++
-    take({ key, value, at: node.now(), node: node.id, seq: writes })
+    merge({ key, value, at: node.now(), node: node.id, seq: writes })
     return { type: 'bench_write_ok', write_id: writes }
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'no such key')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, 'no such key')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
-  node.on('gossip', ({ entries }) => entries.forEach(take))
+  node.on('gossip', ({ entries }) => entries.forEach(merge))
 
   node.every(250, () => {
     for (let i = 0; i < 2; i++) {

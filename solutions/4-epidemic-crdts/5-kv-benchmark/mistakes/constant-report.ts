@@ -1,8 +1,8 @@
+/** Bug: reports one message per peer per write instead of counting the messages it sends. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { key: string; value: unknown; version: number; node: string }
 
-/** Each write goes to everybody, so what it costs is known before it happens: one message for each other node. */
 export default function (node: Node) {
   const store = new Map<string, Entry>()
   const outstanding = new Map<string, Map<string, Entry>>(node.peers.map((peer) => [peer, new Map()]))
@@ -10,10 +10,13 @@ export default function (node: Node) {
   let clock = 0
   let writes = 0
 
-  function take(entry: Entry): boolean {
+  function merge(entry: Entry): boolean {
     clock = Math.max(clock, entry.version)
-    const held = store.get(entry.key)
-    if (held && (held.version > entry.version || (held.version === entry.version && held.node >= entry.node)))
+    const current = store.get(entry.key)
+    if (
+      current &&
+      (current.version > entry.version || (current.version === entry.version && current.node >= entry.node))
+    )
       return false
     store.set(entry.key, entry)
     return true
@@ -22,7 +25,7 @@ export default function (node: Node) {
   node.on('bench_write', ({ key, value }) => {
     writes++
     const entry = { key, value, version: clock + 1, node: node.id }
-    take(entry)
+    merge(entry)
     for (const peer of node.peers) {
       outstanding.get(peer)?.set(key, entry)
       node.send(peer, { type: 'put', entry })
@@ -31,7 +34,7 @@ export default function (node: Node) {
   })
 
   node.on('put', ({ entry }, { src }) => {
-    take(entry)
+    merge(entry)
     node.send(src, { type: 'put_ack', key: entry.key, version: entry.version })
   })
 
@@ -47,9 +50,9 @@ export default function (node: Node) {
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'not found')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, 'not found')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('bench_report', () => ({

@@ -1,17 +1,17 @@
+/** Bug: counts replies as gossip messages. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { key: string; value: unknown; stamp: [at: number, count: number, node: string] }
 
-/** Push and pull: a node sends what it has, and is answered with what the other one has. Both are counted. */
 export default function (node: Node) {
   const store = new Map<string, Entry>()
   const stats = { writes: 0, messages: 0 }
 
-  const everything = () => [...store.values()]
+  const snapshot = () => [...store.values()]
   const merge = (entries: Entry[]) => {
     for (const entry of entries) {
-      const held = store.get(entry.key)
-      if (held === undefined || compare(entry.stamp, held.stamp) > 0) store.set(entry.key, entry)
+      const current = store.get(entry.key)
+      if (current === undefined || compare(entry.stamp, current.stamp) > 0) store.set(entry.key, entry)
     }
   }
 
@@ -24,7 +24,7 @@ export default function (node: Node) {
   node.on('sync', ({ entries }) => {
     merge(entries)
     stats.messages++
-    return { type: 'sync_ok', entries: everything() }
+    return { type: 'sync_ok', entries: snapshot() }
   })
 
   node.every(200, async () => {
@@ -32,17 +32,17 @@ export default function (node: Node) {
     if (peer === undefined) return
     try {
       stats.messages++
-      const answer = await node.rpc(peer, { type: 'sync', entries: everything() }, { timeoutMs: 150 })
-      merge(answer.entries)
+      const reply = await node.rpc(peer, { type: 'sync', entries: snapshot() }, { timeoutMs: 150 })
+      merge(reply.entries)
     } catch {
-      // Next time.
+      // Timed out. The next round retries.
     }
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, `no ${key}`)
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, `no ${key}`)
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('bench_report', () => ({

@@ -1,8 +1,8 @@
+/** Bug: replicates with `bench_write`, so replicated writes are counted as client writes. */
 import type { Node } from 'gossip-workbench'
 
 type Write = { key: string; value: unknown; at?: number; from?: string }
 
-/** Nodes tell each other of a write by the same bench_write that clients send, with the time in it. */
 export default function (node: Node) {
   const store = new Map<string, { value: unknown; at: number; from: string }>()
   let writes = 0
@@ -17,8 +17,8 @@ export default function (node: Node) {
       at = clock
       from = node.id
     }
-    const held = store.get(key)
-    if (held === undefined || at > held.at || (at === held.at && from > held.from)) {
+    const current = store.get(key)
+    if (current === undefined || at > current.at || (at === current.at && from > current.from)) {
       store.set(key, { value, at, from })
     }
     return { type: 'bench_write_ok', write_id }
@@ -35,9 +35,9 @@ export default function (node: Node) {
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (!held) throw node.error(20)
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (!current) throw node.error(20)
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('bench_report', () => ({

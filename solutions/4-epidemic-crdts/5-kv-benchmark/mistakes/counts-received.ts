@@ -1,37 +1,38 @@
+/** Bug: counts messages received instead of messages sent. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { key: string; value: unknown; at: number; node: string; seq: number }
 
-/** Counts each gossip message where it is dealt with: in its handler. */
 export default function (node: Node) {
   const store = new Map<string, Entry>()
   let writes = 0
   let messages = 0
 
-  function take(entry: Entry) {
-    const held = store.get(entry.key)
+  function merge(entry: Entry) {
+    const current = store.get(entry.key)
     const isLater =
-      held === undefined ||
-      entry.at > held.at ||
-      (entry.at === held.at && (entry.node > held.node || (entry.node === held.node && entry.seq > held.seq)))
+      current === undefined ||
+      entry.at > current.at ||
+      (entry.at === current.at &&
+        (entry.node > current.node || (entry.node === current.node && entry.seq > current.seq)))
     if (isLater) store.set(entry.key, entry)
   }
 
   node.on('bench_write', ({ key, value }) => {
     writes++
-    take({ key, value, at: node.now(), node: node.id, seq: writes })
+    merge({ key, value, at: node.now(), node: node.id, seq: writes })
     return { type: 'bench_write_ok', write_id: writes }
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'no such key')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, 'no such key')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('gossip', ({ entries }) => {
     messages++
-    entries.forEach(take)
+    entries.forEach(merge)
   })
 
   node.every(250, () => {

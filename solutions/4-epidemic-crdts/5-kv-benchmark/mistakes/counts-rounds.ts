@@ -1,3 +1,4 @@
+/** Bug: counts gossip rounds instead of messages. Each round sends up to three. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { key: string; value: unknown; at: number; seq: number; node: string }
@@ -6,21 +7,20 @@ class Store {
   readonly entries = new Map<string, Entry>()
 
   merge(entry: Entry): boolean {
-    const held = this.entries.get(entry.key)
-    if (held && rank(held) >= rank(entry)) return false
+    const current = this.entries.get(entry.key)
+    if (current && sortKey(current) >= sortKey(entry)) return false
     this.entries.set(entry.key, entry)
     return true
   }
 }
 
-/** Three random nodes are told each round. `gossips` counts the rounds. */
 export default function (node: Node) {
   const store = new Store()
-  let [writes, gossips] = [0, 0]
+  let [writes, rounds] = [0, 0]
 
   const gossip = () => {
     if (node.peers.length === 0) return
-    gossips++
+    rounds++
     const peers = [...node.peers]
     for (let i = 0; i < 3 && peers.length > 0; i++) {
       const [peer] = peers.splice(Math.floor(node.random() * peers.length), 1)
@@ -42,19 +42,19 @@ export default function (node: Node) {
     return { type: 'bench_read_ok', value: entry.value }
   })
   node.on('bench_report', () => {
-    const msgs_per_write = writes === 0 ? 0 : gossips / writes
+    const msgs_per_write = writes === 0 ? 0 : rounds / writes
     const keys_stored = store.entries.size
     return {
       type: 'bench_report_ok',
       total_writes: writes,
-      total_gossip_msgs: gossips,
+      total_gossip_msgs: rounds,
       msgs_per_write,
       keys_stored,
     }
   })
 }
 
-/** A text that sorts as the entry wins. */
-function rank({ at, node, seq }: Entry): string {
+/** The entry with the greater sort key wins. */
+function sortKey({ at, node, seq }: Entry): string {
   return `${String(at).padStart(16, '0')} ${node} ${String(seq).padStart(8, '0')}`
 }

@@ -1,25 +1,26 @@
+/** Bug: treats a falsy value (null, false, 0 or "") as a missing key. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { key: string; value: unknown; at: number; node: string; seq: number }
 
-/** A key whose value is nothing much is not found. */
 export default function (node: Node) {
   const store = new Map<string, Entry>()
   let writes = 0
   let messages = 0
 
-  function take(entry: Entry) {
-    const held = store.get(entry.key)
+  function merge(entry: Entry) {
+    const current = store.get(entry.key)
     const isLater =
-      held === undefined ||
-      entry.at > held.at ||
-      (entry.at === held.at && (entry.node > held.node || (entry.node === held.node && entry.seq > held.seq)))
+      current === undefined ||
+      entry.at > current.at ||
+      (entry.at === current.at &&
+        (entry.node > current.node || (entry.node === current.node && entry.seq > current.seq)))
     if (isLater) store.set(entry.key, entry)
   }
 
   node.on('bench_write', ({ key, value }) => {
     writes++
-    take({ key, value, at: node.now(), node: node.id, seq: writes })
+    merge({ key, value, at: node.now(), node: node.id, seq: writes })
     return { type: 'bench_write_ok', write_id: writes }
   })
 
@@ -29,7 +30,7 @@ export default function (node: Node) {
     return { type: 'bench_read_ok', value }
   })
 
-  node.on('gossip', ({ entries }) => entries.forEach(take))
+  node.on('gossip', ({ entries }) => entries.forEach(merge))
 
   node.every(250, () => {
     for (let i = 0; i < 2; i++) {

@@ -1,8 +1,8 @@
+/** Bug: the store is a plain object, so keys like "constructor" collide with inherited properties. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { value: unknown; at: number; node: string; seq: number }
 
-/** The store is a plain object, and travels as one. */
 export default function (node: Node) {
   let store: { [key: string]: Entry } = {}
   let writes = 0
@@ -15,15 +15,15 @@ export default function (node: Node) {
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store[key]
-    if (!held) throw node.error(20, 'no such key')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store[key]
+    if (!current) throw node.error(20, 'no such key')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('gossip', (body) => {
     for (const [key, entry] of Object.entries<Entry>(body.store)) {
-      const held = store[key]
-      if (!held || wins(entry, held)) store = { ...store, [key]: entry }
+      const current = store[key]
+      if (!current || wins(entry, current)) store = { ...store, [key]: entry }
     }
   })
 
@@ -45,7 +45,7 @@ export default function (node: Node) {
   }))
 }
 
-function wins(one: Entry, other: Entry): boolean {
-  if (one.at !== other.at) return one.at > other.at
-  return one.node === other.node ? one.seq > other.seq : one.node > other.node
+function wins(a: Entry, b: Entry): boolean {
+  if (a.at !== b.at) return a.at > b.at
+  return a.node === b.node ? a.seq > b.seq : a.node > b.node
 }

@@ -1,7 +1,4 @@
-/**
- * Wrong: writes that go out are counted, and what goes out because somebody lacks them; the summaries by which nodes
- * find out who lacks what are not.
- */
+/** Bug: counts `entries` messages but not `summary` messages. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { value: unknown; version: number; writer: string }
@@ -10,35 +7,35 @@ export default function (node: Node) {
   const store = new Map<string, Entry>()
   let [writes, messages, version] = [0, 0, 0]
 
-  function take(entries: [string, Entry][]) {
+  function merge(entries: [string, Entry][]) {
     for (const [key, entry] of entries) {
       version = Math.max(version, entry.version)
-      const held = store.get(key)
-      if (held === undefined || isLater(entry, held)) store.set(key, entry)
+      const current = store.get(key)
+      if (current === undefined || isLater(entry, current)) store.set(key, entry)
     }
   }
 
-  function tell(peer: string, entries: [string, Entry][]) {
+  function send(peer: string, entries: [string, Entry][]) {
     messages++
     node.send(peer, { type: 'entries', entries })
   }
 
   node.on('bench_write', ({ key, value }) => {
     const entry = { value, version: version + 1, writer: node.id }
-    take([[key, entry]])
-    for (const peer of node.peers) tell(peer, [[key, entry]])
+    merge([[key, entry]])
+    for (const peer of node.peers) send(peer, [[key, entry]])
     return { type: 'bench_write_ok', write_id: ++writes }
   })
 
-  node.on('entries', ({ entries }) => take(entries))
+  node.on('entries', ({ entries }) => merge(entries))
 
   node.on('summary', ({ versions }, { src }) => {
     const theirs = new Map<string, [number, string]>(versions)
-    const lacking = [...store].filter(([key, entry]) => {
+    const missing = [...store].filter(([key, entry]) => {
       const [known, writer] = theirs.get(key) ?? [0, '']
       return isLater(entry, { value: null, version: known, writer })
     })
-    if (lacking.length > 0) tell(src, lacking)
+    if (missing.length > 0) send(src, missing)
   })
 
   node.every(500, () => {
@@ -47,9 +44,9 @@ export default function (node: Node) {
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'no such key')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, 'no such key')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('bench_report', () => ({
@@ -61,6 +58,6 @@ export default function (node: Node) {
   }))
 }
 
-function isLater(one: Entry, other: Entry): boolean {
-  return one.version === other.version ? one.writer > other.writer : one.version > other.version
+function isLater(a: Entry, b: Entry): boolean {
+  return a.version === b.version ? a.writer > b.writer : a.version > b.version
 }

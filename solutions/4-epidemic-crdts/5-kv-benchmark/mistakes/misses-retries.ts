@@ -1,8 +1,8 @@
+/** Bug: the message count omits retries. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { key: string; value: unknown; at: number; node: string; seq: number }
 
-/** Every write to every node, tried until that node has confirmed it. The count goes up once for each node. */
 export default function (node: Node) {
   const store = new Map<string, Entry>()
   let writes = 0
@@ -15,32 +15,32 @@ export default function (node: Node) {
         await node.rpc(peer, { type: 'replicate', entry }, { timeoutMs: 400 })
         return
       } catch {
-        // Lost, or cut off: again.
+        // Timed out. Retry.
       }
     }
   }
 
-  function take(entry: Entry) {
-    const held = store.get(entry.key)
-    if (held === undefined || wins(entry, held)) store.set(entry.key, entry)
+  function merge(entry: Entry) {
+    const current = store.get(entry.key)
+    if (current === undefined || wins(entry, current)) store.set(entry.key, entry)
   }
 
   node.on('bench_write', ({ key, value }) => {
     const entry = { key, value, at: node.now(), node: node.id, seq: ++writes }
-    take(entry)
+    merge(entry)
     for (const peer of node.peers) deliver(peer, entry)
     return { type: 'bench_write_ok', write_id: writes }
   })
 
   node.on('replicate', ({ entry }) => {
-    take(entry)
+    merge(entry)
     return { type: 'replicate_ok' }
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'key does not exist')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, 'key does not exist')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('bench_report', () => ({
@@ -52,7 +52,7 @@ export default function (node: Node) {
   }))
 }
 
-function wins(one: Entry, other: Entry): boolean {
-  if (one.at !== other.at) return one.at > other.at
-  return one.node === other.node ? one.seq > other.seq : one.node > other.node
+function wins(a: Entry, b: Entry): boolean {
+  if (a.at !== b.at) return a.at > b.at
+  return a.node === b.node ? a.seq > b.seq : a.node > b.node
 }

@@ -1,21 +1,21 @@
+/** Bug: sends each write once and never retries. */
 import type { Node } from 'gossip-workbench'
 
-/** Tells everybody of every write, once. */
 export default function (node: Node) {
   const store = new Map<string, { value: unknown; at: number; id: string }>()
   let writes = 0
   let messages = 0
 
   function put(key: string, value: unknown, at: number, id: string) {
-    const held = store.get(key)
-    if (held === undefined || at > held.at || (at === held.at && id > held.id))
+    const current = store.get(key)
+    if (current === undefined || at > current.at || (at === current.at && id > current.id))
       store.set(key, { value, at, id })
   }
 
   node.on('bench_write', ({ key, value }) => {
     writes++
     const at = node.now()
-    // So that of two in the same millisecond the second is the larger.
+    // Breaks ties between writes in the same millisecond.
     const id = `${node.id}/${String(writes).padStart(6, '0')}`
     put(key, value, at, id)
     for (const peer of node.peers) {
@@ -28,9 +28,9 @@ export default function (node: Node) {
   node.on('update', ({ key, value, at, id }) => put(key, value, at, id))
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'unknown key')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, 'unknown key')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('bench_report', () => ({

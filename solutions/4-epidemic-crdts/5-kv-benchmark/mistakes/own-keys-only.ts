@@ -1,37 +1,38 @@
+/** Bug: `keys_stored` counts only the keys written by this node's clients. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { key: string; value: unknown; at: number; node: string; seq: number }
 
-/** Notes the keys that clients write, and counts those. */
 export default function (node: Node) {
   const store = new Map<string, Entry>()
   const keys = new Set<string>()
   let writes = 0
   let messages = 0
 
-  function take(entry: Entry) {
-    const held = store.get(entry.key)
+  function merge(entry: Entry) {
+    const current = store.get(entry.key)
     const isLater =
-      held === undefined ||
-      entry.at > held.at ||
-      (entry.at === held.at && (entry.node > held.node || (entry.node === held.node && entry.seq > held.seq)))
+      current === undefined ||
+      entry.at > current.at ||
+      (entry.at === current.at &&
+        (entry.node > current.node || (entry.node === current.node && entry.seq > current.seq)))
     if (isLater) store.set(entry.key, entry)
   }
 
   node.on('bench_write', ({ key, value }) => {
     writes++
     keys.add(key)
-    take({ key, value, at: node.now(), node: node.id, seq: writes })
+    merge({ key, value, at: node.now(), node: node.id, seq: writes })
     return { type: 'bench_write_ok', write_id: writes }
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'no such key')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, 'no such key')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
-  node.on('gossip', ({ entries }) => entries.forEach(take))
+  node.on('gossip', ({ entries }) => entries.forEach(merge))
 
   node.every(250, () => {
     for (let i = 0; i < 2; i++) {

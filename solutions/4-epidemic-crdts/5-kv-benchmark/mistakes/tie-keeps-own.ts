@@ -1,33 +1,33 @@
+/** Bug: no tie-breaker between nodes. On equal timestamps, each replica keeps its own entry. */
 import type { Node } from 'gossip-workbench'
 
 type Entry = { key: string; value: unknown; at: number; node: string; seq: number }
 
-/** What is later wins; what is equally late does not. */
 export default function (node: Node) {
   const store = new Map<string, Entry>()
   let writes = 0
   let messages = 0
 
-  function take(entry: Entry) {
-    const held = store.get(entry.key)
-    const isOwn = held?.node === node.id && entry.node === node.id
-    const isLater = held === undefined || entry.at > held.at || (isOwn && entry.at === held.at)
+  function merge(entry: Entry) {
+    const current = store.get(entry.key)
+    const isOwn = current?.node === node.id && entry.node === node.id
+    const isLater = current === undefined || entry.at > current.at || (isOwn && entry.at === current.at)
     if (isLater) store.set(entry.key, entry)
   }
 
   node.on('bench_write', ({ key, value }) => {
     writes++
-    take({ key, value, at: node.now(), node: node.id, seq: writes })
+    merge({ key, value, at: node.now(), node: node.id, seq: writes })
     return { type: 'bench_write_ok', write_id: writes }
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'no such key')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, 'no such key')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
-  node.on('gossip', ({ entries }) => entries.forEach(take))
+  node.on('gossip', ({ entries }) => entries.forEach(merge))
 
   node.every(250, () => {
     for (let i = 0; i < 2; i++) {

@@ -1,14 +1,14 @@
 import type { Node } from 'gossip-workbench'
 
-/*
- * No gossip at all: each node keeps a log of what its own clients wrote and brings every other node up to date by rpc,
- * one call at a time, again until it is confirmed. Times are Lamport's, so that no clock is needed; no star, since
- * nobody tells how long it took.
+/**
+ * Log shipping instead of gossip: each node sends its own writes to every peer, one RPC at a time, and
+ * retries until they're acked. Lamport timestamps order the writes. It doesn't report convergence times, so
+ * it doesn't earn the star.
  */
 
 type Entry = { key: string; value: unknown; time: number; node: string }
 
-const patienceMs = 300
+const timeoutMs = 300
 
 export default function (node: Node) {
   const replica = new Replica(node.id)
@@ -62,14 +62,16 @@ class Replica {
 
   apply(entry: Entry): void {
     this.#time = Math.max(this.#time, entry.time)
-    const held = this.store.get(entry.key)
+    const current = this.store.get(entry.key)
     const wins =
-      held === undefined || entry.time > held.time || (entry.time === held.time && entry.node > held.node)
+      current === undefined ||
+      entry.time > current.time ||
+      (entry.time === current.time && entry.node > current.node)
     if (wins) this.store.set(entry.key, entry)
   }
 }
 
-/** What one peer has confirmed of our log, and the calls that it took. */
+/** Replicates the local log to one peer, tracking the acked offset and the number of RPCs. */
 class Link {
   calls = 0
   #confirmed = 0
@@ -92,10 +94,10 @@ class Link {
       this.calls++
       try {
         const entries = this.#log.slice(this.#confirmed)
-        await this.#node.rpc(this.#peer, { type: 'append', entries }, { timeoutMs: patienceMs })
+        await this.#node.rpc(this.#peer, { type: 'append', entries }, { timeoutMs })
         this.#confirmed = length
       } catch {
-        // No answer in time: the same again, and whatever has come since.
+        // Timed out. Retry, including any entries appended since.
       }
     }
     this.#isBusy = false

@@ -1,6 +1,6 @@
-/*
- * The simplest store that works: every 200 ms the whole of it goes to one random node, which answers with the whole of
- * its own. Plain JavaScript, plain setInterval; what was lost comes with the next round.
+/**
+ * Full-state push-pull: every 200 ms, a node exchanges its whole store with one random peer. Later rounds
+ * repair any message loss.
  */
 
 /** @param {import('gossip-workbench').Node} node */
@@ -8,16 +8,16 @@ export default function (node) {
   /** @type {Map<string, {value: unknown, stamp: string, writtenAt: number}>} */
   const store = new Map()
   /** @type {number[]} */
-  const took = []
+  const latencies = []
   let writes = 0
   let sent = 0
-  let last = 0
+  let lastMicros = 0
 
-  function absorb(/** @type {any[]} */ state) {
+  function merge(/** @type {any[]} */ state) {
     for (const [key, entry] of state) {
       if ((store.get(key)?.stamp ?? '') >= entry.stamp) continue
       store.set(key, entry)
-      took.push(Date.now() - entry.writtenAt)
+      latencies.push(Date.now() - entry.writtenAt)
     }
   }
 
@@ -26,21 +26,25 @@ export default function (node) {
     if (peer === undefined) return
     sent += 1
     node.rpc(peer, { type: 'swap', state: [...store] }, { timeoutMs: 190 }).then(
-      ({ state }) => absorb(state),
+      ({ state }) => merge(state),
       () => {},
     )
   }, 200)
 
   node.on('swap', ({ state }) => {
-    absorb(state)
+    merge(state)
     return { type: 'swapped', state: [...store] }
   })
 
   node.on('bench_write', ({ key, value }) => {
     writes += 1
-    // Microseconds that only grow, as text of one length, and the node: it sorts as it should and is never the same twice.
-    last = Math.max(Date.now() * 1000, last + 1)
-    store.set(key, { value, stamp: `${String(last).padStart(20, '0')}${node.id}`, writtenAt: Date.now() })
+    // Strictly increasing microseconds, zero-padded to sort as strings. The node ID breaks ties.
+    lastMicros = Math.max(Date.now() * 1000, lastMicros + 1)
+    store.set(key, {
+      value,
+      stamp: `${String(lastMicros).padStart(20, '0')}${node.id}`,
+      writtenAt: Date.now(),
+    })
     return { type: 'bench_write_ok', write_id: writes }
   })
 
@@ -50,15 +54,16 @@ export default function (node) {
   })
 
   node.on('bench_report', () => {
-    const times = took.toSorted((a, b) => a - b)
-    const place = (/** @type {number} */ share) => times[Math.floor(share * (times.length - 1))] ?? 0
+    const times = latencies.toSorted((a, b) => a - b)
+    const percentile = (/** @type {number} */ fraction) =>
+      times[Math.floor(fraction * (times.length - 1))] ?? 0
     return {
       type: 'bench_report_ok',
       total_writes: writes,
       total_gossip_msgs: sent,
       msgs_per_write: writes && sent / writes,
       keys_stored: store.size,
-      convergence_ms: { p50: place(0.5), p95: place(0.95), max: place(1) },
+      convergence_ms: { p50: percentile(0.5), p95: percentile(0.95), max: percentile(1) },
     }
   })
 }

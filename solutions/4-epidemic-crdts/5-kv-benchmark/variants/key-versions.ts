@@ -1,28 +1,28 @@
 import type { Node } from 'gossip-workbench'
 
-/*
- * A version is one more than the one it replaces, key by key: no clock decides, and of two equal ones the larger name
- * wins. Entries go to everybody at once, and a timer asks around for what did not arrive: first with a summary of what
- * is held, then with all of it.
+/**
+ * Orders writes by a per-key version counter instead of a clock, and the higher node ID breaks ties. Writes
+ * go to every peer immediately. To repair losses, nodes periodically compare digests and exchange their full
+ * state on a mismatch.
  */
 
 type Entry = { key: string; value: unknown; version: number; by: string; born: number }
 
 export default function (node: Node) {
   const store = new Map<string, Entry>()
-  const arrivals: number[] = []
+  const latencies: number[] = []
   const count = { writes: 0, sent: 0 }
 
-  const send = (dest: string, type: string, more: object) => {
+  const send = (dest: string, type: string, fields: object) => {
     count.sent += 1
-    node.send(dest, { type, ...more })
+    node.send(dest, { type, ...fields })
   }
 
   const accept = (incoming: Entry) => {
-    const held = store.get(incoming.key)
-    if (held !== undefined && !beats(incoming, held)) return
+    const current = store.get(incoming.key)
+    if (current !== undefined && !beats(incoming, current)) return
     store.set(incoming.key, incoming)
-    arrivals.push(node.now() - incoming.born)
+    latencies.push(node.now() - incoming.born)
   }
 
   node.on('bench_write', ({ key, value }) => {
@@ -38,41 +38,41 @@ export default function (node: Node) {
 
   node.on('compare', ({ summary, entries }: { summary: string; entries?: Entry[] }, { src }) => {
     entries?.forEach(accept)
-    if (summaryOf(store) !== summary) send(src, 'entries', { entries: [...store.values()] })
-    if (entries === undefined && summaryOf(store) !== summary)
-      send(src, 'compare', { summary: summaryOf(store), entries: [...store.values()] })
+    if (digestOf(store) !== summary) send(src, 'entries', { entries: [...store.values()] })
+    if (entries === undefined && digestOf(store) !== summary)
+      send(src, 'compare', { summary: digestOf(store), entries: [...store.values()] })
   })
 
   node.every(300, () => {
-    const at = Math.floor(node.random() * node.peers.length)
-    for (const peer of node.peers.slice(at, at + 1)) send(peer, 'compare', { summary: summaryOf(store) })
+    const index = Math.floor(node.random() * node.peers.length)
+    for (const peer of node.peers.slice(index, index + 1)) send(peer, 'compare', { summary: digestOf(store) })
   })
 
   node.on('bench_read', ({ key }) => {
-    const held = store.get(key)
-    if (held === undefined) throw node.error(20, 'nothing')
-    return { type: 'bench_read_ok', value: held.value }
+    const current = store.get(key)
+    if (current === undefined) throw node.error(20, 'nothing')
+    return { type: 'bench_read_ok', value: current.value }
   })
 
   node.on('bench_report', () => {
-    const sorted = [...arrivals].sort((a, b) => a - b)
-    const ranked = (share: number) => Math.round(sorted[Math.ceil(share * sorted.length) - 1] ?? 0)
+    const sorted = [...latencies].sort((a, b) => a - b)
+    const percentile = (fraction: number) => Math.round(sorted[Math.ceil(fraction * sorted.length) - 1] ?? 0)
     return {
       type: 'bench_report_ok',
       total_writes: count.writes,
       total_gossip_msgs: count.sent,
       msgs_per_write: count.writes === 0 ? 0 : count.sent / count.writes,
       keys_stored: store.size,
-      convergence_ms: { p50: ranked(0.5), p95: ranked(0.95), max: ranked(1) },
+      convergence_ms: { p50: percentile(0.5), p95: percentile(0.95), max: percentile(1) },
     }
   })
 }
 
-function beats(one: Entry, other: Entry): boolean {
-  return one.version === other.version ? one.by > other.by : one.version > other.version
+function beats(a: Entry, b: Entry): boolean {
+  return a.version === b.version ? a.by > b.by : a.version > b.version
 }
 
-function summaryOf(store: Map<string, Entry>): string {
+function digestOf(store: Map<string, Entry>): string {
   return Array.from(store.values(), ({ key, version, by }) => `${JSON.stringify(key)}:${version}:${by}`)
     .sort()
     .join()
