@@ -5,22 +5,21 @@ import { indexTrace } from '../../simulator/trace/trace-index.ts'
 import { diagnose, evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
 import type { Grader } from './grader.ts'
 
-/** Runs plans side by side, in real time. */
+/** Runs the plans concurrently. */
 export type RunPlansInRealTime = (plans: Plan[]) => Promise<TimedTrace[]>
 
-/** Half of the shortest time that a task allows for an answer: a longer delay may be why a check failed. */
-const busyMs = 50
-const mostTries = 4
-/** After so many runs without a verdict, it's the machine and not the run. */
-const mostUndecided = 3
-/** So many programs run at a time, unless one run needs more. */
-const mostNodes = 12
+/** Scheduling lag above this could cause a failure. It's half the tightest reply deadline of any task. */
+const defaultSlackMs = 50
+const maxAttempts = 4
+/** After this many inconclusive runs, assume that the machine is overloaded. */
+const maxUndecided = 3
+/** A single plan may exceed this limit. */
+const maxConcurrentNodes = 12
 
 /**
- * A trace for each plan, in order, up to the first that proves the program wrong. A right program can fail a run in real
- * time by bad luck, so a run that fails is repeated by itself. It counts once the same check has failed twice, and at
- * least once where delays don't explain it. A run that neither counts nor holds is left out, since a later one may still
- * prove the program wrong; if none does, a UserError is thrown.
+ * Yields a trace per plan, up to the first confirmed failure. A correct program can fail in real time by bad luck, so
+ * a failing plan is retried alone. A failure is confirmed once the same check has failed twice, at least once without
+ * lag that could explain it. Inconclusive plans are skipped, and throw a UserError unless a later failure is confirmed.
  */
 export async function* runAndConfirmFailures(
   grader: Grader,
@@ -28,11 +27,11 @@ export async function* runAndConfirmFailures(
   run: RunPlansInRealTime,
 ): AsyncGenerator<Trace> {
   const undecided: UserError[] = []
-  for (const group of together(plans)) {
-    const firsts = await run(group)
-    for (const [place, plan] of group.entries()) {
-      const again = async () => (await run([plan]))[0] as TimedTrace
-      const outcome = await confirmed(grader, firsts[place] as TimedTrace, again)
+  for (const batch of batchPlans(plans)) {
+    const firstAttempts = await run(batch)
+    for (const [index, plan] of batch.entries()) {
+      const retry = async () => (await run([plan]))[0] as TimedTrace
+      const outcome = await confirmOutcome(grader, firstAttempts[index] as TimedTrace, retry)
       switch (outcome.kind) {
         case 'holds':
           yield outcome.trace
@@ -41,7 +40,7 @@ export async function* runAndConfirmFailures(
           yield outcome.trace
           return
         case 'undecided':
-          if (undecided.push(outcome.error) === mostUndecided) throw undecided[0]
+          if (undecided.push(outcome.error) === maxUndecided) throw undecided[0]
       }
     }
   }
@@ -50,65 +49,70 @@ export async function* runAndConfirmFailures(
 
 type Outcome = { kind: 'holds' | 'fails'; trace: Trace } | { kind: 'undecided'; error: UserError }
 
-/** A run that failed these checks. */
-type Try = TimedTrace & { judgement: RunEvaluation; failed: string[] }
+/** `failed` lists check IDs. */
+type FailedAttempt = TimedTrace & { evaluation: RunEvaluation; failed: string[] }
 
-async function confirmed(
+async function confirmOutcome(
   grader: Grader,
   first: TimedTrace,
-  again: () => Promise<TimedTrace>,
+  retry: () => Promise<TimedTrace>,
 ): Promise<Outcome> {
-  const tries: Try[] = []
-  for (let timed = first; ; timed = await again()) {
+  const attempts: FailedAttempt[] = []
+  for (let timed = first; ; timed = await retry()) {
     const { trace } = timed
-    // A crash, a line that is no message and a storm are the program's own doing.
+    // Lag can't cause a crash, a protocol violation or a message storm.
     if (trace.end.kind !== 'finished') return { kind: 'fails', trace }
-    const judgement = evaluateRun(grader, { trace, index: indexTrace(trace) })
-    const failures = judgement.findings.filter(isRequiredFailure)
+    const evaluation = evaluateRun(grader, { trace, index: indexTrace(trace) })
+    const failures = evaluation.findings.filter(isRequiredFailure)
     if (failures.length === 0) return { kind: 'holds', trace }
-    tries.push({ ...timed, judgement, failed: failures.map(({ check }) => check.id) })
-    const proof = proofAmong(tries, grader)
-    if (proof !== undefined) return { kind: 'fails', trace: proof.trace }
-    if (tries.length === mostTries) {
-      const lateMs = Math.round(Math.max(...tries.map((one) => one.lateMs.max)))
-      const [seen = ''] = failures.flatMap(({ finding }) => (finding.kind === 'fails' ? finding.message : []))
+    attempts.push({ ...timed, evaluation, failed: failures.map(({ check }) => check.id) })
+    const confirmed = findConfirmedFailure(attempts, grader)
+    if (confirmed !== undefined) return { kind: 'fails', trace: confirmed.trace }
+    if (attempts.length === maxAttempts) {
+      const lateMs = Math.round(Math.max(...attempts.map((attempt) => attempt.lateMs.max)))
+      const [lastFailure = ''] = failures.flatMap(({ finding }) =>
+        finding.kind === 'fails' ? finding.message : [],
+      )
       return {
         kind: 'undecided',
-        error: new UserError('too-busy', tooBusy(trace.plan.scenario, seen, lateMs), 3),
+        error: new UserError('too-busy', formatBusyError(trace.plan.scenario, lastFailure, lateMs), 3),
       }
     }
   }
 }
 
-function proofAmong(tries: Try[], grader: Grader): Try | undefined {
-  return tries.findLast(({ trace, lateMs, judgement, failed }) => {
-    const times = Math.max(...failed.map((id) => tries.filter((one) => one.failed.includes(id)).length))
-    if (times < 2) return false
-    const slacks = judgement.findings.filter(isRequiredFailure).map(({ check }) => check.slackMs ?? busyMs)
-    if (lateMs.max <= Math.min(...slacks)) return true
-    const isPrompt = judgement.run.index.operations.every(
-      ({ invokedAt, reply }) => reply !== undefined && reply.at - invokedAt <= 2 * busyMs,
+function findConfirmedFailure(attempts: FailedAttempt[], grader: Grader): FailedAttempt | undefined {
+  return attempts.findLast(({ trace, lateMs, evaluation, failed }) => {
+    const failureCount = Math.max(
+      ...failed.map((id) => attempts.filter((attempt) => attempt.failed.includes(id)).length),
     )
-    // With every answer on time, delays explain neither a lone node's failure nor a known mistake in a run that always fails.
-    const isKnown = () => times === mostTries && diagnose(grader, [judgement]).length > 0
-    return isPrompt && (trace.plan.nodes.length === 1 || isKnown())
+    if (failureCount < 2) return false
+    const slacks = evaluation.findings
+      .filter(isRequiredFailure)
+      .map(({ check }) => check.slackMs ?? defaultSlackMs)
+    if (lateMs.max <= Math.min(...slacks)) return true
+    const repliedOnTime = evaluation.run.index.operations.every(
+      ({ invokedAt, reply }) => reply !== undefined && reply.at - invokedAt <= 2 * defaultSlackMs,
+    )
+    // If every reply was on time, lag explains neither a single-node failure nor a known mistake that fails every attempt.
+    const isKnownMistake = () => failureCount === maxAttempts && diagnose(grader, [evaluation]).length > 0
+    return repliedOnTime && (trace.plan.nodes.length === 1 || isKnownMistake())
   })
 }
 
-/** The plans in order, in groups that run at a time. */
-function together(plans: Plan[]): Plan[][] {
-  const groups: Plan[][] = []
+function batchPlans(plans: Plan[]): Plan[][] {
+  const batches: Plan[][] = []
   let nodes = Number.POSITIVE_INFINITY
   for (const plan of plans) {
     nodes += plan.nodes.length
-    if (nodes > mostNodes) {
-      groups.push([])
+    if (nodes > maxConcurrentNodes) {
+      batches.push([])
       nodes = plan.nodes.length
     }
-    groups.at(-1)?.push(plan)
+    batches.at(-1)?.push(plan)
   }
-  return groups
+  return batches
 }
 
-const tooBusy = (scenario: string, seen: string, lateMs: number) =>
-  `No verdict: the scenario ${scenario} failed ${mostTries} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it has less to do; if nothing else was running, your nodes send more than it can keep up with. Last seen: ${seen}`
+const formatBusyError = (scenario: string, lastFailure: string, lateMs: number) =>
+  `No verdict: scenario ${scenario} failed ${maxAttempts} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it's idle. If nothing else was running, your nodes send more messages than it can handle. Last failure: ${lastFailure}`

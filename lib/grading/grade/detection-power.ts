@@ -10,71 +10,75 @@ import { loadGrader } from './load-grader.ts'
 import { planRuns } from './planned-runs.ts'
 import type { VerifyOptions } from './verify-programs.ts'
 
-/** How often a task lets a wrong program pass. */
+/** How often a buggy program passes a task. */
 export type DetectionPower = {
   task: string
   program: string
   seeds: number
   passed: number
-  /** The seeds that let it pass, for `grade --seed`. */
+  /** The seeds that it passed with, for `grade --seed`. */
   passedWith: number[]
-  /** With 95 % confidence the share of all seeds that let it pass is no larger: Wilson's bound, from 0 to 1. */
+  /** The 95% Wilson upper bound on the pass rate, from 0 to 1. */
   atMost: number
 }
 
-/** Two-sided, so that 5 % of error lie on either side. */
-const error = 0.1
+/** A two-sided 90% interval gives a one-sided 95% bound. */
+const alpha = 0.1
 
-/** Puts each program through the runs of seeds 1, 2, …, and every time until the first run that refuses it. */
+/** Grades each program with seeds 1, 2, …, stopping each seed at its first failing run. */
 export async function measureDetectionPower(
   task: Task,
   files: string[],
-  trial: VerifyOptions,
+  options: VerifyOptions,
 ): Promise<DetectionPower[]> {
-  const { root, seeds, onProgram = () => {} } = trial
+  const { root, seeds, onProgram = () => {} } = options
   const grader = await loadGrader(root, task)
-  const powers: DetectionPower[] = []
+  const results: DetectionPower[] = []
   for (const file of files) {
     const program = path.parse(file).name
-    const passedWith = await passesOf(grader, file, trial)
+    const passedWith = await findPassingSeeds(grader, file, options)
     const passed = passedWith.length
     onProgram(`${task.number} ${program}`)
-    powers.push({
+    results.push({
       task: task.number,
       program,
       seeds,
       passed,
       passedWith,
-      atMost: wilsonInterval(passed, seeds, error).high,
+      atMost: wilsonInterval(passed, seeds, alpha).high,
     })
   }
-  return powers
+  return results
 }
 
-async function passesOf(grader: Grader, file: string, { seeds, sandbox }: VerifyOptions): Promise<number[]> {
+async function findPassingSeeds(
+  grader: Grader,
+  file: string,
+  { seeds, sandbox }: VerifyOptions,
+): Promise<number[]> {
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') return []
   const passed: number[] = []
-  /** The scenario that refused it last is likely to do so again, and goes first. */
-  let telling: string | undefined
+  // Run the scenario that failed last time first: it will probably fail again.
+  let lastFailedScenario: string | undefined
   for (let seed = 1; seed <= seeds; seed++) {
     const plans = planRuns(grader, seed).map(({ plan }) => plan)
-    const first = plans.filter(({ scenario }) => scenario === telling)
-    const others = plans.filter(({ scenario }) => scenario !== telling)
-    let refusedBy: string | undefined
-    const take = (trace: Trace) => {
-      if (refuses(grader, trace)) refusedBy ??= trace.plan.scenario
+    const first = plans.filter(({ scenario }) => scenario === lastFailedScenario)
+    const others = plans.filter(({ scenario }) => scenario !== lastFailedScenario)
+    let failedScenario: string | undefined
+    const onTrace = (trace: Trace) => {
+      if (isFailingRun(grader, trace)) failedScenario ??= trace.plan.scenario
     }
-    await sandbox.run(bundled.bundle, [...first, ...others], take, {
-      shouldStop: () => refusedBy !== undefined,
+    await sandbox.run(bundled.bundle, [...first, ...others], onTrace, {
+      shouldStop: () => failedScenario !== undefined,
     })
-    if (refusedBy === undefined) passed.push(seed)
-    else telling = refusedBy
+    if (failedScenario === undefined) passed.push(seed)
+    else lastFailedScenario = failedScenario
   }
   return passed
 }
 
-function refuses(grader: Grader, trace: Trace): boolean {
+function isFailingRun(grader: Grader, trace: Trace): boolean {
   const run = { trace, index: indexTrace(trace) }
   return trace.end.kind !== 'finished' || evaluateRun(grader, run).findings.some(isRequiredFailure)
 }

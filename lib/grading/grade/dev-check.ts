@@ -11,43 +11,42 @@ import {
   verifyPrograms,
 } from './verify-programs.ts'
 
-/** `tasks` are those to be proved. */
 type DevCheckOptions = VerifyOptions & { track: Track; tasks: Task[] }
 
-/** The author's proof: nothing is missing, stubs fail as meant, right programs pass, wrong ones fail and are named. */
+/** For task authors: tasks are complete, stubs fail as intended, solutions pass, and mistakes fail and are diagnosed. */
 export type DevCheckReport = {
-  /** What each task still lacks, as sentences that say what to do. */
+  /** `gaps` are the task's lint errors. */
   tasks: { task: string; complete: boolean; gaps: string[] }[]
   stubs: StubResult[]
   solutions: CorrectProgramResult[]
   variants: CorrectProgramResult[]
   mistakes: BuggyProgramResult[]
-  /** One a task. */
+  /** One per task. */
   confusion: ConfusionMatrix[]
   ok: boolean
 }
 
-export async function runDevCheck(job: DevCheckOptions): Promise<DevCheckReport> {
-  const { root, track } = job
+export async function runDevCheck(options: DevCheckOptions): Promise<DevCheckReport> {
+  const { root, track } = options
   const tasks = []
-  const tried = []
-  for (const task of job.tasks) {
+  const verifications = []
+  for (const task of options.tasks) {
     const gaps = lintTask(root, track, task, (await loadGrader(root, task)).checks)
     tasks.push({ task: task.number, complete: gaps.length === 0, gaps })
-    tried.push(await verifyPrograms(task, job))
+    verifications.push(await verifyPrograms(task, options))
   }
   const report = {
     tasks,
-    stubs: tried.map(({ stub }) => stub),
-    solutions: tried.map(({ solution }) => solution),
-    variants: tried.flatMap(({ variants }) => variants),
-    mistakes: tried.flatMap(({ mistakes }) => mistakes),
-    confusion: tried.map(({ confusion }) => confusion),
+    stubs: verifications.map(({ stub }) => stub),
+    solutions: verifications.map(({ solution }) => solution),
+    variants: verifications.flatMap(({ variants }) => variants),
+    mistakes: verifications.flatMap(({ mistakes }) => mistakes),
+    confusion: verifications.map(({ confusion }) => confusion),
   }
-  return { ...report, ok: isProved(report) }
+  return { ...report, ok: isOk(report) }
 }
 
-function isProved({ tasks, stubs, solutions, variants, mistakes, confusion }: Omit<DevCheckReport, 'ok'>) {
+function isOk({ tasks, stubs, solutions, variants, mistakes, confusion }: Omit<DevCheckReport, 'ok'>) {
   return (
     tasks.every(({ complete }) => complete) &&
     stubs.every(({ failed, asMeant }) => failed && asMeant) &&

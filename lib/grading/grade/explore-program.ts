@@ -11,42 +11,45 @@ import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
 import { planRuns } from './planned-runs.ts'
 import type { Diagnosis } from './report.ts'
 
-type Job = GradeOptions & Pick<ExploreOptions, 'grader' | 'sandbox' | 'signal'>
+type ExploreProgramOptions = GradeOptions & Pick<ExploreOptions, 'grader' | 'sandbox' | 'signal'>
 
-/** A program that doesn't build has only `graded`; one that nothing breaks has only `explored`. */
+/** A build error gives only `gradeResult`. A search without a counterexample gives only `exploration`. */
 export type ProgramExploration = { exploration?: Exploration; gradeResult?: GradeResult }
 
-/** Searches a file's schedules until the job's signal aborts, and grades it on the one that breaks it. */
+/** Searches a program's schedules until the signal aborts, and grades it on the counterexample if there is one. */
 export async function exploreProgram(
-  job: Job,
-  wanted: RequestedSearchSize,
-  onProgress: (searching: ExplorationProgress) => void,
+  options: ExploreProgramOptions,
+  requestedSize: RequestedSearchSize,
+  onProgress: (progress: ExplorationProgress) => void,
 ): Promise<ProgramExploration> {
-  const { schedules, scenarios } = job.grader
-  const bundled = job.bundled ?? (await bundleProgram(job.file))
+  const { schedules, scenarios } = options.grader
+  const bundled = options.bundled ?? (await bundleProgram(options.file))
   if (bundled.kind === 'build-error')
-    return { gradeResult: await gradeRuns({ ...job, bundled }, [], { shouldShrink: false }) }
-  const explored = await exploreSizes(
-    { ...job, program: bundled.bundle },
-    listSearchSizes(schedules, wanted),
+    return { gradeResult: await gradeRuns({ ...options, bundled }, [], { shouldShrink: false }) }
+  const exploration = await exploreSizes(
+    { ...options, program: bundled.bundle },
+    listSearchSizes(schedules, requestedSize),
     onProgress,
   )
-  if (explored.end.kind !== 'breaks') return { exploration: explored }
-  const { plan } = explored.end.evaluation.run.trace
+  if (exploration.end.kind !== 'breaks') return { exploration }
+  const { plan } = exploration.end.evaluation.run.trace
   const runs = scenarios.filter(({ name }) => name === plan.scenario).map((scenario) => ({ scenario, plan }))
-  // "Skipped: no small schedule breaks it" would stand right below the schedule that does.
+  // Otherwise the search check would be listed as skipped, directly below the search's counterexample.
   const grader = {
-    ...job.grader,
-    checks: job.grader.checks.filter(({ usesScheduleSearch }) => !usesScheduleSearch),
+    ...options.grader,
+    checks: options.grader.checks.filter(({ usesScheduleSearch }) => !usesScheduleSearch),
   }
-  const graded = await gradeRuns({ ...job, grader, bundled }, runs, { shouldShrink: false })
-  const mistakes = await confirmed(graded.report.mistakes, { ...job, bundled })
-  return { exploration: explored, gradeResult: { ...graded, report: { ...graded.report, mistakes } } }
+  const graded = await gradeRuns({ ...options, grader, bundled }, runs, { shouldShrink: false })
+  const mistakes = await confirmDiagnoses(graded.report.mistakes, { ...options, bundled })
+  return { exploration, gradeResult: { ...graded, report: { ...graded.report, mistakes } } }
 }
 
-/** Different mistakes can look alike in one tiny run. Where the task's usual runs name any, theirs are the names. */
-async function confirmed(named: Diagnosis[], { onEvent: _, ...job }: Job): Promise<Diagnosis[]> {
-  const { report } = await gradeRuns(job, planRuns(job.grader, job.seed), { shouldShrink: false })
-  if (report.mistakes.length === 0) return named
-  return report.mistakes.map((mistake) => named.find(({ slug }) => slug === mistake.slug) ?? mistake)
+/** Different mistakes can look alike in one tiny run, so prefer the diagnoses from the task's regular scenarios. */
+async function confirmDiagnoses(
+  diagnoses: Diagnosis[],
+  { onEvent: _, ...options }: ExploreProgramOptions,
+): Promise<Diagnosis[]> {
+  const { report } = await gradeRuns(options, planRuns(options.grader, options.seed), { shouldShrink: false })
+  if (report.mistakes.length === 0) return diagnoses
+  return report.mistakes.map((mistake) => diagnoses.find(({ slug }) => slug === mistake.slug) ?? mistake)
 }

@@ -22,73 +22,75 @@ export type ExploreOptions = {
   program: Bundle
   sandbox: Searcher
   size: SearchSize
-  /** The effort that the search may take, where time is not the limit; see `Search`. */
+  /** A deterministic limit on the search's work, as an alternative to a timeout. */
   maxEffort?: number
-  onProgress?: (soFar: { runs: number; histories: number }) => void
+  onProgress?: (progress: { runs: number; histories: number }) => void
   signal?: AbortSignal
 }
 
 export type ExploreResult =
-  /** No schedule of this size breaks the program, or none of those that there was time for. */
+  /** No counterexample was found. `stats` says whether the search was exhaustive. */
   | { kind: 'holds'; stats: SearchStats }
-  /** This one does: the task's own checks refuse its run, and our solution passes them in it. */
+  /** A counterexample: the program fails on this schedule, and the reference solution passes. */
   | { kind: 'breaks'; evaluation: RunEvaluation }
   | { kind: 'aborted' }
+  /** The search itself crashed or hung. */
   | { kind: 'broken'; how: string }
 
 export function isExplorable(grader: Grader): grader is ExplorableGrader {
   return grader.schedules !== undefined
 }
 
-/** Not where programs run in real time. */
+/** False for real-time runners. */
 export function canSearch(sandbox: ProgramRunner): sandbox is Searcher {
   return sandbox.search !== undefined
 }
 
 /**
- * Searches all schedules of a size. Of those that end alike, for clients and for whoever looks at the nodes, the first is
- * run by the simulator, and judged by the task's checks as any other run is.
+ * Searches all schedules of one size. The model checker reports one candidate per distinct observable outcome, which is
+ * then replayed in the simulator and evaluated with the task's checks.
  */
-export async function exploreSchedules(job: ExploreOptions): Promise<ExploreResult> {
-  const { grader, program, sandbox, size, maxEffort = Number.MAX_SAFE_INTEGER, onProgress, signal } = job
+export async function exploreSchedules(options: ExploreOptions): Promise<ExploreResult> {
+  const { grader, program, sandbox, size, maxEffort = Number.MAX_SAFE_INTEGER, onProgress, signal } = options
   const { schedules } = grader
-  const found = new AbortController()
-  const stop = () => found.abort()
+  const controller = new AbortController()
+  const stop = () => controller.abort()
   signal?.addEventListener('abort', stop, { once: true })
   if (signal?.aborted) stop()
-  let breaking: RunEvaluation | undefined
+  let counterexample: RunEvaluation | undefined
   let reference: BundleResult | undefined
-  let judging = Promise.resolve()
-  const judgeNext = async (ending: CandidateSchedule) => {
-    if (breaking !== undefined || signal?.aborted) return
-    const plan = scheduleToPlan(schedules, size, ending)
-    const refused = await refusal(job, program, plan)
-    if (refused === undefined) return
-    reference ??= await bundleProgram(solutionFile(job.task))
+  let evaluationQueue = Promise.resolve()
+  const evaluateCandidate = async (candidate: CandidateSchedule) => {
+    if (counterexample !== undefined || signal?.aborted) return
+    const plan = scheduleToPlan(schedules, size, candidate)
+    const failure = await findFailure(options, program, plan)
+    if (failure === undefined) return
+    reference ??= await bundleProgram(solutionFile(options.task))
     if (reference.kind === 'build-error') throw new HarnessFailure(reference.problem.message)
-    if ((await refusal(job, reference.bundle, plan)) !== undefined) return
-    breaking = refused
-    found.abort()
+    if ((await findFailure(options, reference.bundle, plan)) !== undefined) return
+    counterexample = failure
+    controller.abort()
   }
-  const searched = await sandbox.search(program, {
-    ...{ config: buildSearchConfig(schedules, size), maxCost: maxEffort },
-    onCandidate(ending) {
-      judging = judging.then(() => judgeNext(ending))
-      // Whoever awaits it below hears of it; to go on searching would be in vain.
-      judging.catch(() => found.abort())
+  const result = await sandbox.search(program, {
+    config: buildSearchConfig(schedules, size),
+    maxCost: maxEffort,
+    onCandidate(candidate) {
+      evaluationQueue = evaluationQueue.then(() => evaluateCandidate(candidate))
+      // Stop searching on an error. The `await` below rethrows it.
+      evaluationQueue.catch(() => controller.abort())
     },
     ...(onProgress && { onProgress }),
-    signal: found.signal,
+    signal: controller.signal,
   })
   signal?.removeEventListener('abort', stop)
-  await judging
-  if (breaking !== undefined) return { kind: 'breaks', evaluation: breaking }
-  // The search may be over while some of its endings haven't been judged.
+  await evaluationQueue
+  if (counterexample !== undefined) return { kind: 'breaks', evaluation: counterexample }
+  // An abort may have skipped some candidates even though the search finished.
   if (signal?.aborted) return { kind: 'aborted' }
-  return searched.kind === 'searched' ? { kind: 'holds', stats: searched.stats } : searched
+  return result.kind === 'searched' ? { kind: 'holds', stats: result.stats } : result
 }
 
-async function refusal(
+async function findFailure(
   { grader, sandbox }: ExploreOptions,
   program: Bundle,
   plan: Plan,
@@ -97,6 +99,6 @@ async function refusal(
   await sandbox.run(program, [plan], (trace) => traces.push(trace))
   const [trace] = traces
   if (trace === undefined) return undefined
-  const judgement = evaluateRun(grader, { trace, index: indexTrace(trace) })
-  return trace.end.kind !== 'finished' || judgement.findings.some(isRequiredFailure) ? judgement : undefined
+  const evaluation = evaluateRun(grader, { trace, index: indexTrace(trace) })
+  return trace.end.kind !== 'finished' || evaluation.findings.some(isRequiredFailure) ? evaluation : undefined
 }

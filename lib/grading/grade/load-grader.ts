@@ -4,12 +4,12 @@ import type { Task } from '../../course/track/task.ts'
 import { readTaskSections } from '../../course/track/task-sections.ts'
 import type { Grader } from './grader.ts'
 
-/** Where the build puts a task's grader. */
+/** The path of a task's compiled grader. */
 export function graderFile(root: string, task: Task): string {
   return path.join(root, 'dist', path.relative(root, task.folder), 'grader.js')
 }
 
-/** A task's grader, as the build compiled it, with what the task's text says of each check. */
+/** Imports a task's compiled grader and attaches each check's rule from the task description. */
 export async function loadGrader(root: string, task: Task): Promise<Grader> {
   const { default: grader } = (await import(pathToFileURL(graderFile(root, task)).href)) as {
     default: Grader

@@ -1,20 +1,20 @@
 /**
- * What the work makes of each item, in the items' order, while so many of those that follow are worked on already.
- * Rejects when the turn of one comes whose work did; of those after it nothing is heard.
+ * Maps items concurrently, up to `lookahead` beyond the current one, and yields the results in input order.
+ * A rejection is thrown when its item is reached, and later results are discarded.
  */
 export async function* mapInOrder<Item, Result>(
   items: readonly Item[],
-  ahead: number,
-  work: (item: Item) => Promise<Result>,
+  lookahead: number,
+  mapper: (item: Item) => Promise<Result>,
 ): AsyncGenerator<Result> {
-  const working: Promise<Result>[] = []
+  const promises: Promise<Result>[] = []
   for (const [index] of items.entries()) {
-    for (const item of items.slice(working.length, index + 1 + ahead)) {
-      const result = work(item)
-      // It is heard when its turn comes, which may be never.
+    for (const item of items.slice(promises.length, index + 1 + lookahead)) {
+      const result = mapper(item)
+      // Prevents an unhandled rejection if this promise is awaited late or never.
       result.catch(() => {})
-      working.push(result)
+      promises.push(result)
     }
-    yield await (working[index] as Promise<Result>)
+    yield await (promises[index] as Promise<Result>)
   }
 }

@@ -3,7 +3,7 @@ import type { Fault, Plan, Topology } from '../../simulator/trace/plan.ts'
 import type { PlanReduction } from './reduction.ts'
 import { sharedItemReduction, sharedRequestReduction } from './request-reductions.ts'
 
-const faults: PlanReduction = {
+const faultReduction: PlanReduction = {
   count: (plan) => plan.faults.length,
   keep: (plan, isKept) => [{ ...plan, faults: plan.faults.filter((_, part) => isKept(part)) }],
 }
@@ -21,34 +21,34 @@ export const nodeReduction: PlanReduction = {
   keep(plan, isKept) {
     const kept = new Set(plan.nodes.filter((_, part) => isKept(part)))
     const bridged = plan.nodes.reduce(
-      (bridged, node) => (kept.has(node) ? bridged : bridge(bridged, node)),
+      (bridged, node) => (kept.has(node) ? bridged : bypassNode(bridged, node)),
       plan,
     )
-    const [cut, healed] = [onNodes(plan, kept), onNodes(bridged, kept)]
-    const isSame = JSON.stringify(cut?.topology) === JSON.stringify(healed?.topology)
-    return [cut, isSame ? undefined : healed].filter((smaller) => smaller !== undefined)
+    const [restricted, reconnected] = [restrictToNodes(plan, kept), restrictToNodes(bridged, kept)]
+    const isSame = JSON.stringify(restricted?.topology) === JSON.stringify(reconnected?.topology)
+    return [restricted, isSame ? undefined : reconnected].filter((smaller) => smaller !== undefined)
   },
 }
 
-/** What is worth most to be without comes first. */
+/** Ordered by how much each one simplifies a counterexample. */
 export const reductions: PlanReduction[] = [
-  faults,
+  faultReduction,
   requestReduction,
   nodeReduction,
   sharedRequestReduction,
   sharedItemReduction,
 ]
 
-/** The plan with a tidier network. */
+/** Candidates with a reliable network, or with constant latency. */
 export function simplifyNetwork(plan: Plan): Plan[] {
-  const { loss, duplicate, reorder, reorderMs, ...steady } = plan
-  const isSteady = loss === undefined && duplicate === undefined && reorder === undefined
-  const even: Plan = { ...plan, latency: { kind: 'constant', ms: 10 } }
-  return [...(isSteady ? [] : [steady]), ...(plan.latency.kind === 'constant' ? [] : [even])]
+  const { loss, duplicate, reorder, reorderMs, ...reliable } = plan
+  const isReliable = loss === undefined && duplicate === undefined && reorder === undefined
+  const constantLatency: Plan = { ...plan, latency: { kind: 'constant', ms: 10 } }
+  return [...(isReliable ? [] : [reliable]), ...(plan.latency.kind === 'constant' ? [] : [constantLatency])]
 }
 
-/** The plan with these nodes alone; undefined when that cuts the network in two or leaves nothing to ask. */
-function onNodes(plan: Plan, kept: Set<string>): Plan | undefined {
+/** Returns undefined if the result would be disconnected or have no requests. */
+function restrictToNodes(plan: Plan, kept: Set<string>): Plan | undefined {
   const nodes = plan.nodes.filter((node) => kept.has(node))
   const operations = plan.operations.filter(({ node }) => kept.has(node))
   if (operations.length === 0) return undefined
@@ -56,7 +56,7 @@ function onNodes(plan: Plan, kept: Set<string>): Plan | undefined {
     ...plan,
     nodes,
     operations,
-    faults: plan.faults.flatMap((fault) => faultOn(fault, kept)),
+    faults: plan.faults.flatMap((fault) => restrictFault(fault, kept)),
   }
   if (plan.topology === undefined) return smaller
   const topology: Topology = Object.fromEntries(
@@ -65,14 +65,14 @@ function onNodes(plan: Plan, kept: Set<string>): Plan | undefined {
   return isConnected(topology) ? { ...smaller, topology } : undefined
 }
 
-/** The plan with an edge past this node, from its first neighbour to each of the others: a ring stays a ring. */
-function bridge(plan: Plan, node: string): Plan {
+/** Detaches a node and connects its first neighbor to its other neighbors, so that a ring stays a ring. */
+function bypassNode(plan: Plan, node: string): Plan {
   if (plan.topology === undefined) return plan
   const [first, ...others] = plan.topology[node] ?? []
   const topology: Topology = { ...plan.topology, [node]: [] }
   if (first === undefined) return plan
-  for (const neighbour of [first, ...others])
-    topology[neighbour] = (topology[neighbour] ?? []).filter((other) => other !== node)
+  for (const neighbor of [first, ...others])
+    topology[neighbor] = (topology[neighbor] ?? []).filter((other) => other !== node)
   for (const other of others) {
     topology[first] = [...new Set([...(topology[first] ?? []), other])]
     topology[other] = [...new Set([...(topology[other] ?? []), first])]
@@ -80,7 +80,7 @@ function bridge(plan: Plan, node: string): Plan {
   return { ...plan, topology }
 }
 
-function faultOn(fault: Fault, kept: Set<string>): Fault[] {
+function restrictFault(fault: Fault, kept: Set<string>): Fault[] {
   switch (fault.kind) {
     case 'partition': {
       const links: PartitionLinks = fault.links

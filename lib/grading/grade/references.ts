@@ -9,7 +9,7 @@ import type { Grader, PerformanceLimits } from './grader.ts'
 import { buildSeededPlan } from './planned-runs.ts'
 import { runPlans } from './run-plans.ts'
 
-/** What a program cost in a run: messages for each client operation, and milliseconds to a value's last node. */
+/** Messages per client operation, and the time for a value to reach every node. */
 export type ProgramCost = { name: string; perOp: number; medianMs: number; maxMs: number }
 
 /** The graded program and the reference programs, all on the same plan. */
@@ -29,42 +29,44 @@ export type ReferenceComparisonOptions = {
 }
 
 /**
- * Sets a program beside the task's reference programs; undefined for a task that has none. `own` is undefined where the
- * program does not build, ends itself, or leaves somebody without a value, so that there is no time to show.
+ * Returns undefined if the task has no reference programs. `own` is undefined if the learner's program fails to build,
+ * crashes, or doesn't deliver every value to every node.
  */
 export async function compareWithReferences(
-  job: ReferenceComparisonOptions,
+  options: ReferenceComparisonOptions,
 ): Promise<ReferenceComparison | undefined> {
-  const { task, grader, file, seed, sandbox } = job
+  const { task, grader, file, seed, sandbox } = options
   if (grader.references === undefined) return undefined
-  const { plan: glance, programs, limits } = grader.references
-  const plan = buildSeededPlan({ name: 'glance', plan: glance }, seed)
-  const measured = (name: string, program: string) => placeOf(name, program, plan, grader.writeType, sandbox)
-  const reference = async (name: string) => {
-    const cost = await measured(name, path.join(solutionsFolder(task), 'references', `${name}.ts`))
-    if (cost === undefined) throw new HarnessFailure(noPlace(name))
+  const { plan: buildPlan, programs, limits } = grader.references
+  const plan = buildSeededPlan({ name: 'glance', plan: buildPlan }, seed)
+  const measure = (name: string, program: string) =>
+    measureCost(name, program, plan, grader.writeType, sandbox)
+  const measureReference = async (name: string) => {
+    const cost = await measure(name, path.join(solutionsFolder(task), 'references', `${name}.ts`))
+    if (cost === undefined) throw new HarnessFailure(`The reference program "${name}" didn't converge.`)
     return cost
   }
-  const [own, others] = await Promise.all([measured('yours', file), Promise.all(programs.map(reference))])
+  const [own, others] = await Promise.all([
+    measure('yours', file),
+    Promise.all(programs.map(measureReference)),
+  ])
   return { seed, own, others, limits }
 }
 
-async function placeOf(
+async function measureCost(
   name: string,
   file: string,
   plan: Plan,
-  writes: string | undefined,
+  writeType: string | undefined,
   sandbox: ProgramRunner,
 ): Promise<ProgramCost | undefined> {
   const [cost] = await runPlans(file, [plan], sandbox, ({ index }): ProgramCost | undefined => {
-    const { msgsPerOp, medianPropagationMs, maxPropagationMs } = computeMetrics(index, writes)
-    const isEverywhere = [...index.replicaState.values()].every(
+    const { msgsPerOp, medianPropagationMs, maxPropagationMs } = computeMetrics(index, writeType)
+    const hasConverged = [...index.replicaState.values()].every(
       ({ holders }) => holders.size === index.liveNodes.size,
     )
-    if (!isEverywhere || index.replicaState.size === 0) return undefined
+    if (!hasConverged || index.replicaState.size === 0) return undefined
     return { name, perOp: msgsPerOp, medianMs: medianPropagationMs, maxMs: maxPropagationMs }
   })
   return cost
 }
-
-const noPlace = (name: string) => `The reference program "${name}" did not bring every value everywhere.`

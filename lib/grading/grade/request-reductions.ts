@@ -2,55 +2,55 @@ import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { PlanReduction } from './reduction.ts'
 
-/** With more, trying to do without each of them would take longer than reading about them. */
-const mostItems = 24
+/** Above this count, removing items one by one is too slow. */
+const maxItems = 24
 
 /**
- * Requests that several nodes get, each left out everywhere at once: where nodes are compared that were told the same,
- * leaving it out at one of them alone would leave nothing to compare.
+ * Removes a request from all the nodes that receive it. Some checks compare nodes that got the same input, so removing
+ * it from just one node would hide the failure.
  */
 export const sharedRequestReduction: PlanReduction = {
-  count: (plan) => alike(plan.operations).length,
+  count: (plan) => findSharedBodies(plan.operations).length,
   keep(plan, isKept) {
-    const left = new Set(alike(plan.operations).filter((_, part) => !isKept(part)))
-    return asking(
+    const removed = new Set(findSharedBodies(plan.operations).filter((_, part) => !isKept(part)))
+    return withOperations(
       plan,
-      plan.operations.filter(({ body }) => !left.has(JSON.stringify(body))),
+      plan.operations.filter(({ body }) => !removed.has(JSON.stringify(body))),
     )
   },
 }
 
-/** The items of lists and the entries of objects in requests, left out everywhere at once for the same reason. */
+/** Removes an array item or object key from all requests at once, for the same reason. */
 export const sharedItemReduction: PlanReduction = {
   count(plan) {
-    const items = itemsIn(plan)
-    return items.length > mostItems ? 0 : items.length
+    const items = listItems(plan)
+    return items.length > maxItems ? 0 : items.length
   },
   keep(plan, isKept) {
-    const left = itemsIn(plan).filter((_, part) => !isKept(part))
-    return asking(
+    const removed = listItems(plan).filter((_, part) => !isKept(part))
+    return withOperations(
       plan,
-      plan.operations.flatMap((operation) => without(operation, new Set(left))),
+      plan.operations.flatMap((operation) => removeFromRequest(operation, new Set(removed))),
     )
   },
 }
 
-function asking(plan: Plan, operations: PlannedOperation[]): Plan[] {
+function withOperations(plan: Plan, operations: PlannedOperation[]): Plan[] {
   return operations.length === 0 ? [] : [{ ...plan, operations }]
 }
 
-/** The bodies, as JSON, of requests that more than one node gets. */
-function alike(operations: PlannedOperation[]): string[] {
+/** The request bodies, as JSON, that are sent to more than one node. */
+function findSharedBodies(operations: PlannedOperation[]): string[] {
   const nodes = new Map<string, Set<string>>()
   for (const { body, node } of operations) {
-    const text = JSON.stringify(body)
-    nodes.set(text, (nodes.get(text) ?? new Set()).add(node))
+    const json = JSON.stringify(body)
+    nodes.set(json, (nodes.get(json) ?? new Set()).add(node))
   }
-  return [...nodes].filter(([, { size }]) => size > 1).map(([text]) => text)
+  return [...nodes].filter(([, { size }]) => size > 1).map(([json]) => json)
 }
 
-/** What stands in the lists of requests, and the names in their objects, as JSON. */
-function itemsIn({ operations }: Plan): string[] {
+/** The distinct array items and object keys in all requests, as JSON. */
+function listItems({ operations }: Plan): string[] {
   const items = operations.flatMap(({ body }) =>
     Object.values(body).flatMap((field) => {
       if (Array.isArray(field)) return field.map((item) => JSON.stringify(item))
@@ -62,19 +62,19 @@ function itemsIn({ operations }: Plan): string[] {
   return [...new Set(items)]
 }
 
-/** The request without these items in its lists and objects; none where a field of it is one of them and nothing else. */
-function without(operation: PlannedOperation, items: Set<string>): PlannedOperation[] {
+/** Drops the whole request if one of its fields equals a removed item. */
+function removeFromRequest(operation: PlannedOperation, items: Set<string>): PlannedOperation[] {
   const body: Body = { type: operation.body.type }
   for (const [name, field] of Object.entries(operation.body)) {
     if (name === 'type') continue
     if (items.has(JSON.stringify(field))) return []
-    body[name] = withoutItems(field, items)
+    body[name] = removeFromField(field, items)
   }
   return [{ ...operation, body }]
 }
 
-function withoutItems(field: Json | undefined, items: Set<string>): Json | undefined {
-  if (Array.isArray(field)) return field.filter((other) => !items.has(JSON.stringify(other)))
+function removeFromField(field: Json | undefined, items: Set<string>): Json | undefined {
+  if (Array.isArray(field)) return field.filter((item) => !items.has(JSON.stringify(item)))
   if (typeof field !== 'object' || field === null) return field
   return Object.fromEntries(Object.entries(field).filter(([name]) => !items.has(JSON.stringify(name))))
 }

@@ -7,21 +7,21 @@ import type { GradeEvent } from './grade-event.ts'
 import { type GradingContext, restrictGraderToPlan } from './restrict-grader.ts'
 import { runIdForPlan } from './run-id.ts'
 
-/** What a run that somebody has seen before shows with the program as it is now. */
+/** Runs a previously failing plan against the current version of the program. */
 export async function rerunAndEvaluate(
-  job: GradingContext,
+  context: GradingContext,
   program: Bundle,
   plan: Plan,
 ): Promise<GradeEvent & { kind: 'again' }> {
   const traces: Trace[] = []
   const [grader] = await Promise.all([
-    restrictGraderToPlan(job, plan),
-    job.sandbox.run(program, [plan], (trace) => traces.push(trace)),
+    restrictGraderToPlan(context, plan),
+    context.sandbox.run(program, [plan], (trace) => traces.push(trace)),
   ])
   const [trace] = traces as [Trace]
   const run = { trace, index: indexTrace(trace) }
   const failed = evaluateRun(grader, run).findings.flatMap(({ check, finding }) =>
-    finding.kind === 'fails' ? [buildFailedResult(check, job.task.number, { run, finding })] : [],
+    finding.kind === 'fails' ? [buildFailedResult(check, context.task.number, { run, finding })] : [],
   )
-  return { kind: 'again', id: runIdForPlan(job.task.number, plan), trace, failed }
+  return { kind: 'again', id: runIdForPlan(context.task.number, plan), trace, failed }
 }

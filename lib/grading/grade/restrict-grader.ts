@@ -8,23 +8,22 @@ import { runPlans } from './run-plans.ts'
 export type GradingContext = { task: Task; grader: Grader; sandbox: ProgramRunner }
 
 /**
- * The grader for a run by itself. A plan from which things were left out may be one that no program can satisfy in every
- * way. Of a run of it only those checks are asked that our own solution passes there, and it need not bring about what
- * the scenario is for.
+ * A shrunk plan may make some checks impossible to pass. For such a plan, this keeps only the checks that the reference
+ * solution passes, and drops the coverage goals.
  */
 export async function restrictGraderToPlan(
   { task, grader, sandbox }: GradingContext,
   plan: Plan,
 ): Promise<Grader> {
   if (plan.shrunkFrom === undefined) return grader
-  const [fair = []] = await runPlans(solutionFile(task), [plan], sandbox, (run) =>
+  const [passable = []] = await runPlans(solutionFile(task), [plan], sandbox, (run) =>
     grader.checks.filter(
       (check) => check.scenarios.includes(plan.scenario) && check.evaluate(run).kind === 'holds',
     ),
   )
   return {
     ...grader,
-    checks: grader.checks.map((check) => (fair.includes(check) ? check : { ...check, scenarios: [] })),
+    checks: grader.checks.map((check) => (passable.includes(check) ? check : { ...check, scenarios: [] })),
     scenarios: grader.scenarios.map((scenario) => ({ ...scenario, coverageGoals: [] })),
   }
 }

@@ -2,6 +2,7 @@ import { computeMetrics } from '../../simulator/trace/metrics.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace } from '../../simulator/trace/trace-index.ts'
 import {
+  buildResult,
   type CheckTally,
   evaluateRun,
   type FailedCheck,
@@ -16,21 +17,21 @@ import type { PlannedRun } from './planned-runs.ts'
 import type { CheckResult } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 
-/** What the runs of one grading show. Of runs that show nothing wrong only the showpiece is kept. */
+/** Aggregates check results across runs. Discards most passing traces to save memory. */
 export class ResultCollector {
   readonly #grader: Grader
   readonly #tallies: Map<string, CheckTally>
   readonly failedRuns: RunEvaluation[] = []
   metrics: { [name: string]: number } = {}
-  /** The run that the metrics are of. */
+  /** The run that `metrics` describes. */
   measuredRun: { scenario: string; seed: number } | undefined
-  /** The run in which the program ended itself, if one did. */
+  /** The first run that crashed, hung or hit a cap. */
   fatalTrace: Trace | undefined
-  /** What a run failed to exercise, if one did. */
+  /** The error message for the first coverage goal that a run missed. */
   unmetCoverageGoal: string | undefined
-  #showpiece: Trace | undefined
-  /** What there is to show when the showpiece was not among the runs. */
-  #last: Trace | undefined
+  #featuredTrace: Trace | undefined
+  /** Displayed if the featured scenario didn't run. */
+  #lastTrace: Trace | undefined
 
   constructor(grader: Grader, runs: PlannedRun[]) {
     this.#grader = grader
@@ -42,14 +43,14 @@ export class ResultCollector {
     )
   }
 
-  /** Judges a run; returns the checks it failed. */
+  /** Evaluates a run and returns the checks that it failed. */
   addRun(trace: Trace): FailedCheck[] {
     const run = { trace, index: indexTrace(trace) }
     if (trace.end.kind !== 'finished') this.fatalTrace ??= trace
-    const judgement = evaluateRun(this.#grader, run)
+    const evaluation = evaluateRun(this.#grader, run)
     const failed: FailedCheck[] = []
-    for (const { check, finding } of judgement.findings) {
-      const tally = this.#tallyOf(check)
+    for (const { check, finding } of evaluation.findings) {
+      const tally = this.#getTally(check)
       tally.evaluated++
       if (finding.kind === 'idle') tally.skipReasons.push(finding.why)
       if (finding.kind === 'fails') {
@@ -58,61 +59,67 @@ export class ResultCollector {
         failed.push({ check, failingRun: failing })
       }
     }
-    if (judgement.findings.some(isRequiredFailure) || trace.end.kind !== 'finished')
-      this.failedRuns.push(judgement)
-    this.#last = trace
-    if (trace.plan.scenario === this.#grader.featuredScenario && this.#showpiece === undefined) {
-      this.#showpiece = trace
+    if (evaluation.findings.some(isRequiredFailure) || trace.end.kind !== 'finished')
+      this.failedRuns.push(evaluation)
+    this.#lastTrace = trace
+    if (trace.plan.scenario === this.#grader.featuredScenario && this.#featuredTrace === undefined) {
+      this.#featuredTrace = trace
       this.metrics = computeMetrics(run.index, this.#grader.writeType)
       this.measuredRun = { scenario: trace.plan.scenario, seed: trace.plan.seed }
     }
     const scenario = this.#grader.scenarios.find(({ name }) => name === trace.plan.scenario)
     const missed = scenario?.coverageGoals?.find(({ isMet }) => !isMet(run))
-    if (missed !== undefined) this.unmetCoverageGoal ??= unexercised(trace, missed.name)
+    if (missed !== undefined)
+      this.unmetCoverageGoal ??= `Scenario "${trace.plan.scenario}" (seed ${trace.plan.seed}) missed its coverage goal: ${missed.name}.`
     return failed
   }
 
   results(task: string): CheckResult[] {
-    const failing = this.firstFailure() !== undefined
+    const hasFailure = this.firstFailure() !== undefined
     const results = this.#grader.checks.map((check) => {
-      const tally = this.#tallyOf(check)
-      // Where all is well, having had nothing to judge is no blemish.
-      return summarizeCheck(check, task, failing ? tally : { ...tally, skipReasons: [] })
+      const tally = this.#getTally(check)
+      // If nothing failed, a check that had nothing to test counts as passed.
+      return summarizeCheck(check, task, hasFailure ? tally : { ...tally, skipReasons: [] })
     })
-    // A program that does nothing would win most stars.
-    // A replay is of one run, and what other runs would show is not held against it.
-    const isRight = results.every(
+    // Stars require a pass, or a program that does nothing would win most of them.
+    // Checks without planned runs, as in a replay, don't count against it.
+    const hasPassed = results.every(
       ({ required, status }, index) =>
-        !required || status === 'passed' || this.#tallyOf(this.#grader.checks[index] as Check).planned === 0,
+        !required || status === 'passed' || this.#getTally(this.#grader.checks[index] as Check).planned === 0,
     )
-    return isRight ? results : results.map(withoutStar)
+    return this.#grader.checks.map((check, index) =>
+      check.gold && !hasPassed
+        ? buildResult(check, 'skipped', 'Checked once all required checks pass.')
+        : (results[index] as CheckResult),
+    )
   }
 
   /** The first required check that failed, and the smallest of its failing runs. */
   firstFailure(): FailedCheck | undefined {
     for (const check of this.#grader.checks) {
-      const failing = findSmallestFailure(this.#tallyOf(check).failingRuns)
+      const failing = findSmallestFailure(this.#getTally(check).failingRuns)
       if (check.gold !== true && failing !== undefined) return { check, failingRun: failing }
     }
     return undefined
   }
 
-  /** Puts a run that shows the same failure in the place of another. */
-  replaceFailure(check: Check, old: FailingRun, small: FailingRun): void {
-    const tally = this.#tallyOf(check)
-    tally.failingRuns = tally.failingRuns.map((failing) => (failing === old ? small : failing))
+  replaceFailure(check: Check, original: FailingRun, shrunk: FailingRun): void {
+    const tally = this.#getTally(check)
+    tally.failingRuns = tally.failingRuns.map((failing) => (failing === original ? shrunk : failing))
   }
 
-  /** The run that shows the first failure, else the run that ended the program, else the showpiece. */
+  /** The most useful run to display. */
   featuredRun(): Trace | undefined {
-    return this.firstFailure()?.failingRun.run.trace ?? this.fatalTrace ?? this.#showpiece ?? this.#last
+    return (
+      this.firstFailure()?.failingRun.run.trace ?? this.fatalTrace ?? this.#featuredTrace ?? this.#lastTrace
+    )
   }
 
-  /** The runs that the results point at, by replay id. */
+  /** Each failed check's smallest counterexample, with its replay ID. */
   failures(task: string): { id: string; trace: Trace }[] {
     const byId = new Map<string, Trace>()
     for (const check of this.#grader.checks) {
-      const failing = findSmallestFailure(this.#tallyOf(check).failingRuns)
+      const failing = findSmallestFailure(this.#getTally(check).failingRuns)
       if (failing === undefined) continue
       const { trace } = failing.run
       byId.set(runIdForPlan(task, trace.plan), trace)
@@ -120,21 +127,9 @@ export class ResultCollector {
     return [...byId].map(([id, trace]) => ({ id, trace }))
   }
 
-  #tallyOf({ id }: Check): CheckTally {
+  #getTally({ id }: Check): CheckTally {
     const tally = this.#tallies.get(id)
     if (tally === undefined) throw new Error(`Check ${id} belongs to another grader`)
     return tally
   }
-}
-
-function withoutStar(result: CheckResult): CheckResult {
-  if (result.required) return result
-  const { id, name, required } = result
-  return { id, name, required, status: 'skipped', message: starsLater, chain: [] }
-}
-
-const starsLater = 'Judged once every required check holds.'
-
-function unexercised({ plan }: Trace, name: string): string {
-  return `The scenario "${plan.scenario}" (seed ${plan.seed}) is meant to show this and did not: ${name}.`
 }

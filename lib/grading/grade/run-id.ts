@@ -1,20 +1,18 @@
 import type { Plan } from '../../simulator/trace/plan.ts'
 
-/** A run by name: with the program it is all that is needed to run it again. */
+/** Together with the program, this is enough to reproduce a run. */
 export type RunId = {
   task: string
   scenario: string
   seed: number
-  /** The run made as small as it goes while it still fails. */
   shrunk?: boolean
 }
 
-/** The id of the run that a plan makes. */
 export function runIdForPlan(task: string, { scenario, seed, shrunkFrom }: Plan): string {
   return formatRunId({ task, scenario, seed, shrunk: shrunkFrom !== undefined })
 }
 
-/** "1.1-ring-of-6-s3", fit to be a file's name and an argument. */
+/** "1.1-ring-of-6-s3". Safe to use as a file name or shell argument. */
 export function formatRunId({ task, scenario, seed, shrunk = false }: RunId): string {
   return `${task}-${scenario}-s${seed}${shrunk ? '-min' : ''}`
 }

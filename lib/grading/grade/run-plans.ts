@@ -4,18 +4,18 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import { indexTrace } from '../../simulator/trace/trace-index.ts'
 import type { Run } from '../checks/run.ts'
 
-/** What a program's run through each of some plans shows, in their order; undefined everywhere when it does not build. */
-export async function runPlans<Shown>(
+/** Runs a program on each plan and maps the runs to results. A result is undefined if the build or that run failed. */
+export async function runPlans<Result>(
   file: string,
   plans: Plan[],
   sandbox: ProgramRunner,
-  show: (run: Run) => Shown | undefined,
-): Promise<(Shown | undefined)[]> {
-  const shown: (Shown | undefined)[] = plans.map(() => undefined)
+  mapRun: (run: Run) => Result | undefined,
+): Promise<(Result | undefined)[]> {
+  const results: (Result | undefined)[] = plans.map(() => undefined)
   const bundled = await bundleProgram(file)
-  if (bundled.kind !== 'built') return shown
+  if (bundled.kind !== 'built') return results
   await sandbox.run(bundled.bundle, plans, (trace, index) => {
-    if (trace.end.kind === 'finished') shown[index] = show({ trace, index: indexTrace(trace) })
+    if (trace.end.kind === 'finished') results[index] = mapRun({ trace, index: indexTrace(trace) })
   })
-  return shown
+  return results
 }

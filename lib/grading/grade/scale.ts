@@ -3,14 +3,14 @@ import { createRng } from '../../simulator/random.ts'
 import type { ScalingSpec } from './grader.ts'
 import { runPlans } from './run-plans.ts'
 
-/** How a failure detector does in a group of one size. */
+/** A failure detector's performance at one cluster size. */
 export type ScalePoint = {
   nodes: number
   crashes: number
-  /** Median ms from a crash until the first node suspects it, and until all do; null if most runs ended before. */
+  /** Median ms from a crash until the first node suspects it, and until all do. Null if most runs ended first. */
   firstMs: number | null
   allMs: number | null
-  /** Messages per node and second. */
+  /** Messages per node per second. */
   load: number
 }
 
@@ -20,17 +20,22 @@ export type ScaleOptions = Pick<ScalingSpec, 'plans' | 'detections'> & {
   sandbox: ProgramRunner
 }
 
-/** Undefined if the program doesn't build, or a run of it doesn't finish or can't be observed. */
-export async function measureClusterSize(job: ScaleOptions, nodes: number): Promise<ScalePoint | undefined> {
-  const { file, seed, sandbox } = job
-  const plans = job
+/** Returns undefined if the program fails to build, doesn't finish a run, or has unreadable state. */
+export async function measureClusterSize(
+  options: ScaleOptions,
+  nodes: number,
+): Promise<ScalePoint | undefined> {
+  const { file, seed, sandbox } = options
+  const plans = options
     .plans(createRng(seed, `scale ${nodes}`), nodes)
-    .map((draft, place) => ({ ...draft, scenario: 'scale', seed: seed * 1000 + place }))
+    .map((draft, index) => ({ ...draft, scenario: 'scale', seed: seed * 1000 + index }))
   const runs = await runPlans(file, plans, sandbox, (run) => {
     if (run.trace.events.some(({ kind }) => kind === 'unreadable')) return undefined
-    // In the last second, for some programs only begin after the first.
-    const late = run.index.serverMessages.filter(({ event }) => event.at >= run.trace.plan.until - 1000)
-    return { detections: job.detections(run), load: late.length / run.index.liveNodes.size }
+    // Measure load over the last second, because some programs are idle at startup.
+    const recentMessages = run.index.serverMessages.filter(
+      ({ event }) => event.at >= run.trace.plan.until - 1000,
+    )
+    return { detections: options.detections(run), load: recentMessages.length / run.index.liveNodes.size }
   })
   if (!runs.every((run) => run !== undefined)) return undefined
   const detections = runs.flatMap((run) => run.detections)
@@ -44,7 +49,7 @@ export async function measureClusterSize(job: ScaleOptions, nodes: number): Prom
 }
 
 function median(numbers: number[]): number | null {
-  const sorted = numbers.toSorted((one, two) => one - two)
+  const sorted = numbers.toSorted((a, b) => a - b)
   const middle = ((sorted[(sorted.length - 1) >> 1] ?? 0) + (sorted[sorted.length >> 1] ?? 0)) / 2
   return Number.isFinite(middle) ? middle : null
 }

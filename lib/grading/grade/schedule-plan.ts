@@ -1,12 +1,12 @@
 import type { CandidateSchedule } from '../../simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { nodeIds } from '../scenarios/topologies.ts'
 import type { ScheduleSpace } from './grader.ts'
 
-/** How large a cluster is of which all schedules are searched, and how many things may go wrong in one. */
+/** The bounds of a search. `faults` is the maximum per schedule. */
 export type SearchSize = { nodes: number; values: number; faults: number }
 
-/** What the search is to go through. */
 export function buildSearchConfig(schedules: ScheduleSpace, size: SearchSize): SearchConfig {
   const {
     network,
@@ -18,53 +18,60 @@ export function buildSearchConfig(schedules: ScheduleSpace, size: SearchSize): S
     countsMessages = false,
   } = schedules
   return {
-    plan: planned(schedules, size, schedules.plan(nodesOf(size), [], 0)),
-    ...{
-      network,
-      requests: requests.slice(0, size.values),
-      maxFaults: size.faults,
-      maxMessagesPerLink: messages,
-    },
-    ...{ settleMs, replyWithinMs, inOrder, countsMessages },
+    plan: completePlan(schedules, size, schedules.plan(nodeIds(size.nodes), [], 0)),
+    network,
+    requests: requests.slice(0, size.values),
+    maxFaults: size.faults,
+    maxMessagesPerLink: messages,
+    settleMs,
+    replyWithinMs,
+    inOrder,
+    countsMessages,
   }
 }
 
-/** The run in which the simulator does what a schedule says. */
+/** Converts a model checker schedule to a plan that reproduces it in the simulator. */
 export function scheduleToPlan(
   schedules: ScheduleSpace,
   size: SearchSize,
   { requestNodes, schedule }: CandidateSchedule,
 ): Plan {
   const { requestTimes, deliveryDelays, partitions, faultFreeAt } = schedule
-  const requests = requestNodes.map((node, request) => ({
-    ...{ at: requestTimes[request] as number, node },
-    body: schedules.requests[request] as (typeof schedules.requests)[number],
+  const requests = requestNodes.map((node, index) => ({
+    at: requestTimes[index] as number,
+    node,
+    body: schedules.requests[index] as (typeof schedules.requests)[number],
   }))
   return {
-    ...planned(schedules, size, schedules.plan(nodesOf(size), requests, faultFreeAt)),
+    ...completePlan(schedules, size, schedules.plan(nodeIds(size.nodes), requests, faultFreeAt)),
     fates: deliveryDelays,
     calmAt: faultFreeAt,
-    faults: partitions.map((cut, place) => ({ kind: 'partition', name: `cut ${place + 1}`, ...cut })),
+    faults: partitions.map((partition, index) => ({
+      kind: 'partition',
+      name: `cut ${index + 1}`,
+      ...partition,
+    })),
   }
 }
 
-function planned(
+function completePlan(
   { scenario, network }: ScheduleSpace,
   size: SearchSize,
   draft: Omit<Plan, 'scenario' | 'seed'>,
 ): Plan {
-  return { scenario, seed: seedOf(size), ...draft, latency: { kind: 'constant', ms: network.latencyMs } }
+  return {
+    scenario,
+    seed: searchSizeToSeed(size),
+    ...draft,
+    latency: { kind: 'constant', ms: network.latencyMs },
+  }
 }
 
-/** So that the run's name tells the size: 221 for 2 nodes, 2 values and 1 fault. */
-function seedOf({ nodes, values, faults }: SearchSize): number {
+/** Encodes the size in the seed, and so in the run ID: 221 means 2 nodes, 2 values and 1 fault. */
+function searchSizeToSeed({ nodes, values, faults }: SearchSize): number {
   return nodes * 100 + values * 10 + faults
 }
 
 export function seedToSearchSize(seed: number): SearchSize {
   return { nodes: Math.floor(seed / 100), values: Math.floor(seed / 10) % 10, faults: seed % 10 }
-}
-
-function nodesOf({ nodes }: SearchSize): string[] {
-  return Array.from({ length: nodes }, (_, place) => `n${place + 1}`)
 }

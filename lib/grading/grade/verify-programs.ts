@@ -10,15 +10,14 @@ import type { Diagnosis, Report } from './report.ts'
 
 export type VerifyOptions = {
   root: string
-  /** How many gradings, each with fresh seeds, every right program must pass. */
+  /** How many seeds each correct program must pass with. 1 selects a quick mode that runs fewer plans. */
   seeds: number
   sandbox: ProgramRunner
   now(): number
-  /** Told of each program as it is done. */
+  /** Called after each program is graded. */
   onProgram?: (text: string) => void
 }
 
-/** How the programs that belong to a task were graded. */
 type TaskVerification = {
   stub: StubResult
   solution: CorrectProgramResult
@@ -27,6 +26,7 @@ type TaskVerification = {
   confusion: ConfusionMatrix
 }
 
+/** `asMeant` is true if the stub failed in the intended way. */
 export type StubResult = { task: string; failed: boolean; asMeant: boolean; message: string }
 
 export type CorrectProgramResult = {
@@ -35,7 +35,7 @@ export type CorrectProgramResult = {
   passed: boolean
   seeds: number
   stars: number
-  /** Mistakes that a seed made it look like: none, if the evidence is any good. */
+  /** Slugs of falsely diagnosed mistakes. Should be empty. */
   named_as: string[]
   message: string
 }
@@ -44,89 +44,93 @@ export type BuggyProgramResult = {
   task: string
   slug: string
   failed: boolean
+  /** Whether the primary diagnosis is `slug`. */
   named: boolean
-  /** All the names it got, the first one being the one that counts. */
+  /** All diagnosed slugs, primary first. */
   named_as: string[]
   message: string
 }
 
-/** What a stub says on purpose, in the error it answers with, unless the grader names a check that it fails. */
-const stubSays = 'Not written yet'
+/** The error text that stubs reply with, unless the grader sets `expectedStubFailure`. */
+const stubErrorText = 'Not written yet'
 
-export async function verifyPrograms(task: Task, trial: VerifyOptions): Promise<TaskVerification> {
-  const { root, seeds, sandbox, now, onProgram = () => {} } = trial
+export async function verifyPrograms(task: Task, options: VerifyOptions): Promise<TaskVerification> {
+  const { root, seeds, sandbox, now, onProgram = () => {} } = options
+  const isQuick = seeds === 1
   const grader = await loadGrader(root, task)
-  const jobOf = (file: string, seed: number) => ({ task, grader, file, seed, sandbox, now })
+  const getGradeOptions = (file: string, seed: number) => ({ task, grader, file, seed, sandbox, now })
 
-  const tryStub = async (): Promise<StubResult> => {
-    const { report } = await grade(jobOf(path.join(task.folder, 'stub.ts'), 1))
-    const message = firstFailure(report)
+  const verifyStub = async (): Promise<StubResult> => {
+    const { report, featuredRun } = await grade(getGradeOptions(path.join(task.folder, 'stub.ts'), 1))
+    const message = getFailureMessage(report)
     onProgram(`${task.number} stub`)
     const failed = report.verdict !== 'passed'
     const asMeant =
       grader.expectedStubFailure === undefined
-        ? message.includes(stubSays)
+        ? (featuredRun?.events ?? []).some(
+            (event) => event.kind === 'send' && String(event.body.text).includes(stubErrorText),
+          )
         : report.checks.some(({ id, status }) => id === grader.expectedStubFailure && status === 'failed')
     return { task: task.number, failed, asMeant, message }
   }
 
-  /** Whoever asks for one seed is in a hurry: a run in every scenario will do. */
-  const tryRight = async (file: string): Promise<CorrectProgramResult> => {
+  const verifyCorrect = async (file: string): Promise<CorrectProgramResult> => {
     let stars = Number.POSITIVE_INFINITY
     for (let seed = 1; seed <= seeds; seed++) {
       const runs = planRuns(grader, seed)
-      const enough =
-        seeds === 1 ? runs.slice(0, grader.scenarios.filter((one) => one.seeds > 0).length) : runs
-      const { report } = await gradeRuns(jobOf(file, seed), enough, { shouldShrink: true })
+      const selectedRuns = isQuick
+        ? runs.slice(0, grader.scenarios.filter((scenario) => scenario.seeds > 0).length)
+        : runs
+      const { report } = await gradeRuns(getGradeOptions(file, seed), selectedRuns, { shouldShrink: true })
       stars = Math.min(stars, report.stars)
       if (report.verdict === 'passed' && report.mistakes.length === 0) continue
-      const [named_as, message] = [slugsOf(report), firstFailure(report)]
+      const [named_as, message] = [getMistakeSlugs(report), getFailureMessage(report)]
       return { task: task.number, file, passed: false, seeds: seed, stars, named_as, message }
     }
     onProgram(`${task.number} ${path.basename(file)}`)
     return { task: task.number, file, passed: true, seeds, stars, named_as: [], message: '' }
   }
 
-  /**
-   * Smaller runs come after the verdict and the names, and would take longer than both; the stub's are tried above.
-   * Whoever asks for one seed is in a hurry: the first runs that prove a mistake will do.
-   */
-  const tryWrong = async (file: string): Promise<BuggyProgramResult> => {
+  // Skips shrinking, which is slow and affects neither the verdict nor the diagnosis.
+  const verifyBuggy = async (file: string): Promise<BuggyProgramResult> => {
     const slug = path.parse(file).name
     const runs = planRuns(grader, 1)
-    const isEnough = (named: Diagnosis[]) => seeds === 1 && named[0]?.slug === slug
-    const { report } = await gradeRuns(jobOf(file, 1), runs, { shouldShrink: false, shouldStop: isEnough })
-    const [failed, named_as] = [report.verdict !== 'passed', slugsOf(report)]
+    const shouldStop = (diagnoses: Diagnosis[]) => isQuick && diagnoses[0]?.slug === slug
+    const { report } = await gradeRuns(getGradeOptions(file, 1), runs, { shouldShrink: false, shouldStop })
+    const [failed, named_as] = [report.verdict !== 'passed', getMistakeSlugs(report)]
     onProgram(`${task.number} ${slug}`)
-    const message = firstFailure(report)
+    const message = getFailureMessage(report)
     return { task: task.number, slug, failed, named: named_as[0] === slug, named_as, message }
   }
 
-  const stub = await tryStub()
-  const solution = await tryRight(solutionFile(task))
+  const stub = await verifyStub()
+  const solution = await verifyCorrect(solutionFile(task))
   const variants: CorrectProgramResult[] = []
-  // A change to a task's own checks is tried with more seeds, and with all of them.
-  const others = listPrograms(task, 'variants').slice(0, seeds === 1 ? 1 : undefined)
-  for (const file of others) variants.push(await tryRight(file))
+  const variantFiles = listPrograms(task, 'variants').slice(0, isQuick ? 1 : undefined)
+  for (const file of variantFiles) variants.push(await verifyCorrect(file))
 
-  // A listed mistake without a program, and a program without a listing, are both holes in the proof.
+  // Every declared mistake needs an example program, and vice versa.
   const files = new Map(listPrograms(task, 'mistakes').map((file) => [path.parse(file).name, file]))
-  const listed = grader.mistakes.map(({ slug }) => slug)
+  const declared = grader.mistakes.map(({ slug }) => slug)
   const mistakes: BuggyProgramResult[] = []
-  for (const slug of new Set([...listed, ...files.keys()])) {
+  for (const slug of new Set([...declared, ...files.keys()])) {
     const file = files.get(slug)
-    if (file !== undefined && listed.includes(slug)) mistakes.push(await tryWrong(file))
+    if (file !== undefined && declared.includes(slug)) mistakes.push(await verifyBuggy(file))
     else {
-      const message = file === undefined ? noProgram(root, task, slug) : notListed(root, task, slug)
+      const pathIn = (folder: string) => path.relative(root, path.join(folder, 'mistakes', `${slug}.ts`))
+      const message =
+        file === undefined
+          ? `No program makes this mistake: write ${pathIn(solutionsFolder(task))}.`
+          : `The grader does not know this mistake: define it in ${pathIn(task.folder)}, and list it in grader.ts.`
       mistakes.push({ task: task.number, slug, failed: false, named: false, named_as: [], message })
     }
   }
-  const tried = mistakes.filter(({ slug }) => files.has(slug) && listed.includes(slug))
+  const verified = mistakes.filter(({ slug }) => files.has(slug) && declared.includes(slug))
   const confusion = buildConfusionMatrix(
     task.number,
-    tried.map(({ slug }) => slug),
+    verified.map(({ slug }) => slug),
     [
-      ...tried.map(({ slug, named_as }) => ({ program: slug, expected: slug, named: named_as })),
+      ...verified.map(({ slug, named_as }) => ({ program: slug, expected: slug, named: named_as })),
       ...[solution, ...variants].map(({ file, named_as }) => ({
         program: path.basename(file),
         expected: null,
@@ -137,16 +141,10 @@ export async function verifyPrograms(task: Task, trial: VerifyOptions): Promise<
   return { stub, solution, variants, mistakes, confusion }
 }
 
-function slugsOf({ mistakes }: Report): string[] {
+function getMistakeSlugs({ mistakes }: Report): string[] {
   return mistakes.map(({ slug }) => slug)
 }
 
-function firstFailure({ problem, checks }: Report): string {
+function getFailureMessage({ problem, checks }: Report): string {
   return problem || (checks.find(({ status, required }) => status === 'failed' && required)?.message ?? '')
 }
-
-const below = (root: string, ...parts: string[]) => path.relative(root, path.join(...parts))
-const noProgram = (root: string, task: Task, slug: string) =>
-  `No program makes this mistake: write ${below(root, solutionsFolder(task), 'mistakes', `${slug}.ts`)}.`
-const notListed = (root: string, task: Task, slug: string) =>
-  `The grader does not know this mistake: say how to tell it in ${below(root, task.folder, 'mistakes', `${slug}.ts`)}, and list it in grader.ts.`

@@ -3,10 +3,8 @@ import type { Operation } from '../../simulator/trace/trace-index.ts'
 import { classifyOperation } from './outcome.ts'
 import type { WorkloadResult } from './workload-result.ts'
 
-/**
- * The last reads must agree with the adds: all that were acknowledged count, and of those whose fate nobody knows any may.
- */
-export function checkCounterWorkload(operations: Operation[], lastAt: number): WorkloadResult {
+/** Each final read must equal the sum of all acknowledged adds plus any subset of the indeterminate ones. */
+export function checkCounterWorkload(operations: Operation[], finalReadsAt: number): WorkloadResult {
   let sums = new Set([0])
   for (const operation of operations) {
     const { delta } = operation.request
@@ -17,23 +15,28 @@ export function checkCounterWorkload(operations: Operation[], lastAt: number): W
   }
   const finalReads: Json[] = operations
     .filter(
-      (one) => one.invokedAt >= lastAt && one.request.type === 'read' && classifyOperation(one) === 'ok',
+      (operation) =>
+        operation.invokedAt >= finalReadsAt &&
+        operation.request.type === 'read' &&
+        classifyOperation(operation) === 'ok',
     )
     .map(({ reply }) => reply?.body.value ?? null)
   const errors = finalReads.filter((value) => !sums.has(value as number))
   return {
     valid: errors.length > 0 ? false : finalReads.length > 0 || 'unknown',
-    ...{ errors, finalReads, acceptable: ranges([...sums].sort((a, b) => a - b)) },
+    errors,
+    finalReads,
+    acceptable: toRanges([...sums].sort((a, b) => a - b)),
   }
 }
 
-/** Numbers in a row as their first and last. */
-function ranges(numbers: number[]): Json[] {
-  const all: [number, number][] = []
+/** Collapses consecutive numbers into [first, last] pairs. */
+function toRanges(numbers: number[]): Json[] {
+  const ranges: [number, number][] = []
   for (const number of numbers) {
-    const last = all.at(-1)
+    const last = ranges.at(-1)
     if (last !== undefined && last[1] === number - 1) last[1] = number
-    else all.push([number, number])
+    else ranges.push([number, number])
   }
-  return all
+  return ranges
 }

@@ -1,10 +1,13 @@
 import { type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { fail, type Violation } from '../checks/finding.ts'
 import { formatList, formatTime, formatValue } from '../checks/format.ts'
 import { describeLoggedError } from '../checks/requests/logged-error.ts'
 import type { Run } from '../checks/run.ts'
+import { step } from '../checks/steps.ts'
 import { explainMissingValue } from '../checks/values/missing-values.ts'
+import { toFailureDetails } from '../grade/failure-details.ts'
 import { explainFailedRequests } from './failed-requests.ts'
 import { inferPropagation } from './infer-propagation.ts'
 import { explainMessageStorm } from './message-storm.ts'
@@ -15,53 +18,55 @@ import { explainSlowPropagation } from './slow-propagation.ts'
 import { explainStaleRead } from './stale-read.ts'
 import type { TestFailureReason } from './workload-result.ts'
 
-/** A test's run as the run screen needs it, and why it isn't valid, where the trace tells. */
+/** Adds inferred replica state to a test's trace for the run viewer, and explains the failure if possible. */
 export function explainTestRun(
-  given: Trace,
+  rawTrace: Trace,
   results: TestResults,
-  isReal: boolean,
+  isRealTime: boolean,
 ): { trace: Trace; reason?: TestFailureReason } {
-  if (isTruncated(given) || (isReal && results.valid !== true && isSwamped(given)))
-    return { trace: given, reason: explainMessageStorm(given) }
-  const { scenario } = given.plan
+  if (isTruncated(rawTrace) || (isRealTime && results.valid !== true && isOverloaded(rawTrace)))
+    return { trace: rawTrace, reason: toFailureDetails(explainMessageStorm(rawTrace)) }
+  const { scenario } = rawTrace.plan
   const requests = scenario === 'broadcast' || scenario === 'g-set' ? setRequests[scenario] : undefined
-  const trace = requests === undefined ? given : inferPropagation(given, requests)
+  const trace = requests === undefined ? rawTrace : inferPropagation(rawTrace, requests)
   if (results.valid === true || trace.end.kind !== 'finished') return { trace }
-  const facts = indexTrace(trace)
+  const index = indexTrace(trace)
   const lost = (results.workload.lost ?? []) as Value[]
-  const reason =
+  const violation =
     results.workload.valid !== false
-      ? explainFailedRequests(trace, facts)
-      : (explainStaleRead(facts, finalReadsAt(trace.plan)) ??
-        explainSlowPropagation(facts, lost, finalReadsAt(trace.plan)) ??
-        (requests && whereItStopped({ trace, index: facts }, lost[0], requests.field)))
-  return { trace, ...(reason && { reason }) }
+      ? explainFailedRequests(trace, index)
+      : (explainStaleRead(index, finalReadsAt(trace.plan)) ??
+        explainSlowPropagation(index, lost, finalReadsAt(trace.plan)) ??
+        (requests && explainLostValue({ trace, index }, lost[0], requests.field)))
+  return { trace, ...(violation && { reason: toFailureDetails(violation) }) }
 }
 
-/** In real time a storm shows as about a thousand messages a request, and clients that give up although no node is down. */
-function isSwamped(trace: Trace): boolean {
+/** In real time, a storm appears as about 1,000 messages per request, with client timeouts although every node is up. */
+function isOverloaded(trace: Trace): boolean {
   const isHeavy = trace.events.length > 2000 * trace.plan.operations.length
   const allAreUp = trace.plan.faults.every(({ kind }) => kind === 'partition')
   return allAreUp && isHeavy && trace.events.some(({ kind }) => kind === 'give-up')
 }
 
-function whereItStopped(
+function explainLostValue(
   { trace, index }: Run,
   value: Value | undefined,
   field: string,
-): TestFailureReason | undefined {
+): Violation | undefined {
   if (value === undefined) return undefined
   const write = index.operations.find(({ request }) => request[field] === value)
   const holders = index.replicaState.get(valueKey(value))?.holders
   const missing = trace.plan.nodes.filter((node) => !holders?.has(node))
-  // What a node without a client knows can't be seen.
-  const isSeen = new Set(trace.plan.operations.map(({ node }) => node)).size === trace.plan.nodes.length
-  if (write === undefined || missing.length === 0 || !isSeen) return undefined
+  // Only client reads reveal a node's state, so every node needs a client.
+  const isObservable = new Set(trace.plan.operations.map(({ node }) => node)).size === trace.plan.nodes.length
+  if (write === undefined || missing.length === 0 || !isObservable) return undefined
   const at = write.invokedAt
   const message = `${formatValue(value)} was written at ${formatTime(at)}, and is missing from the last read of ${formatList(missing)}.`
-  const isKilled = trace.plan.faults.some(({ kind }) => kind === 'crash')
-  // Nor can what a node learned between its last read and being killed.
-  const chain = isKilled ? [] : explainMissingValue({ trace, index }, value, missing, write)
+  const hasCrashes = trace.plan.faults.some(({ kind }) => kind === 'crash')
+  // The value's path can't be traced through a crash: anything received since the node's last read is unobserved.
+  const path = hasCrashes
+    ? [step.requested(write, value)]
+    : explainMissingValue({ trace, index }, value, missing, write)
   const logged = write.reply === undefined ? describeLoggedError(trace, write) : []
-  return { message, chain: [...chain, ...logged], at }
+  return fail({ reason: 'lost-value', message, at, value, steps: [...path, ...logged] })
 }

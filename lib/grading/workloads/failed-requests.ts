@@ -1,25 +1,32 @@
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
-import { formatNumber, formatTime, formatType, formatValue } from '../checks/format.ts'
+import { fail, type Violation } from '../checks/finding.ts'
+import { formatNumber, formatValue } from '../checks/format.ts'
 import { describeLoggedError } from '../checks/requests/logged-error.ts'
+import { step } from '../checks/steps.ts'
 import { classifyOperation } from './outcome.ts'
-import type { TestFailureReason } from './workload-result.ts'
 
-/** What became of the first request that didn't succeed, if there is one. */
-export function explainFailedRequests(trace: Trace, facts: TraceIndex): TestFailureReason | undefined {
-  const all = facts.operations.filter(({ client }) => client !== 'c0')
-  const failed = all.filter((one) => classifyOperation(one) !== 'ok')
+/** Explains the first request that failed or timed out, if any. */
+export function explainFailedRequests(trace: Trace, index: TraceIndex): Violation | undefined {
+  const operations = index.operations.filter(({ client }) => client !== 'c0')
+  const failed = operations.filter((operation) => classifyOperation(operation) !== 'ok')
   const [first] = failed
   if (first === undefined) return undefined
-  const { client, node, request, reply, invokedAt } = first
-  return {
-    at: invokedAt,
-    message: `${formatNumber(failed.length)} of ${formatNumber(all.length)} requests didn't succeed. The first:`,
-    chain: [
-      `${client} sent ${node} ${formatType(request.type)} at ${formatTime(invokedAt)}.`,
-      ...(reply === undefined
-        ? ['No answer came.', ...describeLoggedError(trace, first)]
-        : [`${node} answered error ${formatValue(reply.body.code)}: ${reply.body.text ?? 'no text'}`]),
+  const error = first.reply && first.sent.reply?.event
+  return fail({
+    reason: error ? 'error-reply' : 'no-reply',
+    at: first.invokedAt,
+    message: `${formatNumber(failed.length)} of ${formatNumber(operations.length)} requests didn't succeed. The first:`,
+    steps: [
+      step.requested(first),
+      ...(error
+        ? [
+            step.event(
+              error,
+              `${first.node} replied with error ${formatValue(error.body.code)}: ${error.body.text ?? 'no text'}`,
+            ),
+          ]
+        : [step.replied(first), ...describeLoggedError(trace, first)]),
     ],
-  }
+  })
 }

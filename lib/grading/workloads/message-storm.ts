@@ -2,31 +2,32 @@ import { isClient } from '../../simulator/protocol/message.ts'
 import type { EventOf, RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { fail, type Violation } from '../checks/finding.ts'
 import { formatNumber, formatOccurrences, formatTime, formatValue } from '../checks/format.ts'
-import type { TestFailureReason } from './workload-result.ts'
+import { type Step, step } from '../checks/steps.ts'
 
 type Send = EventOf<'send'>
 
-/** A run is checked after every so many events. */
-const checkEvery = 3000
-/** Repeats are counted in windows of so many events. Go nodes take about three seconds to fill one. */
-const windowSize = 10 * checkEvery
+/** The number of events between storm checks. */
+const checkInterval = 3000
+/** The number of events in which repeats are counted. Simulating that many takes Go nodes about three seconds. */
+const windowSize = 10 * checkInterval
 /** Real nodes couldn't fill a window this fast. */
-const standstillMs = 200
+const minWindowMs = 200
 
 /**
- * Where to cut off a run whose nodes keep setting each other off; the events before `from` have been checked. Real nodes
- * would slow down, but simulated ones take no time, so the clock would never reach the end of the test.
+ * Finds where to truncate a run whose nodes trigger each other endlessly, scanning from event `from`. Real nodes would
+ * slow down, but simulated handlers take no time, so the clock would never reach the end of the test.
  */
 export function findStormCutoff(
   events: TraceEvent[],
   from: number,
   plan: Plan,
 ): { length: number; end: RunEnd } | undefined {
-  const first = (Math.floor(from / checkEvery) + 1) * checkEvery
-  for (let length = first; length <= events.length; length += checkEvery) {
+  const first = (Math.floor(from / checkInterval) + 1) * checkInterval
+  for (let length = first; length <= events.length; length += checkInterval) {
     const at = events[length - 1]?.at ?? 0
-    const isDense = length % windowSize === 0 && at - (events[length - windowSize]?.at ?? 0) < standstillMs
+    const isDense = length % windowSize === 0 && at - (events[length - windowSize]?.at ?? 0) < minWindowMs
     if ((isDense && isRepetitive(events, length)) || endsInLongChain(events, length, plan))
       return {
         length,
@@ -36,80 +37,86 @@ export function findStormCutoff(
   return undefined
 }
 
-/** Whether half a second holds a chain of reactions that is far longer than working off a queue of all requests would make it. */
+/** Whether the last 500 ms contain a causal chain of messages far longer than a backlog of requests could explain. */
 function endsInLongChain(events: TraceEvent[], length: number, { operations }: Plan): boolean {
-  const last = events.slice(length - checkEvery, length).findLast((event) => event.kind === 'send')
+  const last = events.slice(length - checkInterval, length).findLast((event) => event.kind === 'send')
   if (last === undefined) return false
   let hops = 0
-  for (let send: Send | undefined = last; send && send.at > last.at - 500; send = causeOf(send, events))
+  for (let send: Send | undefined = last; send && send.at > last.at - 500; send = findTrigger(send, events))
     hops++
   return hops > 1000 + 10 * operations.filter(({ at }) => at <= last.at).length
 }
 
 /**
- * Whether nine in ten messages of the window before `length` are repeats: the same reaction to the same message, which was
- * itself a reaction. So retries and their acknowledgements don't count, however many come at once.
+ * Whether over 90% of the window's messages are repeats: the same response to the same message, which was itself
+ * triggered by a message. That excludes timer-driven retries and their acks.
  */
 function isRepetitive(events: TraceEvent[], length: number): boolean {
-  const sends = sendsBefore(length, events)
+  const sends = getRecentSends(length, events)
   const reactions = sends.flatMap((send) => {
-    const cause = causeOf(send, events)
-    return cause && causeOf(cause, events) ? keyOf(send) + JSON.stringify(contentOf(cause)) : []
+    const cause = findTrigger(send, events)
+    return cause && findTrigger(cause, events) ? getKey(send) + JSON.stringify(getPayload(cause)) : []
   })
   return reactions.length - new Set(reactions).size > 0.9 * sends.length
 }
 
-/** What the nodes were sending at the end of a run that they swamped: the loop if `findStormCutoff` ended it, or the commonest message. */
-export function explainMessageStorm({ events, end }: Trace): TestFailureReason {
-  const sends = sendsBefore(events.length, events)
+/** Shows the message loop if `findStormCutoff` stopped the run, and otherwise the most frequent message. */
+export function explainMessageStorm({ events, end }: Trace): Violation {
+  const sends = getRecentSends(events.length, events)
   const total = `The nodes had sent ${formatNumber((sends.at(-1)?.message ?? 0) + 1)} messages by ${formatTime(end.at)}.`
-  const loop = end.kind === 'capped' && end.cap === 'repeats' ? loopAmong(sends, events) : []
-  return {
-    message:
-      total +
-      (loop.length > 0 ? ' They go round in a loop, each message causing the next:' : commonest(sends)),
-    chain: loop.map((send) => `${told(send)}.`),
-    at: loop[0]?.at ?? end.at,
-  }
+  const loop = end.kind === 'capped' && end.cap === 'repeats' ? findLoop(sends, events) : []
+  if (loop.length === 0)
+    return fail({ reason: 'message-storm', message: total, at: end.at, steps: [describeMostFrequent(sends)] })
+  return fail({
+    reason: 'message-loop',
+    message: `${total} The messages form a loop, each causing the next:`,
+    at: loop[0]?.at,
+    steps: loop.map((send) => step.event(send, `${describeSend(send)}.`)),
+  })
 }
 
-function commonest(sends: Send[]): string {
-  const counts = new Map<string, { send: Send; times: number }>()
+function describeMostFrequent(sends: Send[]): Step | undefined {
+  const counts = new Map<string, { send: Send; count: number }>()
   for (const send of sends.filter(({ body }) => body.in_reply_to === undefined))
-    counts.set(keyOf(send), { send, times: (counts.get(keyOf(send))?.times ?? 0) + 1 })
-  const [most] = [...counts.values()].sort((a, b) => b.times - a.times)
-  if (most === undefined || most.times < 10) return ''
-  return ` Among the last ${formatNumber(sends.length)}, ${told(most.send)} ${formatOccurrences(most.times)}.`
+    counts.set(getKey(send), { send, count: (counts.get(getKey(send))?.count ?? 0) + 1 })
+  const [top] = [...counts.values()].sort((a, b) => b.count - a.count)
+  return (
+    top &&
+    step.event(
+      top.send,
+      `Among the last ${formatNumber(sends.length)}, ${describeSend(top.send)} ${formatOccurrences(top.count)}.`,
+    )
+  )
 }
 
-/** A chain of reactions that made a node send the same type of message again. */
-function loopAmong(sends: Send[], events: TraceEvent[]): Send[] {
+/** Finds a causal chain that leads a node to send the same message type again. */
+function findLoop(sends: Send[], events: TraceEvent[]): Send[] {
   for (const last of sends.toReversed()) {
-    const steps: Send[] = []
-    for (let send: Send | undefined = last; send !== undefined; send = causeOf(send, events)) {
-      const again = steps.findIndex(({ src, body }) => src === send?.src && body.type === send.body.type)
-      steps.push(send)
-      if (again !== -1) return steps.slice(again).reverse()
+    const path: Send[] = []
+    for (let send: Send | undefined = last; send !== undefined; send = findTrigger(send, events)) {
+      const loopStart = path.findIndex(({ src, body }) => src === send?.src && body.type === send.body.type)
+      path.push(send)
+      if (loopStart !== -1) return path.slice(loopStart).reverse()
     }
   }
   return []
 }
 
-function sendsBefore(length: number, events: TraceEvent[]): Send[] {
+function getRecentSends(length: number, events: TraceEvent[]): Send[] {
   return events.slice(Math.max(0, length - windowSize), length).filter((event) => event.kind === 'send')
 }
 
-/** The message that this one was sent in reaction to, unless that came from a client. */
-function causeOf({ cause }: Send, events: TraceEvent[]): Send | undefined {
+/** The node-to-node message whose delivery triggered this one. */
+function findTrigger({ cause }: Send, events: TraceEvent[]): Send | undefined {
   const delivery = events[cause ?? -1]
   if (delivery?.kind !== 'deliver' || isClient(delivery.src)) return undefined
   return events[delivery.cause ?? -1] as Send
 }
 
-function contentOf({ body: { msg_id: _id, in_reply_to: _request, ...content } }: Send) {
+function getPayload({ body: { msg_id: _id, in_reply_to: _request, ...content } }: Send) {
   return content
 }
 
-const keyOf = (send: Send) => JSON.stringify([send.src, send.dest, contentOf(send)])
+const getKey = (send: Send) => JSON.stringify([send.src, send.dest, getPayload(send)])
 
-const told = (send: Send) => `${send.src} sent ${formatValue(contentOf(send))} to ${send.dest}`
+const describeSend = (send: Send) => `${send.src} sent ${formatValue(getPayload(send))} to ${send.dest}`

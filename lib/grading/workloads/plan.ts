@@ -11,27 +11,33 @@ import {
 } from '../scenarios/topologies.ts'
 import type { NemesisName, TestSettings, TopologyName, WorkloadName } from './settings.ts'
 
-/** Between the end of all faults and the last reads. */
+/** The time between the end of all faults and the final reads. */
 const recoveryMs = 10_000
-/** For the last answers. */
-const lingerMs = 1000
+/** The time allowed for replies to the final reads. */
+const finalReplyMs = 1000
 
-/** The run that a test is. Its seed decides everything in it. */
+/** Builds the plan for a Maelstrom-style test. The result depends only on the settings and their seed. */
 export function buildTestPlan(settings: TestSettings): Plan {
   const { workload, timeLimitMs, latency, seed, loss, duplicate } = settings
-  const nodes = nodeIds(settings.nodes).map(nameInMaelstrom)
-  const random = createRng(seed, 'test')
+  const nodes = nodeIds(settings.nodes).map(toMaelstromId)
+  const rng = createRng(seed, 'test')
   return {
     scenario: workload,
     seed,
     nodes,
-    ...(workload === 'broadcast' && { topology: renamed(topologyOf(settings.topology, nodes.length)) }),
-    ...{ latency, loss, duplicate, services: true, contract: {} },
-    ...(isInstant(latency) && { links: serviceLinks(nodes) }),
-    faults: faultsOf(settings, nodes, random),
-    operations: [...requests(settings, nodes, random), ...lastReads(settings, nodes)],
-    until: timeLimitMs + recoveryMs + lingerMs,
-    // The trace takes about a kilobyte a message, and has to fit into memory.
+    ...(workload === 'broadcast' && {
+      topology: toMaelstromTopology(buildTopology(settings.topology, nodes.length)),
+    }),
+    latency,
+    loss,
+    duplicate,
+    services: true,
+    contract: {},
+    ...(isInstant(latency) && { links: buildServiceLinks(nodes) }),
+    faults: planFaults(settings, nodes, rng),
+    operations: [...planRequests(settings, nodes, rng), ...planFinalReads(settings, nodes)],
+    until: timeLimitMs + recoveryMs + finalReplyMs,
+    // The trace takes about 1 KB per message and must fit in memory.
     caps: { messages: 1_500_000, events: 20_000_000, bytes: 1_000_000_000, logFlood: 10_000_000 },
   }
 }
@@ -40,83 +46,86 @@ const isInstant = (latency: Latency) =>
   Object.values(latency).every((ms) => typeof ms !== 'number' || ms === 0)
 
 /**
- * Even with no latency a service takes a moment. Otherwise a read and the write after it would be atomic, which hides
- * races, and a node that polls a lock would hold the clock still.
+ * Services need some latency even on an instant network. Otherwise a read followed by a write would be atomic, which
+ * hides races, and a node that polls a lock would stall the clock.
  */
-function serviceLinks(nodes: string[]): { [link: string]: Latency } {
+function buildServiceLinks(nodes: string[]): { [link: string]: Latency } {
   const links = nodes.flatMap((node) => serviceIds.map((service) => `${node}>${service}`))
   return Object.fromEntries(links.map((link) => [link, { kind: 'constant', ms: 0.5 }]))
 }
 
-/** When the last reads of a test are due, in ms. In real time they come a little later, and not all at once. */
-export const finalReadsAt = ({ until }: Plan) => until - lingerMs
+/** When the final reads are due, in ms. In real time they are slightly late and staggered. */
+export const finalReadsAt = ({ until }: Plan) => until - finalReplyMs
 
-/** As long as a request is under way its client makes no other: the next ones wait, until the time is up. */
-function requests(
+/** A client has one request in flight at a time. Requests still queued at the time limit are dropped. */
+function planRequests(
   { workload, clients, timeLimitMs, rate }: TestSettings,
   nodes: string[],
-  random: Rng,
+  rng: Rng,
 ): PlannedOperation[] {
   const operations: PlannedOperation[] = []
-  for (let at = gap(rate, random); at < timeLimitMs; at += gap(rate, random)) {
+  for (let at = randomInterval(rate, rng); at < timeLimitMs; at += randomInterval(rate, rng)) {
     const index = operations.length
     operations.push({
       at,
       notAfter: timeLimitMs,
-      ...pair(index % clients, nodes),
-      body: request(workload, index, random),
+      ...assignClient(index % clients, nodes),
+      body: createRequest(workload, index, rng),
     })
   }
   return operations
 }
 
-/** Any from none to twice the mean, as Maelstrom staggers its requests. */
-const gap = (rate: number, random: Rng) => (random() * 2000) / rate
+/** Uniform between zero and twice the mean interval, as in Maelstrom. */
+const randomInterval = (rate: number, rng: Rng) => (rng() * 2000) / rate
 
-function lastReads({ workload, clients, timeLimitMs }: TestSettings, nodes: string[]): PlannedOperation[] {
+function planFinalReads(
+  { workload, clients, timeLimitMs }: TestSettings,
+  nodes: string[],
+): PlannedOperation[] {
   if (workload === 'echo' || workload === 'unique-ids') return []
   const at = timeLimitMs + recoveryMs
   return Array.from({ length: clients }, (_, index) => ({
     at,
-    ...pair(index, nodes),
+    ...assignClient(index, nodes),
     body: { type: 'read' },
   }))
 }
 
-function pair(client: number, nodes: string[]): { client: string; node: string } {
+function assignClient(client: number, nodes: string[]): { client: string; node: string } {
   return { client: `c${client + 1}`, node: nodes[client % nodes.length] as string }
 }
 
-function request(workload: WorkloadName, index: number, random: Rng): Body {
-  const reads = random() < 0.5
+function createRequest(workload: WorkloadName, index: number, rng: Rng): Body {
+  const isRead = rng() < 0.5
   switch (workload) {
     case 'echo':
-      return { type: 'echo', echo: `Please echo ${Math.floor(random() * 128)}` }
+      return { type: 'echo', echo: `Please echo ${Math.floor(rng() * 128)}` }
     case 'unique-ids':
       return { type: 'generate' }
     case 'broadcast':
-      return reads ? { type: 'read' } : { type: 'broadcast', message: index }
+      return isRead ? { type: 'read' } : { type: 'broadcast', message: index }
     case 'g-set':
-      return reads ? { type: 'read' } : { type: 'add', element: index }
+      return isRead ? { type: 'read' } : { type: 'add', element: index }
     case 'g-counter':
-      return reads ? { type: 'read' } : { type: 'add', delta: Math.floor(random() * 5) }
+      return isRead ? { type: 'read' } : { type: 'add', delta: Math.floor(rng() * 5) }
     case 'pn-counter':
-      return reads ? { type: 'read' } : { type: 'add', delta: Math.floor(random() * 10) - 5 }
+      return isRead ? { type: 'read' } : { type: 'add', delta: Math.floor(rng() * 10) - 5 }
   }
 }
 
-/** There the first node is n0, and some programs count on it. */
-function nameInMaelstrom(id: string): string {
+/** Maelstrom numbers nodes from n0, and some programs rely on that. */
+function toMaelstromId(id: string): string {
   return `n${Number(id.slice(1)) - 1}`
 }
 
-function renamed(topology: Topology): Topology {
+function toMaelstromTopology(topology: Topology): Topology {
   return Object.fromEntries(
-    Object.entries(topology).map(([id, near]) => [nameInMaelstrom(id), near.map(nameInMaelstrom)]),
+    Object.entries(topology).map(([id, neighbors]) => [toMaelstromId(id), neighbors.map(toMaelstromId)]),
   )
 }
 
-function topologyOf(name: TopologyName, count: number): Topology {
+function buildTopology(name: TopologyName, count: number): Topology {
   switch (name) {
     case 'grid':
       return rectangularGridTopology(count, Math.ceil(Math.sqrt(count)))
@@ -134,33 +143,33 @@ function topologyOf(name: TopologyName, count: number): Topology {
   }
 }
 
-/** One after the other, with a quiet between them. The first begins in the first half of even a short test. */
-function faultsOf(
+/** Alternates faults with fault-free intervals. The first fault always starts in the first half of the test. */
+function planFaults(
   { nemesis, nemesisIntervalMs, timeLimitMs }: TestSettings,
   nodes: string[],
-  random: Rng,
+  rng: Rng,
 ): Fault[] {
   const faults: Fault[] = []
-  const interval = () => Math.round((0.5 + random()) * nemesisIntervalMs)
-  let from = Math.round(random() * Math.min(nemesisIntervalMs, timeLimitMs / 2))
+  const interval = () => Math.round((0.5 + rng()) * nemesisIntervalMs)
+  let from = Math.round(rng() * Math.min(nemesisIntervalMs, timeLimitMs / 2))
   while (nemesis.length > 0 && from < timeLimitMs) {
     const to = Math.min(from + interval(), timeLimitMs)
-    const kind = nemesis[Math.floor(random() * nemesis.length)] as NemesisName
-    faults.push(fault(kind, from, to, nodes, random))
+    const kind = nemesis[Math.floor(rng() * nemesis.length)] as NemesisName
+    faults.push(createFault(kind, from, to, nodes, rng))
     from = to + interval()
   }
   return faults
 }
 
-function fault(kind: NemesisName, from: number, to: number, nodes: string[], random: Rng): Fault {
-  const node = nodes[Math.floor(random() * nodes.length)] as string
+function createFault(kind: NemesisName, from: number, to: number, nodes: string[], rng: Rng): Fault {
+  const node = nodes[Math.floor(rng() * nodes.length)] as string
   const others = nodes.filter((other) => other !== node)
   const name = `cut-${from}`
   switch (kind) {
     case 'partition': {
-      const shuffled = shuffle(nodes, random)
-      const cuts = [partitionInHalf(shuffled), isolateNode(nodes, node), majoritiesRing(shuffled)]
-      return { kind, name, from, to, links: cuts[Math.floor(random() * cuts.length)] ?? [] }
+      const shuffled = shuffle(nodes, rng)
+      const partitions = [partitionInHalf(shuffled), isolateNode(nodes, node), majoritiesRing(shuffled)]
+      return { kind, name, from, to, links: partitions[Math.floor(rng() * partitions.length)] ?? [] }
     }
     case 'one-way':
       return { kind: 'partition', name, from, to, links: partitionOneWay(others, [node]) }
@@ -171,9 +180,9 @@ function fault(kind: NemesisName, from: number, to: number, nodes: string[], ran
   }
 }
 
-function shuffle(nodes: string[], random: Rng): string[] {
+function shuffle(nodes: string[], rng: Rng): string[] {
   return nodes
-    .map((node) => ({ node, place: random() }))
-    .sort((a, b) => a.place - b.place)
+    .map((node) => ({ node, rank: rng() }))
+    .sort((a, b) => a.rank - b.rank)
     .map(({ node }) => node)
 }

@@ -1,6 +1,6 @@
 import { isClient, valueKey } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace, type Operation } from '../../simulator/trace/trace-index.ts'
+import { indexTrace, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import { checkCounterWorkload } from './counter-checker.ts'
 import { classifyOperation, type OperationOutcome } from './outcome.ts'
 import { finalReadsAt } from './plan.ts'
@@ -10,29 +10,25 @@ import type { Validity, WorkloadResult } from './workload-result.ts'
 
 type Traffic = { sendCount: number; recvCount: number; msgCount: number; msgsPerOp: number }
 
-/** What a test found. Times are milliseconds. */
 export type TestResults = {
   valid: Validity
   workload: WorkloadResult
   availability?: { valid: boolean; okFraction: number }
   net: { all: Traffic; clients: Traffic; servers: Traffic }
-  /** An operation whose fate nobody knows is indeterminate: its client gave up, or heard an error that says so. */
+  /** An operation is indeterminate if it timed out or got an indefinite error. */
   ops: { invoked: number; ok: number; failed: number; indeterminate: number }
 }
 
-/** `availability` is the share of requests that must succeed, if one must. */
+/** `availability` is the fraction of requests that must succeed. */
 export function computeTestResults(trace: Trace, availability?: number): TestResults {
-  const facts = indexTrace(trace)
-  const operations = facts.operations.filter(({ client }) => client !== 'c0')
-  const workload = judged(trace.plan.scenario as WorkloadName, operations, finalReadsAt(trace.plan))
-  const count = (test: (outcome: OperationOutcome) => boolean) =>
-    operations.filter((one) => test(classifyOperation(one))).length
-  const traffic = (isMeant: (isServers: boolean) => boolean): Traffic => {
-    const sent = facts.sent.filter(({ event }) => isMeant(!isClient(event.src) && !isClient(event.dest)))
-    const [sendCount, recvCount] = [
-      sent.length,
-      sent.reduce((sum, { deliveries }) => sum + deliveries.length, 0),
-    ]
+  const index = indexTrace(trace)
+  const operations = index.operations.filter(({ client }) => client !== 'c0')
+  const workload = checkWorkload(trace.plan.scenario as WorkloadName, operations, finalReadsAt(trace.plan))
+  const count = (outcome: OperationOutcome) =>
+    operations.filter((operation) => classifyOperation(operation) === outcome).length
+  const measureTraffic = (sent: SentMessage[]): Traffic => {
+    const sendCount = sent.length
+    const recvCount = sent.reduce((sum, { deliveries }) => sum + deliveries.length, 0)
     return {
       sendCount,
       recvCount,
@@ -40,53 +36,63 @@ export function computeTestResults(trace: Trace, availability?: number): TestRes
       msgsPerOp: sendCount / Math.max(1, operations.length),
     }
   }
-  const okFraction = count((outcome) => outcome === 'ok') / Math.max(1, operations.length)
+  const okFraction = count('ok') / Math.max(1, operations.length)
   const isAvailable = okFraction >= (availability ?? 0)
-  // Nothing can be lost where nothing was acknowledged: as in Jepsen, each kind of request must succeed at least once.
+  // As in Jepsen, each request type must succeed at least once. Otherwise rejecting every write would be valid.
   const succeeded = new Set(
-    operations.filter((one) => classifyOperation(one) === 'ok').map(({ request }) => request.type),
+    operations
+      .filter((operation) => classifyOperation(operation) === 'ok')
+      .map(({ request }) => request.type),
   )
-  const isJudged = operations.every(({ request }) => succeeded.has(request.type))
-  const isWrong = trace.end.kind !== 'finished' || !isAvailable || workload.valid === false
+  const isConclusive = operations.every(({ request }) => succeeded.has(request.type))
+  const isInvalid = trace.end.kind !== 'finished' || !isAvailable || workload.valid === false
   return {
-    valid: isTruncated(trace) ? 'unknown' : isWrong ? false : isJudged ? workload.valid : 'unknown',
+    valid: isTruncated(trace) ? 'unknown' : isInvalid ? false : isConclusive ? workload.valid : 'unknown',
     workload,
     ...(availability !== undefined && { availability: { valid: isAvailable, okFraction } }),
-    net: { all: traffic(() => true), clients: traffic((is) => !is), servers: traffic((is) => is) },
+    net: {
+      all: measureTraffic(index.sent),
+      clients: measureTraffic(index.sent.filter(({ event }) => isClient(event.src) || isClient(event.dest))),
+      servers: measureTraffic(index.serverMessages),
+    },
     ops: {
       invoked: operations.length,
-      ok: count((outcome) => outcome === 'ok'),
-      failed: count((outcome) => outcome === 'failed'),
-      indeterminate: count((outcome) => outcome === 'indeterminate'),
+      ok: count('ok'),
+      failed: count('failed'),
+      indeterminate: count('indeterminate'),
     },
   }
 }
 
-/** Whether the run was too large for the workbench, which doesn't make its program wrong. */
+/** Whether the run hit one of the workbench's size limits. That doesn't prove the program incorrect. */
 export function isTruncated({ end }: Trace): boolean {
   return end.kind === 'capped' && ['messages', 'repeats', 'events', 'bytes'].includes(end.cap)
 }
 
-function judged(workload: WorkloadName, operations: Operation[], lastAt: number): WorkloadResult {
+function checkWorkload(
+  workload: WorkloadName,
+  operations: Operation[],
+  finalReadTime: number,
+): WorkloadResult {
   switch (workload) {
     case 'broadcast':
     case 'g-set':
-      return checkSetWorkload(operations, setRequests[workload], lastAt)
+      return checkSetWorkload(operations, setRequests[workload], finalReadTime)
     case 'g-counter':
     case 'pn-counter':
-      return checkCounterWorkload(operations, lastAt)
+      return checkCounterWorkload(operations, finalReadTime)
     case 'echo':
-      return echoResult(operations)
+      return checkEchoWorkload(operations)
     case 'unique-ids':
-      return idsResult(operations)
+      return checkUniqueIdsWorkload(operations)
   }
 }
 
-function echoResult(operations: Operation[]): WorkloadResult {
-  const answered = operations.filter((one) => classifyOperation(one) === 'ok')
-  const errors = answered.filter(({ request, reply }) => reply?.body.echo !== request.echo)
+function checkEchoWorkload(operations: Operation[]): WorkloadResult {
+  const succeeded = operations.filter((operation) => classifyOperation(operation) === 'ok')
+  const errors = succeeded.filter(({ request, reply }) => reply?.body.echo !== request.echo)
   return {
-    valid: errors.length > 0 ? false : answered.length > 0 || 'unknown',
+    valid: errors.length > 0 ? false : succeeded.length > 0 || 'unknown',
     errors: errors.map(({ request, reply }) => ({
       sent: request.echo ?? null,
       got: reply?.body.echo ?? null,
@@ -94,9 +100,9 @@ function echoResult(operations: Operation[]): WorkloadResult {
   }
 }
 
-function idsResult(operations: Operation[]): WorkloadResult {
-  const ids = operations.flatMap((one) =>
-    classifyOperation(one) === 'ok' ? [one.reply?.body.id ?? null] : [],
+function checkUniqueIdsWorkload(operations: Operation[]): WorkloadResult {
+  const ids = operations.flatMap((operation) =>
+    classifyOperation(operation) === 'ok' ? [operation.reply?.body.id ?? null] : [],
   )
   const counts = new Map<string, number>()
   for (const id of ids) counts.set(valueKey(id), (counts.get(valueKey(id)) ?? 0) + 1)
@@ -104,6 +110,9 @@ function idsResult(operations: Operation[]): WorkloadResult {
   const duplicatedCount = Object.keys(duplicated).length
   return {
     valid: duplicatedCount > 0 || ids.includes(null) ? false : ids.length > 0 || 'unknown',
-    ...{ attemptedCount: operations.length, acknowledgedCount: ids.length, duplicatedCount, duplicated },
+    attemptedCount: operations.length,
+    acknowledgedCount: ids.length,
+    duplicatedCount,
+    duplicated,
   }
 }

@@ -1,18 +1,18 @@
 import type { Latency } from '../../simulator/trace/plan.ts'
 
-/** What a test is made from. It is named and meant as in Maelstrom; times are milliseconds. */
+/** Options for `workbench test`. Names and meanings follow Maelstrom. */
 export type TestSettings = {
   workload: WorkloadName
   nodes: number
   clients: number
-  /** How long clients make requests. Then all faults are over, and after a while every client reads once more. */
+  /** How long clients send requests. Then all faults end, and each client makes a final read after a recovery period. */
   timeLimitMs: number
-  /** Requests a second, of all clients together. */
+  /** Requests per second across all clients. */
   rate: number
   latency: Latency
   topology: TopologyName
   nemesis: NemesisName[]
-  /** How long a fault lasts, and then the quiet until the next. */
+  /** The mean duration of a fault, and of the gap between faults. */
   nemesisIntervalMs: number
   loss: number
   duplicate: number

@@ -1,29 +1,39 @@
 import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
 import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
-import { formatTime, formatValue } from '../checks/format.ts'
-import type { TestFailureReason } from './workload-result.ts'
+import { fail, type Violation } from '../checks/finding.ts'
+import { formatValue } from '../checks/format.ts'
+import { step } from '../checks/steps.ts'
 
-/** The first read from `since` on (ms) that `seq-kv` answered with an older value, if there is one. */
-export function explainStaleRead({ sent }: TraceIndex, since: number): TestFailureReason | undefined {
-  const newest = new Map<string, Json | undefined>()
+/** Explains the first stale read from `seq-kv` at or after `since` (ms), if any. */
+export function explainStaleRead({ sent }: TraceIndex, since: number): Violation | undefined {
+  const latest = new Map<string, Json | undefined>()
   const exchanges = sent
     .flatMap(({ event, reply }) =>
-      event.dest === 'seq-kv' && reply ? [{ ...event, answer: reply.event }] : [],
+      event.dest === 'seq-kv' && reply ? [{ request: event, reply: reply.event }] : [],
     )
-    .sort((a, b) => a.answer.id - b.answer.id)
-  for (const { src, at, body, answer } of exchanges) {
+    .sort((a, b) => a.reply.id - b.reply.id)
+  for (const { request, reply } of exchanges) {
+    const { src, at, body } = request
     const key = canonicalJson(body.key ?? null)
-    if (answer.body.type === 'write_ok') newest.set(key, body.value)
-    if (answer.body.type === 'cas_ok') newest.set(key, body.to)
-    const [got, held] = [answer.body.value, newest.get(key)]
-    if (body.type === 'read' && at >= since && canonicalJson(got ?? null) !== canonicalJson(held ?? null)) {
-      const message = `At ${formatTime(at)} ${src} read ${key} from seq-kv and got ${formatValue(got)}, though it was ${formatValue(held)} by then.`
-      return { at, message: `${message} ${why}`, chain: [] }
-    }
+    if (reply.body.type === 'write_ok') latest.set(key, body.value)
+    if (reply.body.type === 'cas_ok') latest.set(key, body.to)
+    const [actual, expected] = [reply.body.value, latest.get(key)]
+    if (
+      body.type === 'read' &&
+      at >= since &&
+      canonicalJson(actual ?? null) !== canonicalJson(expected ?? null)
+    )
+      return fail({
+        reason: 'stale-read',
+        message: `${src} got a stale read. seq-kv is sequentially consistent: a read may be as old as the node's own last operation. Write something first to catch up.`,
+        steps: [
+          step.event(
+            request,
+            `${src} read ${key} from seq-kv and got ${formatValue(actual)}, though it was ${formatValue(expected)} by then.`,
+          ),
+        ],
+      })
   }
   return undefined
 }
-
-const why =
-  "seq-kv is sequentially consistent: a read may be as old as the node's own last operation. Write something first to catch up."

@@ -1,9 +1,10 @@
 import type { Json } from '../../simulator/protocol/message.ts'
+import type { FailureDetails } from '../grade/failure-details.ts'
 
-/** Undecided where there was nothing to judge. */
+/** 'unknown' means that the history had too little to check. */
 export type Validity = boolean | 'unknown'
-/** `valid`, and what was counted, by the names that Maelstrom has for it, in our spelling. */
+/** A checker's verdict and statistics, using Maelstrom's field names in camelCase. */
 export type WorkloadResult = { valid: Validity; [name: string]: Json }
 
-/** Why a test isn't valid: a sentence, the steps that led there, and when it began, in ms. */
-export type TestFailureReason = { message: string; chain: string[]; at: number }
+/** Why a test is invalid. */
+export type TestFailureReason = FailureDetails

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { holds } from '../../../lib/grading/checks/finding.ts'
+import { fail, holds } from '../../../lib/grading/checks/finding.ts'
 import { runAndConfirmFailures } from '../../../lib/grading/grade/confirm-failures.ts'
 import type { Check, Grader } from '../../../lib/grading/grade/grader.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
@@ -8,62 +8,68 @@ import { createPlan } from '../../support/run.ts'
 
 const plan = createPlan({ operations: [] })
 const check: Check = {
-  ...{ id: 'quick', name: 'Quick', scenarios: [plan.scenario] },
-  evaluate: ({ trace }) => (trace.end.at > 100 ? { kind: 'fails', message: 'It was slow.' } : holds),
+  id: 'quick',
+  name: 'Quick',
+  scenarios: [plan.scenario],
+  evaluate: ({ trace }) =>
+    trace.end.at > 100 ? fail({ reason: 'slow', message: 'It was slow.', steps: [] }) : holds,
 }
 const grader: Grader = { contract: {}, featuredScenario: '', scenarios: [], checks: [check], mistakes: [] }
 
-const timed = (at: number, max: number): TimedTrace => ({
+const createAttempt = (at: number, max: number): TimedTrace => ({
   trace: { version: 1, plan, events: [], end: { kind: 'finished', at } },
   lateMs: { p99: 0, max },
 })
-const [good, bad, busy] = [timed(1, 0), timed(200, 0), timed(300, 400)]
+const [passing, failing, lagging] = [createAttempt(1, 0), createAttempt(200, 0), createAttempt(300, 400)]
 
-/** The traces that count when the tries at one plan go like this. All tries must be needed. */
-async function counted(...tries: TimedTrace[]) {
+/** Returns the accepted traces for one plan, and asserts that every scripted attempt was used. */
+async function collectTraces(...attempts: TimedTrace[]) {
   const traces = []
-  const run = async (plans: Plan[]) => tries.splice(0, plans.length)
+  const run = async (plans: Plan[]) => attempts.splice(0, plans.length)
   for await (const trace of runAndConfirmFailures(grader, [plan], run)) traces.push(trace)
-  expect(tries).toEqual([])
+  expect(attempts).toEqual([])
   return traces
 }
 
-it('a failure in real time counts only if it comes again', async () => {
-  expect(await counted(bad, good)).toEqual([good.trace])
-  expect(await counted(bad, bad)).toEqual([bad.trace])
+it('confirms a failure only if it repeats', async () => {
+  expect(await collectTraces(failing, passing)).toEqual([passing.trace])
+  expect(await collectTraces(failing, failing)).toEqual([failing.trace])
 })
 
-it('a failure that a busy machine may explain is not the one that counts', async () => {
-  expect(await counted(busy, busy, busy, good)).toEqual([good.trace])
-  expect(await counted(bad, busy)).toEqual([bad.trace])
+it('does not report a failure that lag could explain', async () => {
+  expect(await collectTraces(lagging, lagging, lagging, passing)).toEqual([passing.trace])
+  expect(await collectTraces(failing, lagging)).toEqual([failing.trace])
 })
 
-it('a node alone that was late with no answer is judged on a busy machine too', async () => {
-  const alone = { ...busy, trace: { ...busy.trace, plan: { ...plan, nodes: ['n1'] } } }
-  expect(await counted(alone, alone)).toEqual([alone.trace])
+it('confirms a single-node failure despite lag if no reply was late', async () => {
+  const singleNode = { ...lagging, trace: { ...lagging.trace, plan: { ...plan, nodes: ['n1'] } } }
+  expect(await collectTraces(singleNode, singleNode)).toEqual([singleNode.trace])
 })
 
-it('there is no verdict if the machine stays busy', async () => {
-  await expect(counted(busy, busy, busy, busy)).rejects.toMatchObject({
+it('gives no verdict if the machine stays busy', async () => {
+  await expect(collectTraces(lagging, lagging, lagging, lagging)).rejects.toMatchObject({
     exitCode: 3,
-    message: expect.stringMatching(/^No verdict: .* 400 ms late.* It was slow\.$/),
+    code: 'too-busy',
+    message: expect.stringMatching(/400 ms.*It was slow/),
   })
 })
 
-it('a run without a verdict leaves it to the next, which can refuse a program but not pass it', async () => {
-  const outcome = (...tries: TimedTrace[]) =>
-    runAndConfirmFailures(grader, [plan, { ...plan }], async (plans) => tries.splice(0, plans.length))
-  const refused = outcome(busy, bad, busy, busy, busy, bad)
-  expect((await refused.next()).value).toEqual(bad.trace)
-  expect((await refused.next()).done).toBe(true)
-  const unrefused = outcome(busy, good, busy, busy, busy)
-  await unrefused.next()
-  await expect(unrefused.next()).rejects.toMatchObject({ exitCode: 3 })
+it('can still fail a program after an inconclusive run, but cannot pass it', async () => {
+  const runTwoPlans = (...attempts: TimedTrace[]) =>
+    runAndConfirmFailures(grader, [plan, { ...plan }], async (plans) => attempts.splice(0, plans.length))
+  const confirmed = runTwoPlans(lagging, failing, lagging, lagging, lagging, failing)
+  expect((await confirmed.next()).value).toEqual(failing.trace)
+  expect((await confirmed.next()).done).toBe(true)
+  const inconclusive = runTwoPlans(lagging, passing, lagging, lagging, lagging)
+  await inconclusive.next()
+  await expect(inconclusive.next()).rejects.toMatchObject({ exitCode: 3 })
 })
 
-it('a check that has time to spare counts on a machine that is late by less', async () => {
-  const first = (slackMs: number) =>
-    runAndConfirmFailures({ ...grader, checks: [{ ...check, slackMs }] }, [plan], async () => [busy]).next()
-  expect((await first(500)).value).toEqual(busy.trace)
-  await expect(first(300)).rejects.toMatchObject({ exitCode: 3 })
+it("confirms a failure if the lag is within the check's slack", async () => {
+  const runWithSlack = (slackMs: number) =>
+    runAndConfirmFailures({ ...grader, checks: [{ ...check, slackMs }] }, [plan], async () => [
+      lagging,
+    ]).next()
+  expect((await runWithSlack(500)).value).toEqual(lagging.trace)
+  await expect(runWithSlack(300)).rejects.toMatchObject({ exitCode: 3 })
 })

@@ -3,37 +3,37 @@ import { buildConfusionMatrix, type ProgramDiagnoses } from '../../../lib/gradin
 import { renderConfusionMatrix } from '../../../lib/ui/text/confusion-matrix.ts'
 
 const slugs = ['no-dedup', 'one-shot']
-const told: ProgramDiagnoses[] = [
+const diagnoses: ProgramDiagnoses[] = [
   { program: 'no-dedup', expected: 'no-dedup', named: ['no-dedup', 'one-shot'] },
   { program: 'one-shot', expected: 'one-shot', named: ['one-shot'] },
   { program: 'solution.ts', expected: null, named: [] },
 ]
-const changed = (program: string, named: string[]) =>
-  told.map((row) => (row.program === program ? { ...row, named } : row))
+const withDiagnoses = (program: string, named: string[]) =>
+  diagnoses.map((row) => (row.program === program ? { ...row, named } : row))
 
-describe('the mistakes of a task are told apart', () => {
-  it('when each is named itself first, whatever else, and right programs nothing', () => {
-    expect(buildConfusionMatrix('1.1', slugs, told).clear).toBe(true)
+describe('buildConfusionMatrix', () => {
+  it('is clear if every primary diagnosis matches and correct programs have none', () => {
+    expect(buildConfusionMatrix('1.1', slugs, diagnoses).clear).toBe(true)
   })
 
   it.each([
-    ['is named after another', 'no-dedup', ['one-shot', 'no-dedup']],
-    ['is named nothing', 'one-shot', []],
-    ['is right and is named', 'solution.ts', ['one-shot']],
-  ])('but not when one %s', (_, program, named) => {
-    const { clear, rows } = buildConfusionMatrix('1.1', slugs, changed(program, named))
+    ['the primary diagnosis is wrong', 'no-dedup', ['one-shot', 'no-dedup']],
+    ['a mistake goes undiagnosed', 'one-shot', []],
+    ['a correct program gets a diagnosis', 'solution.ts', ['one-shot']],
+  ])('is not clear if %s', (_, program, named) => {
+    const { clear, rows } = buildConfusionMatrix('1.1', slugs, withDiagnoses(program, named))
     expect(clear).toBe(false)
     expect(rows.filter(({ right }) => !right).map((row) => row.program)).toEqual([program])
   })
 
-  it('and not when no program shows one of them', () => {
-    expect(buildConfusionMatrix('1.1', [...slugs, 'never-shown'], told).clear).toBe(false)
+  it('is not clear if a mistake has no program', () => {
+    expect(buildConfusionMatrix('1.1', [...slugs, 'never-shown'], diagnoses).clear).toBe(false)
   })
 })
 
-it('the matrix as text has a row a program, a column a mistake, and in it the place of the name', () => {
+it("renders a row per program and a column per mistake, with each diagnosis's rank", () => {
   expect(
-    renderConfusionMatrix(buildConfusionMatrix('1.1', slugs, changed('solution.ts', ['one-shot']))),
+    renderConfusionMatrix(buildConfusionMatrix('1.1', slugs, withDiagnoses('solution.ts', ['one-shot']))),
   ).toEqual([
     '1.1 named as    1  2',
     ' 1 no-dedup     1  2',

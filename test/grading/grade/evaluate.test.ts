@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { fail } from '../../../lib/grading/checks/finding.ts'
 import { detectMissingDeduplication } from '../../../lib/grading/checks/mistakes/missing-deduplication.ts'
 import { detectNoForwarding } from '../../../lib/grading/checks/mistakes/no-forwarding.ts'
 import type { Run } from '../../../lib/grading/checks/run.ts'
@@ -9,6 +10,7 @@ import {
   evaluateRun,
   summarizeCheck,
 } from '../../../lib/grading/grade/evaluate.ts'
+import { formatStep } from '../../../lib/grading/grade/failure-details.ts'
 import type { Check, Mistake } from '../../../lib/grading/grade/grader.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import noDedup from '../../../solutions/1-naive-broadcast/1-basic-broadcast/mistakes/no-dedup.ts'
@@ -25,38 +27,42 @@ import type { ProgramMain } from '../../support/in-process-program.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
 import { workload } from '../../support/run.ts'
 
-const judgedIds = (ran: Run) => evaluateRun(createTestGrader(), ran).findings.map(({ check }) => check.id)
+const getEvaluatedIds = (run: Run) =>
+  evaluateRun(createTestGrader(), run).findings.map(({ check }) => check.id)
 
-describe('a run is put to the checks', () => {
-  it('that look at its scenario', () => {
-    expect([judgedIds(runSmallScenario(solution)), judgedIds(runLargeScenario(solution))]).toEqual([
-      ['nothing-lost'],
-      ['nothing-lost', 'silence'],
-    ])
+describe('evaluateRun', () => {
+  it("runs the checks for the run's scenario", () => {
+    expect([
+      getEvaluatedIds(runSmallScenario(solution)),
+      getEvaluatedIds(runLargeScenario(solution)),
+    ]).toEqual([['nothing-lost'], ['nothing-lost', 'silence']])
   })
 
-  it('that can bear it, when a cap cut it off', () => {
-    expect(judgedIds(runLargeScenario(noDedup))).toEqual(['silence'])
+  it('runs only checks that accept partial runs after a cap is hit', () => {
+    expect(getEvaluatedIds(runLargeScenario(noDedup))).toEqual(['silence'])
   })
 
-  it('not at all when the program ended it', () => {
+  it('runs no checks if the program threw', () => {
     const throwing = () => {
       throw new Error('oops')
     }
-    expect(judgedIds(runLargeScenario(throwing))).toEqual([])
+    expect(getEvaluatedIds(runLargeScenario(throwing))).toEqual([])
   })
 })
 
-describe('where a node cannot be asked what it knows', () => {
-  const reading: Check = {
-    ...{ id: 'reads', name: 'Reading', validatesReads: true, scenarios: ['small'] },
-    evaluate: (ran) => checkReadsArePure(ran),
+describe('a check that validates reads', () => {
+  const readCheck: Check = {
+    id: 'reads',
+    name: 'Reading',
+    validatesReads: true,
+    scenarios: ['small'],
+    evaluate: (run) => checkReadsArePure(run),
   }
-  const grader = { ...createTestGrader(), checks: [reading, ...createTestGrader().checks] }
+  const grader = { ...createTestGrader(), checks: [readCheck, ...createTestGrader().checks] }
   const verdicts = (main: ProgramMain) =>
     evaluateRun(grader, runSmallScenario(main)).findings.map(({ check, finding }) => [check.id, finding.kind])
 
-  it('only the check of reading is told, and not what it would make others say', () => {
+  it("skips the later checks if a node's state is unreadable", () => {
     const slow: ProgramMain = (node) => {
       storeOnlyProgram(node)
       node.on('read', async () => {
@@ -70,7 +76,7 @@ describe('where a node cannot be asked what it knows', () => {
     ])
   })
 
-  it('others are judged where it can', () => {
+  it('lets the later checks run otherwise', () => {
     expect(verdicts(storeOnlyProgram)).toEqual([
       ['reads', 'holds'],
       ['nothing-lost', 'fails'],
@@ -78,61 +84,65 @@ describe('where a node cannot be asked what it knows', () => {
   })
 })
 
-it('where an answer is misshapen no check after that is told', () => {
-  const shape: Check = {
-    ...{ id: 'answers', name: 'Answers', required: true, scenarios: ['small'] },
-    evaluate: () => ({ kind: 'fails', message: 'A field is missing.', isMisshapen: true }),
+it('skips the later checks after a malformed reply', () => {
+  const shapeCheck: Check = {
+    id: 'replies',
+    name: 'Replies',
+    scenarios: ['small'],
+    evaluate: () => fail({ reason: 'missing-field', message: '', steps: [], isMalformed: true }),
   }
-  const judged = evaluateRun(
-    { ...createTestGrader(), checks: [lostValuesCheck, shape, lostValuesCheck] },
+  const evaluation = evaluateRun(
+    { ...createTestGrader(), checks: [lostValuesCheck, shapeCheck, lostValuesCheck] },
     runSmallScenario(storeOnlyProgram),
   )
-  expect(judged.findings.map(({ finding }) => finding.kind)).toEqual(['fails', 'fails', 'idle'])
+  expect(evaluation.findings.map(({ finding }) => finding.kind)).toEqual(['fails', 'fails', 'idle'])
 })
 
-describe('the result of a check', () => {
+describe('summarizeCheck', () => {
   const tally = (runs: Run[], planned = runs.length): CheckTally => ({
     evaluated: runs.length,
-    skipReasons: runs.flatMap((ran) => {
-      const finding = lostValuesCheck.evaluate(ran)
+    skipReasons: runs.flatMap((run) => {
+      const finding = lostValuesCheck.evaluate(run)
       return finding.kind === 'idle' ? [finding.why] : []
     }),
     planned,
-    failingRuns: runs.flatMap((ran) => {
-      const finding = lostValuesCheck.evaluate(ran)
-      return finding.kind === 'fails' ? [{ run: ran, finding }] : []
+    failingRuns: runs.flatMap((run) => {
+      const finding = lostValuesCheck.evaluate(run)
+      return finding.kind === 'fails' ? [{ run, finding }] : []
     }),
   })
 
-  it('is passed when it held in all its runs', () => {
+  it('passes a check that held in every run', () => {
     expect(
       summarizeCheck(lostValuesCheck, '1.1', tally([runSmallScenario(solution), runLargeScenario(solution)])),
     ).toMatchObject({
       status: 'passed',
-      message: 'Held in all 2 runs.',
       chain: [],
     })
   })
 
-  it('is skipped when no run came to what it looks at', () => {
-    const refusing = (node: Node) =>
+  it('skips a check that no run exercised', () => {
+    const rejectingProgram = (node: Node) =>
       node.on('broadcast', () => {
         throw node.error(11)
       })
-    expect(summarizeCheck(lostValuesCheck, '1.1', tally([runSmallScenario(refusing)]))).toMatchObject({
+    const idle = tally([runSmallScenario(rejectingProgram)])
+    expect(summarizeCheck(lostValuesCheck, '1.1', idle)).toMatchObject({
       status: 'skipped',
-      message: 'Not judged: no "broadcast" was acknowledged, and no "read" showed a value.',
+      message: idle.skipReasons[0],
     })
   })
 
-  it('is the failure of its smallest run, whatever the order', () => {
+  it('reports the smallest failing run, in any order', () => {
     const runs = [runLargeScenario(storeOnlyProgram), runSmallScenario(storeOnlyProgram, 5)]
     const finding = expectFailure(lostValuesCheck.evaluate(runs[1] as Run))
     for (const order of [runs, runs.toReversed()]) {
       expect(summarizeCheck(lostValuesCheck, '1.1', tally(order))).toMatchObject({
         status: 'failed',
         message: finding.message,
-        chain: finding.chain,
+        reason: finding.reason,
+        steps: finding.steps,
+        chain: finding.steps.map(formatStep),
         at: finding.at,
         scenario: 'small',
         seed: 5,
@@ -141,7 +151,7 @@ describe('the result of a check', () => {
     }
   })
 
-  it('says how much there is to read in that run', () => {
+  it('reports the size of the failing run', () => {
     expect(summarizeCheck(lostValuesCheck, '1.1', tally([runSmallScenario(storeOnlyProgram)])).size).toEqual({
       nodes: 2,
       requests: 1,
@@ -150,7 +160,7 @@ describe('the result of a check', () => {
     })
   })
 
-  it('points at the smaller run that shows the same, and says what it was made from', () => {
+  it('reports a shrunk run with its original size', () => {
     const { failingRuns, ...rest } = tally([runLargeScenario(storeOnlyProgram)])
     const run = markShrunkFrom(runLargeScenario(storeOnlyProgram), runSmallScenario(storeOnlyProgram))
     const shrunk = { run, finding: expectFailure(lostValuesCheck.evaluate(run)) }
@@ -162,7 +172,7 @@ describe('the result of a check', () => {
     })
   })
 
-  it('is that of the first among runs of one size', () => {
+  it('picks the first of equally small runs', () => {
     expect(
       summarizeCheck(
         lostValuesCheck,
@@ -172,7 +182,7 @@ describe('the result of a check', () => {
     ).toBe(7)
   })
 
-  it('is failed by one run among many', () => {
+  it('fails a check if any run fails it', () => {
     expect(
       summarizeCheck(
         lostValuesCheck,
@@ -185,35 +195,43 @@ describe('the result of a check', () => {
   it.each([
     [0, 3],
     [2, 3],
-  ])('is skipped, not passed, when it held in %i of %i runs and the rest was never seen', (seen, planned) => {
-    const runs = Array.from({ length: seen }, (_, seed) => runSmallScenario(solution, seed))
+  ])('skips a check if only %i of %i runs were evaluated', (evaluated, planned) => {
+    const runs = Array.from({ length: evaluated }, (_, seed) => runSmallScenario(solution, seed))
     expect(summarizeCheck(lostValuesCheck, '1.1', tally(runs, planned)).status).toBe('skipped')
   })
 })
 
-describe('a diagnosis', () => {
-  const named = (slug: string, evidence: Mistake['evidence'], instead: string[] = []): Mistake => ({
-    ...{ slug, title: `Title of ${slug}`, evidence, cause: 'the cause', fix: 'the fix' },
-    supersedes: instead,
+describe('diagnose', () => {
+  const createMistake = (
+    slug: string,
+    evidence: Mistake['evidence'],
+    supersedes: string[] = [],
+  ): Mistake => ({
+    slug,
+    title: `Title of ${slug}`,
+    evidence,
+    cause: 'the cause',
+    fix: 'the fix',
+    supersedes,
   })
   const mistakes = [
-    named('never-forwards', (ran) => detectNoForwarding(ran, workload)),
-    named('no-dedup', (ran) => detectMissingDeduplication(ran, workload)),
+    createMistake('never-forwards', (run) => detectNoForwarding(run, workload)),
+    createMistake('no-dedup', (run) => detectMissingDeduplication(run, workload)),
   ]
-  const diagnosed = (runs: Run[], known = mistakes) => {
+  const diagnoseRuns = (runs: Run[], known = mistakes) => {
     const grader = createTestGrader(known)
     return diagnose(
       grader,
-      runs.map((ran) => evaluateRun(grader, ran)),
+      runs.map((run) => evaluateRun(grader, run)),
     )
   }
 
-  it('names the mistake that a failing run proves, with its evidence', () => {
-    expect(diagnosed([runSmallScenario(storeOnlyProgram)])).toEqual([
+  it('reports a detected mistake with its evidence', () => {
+    expect(diagnoseRuns([runSmallScenario(storeOnlyProgram)])).toEqual([
       {
         slug: 'never-forwards',
         title: 'Title of never-forwards',
-        evidence: 'n1 acknowledged 42, and in the whole run not one of the 2 nodes sent another a message.',
+        evidence: detectNoForwarding(runSmallScenario(storeOnlyProgram), workload),
         cause: 'the cause',
         fix: 'the fix',
         scenario: 'small',
@@ -223,45 +241,53 @@ describe('a diagnosis', () => {
     ])
   })
 
-  it('names a mistake proved by a run that a cap cut off', () => {
-    expect(diagnosed([runLargeScenario(noDedup)]).map(({ slug }) => slug)).toEqual(['no-dedup'])
+  it('detects a mistake in a run that hit a cap', () => {
+    expect(diagnoseRuns([runLargeScenario(noDedup)]).map(({ slug }) => slug)).toEqual(['no-dedup'])
   })
 
-  it('asks of a run that the program ended itself only who claims to explain such ends', () => {
+  it('considers only mistakes with explainsCrashes if the program threw', () => {
     const throwing = () => {
       throw new Error('oops')
     }
     const evidence = ({ trace }: Run) =>
       trace.end.kind === 'threw' ? trace.end.error : 'something is missing'
-    const known = [named('silent', evidence), { ...named('ends', evidence), explainsCrashes: true }]
+    const known = [
+      createMistake('silent', evidence),
+      { ...createMistake('ends', evidence), explainsCrashes: true },
+    ]
     expect(
-      diagnosed([runSmallScenario(throwing)], known).map(({ slug, evidence: said }) => [slug, said]),
+      diagnoseRuns([runSmallScenario(throwing)], known).map(({ slug, evidence: text }) => [slug, text]),
     ).toEqual([['ends', 'Error: oops']])
   })
 
   it('takes its evidence from the smallest run', () => {
-    const [found] = diagnosed([runLargeScenario(storeOnlyProgram), runSmallScenario(storeOnlyProgram)])
-    expect(found?.evidence).toContain('the 2 nodes')
+    const [diagnosis] = diagnoseRuns([runLargeScenario(storeOnlyProgram), runSmallScenario(storeOnlyProgram)])
+    expect(diagnosis?.size.nodes).toBe(2)
   })
 
   it('drops a mistake that another failing run refutes', () => {
-    const suspected = named('never-forwards', ({ trace }) =>
-      trace.plan.scenario === 'small' ? 'so it seems' : undefined,
+    const suspected = createMistake('never-forwards', ({ trace }) =>
+      trace.plan.scenario === 'small' ? 'evidence' : undefined,
     )
     const refuted = { ...suspected, isRefutedBy: ({ trace }: Run) => trace.plan.scenario === 'large' }
-    expect(diagnosed([runSmallScenario(storeOnlyProgram)], [refuted])).toHaveLength(1)
+    expect(diagnoseRuns([runSmallScenario(storeOnlyProgram)], [refuted])).toHaveLength(1)
     expect(
-      diagnosed([runSmallScenario(storeOnlyProgram), runLargeScenario(storeOnlyProgram)], [refuted]),
+      diagnoseRuns([runSmallScenario(storeOnlyProgram), runLargeScenario(storeOnlyProgram)], [refuted]),
     ).toEqual([])
   })
 
-  it('looks at no run in which all is well', () => {
-    const suspicious = [named('always', () => 'it looks like it')]
-    expect(diagnosed([runSmallScenario(solution), runLargeScenario(solution)], suspicious)).toEqual([])
+  it('ignores passing runs', () => {
+    const alwaysDetected = [createMistake('always', () => 'evidence')]
+    expect(diagnoseRuns([runSmallScenario(solution), runLargeScenario(solution)], alwaysDetected)).toEqual([])
   })
 
-  it('leaves out a mistake that another one explains', () => {
-    const both = [named('vague', () => 'something'), named('exact', () => 'this very thing', ['vague'])]
-    expect(diagnosed([runSmallScenario(storeOnlyProgram)], both).map(({ slug }) => slug)).toEqual(['exact'])
+  it('omits a superseded mistake', () => {
+    const both = [
+      createMistake('vague', () => 'evidence'),
+      createMistake('exact', () => 'evidence', ['vague']),
+    ]
+    expect(diagnoseRuns([runSmallScenario(storeOnlyProgram)], both).map(({ slug }) => slug)).toEqual([
+      'exact',
+    ])
   })
 })

@@ -13,39 +13,49 @@ import { createInProcessSandbox } from '../../support/in-process-sandbox.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
 
 const [task] = loadTrack(findPackageRoot()).tasks as [Task, ...Task[]]
-const right = solutionFile(task)
-const wrong = right.replace('solution.ts', 'mistakes/never-forwards.ts')
+const referenceFile = solutionFile(task)
+const buggyFile = referenceFile.replace('solution.ts', 'mistakes/never-forwards.ts')
 
-/** Grades a program that keeps all to itself; the run may be made smaller until `isEnough` says so of its nodes. */
-async function gradeKeeper(grader: Grader, isEnough = (_nodes: number) => false, again?: Plan) {
+/** Grades a program that never forwards. Shrinking stops once `isSmallEnough` accepts the node count. */
+async function gradeBuggyProgram(
+  grader: Grader,
+  isSmallEnough = (_nodes: number) => false,
+  rerunPlan?: Plan,
+) {
   const events: GradeEvent[] = []
-  const enough = new AbortController()
+  const controller = new AbortController()
   const { report } = await grade({
-    ...{ task, grader, file: wrong, seed: 1, now: () => 0 },
-    sandbox: createInProcessSandbox({ [wrong]: storeOnlyProgram, [right]: solution }),
-    shrinkSignal: enough.signal,
-    ...(again && { rerunPlan: again }),
+    task,
+    grader,
+    file: buggyFile,
+    seed: 1,
+    now: () => 0,
+    sandbox: createInProcessSandbox({ [buggyFile]: storeOnlyProgram, [referenceFile]: solution }),
+    shrinkSignal: controller.signal,
+    ...(rerunPlan && { rerunPlan }),
     onEvent(event) {
       events.push(event)
-      if (event.kind === 'shrinking' && isEnough(event.trace.plan.nodes.length)) enough.abort()
+      if (event.kind === 'shrinking' && isSmallEnough(event.trace.plan.nodes.length)) controller.abort()
     },
   })
   const sizes = events.flatMap((event) => (event.kind === 'shrinking' ? [event.failed.size?.nodes] : []))
-  return { events, sizes, shown: report.checks.find(({ status }) => status === 'failed') }
+  return { events, sizes, failedCheck: report.checks.find(({ status }) => status === 'failed') }
 }
 
-/** Six nodes in a ring, of which one gets a value. */
-const onRing = createTestGrader([], {
+/** A ring of six nodes with one broadcast. */
+const ringGrader = createTestGrader([], {
   featuredScenario: 'large',
   scenarios: createTestGrader().scenarios.filter(({ name }) => name === 'large'),
 })
 
-describe('while a program is graded', () => {
-  it('what a run fails is told with the run, before all others are over', async () => {
-    const { events } = await gradeKeeper(createTestGrader())
+describe('grading events', () => {
+  it("reports each run's failures as soon as it finishes", async () => {
+    const { events } = await gradeBuggyProgram(createTestGrader())
     const first = events.find((event) => event.kind === 'run')
     expect(first).toMatchObject({
-      ...{ done: 1, runs: 2, trace: { plan: { scenario: 'small', seed: 1001 } } },
+      done: 1,
+      runs: 2,
+      trace: { plan: { scenario: 'small', seed: 1001 } },
       failed: [
         {
           id: 'nothing-lost',
@@ -56,43 +66,44 @@ describe('while a program is graded', () => {
         },
       ],
     })
-    expect(first?.failed[0]?.message).toContain('42')
+    expect(first?.failed[0]?.value).toBe(42)
   })
 
-  it('each smaller run that still fails is told, down to the one in the report', async () => {
-    const { sizes, shown } = await gradeKeeper(onRing)
+  it('reports each smaller counterexample while shrinking', async () => {
+    const { sizes, failedCheck } = await gradeBuggyProgram(ringGrader)
     expect([sizes[0], sizes.at(-1)]).toEqual([6, 2])
-    expect(shown).toMatchObject({
+    expect(failedCheck).toMatchObject({
       replay: '1.1-large-s1001-min',
       size: { nodes: 2 },
       shrunkFrom: { nodes: 6 },
     })
   })
 
-  it('whoever has seen enough gets the smallest run so far', async () => {
-    const { sizes, shown } = await gradeKeeper(onRing, (nodes) => nodes < 6)
+  it('keeps the smallest run so far if shrinking is aborted', async () => {
+    const { sizes, failedCheck } = await gradeBuggyProgram(ringGrader, (nodes) => nodes < 6)
     expect(sizes).toHaveLength(2)
     expect(sizes[1]).toBeGreaterThan(2)
-    expect(shown).toMatchObject({ size: { nodes: sizes[1] }, shrunkFrom: { nodes: 6 } })
+    expect(failedCheck).toMatchObject({ size: { nodes: sizes[1] }, shrunkFrom: { nodes: 6 } })
   })
 
-  it('whoever wants no smaller run at all gets the one that failed', async () => {
-    const { shown } = await gradeKeeper(onRing, () => true)
-    expect(shown).toMatchObject({ replay: '1.1-large-s1001', size: { nodes: 6 } })
+  it('keeps the original run if shrinking is aborted immediately', async () => {
+    const { failedCheck } = await gradeBuggyProgram(ringGrader, () => true)
+    expect(failedCheck).toMatchObject({ replay: '1.1-large-s1001', size: { nodes: 6 } })
   })
 
-  it('a run that was seen before is told before all others, and counts for nothing', async () => {
+  it('runs rerunPlan first, without affecting the report', async () => {
     const { plan } = markShrunkFrom(
       runLargeScenario(storeOnlyProgram),
       runSmallScenario(storeOnlyProgram, 77),
     ).trace
-    const without = await gradeKeeper(createTestGrader())
-    const { events, shown } = await gradeKeeper(createTestGrader(), undefined, plan)
+    const baseline = await gradeBuggyProgram(createTestGrader())
+    const { events, failedCheck } = await gradeBuggyProgram(createTestGrader(), undefined, plan)
     expect(events.map(({ kind }) => kind)).toEqual([
-      ...['planned', 'again'],
-      ...without.events.slice(1).map(({ kind }) => kind),
+      'planned',
+      'again',
+      ...baseline.events.slice(1).map(({ kind }) => kind),
     ])
     expect(events[1]).toMatchObject({ trace: { plan }, failed: [{ replay: '1.1-small-s77-min' }] })
-    expect(shown).toEqual(without.shown)
+    expect(failedCheck).toEqual(baseline.failedCheck)
   })
 })

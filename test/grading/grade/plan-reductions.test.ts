@@ -10,7 +10,7 @@ import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { broadcast, createPlan, read } from '../../support/run.ts'
 import { listShrinkCandidates } from '../../support/shrink-candidates.ts'
 
-const rich = createPlan({
+const complexPlan = createPlan({
   topology: gridTopology(3),
   operations: [
     broadcast(100, 'n1', 1),
@@ -34,28 +34,29 @@ const rich = createPlan({
   ],
 })
 
-/** How much there is in a plan, count by count. */
-function measures(plan: Plan): number[] {
-  const trouble = [plan.loss, plan.duplicate, plan.reorder].filter((chance) => chance !== undefined).length
-  const wobble = plan.latency.kind === 'constant' ? 0 : 1
-  return [plan.nodes.length, plan.operations.length, plan.faults.length, trouble, wobble]
+function getDimensions(plan: Plan): number[] {
+  const networkFaults = [plan.loss, plan.duplicate, plan.reorder].filter(
+    (probability) => probability !== undefined,
+  ).length
+  const jitter = plan.latency.kind === 'constant' ? 0 : 1
+  return [plan.nodes.length, plan.operations.length, plan.faults.length, networkFaults, jitter]
 }
 
-describe('every plan that is one step smaller', () => {
-  const all = listShrinkCandidates(rich)
+describe('every shrink candidate', () => {
+  const candidates = listShrinkCandidates(complexPlan)
 
-  it('has less of something and more of nothing', () => {
-    const before = measures(rich)
-    for (const plan of all) {
-      const after = measures(plan)
+  it('is smaller in some dimension and larger in none', () => {
+    const before = getDimensions(complexPlan)
+    for (const plan of candidates) {
+      const after = getDimensions(plan)
       expect(after.every((amount, index) => amount <= (before[index] as number))).toBe(true)
       expect(after).not.toEqual(before)
     }
   })
 
-  it('speaks of none but its own nodes', () => {
-    for (const { nodes, topology = {}, operations, faults } of all) {
-      const named = [
+  it('does not refer to removed nodes', () => {
+    for (const { nodes, topology = {}, operations, faults } of candidates) {
+      const referenced = [
         ...Object.keys(topology),
         ...Object.values(topology).flat(),
         ...operations.map(({ node }) => node),
@@ -64,59 +65,61 @@ describe('every plan that is one step smaller', () => {
           'links' in fault ? fault.links.flatMap(({ from, to }) => [...from, ...to]) : [],
         ),
       ]
-      expect(named.filter((node) => !nodes.includes(node))).toEqual([])
+      expect(referenced.filter((node) => !nodes.includes(node))).toEqual([])
     }
   })
 
-  it('has a network in one piece, with every edge at both its ends', () => {
-    for (const { nodes, topology = {} } of all) {
+  it('has a connected, symmetric topology', () => {
+    for (const { nodes, topology = {} } of candidates) {
       const reached = new Set(nodes.slice(0, 1))
-      for (const node of reached) for (const neighbour of topology[node] ?? []) reached.add(neighbour)
+      for (const node of reached) for (const neighbor of topology[node] ?? []) reached.add(neighbor)
       expect(reached.size).toBe(nodes.length)
       for (const node of nodes)
-        for (const neighbour of topology[node] ?? []) expect(topology[neighbour]).toContain(node)
+        for (const neighbor of topology[node] ?? []) expect(topology[neighbor]).toContain(node)
     }
   })
 
-  it('still asks something', () => {
-    expect(all.every(({ operations }) => operations.length > 0)).toBe(true)
+  it('has at least one request', () => {
+    expect(candidates.every(({ operations }) => operations.length > 0)).toBe(true)
   })
 
-  it('leaves the plan it came from as it was', () => {
-    const before = JSON.stringify(rich)
-    listShrinkCandidates(rich)
-    expect(JSON.stringify(rich)).toBe(before)
+  it('leaves the original plan unchanged', () => {
+    const before = JSON.stringify(complexPlan)
+    listShrinkCandidates(complexPlan)
+    expect(JSON.stringify(complexPlan)).toBe(before)
   })
 })
 
-describe('among them', () => {
-  const topologies = (topology: Plan['topology'] & object) =>
+describe('the shrink candidates', () => {
+  const getCandidateSizes = (topology: Plan['topology'] & object) =>
     listShrinkCandidates(createPlan({ topology, operations: [broadcast(0, 'n1', 1)] })).map((plan) => ({
       nodes: plan.nodes.length,
       edges: countEdges(plan),
     }))
 
-  it('a ring is still a ring without one of its nodes', () => {
-    expect(topologies(ringTopology(6))).toContainEqual({ nodes: 5, edges: 5 })
+  it('include a smaller ring for a ring', () => {
+    expect(getCandidateSizes(ringTopology(6))).toContainEqual({ nodes: 5, edges: 5 })
   })
 
-  it('a line is still a line', () => {
-    expect(topologies(lineTopology(5))).toContainEqual({ nodes: 4, edges: 3 })
+  it('include a shorter line for a line', () => {
+    expect(getCandidateSizes(lineTopology(5))).toContainEqual({ nodes: 4, edges: 3 })
   })
 
-  it('a complete graph is still complete', () => {
-    expect(topologies(fullMeshTopology(5))).toContainEqual({ nodes: 4, edges: 6 })
+  it('include a smaller full mesh for a full mesh', () => {
+    expect(getCandidateSizes(fullMeshTopology(5))).toContainEqual({ nodes: 4, edges: 6 })
   })
 
-  it('are those without each fault, and with a quiet network', () => {
-    const all = listShrinkCandidates(rich)
-    expect(all.filter(({ faults, nodes }) => faults.length === 2 && nodes.length === 9)).toHaveLength(3)
-    expect(all.some(({ loss, duplicate }) => loss === undefined && duplicate === undefined)).toBe(true)
-    expect(all.some(({ latency }) => latency.kind === 'constant')).toBe(true)
+  it('include plans without each fault, and with a simpler network', () => {
+    const candidates = listShrinkCandidates(complexPlan)
+    expect(candidates.filter(({ faults, nodes }) => faults.length === 2 && nodes.length === 9)).toHaveLength(
+      3,
+    )
+    expect(candidates.some(({ loss, duplicate }) => loss === undefined && duplicate === undefined)).toBe(true)
+    expect(candidates.some(({ latency }) => latency.kind === 'constant')).toBe(true)
   })
 })
 
-it('nothing is smaller than one request to one node', () => {
-  const least = createPlan({ topology: { n1: [] }, operations: [broadcast(0, 'n1', 1)] })
-  expect(listShrinkCandidates(least)).toEqual([])
+it('cannot shrink a single request to a single node', () => {
+  const minimal = createPlan({ topology: { n1: [] }, operations: [broadcast(0, 'n1', 1)] })
+  expect(listShrinkCandidates(minimal)).toEqual([])
 })

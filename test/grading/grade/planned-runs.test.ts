@@ -5,7 +5,7 @@ import { createPlan } from '../../support/run.ts'
 
 const { scenario: _name, seed: _seed, ...draft } = createPlan()
 
-const scenario = (name: string, seeds: number): Scenario => ({
+const createScenario = (name: string, seeds: number): Scenario => ({
   name,
   title: name,
   seeds,
@@ -16,7 +16,7 @@ const grader: Grader = {
   contract: {},
   featuredScenario: 'a',
   writeType: 'broadcast',
-  scenarios: [scenario('a', 3), scenario('b', 1), scenario('c', 2)],
+  scenarios: [createScenario('a', 3), createScenario('b', 1), createScenario('c', 2)],
   checks: [],
   mistakes: [],
 }
@@ -24,21 +24,21 @@ const grader: Grader = {
 const namesAndSeeds = (seed: number) =>
   planRuns(grader, seed).map(({ plan }) => `${plan.scenario} ${plan.seed}`)
 
-describe('the runs of a grading', () => {
-  it('are all scenarios with their first seed, then with their second, and so on', () => {
+describe('planRuns', () => {
+  it('interleaves the scenarios by seed', () => {
     expect(namesAndSeeds(1)).toEqual(['a 1001', 'b 1001', 'c 1001', 'a 1002', 'c 1002', 'a 1003'])
   })
 
-  it('are the same for the same seed', () => {
+  it('is deterministic', () => {
     expect(namesAndSeeds(7)).toEqual(namesAndSeeds(7))
   })
 
-  it('share no dice with those of the next seed', () => {
+  it('shares no run seeds between grading seeds', () => {
     const first = new Set(namesAndSeeds(1))
-    expect(namesAndSeeds(2).filter((one) => first.has(one))).toEqual([])
+    expect(namesAndSeeds(2).filter((run) => first.has(run))).toEqual([])
   })
 
-  it('are each of the scenario they name', () => {
-    expect(planRuns(grader, 1).every((one) => one.scenario.name === one.plan.scenario)).toBe(true)
+  it('pairs each plan with its scenario', () => {
+    expect(planRuns(grader, 1).every((run) => run.scenario.name === run.plan.scenario)).toBe(true)
   })
 })

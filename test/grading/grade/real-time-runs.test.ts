@@ -5,13 +5,13 @@ import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { loadGrader } from '../../../lib/grading/grade/load-grader.ts'
 import { planRealTimeRuns, toRealTimeGrader } from '../../../lib/grading/grade/real-time-runs.ts'
 
-it('every task has runs for real time, so that nothing passes untried', async () => {
+it('plans at least one real-time run for every task', async () => {
   for (const task of allTasks(loadTrack(findPackageRoot())))
     expect(planRealTimeRuns(await loadGrader(findPackageRoot(), task), 1), task.number).not.toEqual([])
 })
 
-it('names no mistake in real time that only exact times can prove', () => {
+it('disables diagnoses that need exact timing', () => {
   const { mistakes } = toRealTimeGrader(grader)
-  const left = grader.mistakes.filter((mistake) => !mistakes.includes(mistake))
-  expect(left.map(({ slug }) => slug)).toEqual(['empty-flushes'])
+  const disabled = grader.mistakes.filter((mistake) => !mistakes.includes(mistake))
+  expect(disabled.map(({ slug }) => slug)).toEqual(['empty-flushes'])
 })

@@ -3,6 +3,7 @@ import { loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
+import { fail, holds } from '../../../lib/grading/checks/finding.ts'
 import type { Check, Grader } from '../../../lib/grading/grade/grader.ts'
 import { replay } from '../../../lib/grading/grade/replay.ts'
 import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
@@ -18,50 +19,52 @@ import { createInProcessSandbox } from '../../support/in-process-sandbox.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
 
 const [task] = loadTrack(findPackageRoot()).tasks as [Task, ...Task[]]
-const right = solutionFile(task)
-const own = right.replace('solution.ts', 'mistakes/never-forwards.ts')
+const referenceFile = solutionFile(task)
+const learnerFile = referenceFile.replace('solution.ts', 'mistakes/never-forwards.ts')
 
-/** Two nodes cannot pass it, whatever their program does. */
-const sixKnow: Check = {
-  ...{ id: 'six-know', name: 'Six nodes know', scenarios: ['small'] },
+/** No program can pass this check with two nodes. */
+const sixNodesCheck: Check = {
+  id: 'six-nodes',
+  name: 'Six nodes are up',
+  scenarios: ['small'],
   evaluate: ({ index }) =>
-    index.liveNodes.size === 6 ? { kind: 'holds' } : { kind: 'fails', message: 'There are not six nodes.' },
+    index.liveNodes.size === 6 ? holds : fail({ reason: 'too-few-nodes', message: '', steps: [] }),
 }
 
-/** Replays a kept run of two nodes, which was made of one of six, with this program. */
-async function replaySmaller(main: ProgramMain, changes: Partial<Grader> = {}) {
+/** Replays a saved plan that was shrunk from six nodes to two. */
+async function replayShrunkRun(main: ProgramMain, overrides: Partial<Grader> = {}) {
   const { plan } = markShrunkFrom(
     runLargeScenario(storeOnlyProgram),
     runSmallScenario(storeOnlyProgram),
   ).trace
-  const grader = createTestGrader([], { checks: [lostValuesCheck, sixKnow], ...changes })
-  const sandbox = createInProcessSandbox({ [own]: main, [right]: solution })
-  const job = { task, grader, file: own, seed: 1, sandbox, now: () => 0 }
+  const grader = createTestGrader([], { checks: [lostValuesCheck, sixNodesCheck], ...overrides })
+  const sandbox = createInProcessSandbox({ [learnerFile]: main, [referenceFile]: solution })
+  const options = { task, grader, file: learnerFile, seed: 1, sandbox, now: () => 0 }
   const { report, featuredRun } = await replay(
-    job,
+    options,
     { task: '1.1', scenario: 'small', seed: 1, shrunk: true },
     plan,
   )
-  return { report, ran: featuredRun?.plan }
+  return { report, plan: featuredRun?.plan }
 }
 
-describe('a run that was made smaller and kept', () => {
-  it('is run by its own plan, and fails as it did', async () => {
-    const { report, ran } = await replaySmaller(storeOnlyProgram)
-    expect(ran).toMatchObject({ nodes: ['n1', 'n2'], shrunkFrom: { nodes: 6 } })
+describe('replaying a shrunk run', () => {
+  it('uses the saved plan and reproduces the failure', async () => {
+    const { report, plan } = await replayShrunkRun(storeOnlyProgram)
+    expect(plan).toMatchObject({ nodes: ['n1', 'n2'], shrunkFrom: { nodes: 6 } })
     expect(report.checks[0]).toMatchObject({ status: 'failed', replay: '1.1-small-s1-min' })
   })
 
-  it('is not asked what no program could pass in it', async () => {
-    const { report } = await replaySmaller(solution)
+  it('skips checks that the reference solution also fails', async () => {
+    const { report } = await replayShrunkRun(solution)
     expect(report).toMatchObject({ verdict: 'passed', checks: [{ status: 'passed' }, { status: 'skipped' }] })
   })
 
-  it('need not bring about what its scenario is for', async () => {
+  it('ignores coverage goals', async () => {
     const { scenarios } = createTestGrader()
-    const sometimes = [{ name: 'six nodes are up', isMet: () => false }]
-    const { report } = await replaySmaller(solution, {
-      scenarios: scenarios.map((scenario) => ({ ...scenario, coverageGoals: sometimes })),
+    const coverageGoals = [{ name: 'six nodes are up', isMet: () => false }]
+    const { report } = await replayShrunkRun(solution, {
+      scenarios: scenarios.map((scenario) => ({ ...scenario, coverageGoals })),
     })
     expect(report.verdict).toBe('passed')
   })

@@ -2,18 +2,18 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatRunId, parseRunId } from '../../../lib/grading/grade/run-id.ts'
 
-describe('a run’s id', () => {
-  it('names task, scenario and seed', () => {
+describe('a run ID', () => {
+  it('contains the task, scenario and seed', () => {
     expect(formatRunId({ task: '1.1', scenario: 'ring-of-6', seed: 1003 })).toBe('1.1-ring-of-6-s1003')
   })
 
-  it('says when the run was made smaller', () => {
+  it('marks a shrunk run', () => {
     expect(formatRunId({ task: '1.1', scenario: 'ring-of-6', seed: 3, shrunk: true })).toBe(
       '1.1-ring-of-6-s3-min',
     )
   })
 
-  it('gives back what it was made of', () => {
+  it('round-trips through formatting and parsing', () => {
     const word = fc.stringMatching(/^[a-z0-9]{1,6}$/)
     const runs = fc.record({
       task: fc
@@ -24,8 +24,8 @@ describe('a run’s id', () => {
       shrunk: fc.boolean(),
     })
     fc.assert(
-      fc.property(runs, (one) => {
-        expect(parseRunId(formatRunId(one))).toEqual(one)
+      fc.property(runs, (run) => {
+        expect(parseRunId(formatRunId(run))).toEqual(run)
       }),
       { seed: 1, numRuns: 300 },
     )
@@ -43,7 +43,7 @@ describe('a run’s id', () => {
     '1.1-ring-s3.json',
     ' 1.1-ring-s3',
     '1.1-ring-s99999999999999999999',
-  ])('is not %j', (id) => {
+  ])('cannot be parsed from %j', (id) => {
     expect(parseRunId(id)).toBeUndefined()
   })
 })

@@ -7,36 +7,36 @@ import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { runPlan } from '../../support/run.ts'
 
-function tested(
+function runWorkload(
   workload: WorkloadName,
   main: (node: Node) => void,
-  changes: Partial<TestSettings> = {},
-  replan = (plan: Plan) => plan,
+  overrides: Partial<TestSettings> = {},
+  transformPlan = (plan: Plan) => plan,
 ): TestResults {
   const settings: TestSettings = {
-    ...{
-      workload,
-      nodes: 5,
-      clients: 5,
-      timeLimitMs: 5000,
-      rate: 20,
-      topology: 'tree3',
-      seed: 3,
-      loss: 0,
-      duplicate: 0,
-    },
-    ...{ latency: { kind: 'exponential', mean: 20 }, nemesis: [], nemesisIntervalMs: 1000 },
-    ...changes,
+    workload,
+    nodes: 5,
+    clients: 5,
+    timeLimitMs: 5000,
+    rate: 20,
+    topology: 'tree3',
+    seed: 3,
+    loss: 0,
+    duplicate: 0,
+    latency: { kind: 'exponential', mean: 20 },
+    nemesis: [],
+    nemesisIntervalMs: 1000,
+    ...overrides,
   }
-  return computeTestResults(runPlan(main, replan(buildTestPlan(settings))).trace)
+  return computeTestResults(runPlan(main, transformPlan(buildTestPlan(settings))).trace)
 }
 
-/** Tells its neighbours what it learns, again and again until they have it. */
+/** Periodically sends its full set to every neighbor. */
 function gossip(node: Node): void {
   const seen = new Set<unknown>()
-  let near: string[] = []
+  let neighbors: string[] = []
   node.on('topology', ({ topology }) => {
-    near = (topology as { [id: string]: string[] })[node.id] ?? []
+    neighbors = (topology as { [id: string]: string[] })[node.id] ?? []
     return { type: 'topology_ok' }
   })
   node.on('broadcast', ({ message }) => {
@@ -48,13 +48,13 @@ function gossip(node: Node): void {
     for (const message of messages as number[]) seen.add(message)
   })
   node.every(200, () => {
-    for (const peer of near) node.send(peer, { type: 'gossip', messages: [...seen] as number[] })
+    for (const peer of neighbors) node.send(peer, { type: 'gossip', messages: [...seen] as number[] })
   })
 }
 
-describe('a test of broadcast', () => {
-  it('is valid when all values are everywhere at last, though nodes are cut off and paused', () => {
-    const { valid, workload, net, ops } = tested('broadcast', gossip, {
+describe('the broadcast workload', () => {
+  it('is valid if the nodes converge despite partitions and pauses', () => {
+    const { valid, workload, net, ops } = runWorkload('broadcast', gossip, {
       nemesis: ['partition', 'pause', 'one-way'],
     })
     expect(valid).toBe(true)
@@ -65,35 +65,35 @@ describe('a test of broadcast', () => {
     expect(net.all.sendCount).toBe(net.clients.sendCount + net.servers.sendCount)
   })
 
-  it('is the same again with the same seed, and another with another', () => {
-    expect(tested('broadcast', gossip)).toEqual(tested('broadcast', gossip))
-    expect(tested('broadcast', gossip, { seed: 4 })).not.toEqual(tested('broadcast', gossip))
+  it('is determined by the seed', () => {
+    expect(runWorkload('broadcast', gossip)).toEqual(runWorkload('broadcast', gossip))
+    expect(runWorkload('broadcast', gossip, { seed: 4 })).not.toEqual(runWorkload('broadcast', gossip))
   })
 
   it.each([
     ['loses values', (node: Node) => node.on('gossip', () => {}), 'lost'],
     [
-      'makes values up',
+      'invents values',
       (node: Node) => node.on('read', () => ({ type: 'read_ok', messages: [-1] })),
       'phantoms',
     ],
     [
-      'shows a value twice',
+      'returns duplicates',
       (node: Node) =>
         node.on('read', () => ({ type: 'read_ok', messages: [...Array(20).keys(), ...Array(20).keys()] })),
       'duplicates',
     ],
-  ])('is not when a node %s', (_what, differ, field) => {
-    const { valid, workload } = tested('broadcast', (node) => {
+  ])('is invalid if a node %s', (_, injectBug, field) => {
+    const { valid, workload } = runWorkload('broadcast', (node) => {
       gossip(node)
-      differ(node)
+      injectBug(node)
     })
     expect(valid).toBe(false)
     expect(workload[field]).not.toEqual([])
   })
 })
 
-it('a counter must come to the sum of all that was added', () => {
+it('requires a counter to equal the sum of all adds', () => {
   const counter = (node: Node) => {
     let sum = 0
     node.on('add', ({ delta }) => {
@@ -102,12 +102,15 @@ it('a counter must come to the sum of all that was added', () => {
     })
     node.on('read', () => ({ type: 'read_ok', value: sum }))
   }
-  expect(tested('pn-counter', counter, { nodes: 1 })).toMatchObject({ valid: true, workload: { errors: [] } })
-  // Five that tell each other nothing.
-  expect(tested('g-counter', counter).valid).toBe(false)
+  expect(runWorkload('pn-counter', counter, { nodes: 1 })).toMatchObject({
+    valid: true,
+    workload: { errors: [] },
+  })
+  // Five nodes that never replicate.
+  expect(runWorkload('g-counter', counter).valid).toBe(false)
 })
 
-it('clients stop at the time limit, so a slow program still gets its last reads', () => {
+it('stops clients at the time limit, so that a slow program still gets final reads', () => {
   const slow = (node: Node) => {
     node.on('add', async () => {
       await new Promise<void>((resolve) => node.after(2000, resolve))
@@ -115,20 +118,20 @@ it('clients stop at the time limit, so a slow program still gets its last reads'
     })
     node.on('read', () => ({ type: 'read_ok', value: 0 }))
   }
-  expect(tested('g-counter', slow, { rate: 100 }).workload.finalReads).toHaveLength(5)
+  expect(runWorkload('g-counter', slow, { rate: 100 }).workload.finalReads).toHaveLength(5)
 })
 
-it('nodes may keep what they know in a service', () => {
+it('provides key-value and timestamp services', () => {
   const services = new MaelstromServices({ seed: 1, services: true })
-  const ask = (type: string, more: object = {}) =>
-    services.handleRequest({ src: 'n0', dest: 'seq-kv', body: { type, msg_id: 7, key: 'sum', ...more } })
-  expect(ask('cas', { from: 0, to: 1 })).toMatchObject({ type: 'error', code: 20, in_reply_to: 7 })
-  expect(ask('cas', { from: 0, to: 1, create_if_not_exists: true })).toEqual({
+  const callSeqKv = (type: string, fields: object = {}) =>
+    services.handleRequest({ src: 'n0', dest: 'seq-kv', body: { type, msg_id: 7, key: 'sum', ...fields } })
+  expect(callSeqKv('cas', { from: 0, to: 1 })).toMatchObject({ type: 'error', code: 20, in_reply_to: 7 })
+  expect(callSeqKv('cas', { from: 0, to: 1, create_if_not_exists: true })).toEqual({
     type: 'cas_ok',
     in_reply_to: 7,
   })
-  expect(ask('cas', { from: 0, to: 2 })).toMatchObject({ type: 'error', code: 22 })
-  expect(ask('read')).toEqual({ type: 'read_ok', value: 1, in_reply_to: 7 })
+  expect(callSeqKv('cas', { from: 0, to: 2 })).toMatchObject({ type: 'error', code: 22 })
+  expect(callSeqKv('read')).toEqual({ type: 'read_ok', value: 1, in_reply_to: 7 })
   expect(
     services.handleRequest({ src: 'n0', dest: 'lin-kv', body: { type: 'read', key: 'sum' } }),
   ).toMatchObject({
@@ -139,36 +142,39 @@ it('nodes may keep what they know in a service', () => {
   ).toEqual([0, 1])
 })
 
-it('ids must be unique, and echoes equal', () => {
+it('requires unique IDs and matching echoes', () => {
   let last = 0
-  const ids = (id: (node: Node) => number | string) => (node: Node) =>
+  const createIdProgram = (id: (node: Node) => number | string) => (node: Node) =>
     node.on('generate', () => ({ type: 'generate_ok', id: id(node) }))
   expect(
-    tested(
+    runWorkload(
       'unique-ids',
-      ids((node) => `${node.id} ${++last}`),
+      createIdProgram((node) => `${node.id} ${++last}`),
     ),
   ).toMatchObject({ valid: true })
   expect(
-    tested(
+    runWorkload(
       'unique-ids',
-      ids((node) => node.id),
+      createIdProgram((node) => node.id),
     ).workload.duplicatedCount,
   ).toBe(5)
-  const echo = (more: string) => (node: Node) =>
-    node.on('echo', ({ echo: text }) => ({ type: 'echo_ok', echo: `${text}${more}` }))
-  expect(tested('echo', echo('')).valid).toBe(true)
-  expect(tested('echo', echo('!')).valid).toBe(false)
+  const echo = (suffix: string) => (node: Node) =>
+    node.on('echo', ({ echo: text }) => ({ type: 'echo_ok', echo: `${text}${suffix}` }))
+  expect(runWorkload('echo', echo('')).valid).toBe(true)
+  expect(runWorkload('echo', echo('!')).valid).toBe(false)
 })
 
-it('every last read counts, though in real time they come one after the other', () => {
-  const staggered = (plan: Plan) => ({
+it('checks every final read even if they are staggered, as in real time', () => {
+  const stagger = (plan: Plan) => ({
     ...plan,
-    operations: plan.operations.map((one) => ({ ...one, at: one.at + Number(one.node.slice(1)) })),
+    operations: plan.operations.map((operation) => ({
+      ...operation,
+      at: operation.at + Number(operation.node.slice(1)),
+    })),
   })
-  const deaf = (node: Node) => {
+  const ignoresGossipOnN2 = (node: Node) => {
     gossip(node)
     if (node.id === 'n2') node.on('gossip', () => {})
   }
-  expect(tested('broadcast', deaf, {}, staggered).valid).toBe(false)
+  expect(runWorkload('broadcast', ignoresGossipOnN2, {}, stagger).valid).toBe(false)
 })

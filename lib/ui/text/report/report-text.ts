@@ -23,85 +23,86 @@ import {
   renderCheck,
 } from './check-text.ts'
 
-/** A whole report as lines of text. The file's path is shown as from the folder `base`. */
-export function renderReport(report: Report, pen: ReportRenderOptions & { base: string }): string[] {
-  const file = wrap(pen.paint('quiet', formatPath(sanitize(report.file), pen.base)), pen.width)
+/** The graded file's path is shown relative to `base`. */
+export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
+  const file = wrap(style.paint('quiet', formatPath(sanitize(report.file), style.base)), style.width)
   return [
-    ...renderVerdict(report, pen),
+    ...renderVerdict(report, style),
     ...file,
-    ...realTimeLines(report, pen),
-    ...renderReportDetails(report, pen).flatMap((lines) => ['', ...lines]),
+    ...renderRealTimeNote(report, style),
+    ...renderReportDetails(report, style).flatMap((lines) => ['', ...lines]),
   ]
 }
 
-function realTimeLines({ realTime }: Report, { width, paint }: RenderOptions): string[] {
-  return realTime === undefined ? [] : wrap(paint('quiet', inRealTime(realTime)), width)
+function renderRealTimeNote({ realTime }: Report, { width, paint }: RenderOptions): string[] {
+  if (realTime === undefined) return []
+  const note = `Ran ${realTime.scenarios} of ${pluralize(realTime.of, 'scenario')} in real time, with one process per node. Results can vary between runs.`
+  return wrap(paint('quiet', note), width)
 }
 
-const inRealTime = ({ scenarios, of }: NonNullable<Report['realTime']>) =>
-  `The clock was real: each node was a process, in ${scenarios} of the task's ${pluralize(of, 'scenario')}. Runs differ from one time to the next.`
-
-/** What is left to say when the file is another program by now than the one that was graded. */
-export function renderOutdatedVerdict(report: Report, pen: RenderOptions): string[] {
+/** For a program that has changed since it was graded. */
+export function renderOutdatedVerdict(report: Report, style: RenderOptions): string[] {
   return [
-    ...renderVerdict(report, pen),
+    ...renderVerdict(report, style),
     ...renderSuggestedCommand(
       'Your program has changed since. Grade it again:',
       `npx workbench grade ${report.task}`,
-      pen,
+      style,
     ),
   ]
 }
 
-/** What follows the verdict, in parts: what went wrong and why, then what did not, then what was measured. */
-export function renderReportDetails(report: Report, pen: ReportRenderOptions): string[][] {
+/** The sections below the verdict: failures and diagnoses first, then the other checks and the metrics. */
+export function renderReportDetails(report: Report, style: ReportRenderOptions): string[][] {
   const failed = failedChecks(report)
-  const parts = [
-    renderProblem(report, pen),
-    ...failed.map((check) => renderCheck(check, pen)),
-    ...report.mistakes.map((mistake) => diagnosisLines(mistake, report, pen)),
-    sayOnce(report.checks.filter((check) => !failed.includes(check))).flatMap((check) =>
-      renderCheck(check, pen),
+  const sections = [
+    renderProblem(report, style),
+    ...failed.map((check) => renderCheck(check, style)),
+    ...report.mistakes.map((mistake) => renderDiagnosis(mistake, report, style)),
+    dedupeSkipMessages(report.checks.filter((check) => !failed.includes(check))).flatMap((check) =>
+      renderCheck(check, style),
     ),
-    metricLines(report, pen),
-    (report.takeaways ?? []).flatMap((text) => wrapIndented(`${pen.symbols.bullet} `, text, pen.width)),
+    renderMetrics(report, style),
+    (report.takeaways ?? []).flatMap((text) => wrapIndented(`${style.symbols.bullet} `, text, style.width)),
   ]
-  return parts.filter((lines) => lines.length > 0)
+  return sections.filter((lines) => lines.length > 0)
 }
 
-/** What is the same of several skipped checks in a row is said below the last. */
-function sayOnce(checks: CheckResult[]): CheckResult[] {
+/** Consecutive skipped checks with the same message show it only once, after the last of them. */
+function dedupeSkipMessages(checks: CheckResult[]): CheckResult[] {
   return checks.map((check, index) => {
     const next = checks[index + 1]
-    const same = check.status === 'skipped' && next?.status === 'skipped' && next.message === check.message
-    return same ? { ...check, message: '' } : check
+    const isRepeated =
+      check.status === 'skipped' && next?.status === 'skipped' && next.message === check.message
+    return isRepeated ? { ...check, message: '' } : check
   })
 }
 
-/** The outcome in a sentence, and its sign. */
 export function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
   const passed = report.verdict === 'passed'
   const tone: Tone = passed ? 'good' : 'bad'
-  const sign = `${passed ? symbols.passed : symbols.failed} ${report.task} `
+  const prefix = `${passed ? symbols.passed : symbols.failed} ${report.task} `
   const stars = report.stars > 0 ? ` ${paint('gold', symbols.star.repeat(report.stars))}` : ''
-  return wrapIndented(paint(tone, sign), `${paint('strong', describeVerdict(report))}${stars}`, width)
+  return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
 }
 
-/** The outcome in a sentence. */
 export function describeVerdict({ verdict, checks, durationMs, realTime }: Report): string {
-  const took = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
+  const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required)
   switch (verdict) {
     case 'passed': {
-      const judged = required.filter(({ status }) => status === 'passed').length
-      if (judged < required.length) {
-        const others = required.length - judged
-        return `${realTime === undefined ? oneRun(judged, others) : someRuns(judged, others)}${took}`
+      const passedCount = required.filter(({ status }) => status === 'passed').length
+      if (passedCount < required.length) {
+        const skippedCount = required.length - passedCount
+        const summary = `${pluralize(passedCount, 'check')} passed, and ${skippedCount} can only be checked`
+        return realTime === undefined
+          ? `No failures in this run: ${summary} in other runs.${duration}`
+          : `No failures: ${summary} in simulated time.${duration}`
       }
-      return `Passed: ${all(required)} ${required.length === 1 ? 'holds' : 'hold'}.${took}`
+      return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
     }
     case 'violated': {
-      return `Not yet: ${failedChecks({ checks }).length} of ${pluralize(required.length, 'check')} failed.${took}`
+      return `Not yet: ${failedChecks({ checks }).length} of ${pluralize(required.length, 'check')} failed.${duration}`
     }
     case 'build-error':
       return 'Your program does not build.'
@@ -112,60 +113,54 @@ export function describeVerdict({ verdict, checks, durationMs, realTime }: Repor
     case 'out-of-memory':
       return 'Your program ran out of memory.'
     case 'budget-exceeded':
-      return 'Your program did more than a run allows.'
+      return 'Your program exceeded a resource limit.'
   }
 }
 
-function all(required: CheckResult[]): string {
-  return required.length === 1 ? 'the one check' : `all ${required.length} checks`
-}
-
-function oneRun(judged: number, others: number): string {
-  return `Nothing is wrong in this run: ${pluralize(judged, 'check')} ${judged === 1 ? 'holds' : 'hold'}, and ${others} can only be judged on other runs.`
-}
-
-function someRuns(judged: number, others: number): string {
-  return `Nothing is wrong: ${pluralize(judged, 'check')} ${judged === 1 ? 'holds' : 'hold'}, and ${others} can only be judged in simulated time.`
-}
-
-/** What ended the program, the place in it, and the run. */
-export function renderProblem({ problem, frame = '', endedIn }: Report, pen: ReportRenderOptions): string[] {
+/** Renders a build error or fatal error, with its code frame and replay command. */
+export function renderProblem(
+  { problem, frame = '', endedIn }: Report,
+  style: ReportRenderOptions,
+): string[] {
   if (problem === '') return []
-  const { width, paint, symbols, fileArg } = pen
-  const sentence = wrap(sanitize([problem, ...(endedIn?.circumstances ?? [])].join(' ')), width)
+  const { width, paint, symbols, fileArg } = style
+  const description = wrap(sanitize([problem, ...(endedIn?.circumstances ?? [])].join(' ')), width)
   const code = frame === '' ? [] : ['', ...sanitize(frame).trimEnd().split('\n')]
-  const lines = [...sentence, ...code.map((line) => paint('code', truncate(line, width, symbols.ellipsis)))]
+  const lines = [
+    ...description,
+    ...code.map((line) => paint('code', truncate(line, width, symbols.ellipsis))),
+  ]
   if (endedIn === undefined) return lines
   const { scenario, seed, replay } = endedIn
   if (replay === undefined) return lines
-  const run = renderSuggestedCommand(
+  const command = renderSuggestedCommand(
     `Replay it (${scenario}, seed ${seed}):`,
     formatReplayCommand(replay, fileArg),
-    pen,
+    style,
   )
-  return [...lines, '', ...run]
+  return [...lines, '', ...command]
 }
 
-function diagnosisLines(mistake: Diagnosis, { task, checks }: Report, pen: RenderOptions): string[] {
+function renderDiagnosis(mistake: Diagnosis, { task, checks }: Report, style: RenderOptions): string[] {
   const { slug, title, evidence, cause, fix } = mistake
-  const { width, paint } = pen
-  const part = (name: string, text: string) =>
+  const { width, paint } = style
+  const renderField = (name: string, text: string) =>
     wrapIndented(`  ${paint('strong', padEnd(name, 9))}`, sanitize(text), width)
   return [
     ...wrapIndented(paint('warn', 'Mistake  '), `${paint('strong', sanitize(title))} (${slug})`, width),
-    ...part('Seen', `${evidence}${elsewhere(mistake, checks)}`),
-    ...part('Cause', cause),
-    ...part('Fix', fix),
+    ...renderField('Seen', `${evidence}${describeEvidenceRun(mistake, checks)}`),
+    ...renderField('Cause', cause),
+    ...renderField('Fix', fix),
     ...renderSuggestedCommand(
       `  ${paint('strong', padEnd('More', 8))}`,
       formatMistakeCommand({ slug, task }),
-      pen,
+      style,
     ),
   ]
 }
 
-/** Where the evidence was seen, if none of the runs told of above is that run. */
-function elsewhere({ scenario, seed, size }: Diagnosis, checks: CheckResult[]): string {
+/** Identifies the run that the evidence comes from, unless a failed check already shows that run. */
+function describeEvidenceRun({ scenario, seed, size }: Diagnosis, checks: CheckResult[]): string {
   const isShown = failedChecks({ checks }).some(
     (check) =>
       check.scenario === scenario &&
@@ -176,16 +171,16 @@ function elsewhere({ scenario, seed, size }: Diagnosis, checks: CheckResult[]): 
   return isShown ? '' : ` (Seen in ${scenario}, seed ${seed}, with ${formatRunSize(size)}.)`
 }
 
-function metricLines({ metrics, measured }: Report, { width, paint }: RenderOptions): string[] {
+function renderMetrics({ metrics, measured }: Report, { width, paint }: RenderOptions): string[] {
   const entries = Object.entries(metrics)
-    .filter(([name]) => metrics.writes !== 0 || !ofWrites.includes(name))
-    .map(([name, value]) => metricText(name, value))
-  // A task that is all talk with one node has nothing that is measured in messages.
-  const isTalk = Object.entries(metrics).every(([name, value]) => name === 'operations' || value === 0)
-  if (isTalk) return []
-  const names = Math.max(...entries.map(({ name }) => name.length))
-  const values = Math.max(...entries.map(({ text }) => text.length))
-  const rows = entries.map(({ name, text }) => `  ${padEnd(name, names)}  ${padStart(text, values)}`)
+    .filter(([name]) => metrics.writes !== 0 || !writeMetrics.includes(name))
+    .map(([name, value]) => formatMetricRow(name, value))
+  // Single-node tasks have no network metrics to show.
+  const isEmpty = Object.entries(metrics).every(([name, value]) => name === 'operations' || value === 0)
+  if (isEmpty) return []
+  const nameWidth = Math.max(...entries.map(({ name }) => name.length))
+  const valueWidth = Math.max(...entries.map(({ text }) => text.length))
+  const rows = entries.map(({ name, text }) => `  ${padEnd(name, nameWidth)}  ${padStart(text, valueWidth)}`)
   return [
     paint(
       'strong',
@@ -195,11 +190,11 @@ function metricLines({ metrics, measured }: Report, { width, paint }: RenderOpti
   ]
 }
 
-/** Where nobody writes these say nothing. */
-const ofWrites = ['writes', 'msgsPerWrite', 'medianPropagationMs', 'maxPropagationMs']
+/** Hidden for runs without writes. */
+const writeMetrics = ['writes', 'msgsPerWrite', 'medianPropagationMs', 'maxPropagationMs']
 
-/** "medianPropagationMs" is a name for programs; people read "median propagation" and a time. */
-function metricText(name: string, value: number): { name: string; text: string } {
+/** Turns a key such as "medianPropagationMs" into the label "median propagation" and a formatted duration. */
+function formatMetricRow(name: string, value: number): { name: string; text: string } {
   const words = name.replace(/([a-z0-9])([A-Z])/g, '$1 $2').toLowerCase()
   if (!words.endsWith(' ms')) return { name: words, text: formatMetric(value) }
   return { name: words.slice(0, -3), text: formatDuration(value) }

@@ -2,15 +2,15 @@ import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { sanitize, wrapIndented } from '../text.ts'
 
-/** Whether a run that somebody saw fail holds now. */
+/** Reports whether a previously failing run passes now. */
 export function renderRerunResult(
   { id, trace, failed }: GradeEvent & { kind: 'again' },
   { paint, symbols, width }: RenderOptions,
 ): string[] {
   const run = `The run ${id}`
-  const bad = (sentence: string) => wrapIndented(paint('bad', `${symbols.failed} `), sentence, width)
-  if (trace.end.kind !== 'finished') return bad(`${run} does not come to its end now.`)
+  const renderFailure = (message: string) => wrapIndented(paint('bad', `${symbols.failed} `), message, width)
+  if (trace.end.kind !== 'finished') return renderFailure(`${run} now ends with an error.`)
   const check = failed.find(({ required }) => required)
-  if (check !== undefined) return bad(`${run} still fails. ${sanitize(check.message)}`)
-  return wrapIndented(paint('good', `${symbols.passed} `), `${run} holds now.`, width)
+  if (check !== undefined) return renderFailure(`${run} still fails. ${sanitize(check.message)}`)
+  return wrapIndented(paint('good', `${symbols.passed} `), `${run} passes now.`, width)
 }

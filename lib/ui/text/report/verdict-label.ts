@@ -1,16 +1,16 @@
 import type { Verdict } from '../../../grading/grade/report.ts'
 
-const names: { readonly [V in Verdict]: string } = {
+const labels: { readonly [V in Verdict]: string } = {
   passed: 'passed',
   violated: 'not yet',
   'build-error': 'does not build',
   threw: 'threw an error',
   stuck: 'got stuck',
   'out-of-memory': 'ran out of memory',
-  'budget-exceeded': 'did more than a run allows',
+  'budget-exceeded': 'exceeded a resource limit',
 }
 
-/** A verdict in as few words as a person needs. One that a newer version recorded stands for itself. */
+/** An unknown verdict, such as one saved by a newer version, is shown as is. */
 export function formatVerdictLabel(verdict: string): string {
-  return Object.hasOwn(names, verdict) ? names[verdict as Verdict] : verdict
+  return Object.hasOwn(labels, verdict) ? labels[verdict as Verdict] : verdict
 }

@@ -3,23 +3,25 @@ import { sanitize } from '../text.ts'
 import { buildTestCases, type ReporterInput } from './test-cases.ts'
 
 /**
- * Reports as workflow commands of GitHub Actions: what failed stands as an annotation at its line of the program, and
- * the mistake that explains it at the first of them (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
+ * Renders GitHub Actions annotations: an error for each failure, and a warning for each mistake at the first failure's line.
+ * See https://docs.github.com/actions/reference/workflow-commands-for-github-actions.
  */
 export function renderGithubAnnotations(reports: ReporterInput[]): string[] {
-  return reports.flatMap((told) => {
-    const { report, path } = told
-    const failed = buildTestCases(told).filter(({ outcome }) => outcome === 'failed')
+  return reports.flatMap((input) => {
+    const { report, path } = input
+    const failed = buildTestCases(input).filter(({ outcome }) => outcome === 'failed')
     const title = (name: string) => `${report.task} ${name}`
     return [
       `${report.task} ${describeVerdict(report)}`,
       ...report.mistakes.map(({ title: name, evidence, cause, fix }) =>
-        command('warning', { file: path, line: failed[0]?.line, title: title(`Mistake: ${name}`) }, [
-          ...[evidence, cause, fix],
+        formatCommand('warning', { file: path, line: failed[0]?.line, title: title(`Mistake: ${name}`) }, [
+          evidence,
+          cause,
+          fix,
         ]),
       ),
       ...failed.map(({ name, text, line }) =>
-        command('error', { file: path, line, title: title(name) }, [text]),
+        formatCommand('error', { file: path, line, title: title(name) }, [text]),
       ),
     ]
   })
@@ -27,14 +29,18 @@ export function renderGithubAnnotations(reports: ReporterInput[]): string[] {
 
 type Properties = { file: string; line: number | undefined; title: string }
 
-/** Whatever is in the texts, it stays one command on one line. */
-function command(kind: 'error' | 'warning', { file, line = 1, title }: Properties, texts: string[]): string {
+/** Escapes all text, so that program output can't inject another workflow command. */
+function formatCommand(
+  kind: 'error' | 'warning',
+  { file, line = 1, title }: Properties,
+  lines: string[],
+): string {
   const properties = Object.entries({ file, line: String(line), title }).map(
-    ([name, value]) => `${name}=${encoded(value).replaceAll(':', '%3A').replaceAll(',', '%2C')}`,
+    ([name, value]) => `${name}=${escapeData(value).replaceAll(':', '%3A').replaceAll(',', '%2C')}`,
   )
-  return `::${kind} ${properties.join(',')}::${encoded(texts.join('\n'))}`
+  return `::${kind} ${properties.join(',')}::${escapeData(lines.join('\n'))}`
 }
 
-function encoded(text: string): string {
+function escapeData(text: string): string {
   return sanitize(text).replaceAll('%', '%25').replaceAll('\n', '%0A')
 }

@@ -1,36 +1,36 @@
 import { buildTestCases, type ReporterInput, type ReporterTestCase } from './test-cases.ts'
 
-/** Reports by the Test Anything Protocol, version 14 (https://testanything.org/tap-version-14-specification.html). */
+/** Renders TAP 14. See https://testanything.org/tap-version-14-specification.html. */
 export function renderTap(reports: ReporterInput[]): string[] {
-  const points = reports.flatMap((told) => buildTestCases(told).map((one) => ({ told, one })))
+  const points = reports.flatMap((input) => buildTestCases(input).map((testCase) => ({ input, testCase })))
   const mistakes = reports.flatMap(({ report }) =>
-    report.mistakes.map(({ title, fix }) => comment(`${report.task} Mistake: ${title}. ${fix}`)),
+    report.mistakes.map(({ title, fix }) => formatComment(`${report.task} Mistake: ${title}. ${fix}`)),
   )
   return [
     'TAP version 14',
     `1..${points.length}`,
-    ...points.flatMap(({ told, one }, index) => pointLines(one, index + 1, told)),
+    ...points.flatMap(({ input, testCase }, index) => renderTestPoint(testCase, index + 1, input)),
     ...mistakes,
   ]
 }
 
-function pointLines(
+function renderTestPoint(
   { name, outcome, message, line }: ReporterTestCase,
   number: number,
   { report, path }: ReporterInput,
 ): string[] {
-  const what = `${number} - ${plainText(`${report.task} ${name}`)}`
+  const description = `${number} - ${escapeTap(`${report.task} ${name}`)}`
   switch (outcome) {
     case 'passed':
-      return [`ok ${what}`]
+      return [`ok ${description}`]
     case 'skipped':
-      return [`ok ${what} # SKIP ${plainText(message)}`]
+      return [`ok ${description} # SKIP ${escapeTap(message)}`]
     case 'not won':
-      return [`not ok ${what} # TODO gold: ${plainText(message)}`]
+      return [`not ok ${description} # TODO gold: ${escapeTap(message)}`]
     case 'failed':
-      // A JSON text is a YAML scalar, whatever is in it.
+      // Every JSON string is a valid YAML scalar.
       return [
-        `not ok ${what}`,
+        `not ok ${description}`,
         '  ---',
         `  message: ${JSON.stringify(message)}`,
         `  file: ${JSON.stringify(path)}`,
@@ -40,9 +40,9 @@ function pointLines(
   }
 }
 
-/** On one line, and without a "#" that would begin a directive. */
-function plainText(text: string): string {
+/** Collapses line breaks and escapes "#", which would start a directive. */
+function escapeTap(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/[\\#]/g, '\\$&')
 }
 
-const comment = (text: string) => `# ${text.replace(/\s+/g, ' ')}`
+const formatComment = (text: string) => `# ${text.replace(/\s+/g, ' ')}`

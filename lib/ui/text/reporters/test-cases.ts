@@ -5,47 +5,45 @@ import { renderProblem } from '../report/report-text.ts'
 import { unicodeSymbols } from '../symbols.ts'
 import { sanitize } from '../text.ts'
 
-/**
- * A report for the tools of a pipeline. `path` is how they name the file, and `named` how the person did with --file;
- * `lines` says by its id where a check fails.
- */
 export type ReporterInput = {
   report: Report
+  /** The program's path as the CI system should show it. */
   path: string
+  /** The user's --file argument, for replay commands. */
   fileArg: string | undefined
+  /** The source line to annotate, by check ID. */
   failureLines: ReadonlyMap<string, number>
 }
 
-/** One thing that was tested, as such tools know it. A gold check that is not won fails nothing. */
+/** A format-independent test case. 'not won' is a failed gold check, which doesn't fail the build. */
 export type ReporterTestCase = {
   name: string
   outcome: 'passed' | 'failed' | 'not won' | 'skipped'
-  /** What was found, in a sentence or two. */
   message: string
-  /** All that there is to read of a failure, a line a paragraph. */
+  /** The full failure details, without line wrapping. */
   text: string
   line?: number | undefined
 }
 
-/** First whether the program ran at all, then its checks: the same cases for every program of a task. */
+/** One case for building and running the program, then one per check, so that every submission has the same cases. */
 export function buildTestCases({ report, fileArg, failureLines }: ReporterInput): ReporterTestCase[] {
-  const pen = { width: Number.POSITIVE_INFINITY, paint: paintPlain, symbols: unicodeSymbols, fileArg }
+  const style = { width: Number.POSITIVE_INFINITY, paint: paintPlain, symbols: unicodeSymbols, fileArg }
   const { problem, line } = report
-  const ran: ReporterTestCase = {
-    name: comesToItsEnd,
+  const buildAndRun: ReporterTestCase = {
+    name: 'The program builds and runs without errors',
     outcome: problem === '' ? 'passed' : 'failed',
     message: sanitize(problem),
-    text: renderProblem(report, pen).join('\n'),
+    text: renderProblem(report, style).join('\n'),
     line,
   }
   return [
-    ran,
+    buildAndRun,
     ...report.checks.map((check) => ({
       name: sanitize(check.name),
-      outcome: outcomeOf(check),
+      outcome: getOutcome(check),
       message: sanitize(check.message),
-      // Its name and outcome, on the first line, stand elsewhere.
-      text: renderCheck(check, pen)
+      // Drop the heading, which repeats the name and outcome.
+      text: renderCheck(check, style)
         .slice(1)
         .map((text) => text.trim())
         .join('\n'),
@@ -54,8 +52,6 @@ export function buildTestCases({ report, fileArg, failureLines }: ReporterInput)
   ]
 }
 
-function outcomeOf({ status, required }: CheckResult): ReporterTestCase['outcome'] {
+function getOutcome({ status, required }: CheckResult): ReporterTestCase['outcome'] {
   return status === 'failed' && !required ? 'not won' : status
 }
-
-const comesToItsEnd = 'The program builds, and no run ends it'

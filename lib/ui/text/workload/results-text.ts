@@ -4,6 +4,7 @@ import type { TestFailureReason } from '../../../grading/workloads/workload-resu
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { TimedTrace } from '../../../simulator/trace/trace.ts'
 import type { RenderOptions } from '../render-options.ts'
+import { renderSteps } from '../report/check-text.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatDuration, formatMetric, pluralize, sanitize, truncate, wrap, wrapIndented } from '../text.ts'
 
@@ -15,46 +16,47 @@ type TestRunDetails = {
   lateMs: TimedTrace['lateMs'] | undefined
 }
 
-/** The results of a test under the names that Maelstrom has for them. */
+/** Renders test results using Maelstrom's field names. */
 export function renderTestResults(
   results: TestResults,
   { settings, problem, elapsedMs, reason, lateMs }: TestRunDetails,
-  pen: RenderOptions,
+  style: RenderOptions,
 ): string[] {
-  const { width, paint, symbols } = pen
+  const { width, paint, symbols } = style
   const { valid, workload, net, ops } = results
   const isValid = valid === true
-  const isCutOff = valid === 'unknown' && problem !== undefined
-  const sign = paint(
+  const isTruncated = valid === 'unknown' && problem !== undefined
+  const heading = paint(
     isValid ? 'good' : 'bad',
     `${isValid ? symbols.passed : symbols.failed} ${settings.workload}`,
   )
   const { nodes, rate, timeLimitMs, seed } = settings
-  const how = lateMs
+  const timing = lateMs
     ? `in real time, ${formatDuration(Math.round(elapsedMs))}; 99% of steps at most ${formatDuration(Math.ceil(lateMs.p99))} late`
     : `simulated in ${formatDuration(Math.round(elapsedMs))}`
-  const setting = `${pluralize(nodes, 'node')}, ${pluralize(rate, 'request')} a second for ${formatDuration(timeLimitMs)}, seed ${seed}; ${how}`
-  const { valid: _, ...counted } = workload
-  const entries = Object.entries(counted).map(([name, value]) => [kebab(name), shown(value)] as const)
-  const widest = Math.max(...entries.map(([name]) => name.length))
-  const parts = ['all', 'clients', 'servers'] as const
+  const configuration = `${pluralize(nodes, 'node')}, ${pluralize(rate, 'request')} a second for ${formatDuration(timeLimitMs)}, seed ${seed}; ${timing}`
+  const { valid: _, ...statistics } = workload
+  const entries = Object.entries(statistics).map(
+    ([name, value]) => [toKebabCase(name), formatStatistic(value)] as const,
+  )
+  const nameWidth = Math.max(...entries.map(([name]) => name.length))
+  const columns = ['all', 'clients', 'servers'] as const
   const rows = (['sendCount', 'recvCount', 'msgCount', 'msgsPerOp'] as const).map((name) => [
-    kebab(name),
-    ...parts.map((part) => formatMetric(net[part][name])),
+    toKebabCase(name),
+    ...columns.map((part) => formatMetric(net[part][name])),
   ])
-  const story = [
-    `${sign} ${paint('strong', isCutOff ? cutOff : verdicts[`${valid}`])}`,
-    ...wrap(paint('quiet', setting), width),
+  const summary = [
+    `${heading} ${paint('strong', isTruncated ? truncatedVerdict : verdicts[`${valid}`])}`,
+    ...wrap(paint('quiet', configuration), width),
     ...(problem === undefined ? [] : ['', ...wrap(sanitize(problem), width)]),
     ...(reason === undefined ? [] : ['', ...wrap(sanitize(reason.message), width)]),
-    ...(reason?.chain ?? []).flatMap((step, index) =>
-      wrapIndented(`  ${index + 1}. `, sanitize(step), width),
-    ),
+    ...renderSteps(reason?.steps ?? [], width),
   ]
-  // The last reads were never made, so values that were still on their way would be listed as lost.
-  if (problem !== undefined) return [...story, ...(isCutOff && !lateMs ? ['', ...wrap(tryReal, width)] : [])]
+  // Omit the statistics: without final reads, values still in flight would be listed as lost.
+  if (problem !== undefined)
+    return [...summary, ...(isTruncated && !lateMs ? ['', ...wrap(slowDownHint, width)] : [])]
   return [
-    ...story,
+    ...summary,
     ...(results.availability?.valid === false
       ? [
           '',
@@ -63,14 +65,14 @@ export function renderTestResults(
       : []),
     '',
     ...entries.flatMap(([name, value]) => {
-      const head = `  ${name.padEnd(widest)}  `
-      // A list of values can be endless, but every quantile counts.
+      const label = `  ${name.padEnd(nameWidth)}  `
+      // Truncate long value lists, but show every quantile.
       return name.endsWith('latencies')
-        ? wrapIndented(head, value, width).map((line) => line.replaceAll(nbsp, ' '))
-        : truncate(head + value, width, symbols.ellipsis)
+        ? wrapIndented(label, value, width).map((line) => line.replaceAll(nbsp, ' '))
+        : truncate(label + value, width, symbols.ellipsis)
     }),
     '',
-    ...renderTable({ head: ['net', ...parts], rows, align: ['left'] }, width, paint),
+    ...renderTable({ head: ['net', ...columns], rows, align: ['left'] }, width, paint),
     '',
     ...renderTable(
       {
@@ -84,28 +86,27 @@ export function renderTestResults(
   ]
 }
 
-const cutOff = 'No verdict: the run was cut off.'
-const tryReal =
+const truncatedVerdict = 'No verdict: the run was cut off.'
+const slowDownHint =
   'If your nodes are meant to send this much, slow them down with a higher --latency, or with --real.'
 
 const verdicts = {
   true: 'Everything looks good.',
   false: 'Analysis invalid.',
-  unknown: 'There was nothing to judge.',
+  unknown: 'Too few requests succeeded to reach a verdict.',
 }
 
-/** "stableLatencies" as Maelstrom writes it: "stable-latencies". */
-const kebab = (name: string) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+const toKebabCase = (name: string) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
 
 /** Keeps a quantile on one line. */
 const nbsp = '\u00a0'
 
-function shown(value: Json | undefined): string {
-  // Numbers as names would come first, whatever their order.
+function formatStatistic(value: Json | undefined): string {
+  // Sort the quantiles, because JavaScript lists the integer keys 0 and 1 first.
   if (typeof value === 'object' && value !== null && '0.5' in value)
     return Object.entries(value)
       .sort(([a], [b]) => Number(a) - Number(b))
-      .map(([share, ms]) => `${share}:${nbsp}${ms}${nbsp}ms`)
+      .map(([quantile, ms]) => `${quantile}:${nbsp}${ms}${nbsp}ms`)
       .join(', ')
   if (typeof value === 'number') return formatMetric(value)
   return JSON.stringify(value)

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { type Step, step } from '../../../../lib/grading/checks/steps.ts'
 import type { CheckResult } from '../../../../lib/grading/grade/report.ts'
+import type { Operation, SentMessage } from '../../../../lib/simulator/trace/trace-index.ts'
 import { buildExplanation } from '../../../../lib/ui/text/explanation/steps.ts'
 import { buildNetworkView } from '../../../../lib/ui/text/network/network.ts'
 import { broadcast, floodTrace, line } from '../flood.ts'
@@ -10,71 +12,77 @@ const network = buildNetworkView(
   }),
 )
 
-function why(message: string, chain: string[] = [], at?: number) {
-  const check: CheckResult = {
-    ...{ id: 'known', name: 'Known', required: true, status: 'failed', message, chain },
-    ...(at !== undefined && { at }),
-  }
-  return buildExplanation(check, network)
+const request = step.requested(
+  network.index.operations.find(({ request }) => request.message === 7) as Operation,
+)
+const message = network.index.serverMessages[0] as SentMessage
+const [sent, received] = [step.sent(message), step.received(message)]
+const neverSent = step.neverSent(1267, 'n2', 'n3', 7)
+
+function explain(overrides: Partial<CheckResult>) {
+  return buildExplanation(
+    {
+      id: 'delivery',
+      name: 'Delivery',
+      required: true,
+      status: 'failed',
+      message: '',
+      chain: [],
+      ...overrides,
+    },
+    network,
+  )
 }
 
-const step = (sentence: string) => why('', [sentence]).steps[0]
-
-describe('a step of why a check failed', () => {
-  it('is at the moment of the event whose time its sentence rounds', () => {
-    expect(step('n1 sent 7 to n2 at 1.25 s; it arrived at 1.27 s.')?.at).toBe(1267)
-    expect(step('n2 sent 7 to n3 at 1.27 s; it arrived at 1.28 s.')?.at).toBe(1280)
+describe('buildExplanation', () => {
+  it('takes the time, node and link from each step', () => {
+    expect(explain({ steps: [request, sent, received, neverSent] }).steps).toMatchObject([
+      { at: 1254, node: 'n1', focus: undefined },
+      { at: 1254, node: 'n1', focus: { from: 'n1', to: 'n2', unsent: false } },
+      { at: 1267, node: 'n2', focus: { from: 'n1', to: 'n2', unsent: false } },
+      { at: 1267, node: 'n2', focus: { from: 'n2', to: 'n3', unsent: true } },
+    ])
   })
 
-  it('is about a node of the run, and none that only a value names', () => {
-    expect(step('c1 gave "x" as {"node":"n9"} to n2 at 1.25 s.')?.node).toBe('n2')
+  it("follows the check's value, then a step's, then the one in the cause's message", () => {
+    expect(explain({ value: 42, steps: [neverSent] }).value?.value).toBe(42)
+    expect(explain({ steps: [step.note(0, '', { value: 42 }), sent] }).value?.value).toBe(42)
+    expect(explain({ steps: [sent] }).value?.value).toBe(7)
   })
 
-  it('without a time is told with the one before', () => {
-    const { steps } = why('', ['c1 sent 7 to n1 at 1.25 s.', 'n2 never sent it to n3.'])
-    expect(steps.map(({ at }) => at)).toEqual([1254, 1254])
+  it('opens on a missing action, but not before it was due', () => {
+    const steps = [sent, neverSent, received]
+    expect(explain({ steps, at: 1254 }).violation).toMatchObject({ at: 1267, step: 1 })
+    expect(explain({ steps, at: 1280 }).violation).toMatchObject({
+      at: 1280,
+      node: 'n2',
+      focus: { to: 'n3' },
+    })
   })
 
-  it.each([
-    ['n2 never sent it to n3, its neighbour.', { from: 'n2', to: 'n3', unsent: true }],
-    ['n2 did not send it to n3.', { from: 'n2', to: 'n3', unsent: true }],
-    ['n2 sent 34 forwards. It sent 17 to n1, and none to n3.', { from: 'n2', to: 'n3', unsent: true }],
-    ['n2 sent n3 nothing after that.', { from: 'n2', to: 'n3', unsent: true }],
-    ['n1 sent 7 to n2 at 1.25 s.', { from: 'n1', to: 'n2', unsent: false }],
-    ['It reached n2 at 1.27 s in a message from n1.', { from: 'n1', to: 'n2', unsent: false }],
-    ['c1 sent 7 to n1 at 1.25 s.', undefined],
-  ])('is about an edge: %s', (sentence, focus) => {
-    expect(step(sentence)?.focus).toEqual(focus)
-  })
-})
-
-describe('why a check failed', () => {
-  it('is about the value that it names first, which no time or count is taken for', () => {
-    expect(why('By 7 ms all 7 nodes should know 42, and 7 too.').value?.value).toBe(42)
-    expect(why('Nothing was answered.').value).toBeUndefined()
+  it('prefers the step that is marked as the cause', () => {
+    expect(explain({ steps: [step.cause(sent), neverSent] }).violation).toMatchObject({ step: 0, node: 'n1' })
   })
 
-  it('is about the value that it names itself, rather than one in a message that it quotes', () => {
-    const chain = ['n2 got a "merge" from n1: {"type":"merge","add_set":[7,"a…']
-    expect(why('n2 showed 42 again.', chain).value?.value).toBe(42)
-    expect(why('n2 got more.', chain).value?.value).toBe(7)
+  it('keeps its focus when the message and steps are reworded', () => {
+    const steps = [request, sent, neverSent]
+    const text = 'n3 never sent 42 to n1 at 2 s.'
+    const getFocus = (message: string, steps: Step[]) => {
+      const explanation = explain({ message, steps, chain: [message] })
+      return [
+        explanation.value,
+        [...explanation.steps, explanation.violation].map(({ text: _, ...focus }) => focus),
+      ]
+    }
+    const reworded = steps.map((original) => ({ ...original, text }))
+    expect(getFocus(text, reworded)).toEqual(getFocus('n3 never received 7.', steps))
   })
 
-  it('is about the value in the message that it speaks of, where it names none', () => {
-    expect(why('At 1.25 s n1 sent a "broadcast" to n2.', [], 1254).value?.value).toBe(7)
-  })
-
-  it('is shown best by the step that tells who kept silent, when that has happened', () => {
-    const chain = [
-      'n1 sent 7 to n2 at 1.25 s; it arrived at 1.27 s.',
-      'n2 never sent it to n3.',
-      'n2 sent nothing.',
-    ]
-    expect(why('n3 does not know 7.', chain, 1254).violation).toMatchObject({ at: 1267, step: 1 })
-  })
-
-  it('ends where the check says that the run is wrong, at whoever did not send what was missing', () => {
-    const { violation: end } = why('n3 does not know 7.', ['n2 never sent it to n3.'], 1280)
-    expect(end).toMatchObject({ at: 1280, node: 'n2', focus: { from: 'n2', to: 'n3', unsent: true } })
+  it('accepts a result that an older version saved without steps', () => {
+    expect(explain({ at: 1280, chain: [sent.text] })).toMatchObject({
+      steps: [],
+      value: undefined,
+      violation: { at: 1280 },
+    })
   })
 })

@@ -10,7 +10,7 @@ const checks: CheckResult[] = [
     name: 'Every value reaches every node and stays',
     message: '20 values on 25 nodes, each within 80 ms.',
   },
-  { ...passed, id: 'answered', name: 'Every request gets its answer', message: '' },
+  { ...passed, id: 'answered', name: 'Every request gets a reply', message: '' },
   { ...passed, id: 'along-edges', name: 'Messages run along edges of the topology', message: '' },
   {
     ...passed,
@@ -22,13 +22,16 @@ const checks: CheckResult[] = [
 ]
 
 export const passedReport: Report = {
-  ...{
-    task: '1.1',
-    slug: 'basic-broadcast',
-    file: '/home/ada/gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts',
-    programHash: '5f2b',
-  },
-  ...{ verdict: 'passed', problem: '', stars: 1, durationMs: 412.3, checks, mistakes: [] },
+  task: '1.1',
+  slug: 'basic-broadcast',
+  file: '/home/ada/gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts',
+  programHash: '5f2b',
+  verdict: 'passed',
+  problem: '',
+  stars: 1,
+  durationMs: 412.3,
+  checks,
+  mistakes: [],
   metrics: { serverMessages: 1204, msgsPerOp: 30.1, maxPropagationMs: 80 },
 }
 
@@ -39,7 +42,10 @@ export const violatedReport: Report = {
   checks: [
     ...checks.slice(0, 1),
     {
-      ...{ id: 'silent', name: 'The network falls silent', status: 'failed', required: true },
+      id: 'silent',
+      name: 'The network falls silent',
+      status: 'failed',
+      required: true,
       message:
         'A client broadcast 42 at n1. Once every node knew it, at 30 ms, no more messages were expected; instead n2 sent the 50,000th at 812 ms, and the run was ended there.',
       chain: [],
@@ -49,18 +55,22 @@ export const violatedReport: Report = {
         step.note(10, 'n2 sent 42 back to n1.', { node: 'n2', link: { from: 'n2', to: 'n1' } }),
         step.note(20, 'n1 sent 42 to n2 again.', { node: 'n1', link: { from: 'n1', to: 'n2' } }),
       ],
-      ...{ scenario: 'ring-of-6', seed: 3, replay: '1.1-ring-of-6-3', at: 40 },
+      scenario: 'ring-of-6',
+      seed: 3,
+      replay: '1.1-ring-of-6-3',
+      at: 40,
       size: { nodes: 2, requests: 1, faults: 0, messages: 50_000 },
     },
     {
-      ...{ id: 'lean', name: 'Exactly 2E−(n−1) forwards per value', status: 'failed', required: false },
-      ...{
-        message: '12 forwards on the ring of 6 instead of 7.',
-        chain: [],
-        scenario: 'ring-of-6',
-        seed: 1,
-        replay: '1.1-ring-of-6-1',
-      },
+      id: 'lean',
+      name: 'Exactly 2E−(n−1) forwards per value',
+      status: 'failed',
+      required: false,
+      message: '12 forwards on the ring of 6 instead of 7.',
+      chain: [],
+      scenario: 'ring-of-6',
+      seed: 1,
+      replay: '1.1-ring-of-6-1',
     },
     {
       id: 'complete',
@@ -74,18 +84,23 @@ export const violatedReport: Report = {
   mistakes: [
     {
       slug: 'no-dedup',
-      title: 'Passes on what it has passed on before',
+      title: 'Missing deduplication',
       evidence: 'n2 sent 42 to n1 at 10 ms and again at 30 ms.',
-      cause: 'The handler does not ask whether the value is new.',
+      cause: 'The handler does not check whether the value is new.',
       fix: 'Keep a Set of the values seen, and forward a value only when it is not in it.',
-      ...{ scenario: 'ring-of-6', seed: 3, size: { nodes: 2, requests: 1, faults: 0, messages: 50_000 } },
+      scenario: 'ring-of-6',
+      seed: 3,
+      size: { nodes: 2, requests: 1, faults: 0, messages: 50_000 },
     },
   ],
 }
 
 export const brokenReport: Report = {
   ...passedReport,
-  ...{ verdict: 'threw', stars: 0, checks: [], metrics: {} },
+  verdict: 'threw',
+  stars: 0,
+  checks: [],
+  metrics: {},
   problem: 'n1 threw at 1-basic-broadcast.ts:7:13, in the handler of "broadcast": seen is not defined.',
   line: 7,
   sourceLine: 'seen.add(message)',

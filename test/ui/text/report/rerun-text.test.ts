@@ -6,28 +6,28 @@ import { plainStyle } from '../style.ts'
 import { violatedReport } from './reports.ts'
 
 const trace = floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed: 3 })
-const say = (event: Partial<GradeEvent & { kind: 'again' }>) =>
+const render = (event: Partial<GradeEvent & { kind: 'again' }>) =>
   renderRerunResult(
     { kind: 'again', id: '1.1-ring-of-6-s3', trace, failed: [], ...event },
     plainStyle(500),
   ).join('\n')
 
-describe('a run that is run again', () => {
-  it('holds when it fails no more than gold checks', () => {
+describe('renderRerunResult', () => {
+  it('reports a pass if only gold checks fail', () => {
     const failed = violatedReport.checks.filter(({ status, required }) => status === 'failed' && !required)
     expect(failed).not.toEqual([])
-    expect(say({ failed })).toBe('✓ The run 1.1-ring-of-6-s3 holds now.')
+    expect(render({ failed })).toBe('✓ The run 1.1-ring-of-6-s3 passes now.')
   })
 
-  it('that still fails says how', () => {
+  it('shows the message of a check that still fails', () => {
     const failed = violatedReport.checks.filter(({ status }) => status === 'failed')
-    expect(say({ failed })).toMatch(
+    expect(render({ failed })).toMatch(
       /^✗ The run 1\.1-ring-of-6-s3 still fails\. A client broadcast 42 .* ended there\.$/,
     )
   })
 
-  it('does not hold when the program ends it', () => {
+  it('reports a fatal error as a failure', () => {
     const end = { kind: 'no-program' as const, at: 0, detail: 'must export a function' }
-    expect(say({ trace: { ...trace, end } })).toBe('✗ The run 1.1-ring-of-6-s3 does not come to its end now.')
+    expect(render({ trace: { ...trace, end } })).toBe('✗ The run 1.1-ring-of-6-s3 now ends with an error.')
   })
 })

@@ -4,25 +4,25 @@ import { renderJunit } from '../../../../lib/ui/text/reporters/junit.ts'
 import { renderTap } from '../../../../lib/ui/text/reporters/tap.ts'
 import { brokenReport, passedReport, violatedReport } from '../report/reports.ts'
 
-const lines = new Map([['silent', 12]])
-const told = (report: typeof passedReport) => ({
+const failureLines = new Map([['silent', 12]])
+const toInput = (report: typeof passedReport) => ({
   report,
   path: 'a,b.ts',
   fileArg: undefined,
-  failureLines: lines,
+  failureLines,
 })
-const reports = [passedReport, violatedReport, brokenReport].map(told)
+const reports = [passedReport, violatedReport, brokenReport].map(toInput)
 
-/** What a program may say to be taken for markup, a directive or a command. */
+/** Program output that tries to inject XML, a TAP directive and a workflow command. */
 const hostile = '</failure><script>"&\']]> # SKIP\n::error::100%\u0000\uffff\n  ...\nok 9'
 const [first] = violatedReport.checks
-const attack = told({
+const attack = toInput({
   ...violatedReport,
   checks: [{ ...(first as NonNullable<typeof first>), name: hostile, status: 'failed', message: hostile }],
 })
 
 describe('JUnit', () => {
-  it('counts what must hold and failed, and never a gold check', () => {
+  it('counts only required checks as failures', () => {
     const [, all, ...rest] = renderJunit(reports)
     expect(all).toBe('<testsuites name="workbench" tests="11" failures="2" errors="0" skipped="2">')
     expect(rest.filter((line) => line.includes('<failure'))).toEqual([
@@ -33,17 +33,17 @@ describe('JUnit', () => {
     ])
   })
 
-  it('shows what a program says and takes none of it for markup', () => {
+  it('escapes program output', () => {
     const text = renderJunit([attack]).join('\n')
     expect(text).toContain('&#60;/failure&#62;&#60;script&#62;&#34;&#38;&#39;]]&#62;')
     expect(text.match(/<[^>]*>/g)?.filter((tag) => /script/.test(tag.replace(/"[^"]*"/g, '')))).toEqual([])
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what XML allows in no form
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: XML forbids these even when escaped
     expect(text).not.toMatch(/[\u0000-\u0008\uffff]/)
   })
 })
 
 describe('TAP', () => {
-  it('numbers what it planned, with gold checks as what is still to do', () => {
+  it('numbers the test points and marks failed gold checks as TODO', () => {
     const all = renderTap(reports)
     const points = all.filter((line) => /^(not )?ok /.test(line))
     expect(all.slice(0, 2)).toEqual(['TAP version 14', `1..${points.length}`])
@@ -51,26 +51,26 @@ describe('TAP', () => {
     expect(points.filter((line) => line.startsWith('not ok') && !line.includes(' # TODO '))).toHaveLength(2)
   })
 
-  it('lets no text of a program end a point or begin another', () => {
+  it('prevents program output from injecting test points', () => {
     const [, plan, ...rest] = renderTap([attack])
     expect(plan).toBe('1..2')
     expect(rest.filter((line) => /^(not )?ok /.test(line))).toEqual([
-      'ok 1 - 1.1 The program builds, and no run ends it',
+      'ok 1 - 1.1 The program builds and runs without errors',
       expect.stringMatching(/^not ok 2 - .*\\# SKIP ::error::100%. \.\.\. ok 9$/),
     ])
   })
 })
 
 describe('GitHub', () => {
-  it('gets an annotation at its line for each failure, and one for the mistake behind it', () => {
+  it('annotates each failure and mistake at its line', () => {
     expect(renderGithubAnnotations(reports).filter((line) => line.startsWith('::'))).toEqual([
-      expect.stringMatching(/^::warning file=a%2Cb\.ts,line=12,title=1\.1 Mistake%3A Passes on/),
+      expect.stringMatching(/^::warning file=a%2Cb\.ts,line=12,title=1\.1 Mistake%3A Missing dedup/),
       expect.stringMatching(/^::error file=a%2Cb\.ts,line=12,title=1\.1 The network falls silent::A client/),
       expect.stringMatching(/^::error file=a%2Cb\.ts,line=7,title=1\.1 The program builds.*::n1 threw at/),
     ])
   })
 
-  it('takes no command from a program', () => {
+  it('prevents program output from injecting commands', () => {
     const commands = renderGithubAnnotations([attack])
       .flatMap((line) => line.split('\n'))
       .filter((line) => /^\s*::/.test(line))

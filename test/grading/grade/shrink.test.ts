@@ -1,0 +1,91 @@
+import { describe, expect, it } from 'vitest'
+import { fail, holds, type Violation } from '../../../lib/grading/checks/finding.ts'
+import { step } from '../../../lib/grading/checks/steps.ts'
+import { findInvolvedRequests } from '../../../lib/grading/grade/failure-scope.ts'
+import type { Check } from '../../../lib/grading/grade/grader.ts'
+import { shrinkFailure } from '../../../lib/grading/grade/shrink.ts'
+import { ringTopology } from '../../../lib/grading/scenarios/topologies.ts'
+import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import { indexTrace, type Operation } from '../../../lib/simulator/trace/trace-index.ts'
+import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
+import { expectFailure } from '../../support/finding.ts'
+import { createTestGrader, lostValuesCheck } from '../../support/grader.ts'
+import { createFakeBundle, createInProcessSandbox } from '../../support/in-process-sandbox.ts'
+import { storeOnlyProgram } from '../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../support/run.ts'
+
+const operations = [broadcast(100, 'n1', 41), broadcast(200, 'n3', 42), broadcast(300, 'n5', 43)]
+const run = simulateProgram(storeOnlyProgram, { scenario: 'large', topology: ringTopology(6), operations })
+
+/** Shrinks `run` and returns every accepted plan, starting with the original. */
+async function shrink(evaluate: Check['evaluate']): Promise<Plan[]> {
+  const plans: Plan[] = []
+  await shrinkFailure({
+    grader: createTestGrader(),
+    check: { ...lostValuesCheck, evaluate },
+    failingRun: { run, finding: expectFailure(evaluate(run)) },
+    program: createFakeBundle('buggy'),
+    reference: createFakeBundle('reference'),
+    sandbox: createInProcessSandbox({ buggy: storeOnlyProgram, reference: solution }),
+    onShrink: (failure) => plans.push(failure.run.trace.plan),
+  })
+  return plans
+}
+
+describe('shrinkFailure', () => {
+  it("first tries only the failure's request, then only its nodes", async () => {
+    const steps = [step.neverSent(200, 'n3', 'n4', 42)]
+    const plans = await shrink((candidate) => {
+      const finding = lostValuesCheck.evaluate(candidate)
+      return finding.kind === 'fails' ? fail({ reason: 'lost', message: '', steps }) : finding
+    })
+    expect(plans.slice(1)).toMatchObject([{ operations: [operations[1]] }, { nodes: ['n3', 'n4'] }])
+  })
+
+  it('rejects plans on which the reference solution also fails', async () => {
+    const plans = await shrink(({ index }) =>
+      [...index.replicaState.values()].every(({ holders }) => holders.size >= 4)
+        ? holds
+        : fail({ reason: 'too-few-replicas', message: '', steps: [] }),
+    )
+    expect(plans.at(-1)?.nodes).toHaveLength(4)
+  })
+
+  it('produces the same plans when the message and steps are reworded', async () => {
+    const text = 'n5 never sent 43 to n6.'
+    const plans = await shrink((candidate) => {
+      const finding = lostValuesCheck.evaluate(candidate)
+      if (finding.kind !== 'fails') return finding
+      const violation = expectFailure(finding)
+      return {
+        ...violation,
+        message: text,
+        steps: violation.steps.map((original) => ({ ...original, text })),
+      }
+    })
+    expect(plans.at(-1)?.nodes).toHaveLength(2)
+    expect(plans).toEqual(await shrink(lostValuesCheck.evaluate))
+  })
+})
+
+describe('findInvolvedRequests', () => {
+  const operation = run.index.operations.find(({ request }) => request.message === 42) as Operation
+  const events = run.trace.events.map((event) =>
+    event.kind === 'learn' && event.value === 42
+      ? { ...event, value: 'entry-id', record: { key: 'x', value: 42 } }
+      : event,
+  )
+  const trace = { ...run.trace, events }
+
+  it.each<[string, Partial<Violation>]>([
+    ['its send event', { steps: [step.requested(operation)] }],
+    ['its reply', { steps: [step.replied(operation)] }],
+    ['its value', { value: 42 }],
+    ["a store entry's record", { value: 'entry-id' }],
+  ])('identifies a request by %s', (_, fields) => {
+    const finding = fail({ reason: 'lost', message: '', steps: [], ...fields })
+    expect(findInvolvedRequests({ run: { trace, index: indexTrace(trace) }, finding })).toEqual([
+      operations[1],
+    ])
+  })
+})
