@@ -34,7 +34,7 @@ async function printPicture(
   const why = buildExplanation(failed, network)
   const landmarks = getDiagramAnchors(why)
   const chart = exhibit.plan.chart && (await import('../ui/text/chart/chart.ts')).createRunChart(network, why)
-  const node = why.steps.at(-1)?.node ?? ''
+  const node = why.violation.node ?? ''
   const charted = chart && [
     ...wrap(`At ${formatTime(why.violation.at)}, ${chart.summary(why.violation.at, node)}`, style.width),
     ...chart.render(exhibit.end.at, node, { ...style, height: picturedMoments }),

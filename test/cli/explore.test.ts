@@ -29,7 +29,7 @@ describe('explore', () => {
       'A schedule with 2 nodes, 1 value, 1 fault breaks this program for 4.1.',
     )
     expect(collapseWhitespace(stdout)).toMatch(
-      /1\. At 1 ms c1 asks n1 .* 2\. At 200 ms n1's \S+ to n2 is lost\./,
+      /1\. 0\.00 s c1 sent .* to n1\. 2\. 0\.20 s n1 sent .* to n2\. The network lost/,
     )
     const [, id = ''] = /npx workbench replay (\S+)/.exec(stdout) ?? []
     expect(id).toBe('4.1-any-schedule-s211')

@@ -54,7 +54,7 @@ describe.concurrent('grade --bin', () => {
       '-c',
       'echo no >&2; exit 3',
     ])
-    expect(stdout).toMatch(/The clock was real: each node was a process, in \d of the task/)
+    expect(stdout).toMatch(/Ran \d of \d+ scenarios? in real time/)
     expect(stdout.replaceAll('\n', ' ')).toMatch(
       /n1 ended with exit code 3\. The last it said on standard error: no/,
     )

@@ -37,7 +37,7 @@ describe.concurrent('grade --watch', () => {
     writeFileSync(own, '')
     await waitForStderr(child, /Saved: grading again\.\n.*is empty/s)
     writeFileSync(own, readFileSync(solutionPath('solution.ts')))
-    await printing(child, /^✓ The run 1\.1-\S+ holds now\.\n✓ 1\.1 Passed/)
+    await printing(child, /^✓ The run 1\.1-\S+ passes now\.\n✓ 1\.1 Passed/)
     child.kill('SIGINT')
     expect((await ended).code).toBe(130)
     const record = readFileSync(join(folder, 'gossip-workspace', '.workbench', 'attempts.jsonl'), 'utf8')

@@ -43,7 +43,7 @@ describe.concurrent('a run that was made smaller', () => {
     expect(after.stdout).toContain(network)
     const replayed = await ask('replay')
     expect(replayed).toMatchObject({ code: 0, stderr: after.stderr })
-    expect(collapseWhitespace(replayed.stdout)).toMatch(/2 of 2 nodes know .* Nothing is wrong in this run/)
+    expect(collapseWhitespace(replayed.stdout)).toMatch(/2 of 2 nodes know .* No failures in this run/)
   })
 
   it('is made anew where nothing is kept of it, and says so', async () => {

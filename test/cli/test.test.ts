@@ -58,7 +58,7 @@ it("doesn't pass a node that refuses every write, and shows its error and its lo
     }`,
     '--log-stderr',
   )
-  expect(collapseWhitespace(stdout)).toMatch(/requests didn't succeed.* answered error 11: try later/)
+  expect(collapseWhitespace(stdout)).toMatch(/requests didn't succeed.* replied with error 11: try later/)
   expect(stderr).toContain('n0: no luck\n')
   expect(code).toBe(1)
 })

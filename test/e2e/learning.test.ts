@@ -32,7 +32,7 @@ function solution(program: string): string {
 const stories = [
   {
     ...{ task: '1.1', next: '1.2', mistake: 'never-forwards' },
-    reason: /▸ 2 n1 never sent it to n2/,
+    reason: /▸ \d 0\.10 s +n1 never sent \S+ to n2/,
     // The edge on which nothing was sent, and the same one with the value on its way.
     mended: /Before, at 100 ms[\s\S]*◆n1╌+∅╌+⊘n2[\s\S]*◆n1▸━+○n2/,
   },

@@ -40,7 +40,7 @@ it.skipIf(!isThere('go', 'version'))(
   { timeout: 600_000 },
   () => {
     const program = block('docs/other-languages.md', 'go')
-    expect(replayed(program)).toContain('Nothing is wrong in this run')
+    expect(replayed(program)).toContain('No failures in this run')
     const tells = '\t\t\t\ttell(value, m.Src)\n'
     const toClients = 'if m.Body["msg_id"] != nil {\n'
     expect(replayed(program.replace(tells, '').replace(toClients, toClients + tells))).toContain(

@@ -25,13 +25,12 @@ export function inHandler(nasty: string): string {
 }
 
 const inBroadcast = 'in the handler of "broadcast" on n1 at 0 ms of simulated time'
-const stuck = 'the program did not come back for 2 seconds of real time'
-const loop = 'Look for a loop that never ends.'
-const memory = 'the program used more than the 256 MB of memory that a run may have'
-const grows = 'Look for a list that only ever grows.'
+const stuck = 'the program was unresponsive for 2 seconds of real time'
+const loop = 'Look for an infinite loop.'
+const memory = 'the program exceeded the 256 MB memory limit'
+const grows = 'Look for a collection that grows without bound.'
 const uncaught = `It was thrown ${inBroadcast} and nothing caught it.`
-const unawaited =
-  'It was thrown on n1 in a promise that nothing waited for: await it, or catch what it may throw.'
+const unawaited = 'It was thrown on n1 in a promise that nothing waited for: await it, or catch its errors.'
 const noModules =
   'does not exist here. A node has its messages, its timers, its clock and its dice, and no file system, network or packages of Node.js.'
 
@@ -218,7 +217,7 @@ export const failures: Attack[] = [
     name: 'a storm of timers',
     program: inHandler('for (let i = 0; i < 1e6; i++) setTimeout(() => {}, 1000)'),
     verdict: 'budget-exceeded',
-    sentence: `attack.ts:7:PLACE: a timer storm: more than 20,000 timers were waiting on one node, ${inBroadcast}.`,
+    sentence: `attack.ts:7:PLACE: a timer storm: more than 20,000 timers were pending on one node, ${inBroadcast}.`,
   },
   {
     name: 'a storm of messages',

@@ -206,7 +206,7 @@ describe('a run', () => {
     const text = body(large)
     expect(text).toContain('at 40 ms · 0 of 6 know 42')
     expect(text).toContain('│ ✗ The network falls silent')
-    expect(text).toContain('▸ 4 n1 sent 42 to n2 again at 20 ms')
+    expect(text).toContain('▸ 4 0.02 s  n1 sent 42 to n2 again')
     expect(text).toContain('│ n1 at 40 ms')
     expect(text).toContain('✗  40 ms  FAILED from here on: The network falls silent')
     expect(body(large, 'wait')).toBe(text)
@@ -229,8 +229,8 @@ describe('a run', () => {
   })
 
   it('goes to the moment of a step of the explanation, and to that of the next', () => {
-    expect(body(medium, '2')).toContain('▸ 2 n1 sent 42 to n2 at 0 ms')
-    expect(body(medium, '2', 'b')).toContain('▸ 4 n1 sent 42 to n2 again')
+    expect(body(medium, '2')).toContain('▸ 2 0.01 s  n1 sent 42 to n2')
+    expect(body(medium, '2', 'b')).toContain('▸ 4 0.02 s  n1 sent 42 to n2 again')
     expect(body(medium, 'end')).toContain('at 5.100 s · 6 of 6 know 42')
   })
 
@@ -244,7 +244,7 @@ describe('a run', () => {
 
   it('in a small window is one step and one node', () => {
     const text = body(small)
-    expect(text).toContain('▸ 4 n1 sent 42 to n2 again')
+    expect(text).toContain('▸ 4 0.02 s  n1 sent 42 to n2 again')
     expect(text).toContain('n1 at 40 ms')
     expect(text).not.toContain('○n6')
   })
@@ -281,7 +281,7 @@ describe('a run', () => {
   })
 
   it('names no command for what has a key here', () => {
-    expect(body(large, 'tab')).toContain('Mistake  Passes on')
+    expect(body(large, 'tab')).toContain('Mistake  Missing deduplication')
     expect(body(large, 'tab')).not.toContain('npx workbench')
   })
 })

@@ -62,8 +62,7 @@ export function exhibitOf(trace: Trace, check: CheckResult | undefined, still: b
   const { values, nodes } = network.propagation
   const chart = createRunChart(network, why)
   const value = chart !== undefined ? undefined : why === undefined ? values[0] : why.value
-  const node =
-    (chart && why?.steps.at(-1)?.node) ?? why?.violation.node ?? value?.written?.node ?? nodes[0] ?? ''
+  const node = why?.violation.node ?? value?.written?.node ?? nodes[0] ?? ''
   const exhibit = withValue(
     {
       ...{

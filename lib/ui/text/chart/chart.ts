@@ -6,13 +6,14 @@ import { createMembershipChart } from './membership.ts'
 import type { RunChart } from './run-chart.ts'
 
 /**
- * Creates the chart that the plan specifies. It follows the node blamed for the failure, or the first faulty
- * node.
+ * Creates the chart that the plan specifies. It follows the node that is the failure's value (such as a falsely
+ * suspected member), else the node blamed for the failure, else the first faulty node.
  */
 export function createRunChart(
   network: NetworkView,
   explanation: FailureExplanation | undefined,
-  preferredNode = explanation?.violation.node,
+  preferredNode = network.trace.plan.nodes.find((node) => node === explanation?.check.value) ??
+    explanation?.violation.node,
 ): RunChart | undefined {
   const { chart, faults, nodes } = network.trace.plan
   const subject = preferredNode ?? faults.find((fault) => 'node' in fault)?.node ?? nodes[0] ?? ''
