@@ -31,3 +31,7 @@ export function wrapIndentedSimple(prefix: string, text: string, columns: number
   }
   return lines.map((line, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + line)
 }
+
+export function wrapSimple(text: string, columns: number): string[] {
+  return wrapIndentedSimple('', text, columns)
+}

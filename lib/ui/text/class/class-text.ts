@@ -25,14 +25,9 @@ export function renderClassOverview(
     const { glyph, tone } = getStandingBadge(standing, symbols)
     return padEnd(paint(tone, glyph), columnWidth)
   }
+  const headings = tasks.map(({ task }) => padEnd(task, columnWidth))
   return [
-    paint(
-      'strong',
-      row(
-        '',
-        tasks.map(({ task }) => padEnd(task, columnWidth)),
-      ),
-    ),
+    paint('strong', row('', headings)),
     ...learners.map(({ learner, standings }) => row(sanitize(learner), standings.map(cell))),
     '',
     ...tasks.flatMap((task) => renderTaskTotals(task, learners, style)),

@@ -1,6 +1,6 @@
 import type { Comparison } from '../../../demos/compare/comparison.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapIndentedSimple, wrapSimple } from '../simple-line.ts'
 
 export function renderComparisonList(
   comparisons: readonly Comparison[],
@@ -8,7 +8,7 @@ export function renderComparisonList(
 ): string[] {
   return comparisons.flatMap(({ slug, title, question, contenders, trials }, index) => [
     ...(index === 0 ? [] : ['']),
-    ...wrapIndentedSimple('', `${slug}: ${title}`, width).map((line) => paint('title', line)),
+    ...wrapSimple(`${slug}: ${title}`, width).map((line) => paint('title', line)),
     ...wrapIndentedSimple('  ', question, width),
     ...wrapIndentedSimple('  ', formatSize(contenders.length, trials.length), width).map((line) =>
       paint('quiet', line),

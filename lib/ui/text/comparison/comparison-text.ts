@@ -1,7 +1,7 @@
 import type { ComparisonResult, ComparisonTrialResult } from '../../../demos/compare/comparison.ts'
 import { capitalize, formatDuration, formatFullList, formatMetric } from '../../../grading/checks/format.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapIndentedSimple, wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { renderSuggestedCommand } from '../suggested-command.ts'
 import { renderCountChart } from './count-chart.ts'
@@ -17,15 +17,14 @@ export function renderComparison(
   const nameWidth = Math.max(...names.map(({ length }) => length))
   return [
     paint('title', title),
-    ...wrapIndentedSimple('', question, width),
+    ...wrapSimple(question, width),
     '',
     ...contenders.flatMap(({ name, what }) =>
       wrapIndentedSimple(`  ${name.padEnd(nameWidth)}  `, what, width),
     ),
     ...trials.flatMap((trial) => ['', ...renderTrial(trial, names, style)]),
     '',
-    ...wrapIndentedSimple(
-      '',
+    ...wrapSimple(
       `${formatLegend(trials)}Measured just now, all on the same requests and faults (seed ${seed}).`,
       width,
     ).map((line) => paint('quiet', line)),
@@ -51,7 +50,7 @@ function renderTrial(
     ...row.map((value, column) => formatCell(value, metrics[column])),
   ])
   return [
-    ...wrapIndentedSimple('', title, width),
+    ...wrapSimple(title, width),
     ...renderTable({ head, rows: cells, align: ['left'] }, width, paint),
     ...wrapIndentedSimple('  ', describeWinners(metrics, rows, names), width),
     ...(chart === undefined ? [] : ['', ...renderCountChart(chart, names, style)]),

@@ -1,6 +1,8 @@
 import type { PerformanceLimits } from '../../../grading/grade/grader.ts'
 import type { ProgramCost, ReferenceComparison } from '../../../grading/grade/references.ts'
+import { paintPlain } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
+import { renderTable } from '../simple-table.ts'
 import { formatDuration, formatMetric, padEnd, padStart, wrap, wrapIndented } from '../text.ts'
 
 const rows = 11
@@ -71,22 +73,15 @@ function renderTicks(minPower: number, maxPower: number, columns: number): strin
 }
 
 function renderCostTable(points: Point[]): string[] {
-  const lines = [
-    ['', 'program', 'messages/op', 'median', 'maximum'],
-    ...points.map(({ glyph, name, perOp, medianMs, maxMs }) => [
-      glyph,
-      name,
-      formatMetric(perOp),
-      formatDuration(medianMs),
-      formatDuration(maxMs),
-    ]),
-  ]
-  const widths =
-    lines[0]?.map((_, column) => Math.max(...lines.map((line) => line[column]?.length ?? 0))) ?? []
-  return lines.map((line) => {
-    const cells = line.map((cell, column) => (column < 2 ? padEnd : padStart)(cell, widths[column] ?? 0))
-    return `  ${cells.join('  ').trimEnd()}`
-  })
+  const head = ['', 'program', 'messages/op', 'median', 'maximum']
+  const cells = points.map(({ glyph, name, perOp, medianMs, maxMs }) => [
+    glyph,
+    name,
+    formatMetric(perOp),
+    formatDuration(medianMs),
+    formatDuration(maxMs),
+  ])
+  return renderTable({ head, rows: cells, align: ['left', 'left'] }, Number.POSITIVE_INFINITY, paintPlain)
 }
 
 function describeLimits(own: ProgramCost, { name, perOp, medianMs, maxMs }: PerformanceLimits): string {

@@ -3,7 +3,7 @@ import type { RumorMetric } from '../../../theory/epidemic/demers.ts'
 import type { ComparedTable, PaperComparison } from '../../../theory/epidemic/paper-comparison.ts'
 import { computeCounterResidue } from '../../../theory/residue.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import type { Symbols } from '../symbols.ts'
 
@@ -48,11 +48,11 @@ export function renderDemersTables(reproduction: Reproduction, style: RenderOpti
   ])
   const cumulative = [1, 2, 3, 4, 5].map((k) => computeCounterResidue(k).toFixed(4)).join(', ')
   return [
-    ...wrapIndentedSimple('', formatHeading(reproduction, percent), width),
+    ...wrapSimple(formatHeading(reproduction, percent), width),
     ...lines,
     '',
-    ...wrapIndentedSimple('', formatConclusion(tables, symbols), width),
-    ...wrapIndentedSimple('', formatCounterNote(cumulative), width),
+    ...wrapSimple(formatConclusion(tables, symbols), width),
+    ...wrapSimple(formatCounterNote(cumulative), width),
   ]
 }
 

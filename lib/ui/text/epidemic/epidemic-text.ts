@@ -2,7 +2,7 @@ import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import type { EpidemicConfig, EpidemicResult, GossipMode } from '../../../theory/epidemic/epidemic.ts'
 import { computeExpectedRounds } from '../../../theory/expected-rounds.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapIndentedSimple, wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatClusterSize, formatLossClause } from './cluster-text.ts'
 import { renderRoundCurve } from './round-curve.ts'
@@ -27,14 +27,14 @@ export function renderEpidemic(
   const table = isSmall ? renderInfections(result, style) : renderCounts(result, alive, style)
   const canvas = { ...style, width: Math.min(width, 72), height: 10, caption: 'nodes informed' }
   return [
-    ...wrapIndentedSimple('', describeConfig(epidemic, seed), width),
+    ...wrapSimple(describeConfig(epidemic, seed), width),
     '',
     ...table,
     '',
     ...renderRoundCurve(result.informed, alive, canvas),
     '',
-    ...wrapIndentedSimple('', summarize(epidemic, result), width).map((line) => style.paint('title', line)),
-    ...describeExpectation(epidemic).flatMap((text) => wrapIndentedSimple('', text, width)),
+    ...wrapSimple(summarize(epidemic, result), width).map((line) => style.paint('title', line)),
+    ...describeExpectation(epidemic).flatMap((text) => wrapSimple(text, width)),
   ]
 }
 

@@ -1,7 +1,7 @@
 import { formatFullList, formatMetric } from '../../../grading/checks/format.ts'
 import { type ReachCurve, targetProbability } from '../../../theory/reach-curves.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapSimple } from '../simple-line.ts'
 import { renderReachChart } from './reach-chart.ts'
 
 /** Asks how fanout scales with cluster size, grades the guess, and charts the answer. */
@@ -10,7 +10,7 @@ export function renderFanoutQuiz(
   guess: number,
   style: RenderOptions,
 ): string[] {
-  const wrapText = (text: string) => wrapIndentedSimple('', text, style.width)
+  const wrapText = (text: string) => wrapSimple(text, style.width)
   const canvas = { ...style, height: 14 }
   return [
     ...wrapText(formatQuizQuestion(curves)),

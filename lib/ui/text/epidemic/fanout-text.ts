@@ -9,7 +9,7 @@ import {
   type TextbookEstimate,
 } from '../../../theory/textbook.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatClusterSize, formatLossClause } from './cluster-text.ts'
 import { formatProbability, formatProbabilityDelta, formatSmallProbability } from './probability.ts'
@@ -42,8 +42,8 @@ export function renderFanoutReport(result: FanoutReport, style: RenderOptions): 
       ? `No K is enough for ${target}, even sending to all ${fanout} peers.`
       : `The smallest K with P(every node is informed) at least ${target} is ${fanout}.`
   return [
-    ...wrapIndentedSimple('', describeAssumptions(question), style.width),
-    ...wrapIndentedSimple('', verdict, style.width).map((line) => style.paint('title', line)),
+    ...wrapSimple(describeAssumptions(question), style.width),
+    ...wrapSimple(verdict, style.width).map((line) => style.paint('title', line)),
     ...renderTextbookFanout(question, style),
     '',
     ...renderFanoutTable(rows, answer.minFanout, question, style),
@@ -53,11 +53,7 @@ export function renderFanoutReport(result: FanoutReport, style: RenderOptions): 
     ...withLeadingBlank(renderFormulaTable(computeTextbookEstimates(params, model, rounds), pAll, style)),
     ...withLeadingBlank(renderSamplingStrategies(params, model, rounds, style)),
     ...withLeadingBlank(
-      wrapIndentedSimple(
-        '',
-        describeAccuracy(answer.method, getErrorBounds(params, answer.method, rounds)),
-        style.width,
-      ),
+      wrapSimple(describeAccuracy(answer.method, getErrorBounds(params, answer.method, rounds)), style.width),
     ),
   ]
 }
@@ -73,7 +69,7 @@ function renderTextbookFanout(
   const fanout = Math.ceil((nodes - 1) * (1 - (1 - target) ** (1 / rounds)) - 1e-9)
   const caveat = assumptions.loss > 0 ? ' It ignores message loss.' : ''
   const text = `The textbook's (1-K/(N-1))^R, the probability that a single sender misses a given node, asks for ${formatMetric(Math.max(1, fanout))}.`
-  return wrapIndentedSimple('', text + caveat, width)
+  return wrapSimple(text + caveat, width)
 }
 
 function withLeadingBlank(lines: string[]): string[] {
@@ -124,8 +120,7 @@ export function renderTrialSummary(
   const measured = `${formatMetric(delivered)} of ${pluralize(total, 'simulated run')} informed every node: ${formatProbability(share)}`
   return [
     '',
-    ...wrapIndentedSimple(
-      '',
+    ...wrapSimple(
       `${measured}, so P(all) is in ${formatProbability(low)} … ${formatProbability(high)} (Wilson, 99 %). ${verdict}`,
       width,
     ),
@@ -163,7 +158,7 @@ function renderSamplingStrategies(
   const parts = strategies.map(
     ({ name, sampling }) => `${name} ${computeReachWithSampling(params, rounds, sampling).toFixed(3)}`,
   )
-  return wrapIndentedSimple('', `P(all) by peer sampling strategy: ${parts.join(', ')}.`, width)
+  return wrapSimple(`P(all) by peer sampling strategy: ${parts.join(', ')}.`, width)
 }
 
 export function renderInformedCurve(

@@ -5,7 +5,7 @@ import type { GossipParams } from '../../../theory/gossip-params.ts'
 import type { MinRoundsResult } from '../../../theory/minimum-rounds.ts'
 import { computeIndependentMiss } from '../../../theory/textbook.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import {
   describeAccuracy,
@@ -46,20 +46,18 @@ export function renderRoundsReport(
       : `P(every node is informed) is at least ${target} after ${pluralize(minRounds, 'round')}, and not before.`
   const finalRound = delivery.byRound[minRounds ?? delivery.byRound.length - 1]
   return [
-    ...wrapIndentedSimple(
-      '',
+    ...wrapSimple(
       `${pluralize(nodes, 'node')}, ${formatMetric(crashed)} crashed, loss ${loss}, K = ${fanout}, ${modelDescriptions[model]}`,
       style.width,
     ),
-    ...wrapIndentedSimple('', verdict, style.width).map((line) => style.paint('title', line)),
+    ...wrapSimple(verdict, style.width).map((line) => style.paint('title', line)),
     '',
     ...renderTable({ head, rows }, style.width, style.paint),
     ...renderTrialSummary(trials, finalRound?.pAll ?? 0, style),
     '',
     ...renderInformedCurve({ ...delivery, byRound: shown }, nodes - crashed, style),
     '',
-    ...wrapIndentedSimple(
-      '',
+    ...wrapSimple(
       describeAccuracy(method, getErrorBounds(question, method, delivery.byRound.length - 1)),
       style.width,
     ),

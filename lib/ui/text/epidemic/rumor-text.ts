@@ -2,7 +2,7 @@ import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import type { RumorConfig, RumorResult } from '../../../theory/epidemic/rumor.ts'
 import { computeCounterResidue } from '../../../theory/residue.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatSmallProbability } from './probability.ts'
 import { renderRoundCurve } from './round-curve.ts'
@@ -26,20 +26,14 @@ export function renderRumor(
   const canvas = { ...style, width: Math.min(width, 72), height: 10, caption: 'nodes informed' }
   const verdict = `${formatMetric(Math.round(residue * rumor.nodes))} of ${pluralize(rumor.nodes, 'node')} never learned it (s = ${formatSmallProbability(residue)}), for ${formatMetric(traffic)} messages per node (m); the last learned in cycle ${last} (t_last), the average one in cycle ${formatMetric(average)} (t_ave).`
   return [
-    ...wrapIndentedSimple(
-      '',
-      `${formatMetric(rumor.nodes)} nodes; ${describeRules(rumor)} Seed ${seed}.`,
-      width,
-    ),
+    ...wrapSimple(`${formatMetric(rumor.nodes)} nodes; ${describeRules(rumor)} Seed ${seed}.`, width),
     '',
     ...renderTable({ head, rows }, width, paint),
     '',
     ...renderRoundCurve(informed, rumor.nodes, canvas),
     '',
-    ...wrapIndentedSimple('', verdict, width).map((line) => paint('title', line)),
-    ...(hasFormula(rumor)
-      ? wrapIndentedSimple('', formatTextbookNote(computeCounterResidue(rumor.k)), width)
-      : []),
+    ...wrapSimple(verdict, width).map((line) => paint('title', line)),
+    ...(hasFormula(rumor) ? wrapSimple(formatTextbookNote(computeCounterResidue(rumor.k)), width) : []),
   ]
 }
 

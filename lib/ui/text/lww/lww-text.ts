@@ -4,7 +4,7 @@ import type { LostWriteStats } from '../../../demos/lww/lost-writes.ts'
 import { formatDuration, formatTimestamp, pluralize } from '../../../grading/checks/format.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapIndentedSimple, wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { strategyNames } from './format.ts'
 import { buildLwwRows } from './rows.ts'
@@ -14,7 +14,7 @@ import { renderRaceSummary, renderWriteOutcomeTable } from './summary.ts'
 export function renderLwwDemo(demo: LwwDemo, style: RenderOptions): string[] {
   const { width } = style
   return [
-    ...wrapIndentedSimple('', describeConfig(demo), width),
+    ...wrapSimple(describeConfig(demo), width),
     '',
     ...wrapIndentedSimple('  ', describeStrategy(demo, 'lww'), width),
     ...wrapIndentedSimple('  ', describeStrategy(demo, 'vv'), width),
@@ -49,12 +49,10 @@ export function renderLossRates(
     strategyNames.vv,
   ]
   return [
-    ...wrapIndentedSimple('', describeExperiment(seeds, replicas, skewLabels), width),
+    ...wrapSimple(describeExperiment(seeds, replicas, skewLabels), width),
     '',
     ...renderTable({ head, rows, align: ['left'] }, width, paint),
-    ...wrapIndentedSimple('', describeSamplingError(losses, seeds), width).map((line) =>
-      paint('quiet', line),
-    ),
+    ...wrapSimple(describeSamplingError(losses, seeds), width).map((line) => paint('quiet', line)),
   ]
 }
 

@@ -3,13 +3,13 @@ import type { RaceOutcome, RaceWrite, WriteOutcome } from '../../../demos/lww/ou
 import { formatDuration, formatFullList, formatTimestamp, pluralize } from '../../../grading/checks/format.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
 import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple } from '../simple-line.ts'
+import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatVersion, strategyNames } from './format.ts'
 
 /** Explains which writes each strategy lost and how the conflict was resolved. */
 export function renderRaceSummary({ outcomes, config }: LwwDemo, { width, paint }: RenderOptions): string[] {
-  const paragraph = (text: string) => wrapIndentedSimple('', text, width)
+  const paragraph = (text: string) => wrapSimple(text, width)
   const strong = (text: string) => paragraph(text).map((line) => paint('strong', line))
   const { lww, vv } = outcomes
   return [
@@ -36,7 +36,7 @@ export function renderWriteOutcomeTable(demo: LwwDemo, { width, paint }: RenderO
   ])
   const head = ['write', 'by', 'accepted', 'stamped', strategyNames.lww, strategyNames.vv]
   const align = ['left', 'left', 'right', 'right', 'left', 'left'] as const
-  return [...renderTable({ head, rows, align }, width, paint), ...wrapIndentedSimple('', replacedNote, width)]
+  return [...renderTable({ head, rows, align }, width, paint), ...wrapSimple(replacedNote, width)]
 }
 
 /** The outcome table as sentences, for screen readers. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { renderSpaceTime } from '../../../../lib/ui/text/space-time/diagram.ts'
+import { createPlan } from '../../../support/run.ts'
 import { broadcast, floodTrace, ring } from '../flood.ts'
 import { plainStyle } from '../style.ts'
 
@@ -8,48 +9,23 @@ const style = { ...plainStyle(80), maxEvents: 20 }
 
 /** A client broadcasts to n1, which forwards the value to n2 with the given outcome. */
 function twoNodeTrace(outcome: 'arrives' | 'cut' | 'lost'): Trace {
-  const send = { message: 1, src: 'n1', dest: 'n2', body: { type: 'broadcast', message: 42 } }
+  const body = { type: 'broadcast', message: 42 }
+  const request = { message: 0, src: 'c1', dest: 'n1' }
+  const forward = { message: 1, src: 'n1', dest: 'n2' }
   const finalEvents = {
-    arrives: { id: 4, at: 20, kind: 'deliver', message: 1, src: 'n1', dest: 'n2', cause: 3 },
-    cut: {
-      id: 4,
-      at: 10,
-      kind: 'drop',
-      message: 1,
-      src: 'n1',
-      dest: 'n2',
-      reason: 'cut',
-      by: 'halves',
-      cause: 3,
-    },
-    lost: { id: 4, at: 10, kind: 'drop', message: 1, src: 'n1', dest: 'n2', reason: 'loss', cause: 3 },
+    arrives: { at: 20, kind: 'deliver' },
+    cut: { at: 10, kind: 'drop', reason: 'cut', by: 'halves' },
+    lost: { at: 10, kind: 'drop', reason: 'loss' },
   } as const
   return {
     version: 1,
-    plan: {
-      scenario: 'pair',
-      seed: 1,
-      nodes: ['n1', 'n2'],
-      latency: { kind: 'constant', ms: 10 },
-      faults: [],
-      operations: [],
-      until: 100,
-      contract: {},
-    },
+    plan: createPlan({ until: 100 }),
     events: [
-      {
-        id: 0,
-        at: 10,
-        kind: 'send',
-        message: 0,
-        src: 'c1',
-        dest: 'n1',
-        body: { type: 'broadcast', message: 42, msg_id: 1 },
-      },
-      { id: 1, at: 10, kind: 'deliver', message: 0, src: 'c1', dest: 'n1', cause: 0 },
+      { ...request, id: 0, at: 10, kind: 'send', body: { ...body, msg_id: 1 } },
+      { ...request, id: 1, at: 10, kind: 'deliver', cause: 0 },
       { id: 2, at: 10, kind: 'learn', node: 'n1', value: 42, cause: 1 },
-      { id: 3, at: 10, kind: 'send', ...send, cause: 1 },
-      finalEvents[outcome],
+      { ...forward, id: 3, at: 10, kind: 'send', body, cause: 1 },
+      { ...forward, ...finalEvents[outcome], id: 4, cause: 3 },
     ],
     end: { kind: 'finished', at: 100 },
   }
@@ -77,26 +53,11 @@ describe('a space-time diagram', () => {
   it('folds a long run, keeping the start and the events around anchors', () => {
     const trace = twoNodeTrace('arrives')
     for (let index = 0; index < 100; index++) {
-      const at = 30 + index
+      const message = { at: 30 + index, message: 2 + index, src: 'n2', dest: 'n1' }
+      const id = trace.events.length
       trace.events.push(
-        {
-          id: 5 + 2 * index,
-          at,
-          kind: 'send',
-          message: 2 + index,
-          src: 'n2',
-          dest: 'n1',
-          body: { type: 'x', index },
-        },
-        {
-          id: 6 + 2 * index,
-          at,
-          kind: 'deliver',
-          message: 2 + index,
-          src: 'n2',
-          dest: 'n1',
-          cause: 5 + 2 * index,
-        },
+        { ...message, id, kind: 'send', body: { type: 'x', index } },
+        { ...message, id: id + 1, kind: 'deliver', cause: id },
       )
     }
     const lines = renderSpaceTime(trace, { ...style, maxEvents: 9, anchors: [{ at: 80 }] })
