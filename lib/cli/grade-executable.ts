@@ -1,54 +1,60 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { resolveTask } from '../course/track/resolve-task.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { gradeInRealTime } from '../grading/grade/grade-in-real-time.ts'
 import { loadGrader } from '../grading/grade/load-grader.ts'
+import { defaultSeed, isPassed } from '../grading/submission/grade-submission.ts'
+import { resolveCommand } from '../runtime/process/resolve-command.ts'
 import type { SpawnCommand } from '../runtime/process/subprocess.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import type { Invocation } from './command.ts'
-import { defaultSeed, isPassed } from './grading.ts'
 import { showProgress } from './grading-progress.ts'
-import { openProcesses, resolveCommand } from './open-processes.ts'
+import { openProcesses } from './open-processes.ts'
 import { printReport } from './print-report.ts'
 import { createReporter } from './reporter.ts'
-import { resolveTask } from './resolve-task.ts'
 
-/** Grades a program that runs by itself. Nothing of that is recorded: the workspace is for programs that live in it. */
-export async function gradeExecutable(call: Invocation, words: string[]): Promise<number> {
-  const { args, options, context } = call
-  // What stands behind "--" is the program's, whatever it begins with.
-  const [name, ...more] = args
-  if (name === undefined) throw new UserError('no-task', noTask)
+/** Grades a `--bin` program in real time. The attempt isn't recorded, because it isn't a workspace file. */
+export async function gradeExecutable(invocation: Invocation, commandLine: string[]): Promise<number> {
+  const { args, options, context } = invocation
+  // Arguments after "--" belong to the program.
+  const [name, ...programArgs] = args
+  if (name === undefined)
+    throw new UserError('no-task', 'Specify the task first: npx workbench grade 1.1 --bin ./node')
   const task = resolveTask(name, context)
-  const command = resolveCommand([...words, ...more], context)
+  const command = resolveCommand([...commandLine, ...programArgs], context)
   const { seed = defaultSeed } = options
-  const results = createReporter(call)
+  const reporter = createReporter(invocation)
   const processes = openProcesses(command, context)
   const job = {
-    ...{ task, grader: await loadGrader(findPackageRoot(), task), seed, now: context.now, date: Date.now },
-    ...programOf(command),
-    onEvent: showProgress(context, { silent: results !== undefined }),
+    task,
+    grader: await loadGrader(findPackageRoot(), task),
+    seed,
+    now: context.now,
+    date: Date.now,
+    ...identifyProgram(command),
+    onEvent: showProgress(context, { silent: reporter !== undefined }),
   }
-  const graded = await gradeInRealTime(job, (plans) => processes.run(plans, { isGraded: true }))
+  const result = await gradeInRealTime(job, (plans) => processes.run(plans, { isGraded: true }))
   context.signal.throwIfAborted()
-  const { report, featuredRun } = graded
-  await results?.add(graded)
-  if (results === undefined) await printReport(report, featuredRun, undefined, context)
-  else await results.print()
+  const { report, featuredRun } = result
+  await reporter?.add(result)
+  if (reporter === undefined) await printReport(report, featuredRun, undefined, context)
+  else await reporter.print()
   return isPassed(report) ? 0 : 1
 }
 
-/** The file that the person wrote, as well as can be told: of `python3 node.py` it is the second. */
-function programOf({ program, args, cwd }: SpawnCommand) {
+/** Guesses the source file (node.py in `python3 node.py`) and wraps its hash in a placeholder bundle. */
+function identifyProgram({ program, args, cwd }: SpawnCommand) {
   const file =
-    args.map((word) => resolve(cwd, word)).find((named) => existsSync(named) && statSync(named).isFile()) ??
+    args.map((arg) => resolve(cwd, arg)).find((path) => existsSync(path) && statSync(path).isFile()) ??
     program
   const code = createHash('sha256').update(readFileSync(file)).update(JSON.stringify(args)).digest('hex')
-  return { file, bundled: { kind: 'built' as const, bundle: { file, code, sourceMap: emptyMap } } }
+  return { file, bundled: { kind: 'built' as const, bundle: { file, code, sourceMap: emptySourceMap } } }
 }
 
-const emptyMap = {
+const emptySourceMap = {
   version: 3,
   sources: [],
   names: [],
@@ -57,5 +63,3 @@ const emptyMap = {
   sourceRoot: '',
   sourcesContent: [],
 }
-
-const noTask = 'Say first which task the program is for: npx workbench grade 1.1 --bin ./node'

@@ -8,83 +8,86 @@ import type { CliContext } from './context.ts'
 import { eraseFromLineStart } from './status-line.ts'
 
 /**
- * Shows how far a grading is, on lines of the terminal that are gone when the grading is done, or interrupted. Somebody
- * who waits there for a report to read is told and shown the first failure as soon as a run shows it; `silent` where the result is for a program.
+ * Shows grading progress on stderr, and erases it when grading ends. Also previews the first failure as soon as it
+ * occurs, unless `silent` is set.
  */
 export function showProgress(context: CliContext, { silent = false } = {}): (event: GradeEvent) => void {
   const { stderrIsTty, interactive, style, height, writeStderr, signal } = context
   if (!stderrIsTty) return () => {}
-  let told: string | undefined
-  let linesAbove = 0
-  const clipped = (line: string) => truncate(line, style.width, style.symbols.ellipsis)
-  const show = (state: string) => writeStderr(eraseFromLineStart + clipped(state))
-  const putAbove = (lines: string[]) => {
+  let previewedCheckId: string | undefined
+  let previewHeight = 0
+  const clip = (line: string) => truncate(line, style.width, style.symbols.ellipsis)
+  const showStatus = (status: string) => writeStderr(eraseFromLineStart + clip(status))
+  const drawPreview = (lines: string[]) => {
     writeStderr(
-      (linesAbove === 0 ? '' : up(linesAbove)) +
+      (previewHeight === 0 ? '' : cursorUp(previewHeight)) +
         eraseFromLineStart +
-        lines.map((line) => `${clipped(line)}\n`).join(''),
+        lines.map((line) => `${clip(line)}\n`).join(''),
     )
-    linesAbove = lines.length
+    previewHeight = lines.length
   }
-  const end = () => putAbove([])
-  /** What is being read stays, while it is still about the same. */
-  const hear = (failed: CheckResult | undefined, trace: Trace) => {
-    if (!interactive || silent || failed === undefined || told === failed.id) return
-    told = failed.id
-    const text = failureText(failed, style)
-    // At once: to draw a long run takes a moment.
-    putAbove(text)
-    const picture = renderSpaceTime(trace, { ...style, anchors: wrongAt(failed), maxEvents: picturedMoments })
-    if (text.length + picture.length + furniture <= height) putAbove([...text, '', ...picture, ''])
+  const clear = () => drawPreview([])
+  /** Redraws only for a different check, so that the text doesn't change while the user is reading it. */
+  const previewFailure = (failed: CheckResult | undefined, trace: Trace) => {
+    if (!interactive || silent || failed === undefined || previewedCheckId === failed.id) return
+    previewedCheckId = failed.id
+    const text = renderFailure(failed, style)
+    // Show the text first, because a long run is slow to draw.
+    drawPreview(text)
+    const diagram = renderSpaceTime(trace, {
+      ...style,
+      anchors: getAnchors(failed),
+      maxEvents: maxDiagramEvents,
+    })
+    if (text.length + diagram.length + reservedLines <= height) drawPreview([...text, '', ...diagram, ''])
   }
-  signal.addEventListener('abort', end, { once: true })
+  signal.addEventListener('abort', clear, { once: true })
   return (event) => {
     switch (event.kind) {
       case 'planned':
-        return show(`${pluralize(event.runs, 'run')} to do`)
+        return showStatus(`${pluralize(event.runs, 'run')} queued`)
       case 'run': {
         const { done, runs, trace, failed } = event
-        if (told === undefined) hear(failed.find(isRequired), trace)
-        return show(`${done} of ${pluralize(runs, 'run')} done`)
+        if (previewedCheckId === undefined) previewFailure(failed.find(isRequired), trace)
+        return showStatus(`${done} of ${pluralize(runs, 'run')} done`)
       }
       case 'again':
-        return show('')
+        return showStatus('')
       case 'shrinking':
-        hear(event.failed, event.trace)
-        return told === undefined ? undefined : show(smaller(event.failed, style.symbols.arrows.right))
+        previewFailure(event.failed, event.trace)
+        return previewedCheckId === undefined
+          ? undefined
+          : showStatus(formatShrinkStatus(event.failed, style.symbols.arrows.right))
       case 'done':
-        told = undefined
-        return end()
+        previewedCheckId = undefined
+        return clear()
     }
   }
 }
 
 const isRequired = ({ required }: CheckResult) => required
 
-/** What was expected, and the first sentence of what happened instead. */
-function failureText({ name, message }: CheckResult, { paint, symbols, width }: RenderOptions): string[] {
-  const [sentence = message] = /^.*?[.!?](?=\s|$)/s.exec(message) ?? []
-  const sign = `${symbols.failed} `
+function renderFailure({ name, message }: CheckResult, { paint, symbols, width }: RenderOptions): string[] {
+  const glyph = `${symbols.failed} `
   return [
-    ...wrapIndented(paint('bad', sign), paint('strong', name), width),
-    ...wrapIndented(' '.repeat(sign.length), sanitize(sentence), width),
+    ...wrapIndented(paint('bad', glyph), paint('strong', name), width),
+    ...wrapIndented(' '.repeat(glyph.length), sanitize(message), width),
   ]
 }
 
-const wrongAt = ({ at }: CheckResult): DiagramAnchor[] => (at === undefined ? [] : [{ at }])
+const getAnchors = ({ at }: CheckResult): DiagramAnchor[] => (at === undefined ? [] : [{ at }])
 
-/** Few enough to be taken in while the other runs go on. */
-const picturedMoments = 8
-/** An empty line on both sides of the picture, the state below it, and the line that the cursor came from. */
-const furniture = 4
+const maxDiagramEvents = 8
+/** Two blank lines around the diagram, the status line and the shell prompt. */
+const reservedLines = 4
 
-/** "Making it smaller: 100 → 12 nodes, 20 → 1 request" */
-function smaller({ size, shrunkFrom = size }: CheckResult, arrow: string): string {
+/** For example, "Shrinking: 100 → 12 nodes, 20 → 1 request". */
+function formatShrinkStatus({ size, shrunkFrom = size }: CheckResult, arrow: string): string {
   if (size === undefined || shrunkFrom === undefined) return ''
-  const change = (before: number, now: number, noun: string) =>
-    `${before === now ? '' : `${before} ${arrow} `}${pluralize(now, noun)}`
+  const change = (before: number, after: number, noun: string) =>
+    `${before === after ? '' : `${before} ${arrow} `}${pluralize(after, noun)}`
   const nodes = change(shrunkFrom.nodes, size.nodes, 'node')
-  return `Making it smaller: ${nodes}, ${change(shrunkFrom.requests, size.requests, 'request')}`
+  return `Shrinking: ${nodes}, ${change(shrunkFrom.requests, size.requests, 'request')}`
 }
 
-const up = (lines: number) => `\u001b[${lines}A`
+const cursorUp = (lines: number) => `\u001b[${lines}A`

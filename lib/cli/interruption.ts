@@ -1,6 +1,6 @@
 import { constants } from 'node:os'
 
-/** Somebody ended the workbench from outside: with Ctrl-C, by closing the terminal, or with `kill`. */
+/** The process received SIGINT, SIGTERM or SIGHUP. */
 export class InterruptedError extends Error {
   override readonly name = 'Interrupted'
   readonly signal: NodeJS.Signals
@@ -10,45 +10,44 @@ export class InterruptedError extends Error {
     this.signal = signal
   }
 
-  /** 130 after Ctrl-C: what a shell reports for a program that a signal ended. */
+  /** Follows the shell convention, which gives 130 for Ctrl-C. */
   get exitCode(): number {
     return 128 + constants.signals[this.signal]
   }
 }
 
-/** What can end the workbench while a command runs: a signal, or an error that nothing caught. */
 export type InterruptListener = {
   signal: AbortSignal
-  /** Rejects with the reason. */
+  /** Rejects with the abort reason. */
   interrupted: Promise<never>
-  /** Leaves all of that to whoever calls this. */
+  /** Removes the listeners, so that the caller can handle signals and uncaught errors itself. */
   releaseSignalHandlers(): void
 }
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
-/** Listens until it is told otherwise: what comes after the first changes nothing. */
+/** Aborts on the first signal or uncaught error, and ignores later ones. */
 export function listenForInterrupts(source: NodeJS.Process): InterruptListener {
   const controller = new AbortController()
   let reject = (_: unknown) => {}
-  const raised = new Promise<never>((_, rejected) => {
-    reject = rejected
+  const interrupted = new Promise<never>((_, rejectPromise) => {
+    reject = rejectPromise
   })
-  // Whoever awaits it hears of it; that nobody does at the moment is no error of its own.
-  raised.catch(() => {})
-  const raise = (reason: unknown) => {
+  // Avoids an unhandled rejection if nothing is awaiting the promise.
+  interrupted.catch(() => {})
+  const abort = (reason: unknown) => {
     reject(reason)
     controller.abort(reason)
   }
-  const interrupt = (signal: NodeJS.Signals) => raise(new InterruptedError(signal))
+  const interrupt = (signal: NodeJS.Signals) => abort(new InterruptedError(signal))
   for (const signal of signals) source.on(signal, interrupt)
-  source.on('uncaughtException', raise).on('unhandledRejection', raise)
+  source.on('uncaughtException', abort).on('unhandledRejection', abort)
   return {
     signal: controller.signal,
-    interrupted: raised,
+    interrupted,
     releaseSignalHandlers() {
       for (const signal of signals) source.off(signal, interrupt)
-      source.off('uncaughtException', raise).off('unhandledRejection', raise)
+      source.off('uncaughtException', abort).off('unhandledRejection', abort)
     },
   }
 }

@@ -1,9 +1,9 @@
 import { createInterface } from 'node:readline'
 import type { CliContext } from './context.ts'
 
-/** The next line that somebody types, without case and spaces around it; undefined after q, and at the end of input. */
+/** Returns a function that reads a trimmed, lowercase line from stdin, or undefined on "q" or end of input. */
 export function createLineReader(context: Pick<CliContext, 'onExit'>): () => Promise<string | undefined> {
-  // Without line editing of its own, Ctrl-C stays what it is everywhere else.
+  // `terminal: false` stops readline from intercepting Ctrl-C.
   const input = createInterface({ input: process.stdin, terminal: false })
   context.onExit(() => input.close())
   const lines = input[Symbol.asyncIterator]()

@@ -4,53 +4,57 @@ import { createContext } from './context.ts'
 import { InterruptedError, listenForInterrupts } from './interruption.ts'
 import { OutputStream } from './output.ts'
 
-// Only what every command needs is imported here, for it is what `workbench --version` has to wait for.
+// Keep static imports to a minimum: they add to the startup time of every command.
 
-/** Runs the command that the arguments name; resolves to the exit code when all is cleaned up and written. */
+/** Runs the CLI. Resolves to the exit code after cleaning up and flushing the output. */
 export async function main(argv: string[]): Promise<number> {
   const interruption = listenForInterrupts(process)
-  const result = new OutputStream(() => process.stdout)
-  const messages = new OutputStream(() => process.stderr)
+  const stdout = new OutputStream(() => process.stdout)
+  const stderr = new OutputStream(() => process.stderr)
   const cleanUps: (() => void)[] = []
-  const command = async () => {
-    const atEnd = (cleanUp: () => void) => cleanUps.unshift(cleanUp)
-    const context = createContext(process, { out: result, err: messages, interruption, onExit: atEnd })
-    const given = argv.some((word) => word !== '--no-color')
-    const asked = given ? argv : [context.interactive ? 'start' : '--help']
+  const runCommand = async () => {
+    const onExit = (cleanUp: () => void) => cleanUps.unshift(cleanUp)
+    const context = createContext(process, { out: stdout, err: stderr, interruption, onExit })
+    const hasArgs = argv.some((arg) => arg !== '--no-color')
+    const args = hasArgs ? argv : [context.interactive ? 'start' : '--help']
     try {
-      return await Promise.race([runCommandLine(asked, version, context), interruption.interrupted])
+      return await Promise.race([runCommandLine(args, version, context), interruption.interrupted])
     } finally {
-      // Before anything is said of how it ended, for there may be a line or a screen to leave first.
+      // Clear any status line or full-screen UI before an error is printed.
       for (const cleanUp of cleanUps) cleanUp()
     }
   }
-  let ended = await endOf(command(), argv, interruption.signal)
-  if (ended.message !== undefined) messages.write(`${ended.message}\n`)
-  const problem = await result.flush()
-  if (problem !== undefined) {
+  let status = await getExitStatus(runCommand(), argv, interruption.signal)
+  if (status.message !== undefined) stderr.write(`${status.message}\n`)
+  const writeError = await stdout.flush()
+  if (writeError !== undefined) {
     const { toWriteFailure } = await import('./failure.ts')
-    ended = toWriteFailure(problem)
-    messages.write(`${ended.message}\n`)
+    status = toWriteFailure(writeError)
+    stderr.write(`${status.message}\n`)
   }
-  await messages.flush()
-  // What was interrupted may still be going on, and nobody waits for it any more.
-  if (interruption.signal.aborted) process.exit(ended.exitCode)
-  return ended.exitCode
+  await stderr.flush()
+  // Interrupted work may still be keeping the event loop alive.
+  if (interruption.signal.aborted) process.exit(status.exitCode)
+  return status.exitCode
 }
 
-type Ended = { exitCode: number; message?: string }
+type ExitStatus = { exitCode: number; message?: string }
 
-async function endOf(work: Promise<number>, argv: string[], signal: AbortSignal): Promise<Ended> {
+async function getExitStatus(
+  work: Promise<number>,
+  argv: string[],
+  signal: AbortSignal,
+): Promise<ExitStatus> {
   try {
     return { exitCode: await work }
   } catch (error) {
-    // Ctrl-C also ends our child processes, and Node.js may report their end just before the signal.
+    // Ctrl-C also kills our child processes, and Node.js may report their exit just before the signal.
     if (!signal.aborted) await new Promise((resolve) => setTimeout(resolve, 20))
     const cause: unknown = signal.reason ?? error
-    if (cause instanceof InterruptedError) return { exitCode: cause.exitCode, message: interrupted }
+    if (cause instanceof InterruptedError) return { exitCode: cause.exitCode, message: interruptedMessage }
     const { toCliFailure } = await import('./failure.ts')
     return toCliFailure(error, { version, argv })
   }
 }
 
-const interrupted = 'Interrupted. What was recorded before is kept; nothing else was.'
+const interruptedMessage = 'Interrupted. Previously saved progress is intact.'

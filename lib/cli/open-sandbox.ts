@@ -4,26 +4,25 @@ import { findPackageRoot } from '../course/track/root.ts'
 import { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { CliContext } from './context.ts'
 
-/** More runners would take longer to start than the few runs of a grading take. */
-const mostRunners = 4
+/** Additional runners cost more startup time than they save. */
+const maxRunners = 4
 
-/** Those that were opened before there was code to use them. */
-const opened = new WeakMap<CliContext, Sandbox>()
+const prewarmed = new WeakMap<CliContext, Sandbox>()
 
-/** Where programs are run. Its processes start at once, so that they are ready when there is something to run. */
+/** Opens a sandbox that closes when the command exits. */
 export function openSandbox(context: CliContext): Sandbox {
-  const ready = opened.get(context)
-  opened.delete(context)
-  return ready ?? newSandbox(context)
+  const ready = prewarmed.get(context)
+  prewarmed.delete(context)
+  return ready ?? createSandbox(context)
 }
 
-/** Has the next `openSandbox` find one whose processes have begun to start. */
+/** Starts the runner processes early, for the next call to `openSandbox`. */
 export function prewarmSandbox(context: CliContext): void {
-  opened.set(context, newSandbox(context))
+  prewarmed.set(context, createSandbox(context))
 }
 
-function newSandbox({ onExit }: CliContext): Sandbox {
-  const sandbox = new Sandbox(join(findPackageRoot(), 'dist'), Math.min(availableParallelism(), mostRunners))
+function createSandbox({ onExit }: CliContext): Sandbox {
+  const sandbox = new Sandbox(join(findPackageRoot(), 'dist'), Math.min(availableParallelism(), maxRunners))
   onExit(() => sandbox.close())
   return sandbox
 }

@@ -10,11 +10,16 @@ import type { TuiServices } from '../ui/terminal/services.ts'
 import type { CliContext } from './context.ts'
 import { createServices } from './services.ts'
 
-type CompletedTest = { trace: Trace; results: TestResults; reason?: TestFailureReason; ending: ExitReason }
+type CompletedTest = {
+  trace: Trace
+  results: TestResults
+  reason?: TestFailureReason
+  exitReason: ExitReason
+}
 
-/** Shows a test's run in the run screen until it's left. Resolves to the screen's exit code. */
-export function openTestRun(tested: CompletedTest, context: CliContext): Promise<number> {
-  // A test belongs to no workspace.
+/** Opens a Maelstrom test in the run screen. Resolves to the UI's exit code. */
+export function openTestRun(test: CompletedTest, context: CliContext): Promise<number> {
+  // Tests run outside any workspace, so there is no progress to watch.
   const services: TuiServices = {
     ...createServices(context, loadTrack(findPackageRoot()), { folder: context.cwd }),
     watchRecord: () => () => {},
@@ -22,24 +27,39 @@ export function openTestRun(tested: CompletedTest, context: CliContext): Promise
   const { stdin, stdout, stderr } = process
   context.releaseSignalHandlers()
   return runApp(services, {
-    ...{ stdin, stdout, stderr, env: context.env, signals: process, inline: false },
-    only: { report: reportOf(tested), featuredRun: tested.trace },
+    stdin,
+    stdout,
+    stderr,
+    env: context.env,
+    signals: process,
+    inline: false,
+    only: { report: toReport(test), featuredRun: test.trace },
   })
 }
 
-function reportOf({ trace, results, reason, ending }: CompletedTest): Report {
+function toReport({ trace, results, reason, exitReason }: CompletedTest): Report {
   const { scenario, seed } = trace.plan
   const isValid = results.valid === true
-  const name = ending ? 'The run comes to its end' : "The clients' history is valid"
+  const name = exitReason ? 'The run completes' : 'The client history is valid'
   const check: CheckResult = {
-    ...{ id: 'valid', name, required: true, scenario, seed },
+    id: 'valid',
+    name,
+    required: true,
+    scenario,
+    seed,
     status: isValid ? 'passed' : 'failed',
     ...(reason ?? { message: 'The results are printed when you leave this screen.', chain: [] }),
   }
   return {
-    ...{ task: scenario, slug: scenario, file: '', programHash: '', stars: 0, durationMs: 0, mistakes: [] },
-    ...(ending ?? { verdict: isValid ? 'passed' : 'violated', problem: '' }),
-    checks: ending === undefined || reason !== undefined ? [check] : [],
+    task: scenario,
+    slug: scenario,
+    file: '',
+    programHash: '',
+    stars: 0,
+    durationMs: 0,
+    mistakes: [],
+    ...(exitReason ?? { verdict: isValid ? 'passed' : 'violated', problem: '' }),
+    checks: exitReason === undefined || reason !== undefined ? [check] : [],
     metrics: { operations: results.ops.invoked, msgsPerOp: results.net.servers.msgsPerOp },
   }
 }

@@ -1,6 +1,6 @@
 import { topologyNames, workloadNames } from '../grading/workloads/settings.ts'
 
-/** An option means the same wherever it is allowed. */
+/** The options of all commands. Each command lists the ones it accepts. */
 export type CliOptions = {
   all?: true
   availability?: string
@@ -67,203 +67,151 @@ export type OptionName = keyof CliOptions
 export type OptionSpec = {
   flags: string
   help: string
-  /** Present on an option whose value is a whole number. */
+  /** Accepts an integer in this range, or the keyword. */
   integer?: { min: number; max: number; keyword?: string }
-  /** Present on an option whose value is a chance. */
+  /** Accepts a number from 0 to 1. */
   probability?: true
-  /** Present on an option whose value is one of these words. */
   choices?: string[]
   conflicts?: OptionName[]
 }
 
-/** The runs of one grading have seeds of their own, counted from its seed times 1,000, and those must stay exact. */
-const largestSeed = 999_999_999_999
+/** Run seeds start at 1,000 times this seed, and must remain safe integers. */
+const maxSeed = 999_999_999_999
 
-/** As many as the formulas have been tried with, times a thousand. */
-const mostNodes = 1_000_000_000
+/** 1,000 times the largest cluster that the formulas were tested with. */
+const maxNodes = 1_000_000_000
 
 export const optionSpecs: { [name in OptionName]: OptionSpec } = {
-  all: { flags: '--all', help: 'all there is, instead of a part', conflicts: ['file', 'task'] },
-  availability: { flags: '--availability <p>', help: 'the share of requests that must succeed, or total' },
+  all: { flags: '--all', help: 'include everything', conflicts: ['file', 'task'] },
+  availability: { flags: '--availability <p>', help: 'fraction of requests that must succeed, or "total"' },
   bin: {
     flags: '--bin <command...>',
-    help: 'a program in any language, and its arguments (behind -- those with a dash); not sandboxed in real time',
+    help: 'a program in any language, with its arguments (put flags after --); not sandboxed in real time',
     conflicts: ['all', 'file', 'watch'],
   },
-  clients: {
-    flags: '--clients <n>',
-    help: 'how many clients write',
-    integer: { min: 1, max: 8 },
-  },
-  concurrency: {
-    flags: '--concurrency <n>',
-    help: 'how many clients there are, or so many for each node, as in 4n',
-  },
+  clients: { flags: '--clients <n>', help: 'number of clients', integer: { min: 1, max: 8 } },
+  concurrency: { flags: '--concurrency <n>', help: 'number of clients, or clients per node, as in 4n' },
   crashed: {
     flags: '--crashed <n>',
-    help: 'how many nodes are down; they are still picked, and never answer',
-    integer: { min: 0, max: mostNodes },
+    help: 'number of crashed nodes, which peers still pick but which never reply',
+    integer: { min: 0, max: maxNodes },
   },
-  duplicate: {
-    flags: '--duplicate <p>',
-    help: 'the chance of each message to come twice',
-    probability: true,
-  },
+  duplicate: { flags: '--duplicate <p>', help: 'probability of duplicating a message', probability: true },
   fanout: {
     flags: '--fanout <k>',
-    help: 'how many others a node picks in a round',
-    integer: { min: 0, max: mostNodes },
+    help: 'peers each node picks per round',
+    integer: { min: 0, max: maxNodes },
   },
-  faults: {
-    flags: '--faults <n>',
-    help: 'how many things may go wrong in one schedule',
-    integer: { min: 0, max: 5 },
-  },
-  file: {
-    flags: '--file <program>',
-    help: 'a program anywhere, .ts, .js or .go, instead of the one in the workspace',
-  },
+  faults: { flags: '--faults <n>', help: 'maximum faults per schedule', integer: { min: 0, max: 5 } },
+  file: { flags: '--file <program>', help: 'use this .ts, .js or .go file instead of the workspace file' },
   guess: {
     flags: '--guess <k>',
-    help: 'the K that 1,000 nodes need, as you guess; the answer has two pictures',
-    integer: { min: 1, max: mostNodes },
+    help: 'guess the fanout that 1,000 nodes need, then see the answer',
+    integer: { min: 1, max: maxNodes },
     conflicts: [
-      ...(['nodes', 'target', 'rounds', 'loss', 'crashed', 'model', 'solve', 'fanout'] as const),
-      ...(['trials', 'seed', 'json'] as const),
+      'nodes',
+      'target',
+      'rounds',
+      'loss',
+      'crashed',
+      'model',
+      'solve',
+      'fanout',
+      'trials',
+      'seed',
+      'json',
     ],
   },
-  inline: { flags: '--inline', help: 'draw below the prompt, so that what was shown stays there' },
-  latency: {
-    flags: '--latency <ms>',
-    help: 'how long a message between nodes takes, on average',
-    integer: { min: 0, max: 60_000 },
-  },
+  inline: { flags: '--inline', help: 'draw below the prompt and keep the output in the scrollback' },
+  latency: { flags: '--latency <ms>', help: 'mean latency between nodes', integer: { min: 0, max: 60_000 } },
   latencyDist: {
     flags: '--latency-dist <name>',
-    help: 'how that varies',
+    help: 'latency distribution',
     choices: ['constant', 'uniform', 'exponential'],
   },
-  install: { flags: '--install', help: 'put it where the shell reads it', conflicts: ['uninstall'] },
-  json: { flags: '--json', help: 'print JSON for a program to read' },
+  install: { flags: '--install', help: 'install the completion script', conflicts: ['uninstall'] },
+  json: { flags: '--json', help: 'print JSON' },
   k: {
     flags: '--k <k>',
-    help: 'when a node loses interest in a rumor: the counter, or 1/k for the coin',
+    help: 'when a node stops spreading a rumor: after k contacts (counter) or with probability 1/k (coin)',
     integer: { min: 1, max: 1000 },
   },
-  level: {
-    flags: '--level <n>',
-    help: 'which hint: the higher, the more it tells',
-    integer: { min: 1, max: 99 },
-  },
-  logStderr: { flags: '--log-stderr', help: 'print the first lines that nodes wrote to standard error' },
-  loss: { flags: '--loss <p>', help: 'the chance of each message to be lost', probability: true },
-  map: {
-    flags: '--map <csv>',
-    help: 'whose files are which: a line "learner,task,file" for each that its name does not tell',
-  },
-  mine: { flags: '--mine', help: 'your own programs, as far as you have begun them' },
-  model: { flags: '--model <name>', help: 'who sends when; see above' },
-  nemesis: {
-    flags: '--nemesis <faults>',
-    help: 'what goes wrong, with commas: partition, one-way, kill, pause',
-  },
+  level: { flags: '--level <n>', help: 'hint number; later hints reveal more', integer: { min: 1, max: 99 } },
+  logStderr: { flags: '--log-stderr', help: 'print the first lines that nodes wrote to stderr' },
+  loss: { flags: '--loss <p>', help: 'probability of dropping a message', probability: true },
+  map: { flags: '--map <csv>', help: '"learner,task,file" rows for files that can\'t be identified by name' },
+  mine: { flags: '--mine', help: "use your own programs for the tasks you've started" },
+  model: { flags: '--model <name>', help: 'gossip model (see above)' },
+  nemesis: { flags: '--nemesis <faults>', help: 'comma-separated faults: partition, one-way, kill, pause' },
   nemesisInterval: {
     flags: '--nemesis-interval <s>',
-    help: 'how long each fault lasts, and the quiet after it, on average',
+    help: 'mean duration of each fault and of the gap after it',
     integer: { min: 1, max: 3600 },
   },
-  nodeCount: { flags: '--node-count <n>', help: 'how many nodes there are', integer: { min: 1, max: 200 } },
+  nodeCount: { flags: '--node-count <n>', help: 'number of nodes', integer: { min: 1, max: 200 } },
   nodes: {
     flags: '--nodes <n>',
-    help: 'how many nodes there are, the source and the crashed included',
-    integer: { min: 1, max: mostNodes },
+    help: 'number of nodes, including the source and crashed nodes',
+    integer: { min: 1, max: maxNodes },
   },
-  open: { flags: '--open', help: 'show the run in the run screen', conflicts: ['json'] },
-  out: { flags: '--out <file>', help: 'where to write it' },
+  open: { flags: '--open', help: 'open the run in the terminal UI', conflicts: ['json'] },
+  out: { flags: '--out <file>', help: 'output file' },
   practice: {
     flags: '--practice',
-    help: 'ask one after the other, and show each answer when Enter is pressed',
+    help: 'ask one question at a time, and reveal the answer on Enter',
     conflicts: ['json', 'all'],
   },
-  pull: { flags: '--pull', help: 'a rumor goes to who asks for it, instead of being pushed' },
-  replicas: {
-    flags: '--replicas <n>',
-    help: 'how many replicas they write to, in turn',
-    integer: { min: 2, max: 5 },
-  },
-  report: { flags: '--report <folder>', help: 'where pages, tables and what was graded are put' },
-  rate: {
-    flags: '--rate <n>',
-    help: 'how many requests clients make in a second, all together',
-    integer: { min: 1, max: 10_000 },
-  },
-  real: { flags: '--real', help: 'run a program in Go or JavaScript in real time, without the sandbox' },
+  pull: { flags: '--pull', help: 'spread the rumor by pull instead of push' },
+  replicas: { flags: '--replicas <n>', help: 'number of replicas', integer: { min: 2, max: 5 } },
+  report: { flags: '--report <folder>', help: 'output folder' },
+  rate: { flags: '--rate <n>', help: 'total client requests per second', integer: { min: 1, max: 10_000 } },
+  real: { flags: '--real', help: 'run a Go or JavaScript program in real time, without the sandbox' },
   reporter: {
     flags: '--reporter <format>',
-    help: 'print it for the tools of a pipeline',
+    help: 'output format for CI',
     choices: ['junit', 'tap', 'github'],
     conflicts: ['json', 'watch'],
   },
-  reproduce: { flags: '--reproduce <paper>', help: 'the tables of a paper beside ours', choices: ['demers'] },
+  reproduce: { flags: '--reproduce <paper>', help: "reproduce a paper's tables", choices: ['demers'] },
   rounds: {
     flags: '--rounds <n>',
-    help: 'how many rounds there are, or inf: until nobody sends any more',
+    help: 'number of rounds, or "inf" to run until no node sends',
     integer: { min: 1, max: 1000, keyword: 'inf' },
   },
-  run: { flags: '--run', help: 'grade the program that makes it, and show what the grader says' },
-  seconds: {
-    flags: '--seconds <n>',
-    help: 'how long to search',
-    integer: { min: 1, max: 86_400 },
-  },
+  run: { flags: '--run', help: 'grade an example program with this mistake' },
+  seconds: { flags: '--seconds <n>', help: 'search time limit', integer: { min: 1, max: 86_400 } },
   seed: {
     flags: '--seed <n>',
-    help: 'throw other dice; the same seed gives the same runs',
-    integer: { min: 0, max: largestSeed },
+    help: 'random seed; the same seed gives the same runs',
+    integer: { min: 0, max: maxSeed },
   },
-  seeds: {
-    flags: '--seeds <n>',
-    help: 'how many fresh seeds to prove each program with',
-    integer: { min: 1, max: 100_000 },
-  },
-  shard: { flags: '--shard <i/n>', help: 'the part i of n alone, such as 3/8; merge puts them together' },
+  seeds: { flags: '--seeds <n>', help: 'number of seeds per program', integer: { min: 1, max: 100_000 } },
+  shard: { flags: '--shard <i/n>', help: 'grade only shard i of n, such as 3/8; combine with `class merge`' },
   skew: {
     flags: '--skew <ms>',
-    help: 'how far the clock of the last replica they write to is ahead',
+    help: "how far the last replica's clock runs ahead",
     integer: { min: 0, max: 60_000 },
   },
-  solve: { flags: '--solve <what>', help: 'what to look for', choices: ['fanout', 'rounds'] },
-  spoil: { flags: '--spoil', help: 'show it although you have not passed' },
+  solve: { flags: '--solve <what>', help: 'the quantity to solve for', choices: ['fanout', 'rounds'] },
+  spoil: { flags: '--spoil', help: "show the solution even if you haven't passed" },
   target: {
     flags: '--target <p>',
-    help: 'the chance wanted that every live node gets the message',
+    help: 'required probability of reaching every live node',
     probability: true,
   },
-  task: { flags: '--task <task>', help: 'one task alone' },
-  tasks: { flags: '--task <task...>', help: 'these tasks; otherwise those that files are named after' },
+  task: { flags: '--task <task>', help: 'limit to one task' },
+  tasks: { flags: '--task <task...>', help: 'tasks to grade (default: inferred from file names)' },
   timeLimit: {
     flags: '--time-limit <s>',
-    help: 'for how long clients make requests',
+    help: 'how long clients send requests',
     integer: { min: 1, max: 3600 },
   },
-  topology: { flags: '--topology <name>', help: 'who is whose neighbour', choices: [...topologyNames] },
-  trials: {
-    flags: '--trials <n>',
-    help: 'how many simulated runs to hold against the result',
-    integer: { min: 1, max: 10_000_000 },
-  },
-  uninstall: { flags: '--uninstall', help: 'take back what --install did' },
-  values: {
-    flags: '--values <n>',
-    help: 'how many requests clients make',
-    integer: { min: 1, max: 9 },
-  },
-  variants: { flags: '--variants', help: 'and others that reach the same end by different means' },
-  watch: {
-    flags: '--watch',
-    help: 'grade again whenever the file is saved, until Ctrl-C',
-    conflicts: ['json', 'all'],
-  },
-  workload: { flags: '-w, --workload <name>', help: 'what the program is for', choices: [...workloadNames] },
-  writes: { flags: '--writes <n>', help: 'how many writes each client makes', integer: { min: 1, max: 9 } },
+  topology: { flags: '--topology <name>', help: 'network topology', choices: [...topologyNames] },
+  trials: { flags: '--trials <n>', help: 'number of simulated runs', integer: { min: 1, max: 10_000_000 } },
+  uninstall: { flags: '--uninstall', help: 'undo --install' },
+  values: { flags: '--values <n>', help: 'number of client requests', integer: { min: 1, max: 9 } },
+  variants: { flags: '--variants', help: 'also print alternative solutions' },
+  watch: { flags: '--watch', help: 'regrade on every save', conflicts: ['json', 'all'] },
+  workload: { flags: '-w, --workload <name>', help: 'workload to run', choices: [...workloadNames] },
+  writes: { flags: '--writes <n>', help: 'writes per client', integer: { min: 1, max: 9 } },
 }

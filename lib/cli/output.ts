@@ -1,20 +1,20 @@
 import type { Writable } from 'node:stream'
 import { type AllowedSequences, escapeOutput } from './escape-output.ts'
 
-/** One of the two streams that a command writes to, and what went wrong with it. */
+/** Wraps stdout or stderr, and remembers the first write error instead of throwing it. */
 export class OutputStream {
   readonly #open: () => Writable
   #stream: Writable | undefined
-  #problem: NodeJS.ErrnoException | undefined
+  #error: NodeJS.ErrnoException | undefined
 
-  /** Node makes a stream of a descriptor when it is first asked for, so `open` is not called before it must be. */
+  /** `open` is called on the first write, because Node.js creates its standard streams lazily and that takes time. */
   constructor(open: () => Writable) {
     this.#open = open
   }
 
-  /** Whether nobody reads any more, as when `head` has seen enough. */
+  /** Whether the reader closed the pipe, as `head` does. */
   get isClosed(): boolean {
-    return this.#problem?.code === 'EPIPE'
+    return this.#error?.code === 'EPIPE'
   }
 
   /** Any output may quote a learner's text, so it is escaped here, after all wrapping and formatting. */
@@ -23,22 +23,22 @@ export class OutputStream {
   }
 
   writeRaw(text: string): void {
-    if (this.#problem === undefined) this.#opened().write(text)
+    if (this.#error === undefined) this.#getStream().write(text)
   }
 
-  /** Resolves when all is written, or cannot be: then with the reason. That nobody reads any more is none. */
+  /** Waits for pending writes and resolves to the write error, if any. A closed pipe doesn't count as an error. */
   async flush(): Promise<NodeJS.ErrnoException | undefined> {
     const stream = this.#stream
     if (stream !== undefined) await new Promise<void>((resolve) => stream.write('', () => resolve()))
-    return this.isClosed ? undefined : this.#problem
+    return this.isClosed ? undefined : this.#error
   }
 
-  #opened(): Writable {
+  #getStream(): Writable {
     if (this.#stream === undefined) {
       this.#stream = this.#open()
-      // A stream without a listener would end the process with a stack trace instead.
+      // Without a listener, a write error would crash the process.
       this.#stream.on('error', (error) => {
-        this.#problem ??= error
+        this.#error ??= error
       })
     }
     return this.#stream

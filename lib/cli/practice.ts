@@ -1,36 +1,33 @@
 import type { InterviewQuestion } from '../course/track/study/interview.ts'
+import { pluralize } from '../ui/text/text.ts'
 import { renderAnswer, renderQuestion } from '../ui/text/study/question-text.ts'
 import type { CliContext } from './context.ts'
 import { createLineReader } from './line-reader.ts'
 import { loadStudyStyle } from './study.ts'
 
-/** Asks one question after the other; each answer comes when Enter is pressed. Ends with q, or at the end of input. */
+/** Asks the questions in order, and reveals each answer on Enter. Stops on "q" or end of input. */
 export async function runPracticeSession(
   questions: readonly InterviewQuestion[],
   context: CliContext,
 ): Promise<void> {
-  const pen = await loadStudyStyle(context)
-  const nextLine = createLineReader(context)
-  const goesOn = async () => (await nextLine()) !== undefined
+  const style = await loadStudyStyle(context)
+  const readLine = createLineReader(context)
+  const shouldContinue = async () => (await readLine()) !== undefined
   let answered = 0
   for (const [index, question] of questions.entries()) {
     context.print(
-      pen.paint('quiet', `Question ${index + 1} of ${questions.length}`),
-      ...renderQuestion(question, pen),
+      style.paint('quiet', `Question ${index + 1} of ${questions.length}`),
+      ...renderQuestion(question, style),
     )
-    context.notify(index === 0 ? `\n${howToBegin}` : `\n${forTheAnswer}`)
-    if (!(await goesOn())) break
-    context.print(...renderAnswer(question, pen), '')
+    context.notify(
+      `\n${index === 0 ? 'Answer aloud or type here. ' : ''}Press Enter for the answer, or q to quit.`,
+    )
+    if (!(await shouldContinue())) break
+    context.print(...renderAnswer(question, style), '')
     answered++
     if (answered === questions.length) break
-    context.notify(forTheNext)
-    if (!(await goesOn())) break
+    context.notify('Press Enter for the next question, or q to quit.')
+    if (!(await shouldContinue())) break
   }
-  context.notify(summary(answered, questions.length))
+  context.notify(`Practiced ${answered} of ${pluralize(questions.length, 'question')}.`)
 }
-
-const howToBegin = 'Say it aloud, or write it here. Enter shows our answer; q and Enter ends this.'
-const forTheAnswer = 'Enter shows our answer; q ends this.'
-const forTheNext = 'Enter for the next question; q ends this.'
-const summary = (answered: number, all: number) =>
-  `${answered} of ${all} ${all === 1 ? 'question' : 'questions'} practised.`

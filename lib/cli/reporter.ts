@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs'
 import type { GradeResult } from '../grading/grade/grade.ts'
+import type { ExtraMeasurements } from '../grading/submission/extra-measurements.ts'
+import { defaultSeed } from '../grading/submission/grade-submission.ts'
 import type { ReporterInput } from '../ui/text/reporters/test-cases.ts'
 import { formatPath } from '../ui/text/text.ts'
 import type { Invocation } from './command.ts'
 import { escapeOutput } from './escape-output.ts'
-import type { ExtraMeasurements } from './extra-measurements.ts'
-import { defaultSeed } from './grading.ts'
 
-/** Gradings that are printed once all are done, because a program reads them. */
+/** Collects results and prints them at the end, in a machine-readable format. */
 type Reporter = {
-  add(graded: GradeResult, extras?: ExtraMeasurements): Promise<void>
+  add(result: GradeResult, extras?: ExtraMeasurements): Promise<void>
   print(): Promise<void>
 }
 
-/** Undefined where a person reads the result. */
+/** Returns undefined unless --json or --reporter is set. */
 export function createReporter({ options, context }: Invocation): Reporter | undefined {
   const { seed = defaultSeed, json, reporter } = options
   if (json) {
@@ -23,21 +23,21 @@ export function createReporter({ options, context }: Invocation): Reporter | und
         reports.push({ ...report, ...extras })
       },
       async print() {
-        context.print(JSON.stringify({ version: 1, seed, reports }, null, 2))
+        context.printJson({ version: 1, seed, reports })
       },
     }
   }
   if (reporter === undefined) return undefined
-  const told: ReporterInput[] = []
-  // What a pipeline checks out is where its tools look for files from.
+  const inputs: ReporterInput[] = []
+  // CI tools resolve paths relative to the checkout.
   const base = context.env.GITHUB_WORKSPACE || context.cwd
   return {
-    async add(graded) {
-      told.push(await toldOf(graded, base, options.file))
+    async add(result) {
+      inputs.push(await toReporterInput(result, base, options.file))
     },
     async print() {
-      const tell = await reporterNamed(reporter)
-      for (const line of tell(told)) {
+      const render = await loadRenderer(reporter)
+      for (const line of render(inputs)) {
         // Only the prefix of our own annotations is exempt from escaping.
         if (reporter === 'github' && line.startsWith('::'))
           context.printRaw(`::${escapeOutput(line.slice(2))}`)
@@ -47,13 +47,17 @@ export function createReporter({ options, context }: Invocation): Reporter | und
   }
 }
 
-async function toldOf(graded: GradeResult, base: string, named: string | undefined): Promise<ReporterInput> {
-  const { report } = graded
+async function toReporterInput(
+  result: GradeResult,
+  base: string,
+  fileArg: string | undefined,
+): Promise<ReporterInput> {
+  const { report } = result
   const path = formatPath(report.file, base).replaceAll('\\', '/')
-  return { report, path, fileArg: named, failureLines: new Map(await findFailureLines(graded)) }
+  return { report, path, fileArg, failureLines: new Map(await findFailureLines(result)) }
 }
 
-/** For each failed check, by its id, the line of the program at which to look for why. */
+/** Pairs the ID of each failed check with the source line most likely to have caused the failure. */
 export async function findFailureLines({
   report,
   failures,
@@ -63,12 +67,12 @@ export async function findFailureLines({
   const { findFailureLine } = await import('../ui/text/reporters/failure-line.ts')
   const source = readFileSync(report.file, 'utf8')
   return failed.flatMap((check): [string, number][] => {
-    const shown = failures.find(({ id }) => id === check.replay)
-    return shown === undefined ? [] : [[check.id, findFailureLine(check, shown.trace, source)]]
+    const failure = failures.find(({ id }) => id === check.replay)
+    return failure === undefined ? [] : [[check.id, findFailureLine(check, failure.trace, source)]]
   })
 }
 
-async function reporterNamed(name: string): Promise<(reports: ReporterInput[]) => string[]> {
+async function loadRenderer(name: string): Promise<(reports: ReporterInput[]) => string[]> {
   switch (name) {
     case 'junit':
       return (await import('../ui/text/reporters/junit.ts')).renderJunit

@@ -11,25 +11,25 @@ import { loadReadingList } from '../course/track/study/reading.ts'
 import { readTaskSections } from '../course/track/task-sections.ts'
 import { readTaskHints } from '../course/track/task-text.ts'
 import { assertWorkspaceExists } from '../course/workspace/assert-exists.ts'
+import { findEditor, noEditorMessage, openInEditor } from '../course/workspace/editor.ts'
 import { journalPath } from '../course/workspace/journal.ts'
 import { getTaskProgress } from '../course/workspace/progress.ts'
 import { readProgress } from '../course/workspace/read-progress.ts'
 import { recordHint, recordSolution } from '../course/workspace/record.ts'
+import { getWorkspaceSubmission } from '../course/workspace/submission.ts'
 import { taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
 import { runRace } from '../demos/lww/demo.ts'
+import { getReferenceStore } from '../demos/lww/stores.ts'
+import { defaultSeed, gradeSubmission, recordGrading } from '../grading/submission/grade-submission.ts'
+import { loadLastResult, loadLastRun } from '../grading/submission/saved-runs.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../ui/terminal/services.ts'
 import { taskOrder } from '../ui/terminal/study/state.ts'
+import { watch } from '../ui/terminal/task/keys.ts'
 import type { CliContext } from './context.ts'
-import { findEditor, noEditorMessage, openInEditor } from './editor.ts'
-import { defaultSeed, gradeSubmission, recordGrading } from './grading.ts'
-import { getReferenceStore } from './lww-stores.ts'
 import { openSandbox } from './open-sandbox.ts'
-import { loadLastResult, loadLastRun } from './saved-runs.ts'
-import { getWorkspaceSubmission } from './submission.ts'
-import { startWatching as watch } from './watch.ts'
 
-/** What the screens work with, done for real in a learner's workspace. */
+/** Connects the terminal UI to the workspace, the sandbox and the editor. */
 export function createServices(context: CliContext, track: Track, workspace: Workspace): TuiServices {
   const { env, now, date, cwd } = context
   const editor = findEditor(env, process.platform)
@@ -56,14 +56,14 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         prerequisites: [...loadPrerequisites(root, track), taskOrder(allTasks(track))],
       }
     },
-    race(setting) {
-      const model = getReferenceStore(track)
+    race(config) {
+      const reference = getReferenceStore(track)
       sandbox ??= openSandbox(context)
-      return runRace(setting, { lww: model, vv: model }, sandbox)
+      return runRace(config, { lww: reference, vv: reference }, sandbox)
     },
     fileOf: (task) => taskFilePath(workspace, task),
     base: cwd,
-    async grade(task, onEvent, signal, smallEnough, again) {
+    async grade(task, onEvent, signal, shrinkSignal, rerunPlan) {
       const submission = getWorkspaceSubmission(task, workspace)
       sandbox ??= openSandbox(context)
       const stop = () => {
@@ -72,22 +72,23 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       }
       signal.addEventListener('abort', stop, { once: true })
       try {
-        const graded = await gradeSubmission(sandbox, submission, context, {
-          ...{ seed: defaultSeed, onEvent },
-          ...(smallEnough && { shrinkSignal: smallEnough }),
-          ...(again && { rerunPlan: again }),
+        const result = await gradeSubmission(sandbox, submission, context, {
+          seed: defaultSeed,
+          onEvent,
+          ...(shrinkSignal && { shrinkSignal }),
+          ...(rerunPlan && { rerunPlan }),
         })
         signal.throwIfAborted()
-        // A long run takes a while to save: keys that are waiting come first.
+        // Saving a long run is slow, so handle pending key presses first.
         await nextTurn()
-        recordGrading(submission, graded, defaultSeed, context)
-        return graded.report
+        recordGrading(submission, result, defaultSeed, context)
+        return result.report
       } finally {
         signal.removeEventListener('abort', stop)
       }
     },
     async explore(task, onProgress, signal) {
-      const { exploreSubmission } = await import('./explore-submission.ts')
+      const { exploreSubmission } = await import('../grading/submission/explore-submission.ts')
       sandbox ??= openSandbox(context)
       return exploreSubmission(
         sandbox,

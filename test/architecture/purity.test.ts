@@ -12,6 +12,11 @@ const forbidden: { [what: string]: RegExp } = {
 /** Where one of them is meant, and why. */
 const allowed = [
   {
+    path: 'lib/course/workspace/user-files.ts',
+    what: 'randomness',
+    because: 'temporary file names must be unpredictable',
+  },
+  {
     path: 'lib/runtime/sandbox/runner/main.ts',
     what: 'the process’s end',
     because: 'it is the entry of a process of its own',

@@ -4,7 +4,7 @@ import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { failing, gradeEcho, passing, readCsv, reexport } from './class-fixtures.ts'
 import { runWorkbench } from './in-process.ts'
-import { createTempDir, runWorkbench as spawnWorkbench } from './workbench.ts'
+import { createTempDir, spawnWorkbench } from './workbench.ts'
 
 const listSkipped = (cwd: string) =>
   Object.fromEntries(readCsv(cwd, 'out/skipped.csv').map((row) => [row.file, row.reason]))

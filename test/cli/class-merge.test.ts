@@ -2,7 +2,7 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import { failing, gradeEcho, passing, readCsv, readTree } from './class-fixtures.ts'
-import { runWorkbench } from './in-process.ts'
+import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
 
 const template = createTempDir({ 'in/ada.ts': passing, 'in/bob.ts': '', 'in/eve.ts': '', 'in/joan.ts': '' })
@@ -16,39 +16,41 @@ const record = '2/graded/ada_0.1.json'
 
 beforeAll(() => Promise.all([gradeShard(template, 1), gradeShard(template, 2)]).then(() => {}))
 
-it.each<[string, (cwd: string) => unknown]>([
-  ['missing shard 2/2', (cwd) => rmSync(join(cwd, '2'), { recursive: true })],
+it.each<[string, string, (cwd: string) => unknown]>([
+  ['a missing shard', 'missing-shard', (cwd) => rmSync(join(cwd, '2'), { recursive: true })],
   [
-    "didn't finish",
+    'an unfinished shard',
+    'unfinished-shard',
     edit('1/class.json', (text) => JSON.stringify({ ...JSON.parse(text), checksums: undefined })),
   ],
-  ['is missing', (cwd) => rmSync(join(cwd, record))],
-  ['truncated', edit(record, (text) => text.slice(0, 99))],
-  ['invalid (learner', edit(record, () => '{}')],
-  ['invalid (task', edit(record, (text) => text.replace('"0.1"', '"/../../../X"'))],
-  ['changed after', edit(record, (text) => text.replace('"passed"', '"violated"'))],
-  ['different seeds', (cwd) => gradeShard(cwd, 2, '--seed', '2')],
+  ['a missing record', 'missing-record', (cwd) => rmSync(join(cwd, record))],
+  ['a truncated record', 'invalid-record', edit(record, (text) => text.slice(0, 99))],
+  ['an empty record', 'invalid-record', edit(record, () => '{}')],
+  ['path traversal', 'invalid-record', edit(record, (text) => text.replace('"0.1"', '"/../../../X"'))],
+  ['an edited verdict', 'modified-record', edit(record, (text) => text.replace('"passed"', '"violated"'))],
+  ['different seeds', 'mixed-runs', (cwd) => gradeShard(cwd, 2, '--seed', '2')],
   [
-    'different learners (eve)',
+    'different learners',
+    'mixed-runs',
     (cwd) => {
       rmSync(join(cwd, 'in/eve.ts'))
       return gradeShard(cwd, 2)
     },
   ],
   [
-    'conflicting results for ada',
+    'conflicting results',
+    'conflicting-records',
     (cwd) => {
       writeFileSync(join(cwd, 'in/ada.ts'), failing)
       return gradeShard(cwd, 2, '--report', 'retry')
     },
   ],
-])('merge writes nothing and reports: %s', async (problem, damage) => {
+])('merge rejects %s and writes nothing', async (_, errorCode, damage) => {
   const cwd = createTempDir()
   cpSync(template, cwd, { recursive: true })
   await damage(cwd)
   const shards = ['1', '2', 'retry'].filter((name) => existsSync(join(cwd, name)))
-  const result = await runWorkbench(['class', 'merge', ...shards, '--report', 'all'], { cwd })
-  expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining(problem) })
+  await expectUsageError(['class', 'merge', ...shards, '--report', 'all'], errorCode, cwd)
   expect(existsSync(join(cwd, 'all'))).toBe(false)
 })
 
@@ -62,7 +64,7 @@ it("doesn't bring back a learner who left the class", async () => {
 })
 
 it.each(['out/index.html', 'out/grades.csv', 'out/ada.html', 'in/grace/0.1.ts'])(
-  "--report doesn't take over %s",
+  "--report doesn't overwrite %s",
   async (file) => {
     const cwd = createTempDir({ 'in/ada.ts': '', [file]: 'not ours' })
     const before = readTree(cwd)

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readTree } from './class-fixtures.ts'
-import { runWorkbench } from './in-process.ts'
+import { expectUsageError, runWorkbench } from './in-process.ts'
 import {
   type CommandResult,
   collapseWhitespace,
@@ -13,36 +13,37 @@ import {
   waitForExit,
 } from './workbench.ts'
 
-const folder = createTempDir({ 'handed/empty.ts': '\n', 'handed/broken/1.1.ts': 'export default (' })
-copyFileSync(solutionPath('mistakes/never-forwards.ts'), join(folder, 'handed', 'ada.ts'))
-copyFileSync(solutionPath('solution.ts'), join(folder, 'handed', 'grace.ts'))
-mkdirSync(join(folder, 'handed', 'joan'))
+const cwd = createTempDir({ 'in/empty.ts': '\n', 'in/broken/1.1.ts': 'export default (' })
+copyFileSync(solutionPath('mistakes/never-forwards.ts'), join(cwd, 'in', 'ada.ts'))
+copyFileSync(solutionPath('solution.ts'), join(cwd, 'in', 'grace.ts'))
+mkdirSync(join(cwd, 'in', 'joan'))
 
-const grade = ['class', 'handed', '--task', '1.1', '--report']
-const graded = (report: string) => {
-  const records = join(folder, report, 'graded')
+const classArgs = ['class', 'in', '--task', '1.1', '--report']
+const listRecordInodes = (report: string) => {
+  const records = join(cwd, report, 'graded')
   const names = existsSync(records) ? readdirSync(records).filter((name) => name.endsWith('.json')) : []
   return names.map((name) => `${name} ${statSync(join(records, name)).ino}`)
 }
-const contents = (report: string) => readTree(join(folder, report))
+const readReport = (report: string) => readTree(join(cwd, report))
 
-describe('a class', () => {
-  let before: string[]
-  let whole: CommandResult
+describe('class', () => {
+  let recordsBeforeKill: string[]
+  let resumed: CommandResult
 
   beforeAll(async () => {
-    const killed = startWorkbench([...grade, 'whole'], { cwd: folder })
-    const end = waitForExit(killed)
-    while (!graded('whole').some((name) => name.startsWith('ada')) && killed.exitCode === null) await wait(20)
-    before = graded('whole').filter((name) => name.startsWith('ada'))
-    killed.kill('SIGKILL')
-    await end
-    whole = await runWorkbench([...grade, 'whole'], { cwd: folder })
+    const child = startWorkbench([...classArgs, 'out'], { cwd })
+    const exited = waitForExit(child)
+    while (!listRecordInodes('out').some((name) => name.startsWith('ada')) && child.exitCode === null)
+      await wait(20)
+    recordsBeforeKill = listRecordInodes('out').filter((name) => name.startsWith('ada'))
+    child.kill('SIGKILL')
+    await exited
+    resumed = await runWorkbench([...classArgs, 'out'], { cwd })
   })
 
-  it('is graded whole, whatever one of them handed in', () => {
-    expect(whole).toMatchObject({ code: 0, stderr: '' })
-    const rows = readFileSync(join(folder, 'whole', 'grades.csv'), 'utf8').split('\n')
+  it('grades every learner, including those with broken or missing submissions', () => {
+    expect(resumed).toMatchObject({ code: 0, stderr: '' })
+    const rows = readFileSync(join(cwd, 'out', 'grades.csv'), 'utf8').split('\n')
     expect(rows.map((row) => row.split(',').slice(0, 6).join())).toEqual([
       'learner,task,verdict,stars,failed,mistakes',
       'ada,1.1,violated,0,nothing-lost,never-forwards',
@@ -52,34 +53,30 @@ describe('a class', () => {
       'joan,1.1,missing,0,,',
       '',
     ])
-    expect(collapseWhitespace(whole.stdout)).toContain('1 1.1 Values stay where they were broadcast: ada')
+    expect(collapseWhitespace(resumed.stdout)).toMatch(/ 1 1\.1 [^:]+: ada/)
   })
 
-  it('is gone on with after a kill, and nothing is graded twice', () => {
-    expect(before).toHaveLength(1)
-    expect(graded('whole')).toEqual(expect.arrayContaining(before))
+  it('resumes after SIGKILL without regrading', () => {
+    expect(recordsBeforeKill).toHaveLength(1)
+    expect(listRecordInodes('out')).toEqual(expect.arrayContaining(recordsBeforeKill))
   })
 
-  it('gives the same report, byte for byte, when several machines share the work', async () => {
-    const parts = ['1/2', '2/2'].map((shard, index) =>
-      runWorkbench([...grade, `parts/${index}`, '--shard', shard], { cwd: folder }),
+  it('produces an identical report from merged shards', async () => {
+    const shards = ['1/2', '2/2'].map((shard, index) =>
+      runWorkbench([...classArgs, `parts/${index}`, '--shard', shard], { cwd }),
     )
-    await Promise.all(parts)
+    await Promise.all(shards)
     const { code } = await runWorkbench(['class', 'merge', 'parts/0', 'parts/1', '--report', 'merged'], {
-      cwd: folder,
+      cwd,
     })
     expect(code).toBe(0)
-    expect(contents('merged')).toEqual(contents('whole'))
+    expect(readReport('merged')).toEqual(readReport('out'))
   })
 })
 
 it.each([
-  [['nowhere'], /^There is no folder .*nowhere\.\n$/],
-  [['handed', '--shard', '3/2'], /^"3\/2" isn't a shard/],
-  [['handed', '--task', '9.9'], /^There is no task "9\.9"/],
-  [['merge', 'handed'], /handed has no class\.json/],
-])('class %j is answered in one sentence', async (args, answer) => {
-  const { code, stdout, stderr } = await runWorkbench(['class', ...args], { cwd: folder })
-  expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
-  expect(stderr).toMatch(answer)
-})
+  [['nowhere'], 'no-folder'],
+  [['in', '--shard', '3/2'], 'no-shard'],
+  [['in', '--task', '9.9'], 'unknown-task'],
+  [['merge', 'in'], 'no-report'],
+])('class rejects %j with %s', (args, errorCode) => expectUsageError(['class', ...args], errorCode, cwd))

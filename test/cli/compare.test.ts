@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { runWorkbench } from './in-process.ts'
+import { expectUsageError, runWorkbench } from './in-process.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -12,7 +12,7 @@ async function compare(...args: string[]): Promise<string> {
   return stdout
 }
 
-type Entry = {
+type ComparisonJson = {
   slug: string
   title: string
   seed: number
@@ -24,32 +24,33 @@ type Entry = {
   }[]
 }
 
-const json = async (...args: string[]): Promise<Entry[]> => JSON.parse(await compare(...args, '--json'))
-const resultOf = (entry: Entry | undefined, trial: string, contender: string) =>
+const runJson = async (...args: string[]): Promise<ComparisonJson[]> =>
+  JSON.parse(await compare(...args, '--json'))
+const findResult = (entry: ComparisonJson | undefined, trial: string, contender: string) =>
   entry?.trials.find(({ name }) => name === trial)?.results.find((result) => result.contender === contender)
 
 describe('workbench compare', () => {
-  let entries: Entry[] = []
+  let entries: ComparisonJson[] = []
   let text = ''
 
   beforeAll(async () => {
-    entries = await json('--all')
+    entries = await runJson('--all')
     text = await compare('spreading', 'push-pull')
   })
 
-  it('shows all comparisons, of programs that are there', () => {
+  it("runs every comparison, and every contender's program exists", () => {
     const files = readdirSync(path.join(repository, 'exercises', 'study', 'comparisons'))
     expect(entries.map(({ slug }, index) => `${index + 1}-${slug}.ts`).sort()).toEqual(files.sort())
     for (const { program } of entries.flatMap(({ contenders }) => contenders))
       expect(existsSync(path.join(repository, program)), program).toBe(true)
   })
 
-  it('is named by its help, all of it', async () => {
+  it('lists every comparison in its help', async () => {
     const help = await compare('--help')
     for (const { slug } of entries) expect(help).toMatch(new RegExp(`[\\s,]${slug}\\b`))
   })
 
-  it('measures something for every contender in every trial', () => {
+  it('reports every metric for every contender', () => {
     for (const { contenders, trials } of entries) {
       for (const { figures, results } of trials) {
         expect(results.map(({ contender }) => contender)).toEqual(contenders.map(({ name }) => name))
@@ -59,71 +60,73 @@ describe('workbench compare', () => {
     }
   })
 
-  it('measures what theory says of a flood and a tree: 2E − (n − 1) and n − 1 messages', () => {
+  it('counts 2E − (n − 1) messages for flooding and n − 1 for a tree', () => {
     const [spreading] = entries
-    expect(resultOf(spreading, 'calm', 'flood')?.messagesPerValue).toBe(2 * 40 - 24)
-    expect(resultOf(spreading, 'calm', 'tree')?.messagesPerValue).toBe(24)
+    expect(findResult(spreading, 'calm', 'flood')?.messagesPerValue).toBe(2 * 40 - 24)
+    expect(findResult(spreading, 'calm', 'tree')?.messagesPerValue).toBe(24)
   })
 
-  it('measures what theory says of forwarding once to two of 24 peers: 84.55 % are reached', () => {
+  it('reaches the predicted 84.55% of 25 nodes when forwarding once with fanout 2', () => {
     const forwarding = entries.find(({ slug }) => slug === 'forwarding')
-    const missing = Number(resultOf(forwarding, 'calm', 'once to 2')?.copiesMissing)
+    const missing = Number(findResult(forwarding, 'calm', 'once to 2')?.copiesMissing)
     const copies = 60 * 25
-    // Over 60 waves, each of which misses some two nodes more or fewer, the average is within a few per cent.
+    // Coverage varies by about 2 nodes per broadcast, so the mean of 60 is within a few percent.
     expect(Math.abs(missing / copies - (1 - 0.8455))).toBeLessThan(0.04)
-    expect(resultOf(forwarding, 'calm', 'for ever')?.valuesLost).toBe(0)
+    expect(findResult(forwarding, 'calm', 'for ever')?.valuesLost).toBe(0)
   })
 
-  it('shows what each design bears: only those that tell again lose nothing in a partition', () => {
+  it('shows that only designs that retransmit survive a partition', () => {
     const [spreading] = entries
     for (const name of ['flood', 'tree']) {
-      expect(resultOf(spreading, 'partition', name)).toMatchObject({ equalAgainMs: null })
-      expect(resultOf(spreading, 'partition', name)?.valuesLost).toBeGreaterThan(0)
+      expect(findResult(spreading, 'partition', name)).toMatchObject({ equalAgainMs: null })
+      expect(findResult(spreading, 'partition', name)?.valuesLost).toBeGreaterThan(0)
     }
     for (const name of ['gossip', 'hybrid']) {
-      expect(resultOf(spreading, 'partition', name)).toMatchObject({ valuesLost: 0 })
+      expect(findResult(spreading, 'partition', name)).toMatchObject({ valuesLost: 0 })
     }
   })
 
-  it('shows that a digest spares bytes where all hold the same', () => {
+  it('shows that digests save bandwidth when replicas are in sync', () => {
     const antiEntropy = entries.find(({ slug }) => slug === 'anti-entropy')
-    const idle = (name: string) => Number(resultOf(antiEntropy, 'few', name)?.idleBytesPerNodeSecond)
-    expect(idle('digest')).toBeLessThan(idle('full state') / 4)
-    expect(idle('buckets')).toBeLessThan(idle('full state') / 4)
+    const idleBytes = (name: string) => Number(findResult(antiEntropy, 'few', name)?.idleBytesPerNodeSecond)
+    expect(idleBytes('digest')).toBeLessThan(idleBytes('full state') / 4)
+    expect(idleBytes('buckets')).toBeLessThan(idleBytes('full state') / 4)
   })
 
-  it('shows what a removed element comes to in each of four sets', () => {
+  it('shows how each CRDT set handles removals', () => {
     const sets = entries.find(({ slug }) => slug === 'crdt-sets')
-    const inTurn = (name: string) => {
-      const result = resultOf(sets, 'in-turn', name)
+    const sequentialResult = (name: string) => {
+      const result = findResult(sets, 'in-turn', name)
       return { stillThere: result?.stillThere, gone: result?.gone }
     }
-    expect(inTurn('G-Set')).toEqual({ stillThere: 5, gone: 0 })
-    expect(inTurn('2P-Set')).toEqual({ stillThere: 0, gone: 5 })
-    expect(inTurn('LWW-set')).toEqual({ stillThere: 0, gone: 0 })
-    expect(inTurn('OR-set')).toEqual({ stillThere: 0, gone: 0 })
-    expect(resultOf(sets, 'at-once', '2P-Set')?.gone).toBe(10)
-    expect(resultOf(sets, 'at-once', 'LWW-set')?.gone).toBeGreaterThan(0)
-    expect(resultOf(sets, 'at-once', 'OR-set')?.gone).toBe(0)
+    expect(sequentialResult('G-Set')).toEqual({ stillThere: 5, gone: 0 })
+    expect(sequentialResult('2P-Set')).toEqual({ stillThere: 0, gone: 5 })
+    expect(sequentialResult('LWW-set')).toEqual({ stillThere: 0, gone: 0 })
+    expect(sequentialResult('OR-set')).toEqual({ stillThere: 0, gone: 0 })
+    expect(findResult(sets, 'at-once', '2P-Set')?.gone).toBe(10)
+    expect(findResult(sets, 'at-once', 'LWW-set')?.gone).toBeGreaterThan(0)
+    expect(findResult(sets, 'at-once', 'OR-set')?.gone).toBe(0)
   })
 
-  it('shows that the last writer wins at the cost of others, and that version vectors leave more to settle', () => {
+  it('shows that LWW loses writes while version vectors keep siblings', () => {
     const versions = entries.find(({ slug }) => slug === 'lww-vv')
     for (const trial of ['eight', 'skewed']) {
-      expect(resultOf(versions, trial, 'last writer wins')?.writesLost).toBeGreaterThan(0)
-      expect(resultOf(versions, trial, 'last writer wins')?.valuesToSettle).toBe(1)
-      expect(resultOf(versions, trial, 'version vectors')?.writesLost).toBe(0)
-      expect(resultOf(versions, trial, 'version vectors')?.valuesToSettle).toBeGreaterThan(1)
+      expect(findResult(versions, trial, 'last writer wins')?.writesLost).toBeGreaterThan(0)
+      expect(findResult(versions, trial, 'last writer wins')?.valuesToSettle).toBe(1)
+      expect(findResult(versions, trial, 'version vectors')?.writesLost).toBe(0)
+      expect(findResult(versions, trial, 'version vectors')?.valuesToSettle).toBeGreaterThan(1)
     }
   })
 
-  it('is the same for the same seed', async () => {
-    expect(await json('push-pull')).toEqual(entries.filter(({ slug }) => slug === 'push-pull'))
+  it('is deterministic', async () => {
+    expect(await runJson('push-pull')).toEqual(entries.filter(({ slug }) => slug === 'push-pull'))
   })
 
-  it('shows that merging oversells in a cut, and that neither a majority nor escrow does', () => {
+  it('shows that a CRDT set oversells during a partition, unlike quorums and escrow', () => {
     const seats = entries.find(({ slug }) => slug === 'seats')
-    const [set, majority, escrow] = ['set', 'majority', 'escrow'].map((name) => resultOf(seats, 'cut', name))
+    const [set, majority, escrow] = ['set', 'majority', 'escrow'].map((name) =>
+      findResult(seats, 'cut', name),
+    )
     expect(set?.soldTooMany).toBeGreaterThan(0)
     expect([majority?.soldTooMany, escrow?.soldTooMany]).toEqual([0, 0])
     expect(escrow?.refusedInVain).toBeLessThan(Number(majority?.refusedInVain))
@@ -131,40 +134,31 @@ describe('workbench compare', () => {
 
   it('prints tables within 80 columns', () => {
     const lines = text.split('\n')
-    expect(text).toMatch(
-      /\n {13}messages\/value {2}bytes\/value {2}half know {2}all know {2}maximum\n {2}push +\d/,
-    )
+    expect(text).toMatch(/\n {2}push +\d/)
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80)
   })
 
-  it('prints what the README shows of it', () => {
+  it('matches the sample output in the README', () => {
     const readme = readFileSync(path.join(repository, 'README.md'), 'utf8')
-    const [, shown] = /\n## Designs side by side\n.*?```text\n(.*?)```/s.exec(readme) ?? []
-    expect(text).toContain(shown)
+    const [, sample] = /\n## Designs side by side\n.*?```text\n(.*?)```/s.exec(readme) ?? []
+    expect(text).toContain(sample)
   })
 
-  it('runs nothing unless it is asked to, but says what there is and how to run it', async () => {
+  it('only lists the comparisons when given no arguments', async () => {
     const { code, stdout, stderr } = await runWorkbench(['compare'])
     expect(code).toBe(0)
     for (const { slug, title, contenders, trials } of entries) {
       expect(stdout).toContain(`${slug}: ${title}\n`)
-      expect(stdout).toContain(`${contenders.length} programs, ${trials.length} runs each.`)
+      expect(stdout).toMatch(new RegExp(`${contenders.length} programs\\D+${trials.length} `))
     }
-    expect(stdout).not.toContain('Measured just now')
+    expect(stdout).not.toMatch(/\n {2}push +\d/)
     expect(Math.max(...stdout.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
     expect(stderr).toMatch(/npx workbench compare spreading\n.*: npx workbench compare --all\n$/)
   })
 
-  it('takes names or --all', async () => {
-    const { code, stderr } = await runWorkbench(['compare', 'lww-vv', '--all'])
-    expect({ code, stderr }).toEqual({ code: 2, stderr: 'Name comparisons or say --all, not both.\n' })
-  })
+  it('rejects names combined with --all', () => expectUsageError('compare lww-vv --all', 'names-and-all'))
 
-  it('suggests what may have been meant', async () => {
-    expect(await runWorkbench(['compare', 'puhs-pull'])).toMatchObject({
-      code: 2,
-      stdout: '',
-      stderr: expect.stringContaining('There is no comparison "puhs-pull". Did you mean push-pull?'),
-    })
+  it('suggests a correction for a typo', async () => {
+    expect(await expectUsageError('compare puhs-pull', 'unknown-comparison')).toContain('push-pull?')
   })
 })

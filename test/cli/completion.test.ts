@@ -5,26 +5,30 @@ import { afterAll, expect, it } from 'vitest'
 import { buildCompletionScript, type Shell } from '../../lib/cli/completion/scripts.ts'
 import { findExecutable } from '../support/find-executable.ts'
 import { endAll, startInTerminal } from '../ui/terminal/harness/terminal.ts'
-import { createCleanEnv, createTempDir, executable, runWorkbench } from './workbench.ts'
+import { expectUsageError } from './in-process.ts'
+import { createCleanEnv, createTempDir, executable, spawnWorkbench } from './workbench.ts'
 
 afterAll(endAll)
 
-/** A home that no shell has been in, with a workspace in which a run failed. */
-const newHome = () => createTempDir({ 'gossip-workspace/.workbench/runs/1.1-ring-of-6-s7.json': '{}' })
+/** Creates an empty home directory with a workspace that has one saved run. */
+const createHome = () => createTempDir({ 'gossip-workspace/.workbench/runs/1.1-ring-of-6-s7.json': '{}' })
 
-const environmentOf = (home: string) => ({
-  ...{ HOME: home, ZDOTDIR: home, XDG_DATA_HOME: '', XDG_CONFIG_HOME: '' },
+const createHomeEnv = (home: string) => ({
+  HOME: home,
+  ZDOTDIR: home,
+  XDG_DATA_HOME: '',
+  XDG_CONFIG_HOME: '',
 })
 
 it.for(['bash', 'zsh', 'fish'])(
-  '%s completes commands, tasks, options, their words and runs behind npx',
+  '%s completes commands, tasks, options, option values and run IDs after npx',
   async (shell, { skip }) => {
     skip(findExecutable(shell) === undefined)
-    const home = newHome()
-    const env = environmentOf(home)
-    const { code, stdout } = await runWorkbench(['completion', shell, '--install'], { env })
+    const home = createHome()
+    const env = createHomeEnv(home)
+    const { code, stdout } = await spawnWorkbench(['completion', shell, '--install'], { env })
     expect(code).toBe(0)
-    expect(stdout).toMatch(/^Wrote /)
+    expect(stdout).toContain(home)
     const terminal = startInTerminal(
       shell,
       ['-i'],
@@ -50,37 +54,31 @@ it.for(['bash', 'zsh', 'fish'])(
   },
 )
 
-it.each(['', 'alias l=ls\n', 'alias l=ls'])(
-  'what was installed beside %j is taken back to the last byte',
-  async (before) => {
-    const home = createTempDir(before === '' ? {} : { '.bashrc': before })
-    const env = { ...environmentOf(home), SHELL: '/bin/bash' }
-    const first = await runWorkbench(['completion', '--install'], { env })
-    const startUp = readFileSync(join(home, '.bashrc'), 'utf8')
-    expect(first.stdout).toContain(`Added a line to ${join(home, '.bashrc')}`)
-    await runWorkbench(['completion', '--install'], { env })
-    expect(readFileSync(join(home, '.bashrc'), 'utf8')).toBe(startUp)
-    const { stdout } = await runWorkbench(['completion', '--uninstall'], { env })
-    expect(stdout).toMatch(/^Took the line out of .*\.bashrc\.\nRemoved .*completion\.bash\.\n$/)
-    const left = readdirSync(home, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
-    expect(left.map(({ name }) => readFileSync(join(home, name), 'utf8'))).toEqual([before])
-  },
-)
+it.each(['', 'alias l=ls\n', 'alias l=ls'])('--uninstall restores the rc file %j exactly', async (before) => {
+  const home = createTempDir(before === '' ? {} : { '.bashrc': before })
+  const env = { ...createHomeEnv(home), SHELL: '/bin/bash' }
+  const first = await spawnWorkbench(['completion', '--install'], { env })
+  const installedRc = readFileSync(join(home, '.bashrc'), 'utf8')
+  expect(first.stdout).toContain(join(home, '.bashrc'))
+  await spawnWorkbench(['completion', '--install'], { env })
+  expect(readFileSync(join(home, '.bashrc'), 'utf8')).toBe(installedRc)
+  const { stdout } = await spawnWorkbench(['completion', '--uninstall'], { env })
+  expect(stdout).toMatch(/\.bashrc.*\n.*completion\.bash/)
+  const remaining = readdirSync(home, { recursive: true, withFileTypes: true }).filter((entry) =>
+    entry.isFile(),
+  )
+  expect(remaining.map(({ name }) => readFileSync(join(home, name), 'utf8'))).toEqual([before])
+})
 
-it('a shell that it does not know is told which it does', async () => {
-  const { code, stderr } = await runWorkbench(['completion', 'tcsh'])
-  expect({ code, stderr }).toEqual({
-    code: 2,
-    stderr:
-      'There is no completion for "tcsh". Name one of bash, zsh, fish: npx workbench completion bash --install\n',
-  })
+it('rejects an unknown shell and lists the supported ones', async () => {
+  expect(await expectUsageError('completion tcsh', 'unknown-shell')).toContain('bash, zsh, fish')
 })
 
 it.for(['bash', 'zsh', 'fish'])('%s never executes typed text or candidates', async (shell, { skip }) => {
   skip(findExecutable(shell) === undefined)
   const home = createTempDir({ 'stub.sh': `printf '%s\\n' '$(touch candidate)' finished :4` })
   writeFileSync(join(home, 'script'), buildCompletionScript(shell as Shell, ['sh', join(home, 'stub.sh')]))
-  const env = { ...createCleanEnv(), ...environmentOf(home) }
+  const env = { ...createCleanEnv(), ...createHomeEnv(home) }
   const terminal = startInTerminal(
     shell,
     [shell === 'zsh' ? '-fi' : '-i'],
@@ -108,13 +106,13 @@ it.each(['', '# caf\xe9\r\n\xff'])(
   'preserves the bytes, mode and symlink of the rc file %j',
   async (text) => {
     const home = createTempDir({ 'é/.keep': '' })
-    const env = { ...environmentOf(home), XDG_DATA_HOME: join(home, 'é') }
+    const env = { ...createHomeEnv(home), XDG_DATA_HOME: join(home, 'é') }
     const rc = join(home, '.bashrc')
     writeFileSync(join(home, 'target'), text, { encoding: 'latin1', mode: 0o640 })
     symlinkSync('target', rc)
-    await runWorkbench(['completion', 'bash', '--install'], { env })
+    await spawnWorkbench(['completion', 'bash', '--install'], { env })
     expect(readFileSync(rc, 'utf8')).toContain(env.XDG_DATA_HOME)
-    await runWorkbench(['completion', 'bash', '--uninstall'], { env })
+    await spawnWorkbench(['completion', 'bash', '--uninstall'], { env })
     expect([readFileSync(rc, 'latin1'), statSync(rc).mode & 0o777, readlinkSync(rc)]).toEqual([
       text,
       0o640,
@@ -125,8 +123,8 @@ it.each(['', '# caf\xe9\r\n\xff'])(
 
 it.each(['--install', '--uninstall'])('%s leaves the rc file intact when a write fails', async (flag) => {
   const home = createTempDir({ '.bashrc': '# comment\n'.repeat(5000) })
-  const env = { ...createCleanEnv(), ...environmentOf(home) }
-  if (flag === '--uninstall') await runWorkbench(['completion', 'bash', '--install'], { env })
+  const env = { ...createCleanEnv(), ...createHomeEnv(home) }
+  if (flag === '--uninstall') await spawnWorkbench(['completion', 'bash', '--install'], { env })
   const { size } = statSync(join(home, '.bashrc'))
   const command = [process.execPath, executable, 'completion', 'bash', flag]
   expect(spawnSync('sh', ['-c', 'ulimit -f 32; exec "$@"', 'sh', ...command], { env }).status).toBe(3)
@@ -137,6 +135,6 @@ it.each(['--install', '--uninstall'])('%s leaves the rc file intact when a write
 it.each(['--install', '--uninstall'])('%s keeps an unrelated file at the script path', async (flag) => {
   const script = '.config/fish/conf.d/gossip-workbench.fish'
   const home = createTempDir({ [script]: 'mine' })
-  await runWorkbench(['completion', 'fish', flag], { env: environmentOf(home) })
+  await spawnWorkbench(['completion', 'fish', flag], { env: createHomeEnv(home) })
   expect(readFileSync(join(home, script), 'utf8')).toBe('mine')
 })

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { createTempDir, runWorkbench } from './workbench.ts'
+import { createTempDir, spawnWorkbench } from './workbench.ts'
 
 it("doesn't wait for a detached child that holds a node's pipes", async () => {
   const cwd = createTempDir({
@@ -10,7 +10,7 @@ it("doesn't wait for a detached child that holds a node's pipes", async () => {
       require('fs').writeFileSync('pid', String(pid))
       process.exit(1)`,
   })
-  await runWorkbench(['test', '-w', 'echo', '--node-count', '1', '--real', '--bin', 'node.cjs'], { cwd })
+  await spawnWorkbench(['test', '-w', 'echo', '--node-count', '1', '--real', '--bin', 'node.cjs'], { cwd })
   expect(existsSync(join(cwd, 'done'))).toBe(false)
   process.kill(-Number(readFileSync(join(cwd, 'pid'), 'utf8')))
 })

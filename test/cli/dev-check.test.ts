@@ -3,13 +3,15 @@ import { z } from 'zod'
 import { runWorkbench } from './in-process.ts'
 import type { CommandResult } from './workbench.ts'
 
-const right = z.array(z.object({ task: z.literal('1.1'), file: z.string(), passed: z.literal(true) }))
+const passingPrograms = z.array(
+  z.object({ task: z.literal('1.1'), file: z.string(), passed: z.literal(true) }),
+)
 
-const proof = z.object({
+const reportSchema = z.object({
   tasks: z.array(z.object({ task: z.literal('1.1'), complete: z.literal(true) })).length(1),
   stubs: z.array(z.object({ task: z.literal('1.1'), failed: z.literal(true) })).length(1),
-  solutions: right.length(1),
-  variants: right.length(1),
+  solutions: passingPrograms.length(1),
+  variants: passingPrograms.length(1),
   mistakes: z
     .array(
       z.object({
@@ -24,18 +26,18 @@ const proof = z.object({
 })
 
 describe('dev check', () => {
-  let ended: CommandResult
+  let result: CommandResult
 
   beforeAll(async () => {
-    ended = await runWorkbench(['dev', 'check', '--task', '1.1', '--seeds', '1', '--json'])
+    result = await runWorkbench(['dev', 'check', '--task', '1.1', '--seeds', '1', '--json'])
   })
 
-  it('proves task 1.1, and prints that as JSON of the documented shape', () => {
-    expect(ended.code).toBe(0)
-    proof.parse(JSON.parse(ended.stdout))
+  it('verifies task 1.1 and prints the documented JSON', () => {
+    expect(result.code).toBe(0)
+    reportSchema.parse(JSON.parse(result.stdout))
   })
 
-  it('tells on standard error how far it is', () => {
-    expect(ended.stderr).toMatch(/^Tried 1\.1 stub\.\n/)
+  it('reports progress on stderr', () => {
+    expect(result.stderr).toContain('1.1 stub')
   })
 })

@@ -1,20 +1,11 @@
-import path from 'node:path'
 import { expect, it } from 'vitest'
-import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { runWorkbench } from './in-process.ts'
+import { expectUsageError, runWorkbench } from './in-process.ts'
+import { solutionPath } from './workbench.ts'
 
-const programs = path.join(findPackageRoot(), 'solutions/1-naive-broadcast/1-basic-broadcast')
-
-it('dev power counts how many seeds let a program pass', async () => {
-  const files = ['solution.ts', 'mistakes/no-dedup.ts'].map((file) => path.join(programs, file))
+it('dev power counts the seeds with which a program passes', async () => {
+  const files = ['solution.ts', 'mistakes/no-dedup.ts'].map(solutionPath)
   const { code, stdout } = await runWorkbench([
-    'dev',
-    'power',
-    '--task',
-    '1.1',
-    '--seeds',
-    '2',
-    '--json',
+    ...'dev power --task 1.1 --seeds 2 --json'.split(' '),
     ...files,
   ])
   expect(code).toBe(1)
@@ -31,10 +22,4 @@ it('dev power counts how many seeds let a program pass', async () => {
   ])
 })
 
-it('dev power asks for the task of the programs it is given', async () => {
-  const { code, stderr } = await runWorkbench(['dev', 'power', path.join(programs, 'solution.ts')])
-  expect({ code, stderr }).toEqual({
-    code: 2,
-    stderr: 'Say which task the programs are of, such as --task 1.1.\n',
-  })
-})
+it('dev power requires --task with files', () => expectUsageError('dev power program.ts', 'no-task'))

@@ -1,32 +1,31 @@
 import { describe, expect, it } from 'vitest'
-import { collapseWhitespace, createDirWithWorkspace, createTempDir, runWorkbench } from './workbench.ts'
+import { createDirWithWorkspace, createTempDir, spawnWorkbench } from './workbench.ts'
 
 describe.concurrent('doctor', () => {
-  it('finds everything well here, after a real run in the sandbox', async () => {
-    const folder = await createDirWithWorkspace()
-    const { code, stdout, stderr } = await runWorkbench(['doctor'], {
-      cwd: folder,
+  it('passes on a healthy installation', async () => {
+    const cwd = await createDirWithWorkspace()
+    const { code, stdout, stderr } = await spawnWorkbench(['doctor'], {
+      cwd,
       env: { EDITOR: 'my-editor -w' },
     })
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(stdout).toContain(`ok      Node ${process.versions.node}\n`)
-    expect(stdout).toMatch(/^ok {6}A program was built and ran in the sandbox/m)
-    expect(collapseWhitespace(stdout)).toMatch(/ ok The workspace \S+ can be written to\. /)
-    expect(stdout).toContain('Your editor is opened with: my-editor -w')
-    expect(stdout).toMatch(/\nEverything that the workbench needs is there\.\n$/)
+    expect(stdout).toMatch(/^ok .*sandbox/m)
+    expect(stdout).toMatch(/^ok .*workspace/m)
+    expect(stdout).toMatch(/^ok .*my-editor -w/m)
+    expect(stdout).not.toMatch(/^not ok/m)
   })
 
-  it('says what is wrong with a workspace that cannot be written to, and exits with 3', async () => {
-    const folder = createTempDir({ 'gossip-workspace/.workbench/tmp': 'a file in the way' })
-    const { code, stdout } = await runWorkbench(['doctor'], { cwd: folder })
+  it("exits with 3 if the workspace isn't writable", async () => {
+    const cwd = createTempDir({ 'gossip-workspace/.workbench/tmp': 'a file in the way' })
+    const { code, stdout } = await spawnWorkbench(['doctor'], { cwd })
     expect(code).toBe(3)
-    expect(stdout).toMatch(/^not ok {2}/m)
-    expect(stdout).toMatch(/\n1 of these needs to be put right\.\n$/)
+    expect(stdout.match(/^not ok/gm)).toHaveLength(1)
   })
 
-  it('notes that there is no workspace yet, which is no failure', async () => {
-    const { code, stdout } = await runWorkbench(['doctor'], { cwd: createTempDir() })
+  it('reports a missing workspace as a note', async () => {
+    const { code, stdout } = await spawnWorkbench(['doctor'], { cwd: createTempDir() })
     expect(code).toBe(0)
-    expect(stdout).toMatch(/^note {4}There is no workspace/m)
+    expect(stdout).toMatch(/^note .*workspace/m)
   })
 })

@@ -3,32 +3,29 @@ import { toCliFailure } from '../../lib/cli/failure.ts'
 import { HarnessFailure } from '../../lib/simulator/protocol/harness-failure.ts'
 import { UserError } from '../../lib/simulator/protocol/user-error.ts'
 
-const asked = { version: '1.2.3', argv: ['grade', '1.1'] }
+const invocation = { version: '1.2.3', argv: ['grade', '1.1'] }
 
-describe('what ends a command', () => {
-  it('is told in its own sentence and with its own exit code when a person can put it right', () => {
+describe('toCliFailure', () => {
+  it('uses the message and exit code of a UserError', () => {
     const error = new UserError('disk-full', 'The disk is full.', 3)
-    expect(toCliFailure(error, asked)).toEqual({ exitCode: 3, message: 'The disk is full.' })
+    expect(toCliFailure(error, invocation)).toEqual({ exitCode: 3, message: 'The disk is full.' })
   })
 
-  it('is our mistake otherwise, and comes with what a report of it needs', () => {
+  it('adds bug report details to an unexpected error', () => {
     const error = new TypeError('x is not a function')
-    const { exitCode, message } = toCliFailure(error, asked)
+    const { exitCode, message } = toCliFailure(error, invocation)
     expect(exitCode).toBe(3)
-    expect(message).toMatch(
-      /^The workbench made a mistake\. It is ours, not yours\.\nTypeError: x is not a function\n/,
-    )
+    expect(message).toContain('TypeError: x is not a function')
     expect(message).toContain('failure.test.ts')
     expect(message).toContain(`gossip-workbench 1.2.3, Node ${process.version}, ${process.platform}`)
     expect(message).toContain('workbench grade 1.1')
   })
 
-  it('is no verdict when the harness failed', () => {
+  it('reports a harness failure without a stack trace', () => {
     const error = new HarnessFailure('The scenario "ring" did not lose a message.')
-    const { exitCode, message } = toCliFailure(error, asked)
+    const { exitCode, message } = toCliFailure(error, invocation)
     expect(exitCode).toBe(3)
-    expect(message).toMatch(
-      /there is no verdict on your program\.\nThe scenario "ring" did not lose a message\.\n\nPlease/,
-    )
+    expect(message).toContain(error.message)
+    expect(message).not.toContain('failure.test.ts')
   })
 })

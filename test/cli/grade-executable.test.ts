@@ -2,11 +2,11 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import { runWorkbench } from './in-process.ts'
+import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir, startWorkbench, waitForExit } from './workbench.ts'
 
-/** A program that the system runs by itself; it answers nothing but `init`, and has a child that would outlive it. */
-function written(mode = 0o755): string {
+/** Creates a folder with a shell-script node that replies only to `init` and spawns a long-lived child. */
+function createShellNode(mode = 0o755): string {
   const folder = createTempDir()
   writeFileSync(
     join(folder, 'node.sh'),
@@ -25,51 +25,42 @@ done
   return folder
 }
 
-function leftIn(folder: string): string[] {
-  const all = execFileSync('ps', ['-eo', 'args='], { encoding: 'utf8' })
-  return all.split('\n').filter((line) => line.includes(folder))
+function listProcesses(folder: string): string[] {
+  const output = execFileSync('ps', ['-eo', 'args='], { encoding: 'utf8' })
+  return output.split('\n').filter((line) => line.includes(folder))
 }
 
 describe.concurrent('grade --bin', () => {
   it.each([
     ['SIGINT', 130],
     ['SIGKILL', null],
-  ] as const)('leaves no process when %s ends it', async (signal, code) => {
-    const folder = written()
+  ] as const)('leaves no processes behind after %s', async (signal, code) => {
+    const folder = createShellNode()
     const child = startWorkbench(['grade', '1.1', '--bin', join(folder, 'node.sh')])
-    const ended = waitForExit(child)
-    await vi.waitFor(() => expect(leftIn(folder).length).toBeGreaterThan(3), { timeout: 30_000 })
+    const exited = waitForExit(child)
+    await vi.waitFor(() => expect(listProcesses(folder).length).toBeGreaterThan(3), { timeout: 30_000 })
     child.kill(signal)
-    expect((await ended).code).toBe(code)
-    await vi.waitFor(() => expect(leftIn(folder)).toEqual([]), { timeout: 10_000 })
+    expect((await exited).code).toBe(code)
+    await vi.waitFor(() => expect(listProcesses(folder)).toEqual([]), { timeout: 10_000 })
   })
 
-  it('says that the clock is real, and what ended the program', async () => {
-    const { stdout, code } = await runWorkbench([
-      'grade',
-      '1.1',
-      '--bin',
-      'sh',
-      '--',
-      '-c',
-      'echo no >&2; exit 3',
-    ])
-    expect(stdout).toMatch(/Ran \d of \d+ scenarios? in real time/)
-    expect(stdout.replaceAll('\n', ' ')).toMatch(
-      /n1 ended with exit code 3\. The last it said on standard error: no/,
-    )
+  it("reports a real-time run with the program's exit code and stderr", async () => {
+    const program = ['--bin', 'sh', '--', '-c', 'echo boom >&2; exit 3']
+    const { stdout, code } = await runWorkbench(['grade', '1.1', '--json', ...program])
+    expect(JSON.parse(stdout).reports[0]).toMatchObject({
+      realTime: { scenarios: expect.any(Number) },
+      problem: expect.stringMatching(/n1.* 3\b.*boom/s),
+    })
     expect(code).toBe(1)
   })
 
   it.each([
-    [['--bin', './node.sh'], 'npx workbench grade 1.1 --bin ./node'],
-    [['1.1', '--bin', 'node.sh'], 'To name a file in this folder, write ./node.sh.'],
-    [['1.1', '--bin', './none'], 'There is no file '],
-    [['1.1', '--bin', './node.sh'], 'Make it one with `chmod +x ./node.sh`'],
-    [['1.1', '--bin', 'no-such-program'], 'There is no program "no-such-program"'],
-  ])('says what to do about %j', async (args, sentence) => {
-    const { stderr, code } = await runWorkbench(['grade', ...args], { cwd: written(0o644) })
-    expect(stderr).toContain(sentence)
-    expect(code).toBe(2)
+    ['--bin ./node.sh', 'no-task', 'grade 1.1 --bin'],
+    ['1.1 --bin node.sh', 'no-program', './node.sh'],
+    ['1.1 --bin ./none', 'no-file', '/none'],
+    ['1.1 --bin ./node.sh', 'not-executable', 'chmod +x ./node.sh'],
+    ['1.1 --bin no-such-program', 'no-program', 'no-such-program'],
+  ])('rejects %s with %s', async (args, errorCode, detail) => {
+    expect(await expectUsageError(`grade ${args}`, errorCode, createShellNode(0o644))).toContain(detail)
   })
 })

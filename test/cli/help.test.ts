@@ -1,62 +1,50 @@
-import { beforeAll, describe, expect, it } from 'vitest'
-import { commandGroups } from '../../lib/cli/command-groups.ts'
-import { commands } from '../../lib/cli/commands.ts'
+import { describe, expect, it } from 'vitest'
+import { commands, helpGroups } from '../../lib/cli/commands.ts'
+import { devCommands } from '../../lib/cli/definitions/dev.ts'
 import { optionSpecs } from '../../lib/cli/options.ts'
 import { runWorkbench } from './in-process.ts'
-import { type CommandResult, escapeSequence, runWorkbench as inOwnProcess, version } from './workbench.ts'
+import { escapeSequence, spawnWorkbench, version } from './workbench.ts'
 
-/** Every command by the words that call it, with the options it has. */
-const all = [
-  ...commands.map((command) => ({ words: [command.name], command })),
-  ...commandGroups.flatMap((group) =>
-    group.commands.map((command) => ({ words: [group.name, command.name], command })),
-  ),
+const allCommands = [
+  ...commands,
+  ...devCommands.map((command) => ({ ...command, name: `dev ${command.name}` })),
 ]
-
-const helps = new Map<string, CommandResult>()
-
-beforeAll(async () => {
-  const asked = [[], ...all.map(({ words }) => words), ...commandGroups.map(({ name }) => [name])]
-  await Promise.all(
-    asked.map(async (words) => helps.set(words.join(' '), await runWorkbench([...words, '--help']))),
-  )
-})
+const names = [...allCommands.map(({ name }) => name), 'dev']
+const getHelp = (name = '') => runWorkbench(`${name} --help`.trim().split(' '))
 
 describe('--help', () => {
-  it.each([...all.map(({ words }) => words.join(' ')), ...commandGroups.map(({ name }) => name)])(
-    'of %s begins with an example of it',
-    (words) => {
-      const { code, stdout, stderr } = helps.get(words) as CommandResult
-      const [heading, first] = stdout.split('\n')
-      expect({ code, stderr, heading }).toEqual({ code: 0, stderr: '', heading: 'Examples:' })
-      expect(first).toMatch(new RegExp(`^ {2}npx workbench ${words}\\b`))
-    },
-  )
-
-  it('of the workbench begins with an example too, and lists every command but those for authors', () => {
-    const { code, stdout } = helps.get('') as CommandResult
-    expect(code).toBe(0)
-    expect(stdout).toMatch(/^Examples:\n {2}npx workbench start/)
-    const listed = [...stdout.slice(stdout.indexOf('Commands:')).matchAll(/^ {2}([a-z-]+) /gm)].map(
-      ([, name]) => name,
-    )
-    expect(listed).toEqual([...commands.map(({ name }) => name), 'help'])
+  it.each(names)('starts with an example for %s', async (name) => {
+    const { code, stdout, stderr } = await getHelp(name)
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    expect(stdout).toMatch(new RegExp(`^Examples:\n {2}npx workbench ${name}\\b`))
   })
 
-  it('has no line wider than 80 columns and no colour', () => {
-    const texts = [...helps.values()].map(({ stdout }) => stdout)
+  it('lists the public commands in groups', async () => {
+    const { code, stdout } = await getHelp()
+    expect(code).toBe(0)
+    expect(stdout).toMatch(/^Examples:\n {2}npx workbench start/)
+    const listed = stdout.slice(stdout.indexOf('Learn:')).match(/^\w+(?=:$)|(?<=^ {2})[a-z-]+/gm)
+    const expected = Object.entries(helpGroups).flatMap(([heading, group]) => [
+      heading,
+      ...group.map(({ name }) => name),
+    ])
+    expect(listed).toEqual([...expected, 'help'])
+  })
+
+  it('is plain text that fits in 80 columns', async () => {
+    const texts = (await Promise.all(['', ...names].map(getHelp))).map(({ stdout }) => stdout)
     expect(texts.flatMap((text) => text.split('\n')).filter((line) => line.length > 80)).toEqual([])
     expect(texts.filter((text) => escapeSequence.test(text))).toEqual([])
   })
 
-  it('is what somebody gets who types nothing but workbench where there is no terminal', async () => {
-    expect(await inOwnProcess([])).toEqual(helps.get(''))
+  it('is the default command without a terminal', async () => {
+    expect(await spawnWorkbench([])).toEqual(await getHelp())
   })
 
-  it('gives examples that use no option the command does not have', () => {
-    const unknown = all.flatMap(({ command }) =>
-      command.examples
-        .flatMap(({ command }) => command.match(/--[a-z][a-z-]*/g) ?? [])
+  it('uses only valid options in its examples', () => {
+    const unknown = allCommands.flatMap((command) =>
+      Object.keys(command.examples)
+        .flatMap((args) => args.match(/--[a-z][a-z-]*/g) ?? [])
         .filter((flag) => !command.options.some((name) => optionSpecs[name].flags.split(' ')[0] === flag)),
     )
     expect(unknown).toEqual([])

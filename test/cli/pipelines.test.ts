@@ -8,25 +8,25 @@ import { isInShard } from '../../lib/grading/class/shard.ts'
 import { findExecutable } from '../support/find-executable.ts'
 import { createCleanEnv, createTempDir, executable } from './workbench.ts'
 
-const parts = [1, 2, 3, 4, 5, 6, 7, 8]
+const shards = [1, 2, 3, 4, 5, 6, 7, 8]
 
 /** A learner in the last shard; the other shards are empty. */
 const learner = Array.from({ length: 200 }, (_, index) => `learner-${index}`).find((name) =>
   isInShard({ part: 8, of: 8 }, name),
 ) as string
 
-/** What a pipeline sets for each of its eight jobs, counted from 1. */
-const pipelines: { [file: string]: (part: number) => { [name: string]: string } } = {
+/** The environment variables that each CI system sets for a job. Shards are numbered from 1. */
+const pipelines: { [file: string]: (shard: number) => { [name: string]: string } } = {
   'github-actions.yml': () => ({}),
-  'gitlab-ci.yml': (part) => ({ CI_NODE_INDEX: `${part}`, CI_NODE_TOTAL: '8' }),
-  'kubernetes.yaml': (part) => ({ JOB_COMPLETION_INDEX: `${part - 1}` }),
+  'gitlab-ci.yml': (shard) => ({ CI_NODE_INDEX: `${shard}`, CI_NODE_TOTAL: '8' }),
+  'kubernetes.yaml': (shard) => ({ JOB_COMPLETION_INDEX: `${shard - 1}` }),
 }
 
 it.for([
   ['github-actions.yml', 'check-jsonschema', '--builtin-schema=vendor.github-workflows', 'runs-on'],
   ['gitlab-ci.yml', 'check-jsonschema', '--builtin-schema=vendor.gitlab-ci', 'parallel'],
   ['kubernetes.yaml', 'kubernetes-validate', '--strict', 'completionMode'],
-] as const)('%s fits its schema, which a typo would not', async ([file, checker, flag, key], { skip }) => {
+] as const)('%s matches its schema, and a typo is rejected', async ([file, checker, flag, key], { skip }) => {
   skip(findExecutable(checker) === undefined)
   const text = readFileSync(join(findPackageRoot(), 'docs', 'pipelines', file), 'utf8')
   const check = (text: string) =>
@@ -36,8 +36,8 @@ it.for([
 })
 
 it.each(Object.entries(pipelines))(
-  'the commands of %s grade a class in parts, and put them together',
-  async (file, jobOf) => {
+  'the commands in %s grade a class in shards and merge them',
+  async (file, getJobEnv) => {
     const text = readFileSync(join(findPackageRoot(), 'docs', 'pipelines', file), 'utf8')
     const [grade = '', merge = ''] = [
       /(?:- |run: )((?:npx )?workbench class submissions .*)/,
@@ -55,8 +55,8 @@ it.each(Object.entries(pipelines))(
       })
     }
     await Promise.all(
-      parts.map((part) =>
-        shell(grade.replaceAll(/\$\{\{ matrix.part }}/g, `${part}`).replace(/^npx /, ''), jobOf(part)),
+      shards.map((shard) =>
+        shell(grade.replaceAll(/\$\{\{ matrix.part }}/g, `${shard}`).replace(/^npx /, ''), getJobEnv(shard)),
       ),
     )
     await shell(merge)

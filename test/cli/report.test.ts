@@ -4,10 +4,10 @@ import { pathToFileURL } from 'node:url'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { findExecutable } from '../support/find-executable.ts'
-import { runWorkbench } from './in-process.ts'
+import { expectUsageError, runWorkbench } from './in-process.ts'
 import { type CommandResult, createDirWithWorkspace, createTempDir } from './workbench.ts'
 
-/** Stores a value, forwards none, and logs what would be markup. */
+/** Never forwards values, and logs an HTML injection attempt. */
 const program = `export default (node) => {
   const seen = new Set()
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -19,18 +19,20 @@ const program = `export default (node) => {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 `
-const run = '1.1-line-of-5-s1001'
+const runId = '1.1-line-of-5-s1001'
 const folder = createTempDir({ 'mine.js': program })
 const file = join(folder, 'pages', 'why.html')
-let ended: CommandResult
+let result: CommandResult
 
 beforeAll(async () => {
-  ended = await runWorkbench(['report', run, '--file', 'mine.js', '--out', 'pages/why.html'], { cwd: folder })
+  result = await runWorkbench(['report', runId, '--file', 'mine.js', '--out', 'pages/why.html'], {
+    cwd: folder,
+  })
 })
 
-describe('the page of a run', () => {
-  it('is written where it was asked for', () => {
-    expect(ended).toEqual({ code: 0, stdout: `Wrote ${join('pages', 'why.html')}.\n`, stderr: '' })
+describe('report', () => {
+  it('writes the page to --out', () => {
+    expect(result).toEqual({ code: 0, stdout: `Wrote ${join('pages', 'why.html')}.\n`, stderr: '' })
     expect(readFileSync(file, 'utf8')).toContain('Every value reaches every node')
   })
 
@@ -38,31 +40,21 @@ describe('the page of a run', () => {
     const cwd = createTempDir({
       'mine.js': program,
       'old.html': readFileSync(file, 'utf8'),
-      [`${run}.html`]: 'mine',
+      [`${runId}.html`]: 'mine',
     })
-    const args = ['report', run, '--file', 'mine.js']
+    const args = ['report', runId, '--file', 'mine.js']
     expect((await runWorkbench([...args, '--out', 'old.html'], { cwd })).code).toBe(0)
     expect((await runWorkbench(args, { cwd })).code).toBe(2)
-    expect(readFileSync(join(cwd, `${run}.html`), 'utf8')).toBe('mine')
+    expect(readFileSync(join(cwd, `${runId}.html`), 'utf8')).toBe('mine')
   })
 
-  it('is not put in the place of a program', async () => {
-    const { code, stderr } = await runWorkbench(['report', run, '--file', 'mine.js', '--out', 'mine.js'], {
-      cwd: folder,
-    })
-    expect({ code, stderr }).toEqual({
-      code: 2,
-      stderr: expect.stringMatching(/^"mine\.js" should end in \.html/),
-    })
+  it("doesn't overwrite a program", async () => {
+    await expectUsageError(`report ${runId} --file mine.js --out mine.js`, 'no-page', folder)
     expect(readFileSync(join(folder, 'mine.js'), 'utf8')).toBe(program)
   })
 
-  it('waits for a grading where there is none', async () => {
-    const { code, stderr } = await runWorkbench(['report'], { cwd: await createDirWithWorkspace() })
-    expect({ code, stderr }).toEqual({
-      code: 2,
-      stderr: 'There is no grading to show yet. Grade your program first: npx workbench grade 1.1\n',
-    })
+  it('fails if nothing has been graded', async () => {
+    await expectUsageError('report', 'not-graded', await createDirWithWorkspace())
   })
 })
 
@@ -76,50 +68,50 @@ const executablePath = findExecutable(
 describe.skipIf(executablePath === undefined)('in a browser, the page', () => {
   let browser: Browser
   let page: Page
-  const heard: string[] = []
+  const browserEvents: string[] = []
 
   beforeAll(async () => {
     browser = await chromium.launch({ executablePath: executablePath as string })
     page = await browser.newPage({ viewport: { width: 1100, height: 900 }, colorScheme: 'light' })
-    page.on('console', (message) => heard.push(message.text()))
-    page.on('pageerror', (error) => heard.push(error.message))
-    page.on('request', (request) => heard.push(request.url()))
+    page.on('console', (message) => browserEvents.push(message.text()))
+    page.on('pageerror', (error) => browserEvents.push(error.message))
+    page.on('request', (request) => browserEvents.push(request.url()))
     await page.goto(pathToFileURL(file).href)
   })
   afterAll(() => browser?.close())
 
-  it('asks for nothing but itself, and takes no text for markup', async () => {
+  it('makes no network requests and escapes logged HTML', async () => {
     expect(await page.locator('.moment pre').first().textContent()).toContain('logs   <img src="http://127')
-    expect(heard).toEqual([pathToFileURL(file).href])
+    expect(browserEvents).toEqual([pathToFileURL(file).href])
     expect(await page.title()).toBe('Gossip Workbench')
   })
 
-  it('moves the network, the steps and the messages with one slider', async () => {
-    const shown = async () => ({
+  it('syncs the network, steps and messages with the slider', async () => {
+    const readView = async () => ({
       network: await page.locator('.moment pre').first().textContent(),
       step: await page.locator('.why [aria-current=step]').textContent(),
       later: await page.locator('.messages.w76 .later').count(),
     })
     const slider = page.getByRole('slider', { name: 'Time' })
     await slider.press('Home')
-    const first = await shown()
+    const first = await readView()
     await slider.press('End')
-    const last = await shown()
+    const last = await readView()
     expect(last.network).not.toBe(first.network)
     expect(last.step).not.toBe(first.step)
     expect([first.later > 0, last.later]).toEqual([true, 0])
     await page.locator('.why button').first().click()
-    expect(await shown()).toEqual(first)
+    expect(await readView()).toEqual(first)
   })
 
-  it('cuts no messages off on paper', async () => {
+  it("doesn't clip messages when printed", async () => {
     await page.emulateMedia({ media: 'print' })
     const limit = await page.evaluate('getComputedStyle(document.querySelector(".messages")).maxHeight')
     await page.emulateMedia({ media: 'screen' })
     expect(limit).toBe('none')
   })
 
-  it('fits a narrow screen, and turns dark with it', async () => {
+  it('supports narrow screens and dark mode', async () => {
     const background = () => page.evaluate<string>('getComputedStyle(document.body).backgroundColor')
     const light = await background()
     await page.setViewportSize({ width: 360, height: 700 })
@@ -127,7 +119,7 @@ describe.skipIf(executablePath === undefined)('in a browser, the page', () => {
     expect(await background()).not.toBe(light)
     expect(await page.evaluate<number>('document.documentElement.scrollWidth')).toBeLessThanOrEqual(360)
     const pictures = await page.locator('.moment pre').all()
-    const seen = await Promise.all(pictures.map((picture) => picture.isVisible()))
-    expect(seen).toEqual([false, true])
+    const visibility = await Promise.all(pictures.map((picture) => picture.isVisible()))
+    expect(visibility).toEqual([false, true])
   })
 })

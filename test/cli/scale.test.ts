@@ -3,23 +3,18 @@ import { expect, it } from 'vitest'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { runWorkbench } from './in-process.ts'
 
-const scale = (folder: string, file: string) =>
-  runWorkbench([
-    'scale',
-    '5.1',
-    '--nodes',
-    '10',
-    '--file',
-    join(findPackageRoot(), folder, '5-beyond-the-track/1-swim', file),
-  ])
+function scale(folder: string, name: string) {
+  const file = join(findPackageRoot(), folder, '5-beyond-the-track/1-swim', name)
+  return runWorkbench(['scale', '5.1', '--nodes', '10', '--file', file])
+}
 
-it('charts SWIM, whose news takes time to spread, beside heartbeats, which cost more', async () => {
+it('shows that SWIM sends fewer messages than heartbeats but takes time to spread a suspicion', async () => {
   const { stdout } = await scale('solutions', 'solution.ts')
   expect(stdout).toMatch(/Your program\n.*\n +10 +[23]\.\d .*█░+\n/)
-  expect(stdout).toMatch(/Heartbeats to everybody\n.*\n +10 +9\.0 .*█\n/)
+  expect(stdout).toMatch(/heartbeats.*\n.*\n +10 +9\.0 .*█\n/i)
 })
 
-it('points to the grading when a program has no list to read', async () => {
+it('suggests `grade` if the program has no membership list', async () => {
   const { stdout, stderr } = await scale('exercises', 'stub.ts')
   expect(stdout).toBe('')
   expect(stderr).toContain('npx workbench grade 5.1')

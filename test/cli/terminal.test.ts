@@ -16,42 +16,44 @@ import {
   solutionPath,
 } from './workbench.ts'
 
-type InTerminal = { code: number; text: string }
+type TerminalOptions = {
+  env?: NodeJS.ProcessEnv
+  /** Keys to type, in order, each as soon as the output matches `after`. */
+  inputs?: { after: RegExp; keys: string }[]
+}
 
-/** Runs a command in a real terminal. `onText` is told all that was shown so far, and may type. */
-function inTerminal(
-  args: string[],
-  given: {
-    cwd?: string
-    env?: NodeJS.ProcessEnv
-    onText?: (text: string, type: (keys: string) => void) => void
-  },
-): Promise<InTerminal> {
-  const { cwd = createTempDir(), env = {}, onText = () => {} } = given
+/** Runs a command in a pseudoterminal, and returns its exit code and raw output. */
+async function runInTerminal(args: string[], { env = {}, inputs = [] }: TerminalOptions = {}) {
   const terminal = spawn(process.execPath, [executable, ...args], {
-    ...{ cwd, cols: 100, rows: 30, name: env.TERM ?? 'xterm-256color' },
+    cwd: createTempDir(),
+    cols: 100,
+    rows: 30,
+    name: env.TERM ?? 'xterm-256color',
     env: { ...createCleanEnv(), ...env } as { [name: string]: string },
   })
+  const pending = [...inputs]
   let text = ''
   terminal.onData((data) => {
     text += data
-    onText(text, (keys) => terminal.write(keys))
+    if (pending[0]?.after.test(text)) terminal.write(pending.shift()?.keys ?? '')
   })
-  return new Promise((resolve) => terminal.onExit(({ exitCode }) => resolve({ code: exitCode, text })))
+  const code = await new Promise((resolve) => terminal.onExit(({ exitCode }) => resolve(exitCode)))
+  expect(pending).toEqual([])
+  return { code, text }
 }
 
-/** Grades a program that keeps all to itself: what was shown before the report, and the screen at the end. */
-async function gradeWrongly(size: Size): Promise<{ before: string; screen: string[] }> {
+/** Returns the progress output that preceded the report, and the final screen. */
+async function gradeBuggyProgram(size: Size): Promise<{ before: string; screen: string[] }> {
   const args = [executable, 'grade', '1.1', '--file', solutionPath('mistakes/never-forwards.ts')]
   const terminal = startInTerminal(process.execPath, args, size, createCleanEnv())
   expect(await terminal.exited).toMatchObject({ exitCode: 1 })
-  const [before = ''] = stripVTControlCharacters(terminal.output()).split('1.1 Not yet')
+  const [before = ''] = stripVTControlCharacters(terminal.output()).split('✗ 1.1 ')
   return { before, screen: terminal.screen() }
 }
 
 describe.concurrent('in a terminal', () => {
-  it('a list is coloured, and fills the width, whatever COLUMNS says', async () => {
-    const { code, text } = await inTerminal(['list'], { env: { COLUMNS: '40' } })
+  it('list uses color and the terminal width, ignoring COLUMNS', async () => {
+    const { code, text } = await runInTerminal(['list'], { env: { COLUMNS: '40' } })
     expect(code).toBe(0)
     expect(text).toMatch(escapeSequence)
     expect(text).toMatch(/Anti-Entropy with Digest Comparison +advanced/)
@@ -61,67 +63,53 @@ describe.concurrent('in a terminal', () => {
     ['NO_COLOR is set', { NO_COLOR: '1' }, []],
     ['the terminal is dumb', { TERM: 'dumb' }, []],
     ['--no-color is given', {}, ['--no-color']],
-  ])('nothing is coloured when %s', async (_, env, flags) => {
+  ])('color is off when %s', async (_, env, flags) => {
     for (const args of [['list'], ['show', '1.1']]) {
-      expect((await inTerminal([...args, ...flags], { env })).text).not.toMatch(escapeSequence)
+      expect((await runInTerminal([...args, ...flags], { env })).text).not.toMatch(escapeSequence)
     }
   })
 
-  it('a grading shows how far it is, and Ctrl-C ends it with 130', async () => {
+  it('grade shows progress and exits with 130 on Ctrl-C', async () => {
     const folder = createTempDir({ 'stuck.ts': 'export default function () {\n  while (true) {}\n}\n' })
-    let typed = false
-    const { code, text } = await inTerminal(['grade', '1.1', '--file', join(folder, 'stuck.ts')], {
-      onText(shown, type) {
-        if (typed || !/\d+ runs to do/.test(shown)) return
-        typed = true
-        type('\u0003')
-      },
+    const { code, text } = await runInTerminal(['grade', '1.1', '--file', join(folder, 'stuck.ts')], {
+      inputs: [{ after: /\d+ runs/, keys: '\u0003' }],
     })
     expect(code).toBe(130)
     expect(text).toContain('Interrupted.')
   })
 
-  it('a grading tells and draws the first failure at once, and then the report in its place', async () => {
-    const { before, screen } = await gradeWrongly({ columns: 80, rows: 80 })
+  it('grade previews the first failure, then replaces it with the report', async () => {
+    const { before, screen } = await gradeBuggyProgram({ columns: 80, rows: 80 })
     expect(collapseWhitespace(before)).toMatch(
-      /✗ Every value reaches every node \d+ was acknowledged by n1 .* do not know it\. Network: .* c\* n1 .* broadcast \d+; n1 learns \d+ .* \d+ of \d+ runs done/,
+      /✗ Every value reaches every node .+ Network: .* broadcast \d+.* \d+ of \d+ runs done/,
     )
-    expect(before).toMatch(/Making it smaller: 5 → 2 nodes, 8 → 1 request/)
-    expect(screen[0]).toMatch(/^✗ 1\.1 Not yet: 1 of \d+ checks failed\./)
+    expect(before).toContain('5 → 2 nodes, 8 → 1 request')
+    expect(screen[0]).toMatch(/^✗ 1\.1 /)
   })
 
-  it('a grading draws no failure that would not fit, for it could not be taken back', async () => {
-    const { before } = await gradeWrongly({ columns: 80, rows: 16 })
+  it('grade omits a preview diagram that is too tall to erase', async () => {
+    const { before } = await gradeBuggyProgram({ columns: 80, rows: 16 })
     expect(before).toContain('Every value reaches every node')
     expect(before).not.toContain('Network:')
   })
 
-  it('a grading asked for JSON counts its runs and tells no failure before', async () => {
-    const { text } = await inTerminal(
-      ['grade', '1.1', '--json', '--file', solutionPath('mistakes/never-forwards.ts')],
-      {},
-    )
+  it('grade --json shows progress but no preview', async () => {
+    const file = solutionPath('mistakes/never-forwards.ts')
+    const { text } = await runInTerminal(['grade', '1.1', '--json', '--file', file])
     const [before = ''] = text.split('"version"')
     expect(before).toMatch(/(\d+) of \1 runs done/)
     expect(before).not.toContain('Every value')
   })
 
-  it('workbench alone opens the screens, and q leaves them', async () => {
-    let typed = false
-    const { code, text } = await inTerminal([], {
-      onText(shown, type) {
-        if (typed || !/q quit/.test(shown)) return
-        typed = true
-        type('q')
-      },
-    })
+  it('the UI opens by default and quits on q', async () => {
+    const { code, text } = await runInTerminal([], { inputs: [{ after: /q quit/, keys: 'q' }] })
     expect(code).toBe(0)
-    expect(text).toContain('Made a workspace for your programs')
+    expect(text).toContain('Created a workspace')
     expect(text).toContain('\u001b[?1049h')
     expect(text.lastIndexOf('\u001b[?1049l')).toBeGreaterThan(text.lastIndexOf('\u001b[?1049h'))
   })
 
-  it('the screens show what is graded in another terminal, and at the end what is still true', async () => {
+  it('the UI picks up results from another process, and flags a stale result on exit', async () => {
     const cwd = await createDirWithWorkspace()
     const grade = () => runWorkbench(['grade', '1.1'], { cwd })
     copyFileSync(solutionPath('solution.ts'), join(cwd, learnerProgramPath))
@@ -137,46 +125,33 @@ describe.concurrent('in a terminal', () => {
     copyFileSync(solutionPath('mistakes/never-forwards.ts'), join(cwd, learnerProgramPath))
     terminal.press('q')
     await terminal.exited
-    expect(terminal.screen().join('\n')).toMatch(
-      /^✓ 1\.1 Passed: .*\nYour program has changed since\. Grade it again: npx workbench grade 1\.1$/m,
-    )
+    expect(terminal.screen().join('\n')).toMatch(/^✓ 1\.1 .*\n.*changed.*npx workbench grade 1\.1$/m)
   })
 
-  it('l in the list runs the race of lww-demo and shows its steps', async () => {
-    const steps = [
+  it('l in the task list opens the lost-write demo', async () => {
+    const inputs = [
       { after: /l lost write/, keys: 'l' },
       { after: /will write "cart"/, keys: '\u001b[F' },
       { after: /one was lost: a2|a2 .*LOST/, keys: 'q' },
     ]
-    const { code, text } = await inTerminal([], {
-      onText(shown, type) {
-        if (steps[0]?.after.test(shown)) type(steps.shift()?.keys ?? '')
-      },
-    })
-    expect({ code, left: steps }).toEqual({ code: 0, left: [] })
+    const { code, text } = await runInTerminal([], { inputs })
+    expect(code).toBe(0)
     expect(text).toMatch(/n2's clock 500 ms ahead/)
   })
 
-  it('practice asks, answers when Enter is pressed, and ends with q', async () => {
-    const steps = [
-      { after: /Enter shows our answer/, keys: '\r' },
+  it('interview --practice reveals the answer on Enter and quits on q', async () => {
+    const inputs = [
+      { after: /Enter for the answer/, keys: '\r' },
       { after: /Model answer[\s\S]*Enter for the next question/, keys: 'q\r' },
     ]
-    const { code, text } = await inTerminal(['interview', '--practice', '--task', '1.1'], {
-      onText(shown, type) {
-        const [next] = steps
-        if (next === undefined || !next.after.test(shown)) return
-        steps.shift()
-        type(next.keys)
-      },
-    })
+    const { code, text } = await runInTerminal(['interview', '--practice', '--task', '1.1'], { inputs })
     expect(code).toBe(0)
-    expect(text.indexOf('Model answer')).toBeGreaterThan(text.indexOf('Enter shows our answer'))
-    expect(text).toMatch(/1 of \d questions practised\./)
+    expect(text.indexOf('Model answer')).toBeGreaterThan(text.indexOf('Enter for the answer'))
+    expect(text).toMatch(/1 of \d questions/)
   })
 
-  it('start opens no screens where CI is set', async () => {
-    const { code, text } = await inTerminal(['start'], { env: { CI: 'true' } })
+  it("start doesn't open the UI when CI is set", async () => {
+    const { code, text } = await runInTerminal(['start'], { env: { CI: 'true' } })
     expect(code).toBe(0)
     expect(text).not.toContain('\u001b[?1049h')
     expect(text).toContain('Your programs are in')

@@ -2,36 +2,37 @@ import { expect, it } from 'vitest'
 import { runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, solutionPath } from './workbench.ts'
 
-const flood = ['test', '-w', 'broadcast', '--bin', solutionPath('solution.ts'), '--rate', '20']
+const broadcastArgs = ['test', '-w', 'broadcast', '--bin', solutionPath('solution.ts'), '--rate', '20']
 
 it("prints the results under Maelstrom's names", async () => {
-  const { stdout, code } = await runWorkbench(flood)
+  const { stdout, code } = await runWorkbench(broadcastArgs)
   expect(collapseWhitespace(stdout)).toMatch(
     /Everything looks good.* lost-count 0 .* stable-latencies .* msgs-per-op/,
   )
   expect(code).toBe(0)
 })
 
-it('has a partition even in a short test, and says where a lost value stopped', async () => {
-  const { stdout, code } = await runWorkbench([...flood, '--nemesis', 'partition', '--topology', 'line'])
-  expect(collapseWhitespace(stdout)).toMatch(
-    /missing from the last read of n\d.* the partition "cut-\d+" dropped it/,
-  )
+it('injects a partition even in a short test, and explains the lost value', async () => {
+  const { stdout, code } = await runWorkbench([
+    ...broadcastArgs,
+    '--nemesis',
+    'partition',
+    '--topology',
+    'line',
+  ])
+  expect(collapseWhitespace(stdout)).toMatch(/read.* partition .*dropped/)
   expect(code).toBe(1)
 })
 
-it('holds a program to --availability', async () => {
+it('enforces --availability', async () => {
   const cwd = createTempDir({
     'some.js': `export default (node) => node.on('echo', ({ echo }) =>
       node.id === 'n0' ? { type: 'error', code: 11, text: 'not here' } : { type: 'echo_ok', echo })`,
   })
-  const tested = (share: string) =>
-    runWorkbench(['test', '-w', 'echo', '--bin', 'some.js', '--availability', share], { cwd })
-  expect((await tested('0.7')).code).toBe(0)
-  expect(await tested('total')).toMatchObject({
-    code: 1,
-    stdout: expect.stringContaining('requests succeeded'),
-  })
+  const testWithAvailability = (availability: string) =>
+    runWorkbench(['test', '-w', 'echo', '--bin', 'some.js', '--availability', availability], { cwd })
+  expect((await testWithAvailability('0.7')).code).toBe(0)
+  expect((await testWithAvailability('total')).code).toBe(1)
 })
 
 it('builds TypeScript for --real, and runs it as a process', async () => {
@@ -40,30 +41,28 @@ it('builds TypeScript for --real, and runs it as a process', async () => {
     ['test', '-w', 'echo', '--bin', 'node.ts', '--real', '--node-count', '1'],
     { cwd },
   )
-  expect(collapseWhitespace(stdout)).toMatch(
-    /in real time.* n0 ended with exit code 7 and said nothing on standard error\.\s*$/,
-  )
+  expect(collapseWhitespace(stdout)).toMatch(/real time.* n0 .*code 7/)
 })
 
-const counted = (program: string, ...more: string[]) =>
-  runWorkbench(['test', '-w', 'g-counter', '--bin', 'node.js', '--rate', '20', ...more], {
+const testCounter = (program: string, ...flags: string[]) =>
+  runWorkbench(['test', '-w', 'g-counter', '--bin', 'node.js', '--rate', '20', ...flags], {
     cwd: createTempDir({ 'node.js': program }),
   })
 
-it("doesn't pass a node that refuses every write, and shows its error and its log", async () => {
-  const { stdout, stderr, code } = await counted(
+it('fails a node that rejects every write, and shows its error and log', async () => {
+  const { stdout, stderr, code } = await testCounter(
     `export default (node) => {
       node.on('read', () => ({ type: 'read_ok', value: 0 }))
       node.on('add', () => { node.log('no luck'); throw node.error(11, 'try later') })
     }`,
     '--log-stderr',
   )
-  expect(collapseWhitespace(stdout)).toMatch(/requests didn't succeed.* replied with error 11: try later/)
+  expect(collapseWhitespace(stdout)).toMatch(/error 11.*try later/)
   expect(stderr).toContain('n0: no luck\n')
   expect(code).toBe(1)
 })
 
-const counter = (first: string) => `let id, sum = 0
+const buildCounter = (beforeRead: string) => `let id, sum = 0
     const waiting = []
     const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
     const kv = (body) => new Promise((resolve) => send('seq-kv', { ...body, msg_id: waiting.push(resolve) - 1 }))
@@ -77,22 +76,24 @@ const counter = (first: string) => `let id, sum = 0
         const { type } = await kv({ type: 'cas', key: 'sum', from, to: from + body.delta, create_if_not_exists: true })
         if (type === 'cas_ok') break
       }
-      if (body.type === 'read') { ${first}; sum = await read() }
+      if (body.type === 'read') { ${beforeRead}; sum = await read() }
       send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, value: sum })
     })`
 
 it('seq-kv gives stale reads, unless a node writes first', async () => {
-  expect(collapseWhitespace((await counted(counter(''))).stdout)).toMatch(
-    /invalid.* read "sum" from seq-kv and got \d+, though it was/,
-  )
-  expect((await counted(counter("await kv({ type: 'write', key: id, value: waiting.length })"))).code).toBe(0)
+  const stale = await testCounter(buildCounter(''))
+  expect(stale.code).toBe(1)
+  expect(collapseWhitespace(stale.stdout)).toContain('"sum" from seq-kv')
+  expect(
+    (await testCounter(buildCounter("await kv({ type: 'write', key: id, value: waiting.length })"))).code,
+  ).toBe(0)
 })
 
 it('catches a race between a read and a write even with no latency', async () => {
-  const safe = counter('').replaceAll('seq-kv', 'lin-kv')
+  const safe = buildCounter('').replaceAll('seq-kv', 'lin-kv')
   const racy = safe
     .replace("'cas', key: 'sum', from, to:", "'write', key: 'sum', value:")
     .replace('cas_ok', 'write_ok')
-  expect((await counted(safe, '--rate', '100')).code).toBe(0)
-  expect((await counted(racy, '--rate', '100')).stdout).toContain('Analysis invalid')
+  expect((await testCounter(safe, '--rate', '100')).code).toBe(0)
+  expect(JSON.parse((await testCounter(racy, '--rate', '100', '--json')).stdout).valid).toBe(false)
 })

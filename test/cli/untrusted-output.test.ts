@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createTempDir, runWorkbench, startWorkbench, waitForExit } from './workbench.ts'
+import { createTempDir, spawnWorkbench, startWorkbench, waitForExit } from './workbench.ts'
 
 const hostile = 'x\n::stop::\r::stop::\n \u200b::stop:: ##[stop] \u001b[2J\u001b]0;title\u0007\u009b2J'
 const file = `${hostile}.js`
@@ -24,13 +24,13 @@ it.each([
   ['logs', ['test', '-w', 'echo', '--bin', file, '--log-stderr'], /^n\d: x/m],
   ['errors', ['grade', '0.1', '--file', `missing${file}`], /missing/],
 ])('escapes workflow commands and control characters in %s', async (_, args, expected) => {
-  const { stdout, stderr } = await runWorkbench(args, { cwd })
+  const { stdout, stderr } = await spawnWorkbench(args, { cwd })
   expect(stdout + stderr).toMatch(expected)
   expect(stdout + stderr).not.toMatch(unsafe)
 })
 
 it('escapes JSON without changing its data', async () => {
-  const { stdout } = await runWorkbench([...grade, '--json'], { cwd })
+  const { stdout } = await spawnWorkbench([...grade, '--json'], { cwd })
   expect(stdout).not.toMatch(unsafe)
   expect(JSON.parse(stdout).reports[0].file).toContain(file)
 })

@@ -9,20 +9,20 @@ const solutions = join(findPackageRoot(), 'solutions', '0-warm-up', '1-echo')
 const program = join('gossip-workspace', '0-warm-up', '1-echo.ts')
 
 describe.concurrent('the warm-up', () => {
-  it.each(['0.1', 'echo'])('is shown, and hinted at, as %s', async (name) => {
+  it.each(['0.1', 'echo'])('is available to show and hint as %s', async (name) => {
     const cwd = createTempDir()
-    const shown = await runWorkbench(['show', name], { cwd })
-    expect(shown.stdout).toMatch(/^0\.1 Echo What You Are Sent \(beginner\)\n/)
+    const task = await runWorkbench(['show', name], { cwd })
+    expect(task.stdout).toMatch(/^0\.1 Echo What You Are Sent \(beginner\)\n/)
     const hint = await runWorkbench(['hint', name], { cwd })
     expect(hint.stdout).toMatch(/^Hint 1 of \d+ for 0\.1 Echo/)
   })
 
-  it('is passed like a task, and counts for nothing', async () => {
+  it("can be passed but doesn't count toward progress", async () => {
     const cwd = await createDirWithWorkspace()
     copyFileSync(join(solutions, 'solution.ts'), join(cwd, program))
-    const graded = await runWorkbench(['grade', '0.1'], { cwd })
-    expect(graded.code).toBe(0)
-    expect(graded.stdout).toMatch(/^✓ 0\.1 Passed: all \d+ checks hold\./)
+    const result = await runWorkbench(['grade', '0.1'], { cwd })
+    expect(result.code).toBe(0)
+    expect(result.stdout).toMatch(/^✓ 0\.1 /)
     const { stdout: list } = await runWorkbench(['list'], { cwd })
     expect(list).toMatch(/^ {2}✓ 0\.1 Echo What You Are Sent .* passed$/m)
     const nonePassed = `\n0 of ${track.tasks.length} tasks passed.\n`
@@ -34,7 +34,7 @@ describe.concurrent('the warm-up', () => {
     expect(solution).toContain("type: 'echo_ok'")
   })
 
-  it('is put back by reset, and its runs are replayed', async () => {
+  it('supports replay and reset', async () => {
     const cwd = await createDirWithWorkspace()
     copyFileSync(join(solutions, 'mistakes', 'same-type.ts'), join(cwd, program))
     const { code, stdout } = await runWorkbench(['grade', 'echo'], { cwd })
@@ -47,13 +47,13 @@ describe.concurrent('the warm-up', () => {
     expect(existsSync(join(cwd, `${program}.backup-1`))).toBe(true)
   })
 
-  it('has its mistakes among those that the graders know', async () => {
+  it('has known mistakes', async () => {
     const { code, stdout } = await runWorkbench(['mistakes', 'last-request'])
     expect(code).toBe(0)
     expect(stdout).toContain('npx workbench mistakes last-request --task 0.1 --run')
   })
 
-  it('has a question to go on with', async () => {
+  it('has an interview question', async () => {
     const { code, stdout } = await runWorkbench(['interview', '--task', 'echo'])
     expect(code).toBe(0)
     expect(stdout).toMatch(/^Tasks? .*0\.1/m)

@@ -10,26 +10,23 @@ import { addFiles } from '../course/track/exercises.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 
-/** The track that ships. */
 export const track = loadTrack(repository)
 
-/** What npm links as the command `workbench`. */
 export const executable = path.join(repository, 'dist', 'workbench.js')
 
 export const { version } = JSON.parse(readFileSync(path.join(repository, 'package.json'), 'utf8'))
 
-/** A program of task 1.1 by its name below `solutions/`, such as "mistakes/no-dedup.ts". */
+/** Returns the path of a task 1.1 program, such as "mistakes/no-dedup.ts". */
 export function solutionPath(name: string): string {
   return path.join(repository, 'solutions', '1-naive-broadcast', '1-basic-broadcast', name)
 }
 
-/** Where `start` puts the learner's program for task 1.1, seen from the folder it was started in. */
+/** The workspace file for task 1.1, relative to the folder where `start` ran. */
 export const learnerProgramPath = path.join('gossip-workspace', '1-naive-broadcast', '1-basic-broadcast.ts')
 
-/** How a command ended. `code` is null when a signal ended it. */
-export type CommandResult = { code: number | null; stdout: string; stderr: string }
+/** `code` is null if a signal killed the process. Only in-process runs set `errorCode`, from `UserError.code`. */
+export type CommandResult = { code: number | null; stdout: string; stderr: string; errorCode?: string }
 
-/** `from` is the folder of the workbench itself, if it isn't this one. */
 type LaunchOptions = {
   installDir?: string
   cwd?: string
@@ -37,9 +34,9 @@ type LaunchOptions = {
   stdio?: SpawnOptions['stdio']
 }
 
-/** Runs the built command as a script would: without a terminal. */
-export function runWorkbench(args: string[], where: LaunchOptions = {}): Promise<CommandResult> {
-  return waitForExit(startWorkbench(args, where))
+/** Runs the built CLI in a child process, without a terminal. */
+export function spawnWorkbench(args: string[], options: LaunchOptions = {}): Promise<CommandResult> {
+  return waitForExit(startWorkbench(args, options))
 }
 
 export function startWorkbench(
@@ -53,46 +50,43 @@ export function startWorkbench(
   })
 }
 
-/** Collects what a command says until it ends. */
 export function waitForExit(child: ChildProcess): Promise<CommandResult> {
-  const ended: CommandResult = { code: null, stdout: '', stderr: '' }
+  const result: CommandResult = { code: null, stdout: '', stderr: '' }
   child.stdout?.setEncoding('utf8').on('data', (text: string) => {
-    ended.stdout += text
+    result.stdout += text
   })
   child.stderr?.setEncoding('utf8').on('data', (text: string) => {
-    ended.stderr += text
+    result.stderr += text
   })
-  return new Promise((resolve) => child.once('close', (code) => resolve({ ...ended, code })))
+  return new Promise((resolve) => child.once('close', (code) => resolve({ ...result, code })))
 }
 
-/** Resolves when the command has said something like this on standard error. */
-export function waitForStderr({ stderr }: ChildProcess, pattern: RegExp): Promise<void> {
-  let heard = ''
+export function waitForOutput(stream: ChildProcess['stdout'], pattern: RegExp): Promise<void> {
+  let output = ''
   return new Promise((resolve, reject) => {
-    stderr?.on('data', (text: string) => {
-      heard += text
-      if (pattern.test(heard)) resolve()
+    stream?.on('data', (text: string) => {
+      output += text
+      if (pattern.test(output)) resolve()
     })
-    stderr?.once('end', () => reject(new Error(`never said ${pattern}, but: ${heard}`)))
+    stream?.once('end', () => reject(new Error(`Expected output matching ${pattern}, but got: ${output}`)))
   })
 }
 
-/** The environment of these tests, without what decides about colour, width and screens. */
+/** Returns `process.env` without the variables that affect color, width and interactivity. */
 export function createCleanEnv(): NodeJS.ProcessEnv {
-  const telling =
+  const excluded =
     /^(CI|COLUMNS|NO_COLOR|FORCE_COLOR|COLORTERM|TERM|LANG|LC_.*|DEV|NODE_ENV|NODE_OPTIONS|VITEST.*)$/
-  const others = Object.entries(process.env).filter(([name]) => !telling.test(name))
-  return { ...Object.fromEntries(others), LANG: 'C.UTF-8', TERM: 'xterm-256color' }
+  const inherited = Object.entries(process.env).filter(([name]) => !excluded.test(name))
+  return { ...Object.fromEntries(inherited), LANG: 'C.UTF-8', TERM: 'xterm-256color' }
 }
 
-/** A folder with these files, until all tests are done. */
+/** Creates a folder with the given files. It's deleted after the test run. */
 export function createTempDir(files: { [path: string]: string } = {}): string {
   const folder = mkdtempSync(path.join(inject('folders'), 'folder-'))
   addFiles(folder, files)
   return folder
 }
 
-/** A folder in which somebody has started the workbench before. */
 export async function createDirWithWorkspace(files: { [path: string]: string } = {}): Promise<string> {
   const folder = createTempDir(files)
   const types = path.join(repository, 'dist', 'types', 'gossip-workbench.d.ts')
@@ -100,10 +94,10 @@ export async function createDirWithWorkspace(files: { [path: string]: string } =
   return folder
 }
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: it is what is looked for
+// biome-ignore lint/suspicious/noControlCharactersInRegex: matches the ESC character on purpose
 export const escapeSequence = /\u001b/
 
-/** A text without the line breaks and indents that made it fit. */
+/** Undoes line wrapping and indentation. */
 export function collapseWhitespace(text: string): string {
   return text.split(/\s+/).join(' ')
 }

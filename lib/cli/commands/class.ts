@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { version } from '../../../package.json'
 import { loadTrack } from '../../course/track/load.ts'
+import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { type ClassJob, gradeClass } from '../../grading/class/grade-class.ts'
 import { readMapping } from '../../grading/class/mapping.ts'
@@ -11,19 +12,19 @@ import { planClass } from '../../grading/class/plan-class.ts'
 import type { ClassManifest } from '../../grading/class/records.ts'
 import { ReportFolder } from '../../grading/class/report-folder.ts'
 import { parseShard } from '../../grading/class/shard.ts'
+import { defaultSeed } from '../../grading/submission/grade-submission.ts'
 import { ConfinedBuilder } from '../../runtime/sandbox/confined/builder.ts'
 import { hasGoToolchain } from '../../runtime/sandbox/go/build.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { writeClassReport } from '../../ui/html/class-report.ts'
 import { renderReportSection } from '../../ui/html/report-section.ts'
 import { renderClassOverview } from '../../ui/text/class/class-text.ts'
-import { formatPath, truncate } from '../../ui/text/text.ts'
+import { formatPath } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
-import { defaultSeed } from '../grading.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { findFailureLines } from '../reporter.ts'
-import { requireTask } from '../resolve-task.ts'
+import { createStatusLine } from '../status-line.ts'
 
 export async function run({ args, options, context }: Invocation): Promise<number> {
   const { cwd, signal } = context
@@ -32,7 +33,7 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
   const [first = '', ...rest] = args
   if (first === 'merge') return publish(report, mergeShards(rest.map(openReport), report), context)
   if (rest.length > 0)
-    throw new UserError('one-folder', 'Name one folder that has a folder or a file for each learner.')
+    throw new UserError('one-folder', 'Specify one folder, with a subfolder or file for each learner.')
   const shard = parseShard(options.shard ?? '1/1')
   if (shard === undefined)
     throw new UserError(
@@ -61,7 +62,7 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
   const onProgress = showProgress(submissions.length, context)
   await gradeClass(submissions, { manifest, report, builder, sandbox, signal, render, onProgress })
   const exitCode = publish(report, manifest, context)
-  const needsGo = submissions.some((one) => one.kind === 'program' && one.program.file.endsWith('.go'))
+  const needsGo = submissions.some((entry) => entry.kind === 'program' && entry.program.file.endsWith('.go'))
   if (needsGo && !(await hasGoToolchain()))
     throw new UserError(
       'no-go',
@@ -78,11 +79,11 @@ function publish(report: ReportFolder, manifest: ClassManifest, context: CliCont
   return overview.learners.some(({ standings }) => standings.some(({ kind }) => kind === 'broke')) ? 3 : 0
 }
 
-const render: ClassJob['render'] = async (graded, title, file) => {
-  const exhibit = graded.report.verdict === 'passed' ? undefined : graded.featuredRun
+const render: ClassJob['render'] = async (result, title, file) => {
+  const featuredRun = result.report.verdict === 'passed' ? undefined : result.featuredRun
   return {
-    lines: await findFailureLines(graded),
-    section: renderReportSection({ title, report: { ...graded.report, file }, featuredRun: exhibit }),
+    lines: await findFailureLines(result),
+    section: renderReportSection({ title, report: { ...result.report, file }, featuredRun }),
   }
 }
 
@@ -102,22 +103,21 @@ function createTempFolder({ onExit }: CliContext): string {
   }
 }
 
-function showProgress(total: number, { stderrIsTty, style, writeStderr, onExit }: CliContext): () => void {
-  if (!stderrIsTty || total === 0) return () => {}
+function showProgress(total: number, context: CliContext): () => void {
+  if (total === 0) return () => {}
+  const { style } = context
+  const showStatus = createStatusLine({ ...context, style: { ...style, width: style.width - 1 } })
+  const barLength = 40
   let done = 0
   const show = () => {
     const filled = Math.round((done / total) * barLength)
     const bar = style.symbols.bar.done.repeat(filled) + style.symbols.bar.left.repeat(barLength - filled)
-    const line = truncate(`${bar} ${done} of ${total} graded`, style.width - 1, style.symbols.ellipsis)
-    writeStderr(clearLine + (done < total ? line : ''))
+    showStatus(done < total ? `${bar} ${done} of ${total} graded` : '')
   }
   show()
-  onExit(() => writeStderr(clearLine))
+  context.onExit(() => showStatus(''))
   return () => {
     done++
     show()
   }
 }
-
-const barLength = 40
-const clearLine = '\r\u001b[J'

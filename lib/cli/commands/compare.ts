@@ -1,4 +1,5 @@
 import { findClosestMatches } from '../../course/track/closest-matches.ts'
+import { didYouMean } from '../../course/track/did-you-mean.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { runComparison } from '../../demos/compare/compare.ts'
 import type { Comparison, ComparisonResult } from '../../demos/compare/comparison.ts'
@@ -7,75 +8,70 @@ import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderComparisonList } from '../../ui/text/comparison/comparison-list.ts'
 import { renderComparison } from '../../ui/text/comparison/comparison-text.ts'
 import type { Invocation } from '../command.ts'
-import { didYouMean } from '../did-you-mean.ts'
 import { openSandbox } from '../open-sandbox.ts'
 
-/** Unless another is asked for. */
-const usualSeed = 1
-
-export async function run(call: Invocation): Promise<number> {
-  const { options, context } = call
-  const { seed = usualSeed, json = false } = options
+export async function run(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
+  const { seed = 1, json = false } = options
   const root = findPackageRoot()
   const all = await loadComparisons(root)
-  const wanted = wantedOf(all, call)
-  if (wanted.length === 0) {
+  const selected = selectComparisons(all, invocation)
+  if (selected.length === 0) {
     context.print(...renderComparisonList(all, context.style))
-    context.notify(howToGoOn(all))
+    context.notify(`\nRun one (takes a few seconds): npx workbench compare ${all[0]?.slug}`)
+    context.notify('Run all of them: npx workbench compare --all')
     return 0
   }
   const sandbox = openSandbox(context)
-  const entries: ComparisonResult[] = []
-  for (const comparison of wanted) {
-    const compared = await runComparison({ comparison, root, seed, sandbox })
+  const results: ComparisonResult[] = []
+  for (const comparison of selected) {
+    const result = await runComparison({ comparison, root, seed, sandbox })
     context.signal.throwIfAborted()
-    entries.push(compared)
+    results.push(result)
     if (json) continue
-    const between =
-      entries.length === 1 ? [] : ['', context.style.symbols.rule.repeat(context.style.width), '']
-    context.print(...between, ...renderComparison(compared, context.style))
+    const separator =
+      results.length === 1 ? [] : ['', context.style.symbols.rule.repeat(context.style.width), '']
+    context.print(...separator, ...renderComparison(result, context.style))
   }
-  if (json) context.print(JSON.stringify(entries.map(entryOf), null, 2))
+  if (json) context.printJson(results.map(toJson))
   return 0
 }
 
-/** None when none was asked for: all take a while. A program that asks has no use for a list of names. */
-function wantedOf(all: Comparison[], { args, options }: Invocation): Comparison[] {
-  if (options.all && args.length > 0) throw new UserError('names-and-all', namesAndAll)
+/** Without names, selects nothing unless --all or --json is set, because running every comparison is slow. */
+function selectComparisons(all: Comparison[], { args, options }: Invocation): Comparison[] {
+  if (options.all && args.length > 0)
+    throw new UserError('names-and-all', 'Specify comparisons or --all, not both.')
   if (args.length === 0) return options.all || options.json ? all : []
-  return [...new Set(args)].map((name) => named(all, name))
+  return [...new Set(args)].map((name) => requireComparison(all, name))
 }
 
-function named(all: Comparison[], name: string): Comparison {
-  const asked = name.trim().toLowerCase()
-  const found = all.find(({ slug }) => slug === asked)
-  if (found === undefined) throw new UserError('unknown-comparison', unknown(name, asked, all))
-  return found
+function requireComparison(all: Comparison[], name: string): Comparison {
+  const query = name.trim().toLowerCase()
+  const found = all.find(({ slug }) => slug === query)
+  if (found) return found
+  const slugs = all.map(({ slug }) => slug)
+  const suggestions = findClosestMatches(query, slugs, (slug) => [slug]).slice(0, 1)
+  const advice = didYouMean(suggestions, `Choose from ${slugs.join(', ')}.`)
+  throw new UserError('unknown-comparison', `Unknown comparison "${name}". ${advice}`)
 }
 
-/** What `--json` prints of a comparison: figures by their names, null where it never came to that. */
-function entryOf({ slug, title, question, seed, contenders, trials }: ComparisonResult) {
+/** A metric is null if it has no value, such as the convergence time of a run that never converged. */
+function toJson({ slug, title, question, seed, contenders, trials }: ComparisonResult) {
   return {
-    ...{ slug, title, question, seed, contenders },
-    trials: trials.map(({ name, title: story, metrics, rows, chart }) => ({
-      ...{ name, title: story },
+    slug,
+    title,
+    question,
+    seed,
+    contenders,
+    trials: trials.map(({ name, title, metrics, rows, chart }) => ({
+      name,
+      title,
       figures: metrics.map(({ id, head, unit }) => ({ id, head, unit })),
       results: rows.map((row, index) => ({
         contender: contenders[index]?.name,
         ...Object.fromEntries(metrics.map(({ id }, column) => [id, row[column] ?? null])),
       })),
-      ...(chart === undefined ? {} : { chart }),
+      chart,
     })),
   }
-}
-
-const namesAndAll = 'Name comparisons or say --all, not both.'
-const howToGoOn = ([first]: Comparison[]) => `
-Measure one, which takes a few seconds: npx workbench compare ${first?.slug}
-Measure them all, one after the other: npx workbench compare --all`
-
-function unknown(name: string, asked: string, all: Comparison[]): string {
-  const slugs = all.map(({ slug }) => slug)
-  const near = findClosestMatches(asked, slugs, (slug) => [slug]).slice(0, 1)
-  return `There is no comparison "${name}". ${didYouMean(near, `There are ${slugs.join(', ')}.`)}`
 }

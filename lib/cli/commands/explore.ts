@@ -1,25 +1,25 @@
+import { resolveTask } from '../../course/track/resolve-task.ts'
+import { resolveSubmission, type TaskSubmission } from '../../course/workspace/submission.ts'
 import type { ProgramExploration } from '../../grading/grade/explore-program.ts'
 import { runIdForPlan } from '../../grading/grade/run-id.ts'
+import { exploreSubmission, loadExplorableGrader } from '../../grading/submission/explore-submission.ts'
 import { formatSearchProgress, renderExploration } from '../../ui/text/exploration-text.ts'
 import type { Invocation } from '../command.ts'
-import { exploreSubmission, loadExplorableGrader } from '../explore-submission.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { printReport } from '../print-report.ts'
-import { resolveTask } from '../resolve-task.ts'
 import { createStatusLine } from '../status-line.ts'
-import { resolveSubmission, type TaskSubmission } from '../submission.ts'
 
 export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
   const task = resolveTask(name, context)
-  // Before asking for a file that would be of no use.
+  // Report an unsupported task before complaining about a missing file.
   await loadExplorableGrader(task)
   const submission = resolveSubmission(task, options.file, context)
   const showStatus = createStatusLine(context)
-  const found = await exploreSubmission(openSandbox(context), submission, context, options, (searching) =>
-    showStatus(formatSearchProgress(searching)),
+  const result = await exploreSubmission(openSandbox(context), submission, context, options, (progress) =>
+    showStatus(formatSearchProgress(progress)),
   ).finally(() => showStatus(''))
-  const { exploration, gradeResult } = found
-  if (options.json) context.print(JSON.stringify(resultOf(submission, found), null, 2))
+  const { exploration, gradeResult } = result
+  if (options.json) context.printJson(toJson(submission, result))
   else {
     if (exploration)
       context.print(
@@ -31,8 +31,8 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
   return gradeResult !== undefined || exploration?.end.kind === 'broken' ? 1 : 0
 }
 
-/** What `--json` prints. `found` is null where nothing was. */
-function resultOf(
+/** `found` is the counterexample, or null if there is none. */
+function toJson(
   { task: { number }, file }: TaskSubmission,
   { exploration, gradeResult }: ProgramExploration,
 ) {

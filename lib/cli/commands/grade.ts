@@ -1,129 +1,133 @@
 import { loadTrack, type Track } from '../../course/track/load.ts'
+import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
+import { resolveSubmission, type TaskSubmission } from '../../course/workspace/submission.ts'
+import { watchChanges } from '../../course/workspace/watch.ts'
 import type { GradeResult } from '../../grading/grade/grade.ts'
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
 import { mapInOrder } from '../../grading/grade/map-in-order.ts'
 import type { Report } from '../../grading/grade/report.ts'
+import { type ExtraMeasurements, measureExtras } from '../../grading/submission/extra-measurements.ts'
+import {
+  defaultSeed,
+  gradeSubmission,
+  isPassed,
+  recordGrading,
+} from '../../grading/submission/grade-submission.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { renderRerunResult } from '../../ui/text/report/rerun-text.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
-import { type ExtraMeasurements, measureExtras, renderExtras } from '../extra-measurements.ts'
-import { defaultSeed, gradeSubmission, isPassed, recordGrading } from '../grading.ts'
 import { showProgress } from '../grading-progress.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { printReport } from '../print-report.ts'
 import { createReporter } from '../reporter.ts'
-import { requireTask } from '../resolve-task.ts'
-import { resolveSubmission, type TaskSubmission } from '../submission.ts'
-import { watchChanges } from '../watch.ts'
 
-export async function run(call: Invocation): Promise<number> {
-  const { options, context } = call
+export async function run(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
   const { seed = defaultSeed } = options
   if (options.bin !== undefined)
-    return (await import('../grade-executable.ts')).gradeExecutable(call, options.bin)
-  const submissions = submissionsOf(call)
+    return (await import('../grade-executable.ts')).gradeExecutable(invocation, options.bin)
+  const submissions = selectSubmissions(invocation)
   const sandbox = openSandbox(context)
   if (options.watch) return watchAndGrade(sandbox, submissions, options.file, seed, context)
-  const results = createReporter(call)
+  const reporter = createReporter(invocation)
   const reports: Report[] = []
-  const unrecorded: unknown[] = []
-  const progress = showProgress(context, { silent: results !== undefined })
-  const gradings = mapInOrder(submissions, tasksAhead, async (submission) => {
-    const [own, behind] = [sandbox.reserve(), sandbox.reserve()]
+  const recordErrors: unknown[] = []
+  const progress = showProgress(context, { silent: reporter !== undefined })
+  const results = mapInOrder(submissions, taskLookahead, async (submission) => {
+    const [gradingRunner, extrasRunner] = [sandbox.reserve(), sandbox.reserve()]
     let extras: Promise<ExtraMeasurements> | undefined
     const onEvent = (event: GradeEvent) => {
-      // Whoever ends in the first run has no place beside others; the rest is measured while the last runs go on.
+      // Once a run finishes, start the extra measurements alongside the remaining runs.
       if (event.kind === 'run' && event.trace.end.kind === 'finished' && extras === undefined) {
-        extras = measureExtras(behind, submission, seed)
-        // Nobody waits for them where a later run ends the program.
+        extras = measureExtras(extrasRunner, submission, seed)
+        // The promise is never awaited if the program crashes in a later run.
         extras.catch(() => {})
       }
-      // The line of progress is about the task whose report is the next to come.
+      // Show progress only for the task that will be printed next.
       if (submission === submissions[reports.length]) progress(event)
     }
-    const graded = await gradeWhole(own, submission, seed, context, onEvent)
-    const { verdict } = graded.report
-    const isWhole = verdict === 'passed' || verdict === 'violated'
-    return { submission, graded, extras: isWhole && extras !== undefined ? await extras : {} }
+    const result = await gradeSubmission(gradingRunner, submission, context, { seed, onEvent })
+    context.signal.throwIfAborted()
+    const { verdict } = result.report
+    const ranToCompletion = verdict === 'passed' || verdict === 'violated'
+    return { submission, graded: result, extras: ranToCompletion && extras !== undefined ? await extras : {} }
   })
-  for await (const { submission, graded, extras } of gradings) {
-    const problem = tryToRecord(submission, graded, seed, context)
-    if (problem !== undefined) unrecorded.push(problem)
-    const { report, featuredRun } = graded
-    if (results === undefined) {
+  for await (const { submission, graded: result, extras } of results) {
+    const recordError = tryToRecord(submission, result, seed, context)
+    if (recordError !== undefined) recordErrors.push(recordError)
+    const { report, featuredRun } = result
+    if (reporter === undefined) {
       if (reports.length > 0) context.print('', context.style.symbols.rule.repeat(context.style.width), '')
       await printReport(report, featuredRun, options.file, context)
       context.print(...(await renderExtras(extras, context)))
     }
     reports.push(report)
-    await results?.add(graded, extras)
+    await reporter?.add(result, extras)
   }
-  await results?.print()
-  // Only now, so that a full disk does not cost the learner the verdict.
-  if (unrecorded.length > 0) throw unrecorded[0]
+  await reporter?.print()
+  // Thrown last, so that the learner sees the verdict even if the disk is full.
+  if (recordErrors.length > 0) throw recordErrors[0]
   return reports.every(isPassed) ? 0 : 1
 }
 
-function submissionsOf({ args, options, context }: Invocation): TaskSubmission[] {
-  const tasks = tasksOf(loadTrack(findPackageRoot()), args, options.all === true, context)
-  if (tasks.length !== 1 && options.file !== undefined) throw new UserError('one-task', oneTaskPerFile)
-  if (tasks.length !== 1 && options.watch) throw new UserError('one-task', oneTaskToWatch)
+function selectSubmissions({ args, options, context }: Invocation): TaskSubmission[] {
+  const tasks = selectTasks(loadTrack(findPackageRoot()), args, options.all === true, context)
+  if (tasks.length !== 1 && options.file !== undefined)
+    throw new UserError('one-task', '--file requires exactly one task.')
+  if (tasks.length !== 1 && options.watch)
+    throw new UserError('one-task', '--watch requires exactly one task.')
   return tasks.map((task) => resolveSubmission(task, options.file, context))
 }
 
-function tasksOf(track: Track, names: string[], all: boolean, { cwd }: CliContext): Task[] {
-  if (all && names.length > 0) throw new UserError('tasks-and-all', tasksAndAll)
+function selectTasks(track: Track, names: string[], all: boolean, { cwd }: CliContext): Task[] {
+  if (all && names.length > 0) throw new UserError('tasks-and-all', 'Specify tasks or --all, not both.')
   if (all) return track.tasks
-  if (names.length === 0) throw new UserError('no-task', noTask)
+  if (names.length === 0)
+    throw new UserError('no-task', 'Specify a task, such as `npx workbench grade 1.1`, or use --all.')
   return [...new Set(names.map((name) => requireTask(track, name, cwd)))]
 }
 
-async function gradeWhole(
-  sandbox: ProgramRunner,
-  submission: TaskSubmission,
-  seed: number,
-  context: CliContext,
-  onEvent: (event: GradeEvent) => void,
-  again?: Plan,
-): Promise<GradeResult> {
-  const graded = await gradeSubmission(sandbox, submission, context, {
-    seed,
-    onEvent,
-    ...(again && { rerunPlan: again }),
-  })
-  // Runs that were cut short by whatever interrupted us prove nothing.
-  context.signal.throwIfAborted()
-  return graded
+async function renderExtras({ landmarks, benchmark }: ExtraMeasurements, { style }: CliContext) {
+  const lines: string[] = []
+  if (landmarks !== undefined) {
+    const { renderCostChart } = await import('../../ui/text/comparison/cost-chart.ts')
+    lines.push('', ...renderCostChart(landmarks, style))
+  }
+  if (benchmark !== undefined) {
+    const { renderBenchmarkChart } = await import('../../ui/text/comparison/benchmark-chart.ts')
+    lines.push('', ...renderBenchmarkChart(benchmark, style))
+  }
+  return lines
 }
 
-/** Returns why it could not be recorded, if it could not. */
+/** Records the attempt, and returns any error instead of throwing it. */
 function tryToRecord(
   submission: TaskSubmission,
-  graded: GradeResult,
+  result: GradeResult,
   seed: number,
   context: CliContext,
 ): unknown {
   try {
-    recordGrading(submission, graded, seed, context)
+    recordGrading(submission, result, seed, context)
     return undefined
-  } catch (problem) {
-    return problem
+  } catch (recordError) {
+    return recordError
   }
 }
 
-/** So that no processor waits while a task's last run, or its longest, goes on. */
-const tasksAhead = 2
+/** Starting the next tasks early keeps all cores busy during a task's slowest run. */
+const taskLookahead = 2
 
-/** Until it is interrupted, or nobody reads any more. A file that cannot be graded now may be mended. */
+/** Regrades on every save until interrupted or stdout closes. A UserError doesn't stop it, since the next save may fix it. */
 async function watchAndGrade(
   sandbox: ProgramRunner,
   submissions: TaskSubmission[],
-  named: string | undefined,
+  fileArg: string | undefined,
   seed: number,
   context: CliContext,
 ): Promise<number> {
@@ -131,25 +135,32 @@ async function watchAndGrade(
   if (submission === undefined) return 0
   const progress = showProgress(context)
   let passed = false
-  let first = true
-  /** The run that the learner is looking at, if it fails: saving the file begins with it. */
-  let failing: Plan | undefined
-  const hear = (event: GradeEvent) => {
+  let isFirstRun = true
+  /** The most recent failing run, which is rerun first after a save. */
+  let failingPlan: Plan | undefined
+  const onEvent = (event: GradeEvent) => {
     progress(event)
     if (event.kind === 'again') context.print(...renderRerunResult(event, context.style))
   }
   for await (const _ of watchChanges(submission.file)) {
-    context.notify(first ? watching(submission.file) : savedAgain)
-    first = false
+    context.notify(
+      isFirstRun ? `Watching ${submission.file}. Save to regrade, or press Ctrl-C to quit.` : '\nRegrading.',
+    )
+    isFirstRun = false
     try {
       resolveSubmission(submission.task, submission.file, context)
-      const graded = await gradeWhole(sandbox, submission, seed, context, hear, failing)
-      const problem = tryToRecord(submission, graded, seed, context)
-      const { report, featuredRun } = graded
-      await printReport(report, featuredRun, named, context)
+      const result = await gradeSubmission(sandbox, submission, context, {
+        seed,
+        onEvent,
+        ...(failingPlan && { rerunPlan: failingPlan }),
+      })
+      context.signal.throwIfAborted()
+      const recordError = tryToRecord(submission, result, seed, context)
+      const { report, featuredRun } = result
+      await printReport(report, featuredRun, fileArg, context)
       passed = isPassed(report)
-      failing = passed ? undefined : (featuredRun?.plan ?? failing)
-      if (problem !== undefined) throw problem
+      failingPlan = passed ? undefined : (featuredRun?.plan ?? failingPlan)
+      if (recordError !== undefined) throw recordError
     } catch (error) {
       if (!(error instanceof UserError)) throw error
       context.notify(error.message)
@@ -158,10 +169,3 @@ async function watchAndGrade(
   }
   return passed ? 0 : 1
 }
-
-const noTask = 'Say which task to grade, such as `npx workbench grade 1.1`, or grade all of them with --all.'
-const tasksAndAll = 'Name tasks or say --all, not both.'
-const oneTaskPerFile = 'A --file is graded as the program of one task, so name exactly one.'
-const oneTaskToWatch = 'With --watch one task is graded again and again, so name exactly one.'
-const watching = (file: string) => `Watching ${file}: saving it grades it again, Ctrl-C ends this.`
-const savedAgain = '\nSaved: grading again.'

@@ -5,30 +5,27 @@ import { renderQuestionWithAnswer } from '../../ui/text/study/question-text.ts'
 import type { Invocation } from '../command.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../study.ts'
 
-export async function run(call: Invocation): Promise<number> {
-  const { options, context } = call
-  const study = resolveStudyScope(call)
-  const questions = filterByTask(loadInterviewQuestions(study.root, study.track), study)
-  const random = createRng(Date.parse(context.date()), 'interview')
+export async function run(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
+  const scope = resolveStudyScope(invocation)
+  const questions = filterByTask(loadInterviewQuestions(scope.root, scope.track), scope)
+  const rng = createRng(Date.parse(context.date()), 'interview')
   if (options.practice) {
-    if (!context.interactive) throw new UserError('no-terminal', noTerminal)
+    if (!context.interactive)
+      throw new UserError(
+        'no-terminal',
+        '--practice needs a terminal. Omit it to print a question and answer.',
+      )
     const { runPracticeSession } = await import('../practice.ts')
-    await runPracticeSession(shuffled(questions, random), context)
+    await runPracticeSession(shuffle(questions, rng), context)
     return 0
   }
-  const isOne = study.task === undefined && !options.all
-  await printEntries(
-    isOne ? shuffled(questions, random).slice(0, 1) : questions,
-    renderQuestionWithAnswer,
-    call,
-  )
+  const selected = scope.task || options.all ? questions : shuffle(questions, rng).slice(0, 1)
+  await printEntries(selected, renderQuestionWithAnswer, invocation)
   return 0
 }
 
-function shuffled(questions: InterviewQuestion[], random: Rng): InterviewQuestion[] {
+function shuffle(questions: InterviewQuestion[], rng: Rng): InterviewQuestion[] {
   const rest = [...questions]
-  return questions.flatMap(() => rest.splice(Math.floor(random() * rest.length), 1))
+  return questions.flatMap(() => rest.splice(Math.floor(rng() * rest.length), 1))
 }
-
-const noTerminal =
-  'Practice waits for keys, so it needs a terminal. Without one, `npx workbench interview` prints a question with its answer.'

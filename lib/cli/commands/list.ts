@@ -1,23 +1,28 @@
 import { allTasks, loadTrack, type Track } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
+import {
+  buildTrackEntries,
+  findLearner,
+  type Learner,
+  noWorkspaceMessage,
+} from '../../course/workspace/learner.ts'
 import { taskFilePath } from '../../course/workspace/workspace.ts'
 import { renderTrack } from '../../ui/text/track-text.ts'
 import type { Invocation } from '../command.ts'
-import { buildTrackEntries, findLearner, type Learner } from '../learner.ts'
 
 export async function run({ options, context }: Invocation): Promise<number> {
   const track = loadTrack(findPackageRoot())
   const learner = findLearner(context)
-  if (options.json) context.print(JSON.stringify(jsonList(track, learner), null, 2))
+  if (options.json) context.printJson(toJson(track, learner))
   else {
     context.print(...renderTrack(track, buildTrackEntries(allTasks(track), learner), context.style))
-    if (learner === undefined) context.notify(noWorkspace)
+    if (learner === undefined) context.notify(noWorkspaceMessage)
   }
   return 0
 }
 
 /** `file` is null outside of a workspace. */
-function jsonList(track: Track, learner: Learner | undefined) {
+function toJson(track: Track, learner: Learner | undefined) {
   return buildTrackEntries(track.tasks, learner).map(({ task, status, stars }) => ({
     task: task.number,
     slug: task.slug,
@@ -29,5 +34,3 @@ function jsonList(track: Track, learner: Learner | undefined) {
     file: learner === undefined ? null : taskFilePath(learner.workspace, task),
   }))
 }
-
-const noWorkspace = 'There is no workspace in this folder or above it; `npx workbench start` makes one.'

@@ -2,7 +2,9 @@ import { Console } from 'node:console'
 import { basename } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
+import { resolveTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
+import { resolveSubmission } from '../../course/workspace/submission.ts'
 import { loadGrader } from '../../grading/grade/load-grader.ts'
 import { StandaloneNode } from '../../runtime/process/standalone-node.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
@@ -12,18 +14,16 @@ import { compileScript, nodeJsHeader } from '../../runtime/sandbox/script.ts'
 import { type Bundle, formatLocation, parseStackLocations } from '../../runtime/sandbox/source-location.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Invocation } from '../command.ts'
-import { resolveTask } from '../resolve-task.ts'
-import { resolveSubmission } from '../submission.ts'
 
-/** Until nobody has any more messages for it, or the program fails. */
+/** Runs until stdin closes or the program throws. */
 export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
   const task = resolveTask(name, context)
   const { file } = resolveSubmission(task, options.file, context)
-  const [{ contract }, bundle] = await Promise.all([loadGrader(findPackageRoot(), task), bundleOf(file)])
-  // There may be many such processes, each with a bundler that waits.
+  const [{ contract }, bundle] = await Promise.all([loadGrader(findPackageRoot(), task), buildProgram(file)])
+  // Otherwise every node in a cluster would keep an idle esbuild process alive.
   await (await import('esbuild')).stop()
   context.releaseSignalHandlers()
-  // Standard output is for messages.
+  // stdout is reserved for protocol messages.
   globalThis.console = new Console(
     new Writable({
       write(chunk, _encoding, done) {
@@ -32,10 +32,10 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
       },
     }),
   )
-  const code = await new Promise<number>((end) => {
-    const fail = (error: unknown, during?: string, where?: Error) => {
-      context.notify(problemText(error, `${getStack(error)}\n${getStack(where)}`, during, bundle))
-      end(1)
+  const exitCode = await new Promise<number>((resolve) => {
+    const fail = (error: unknown, activity?: string, callSite?: Error) => {
+      context.notify(formatCrash(error, `${getStack(error)}\n${getStack(callSite)}`, activity, bundle))
+      resolve(1)
     }
     process.on('uncaughtException', (error) => fail(error)).on('unhandledRejection', (error) => fail(error))
     let main: ReturnType<typeof resolveDefaultExport>
@@ -57,30 +57,30 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
       },
       fail,
     })
-    // Lines may come in one piece. As in the simulation, the promises of one message run before the next is handled.
+    // One chunk can hold several lines. Drain microtasks between messages, as the simulator does.
     createInterface(process.stdin)
       .on('line', (line) => setImmediate(() => node.handleLine(line)))
-      .on('close', () => setImmediate(() => end(0)))
+      .on('close', () => setImmediate(() => resolve(0)))
   })
-  // The program may have timers that go on for ever.
-  process.stdout.write('', () => process.exit(code))
-  return code
+  // The program's timers could keep the process alive forever.
+  process.stdout.write('', () => process.exit(exitCode))
+  return exitCode
 }
 
-async function bundleOf(file: string): Promise<Bundle> {
-  if (file.endsWith('.go')) throw new UserError('is-a-node', readsItself(file, 'build it with `go build`'))
+async function buildProgram(file: string): Promise<Bundle> {
+  if (file.endsWith('.go')) throw alreadyStandaloneError(file, 'Build it with `go build`.')
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') throw new UserError('build-error', bundled.problem.message)
   if (bundled.bundle.code.startsWith(nodeJsHeader))
-    throw new UserError('is-a-node', readsItself(file, `run it with \`node ${file}\``))
+    throw alreadyStandaloneError(file, `Run it with \`node ${file}\`.`)
   return bundled.bundle
 }
 
-function problemText(error: unknown, stack: string, during: string | undefined, bundle: Bundle): string {
-  const [place] = parseStackLocations(stack, bundle)
-  const when = during === undefined ? '' : `, in ${during}`
-  return `${place === undefined ? basename(bundle.file) : formatLocation(place)}: ${describeError(error)}${when}. The node has ended.`
+function formatCrash(error: unknown, stack: string, activity: string | undefined, bundle: Bundle): string {
+  const [location] = parseStackLocations(stack, bundle)
+  const suffix = activity === undefined ? '' : `, in ${activity}`
+  return `${location === undefined ? basename(bundle.file) : formatLocation(location)}: ${describeError(error)}${suffix}. The node exited.`
 }
 
-const readsItself = (file: string, advice: string) =>
-  `${basename(file)} reads standard input by itself, so it is a node of Maelstrom already: ${advice}.`
+const alreadyStandaloneError = (file: string, advice: string) =>
+  new UserError('is-a-node', `${basename(file)} reads stdin, so it's already a Maelstrom node. ${advice}`)

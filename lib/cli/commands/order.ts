@@ -1,5 +1,7 @@
 import { allTasks, loadTrack } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
+import { requireWorkspace } from '../../course/workspace/learner.ts'
+import { loadLastRun } from '../../grading/submission/saved-runs.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { createRng } from '../../simulator/random.ts'
 import { type CausalOrder, getCausalOrder, pickOrderQuestion } from '../../simulator/trace/causality.ts'
@@ -7,55 +9,54 @@ import { formatOrderAnswer, orderPrompt } from '../../ui/text/order/answer.ts'
 import { renderOrderDiagram } from '../../ui/text/order/render.ts'
 import { wrapIndented } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
-import { requireWorkspace } from '../learner.ts'
+import type { CliContext } from '../context.ts'
 import { createLineReader } from '../line-reader.ts'
-import { loadLastRun } from '../saved-runs.ts'
 
-/** On a terminal it waits for what the learner says, question after question; elsewhere it answers the first itself. */
+/** Runs the happens-before quiz. Without a terminal, prints one question with its answer. */
 export async function run({ options, context }: Invocation): Promise<number> {
   const { style, print, notify, interactive } = context
   const trace = loadLastRun(allTasks(loadTrack(findPackageRoot())), requireWorkspace(context))
-  if (trace === undefined) throw new UserError('no-run', noRun)
-  const lines = interactive ? createLineReader(context) : undefined
+  if (trace === undefined)
+    throw new UserError(
+      'no-run',
+      'The quiz needs a saved run. Grade a program first: npx workbench grade 1.1',
+    )
+  const readLine = interactive ? createLineReader(context) : undefined
   for (let seed = options.seed ?? 1; ; seed++) {
     const question = pickOrderQuestion(trace.events, createRng(seed, 'order'))
-    if (question === undefined) throw new UserError('nothing-to-order', nothingToOrder)
-    const { scenario, seed: dice } = trace.plan
+    if (question === undefined)
+      throw new UserError(
+        'nothing-to-order',
+        'Your last run has too few messages for a quiz. Grade a program whose nodes communicate.',
+      )
     print(
-      style.paint('quiet', `Your last run: ${scenario}, seed ${dice}`),
+      style.paint('quiet', `Your last run: ${trace.plan.scenario}, seed ${trace.plan.seed}`),
       ...renderOrderDiagram(question, false, { ...style, height: 16 }),
       '',
       orderPrompt,
     )
-    const answer = lines === undefined ? undefined : await heard(lines, () => notify(howToAnswer))
+    const answer = readLine && (await promptForAnswer(readLine, context))
     if (answer === 'quit') return 0
-    const verdict = answer === undefined ? '' : answer === getCausalOrder(question) ? 'Right. ' : 'No. '
+    const verdict =
+      answer === undefined ? '' : answer === getCausalOrder(question) ? 'Correct. ' : 'Incorrect. '
     print('', ...wrapIndented('', verdict + formatOrderAnswer(question, style.symbols), style.width))
-    if (lines === undefined) return 0
-    notify(`\n${forTheNext}`)
-    if ((await lines()) === undefined) return 0
+    if (readLine === undefined) return 0
+    notify('\nPress Enter for the next question, or q to quit.')
+    if ((await readLine()) === undefined) return 0
   }
 }
 
-/** What was typed, as soon as it is an answer. */
-async function heard(
-  lines: () => Promise<string | undefined>,
-  ask: () => void,
+async function promptForAnswer(
+  readLine: () => Promise<string | undefined>,
+  { notify }: CliContext,
 ): Promise<CausalOrder | 'quit'> {
   for (;;) {
-    ask()
-    const line = await lines()
+    notify('Type b (before), a (after), n (neither) or q (quit), then press Enter.')
+    const line = await readLine()
     if (line === undefined) return 'quit'
     const answer = (['before', 'after', 'neither'] as const).find(
-      (one) => line !== '' && one.startsWith(line),
+      (choice) => line !== '' && choice.startsWith(line),
     )
     if (answer !== undefined) return answer
   }
 }
-
-const howToAnswer = 'Type b, a or n for before, after or neither, and Enter; q ends this.'
-const forTheNext = 'Enter for two other events; q ends this.'
-const noRun =
-  'This asks about a run of yours, and none is kept yet. Grade a program first, such as `npx workbench grade 1.1`.'
-const nothingToOrder =
-  'In your last run the nodes told each other too little to ask about. Grade a program whose nodes talk.'

@@ -7,18 +7,18 @@ import { renderDependencies, renderTaskOrder } from '../../ui/text/study/task-or
 import type { Invocation } from '../command.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../study.ts'
 
-export async function run(call: Invocation): Promise<number> {
-  const { options, context } = call
+export async function run(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
   const { style, print } = context
-  const study = resolveStudyScope(call)
-  const { root, track, task } = study
-  const prerequisites = filterByTask(loadPrerequisites(root, track), study)
+  const scope = resolveStudyScope(invocation)
+  const { root, track, task } = scope
+  const prerequisites = filterByTask(loadPrerequisites(root, track), scope)
   if (options.json) {
-    const tasks = (task === undefined ? allTasks(track) : [task]).map((one) => jsonTask(one, track))
-    print(JSON.stringify({ prerequisites, tasks }, null, 2))
+    const tasks = (task === undefined ? allTasks(track) : [task]).map((entry) => taskToJson(entry, track))
+    context.printJson({ prerequisites, tasks })
     return 0
   }
-  await printEntries(prerequisites, renderPrerequisite, call)
+  await printEntries(prerequisites, renderPrerequisite, invocation)
   const tasks = allTasks(track)
   print(
     '',
@@ -28,9 +28,9 @@ export async function run(call: Invocation): Promise<number> {
   return 0
 }
 
-/** `buildsOn` is what it names itself, `ground` that and all below. */
-function jsonTask(task: Task, track: Track) {
+/** `buildsOn` lists the direct dependencies, and `ground` the transitive ones. */
+function taskToJson(task: Task, track: Track) {
   const { number, slug, title, builds } = task
-  const ground = findDependencies(task, allTasks(track))
-  return { task: number, slug, title, optional: isOptional(task), buildsOn: builds, ground }
+  const dependencies = findDependencies(task, allTasks(track))
+  return { task: number, slug, title, optional: isOptional(task), buildsOn: builds, ground: dependencies }
 }

@@ -1,64 +1,64 @@
 import { resolve } from 'node:path'
 import { loadTrack } from '../../course/track/load.ts'
+import { resolveTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
+import { requireWorkspace } from '../../course/workspace/learner.ts'
+import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import type { GradeResult } from '../../grading/grade/grade.ts'
 import { parseRunId } from '../../grading/grade/run-id.ts'
+import { findLastGradedTask, loadLastResult } from '../../grading/submission/saved-runs.ts'
 import { bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderPage } from '../../ui/html/page.ts'
 import { renderReportSection } from '../../ui/html/report-section.ts'
 import { formatPath } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
-import { requireWorkspace } from '../learner.ts'
 import { resolveRun } from '../resolve-run.ts'
-import { resolveTask } from '../resolve-task.ts'
-import { findLastGradedTask, loadLastResult } from '../saved-runs.ts'
-import { writeGeneratedFile } from '../user-files.ts'
 
-export async function run(call: Invocation): Promise<number> {
-  const { options, context } = call
+export async function run(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
   const { out } = options
-  if (out !== undefined && !/\.html?$/i.test(out)) throw new UserError('no-page', notAPage(out))
-  const { report, featuredRun } = await requested(call)
+  if (out !== undefined && !/\.html?$/i.test(out))
+    throw new UserError('no-page', `--out must end in .html, but got "${out}".`)
+  const { report, featuredRun } = await loadResult(invocation)
   const { title } = resolveTask(report.task, context)
   const html = renderPage(pageTitle, [
     renderReportSection({ title, report, featuredRun, fileArg: options.file }),
   ])
-  const file = resolve(context.cwd, out ?? `${idOf(call.args) ?? report.task}.html`)
+  const file = resolve(context.cwd, out ?? `${getRunId(invocation.args) ?? report.task}.html`)
   writeGeneratedFile(file, html, marker)
   context.print(`Wrote ${formatPath(file, context.cwd)}.`)
   return 0
 }
 
-/** A run is run again for its verdict; of a task it is what the last grading kept. */
-async function requested(call: Invocation): Promise<Pick<GradeResult, 'report' | 'featuredRun'>> {
-  const { args, options, context } = call
+/** Reruns the given run ID, or loads the saved result of the given task. */
+async function loadResult(invocation: Invocation): Promise<Pick<GradeResult, 'report' | 'featuredRun'>> {
+  const { args, options, context } = invocation
   const [name] = args
-  if (idOf(args) !== undefined) return (await resolveRun(call)).rerun()
-  if (options.file !== undefined) throw new UserError('no-run', whichRun(options.file))
+  if (getRunId(args) !== undefined) return (await resolveRun(invocation)).rerun()
+  if (options.file !== undefined)
+    throw new UserError('no-run', '--file requires a run ID. `npx workbench grade` lists the failed runs.')
   const workspace = requireWorkspace(context)
   const task =
     name === undefined
       ? findLastGradedTask(loadTrack(findPackageRoot()).tasks, workspace)
       : resolveTask(name, context).number
   const result = task === undefined ? undefined : loadLastResult(task, workspace)
-  if (result === undefined) throw new UserError('not-graded', notGraded(task))
+  if (result === undefined)
+    throw new UserError(
+      'not-graded',
+      `Nothing to report yet. First run: npx workbench grade ${task ?? '1.1'}`,
+    )
   const { file, programHash } = result.report
-  if (hashBundle(await bundleProgram(file)) !== programHash) context.notify(hasChanged)
+  if (hashBundle(await bundleProgram(file)) !== programHash)
+    context.notify('The program has changed since it was graded. The report shows the earlier version.')
   return result
 }
 
-/** The id of the run that was asked for, if it was not a task. */
-function idOf([name = '']: string[]): string | undefined {
+function getRunId([name = '']: string[]): string | undefined {
   return parseRunId(name) && name
 }
 
 const pageTitle = 'Gossip Workbench'
 /** Every report contains this, including reports from earlier versions. */
 const marker = `<link rel="icon" href="data:,">\n<title>${pageTitle}</title>`
-const notAPage = (out: string) => `"${out}" should end in .html, because the report is an HTML page.`
-const notGraded = (task = '1.1') =>
-  `There is no grading to show yet. Grade your program first: npx workbench grade ${task}`
-const whichRun = (file: string) =>
-  `Say which run of ${file} to show; \`npx workbench grade\` names those that failed.`
-const hasChanged = 'The program has changed since it was graded; the page shows it as it was.'

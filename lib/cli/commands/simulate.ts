@@ -1,66 +1,78 @@
 import { setImmediate } from 'node:timers/promises'
+import { reproduceDemers } from '../../demos/epidemic/reproduce-demers.ts'
 import { createRng } from '../../simulator/random.ts'
+import { demersPaper } from '../../theory/epidemic/demers.ts'
 import type { EpidemicConfig, EpidemicResult } from '../../theory/epidemic/epidemic.ts'
+import { assumedPaperRuns } from '../../theory/epidemic/paper-comparison.ts'
 import type { RumorConfig } from '../../theory/epidemic/rumor.ts'
 import { iterateEpidemic } from '../../theory/epidemic/run-epidemic.ts'
 import { RumorSimulation } from '../../theory/epidemic/run-rumor.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
-import { reproduceDemers } from '../reproduce-demers.ts'
 import { parseSimulationRequest } from '../simulation-request.ts'
 
-/** Unless another is asked for. */
-const usualSeed = 1
-/** Beyond, nobody reads who learned from whom. */
-const mostListed = 1000
+/** The JSON output omits per-node details for larger clusters. */
+const maxListedNodes = 1000
 
 export async function run({ options, context }: Invocation): Promise<number> {
   const simulation = parseSimulationRequest(options)
-  const { seed = usualSeed, json = false } = options
+  const { seed = 1, json = false } = options
   switch (simulation.kind) {
     case 'epidemic':
-      await spread(simulation.epidemic, seed, json, context)
+      await printEpidemic(simulation.epidemic, seed, json, context)
       break
     case 'rumor':
-      await spreadRumor(simulation.rumor, seed, json, context)
+      await printRumor(simulation.rumor, seed, json, context)
       break
     case 'demers':
-      await reproduceDemers(simulation.runs, seed, json, context)
+      await printDemers(simulation.runs, seed, json, context)
       break
   }
   return 0
 }
 
-async function spread(
+async function printEpidemic(
   epidemic: EpidemicConfig,
   seed: number,
   json: boolean,
   context: CliContext,
 ): Promise<void> {
-  const course = await finish(iterateEpidemic(epidemic, createRng(seed, 'epidemic')), context)
-  if (json) context.print(JSON.stringify(jsonEpidemic(epidemic, seed, course), null, 2))
+  const result = await runToCompletion(iterateEpidemic(epidemic, createRng(seed, 'epidemic')), context)
+  if (json) context.printJson(epidemicToJson(epidemic, seed, result))
   else {
     const { renderEpidemic } = await import('../../ui/text/epidemic/epidemic-text.ts')
-    context.print(...renderEpidemic(epidemic, seed, course, context.style))
+    context.print(...renderEpidemic(epidemic, seed, result, context.style))
   }
 }
 
-async function spreadRumor(
+async function printRumor(
   rumor: RumorConfig,
   seed: number,
   json: boolean,
   context: CliContext,
 ): Promise<void> {
-  const course = await finish(new RumorSimulation(rumor).cycles(createRng(seed, 'rumor')), context)
-  if (json) context.print(JSON.stringify({ ...rumor, seed, ...course }, null, 2))
+  const result = await runToCompletion(new RumorSimulation(rumor).cycles(createRng(seed, 'rumor')), context)
+  if (json) context.printJson({ ...rumor, seed, ...result })
   else {
     const { renderRumor } = await import('../../ui/text/epidemic/rumor-text.ts')
-    context.print(...renderRumor(rumor, seed, course, context.style))
+    context.print(...renderRumor(rumor, seed, result, context.style))
   }
 }
 
-/** Goes on to the end, looking after each step whether somebody has interrupted. */
-async function finish<Result>(steps: Generator<void, Result>, { signal }: CliContext): Promise<Result> {
+async function printDemers(runs: number, seed: number, json: boolean, context: CliContext): Promise<void> {
+  const rowCount = demersPaper.tables.flatMap(({ rows }) => rows).length
+  context.notify(`Simulating ${rowCount} rows of ${runs} runs each. Use --trials to change the run count.`)
+  const result = await reproduceDemers(runs, seed, context.signal)
+  if (json) return context.printJson({ paper: 'demers', ...result })
+  const { renderDemersTables } = await import('../../ui/text/epidemic/demers-text.ts')
+  context.print(...renderDemersTables({ ...result, assumedRuns: assumedPaperRuns }, context.style))
+}
+
+/** Yields to the event loop between steps, so that Ctrl-C can interrupt. */
+async function runToCompletion<Result>(
+  steps: Generator<void, Result>,
+  { signal }: CliContext,
+): Promise<Result> {
   for (;;) {
     const { done, value } = steps.next()
     if (done) return value
@@ -69,25 +81,28 @@ async function finish<Result>(steps: Generator<void, Result>, { signal }: CliCon
   }
 }
 
-function jsonEpidemic(
+function epidemicToJson(
   { rounds: _, mode, ...epidemic }: EpidemicConfig,
   seed: number,
-  course: EpidemicResult,
+  result: EpidemicResult,
 ) {
-  const { informed, messages } = course
+  const { informed, messages } = result
   const alive = epidemic.nodes - epidemic.crashed
   return {
-    ...{ model: mode, ...epidemic, seed, rounds: informed.length - 1 },
+    model: mode,
+    ...epidemic,
+    seed,
+    rounds: informed.length - 1,
     informed: informed.at(-1),
     coverage: (informed.at(-1) ?? 0) / alive,
     messages: messages.at(-1),
-    byRound: informed.map((number, round) => ({ round, informed: number, messages: messages[round] })),
-    ...(epidemic.nodes <= mostListed && { learned: learnedBy(course) }),
+    byRound: informed.map((count, round) => ({ round, informed: count, messages: messages[round] })),
+    ...(epidemic.nodes <= maxListedNodes && { learned: listInfections(result) }),
   }
 }
 
-/** By node, in which round it learned and from whom; the source from nobody. */
-function learnedBy({ learnedIn, from }: EpidemicResult) {
+/** Lists each informed node with the round and the sender that informed it. The source has no sender. */
+function listInfections({ learnedIn, from }: EpidemicResult) {
   return Array.from(learnedIn, (round, node) => ({
     node,
     round,

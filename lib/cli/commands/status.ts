@@ -2,6 +2,7 @@ import { loadTrack } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
+import { buildTrackEntries, type Learner, requireLearner } from '../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../course/workspace/progress.ts'
 import { readAttempts } from '../../course/workspace/record.ts'
 import { taskFilePath } from '../../course/workspace/workspace.ts'
@@ -10,7 +11,6 @@ import { formatPath, pluralize, wrapIndented } from '../../ui/text/text.ts'
 import { formatTrackSummary, renderTaskLine, type TrackEntry } from '../../ui/text/track-text.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
-import { buildTrackEntries, type Learner, requireLearner } from '../learner.ts'
 
 export async function run({ context }: Invocation): Promise<number> {
   const { style, print } = context
@@ -21,27 +21,30 @@ export async function run({ context }: Invocation): Promise<number> {
   print(...wrapIndented('', formatTrackSummary(entries), style.width), '')
   for (const entry of entries) {
     print(renderTaskLine(entry, style))
-    for (const line of details(entry.task, learner, context))
+    for (const line of describeProgress(entry.task, learner, context))
       print(...wrapIndented('      ', line, style.width))
   }
   const next = entries.find(({ status }) => status !== 'passed')
-  print('', ...wrapIndented('Next: ', next === undefined ? allPassed : nextStep(next), style.width))
+  print(
+    '',
+    ...wrapIndented('Next: ', next === undefined ? allPassedMessage : suggestCommand(next), style.width),
+  )
   return 0
 }
 
-function details(task: Task, { workspace, progress }: Learner, { cwd }: CliContext): string[] {
+function describeProgress(task: Task, { workspace, progress }: Learner, { cwd }: CliContext): string[] {
   const { attempts, hintsSeen } = getTaskProgress(progress, task)
   const last = readAttempts(workspace, task.number).at(-1)
-  const outcome = last === undefined ? '' : `, the last: ${formatVerdictLabel(last.verdict)}`
+  const outcome = last === undefined ? '' : ` (latest: ${formatVerdictLabel(last.verdict)})`
   return [
     formatPath(taskFilePath(workspace, task), cwd),
     `${pluralize(attempts, 'attempt')}${outcome}; ${hintsSeen.length} of ${pluralize(readTaskHints(task).length, 'hint')} seen`,
   ]
 }
 
-function nextStep({ task: { number }, status }: TrackEntry): string {
+function suggestCommand({ task: { number }, status }: TrackEntry): string {
   return status === 'new' ? `npx workbench show ${number}` : `npx workbench grade ${number}`
 }
 
-const allPassed =
-  'you have passed every task. `npx workbench grade --all` shows which stars can still be won.'
+const allPassedMessage =
+  "you've passed every task. `npx workbench grade --all` shows the stars you can still earn."

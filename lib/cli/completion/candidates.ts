@@ -2,41 +2,43 @@ import { readdirSync } from 'node:fs'
 import { type OptionHandler, RootCommand } from '@bomb.sh/tab'
 import { allTasks, loadTrack } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
+import { locateWorkspace } from '../../course/workspace/learner.ts'
 import { statePath } from '../../course/workspace/workspace.ts'
 import { parseRunId } from '../../grading/grade/run-id.ts'
 import { commands } from '../commands.ts'
-import { locateWorkspace } from '../learner.ts'
 import { type OptionName, optionSpecs } from '../options.ts'
 import { captureConsoleLog } from './capture-console.ts'
 
 /**
- * What may stand in the place of the last of these words, as lines that the scripts of the shells read. The words are
- * those behind "workbench", and the last one is empty where a new one begins.
+ * Completes the last of `words`, in the line format that the shell scripts read. `words` are the arguments after
+ * "workbench". The last one is empty when the cursor starts a new word.
  */
 export function listCompletions(words: string[], cwd: string): string[] {
-  if (isFile(words)) return [byShell]
+  if (expectsPath(words)) return [completeFilesDirective]
   const root = new RootCommand()
   const current = words.at(-1) ?? ''
   for (const { name, summary, arguments: operands = '', options } of commands) {
     const command = root.command(name, summary)
     for (const option of options) {
       const { flags, help, choices: values = [] } = optionSpecs[option]
-      const offer: OptionHandler = (complete) => {
-        const offered = /<task/.test(flags) ? tasks(current) : values.map((value) => ({ value, what: '' }))
-        for (const { value, what } of offered) complete(value, what)
+      const handler: OptionHandler = (complete) => {
+        const candidates = /<task/.test(flags)
+          ? listTasks(current)
+          : values.map((value) => ({ value, description: '' }))
+        for (const { value, description } of candidates) complete(value, description)
       }
-      // One that has no handler counts as one that takes no value.
-      if (flags.includes('<')) command.option(longName(option), help, offer)
+      // The library treats an option without a handler as a boolean flag.
+      if (flags.includes('<')) command.option(longName(option), help, handler)
       else command.option(longName(option), help)
     }
-    const offered = () => [
-      ...(/task|run\]/.test(operands) ? tasks(current) : []),
-      ...(/run/.test(operands) ? runs(cwd) : []),
+    const listCandidates = () => [
+      ...(/task|run\]/.test(operands) ? listTasks(current) : []),
+      ...(/run/.test(operands) ? listSavedRuns(cwd) : []),
     ]
     command.argument(
       operands,
       (complete) => {
-        for (const { value, what } of offered()) complete(value, what)
+        for (const { value, description } of listCandidates()) complete(value, description)
       },
       operands.includes('...'),
     )
@@ -44,41 +46,39 @@ export function listCompletions(words: string[], cwd: string): string[] {
   return captureConsoleLog(() => root.parse([...words]))
 }
 
-type Candidate = { value: string; what: string }
+type Candidate = { value: string; description: string }
 
-/** By number; by name for somebody who has begun one. */
-function tasks(current: string): Candidate[] {
+/** Offers slugs if the user has typed a letter, and task numbers otherwise. */
+function listTasks(current: string): Candidate[] {
   return allTasks(loadTrack(findPackageRoot())).map(({ number, slug, title }) => ({
     value: /^[a-z]/.test(current) ? slug : number,
-    what: title,
+    description: title,
   }))
 }
 
-/** Those that gradings kept. */
-function runs(cwd: string): Candidate[] {
+function listSavedRuns(cwd: string): Candidate[] {
   const workspace = locateWorkspace(cwd)
   if (workspace === undefined) return []
   try {
     const names = readdirSync(statePath(workspace, 'runs')).map((name) => name.replace(/\.json$/, ''))
-    return names.filter(parseRunId).map((value) => ({ value, what: 'a run that failed' }))
+    return names.filter(parseRunId).map((value) => ({ value, description: 'saved run' }))
   } catch {
-    // Nothing has been graded there.
+    // The folder doesn't exist until a task is graded.
     return []
   }
 }
 
-/** Whether a file or a folder is asked for, which shells know best. */
-function isFile(words: string[]): boolean {
-  const [before = '', current = ''] = words.slice(-2)
+function expectsPath(words: string[]): boolean {
+  const [previous = '', current = ''] = words.slice(-2)
   const command = commands.find(({ name }) => name === words[0])
-  const option = command?.options.find((name) => `--${longName(name)}` === before)
-  const asked = option === undefined ? (command?.arguments ?? '') : optionSpecs[option].flags
-  return words.length > 1 && !current.startsWith('-') && /<(program|file|folder|csv|command)/.test(asked)
+  const option = command?.options.find((name) => `--${longName(name)}` === previous)
+  const syntax = option === undefined ? (command?.arguments ?? '') : optionSpecs[option].flags
+  return words.length > 1 && !current.startsWith('-') && /<(program|file|folder|csv|command)/.test(syntax)
 }
 
 function longName(option: OptionName): string {
   return /^--([\w-]+)/.exec(optionSpecs[option].flags)?.[1] ?? option
 }
 
-/** The library's word for "complete a file's name". */
-const byShell = ':0'
+/** Tells the shell to use its own file name completion. */
+const completeFilesDirective = ':0'

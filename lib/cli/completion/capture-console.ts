@@ -1,10 +1,10 @@
-/** The lines that something writes to the console, which is all that the library for completion does. */
-export function captureConsoleLog(work: () => void): string[] {
+/** Returns the lines that `callback` logs. The completion library can only write its results to the console. */
+export function captureConsoleLog(callback: () => void): string[] {
   const { console } = globalThis
   const lines: string[] = []
   globalThis.console = { ...console, log: (text: string) => lines.push(text) }
   try {
-    work()
+    callback()
   } finally {
     globalThis.console = console
   }

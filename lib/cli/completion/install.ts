@@ -2,37 +2,36 @@ import { appendFileSync, existsSync, readFileSync, rmSync, statSync, truncateSyn
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
-import type { Environment } from '../context.ts'
-import { isGeneratedFile, writeAtomically, writeGeneratedFile } from '../user-files.ts'
+import { isGeneratedFile, writeAtomically, writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import type { Shell } from './scripts.ts'
 
-/** Where a shell's script lies, and the file that has to name it, if the shell doesn't look there by itself. */
-type Places = { script: string; startUp?: string }
+/** `rcFile` has to source the script. fish doesn't need one, because it loads conf.d automatically. */
+type InstallPaths = { script: string; rcFile?: string }
 
-/** Puts a script where the shell reads it whenever it starts. Returns what was changed, a sentence each. */
-export function installCompletion(shell: Shell, text: string, env: Environment): string[] {
-  const { script, startUp } = placesOf(shell, env)
+/** Installs the script so that the shell loads it on startup. Returns a message for each change. */
+export function installCompletion(shell: Shell, text: string, env: NodeJS.ProcessEnv): string[] {
+  const { script, rcFile } = getInstallPaths(shell, env)
   writeGeneratedFile(script, text, marker)
   const changes = [`Wrote ${script}.`]
-  if (startUp === undefined) return changes
-  const lines = readLines(startUp)
-  const line = lineFor(script)
+  if (rcFile === undefined) return changes
+  const lines = readLines(rcFile)
+  const line = buildSourceLine(script)
   if (lines.includes(toLatin1(line))) return changes
   // A missing final newline stays missing, so that uninstalling restores the exact bytes.
-  withDiskErrors(startUp, () => appendOrRollBack(startUp, lines.at(-1) === '' ? `${line}\n` : `\n${line}`))
-  return [...changes, `Added a line to ${startUp}, which reads it: ${line}`]
+  withDiskErrors(rcFile, () => appendOrRollBack(rcFile, lines.at(-1) === '' ? `${line}\n` : `\n${line}`))
+  return [...changes, `Added a line to ${rcFile}: ${line}`]
 }
 
-/** Takes back what \`install\` did; returns what was changed, which may be nothing. */
-export function uninstallCompletion(shell: Shell, env: Environment): string[] {
-  const { script, startUp } = placesOf(shell, env)
+/** Undoes `installCompletion`. Returns a message for each change. */
+export function uninstallCompletion(shell: Shell, env: NodeJS.ProcessEnv): string[] {
+  const { script, rcFile } = getInstallPaths(shell, env)
   const changes: string[] = []
-  const lines = startUp === undefined ? [] : readLines(startUp)
-  const line = toLatin1(lineFor(script))
-  if (startUp !== undefined && lines.includes(line)) {
+  const lines = rcFile === undefined ? [] : readLines(rcFile)
+  const line = toLatin1(buildSourceLine(script))
+  if (rcFile !== undefined && lines.includes(line)) {
     const rest = lines.filter((other) => other !== line).join('\n')
-    withDiskErrors(startUp, () => writeAtomically(startUp, Buffer.from(rest, 'latin1')))
-    changes.push(`Took the line out of ${startUp}.`)
+    withDiskErrors(rcFile, () => writeAtomically(rcFile, Buffer.from(rest, 'latin1')))
+    changes.push(`Removed the line from ${rcFile}.`)
   }
   if (isGeneratedFile(script, marker)) {
     withDiskErrors(script, () => rmSync(script))
@@ -41,16 +40,16 @@ export function uninstallCompletion(shell: Shell, env: Environment): string[] {
   return changes
 }
 
-function placesOf(
+function getInstallPaths(
   shell: Shell,
-  { HOME = homedir(), XDG_DATA_HOME, XDG_CONFIG_HOME, ZDOTDIR }: Environment,
-): Places {
+  { HOME = homedir(), XDG_DATA_HOME, XDG_CONFIG_HOME, ZDOTDIR }: NodeJS.ProcessEnv,
+): InstallPaths {
   const data = join(XDG_DATA_HOME || join(HOME, '.local', 'share'), 'gossip-workbench')
   switch (shell) {
     case 'bash':
-      return { script: join(data, 'completion.bash'), startUp: join(HOME, '.bashrc') }
+      return { script: join(data, 'completion.bash'), rcFile: join(HOME, '.bashrc') }
     case 'zsh':
-      return { script: join(data, 'completion.zsh'), startUp: join(ZDOTDIR || HOME, '.zshrc') }
+      return { script: join(data, 'completion.zsh'), rcFile: join(ZDOTDIR || HOME, '.zshrc') }
     case 'fish':
       return {
         script: join(XDG_CONFIG_HOME || join(HOME, '.config'), 'fish', 'conf.d', 'gossip-workbench.fish'),
@@ -78,5 +77,5 @@ function appendOrRollBack(file: string, text: string): void {
 /** Part of a function name in every version of the scripts. */
 const marker = '_workbench_npx'
 
-/** Nothing is said where the script is gone, or another program has defined the same as it. */
-const lineFor = (script: string) => `source '${script.replaceAll("'", "'\\''")}' 2> /dev/null`
+/** Discards errors, so that a deleted script or a conflicting definition doesn't clutter every new shell. */
+const buildSourceLine = (script: string) => `source '${script.replaceAll("'", "'\\''")}' 2> /dev/null`

@@ -5,19 +5,22 @@ export const shells = ['bash', 'zsh', 'fish'] as const
 export type Shell = (typeof shells)[number]
 
 /**
- * What a shell has to read so that it completes "workbench" and "npx workbench". `program` is how to start the
- * workbench: npx itself would take longer than anybody waits for a word.
+ * Builds the script that completes "workbench" and "npx workbench". `program` is the command that starts the
+ * workbench directly, because npx is too slow to run on every Tab press.
  */
 export function buildCompletionScript(shell: Shell, program: string[]): string {
   const command = program.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ')
-  const own = { bash: forBash, zsh: forZsh, fish: forFish }[shell].replace('WORKBENCH', () => command)
+  const customScript = { bash: bashTemplate, zsh: zshTemplate, fish: fishTemplate }[shell].replace(
+    'WORKBENCH',
+    () => command,
+  )
   // The library's bash and zsh scripts pass typed text to `eval`, so only its fish script is safe to use.
-  const library = shell === 'fish' ? captureConsoleLog(() => script(shell, 'workbench', command)) : []
-  return [...library, own].join('\n')
+  const libraryScript = shell === 'fish' ? captureConsoleLog(() => script(shell, 'workbench', command)) : []
+  return [...libraryScript, customScript].join('\n')
 }
 
 // `workbench complete` prints a "value<Tab>description" line per candidate, then ":0" to request file names or ":4".
-const forBash = `
+const bashTemplate = `
 __workbench_complete() {
     local word value args=()
     # Bash splits --option=value into three words.
@@ -47,7 +50,7 @@ __workbench_npx() {
 complete -o default -F __workbench_npx npx
 `
 
-const forZsh = `#compdef workbench
+const zshTemplate = `#compdef workbench
 (( $+functions[compdef] )) || { autoload -Uz compinit && compinit }
 
 _workbench() {
@@ -76,7 +79,7 @@ _workbench_npx() {
 compdef _workbench_npx npx
 `
 
-const forFish = `
+const fishTemplate = `
 function __workbench_npx
     set -l words (commandline -opc)
     set -l current (commandline -ct)

@@ -3,18 +3,19 @@ import { runCommandLine } from '../../../lib/cli/command-line.ts'
 import { createContext } from '../../../lib/cli/context.ts'
 import { toCliFailure } from '../../../lib/cli/failure.ts'
 import { OutputStream } from '../../../lib/cli/output.ts'
+import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import { version } from '../../../package.json'
 import type { CommandResult } from '../workbench.ts'
 
-/** What lib/cli/main.ts does, without a process of its own. */
+/** An in-process version of lib/cli/main.ts that captures the output. */
 export async function run(argv: string[], cwd: string, env: NodeJS.ProcessEnv): Promise<CommandResult> {
-  const ended: CommandResult = { code: null, stdout: '', stderr: '' }
-  const output = (name: 'stdout' | 'stderr') =>
+  const result: CommandResult = { code: null, stdout: '', stderr: '' }
+  const capture = (name: 'stdout' | 'stderr') =>
     new OutputStream(
       () =>
         new Writable({
           write(text, _, done) {
-            ended[name] += text
+            result[name] += text
             done()
           },
         }),
@@ -23,8 +24,8 @@ export async function run(argv: string[], cwd: string, env: NodeJS.ProcessEnv): 
   const context = createContext(
     { env, cwd: () => cwd, stdout: process.stdout },
     {
-      out: output('stdout'),
-      err: output('stderr'),
+      out: capture('stdout'),
+      err: capture('stderr'),
       interruption: {
         signal: new AbortController().signal,
         interrupted: new Promise(() => {}),
@@ -34,12 +35,13 @@ export async function run(argv: string[], cwd: string, env: NodeJS.ProcessEnv): 
     },
   )
   try {
-    ended.code = await runCommandLine(argv, version, context)
+    result.code = await runCommandLine(argv, version, context)
   } catch (error) {
     const { exitCode, message } = toCliFailure(error, { version, argv })
     context.notify(message)
-    ended.code = exitCode
+    result.code = exitCode
+    if (error instanceof UserError) result.errorCode = error.code
   }
   for (const cleanUp of cleanUps) cleanUp()
-  return ended
+  return result
 }

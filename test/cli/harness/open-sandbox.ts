@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 
-// Takes the place of lib/cli/open-sandbox.ts: all commands share one warm sandbox, which ends with this process.
+// Replaces lib/cli/open-sandbox.ts in the test bundle, so that all commands reuse one warm sandbox.
 
 let shared: Sandbox | undefined
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { expect, inject, it } from 'vitest'
-import { getWorkspaceSubmission } from '../../../lib/cli/submission.ts'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
+import { getWorkspaceSubmission } from '../../../lib/course/workspace/submission.ts'
 
 it('grading in a workspace that was moved says so, and does not advise a reset', () => {
   const task = loadTrack(findPackageRoot()).tasks[0] as Task

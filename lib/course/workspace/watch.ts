@@ -1,35 +1,32 @@
 import { statSync } from 'node:fs'
 
-/** What is written in several steps, as editors do, counts as one change. */
-const quietMs = 100
+/** Editors often save in several writes, which should count as one change. */
+const debounceMs = 100
 
-/**
- * Calls `onChange` after each change of a file, also when it is replaced, goes or comes back. Resolves when it is
- * watching, to the function that ends it.
- */
+/** Calls `onChange` when a file is modified, replaced, deleted or recreated. Resolves to a stop function once ready. */
 async function watchFile(file: string, onChange: () => void): Promise<() => void> {
   try {
-    return await watchWith(file, onChange, { usePolling: false })
+    return await createWatcher(file, onChange, { usePolling: false })
   } catch {
-    // The system has no watchers left to give: look at the file again and again instead.
-    return watchWith(file, onChange, { usePolling: true })
+    // Fall back to polling if the OS has run out of file watchers.
+    return createWatcher(file, onChange, { usePolling: true })
   }
 }
 
 /** Like `watchFile`, for a caller that can't wait: a change made while the watcher starts is reported once it's ready. */
 export function startWatching(file: string, onChange: () => void): () => void {
   let stopped = false
-  const tell = () => stopped || onChange()
-  const before = versionOf(file)
-  const watching = watchFile(file, tell)
-  void watching.then(() => versionOf(file) === before || tell())
+  const notify = () => stopped || onChange()
+  const before = getFingerprint(file)
+  const ready = watchFile(file, notify)
+  void ready.then(() => getFingerprint(file) === before || notify())
   return () => {
     stopped = true
-    void watching.then((stop) => stop())
+    void ready.then((stop) => stop())
   }
 }
 
-function versionOf(file: string): string {
+function getFingerprint(file: string): string {
   try {
     const { mtimeMs, size } = statSync(file)
     return `${mtimeMs} ${size}`
@@ -38,13 +35,13 @@ function versionOf(file: string): string {
   }
 }
 
-async function watchWith(
+async function createWatcher(
   file: string,
   onChange: () => void,
-  how: { usePolling: boolean },
+  options: { usePolling: boolean },
 ): Promise<() => void> {
   const { watch } = await import('chokidar')
-  const watcher = watch(file, { ...how, ignoreInitial: true })
+  const watcher = watch(file, { ...options, ignoreInitial: true })
   let timer: NodeJS.Timeout | undefined
   const stop = () => {
     clearTimeout(timer)
@@ -52,7 +49,7 @@ async function watchWith(
   }
   watcher.on('all', (event) => {
     clearTimeout(timer)
-    if (event === 'add' || event === 'change' || event === 'unlink') timer = setTimeout(onChange, quietMs)
+    if (event === 'add' || event === 'change' || event === 'unlink') timer = setTimeout(onChange, debounceMs)
   })
   try {
     await new Promise<void>((resolve, reject) => watcher.once('ready', resolve).on('error', reject))
@@ -63,7 +60,7 @@ async function watchWith(
   return stop
 }
 
-/** Goes on once at first and then after each change, until nobody wants more. Changes meanwhile count as one. */
+/** Yields once immediately, then after each change. Changes made while the consumer is busy are coalesced. */
 export async function* watchChanges(file: string): AsyncGenerator<void> {
   let changed = true
   let wake = () => {}

@@ -14,16 +14,19 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { withDiskErrors } from '../course/workspace/disk-error.ts'
-import { ensureFolder } from '../course/workspace/ensure-folder.ts'
-import { UserError } from '../simulator/protocol/user-error.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { withDiskErrors } from './disk-error.ts'
+import { ensureFolder } from './ensure-folder.ts'
 
 /** Writes a generated file. An existing file is replaced only if it contains `marker`, which identifies it as ours. */
 export function writeGeneratedFile(file: string, text: string, marker: string): void {
   withDiskErrors(file, () => {
     ensureFolder(dirname(file))
     if (lstatSync(file, { throwIfNoEntry: false }) && !isGeneratedFile(file, marker))
-      throw new UserError('file-exists', unrelatedFile(file))
+      throw new UserError(
+        'file-exists',
+        `Can't write ${file}: it already exists, and this command didn't create it. Move or delete it, then try again.`,
+      )
     writeAtomically(file, text)
   })
 }
@@ -53,6 +56,3 @@ export function writeAtomically(file: string, data: string | Buffer): void {
     rmSync(temporary, { force: true })
   }
 }
-
-const unrelatedFile = (file: string) =>
-  `Can't write ${file}: it already exists, and this command didn't create it. Move or delete it, then try again.`

@@ -1,0 +1,58 @@
+import type { CliCommand } from '../command.ts'
+
+export const debugCommands: CliCommand[] = [
+  {
+    name: 'replay',
+    arguments: '<run>',
+    summary: 'rerun a failed run',
+    examples: {
+      'replay 1.1-ring-of-6-s1001': 'a run from a report',
+      'replay 1.1-ring-of-6-s1001 --file a.js': 'with another file',
+    },
+    description:
+      "Runs your current program through a saved run, checks it, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID.",
+    options: ['file'],
+    load: () => import('../commands/replay.ts'),
+  },
+  {
+    name: 'trace',
+    arguments: '<run>',
+    summary: 'draw a run as a space-time diagram',
+    examples: {
+      'trace 1.1-ring-of-6-s1001-min': 'a run from a report',
+      'trace 1.1-ring-of-6-s1001 --file a.js': 'with another file',
+    },
+    description:
+      "Draws a run with one column per node, time flowing down, and an arrow for each delivered or dropped message. If your program has changed since the run was saved, it's rerun first.",
+    options: ['file'],
+    load: () => import('../commands/trace.ts'),
+  },
+  {
+    name: 'report',
+    arguments: '[run]',
+    summary: 'write an HTML report of a failure',
+    examples: {
+      report: 'your latest result',
+      'report 1.1 --out why.html': "a task's latest result",
+      'report 1.1-ring-of-6-s1001-min': 'a specific run',
+    },
+    description:
+      'Writes a self-contained HTML file with the verdict, the explanation, and the run on a time slider. Takes a run ID or a task, and defaults to the task you graded last.',
+    options: ['out', 'file'],
+    load: () => import('../commands/report.ts'),
+  },
+  {
+    name: 'explore',
+    arguments: '<task>',
+    summary: 'model-check your program on small clusters',
+    examples: {
+      'explore 4.1': 'search for 10 seconds',
+      'explore 4.1 --nodes 3 --faults 1': 'only these sizes',
+      'explore 4.1 --file a.js': 'another file',
+    },
+    description:
+      'Grading samples a few schedules. This command tries all of them, smallest clusters first: every ordering of messages, drops, delays, duplicates, partitions and client requests. It prints the shortest failing schedule, which `replay` and `trace` can open, or the sizes it verified. Exits with 1 if it finds a failure, and 0 otherwise.',
+    options: ['nodes', 'values', 'faults', 'seconds', 'file', 'json'],
+    load: () => import('../commands/explore.ts'),
+  },
+]

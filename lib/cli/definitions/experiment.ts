@@ -1,0 +1,98 @@
+import type { CliCommand } from '../command.ts'
+
+export const experimentCommands: CliCommand[] = [
+  {
+    name: 'fanout',
+    summary: 'calculate the fanout a cluster needs',
+    examples: {
+      'fanout --nodes 25 --target 0.99 --rounds 5': 'minimum fanout',
+      'fanout --nodes 25 --target 0.99 --rounds 5 --json': 'as JSON',
+      'fanout --guess 100': 'a quiz',
+    },
+    description:
+      'Calculates the smallest fanout that reaches every live node with the target probability, exactly or within a stated error bound, and compares it with textbook formulas. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
+    options: [
+      'guess',
+      'nodes',
+      'target',
+      'rounds',
+      'loss',
+      'crashed',
+      'model',
+      'solve',
+      'fanout',
+      'trials',
+      'seed',
+      'json',
+    ],
+    load: () => import('../commands/fanout.ts'),
+  },
+  {
+    name: 'simulate',
+    summary: 'simulate an epidemic in a cluster',
+    examples: {
+      'simulate --nodes 12': 'node by node',
+      'simulate --nodes 1000000': 'as a curve',
+      'simulate --nodes 500 --model blind-coin --k 3': 'a rumor',
+      'simulate --reproduce demers': 'the 1987 tables',
+    },
+    description:
+      'Spreads a message using the --model push, pull, push-pull or once (each node forwards once). In the rumor-mongering models, nodes eventually stop spreading it: feedback-counter, feedback-coin, blind-counter and blind-coin. The same seed gives the same result.',
+    options: [
+      'nodes',
+      'model',
+      'fanout',
+      'k',
+      'pull',
+      'rounds',
+      'loss',
+      'crashed',
+      'seed',
+      'reproduce',
+      'trials',
+      'json',
+    ],
+    load: () => import('../commands/simulate.ts'),
+  },
+  {
+    name: 'compare',
+    arguments: '[comparison...]',
+    summary: 'compare designs side by side',
+    examples: {
+      compare: 'list the comparisons',
+      'compare push-pull': 'push, pull and push-pull',
+      'compare spreading --seed 7': 'with a different seed',
+      'compare --all': 'run every comparison',
+    },
+    description:
+      'Runs alternative designs through the same requests and faults, and prints their cost and fault tolerance. Each comparison is measured live and takes a few seconds. Choose from spreading, push-pull, anti-entropy, forwarding, registry, crdt-sets, lww-vv and seats.',
+    options: ['all', 'seed', 'json'],
+    load: () => import('../commands/compare.ts'),
+  },
+  {
+    name: 'scale',
+    arguments: '<task>',
+    summary: 'chart failure detection time by cluster size',
+    examples: {
+      'scale 5.1': 'your SWIM, with 10 to 200 nodes',
+      'scale 5.1 --nodes 50': 'a quicker run, up to 50 nodes',
+    },
+    description:
+      'Crashes nodes in clusters of increasing size. Charts the time until the first node suspects a crash and until all nodes do, for your program and for all-to-all heartbeats.',
+    options: ['nodes', 'seed', 'file', 'json'],
+    load: () => import('../commands/scale.ts'),
+  },
+  {
+    name: 'lww-demo',
+    summary: 'watch last-writer-wins lose a write',
+    examples: {
+      'lww-demo': 'two clients, with clock skew',
+      'lww-demo --clients 4 --skew 0': 'synchronized clocks',
+      'lww-demo --mine': 'use your own 4.3 and 4.4',
+    },
+    description:
+      'Clients write concurrently to partitioned replicas. The same requests go to a last-writer-wins store and a version-vector store, showing which acknowledged writes are lost and why. It then measures the loss rate over many runs. You can also step through the race in `npx workbench start`.',
+    options: ['clients', 'writes', 'replicas', 'skew', 'seed', 'trials', 'mine', 'json'],
+    load: () => import('../commands/lww-demo.ts'),
+  },
+]

@@ -1,0 +1,101 @@
+import type { CliCommand } from '../command.ts'
+
+export const learnCommands: CliCommand[] = [
+  {
+    name: 'start',
+    summary: 'open the course in the terminal',
+    examples: {
+      start: 'choose, write and grade tasks',
+      'start --inline': 'draw below the prompt',
+    },
+    description:
+      'Opens the enclosing workspace, or creates ./gossip-workspace, and shows the tasks. Without a terminal, it prints the task list instead.',
+    options: ['inline'],
+    load: () => import('../commands/start.ts'),
+  },
+  {
+    name: 'list',
+    summary: 'list the tasks and your progress',
+    examples: {
+      list: 'every task with its status and stars',
+      'list --json': 'as JSON',
+    },
+    description: 'Lists the tasks in order, with your progress in this workspace.',
+    options: ['json'],
+    load: () => import('../commands/list.ts'),
+  },
+  {
+    name: 'show',
+    arguments: '<task>',
+    summary: 'print a task',
+    examples: {
+      'show 1.1': "what to build and how it's graded",
+      'show 1.1 --all': 'with details and background',
+    },
+    description:
+      "Prints a task's messages, diagram and checks. --all adds what each check enforces and where the technique is used.",
+    options: ['all'],
+    load: () => import('../commands/show.ts'),
+  },
+  {
+    name: 'grade',
+    arguments: '[task...]',
+    summary: 'grade your program and explain failures',
+    examples: {
+      'grade 1.1': 'your workspace file',
+      'grade 1.1 --watch': 'regrade on every save',
+      'grade 1.1 --file mine.js': 'another file',
+      'grade 1.1 --bin ./node': 'any executable, in real time',
+      'grade --all --json': 'every task, as JSON',
+      'grade 1.1 --reporter github': 'in CI',
+    },
+    description:
+      "Runs your program on simulated clusters in all of the task's scenarios, and reports the result of each check. With --watch, it regrades on every save, starting with the run that failed. Exits with 0 if the program passes and 1 if it fails.",
+    options: ['all', 'file', 'bin', 'seed', 'watch', 'json', 'reporter'],
+    runsPrograms: true,
+    load: () => import('../commands/grade.ts'),
+  },
+  {
+    name: 'hint',
+    arguments: '<task>',
+    summary: 'show the next hint',
+    examples: {
+      'hint 1.1': 'the next unseen hint',
+      'hint 1.1 --level 2': 'a specific hint',
+    },
+    description:
+      "Shows a hint you haven't seen. Hints about the checks that your last attempt failed come first. The final hint gives away most of the solution.",
+    options: ['level', 'json'],
+    load: () => import('../commands/hint.ts'),
+  },
+  {
+    name: 'status',
+    summary: 'show your progress and the next step',
+    examples: { status: 'attempts, hints and stars for each task' },
+    description: 'Summarizes your progress in the enclosing workspace.',
+    options: [],
+    load: () => import('../commands/status.ts'),
+  },
+  {
+    name: 'solution',
+    arguments: '<task>',
+    summary: 'print the reference solution',
+    examples: {
+      'solution 1.1': 'compare it with yours',
+      'solution 1.1 --spoil': 'see it before you pass',
+    },
+    description: 'Prints the reference solution. You must pass the task first, or use --spoil.',
+    options: ['spoil', 'variants'],
+    load: () => import('../commands/solution.ts'),
+  },
+  {
+    name: 'reset',
+    arguments: '<task>',
+    summary: 'restore the stub and back up your file',
+    examples: { 'reset 1.1': 'start the task over' },
+    description:
+      'Replaces your file with the original stub. Your version is saved next to it as a backup, and your progress is kept.',
+    options: [],
+    load: () => import('../commands/reset.ts'),
+  },
+]

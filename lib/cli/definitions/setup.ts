@@ -1,0 +1,27 @@
+import type { CliCommand } from '../command.ts'
+
+export const setupCommands: CliCommand[] = [
+  {
+    name: 'doctor',
+    summary: 'check your installation',
+    examples: { doctor: 'Node.js, sandbox, workspace, editor and terminal' },
+    description:
+      "Tests everything the workbench depends on and suggests fixes. Exits with 3 if a requirement isn't met.",
+    options: [],
+    load: () => import('../commands/doctor.ts'),
+  },
+  {
+    name: 'completion',
+    arguments: '[shell]',
+    summary: 'set up tab completion',
+    examples: {
+      'completion --install': 'install it for your shell',
+      'completion --uninstall': 'remove it',
+      'completion zsh': 'only print the script',
+    },
+    description:
+      'Completes commands, options, tasks and run IDs in bash, zsh and fish. Lists the files it changes.',
+    options: ['install', 'uninstall'],
+    load: () => import('../commands/completion.ts'),
+  },
+]

@@ -1,0 +1,80 @@
+import type { CliCommand } from '../command.ts'
+
+export const studyCommands: CliCommand[] = [
+  {
+    name: 'concepts',
+    arguments: '[term...]',
+    summary: 'look up a term',
+    examples: {
+      'concepts anti-entropy': 'a definition',
+      concepts: 'list all terms',
+      'concepts --task 2.4': 'the terms for one task',
+    },
+    description: 'Defines a term, and lists the tasks that use it and further reading.',
+    options: ['task', 'all', 'json'],
+    load: () => import('../commands/concepts.ts'),
+  },
+  {
+    name: 'interview',
+    summary: 'practice interview questions',
+    examples: {
+      interview: 'a random question and its answer',
+      'interview --practice': 'answer first, then compare',
+      'interview --task 2.1': 'the questions for one task',
+    },
+    description:
+      'Shows an interview question with a model answer, what weak answers miss, a follow-up question and sources.',
+    options: ['task', 'all', 'practice', 'json'],
+    load: () => import('../commands/interview.ts'),
+  },
+  {
+    name: 'mistakes',
+    arguments: '[name]',
+    summary: 'browse common mistakes',
+    examples: {
+      mistakes: 'list all mistakes',
+      'mistakes no-dedup': 'its cause and fix',
+      'mistakes --task 2.1': 'the mistakes for one task',
+      'mistakes no-dedup --run': 'see it fail',
+    },
+    description:
+      'Lists the mistakes that the graders can diagnose. Give a name or a task to see causes and fixes. --run grades an example program with that mistake. If several tasks share a name, choose one with --task.',
+    options: ['task', 'run', 'seed', 'json'],
+    load: () => import('../commands/mistakes.ts'),
+  },
+  {
+    name: 'order',
+    summary: 'quiz yourself on happens-before',
+    examples: {
+      order: 'two events from your last run',
+      'order --seed 7': 'a different pair',
+    },
+    description:
+      'Draws part of your last graded run and asks whether event A happened before B, after B, or neither. The answer depends on causality, not on clock time. Task 4.4 builds on this. Without a terminal, it prints the answer immediately.',
+    options: ['seed'],
+    load: () => import('../commands/order.ts'),
+  },
+  {
+    name: 'reading',
+    summary: 'list recommended reading',
+    examples: {
+      reading: 'papers and documentation',
+      'reading --task 2.4': 'the reading for one task',
+    },
+    description: 'Lists papers and documentation, with what to look for in each.',
+    options: ['task', 'json'],
+    load: () => import('../commands/reading.ts'),
+  },
+  {
+    name: 'prerequisites',
+    summary: 'list the background the tasks assume',
+    examples: {
+      prerequisites: 'background and task dependencies',
+      'prerequisites --task 4.3': 'for one task',
+    },
+    description:
+      'Lists the topics the course assumes, who can skip each one and how to catch up. Also shows which tasks build on which.',
+    options: ['task', 'json'],
+    load: () => import('../commands/prerequisites.ts'),
+  },
+]

@@ -1,0 +1,24 @@
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { didYouMean } from './did-you-mean.ts'
+import { findTask } from './find.ts'
+import { loadTrack, type Track } from './load.ts'
+import { findPackageRoot } from './root.ts'
+import type { Task } from './task.ts'
+
+/** Like `requireTask`, for the installed track. */
+export function resolveTask(name: string, { cwd }: { cwd: string }): Task {
+  return requireTask(loadTrack(findPackageRoot()), name, cwd)
+}
+
+/** Finds a task by number, slug or path. Throws a UserError with suggestions if none matches. */
+export function requireTask(track: Track, name: string, cwd: string): Task {
+  const lookup = findTask(track, name, { cwd })
+  if (lookup.kind !== 'unknown') return lookup.task
+  const suggestions = lookup.suggestions.map(({ number, slug }) => `${number} (${slug})`)
+  const advice = existsSync(resolve(cwd, lookup.name))
+    ? `To grade a file, specify its task: npx workbench grade 1.1 --file ${lookup.name}`
+    : '`npx workbench list` shows all tasks.'
+  throw new UserError('unknown-task', `Unknown task "${lookup.name}". ${didYouMean(suggestions, advice)}`)
+}

@@ -1,0 +1,62 @@
+import { join } from 'node:path'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Task } from '../track/task.ts'
+import { findWorkspace } from './find.ts'
+import { emptyProgress, getTaskProgress, type Progress } from './progress.ts'
+import { readProgress } from './read-progress.ts'
+import type { Workspace } from './workspace.ts'
+
+/** The parts of the running process that the CLI passes to lower layers. */
+export type UserSession = {
+  cwd: string
+  /** Shows a message to the user, separately from the command's output. */
+  notify(message: string): void
+  /** Aborts when the user interrupts. */
+  signal: AbortSignal
+  /** Monotonic time, in milliseconds. */
+  now(): number
+  /** Wall-clock time, in ISO 8601 format. */
+  date(): string
+}
+
+export type Learner = { workspace: Workspace; progress: Progress }
+
+export const defaultWorkspaceName = 'gossip-workspace'
+
+/** Finds the workspace that encloses `folder`, or the default workspace directly inside it. */
+export function locateWorkspace(folder: string): Workspace | undefined {
+  return findWorkspace(folder) ?? findWorkspace(join(folder, defaultWorkspaceName))
+}
+
+/** Returns undefined outside a workspace. Notifies the user if the progress file had to be repaired. */
+export function findLearner(session: UserSession): Learner | undefined {
+  const workspace = locateWorkspace(session.cwd)
+  return workspace && loadLearner(workspace, session)
+}
+
+export function requireLearner(session: UserSession): Learner {
+  return loadLearner(requireWorkspace(session), session)
+}
+
+export function requireWorkspace({ cwd }: UserSession): Workspace {
+  const workspace = locateWorkspace(cwd)
+  if (workspace === undefined) throw new UserError('no-workspace', noWorkspaceMessage)
+  return workspace
+}
+
+function loadLearner(workspace: Workspace, { notify }: UserSession): Learner {
+  const { progress, notice } = readProgress(workspace)
+  if (notice !== undefined) notify(notice)
+  return { workspace, progress }
+}
+
+/** Pairs each task with the learner's progress. Without a learner, every task is new. */
+export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
+  return tasks.map((task) => {
+    const { status, stars } = getTaskProgress(learner?.progress ?? emptyProgress, task)
+    return { task, status, stars }
+  })
+}
+
+export const noWorkspaceMessage =
+  'No workspace found in this folder or its parents. Create one with `npx workbench start`.'

@@ -1,0 +1,49 @@
+import { realpathSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Task } from '../track/task.ts'
+import { assertWorkspaceExists } from './assert-exists.ts'
+import { findWorkspace } from './find.ts'
+import type { UserSession } from './learner.ts'
+import { locateWorkspace, noWorkspaceMessage } from './learner.ts'
+import { checkProgramFile, resolveGoMainFile } from './program-file.ts'
+import { taskFilePath, type Workspace } from './workspace.ts'
+
+/** `workspace` is set only for the task's own workspace file, whose results count toward progress. */
+export type TaskSubmission = { task: Task; file: string; workspace?: Workspace }
+
+/** Resolves --file, defaulting to the task's workspace file. Throws a UserError if the file can't be graded. */
+export function resolveSubmission(
+  task: Task,
+  fileArg: string | undefined,
+  { cwd }: Pick<UserSession, 'cwd'>,
+): TaskSubmission {
+  if (fileArg === undefined) {
+    const workspace = locateWorkspace(cwd)
+    if (workspace === undefined)
+      throw new UserError('no-workspace', `${noWorkspaceMessage} Or specify a program with --file.`)
+    return getWorkspaceSubmission(task, workspace)
+  }
+  const file = resolveGoMainFile(resolve(cwd, fileArg))
+  checkProgramFile(file)
+  const workspace = findWorkspace(dirname(file))
+  const isWorkspaceFile = workspace !== undefined && isSameFile(file, taskFilePath(workspace, task))
+  return { task, file, ...(isWorkspaceFile && { workspace }) }
+}
+
+export function getWorkspaceSubmission(task: Task, workspace: Workspace): TaskSubmission {
+  assertWorkspaceExists(workspace)
+  const file = taskFilePath(workspace, task)
+  checkProgramFile(file, `Restore the stub with \`npx workbench reset ${task.number}\`.`)
+  return { task, file, workspace }
+}
+
+function isSameFile(file: string, other: string): boolean {
+  if (file === other) return true
+  try {
+    return realpathSync(file) === realpathSync(other)
+  } catch {
+    // A missing file can't be the same as an existing one.
+    return false
+  }
+}

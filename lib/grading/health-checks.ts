@@ -1,0 +1,82 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { loadTrack } from '../course/track/load.ts'
+import { findPackageRoot } from '../course/track/root.ts'
+import { solutionFile } from '../course/track/solutions.ts'
+import { findEditor, noEditorMessage } from '../course/workspace/editor.ts'
+import { locateWorkspace, noWorkspaceMessage } from '../course/workspace/learner.ts'
+import { statePath } from '../course/workspace/workspace.ts'
+import { writeFileAtomic } from '../course/workspace/write-file-atomic.ts'
+import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
+import type { RunEnd } from '../simulator/trace/event.ts'
+
+/** The result of one `workbench doctor` check. A `note` is informational and doesn't count as a failure. */
+export type HealthStatus = { kind: 'ok' | 'note' | 'error'; text: string }
+
+export function checkNodeVersion(): HealthStatus {
+  const { engines } = JSON.parse(readFileSync(join(findPackageRoot(), 'package.json'), 'utf8'))
+  const required = engines.node.replace('>=', '')
+  const newEnough = process.versions.node.localeCompare(required, 'en', { numeric: true }) >= 0
+  return newEnough
+    ? { kind: 'ok', text: `Node ${process.versions.node}` }
+    : { kind: 'error', text: `Node ${process.versions.node} is too old. Install ${required} or newer.` }
+}
+
+export function checkInstallation(): HealthStatus {
+  const dist = join(findPackageRoot(), 'dist')
+  const required = ['runner.cjs', join('types', 'gossip-workbench.d.ts')]
+  const missing = required.find((file) => !existsSync(join(dist, file)))
+  return missing === undefined
+    ? { kind: 'ok', text: `The installation in ${findPackageRoot()} is complete.` }
+    : { kind: 'error', text: `${join(dist, missing)} is missing. Reinstall the workbench.` }
+}
+
+export async function checkSandbox(open: () => Sandbox, now: () => number): Promise<HealthStatus> {
+  const startedAt = now()
+  try {
+    const end = await runReferenceSolution(open())
+    return end.kind === 'finished'
+      ? { kind: 'ok', text: `Built and ran a program in the sandbox in ${Math.round(now() - startedAt)} ms.` }
+      : { kind: 'error', text: `The sandbox can't run programs: ${JSON.stringify(end)}` }
+  } catch (error) {
+    return { kind: 'error', text: `The sandbox can't run programs: ${String(error)}` }
+  }
+}
+
+async function runReferenceSolution(sandbox: Sandbox): Promise<RunEnd> {
+  const root = findPackageRoot()
+  const [{ bundleProgram }, { loadGrader }, { buildSeededPlan }] = await Promise.all([
+    import('../runtime/sandbox/bundle.ts'),
+    import('./grade/load-grader.ts'),
+    import('./grade/planned-runs.ts'),
+  ])
+  const [task] = loadTrack(root).tasks
+  if (task === undefined) throw new Error('no tasks found')
+  const bundled = await bundleProgram(solutionFile(task))
+  if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
+  const [scenario] = (await loadGrader(root, task)).scenarios
+  if (scenario === undefined) throw new Error(`task ${task.number} has no scenario`)
+  const ends: RunEnd[] = []
+  await sandbox.run(bundled.bundle, [buildSeededPlan(scenario, 1)], ({ end }) => ends.push(end))
+  const [end] = ends
+  if (end === undefined) throw new Error('the sandbox returned no trace')
+  return end
+}
+
+export function checkWorkspace(cwd: string): HealthStatus {
+  const workspace = locateWorkspace(cwd)
+  if (workspace === undefined) return { kind: 'note', text: noWorkspaceMessage }
+  try {
+    writeFileAtomic(workspace, statePath(workspace, 'tmp', 'doctor'), '', { durable: true })
+    return { kind: 'ok', text: `The workspace ${workspace.folder} is writable.` }
+  } catch (error) {
+    if (error instanceof UserError) return { kind: 'error', text: error.message }
+    throw error
+  }
+}
+
+export function checkEditor(env: NodeJS.ProcessEnv): HealthStatus {
+  const editor = findEditor(env, process.platform)
+  return editor ? { kind: 'ok', text: `Editor: ${editor}` } : { kind: 'note', text: noEditorMessage }
+}

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest'
+import { expectUsageError } from './in-process.ts'
+import { createTempDir, solutionPath } from './workbench.ts'
+
+const cwd = createTempDir({ 'folder.ts/.keep': '', 'empty.ts': '\n', 'notes.txt': 'none\n' })
+const solution = solutionPath('solution.ts')
+
+const cases: [args: string, error: string | RegExp, detail?: string][] = [
+  ['grdae', /^Unknown command 'grdae'\. Did you mean grade\?$/],
+  ['dev chekc', /^Unknown command 'chekc'\. Did you mean check\?$/],
+  ['dev check --task 9.9', 'unknown-task'],
+  ['list --jsno', /^Unknown option '--jsno'\. Did you mean --json\?$/],
+  ['--seed 1', /^Unknown option '--seed'\. See workbench --help\.$/],
+  ['show', /^Missing required argument 'task'\. See workbench show --help\.$/],
+  ['show 1.1 1.2', /^Too many arguments/],
+  ['show basic-brodcast', 'unknown-task', '1.1 (basic-broadcast)'],
+  ['grade 9.9', 'unknown-task', 'npx workbench list'],
+  ['grade empty.ts', 'unknown-task', '--file empty.ts'],
+  ['grade', 'no-task'],
+  ['grade 1.1', 'no-workspace', '--file'],
+  ['grade 1.1 --all', 'tasks-and-all'],
+  ['grade --all --file empty.ts', /cannot be used with option '--file/],
+  [`grade --file ${solution}`, 'no-task'],
+  ['grade 1.1 --file', /'--file <program>' argument missing/],
+  ['grade 1.1 --file missing.ts', 'no-file', 'missing.ts'],
+  ['grade 1.1 --file folder.ts', 'is-a-folder'],
+  ['grade 1.1 --file empty.ts', 'empty-file'],
+  ['grade 1.1 --file notes.txt', 'not-a-program'],
+  [`grade 1.1 --file ${solution} --seed one`, /'one' is invalid/],
+  [`grade 1.1 --file ${solution} --seed 1.5`, /'1\.5' is invalid/],
+  [`grade 1.1 --file ${solution} --seed 9007199254740993`, /is invalid/],
+  ['grade 1.1 --watch --json', /'--watch' cannot be used with option '--json'/],
+  ['hint 1.1 --level 9', 'no-such-hint'],
+  ['replay ring', 'not-a-run'],
+  [`replay 1.1-nowhere-s1 --file ${solution}`, 'unknown-scenario', 'ring-of-6'],
+  ['replay 9.9-ring-s1', 'unknown-task'],
+  ['solution 1.1', 'not-passed', '--spoil'],
+  ['reset 1.1', 'no-workspace'],
+  ['status', 'no-workspace'],
+]
+
+it.for(cases)('rejects %s', async ([args, error, detail]) => {
+  const message = await expectUsageError(args, error, cwd)
+  if (detail) expect(message).toContain(detail)
+})
