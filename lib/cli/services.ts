@@ -17,6 +17,7 @@ import { getTaskProgress } from '../course/workspace/progress.ts'
 import { readProgress } from '../course/workspace/read-progress.ts'
 import { recordHint, recordSolution } from '../course/workspace/record.ts'
 import { getWorkspaceSubmission } from '../course/workspace/submission.ts'
+import { startWatching } from '../course/workspace/watch.ts'
 import { taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
 import { runRace } from '../demos/lww/demo.ts'
 import { getReferenceStore } from '../demos/lww/stores.ts'
@@ -25,7 +26,6 @@ import { loadLastResult, loadLastRun } from '../grading/submission/saved-runs.ts
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../ui/terminal/services.ts'
 import { taskOrder } from '../ui/terminal/study/state.ts'
-import { watch } from '../ui/terminal/task/keys.ts'
 import type { CliContext } from './context.ts'
 import { openSandbox } from './open-sandbox.ts'
 
@@ -104,7 +104,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       const { bundleProgram, hashBundle } = await import('../runtime/sandbox/bundle.ts')
       return hashBundle(await bundleProgram(file)) === programHash
     },
-    watchRecord: (onChange) => watch(journalPath(workspace), onChange),
+    watchRecord: (onChange) => startWatching(journalPath(workspace), onChange),
     solutionOf(task) {
       const solution = {
         own: readFileSync(taskFilePath(workspace, task), 'utf8'),
@@ -116,7 +116,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     recordHint(task, level) {
       recordHint(workspace, { task: task.number, at: date(), level })
     },
-    watch,
+    watch: startWatching,
     noEditor: editor === undefined ? noEditorMessage : undefined,
     async openEditor(file, line) {
       assertWorkspaceExists(workspace)

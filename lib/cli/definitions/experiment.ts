@@ -72,7 +72,7 @@ export const experimentCommands: CliCommand[] = [
   {
     name: 'scale',
     arguments: '<task>',
-    summary: 'chart failure detection time by cluster size',
+    summary: 'chart crash detection time by cluster size',
     examples: {
       'scale 5.1': 'your SWIM, with 10 to 200 nodes',
       'scale 5.1 --nodes 50': 'a quicker run, up to 50 nodes',
