@@ -17,50 +17,36 @@ import {
   type SetWorkload,
 } from '#checks'
 
-// The checks that several tasks share: a learner meets each under one id and one name.
+// Checks that several tasks share, so that each has the same ID and name in every task.
 
-// Requests and their answers.
-
-export const repliesCheck = (scenarios: string[], answers: ReplySchemas): Check => ({
+export const repliesCheck = (scenarios: string[], schemas: ReplySchemas): Check => ({
   id: 'answers',
   name: 'Every request gets its answer',
   scenarios,
-  evaluate: (run) => checkReplies(run, answers),
+  evaluate: (run) => checkReplies(run, schemas),
 })
 
-/** In the scenario "one-node". */
 export const singleNodeValuesCheck = (script: ScriptStep[]): Check => ({
   id: 'one-node',
   name: 'One node keeps every kind of value',
   scenarios: ['one-node'],
-  ...againstScript(script),
+  ...createScriptEvaluator(script),
 })
 
-/** In the scenario "talk". */
-export const singleNodeScriptCheck = (script: ScriptStep[]): Check => ({
-  id: 'talk',
-  name: 'One node alone answers as it should',
-  scenarios: ['talk'],
-  ...againstScript(script),
-})
-
-/** In the scenario "talk", too. */
 export const scriptCheck = (script: ScriptStep[]): Check => ({
   id: 'talk',
   name: 'One node alone answers as it should',
   scenarios: ['talk'],
-  ...againstScript(script),
+  ...createScriptEvaluator(script),
 })
 
-export const availabilityCheck = (scenarios: string[], answers: ReplySchemas, withinMs: number): Check => ({
+export const availabilityCheck = (scenarios: string[], schemas: ReplySchemas, withinMs: number): Check => ({
   id: 'available',
   name: 'Who is cut off goes on answering',
   scenarios,
   acceptsPartialRuns: true,
-  evaluate: (run) => checkAvailability(run, answers, withinMs),
+  evaluate: (run) => checkAvailability(run, schemas, withinMs),
 })
-
-// Values that clients bring, and what nodes show of them.
 
 export const noLostValuesCheck = (scenarios: string[], workload: SetWorkload): Check => ({
   id: 'nothing-lost',
@@ -85,16 +71,14 @@ export const validReadsCheck = (scenarios: string[], workload: SetWorkload): Che
   evaluate: (run) => checkReads(run, workload),
 })
 
-/** Where a node, besides, has to show a value from the moment it acknowledges it. */
+/** Also requires a node's reads to include a value as soon as the node acknowledges it. */
 export const readYourWritesCheck = (scenarios: string[], workload: SetWorkload): Check => ({
   ...validReadsCheck(scenarios, workload),
   evaluate(run) {
-    const shown = checkReads(run, workload)
-    return shown.kind === 'fails' ? shown : checkReadYourWrites(run, workload)
+    const finding = checkReads(run, workload)
+    return finding.kind === 'fails' ? finding : checkReadYourWrites(run, workload)
   },
 })
-
-// What goes between nodes.
 
 export const quiescenceCheck = (scenarios: string[], quietAfterMs: number): Check => ({
   id: 'silence',
@@ -111,8 +95,6 @@ export const neighborsOnlyCheck = (scenarios: string[]): Check => ({
   acceptsPartialRuns: true,
   evaluate: checkNeighborsOnly,
 })
-
-// Replicas of a set.
 
 export const noPhantomElementsCheck = (scenarios: string[], workload: SetWorkload): Check => ({
   id: 'no-phantoms',
@@ -136,7 +118,7 @@ export const ackedWritesVisibleCheck = (scenarios: string[], workload: SetWorklo
   evaluate: (run) => checkAckedWritesVisible(run, workload),
 })
 
-/** Such a run is read line by line, so it is shown whole. */
-function againstScript(script: ScriptStep[]): Pick<Check, 'shrinkable' | 'evaluate'> {
+/** A script's requests depend on each other, so its run can't be shrunk. */
+function createScriptEvaluator(script: ScriptStep[]): Pick<Check, 'shrinkable' | 'evaluate'> {
   return { shrinkable: false, evaluate: (run) => checkScript(run, script) }
 }

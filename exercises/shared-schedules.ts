@@ -12,11 +12,11 @@ import {
 } from '#scenarios'
 import type { Body, Contract, Topology } from '#trace'
 
-// What the tasks share whose schedules `workbench explore` searches.
+// Schedule spaces and scenarios shared by the tasks that support `workbench explore`.
 
 export const searchScenarioName = 'any-schedule'
 
-/** What the texts of part 4 promise. A cut only has to outlast a few rounds of gossip. */
+/** The fault model of part 4. A partition only needs to outlast a few gossip rounds. */
 export const faultyNetwork: ScheduleSpace['network'] = {
   latencyMs: 10,
   loses: true,
@@ -35,29 +35,28 @@ export const replicaSchedules = (contract: Contract, requests: Body[]): Schedule
   replyWithinMs,
 })
 
-/** How long a client waits for an answer. */
-const patienceMs = 5000
+const clientTimeoutMs = 5000
 
-/** All values differ: one that starts at two nodes at once takes more forwards than 1.2 allows. */
+/** Values are unique, because one that starts at two nodes would need more forwards than task 1.2 allows. */
 export const broadcastSchedules = (
-  topologyOf: (nodes: number) => Topology,
+  buildTopology: (nodes: number) => Topology,
   settleMs: number,
 ): Omit<ScheduleSpace, 'network' | 'messages'> => ({
   scenario: searchScenarioName,
   requests: [42, 'b', '42', ''].map((message) => ({ type: 'broadcast', message })),
   inOrder: true,
-  plan: (nodes, requests, calmAt) =>
-    buildPeriodicPlan(nodes, [...requests, ...readAllNodes(calmAt + settleMs + 100, nodes)], {
-      topology: topologyOf(nodes.length),
+  plan: (nodes, requests, faultsEndAt) =>
+    buildPeriodicPlan(nodes, [...requests, ...readAllNodes(faultsEndAt + settleMs + 100, nodes)], {
+      topology: buildTopology(nodes.length),
       contract: broadcastContract,
       latency: { kind: 'constant', ms: 10 },
-      until: calmAt + Math.max(settleMs, patienceMs) + 500,
+      until: faultsEndAt + Math.max(settleMs, clientTimeoutMs) + 500,
     }),
   settleMs,
-  replyWithinMs: patienceMs,
+  replyWithinMs: clientTimeoutMs,
 })
 
-/** A network without faults. A ring of three has a cycle, and one of four has nodes that aren't neighbours. */
+/** A fault-free network. A ring of three has a cycle, and a ring of four also has non-adjacent nodes. */
 export const floodSchedules: ScheduleSpace = {
   ...broadcastSchedules((nodes) => (nodes > 2 ? ringTopology(nodes) : lineTopology(nodes)), 2000),
   network: { latencyMs: 10 },
@@ -65,36 +64,36 @@ export const floodSchedules: ScheduleSpace = {
   countsMessages: true,
 }
 
-/** The scenario of the runs that a search finds. It has no seeds; its own plan is a calm example. */
+/** The scenario that counterexamples from the search belong to. It has no seeds; its plan is a fault-free example. */
 export const searchScenario = ({ scenario, requests, plan }: ScheduleSpace): Scenario => ({
   name: scenario,
-  title: 'A few nodes, in a schedule that a search has found.',
+  title: 'A small cluster runs a schedule found by the model checker.',
   seeds: 0,
   plan: () =>
     plan(
       ['n1', 'n2'],
-      requests.slice(0, 2).map((body, place) => ({ at: 100 * (place + 1), node: `n${place + 1}`, body })),
+      requests.slice(0, 2).map((body, i) => ({ at: 100 * (i + 1), node: `n${i + 1}`, body })),
       200,
     ),
 })
 
 /**
- * The schedule that the search found and seeds miss: n2's answer comes again after n1's second message was lost. It's
- * repeated twice, so that it also hits programs with a faster timer.
+ * A schedule that random seeds miss: a duplicate of n2's ack arrives after n1's next message is lost. The pattern
+ * occurs three times, to also catch programs with a shorter gossip interval.
  */
 export const staleAckScenario = ({ plan }: ScheduleSpace, write: (value: string) => Body): Scenario => ({
   name: 'stale-ack',
-  title: 'Two replicas; three messages of one are lost, and those of the other come again 200 ms later.',
+  title: "Two replicas. Three of n1's messages are lost, and n2's are duplicated 200 ms later.",
   seeds: 1,
   plan() {
     const times = evenlySpacedTimes({ from: 10, to: 910, everyMs: 100 })
-    const requests = times.map((at, place) => ({ at, node: 'n1', body: write(`e${place + 1}`) }))
-    const lost = [2, 7, 12].map((place) => [`n1>n2#${place}`, []])
-    const doubled = Array.from({ length: 11 }, (_, place) => [`n2>n1#${place + 1}`, [10, 210]])
+    const requests = times.map((at, i) => ({ at, node: 'n1', body: write(`e${i + 1}`) }))
+    const lost = [2, 7, 12].map((i) => [`n1>n2#${i}`, []])
+    const duplicated = Array.from({ length: 11 }, (_, i) => [`n2>n1#${i + 1}`, [10, 210]])
     return {
       ...plan(['n1', 'n2'], requests, Math.max(...times)),
       latency: { kind: 'constant', ms: 10 },
-      fates: Object.fromEntries([...lost, ...doubled]),
+      fates: Object.fromEntries([...lost, ...duplicated]),
     }
   },
 })

@@ -1,11 +1,10 @@
 import type { Run } from './run.ts'
 
-/** The function, with its answer kept for each run: many checks and mistakes ask the same of one run. */
-export function memoizePerRun<T>(gather: (run: Run) => T): (run: Run) => T {
-  const known = new WeakMap<Run, { answer: T }>()
+/** Caches a result per run, because many checks and mistake detectors derive the same data. */
+export function memoizePerRun<T>(compute: (run: Run) => T): (run: Run) => T {
+  const cache = new WeakMap<Run, T>()
   return (run) => {
-    const kept = known.get(run) ?? { answer: gather(run) }
-    known.set(run, kept)
-    return kept.answer
+    if (!cache.has(run)) cache.set(run, compute(run))
+    return cache.get(run) as T
   }
 }

@@ -2,34 +2,32 @@ import { formatNumber } from '../format.ts'
 import { chiSquareTail } from '../statistics/chi-square-tail.ts'
 import { pearsonChiSquare } from '../statistics/pearson.ts'
 
-/** So unlikely must it be that even dice show what was seen. */
 export const significanceLevel = 1e-6
 
-/** With fewer, as in a run made small, what is seen would look like bad luck. */
-const leastForwards = 2000
+/** In a smaller sample, such as a shrunk run, the evidence would look like noise. */
+const minForwards = 2000
 
-/** What a draw that favours some places of the list comes from, in every task that draws peers. */
 export const biasedShuffleMistake = {
   slug: 'biased-shuffle',
-  title: 'Some places of the list are favoured',
+  title: 'Biased shuffle',
   cause:
-    'The draw is random but not even: the same places of the list come up more often than others on every node. list.sort(() => node.random() - 0.5) does so; so does a shuffle that swaps each place with any place of the whole list, or never with itself; and Math.round gives the first and the last place half a chance.',
-  fix: 'Take each peer out of a copy of the list at Math.floor(node.random() * copy.length), or shuffle as Fisher and Yates did: swap each place with itself or one of the places not yet dealt with.',
+    "Peer selection isn't uniform: every node picks the same array positions more often than others. Common causes are list.sort(() => node.random() - 0.5), a shuffle that swaps each element with any index (or never with itself), and Math.round, which halves the probability of the first and last index.",
+  fix: 'Remove each peer from a copy of the array at index Math.floor(node.random() * copy.length), or use a Fisher–Yates shuffle: swap each element with itself or with one not yet visited.',
 }
 
 /**
- * All nodes together drew some places of their lists much more often than others. `times` has how often each was drawn.
- * Who never draws a place draws from a part of the list only: that is another matter.
+ * Runs a χ² test on how often each position in the peer list was picked, summed over all nodes.
+ * A position that is never picked indicates a different mistake.
  */
-export function detectPositionBias(times: readonly number[]): string | undefined {
-  const total = times.reduce((sum, amount) => sum + amount, 0)
-  if (total < leastForwards || times.some((amount) => amount === 0)) return undefined
-  const even = total / times.length
+export function detectPositionBias(counts: readonly number[]): string | undefined {
+  const total = counts.reduce((sum, count) => sum + count, 0)
+  if (total < minForwards || counts.some((count) => count === 0)) return undefined
+  const expected = total / counts.length
   const statistic = pearsonChiSquare(
-    times,
-    times.map(() => even),
+    counts,
+    counts.map(() => expected),
   )
-  if (chiSquareTail(statistic, times.length - 1) > significanceLevel) return undefined
-  const [least, most] = [Math.min(...times), Math.max(...times)]
-  return `Of ${formatNumber(total)} forwards each of the ${times.length} places of the list would have about ${formatNumber(Math.round(even))}. All nodes together drew place ${times.indexOf(most) + 1} for ${formatNumber(most)} of them, and place ${times.indexOf(least) + 1} for ${formatNumber(least)}.`
+  if (chiSquareTail(statistic, counts.length - 1) > significanceLevel) return undefined
+  const [min, max] = [Math.min(...counts), Math.max(...counts)]
+  return `With ${formatNumber(total)} forwards, each of the ${counts.length} positions in the peer list should be picked about ${formatNumber(Math.round(expected))} times. The counts ranged from ${formatNumber(min)} for position ${counts.indexOf(min) + 1} to ${formatNumber(max)} for position ${counts.indexOf(max) + 1}.`
 }

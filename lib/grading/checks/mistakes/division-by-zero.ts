@@ -1,10 +1,10 @@
 import { formatTime, formatType, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 
-/** Where a ratio is told: the request for it, its field in the answer, and the request by whose number it divides. */
+/** `report` is the request type, `ratio` is the reply field, and `by` is the request type that the denominator counts. */
 export type RatioSpec = { report: string; ratio: string; by: string }
 
-/** A node that clients had brought nothing yet was asked for its ratio, and had no number to answer with. */
+/** Detects a ratio that came out as NaN or Infinity because its denominator was still zero. */
 export function detectDivisionByZero(
   { trace, index }: Run,
   { report, ratio: field, by }: RatioSpec,
@@ -13,21 +13,21 @@ export function detectDivisionByZero(
   for (const { request, node, sent, reply } of index.operations) {
     const [arrival] = sent.deliveries
     if (request.type !== report || arrival === undefined) continue
-    const before = index.operations.some(
-      (one) =>
-        one.node === node &&
-        one.request.type === by &&
-        (one.sent.deliveries[0]?.id ?? arrival.id) < arrival.id,
+    const hasDenominator = index.operations.some(
+      (other) =>
+        other.node === node &&
+        other.request.type === by &&
+        (other.sent.deliveries[0]?.id ?? arrival.id) < arrival.id,
     )
-    if (before) continue
-    const asked = `At ${formatTime(arrival.at)} ${node} was asked for its "${report}", before any client had sent it ${formatType(by)}.`
-    const ended = end.kind === 'threw' && end.node === node && end.while.includes(report)
-    if (ended && /NaN|Infinity|finite|not a number/i.test(end.error)) {
-      return `${asked} It could not answer: ${end.error}.`
+    if (hasDenominator) continue
+    const context = `At ${formatTime(arrival.at)}, ${node} received ${formatType(report)} before its first "${by}".`
+    const handlerThrew = end.kind === 'threw' && end.node === node && end.while.includes(report)
+    if (handlerThrew && /NaN|Infinity|finite|not a number/i.test(end.error)) {
+      return `${context} Its handler threw: ${end.error}.`
     }
     const ratio = reply?.body[field]
     if (reply !== undefined && (ratio === null || /^(nan|-?infinity)$/i.test(String(ratio))))
-      return `${asked} Its ${field} was ${formatValue(ratio)}.`
+      return `${context} Its ${field} was ${formatValue(ratio)}.`
   }
   return undefined
 }

@@ -5,17 +5,18 @@ import type { Run } from '../run.ts'
 import { findValueForwards } from '../values/forwarded-values.ts'
 import type { SetWorkload } from '../values/set-workload.ts'
 
-/** Values keep to the edges of one tree, and go back over the edge they came by. */
+/** Detects values that follow a single tree but are also sent back to the node they came from. */
 export function detectEchoToSender(run: Run, workload: SetWorkload): string | undefined {
-  const all = findValueForwards(run, workload)
+  const forwards = findValueForwards(run, workload)
   const forest = new Forest()
-  if (all.some(({ forward: { event } }) => forest.add(event.src, event.dest) !== undefined)) return undefined
-  // One of another type is a receipt, if an expensive one.
-  const echoes = findEchoes(run, workload, all).filter(
+  if (forwards.some(({ forward: { event } }) => forest.add(event.src, event.dest) !== undefined))
+    return undefined
+  // An echo with a different message type is probably an ack.
+  const echoes = findEchoes(run, workload, forwards).filter(
     ({ incoming, outgoing }) => incoming.body.type === outgoing.body.type,
   )
   const [first] = echoes
   if (first === undefined) return undefined
-  const { value, arrivedAt, outgoing } = first
-  return `${outgoing.src} got ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrivedAt)} and sent it back there at ${formatTime(outgoing.at)}. In this run ${pluralize(echoes.length, 'forward')} of ${all.length} went back so.`
+  const { value, arrival, outgoing } = first
+  return `${outgoing.src} received ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrival.at)} and sent it back at ${formatTime(outgoing.at)}. Echoes made up ${echoes.length} of ${pluralize(forwards.length, 'forward')}.`
 }

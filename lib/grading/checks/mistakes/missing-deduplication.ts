@@ -5,13 +5,13 @@ import type { Run } from '../run.ts'
 import { getWritesByValue, parseValueKey, type SetWorkload } from '../values/set-workload.ts'
 
 /**
- * A node sent the same value to the same neighbour again and again, each time because another node had sent it once
- * more. What clients say again proves nothing: who passes that on each time may still know what neighbours repeat.
+ * Detects a node that forwards a value again each time a peer sends it. Repeated client requests don't count, because
+ * a node may forward those and still deduplicate messages from its peers.
  */
 export function detectMissingDeduplication(run: Run, workload: SetWorkload): string | undefined {
   for (const key of getWritesByValue(run, workload).keys()) {
     const value = parseValueKey(key)
-    const byLink = new Map<string, number[]>()
+    const sendTimes = new Map<string, number[]>()
     const counted = new Set<string>()
     for (const sent of run.index.serverMessages) {
       const { src, dest, body, at, cause } = sent.event
@@ -19,16 +19,16 @@ export function detectMissingDeduplication(run: Run, workload: SetWorkload): str
       const trigger = run.trace.events[cause ?? -1]
       if (trigger?.kind !== 'deliver' || isClient(trigger.src)) continue
       if (!containsValue(run.index.sent[trigger.message]?.event.body, value)) continue
-      const link = `${src} sent ${formatValue(value)} to ${dest}`
-      // Several sends for one receipt are another mistake.
-      if (counted.has(`${link} ${cause}`)) continue
-      counted.add(`${link} ${cause}`)
-      byLink.set(link, [...(byLink.get(link) ?? []), at])
+      const description = `${src} sent ${formatValue(value)} to ${dest}`
+      // Several sends for one delivery indicate a different mistake.
+      if (counted.has(`${description} ${cause}`)) continue
+      counted.add(`${description} ${cause}`)
+      sendTimes.set(description, [...(sendTimes.get(description) ?? []), at])
     }
-    const [most] = [...byLink].sort(([, a], [, b]) => b.length - a.length)
-    if (most === undefined || most[1].length < 3) continue
-    const [link, times] = most
-    return `${link} ${formatOccurrences(times.length)}, first at ${formatTime(times[0] ?? 0)} and last at ${formatTime(times.at(-1) ?? 0)}, each time because it had received it.`
+    const [busiest] = [...sendTimes].sort(([, a], [, b]) => b.length - a.length)
+    if (busiest === undefined || busiest[1].length < 3) continue
+    const [description, times] = busiest
+    return `${description} ${formatOccurrences(times.length)} between ${formatTime(times[0] ?? 0)} and ${formatTime(times.at(-1) ?? 0)}, each time in response to receiving it.`
   }
   return undefined
 }

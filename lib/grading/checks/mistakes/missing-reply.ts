@@ -2,7 +2,7 @@ import { formatTime, formatType } from '../format.ts'
 import { couldReply, findLateReply } from '../requests/replies.ts'
 import type { Run } from '../run.ts'
 
-/** A request of this kind reached its node and was never answered. */
+/** Detects a request of one of these types that was delivered but never got a reply. */
 export function detectMissingReply(run: Run, types: string[]): string | undefined {
   const { end } = run.trace
   for (const operation of run.index.operations) {
@@ -10,7 +10,7 @@ export function detectMissingReply(run: Run, types: string[]): string | undefine
     if (!types.includes(request.type) || reply !== undefined || sent.drops.length > 0) continue
     if (!couldReply(run, operation) || findLateReply(operation) !== undefined) continue
     if (end.kind === 'capped' && end.at < invokedAt + 1000) continue
-    return `${client} sent ${node} ${formatType(request.type)} at ${formatTime(invokedAt)}, and ${node} never answered it.`
+    return `${client} sent ${node} ${formatType(request.type)} at ${formatTime(invokedAt)}, and ${node} never replied.`
   }
   return undefined
 }

@@ -3,25 +3,24 @@ import { findPartitions } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import { getWritesByValue, isAcknowledged, parseValueKey, type SetWorkload } from '../values/set-workload.ts'
 
-/** Values were acknowledged, there were neighbours to tell, and not one message went from node to node. */
+/** Detects a cluster that acknowledges values but never sends a message between nodes. */
 export function detectNoForwarding(run: Run, workload: SetWorkload): string | undefined {
   const { topology, nodes, until } = run.trace.plan
-  const allLinks = nodes.length * (nodes.length - 1)
-  // Where there is no topology all may talk to all.
-  const neighboured = nodes.some((node) => (topology?.[node] ?? nodes.slice(1)).length > 0)
+  const linkCount = nodes.length * (nodes.length - 1)
+  // Without a topology, every node can send to every other.
+  const hasNeighbors = nodes.some((node) => (topology?.[node] ?? nodes.slice(1)).length > 0)
   const [acknowledged] = [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
     const write = operations.find(isAcknowledged)
     return write === undefined ? [] : [{ key, node: write.node }]
   })
-  if (!neighboured || acknowledged === undefined || run.index.serverMessages.length > 0) return undefined
-  // Where nothing can arrive nobody needs to send.
-  if (findPartitions(run).some(({ from, to, links }) => from === 0 && to >= until && links.size >= allLinks))
+  if (!hasNeighbors || acknowledged === undefined || run.index.serverMessages.length > 0) return undefined
+  // Nodes that are isolated for the whole run have no reason to send.
+  if (findPartitions(run).some(({ from, to, links }) => from === 0 && to >= until && links.size >= linkCount))
     return undefined
   const { key, node } = acknowledged
-  return `${node} acknowledged ${formatValue(parseValueKey(key))}, and in the whole run not one of the ${pluralize(nodes.length, 'node')} sent another a message.`
+  return `${node} acknowledged ${formatValue(parseValueKey(key))}, but none of the ${pluralize(nodes.length, 'node')} ever sent a message to another node.`
 }
 
-/** A program that sends in one run was silent in another for some other reason. */
 export function hasServerMessages({ index }: Run): boolean {
   return index.serverMessages.length > 0
 }

@@ -2,34 +2,33 @@ import { isForward } from '../../../simulator/trace/trace-index.ts'
 import { formatOccurrences, formatTime, formatType } from '../format.ts'
 import type { Run } from '../run.ts'
 
-/** So often it is no chance that a node turned to the next peer when another's answer had come. */
-const enough = 5
+/** Fewer occurrences could be a coincidence. */
+const minOccurrences = 5
 
-/** A node never asked two peers at once, and turned to the next one whenever the one before had answered. */
+/** Detects a node that waits for one peer's reply before it sends to the next. */
 export function detectSequentialRpcs({ trace, index }: Run): string | undefined {
   for (const node of trace.plan.nodes) {
-    const asked = index.serverMessages.filter((sent) => sent.event.src === node && isForward(sent))
-    // Two that left in one step did not wait for each other.
-    if (new Set(asked.map(({ event }) => event.cause)).size < asked.length) continue
-    const turns = asked.flatMap(({ event }) => {
+    const requests = index.serverMessages.filter((sent) => sent.event.src === node && isForward(sent))
+    // Two requests with the same cause were sent concurrently.
+    if (new Set(requests.map(({ event }) => event.cause)).size < requests.length) continue
+    const chained = requests.flatMap(({ event }) => {
       const trigger = trace.events[event.cause ?? -1]
       if (trigger?.kind !== 'deliver' || trigger.src === event.dest) return []
-      return index.sent[trigger.message]?.isReply ? [{ event, before: trigger.src }] : []
+      return index.sent[trigger.message]?.isReply ? [{ event, previousPeer: trigger.src }] : []
     })
-    const [first] = turns
-    if (first === undefined || turns.length < enough) continue
-    const { event, before } = first
-    return `${node} never sent to two nodes at once. At ${formatTime(event.at)} the answer of ${before} came, and only then ${node} sent ${event.dest} ${formatType(event.body.type)}; so it went ${formatOccurrences(turns.length)}.`
+    const [first] = chained
+    if (first === undefined || chained.length < minOccurrences) continue
+    const { event, previousPeer } = first
+    return `${node} never sent to two nodes at once. It sent ${event.dest} ${formatType(event.body.type)} only when ${previousPeer}'s reply arrived at ${formatTime(event.at)}. This happened ${formatOccurrences(chained.length)}.`
   }
   return undefined
 }
 
-/** What tasks say of it that ask for rounds. */
 export const sequentialRpcsMistake = {
   slug: 'awaits-each-peer',
-  title: 'A round waits for each answer',
+  title: 'Sequential RPCs',
   cause:
-    'The peers of a round are asked one after the other, with an await between them. Where a message is lost, the rest of the round waits a second, until the request gives up.',
-  fix: 'Send to all peers of a round at once, without an await: node.rpc(…).then(…, () => {}) for each of them, or node.send where you need no answer.',
+    'The round awaits each peer before it contacts the next. One lost message blocks the rest of the round for a second, until the request times out.',
+  fix: "Send to all of a round's peers without awaiting: call node.rpc(…).then(…, () => {}) for each, or node.send if you don't need a reply.",
   evidence: detectSequentialRpcs,
 }

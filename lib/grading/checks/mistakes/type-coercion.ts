@@ -10,35 +10,35 @@ import {
   type SetWorkload,
 } from '../values/set-workload.ts'
 
-/** A number came back as a text, or the other way round, or the two were taken for one. */
+/** Detects a node that converts between numbers and strings, or treats 1 and "1" as the same value. */
 export function detectTypeCoercion(run: Run, workload: SetWorkload): string | undefined {
   const writes = getWritesByValue(run, workload)
   for (const { value, learned } of run.index.replicaState.values()) {
-    const twin = coerceToOtherType(value)
-    if (twin === undefined || writes.has(valueKey(value)) || !writes.has(valueKey(twin))) continue
+    const coerced = coerceToOtherType(value)
+    if (coerced === undefined || writes.has(valueKey(value)) || !writes.has(valueKey(coerced))) continue
     const [[node, event] = ['', { at: 0 }]] = learned
-    return `${formatValue(twin)} came from a client, and at ${formatTime(event.at)} ${node} had ${formatValue(value)} instead.`
+    return `A client sent ${formatValue(coerced)}, but at ${formatTime(event.at)} ${node} stored ${formatValue(value)} instead.`
   }
-  if (dropsOthers(run, workload)) return undefined
+  if (losesUnrelatedValues(run, workload)) return undefined
   for (const [key, [operation]] of writes) {
     const value = parseValueKey(key)
-    const twin = coerceToOtherType(value)
-    if (operation === undefined || twin === undefined || !writes.has(valueKey(twin))) continue
+    const coerced = coerceToOtherType(value)
+    if (operation === undefined || coerced === undefined || !writes.has(valueKey(coerced))) continue
     if (!isAcknowledged(operation) || run.index.replicaState.get(key)?.learned.has(operation.node)) continue
-    const twinKnown = run.index.replicaState.get(valueKey(twin))?.holders.has(operation.node)
-    if (twinKnown)
-      return `${operation.node} was sent ${formatValue(value)} and ${formatValue(twin)}, and kept only ${formatValue(twin)}.`
+    const hasCoerced = run.index.replicaState.get(valueKey(coerced))?.holders.has(operation.node)
+    if (hasCoerced)
+      return `${operation.node} received both ${formatValue(value)} and ${formatValue(coerced)}, but kept only ${formatValue(coerced)}.`
   }
   return undefined
 }
 
-/** Whether a node also failed to keep a value that has no twin to be taken for, and that any object can hold as a key. */
-function dropsOthers(run: Run, workload: SetWorkload): boolean {
+/** Whether a node also lost a value that coercion, falsiness or an `Object.prototype` key can't account for. */
+function losesUnrelatedValues(run: Run, workload: SetWorkload): boolean {
   const writes = getWritesByValue(run, workload)
   return [...getUnremovedWrites(run, workload)].some(([key, operations]) => {
     const value = parseValueKey(key)
-    const twin = coerceToOtherType(value)
-    if (!value || value in {} || (twin !== undefined && writes.has(valueKey(twin)))) return false
+    const coerced = coerceToOtherType(value)
+    if (!value || value in {} || (coerced !== undefined && writes.has(valueKey(coerced)))) return false
     return operations.some(
       (write) => isAcknowledged(write) && !run.index.replicaState.get(key)?.learned.has(write.node),
     )

@@ -1,96 +1,92 @@
 import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatTime, formatType, formatValue, pluralize } from '../format.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatValue, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
+import { type Step, step } from '../steps.ts'
 import { findValueForwards, type ValueForward } from '../values/forwarded-values.ts'
 import { getWritesByValue, type SetWorkload } from '../values/set-workload.ts'
 
-/** A value that came from a node and was at once sent to that node. */
-export type Echo = { value: Value; incoming: EventOf<'send'>; arrivedAt: number; outgoing: EventOf<'send'> }
-
-/** No node sends a value to the node it has it from. */
-export function checkNoEchoes(run: Run, workload: SetWorkload): Finding {
-  const found = findEchoes(run, workload, findValueForwards(run, workload))
-  const [first] = found
-  if (first === undefined) return holds
-  const { value, incoming, arrivedAt, outgoing } = first
-  const others = found.length === 1 ? '' : ` (So did ${pluralize(found.length - 1, 'more forward')}.)`
-  return {
-    kind: 'fails',
-    at: outgoing.at,
-    message: `${outgoing.src} got ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrivedAt)} and sent it to ${outgoing.dest} at ${formatTime(outgoing.at)}. Whoever told a node knows already: a value never goes back over the edge it came by.${others}`,
-    chain: [...wayOf(run, workload, value, incoming), ...acknowledgementIn(run, incoming, outgoing)],
-  }
+/** A value that a node sent back to the node it came from. */
+export type Echo = {
+  value: Value
+  incoming: EventOf<'send'>
+  arrival: EventOf<'deliver'>
+  outgoing: EventOf<'send'>
 }
 
-/**
- * In the order they happened. What counts is where a node had the value from last: if a client has broadcast it once
- * more since, or another node sent it, then that, and no echo, is behind what the node sends.
- */
-export function findEchoes(run: Run, workload: SetWorkload, all: ValueForward[]): Echo[] {
-  const arrivals = arrivalsIn(run, workload, all)
-  return all.flatMap(({ forward: { event: back }, values }) =>
+/** Fails if a node sends a value back to its sender. */
+export function checkNoEchoes(run: Run, workload: SetWorkload): Finding {
+  const echoes = findEchoes(run, workload, findValueForwards(run, workload))
+  const [first] = echoes
+  if (first === undefined) return holds
+  const { value, arrival, outgoing } = first
+  const { src, dest } = outgoing
+  const label = formatValue(value)
+  const [write] = getWritesByValue(run, workload).get(valueKey(value)) ?? []
+  return fail({
+    reason: 'echo',
+    message: `${src} echoed ${label} to ${dest} (${pluralize(echoes.length, 'echo', 'echoes')} in this run). Never forward a value to its sender, which already has it.`,
+    value,
+    actual: echoes.length,
+    steps: [
+      write && step.requested(write, value),
+      step.event(arrival, `${src} received ${label} from ${dest}.`, value),
+      step.cause(step.event(outgoing, `${src} sent ${label} back to ${dest}.`, value)),
+      suggestReply(run, first),
+    ],
+  })
+}
+
+/** Only a value's most recent sender counts, because a later delivery is a new reason to forward it. */
+export function findEchoes(run: Run, workload: SetWorkload, forwards: ValueForward[]): Echo[] {
+  const arrivals = indexArrivals(run, workload, forwards)
+  return forwards.flatMap(({ forward: { event: outgoing }, values }) =>
     values.flatMap((value): Echo[] => {
-      const last = arrivals.get(`${back.src} ${valueKey(value)}`)?.findLast(({ id }) => id < back.id)
-      if (last?.src !== back.dest) return []
-      const came = run.index.sent[last.message]?.event
-      return came === undefined ? [] : [{ value, incoming: came, arrivedAt: last.at, outgoing: back }]
+      const last = arrivals.get(`${outgoing.src} ${valueKey(value)}`)?.findLast(({ id }) => id < outgoing.id)
+      if (last?.src !== outgoing.dest) return []
+      const incoming = run.index.sent[last.message]?.event
+      return incoming === undefined ? [] : [{ value, incoming, arrival: last, outgoing }]
     }),
   )
 }
 
-/** By node and value, the messages that brought it, from nodes and clients, as they arrived. */
-function arrivalsIn(run: Run, workload: SetWorkload, all: ValueForward[]): Map<string, EventOf<'deliver'>[]> {
-  const brought: { key: string; deliveries: EventOf<'deliver'>[] }[] = []
+/** Deliveries from nodes and clients in time order, keyed by receiver and value. */
+function indexArrivals(
+  run: Run,
+  workload: SetWorkload,
+  forwards: ValueForward[],
+): Map<string, EventOf<'deliver'>[]> {
+  const entries: { key: string; deliveries: EventOf<'deliver'>[] }[] = []
   for (const [key, writes] of getWritesByValue(run, workload)) {
-    for (const { node, sent } of writes) brought.push({ key: `${node} ${key}`, deliveries: sent.deliveries })
+    for (const { node, sent } of writes) entries.push({ key: `${node} ${key}`, deliveries: sent.deliveries })
   }
-  for (const { forward, values } of all) {
+  for (const { forward, values } of forwards) {
     for (const value of values)
-      brought.push({ key: `${forward.event.dest} ${valueKey(value)}`, deliveries: forward.deliveries })
+      entries.push({ key: `${forward.event.dest} ${valueKey(value)}`, deliveries: forward.deliveries })
   }
   const arrivals = new Map<string, EventOf<'deliver'>[]>()
-  for (const { key, deliveries } of brought) {
-    const known = arrivals.get(key)
-    if (known === undefined) arrivals.set(key, [...deliveries])
-    else known.push(...deliveries)
+  for (const { key, deliveries } of entries) {
+    const existing = arrivals.get(key)
+    if (existing === undefined) arrivals.set(key, [...deliveries])
+    else existing.push(...deliveries)
   }
   for (const list of arrivals.values()) list.sort((a, b) => a.id - b.id)
   return arrivals
 }
 
-function wayOf(run: Run, workload: SetWorkload, value: Value, came: Echo['incoming']): string[] {
-  const [write] = getWritesByValue(run, workload).get(valueKey(value)) ?? []
-  const passed = `${came.src} sent it to ${came.dest} at ${formatTime(came.at)}.`
-  return write === undefined
-    ? [passed]
-    : [
-        `${write.client} broadcast ${formatValue(value)} at ${write.node} at ${formatTime(write.invokedAt)}.`,
-        passed,
-      ]
+/** An echo with a different message type is probably meant as an ack, unless that type also spreads values. */
+function suggestReply(run: Run, { incoming, outgoing }: Echo): Step | undefined {
+  const { type } = outgoing.body
+  if (type === incoming.body.type || spreadsValues(run, type)) return undefined
+  return step.note(
+    outgoing.at,
+    `If "${type}" is an ack, make it a reply, which doesn't count as a forward: send the value with node.rpc and return "${type}" from the handler.`,
+  )
 }
 
-/**
- * A message of another type that goes back is likely meant as a receipt: unless it is what values travel in as well,
- * as where they climb to a root in one type of message and come down in another.
- */
-function acknowledgementIn(
-  run: Run,
-  { body }: Echo['incoming'],
-  { body: reply }: Echo['outgoing'],
-): string[] {
-  if (body.type === reply.type) return []
-  const back = `What came was ${formatType(body.type)}, and what went back ${formatType(reply.type)}.`
-  return isTaughtBy(run, reply.type)
-    ? [back]
-    : [
-        `${back} If that is to say "I have it": an acknowledgement is free if it is an answer. Send the value with node.rpc, and return the "${reply.type}" from the handler.`,
-      ]
-}
-
-/** Whether somebody learned any value from a message of this type. */
-function isTaughtBy({ trace, index }: Run, type: string): boolean {
+/** Whether any node learned a value from a message of this type. */
+function spreadsValues({ trace, index }: Run, type: string): boolean {
   return [...index.replicaState.values()].some(({ learned }) =>
     [...learned.values()].some(({ cause }) => {
       const event = trace.events[cause ?? -1]

@@ -1,37 +1,36 @@
 import type { Plan, Topology } from '../../../simulator/trace/plan.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatList, formatTime, formatType } from '../format.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatList, formatType } from '../format.ts'
 import type { Run } from '../run.ts'
+import { step } from '../steps.ts'
 
-/** Every node-to-node message runs along an edge of the given topology, in either direction. */
+/** Fails if a node sends a message to a node that isn't its neighbor in the topology. */
 export function checkNeighborsOnly({ trace, index }: Run): Finding {
   const { topology = {} } = trace.plan
-  for (const { event } of index.serverMessages) {
-    const { src, dest, at, body } = event
+  for (const sent of index.serverMessages) {
+    const { src, dest, body } = sent.event
     if (areNeighbors(topology, src, dest)) continue
-    return {
-      kind: 'fails',
-      at,
-      message: `At ${formatTime(at)} ${src} sent ${formatType(body.type)} to ${dest || '""'}, which is not its neighbour: the topology gives ${src} ${neighboursText(topology[src] ?? [])}.`,
-    }
+    const neighbors = topology[src] ?? []
+    return fail({
+      reason: 'not-a-neighbor',
+      message: `${src} sent ${formatType(body.type)} to ${dest || '""'}, which isn't its neighbor. The topology gives ${src} ${neighbors.length === 0 ? 'no neighbors' : `only ${formatList(neighbors)}`}.`,
+      expected: neighbors,
+      actual: dest,
+      steps: [step.sent(sent)],
+    })
   }
   return holds
 }
 
-/** An edge goes both ways, even where only one of its ends was told of it. */
-export function areNeighbors(topology: Topology, one: string, other: string): boolean {
-  return topology[one]?.includes(other) === true || topology[other]?.includes(one) === true
+/** Edges are undirected, even if only one endpoint lists the other. */
+export function areNeighbors(topology: Topology, a: string, b: string): boolean {
+  return topology[a]?.includes(b) === true || topology[b]?.includes(a) === true
 }
 
-function neighboursText(neighbours: string[]): string {
-  return neighbours.length === 0 ? 'no neighbours' : `only ${formatList(neighbours)}`
-}
-
-/** Undirected edges of a plan's topology. */
 export function countEdges({ topology = {} }: Plan): number {
   const edges = new Set<string>()
-  for (const [node, neighbours] of Object.entries(topology)) {
-    for (const other of neighbours) edges.add([node, other].sort().join(' '))
+  for (const [node, neighbors] of Object.entries(topology)) {
+    for (const other of neighbors) edges.add([node, other].sort().join(' '))
   }
   return edges.size
 }

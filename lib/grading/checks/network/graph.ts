@@ -1,6 +1,6 @@
 import type { Topology } from '../../../simulator/trace/plan.ts'
 
-/** Hops from a node to every node it can reach. */
+/** The hop count from `start` to each reachable node, nearest first. */
 export function distancesFrom(topology: Topology, start: string): Map<string, number> {
   const distances = new Map([[start, 0]])
   for (const [node, distance] of distances) {
@@ -9,9 +9,7 @@ export function distancesFrom(topology: Topology, start: string): Map<string, nu
   return distances
 }
 
-/**
- * The nodes from which the farthest node is nearest, and how far that is: the centres of a graph and its radius.
- */
+/** A graph's centers minimize the distance to the farthest node. That distance is its radius. */
 export function findCenters(topology: Topology): { radius: number; centers: string[] } {
   const farthest = Object.keys(topology).map((node): [string, number] => [
     node,
@@ -21,30 +19,30 @@ export function findCenters(topology: Topology): { radius: number; centers: stri
   return { radius, centers: farthest.filter(([, hops]) => hops === radius).map(([node]) => node) }
 }
 
-/** Undirected edges that never close a cycle. */
+/** An undirected graph with no cycles. */
 export class Forest {
-  readonly #neighbours: Topology = Object.create(null)
+  readonly #neighbors: Topology = Object.create(null)
 
-  /** Takes the edge in, once; where it would close a cycle, leaves it out and returns the way there was already. */
+  /** Adds an edge, unless it would close a cycle. In that case, returns the existing path from `a` to `b`. */
   add(a: string, b: string): string[] | undefined {
-    if (this.#neighbours[a]?.includes(b)) return undefined
-    const way = this.findPath(a, b)
-    if (way !== undefined) return way
-    this.#neighbours[a] = [...(this.#neighbours[a] ?? []), b]
-    this.#neighbours[b] = [...(this.#neighbours[b] ?? []), a]
+    if (this.#neighbors[a]?.includes(b)) return undefined
+    const path = this.findPath(a, b)
+    if (path !== undefined) return path
+    this.#neighbors[a] = [...(this.#neighbors[a] ?? []), b]
+    this.#neighbors[b] = [...(this.#neighbors[b] ?? []), a]
     return undefined
   }
 
-  /** The one way from a node to another, both included, if there is one. */
+  /** The path includes both endpoints. */
   findPath(from: string, to: string): string[] | undefined {
     const cameFrom = new Map([[to, to]])
     for (const [node] of cameFrom) {
       if (node === from) break
-      for (const other of this.#neighbours[node] ?? []) if (!cameFrom.has(other)) cameFrom.set(other, node)
+      for (const other of this.#neighbors[node] ?? []) if (!cameFrom.has(other)) cameFrom.set(other, node)
     }
     if (!cameFrom.has(from)) return undefined
-    const way = [from]
-    for (let node = from; node !== to; way.push(node)) node = cameFrom.get(node) as string
-    return way
+    const path = [from]
+    for (let node = from; node !== to; path.push(node)) node = cameFrom.get(node) as string
+    return path
   }
 }

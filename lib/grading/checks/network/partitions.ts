@@ -1,48 +1,47 @@
 import type { PartitionLinks } from '../../../simulator/trace/event.ts'
 import type { Run } from '../run.ts'
 
-/** A partition as it happened: half-open, and without end (`to` is infinite) when the run ended before it healed. */
+/** The interval is half-open. `to` is infinite if the partition never healed. */
 export type PartitionInterval = { name: string; from: number; to: number; links: ReadonlySet<string> }
 
-/** The partitions of a run, in the order they began. */
+/** A run's partitions, ordered by start time. */
 export function findPartitions({ trace }: Run): PartitionInterval[] {
-  const cuts: PartitionInterval[] = []
+  const partitions: PartitionInterval[] = []
   for (const event of trace.events) {
     if (event.kind === 'cut') {
       const { name, at, links } = event
-      cuts.push({ name, from: at, to: Number.POSITIVE_INFINITY, links: linkNames(links) })
+      partitions.push({ name, from: at, to: Number.POSITIVE_INFINITY, links: toLinkKeys(links) })
     } else if (event.kind === 'heal') {
-      const open = cuts.find(({ name, to }) => name === event.name && to === Number.POSITIVE_INFINITY)
+      const open = partitions.find(({ name, to }) => name === event.name && to === Number.POSITIVE_INFINITY)
       if (open !== undefined) open.to = event.at
     }
   }
-  return cuts
+  return partitions
 }
 
-/** A partition that stands at this moment, wherever it cuts. */
 export function activePartitionAt(
-  cuts: readonly PartitionInterval[],
+  partitions: readonly PartitionInterval[],
   at: number,
 ): PartitionInterval | undefined {
-  return cuts.find(({ from, to }) => from <= at && at < to)
+  return partitions.find(({ from, to }) => from <= at && at < to)
 }
 
-/** The partition that keeps a message sent now on this link from leaving. */
+/** The partition that blocks messages from `src` to `dest` at time `at`. */
 export function findPartitionOnLink(
-  cuts: readonly PartitionInterval[],
+  partitions: readonly PartitionInterval[],
   src: string,
   dest: string,
   at: number,
 ): PartitionInterval | undefined {
-  return cuts.find(({ from, to, links }) => from <= at && at < to && links.has(`${src}>${dest}`))
+  return partitions.find(({ from, to, links }) => from <= at && at < to && links.has(`${src}>${dest}`))
 }
 
-/** When the last partition healed; undefined when there was none, or one never did. */
-export function lastHealTime(cuts: readonly PartitionInterval[]): number | undefined {
-  const last = Math.max(...cuts.map(({ to }) => to))
+/** Undefined if there were no partitions, or if one never healed. */
+export function lastHealTime(partitions: readonly PartitionInterval[]): number | undefined {
+  const last = Math.max(...partitions.map(({ to }) => to))
   return Number.isFinite(last) ? last : undefined
 }
 
-function linkNames(links: PartitionLinks): Set<string> {
+function toLinkKeys(links: PartitionLinks): Set<string> {
   return new Set(links.flatMap(({ from, to }) => from.flatMap((src) => to.map((dest) => `${src}>${dest}`))))
 }

@@ -1,124 +1,129 @@
 import type { Topology } from '../../../simulator/trace/plan.ts'
-import { type Finding, holds } from '../finding.ts'
+import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, pluralize } from '../format.ts'
 import { distancesFrom, Forest } from '../network/graph.ts'
 import type { Run } from '../run.ts'
-import { checkNeighborLists, getReportedNeighbors } from './tree-info.ts'
+import { type Step, step } from '../steps.ts'
+import { checkNeighborLists, describeTreeInfo, findTreeInfos, getReportedNeighbors } from './tree-info.ts'
 
-// The overlay is what nodes say of it in `tree_info`. Nodes that no client asked say nothing, and nothing is held
-// against them.
+// These checks inspect the overlay that nodes report in `tree_info` replies. They ignore nodes that weren't queried.
 
-/** What the nodes name is one tree that joins them all, and stays as it is. For runs in which every node was asked. */
+const noReports: Finding = { kind: 'idle', why: 'Skipped: no node replied to "tree_info".' }
+
+/** Requires a single, stable tree that connects all nodes. */
 export function checkSpanningTree(run: Run): Finding {
-  return firstProblem(run, [checkNeighborLists, checkSymmetric, checkAcyclic, checkConnected])
+  return runChecks(run, [checkNeighborLists, checkSymmetric, checkAcyclic, checkConnected])
 }
 
-/** One tree, with so many neighbours a node at most, and no way longer than `maxTreeDiameter`. */
-export function checkBalancedTree(run: Run, mostNeighbours: number): Finding {
-  return firstProblem(run, [checkSpanningTree, (it) => checkMaxDegree(it, mostNeighbours), checkDiameter])
+/** Requires a spanning tree with bounded degree and diameter. */
+export function checkBalancedTree(run: Run, maxDegree: number): Finding {
+  return runChecks(run, [checkSpanningTree, (run) => checkMaxDegree(run, maxDegree), checkDiameter])
 }
 
-function firstProblem(run: Run, judges: ((run: Run) => Finding)[]): Finding {
-  for (const judge of judges) {
-    const finding = judge(run)
+function runChecks(run: Run, checks: ((run: Run) => Finding)[]): Finding {
+  for (const check of checks) {
+    const finding = check(run)
     if (finding.kind !== 'holds') return finding
   }
   return holds
 }
 
-/** If a names b as its neighbour, b names a. */
 export function checkSymmetric(run: Run): Finding {
-  const named = getReportedNeighbors(run)
-  for (const [node, neighbours] of named) {
-    for (const other of neighbours) {
-      const theirs = named.get(other)
-      if (theirs === undefined || theirs.includes(node)) continue
-      return {
-        kind: 'fails',
-        message: `${node} names ${other} as its neighbour in the tree, and ${other} does not name ${node}. An edge has two ends: each should name the other.`,
-        chain: [told(node, neighbours), told(other, theirs)],
-      }
+  const reported = getReportedNeighbors(run)
+  for (const [node, neighbors] of reported) {
+    for (const other of neighbors) {
+      const otherNeighbors = reported.get(other)
+      if (otherNeighbors === undefined || otherNeighbors.includes(node)) continue
+      return fail({
+        reason: 'asymmetric-edge',
+        message: `${node} lists ${other} as a tree neighbor, but ${other} doesn't list ${node}. Both ends of an edge must list each other.`,
+        steps: [describeReport(run, node), describeReport(run, other, node)],
+      })
     }
   }
-  return named.size === 0 ? notAsked : holds
+  return reported.size === 0 ? noReports : holds
 }
 
-/** The edges close no cycle. */
 export function checkAcyclic(run: Run): Finding {
-  const named = getReportedNeighbors(run)
+  const reported = getReportedNeighbors(run)
   const forest = new Forest()
-  for (const [node, neighbours] of named) {
-    for (const other of neighbours) {
+  for (const [node, neighbors] of reported) {
+    for (const other of neighbors) {
       if (other === node) continue
-      const way = forest.add(node, other)
-      if (way === undefined) continue
-      return {
-        kind: 'fails',
-        message: `The edge ${node}–${other} closes a cycle: the two are joined by ${way.join('–')} as well. In a tree there is one way between any two nodes, so that nothing arrives twice.`,
-        chain: way.flatMap((id) => (named.has(id) ? [told(id, named.get(id) ?? [])] : [])).slice(0, 5),
-      }
+      const path = forest.add(node, other)
+      if (path === undefined) continue
+      return fail({
+        reason: 'cycle',
+        message: `The edge ${node}–${other} closes a cycle with ${path.join('–')}. A tree has only one path between any two nodes, so no value arrives twice.`,
+        actual: path,
+        steps: [describeReport(run, node, other), ...path.slice(1, 5).map((id) => describeReport(run, id))],
+      })
     }
   }
-  return named.size === 0 ? notAsked : holds
+  return reported.size === 0 ? noReports : holds
 }
 
-/** From every node there is a way to every other. For runs in which every node was asked. */
+/** Skipped unless every node reported its neighbors. */
 export function checkConnected(run: Run): Finding {
   const { nodes } = run.trace.plan
-  const named = getReportedNeighbors(run)
+  const reported = getReportedNeighbors(run)
   const [first = ''] = nodes
-  if (nodes.some((node) => !named.has(node))) return notAsked
-  const reached = distancesFrom(edgesOf(named), first)
-  const apart = nodes.filter((node) => !reached.has(node))
-  if (apart.length === 0) return holds
-  return {
-    kind: 'fails',
-    message: `The tree should join all ${nodes.length} nodes. By what the nodes name as their neighbours there is no way from ${first} to ${formatList(apart)}.`,
-    chain: [first, apart[0] as string].map((id) => told(id, named.get(id) ?? [])),
-  }
+  if (nodes.some((node) => !reported.has(node))) return noReports
+  const reached = distancesFrom(toUndirectedGraph(reported), first)
+  const unreachable = nodes.filter((node) => !reached.has(node))
+  if (unreachable.length === 0) return holds
+  return fail({
+    reason: 'disconnected',
+    message: `The tree should connect all ${nodes.length} nodes, but it has no path from ${first} to ${formatList(unreachable)}.`,
+    actual: unreachable,
+    steps: [first, unreachable[0] as string].map((id) => describeReport(run, id)),
+  })
 }
 
-/** No node has more than so many neighbours. */
-export function checkMaxDegree(run: Run, most: number): Finding {
-  const named = getReportedNeighbors(run)
-  for (const [node, neighbours] of named) {
-    if (neighbours.length <= most) continue
-    return {
-      kind: 'fails',
-      message: `${node} names ${pluralize(neighbours.length, 'neighbour')} in the tree: ${formatList(neighbours)}. At most ${most} are allowed: whoever has many must send every value to all of them.`,
-    }
+export function checkMaxDegree(run: Run, limit: number): Finding {
+  const reported = getReportedNeighbors(run)
+  for (const [node, neighbors] of reported) {
+    if (neighbors.length <= limit) continue
+    return fail({
+      reason: 'degree-too-high',
+      message: `${node} has ${pluralize(neighbors.length, 'tree neighbor')}. The limit is ${limit}, because a node must send every value to all of them.`,
+      expected: limit,
+      actual: neighbors.length,
+      steps: [describeReport(run, node)],
+    })
   }
-  return named.size === 0 ? notAsked : holds
+  return reported.size === 0 ? noReports : holds
 }
 
-/** How many edges the longest way through a tree of so many nodes may have: 4 · ⌈log₂ n⌉. */
+/** The longest allowed path, in hops. */
 export function maxTreeDiameter(nodes: number): number {
   return 4 * Math.ceil(Math.log2(nodes))
 }
 
-/** No way through the tree is longer than `maxTreeDiameter`. */
 export function checkDiameter(run: Run): Finding {
   const { length: nodes } = run.trace.plan.nodes
-  const named = getReportedNeighbors(run)
-  const edges = edgesOf(named)
-  const most = maxTreeDiameter(nodes)
+  const reported = getReportedNeighbors(run)
+  const edges = toUndirectedGraph(reported)
+  const limit = maxTreeDiameter(nodes)
   for (const from of Object.keys(edges)) {
     const [to, hops] = [...distancesFrom(edges, from)].at(-1) as [string, number]
-    if (hops <= most) continue
-    return {
-      kind: 'fails',
-      message: `From ${from} to ${to} a value has to make ${pluralize(hops, 'hop')}. With ${nodes} nodes ${most} are allowed, 4 · ⌈log₂ ${nodes}⌉: in a tree whose nodes have a few children each, no way is longer.`,
-    }
+    if (hops <= limit) continue
+    return fail({
+      reason: 'diameter-too-large',
+      message: `The path from ${from} to ${to} takes ${pluralize(hops, 'hop')}. The limit for ${nodes} nodes is 4 · ⌈log₂ ${nodes}⌉ = ${limit}, which a tree with a few children per node meets.`,
+      expected: limit,
+      actual: hops,
+      steps: [describeReport(run, from), describeReport(run, to)],
+    })
   }
-  return named.size === 0 ? notAsked : holds
+  return reported.size === 0 ? noReports : holds
 }
 
-/** Both ends know of each edge that one of them names. */
-function edgesOf(named: Map<string, string[]>): Topology {
+function toUndirectedGraph(reported: Map<string, string[]>): Topology {
   const edges: Topology = Object.create(null)
-  for (const [node, neighbours] of named) {
+  for (const [node, neighbors] of reported) {
     edges[node] ??= []
-    for (const other of neighbours) {
+    for (const other of neighbors) {
       edges[other] ??= []
       edges[node]?.push(other)
       edges[other]?.push(node)
@@ -127,8 +132,10 @@ function edgesOf(named: Map<string, string[]>): Topology {
   return edges
 }
 
-function told(node: string, neighbours: string[]): string {
-  return `${node} named ${neighbours.length === 0 ? 'no neighbours' : formatList(neighbours, 9)}.`
+/** A node's first report. With `wrongPeer`, the step blames the node's link to that peer. */
+function describeReport(run: Run, node: string, wrongPeer?: string): Step | undefined {
+  const info = findTreeInfos(run).find((candidate) => candidate.node === node)
+  const report = info && describeTreeInfo(run, info)
+  if (report === undefined || wrongPeer === undefined) return report
+  return step.cause(step.note(report.at, report.text, { node, link: { from: node, to: wrongPeer } }))
 }
-
-const notAsked: Finding = { kind: 'idle', why: 'Not judged: no node answered "tree_info".' }

@@ -1,45 +1,51 @@
-import { type Body, isHeader, type Json } from '../../../simulator/protocol/message.ts'
+import { type Body, isHeader, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation, SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatList, formatTime, formatType, formatValue } from '../format.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatList, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { describeWaitChain } from '../spread-patterns/describe.ts'
 import { findWaitChain } from '../spread-patterns/wait-chain.ts'
+import { type Step, step } from '../steps.ts'
 import { describeLoggedError } from './logged-error.ts'
 
-/**
- * The documented answer to each type of request: its type, and the fields it has besides. One ending in `?` may be
- * missing. Of a list of records `items` has the fields that each of them has. With `errors` it may be an error of one
- * of these codes as well; whether it should be is for others to say.
- */
+/** The documented reply to each request type. */
 export type ReplySchemas = { [request: string]: ReplySchema }
 type ReplySchema = {
   type: string
+  /** A trailing `?` marks an optional field. */
   fields: string[]
+  /** For each field that holds an array of objects, the fields of those objects. */
   items?: { [field: string]: string[] }
+  /** Error codes that are also valid replies. */
   errors?: number[]
 }
 
-/** Whether an answer is of the documented type, or one of the documented errors. */
-export function hasExpectedType({ type, errors = [] }: ReplySchema, { type: given, code }: Body): boolean {
-  return given === type || (given === 'error' && errors.some((known) => known === code))
+type SchemaError = { reason: string; problem: string; actual: Json | undefined }
+
+const timeoutErrorCode = 0
+
+/** Whether a reply has the documented type or is a documented error. */
+export function hasExpectedType(
+  { type, errors = [] }: ReplySchema,
+  { type: actualType, code }: Body,
+): boolean {
+  return actualType === type || (actualType === 'error' && errors.some((allowed) => allowed === code))
 }
 
-/** Every request is answered while its client still waits, with exactly the documented fields. */
-export function checkReplies(run: Run, shapes: ReplySchemas): Finding {
+/** Requires a reply to every request before the client times out, with exactly the documented fields. */
+export function checkReplies(run: Run, schemas: ReplySchemas): Finding {
   for (const operation of run.index.operations) {
-    const shape = Object.hasOwn(shapes, operation.request.type) ? shapes[operation.request.type] : undefined
-    if (shape === undefined) continue
-    const problem = problemOf(run, operation, shape)
-    if (problem !== undefined) return { kind: 'fails', at: operation.invokedAt, ...problem }
+    const schema = Object.hasOwn(schemas, operation.request.type)
+      ? schemas[operation.request.type]
+      : undefined
+    if (schema === undefined) continue
+    const finding = checkReply(run, operation, schema)
+    if (finding.kind === 'fails') return finding
   }
   return holds
 }
 
-/**
- * Whether a node had the request while the client waited and stayed up: a node that is down or paused answers nobody,
- * and that is no fault of the program.
- */
+/** Whether the node received the request in time and stayed up. If not, a missing reply isn't the program's fault. */
 export function couldReply({ trace }: Run, { sent, node, timedOutAt }: Operation): boolean {
   const until = timedOutAt ?? trace.end.at
   const [arrival] = sent.deliveries
@@ -49,142 +55,124 @@ export function couldReply({ trace }: Run, { sent, node, timedOutAt }: Operation
   )
 }
 
-/** The answer that a client did not wait for any more. */
+/** A reply sent after the client timed out. */
 export function findLateReply({ sent: { reply }, timedOutAt }: Operation): SentMessage | undefined {
   return reply !== undefined && timedOutAt !== undefined && reply.event.at >= timedOutAt ? reply : undefined
 }
 
-type Problem = { message: string; chain: string[]; isMisshapen?: true } | undefined
+/** The end of a sentence, such as "error 11: busy." */
+export function describeError({ code, text }: Body): string {
+  return `error ${formatValue(code)}${typeof text === 'string' ? `: ${text.replace(/\.$/, '')}` : ''}.`
+}
 
-function problemOf(run: Run, operation: Operation, shape: ReplySchema): Problem {
-  const { reply, client, node, request, invokedAt } = operation
-  const asked = `${client} sent ${node} ${formatType(request.type)} at ${formatTime(invokedAt)}`
-  if (reply === undefined) return silenceProblem(run, operation, shape, asked)
+function checkReply(run: Run, operation: Operation, schema: ReplySchema): Finding {
+  const { reply, client, node, request, sent, invokedAt: at, timedOutAt } = operation
+  if (reply === undefined) {
+    if (!couldReply(run, operation)) return holds
+    const limit =
+      timedOutAt === undefined ? 'the run ended' : `${client} timed out after ${formatTime(timedOutAt - at)}`
+    const isLate = findLateReply(operation) !== undefined
+    return fail({
+      reason: isLate ? 'late-reply' : 'no-reply',
+      message: `${node} didn't reply to "${request.type}" before ${limit}. Expected "${schema.type}".`,
+      at,
+      steps: [
+        step.requested(operation),
+        ...(isLate ? [step.replied(operation)] : explainNoReply(run, operation, schema)),
+      ],
+    })
+  }
   const { body } = reply
-  if (body.type === 'error')
-    return hasExpectedType(shape, body)
-      ? undefined
-      : errorProblem(run, operation, body, `${asked} and expected "${shape.type}".`)
-  const wrong =
-    body.type === shape.type
-      ? misshapen(body, shape)
-      : ` and expected "${shape.type}". It answered "${body.type}".`
-  return wrong === undefined ? undefined : { message: `${asked}${wrong}`, chain: [], isMisshapen: true }
-}
-
-/** What is too much in an answer of the right type, or missing. */
-function misshapen(body: Body, shape: ReplySchema): string | undefined {
-  const given = Object.keys(body).filter((field) => !isHeader(field))
-  const answer = `. The answer "${shape.type}"`
-  const missing = demanded(shape).filter((field) => !given.includes(field))
-  if (missing.length > 0) return `${answer} lacks ${fieldsText(missing)}: ${formatValue(body)}.`
-  const extra = given.filter((field) => !shape.fields.includes(field) && !shape.fields.includes(`${field}?`))
-  if (extra.length > 0)
-    return `${answer} has ${fieldsText(extra, 'a')} that ${extra.length === 1 ? 'is' : 'are'} not documented: ${formatValue(body)}.`
-  for (const [field, documented] of Object.entries(shape.items ?? {})) {
-    const list = Array.isArray(body[field]) ? body[field] : undefined
-    const wrong = list === undefined ? `it has ${formatValue(body[field])}` : wrongItem(list, documented)
-    if (wrong !== undefined)
-      return `${answer} should have in "${field}" a list of records with ${formatList(documented.map(quoted))} each; ${wrong}.`
+  if (body.type === 'error') {
+    if (hasExpectedType(schema, body)) return holds
+    const waits =
+      body.code === timeoutErrorCode && sent.reply && findWaitChain(run, operation, sent.reply.event)
+    return fail({
+      reason: 'error-reply',
+      message: `Expected "${schema.type}", but ${node} replied to "${request.type}" with ${describeError(body)}`,
+      at,
+      actual: body,
+      steps: [step.requested(operation), waits && describeWaitChain(waits, at), step.replied(operation)],
+    })
   }
-  return undefined
+  const error = validateBody(body, schema)
+  if (error === undefined) return holds
+  return fail({
+    reason: error.reason,
+    message: `${node}'s reply to "${request.type}" ${error.problem}.`,
+    at,
+    actual: error.actual,
+    isMalformed: true,
+    steps: [step.requested(operation), step.replied(operation)],
+  })
 }
 
-function wrongItem(list: Json[], documented: string[]): string | undefined {
-  for (const item of list) {
-    const isRecord = typeof item === 'object' && item !== null && !Array.isArray(item)
-    const missing = isRecord ? documented.filter((field) => !Object.hasOwn(item, field)) : []
-    const extra = isRecord ? Object.keys(item).filter((field) => !documented.includes(field)) : []
-    if (missing.length > 0) return `one lacks ${fieldsText(missing)}: ${formatValue(item)}`
-    if (extra.length > 0) return `one has ${formatList(extra.map(quoted))}, too: ${formatValue(item)}`
-    if (!isRecord) return `one is ${formatValue(item)}`
-  }
-  return undefined
-}
-
-/** `the field "a"`, `a field "a"`, `the fields "a" and "b"`, `fields "a" and "b"` */
-function fieldsText(fields: string[], article: 'a' | 'the' = 'the'): string {
-  const quotedNames = formatList(fields.map(quoted))
-  if (fields.length === 1) return `${article} field ${quotedNames}`
-  return article === 'a' ? `fields ${quotedNames}` : `the fields ${quotedNames}`
-}
-
-function quoted(field: string): string {
-  return JSON.stringify(field)
-}
-
-function errorProblem(run: Run, operation: Operation, error: Body, expected: string): Problem {
-  const { node, sent } = operation
-  const answered = sent.reply?.event
-  const row = answered && error.code === timedOut ? findWaitChain(run, operation, answered) : undefined
-  return row === undefined || answered === undefined
-    ? { message: `${expected} ${errorText(node, error)}`, chain: [] }
-    : {
-        message: `${expected} ${node} first waited for an answer from ${row.nodes[1]}, in vain, and answered with error 0 at ${formatTime(answered.at)}.`,
-        chain: [describeWaitChain(row)],
-      }
-}
-
-/** The code of the error that a node gets which waited for an answer too long. */
-const timedOut = 0
-
-function demanded({ fields }: ReplySchema): string[] {
-  return fields.filter((field) => !field.endsWith('?'))
-}
-
-function silenceProblem(run: Run, operation: Operation, shape: ReplySchema, asked: string): Problem {
-  if (!couldReply(run, operation)) return undefined
-  const { client, timedOutAt } = operation
-  const waited =
-    timedOutAt === undefined
-      ? `by the end of the run at ${formatTime(run.trace.plan.until)}`
-      : `by ${formatTime(timedOutAt)}, when ${client} gave up`
-  return {
-    message: `${asked} and expected "${shape.type}". No answer came ${waited}.`,
-    chain: whySilent(run, operation, shape),
-  }
-}
-
-function whySilent(run: Run, operation: Operation, shape: ReplySchema): string[] {
-  const { node, request, sent } = operation
-  const refusal = sent.drops.find(({ reason }) => reason === 'filter')
-  if (refusal !== undefined)
-    return [`${node}'s own node.filter refused the request at ${formatTime(refusal.at)}.`]
-  const late = findLateReply(operation)
-  if (late !== undefined) return [`${node} did answer, at ${formatTime(late.event.at)}: too late.`]
-  const { operations } = run.index
-  const before = operations
-    .slice(0, operations.indexOf(operation))
-    .find((other) => other.node === node && sameBody(other.request, request))
-  const again = before?.reply === undefined ? [] : [answeredBefore(node, before.reply.at)]
-  const { events, end } = run.trace
-  const at = operation.timedOutAt ?? end.at
-  const row = findWaitChain(
-    run,
-    operation,
-    events.find((event) => event.at > at) ?? { id: events.length, at },
+function validateBody(body: Body, schema: ReplySchema): SchemaError | undefined {
+  if (body.type !== schema.type)
+    return {
+      reason: 'wrong-reply-type',
+      problem: `has type "${body.type}" instead of "${schema.type}"`,
+      actual: body.type,
+    }
+  const error = validateFields(
+    Object.keys(body).filter((field) => !isHeader(field)),
+    schema.fields,
   )
-  const seen = [...again, ...(row === undefined ? [] : [describeWaitChain(row)])]
-  const logged = describeLoggedError(run.trace, operation)
-  if (logged.length > 0) return [...seen, ...logged]
+  if (error !== undefined) return error
+  for (const [field, itemFields] of Object.entries(schema.items ?? {})) {
+    const items = body[field]
+    const reject = (reason: string, actual: Json | undefined, problem: string) => ({
+      reason,
+      problem: `should have an array of objects with ${formatFields(itemFields)} in "${field}", but ${formatValue(actual)} ${problem}`,
+      actual,
+    })
+    if (!Array.isArray(items)) return reject('not-an-array', items, "isn't an array")
+    for (const item of items) {
+      if (typeof item !== 'object' || item === null || Array.isArray(item))
+        return reject('not-an-object', item, "isn't an object")
+      const itemError = validateFields(Object.keys(item), itemFields)
+      if (itemError !== undefined) return reject(itemError.reason, item, itemError.problem)
+    }
+  }
+  return undefined
+}
+
+function validateFields(fields: string[], documented: string[]): SchemaError | undefined {
+  const missing = documented.filter((field) => isRequired(field) && !fields.includes(field))
+  if (missing.length > 0)
+    return { reason: 'missing-field', problem: `is missing the ${formatFields(missing)}`, actual: missing }
+  const extra = fields.filter((field) => !documented.includes(field) && !documented.includes(`${field}?`))
+  if (extra.length === 0) return undefined
+  return { reason: 'extra-field', problem: `has the undocumented ${formatFields(extra)}`, actual: extra }
+}
+
+function isRequired(field: string): boolean {
+  return !field.endsWith('?')
+}
+
+function formatFields(fields: string[]): string {
+  return `${fields.length === 1 ? 'field' : 'fields'} ${formatList(fields.map(formatValue))}`
+}
+
+function explainNoReply(run: Run, operation: Operation, schema: ReplySchema): (Step | undefined)[] {
+  const { events, end } = run.trace
+  const { node, request, sent, invokedAt, timedOutAt: at = end.at } = operation
+  const rejection = sent.drops.find(({ reason }) => reason === 'filter')
+  if (rejection !== undefined) return [step.event(rejection, `${node}'s node.filter rejected the request.`)]
+  const requestJson = JSON.stringify(withoutIds(request))
+  const original = run.index.operations.find(
+    (other) => other.node === node && JSON.stringify(withoutIds(other.request)) === requestJson,
+  )
+  const originalReply = original?.reply && original.sent.reply?.event
+  const cutoff = events.find((event) => event.at > at) ?? { id: events.length, at }
+  const waits = findWaitChain(run, operation, cutoff)
+  const [loggedError] = describeLoggedError(run.trace, operation)
+  const fields = schema.fields.filter(isRequired).map((field) => `, ${field}: …`)
+  const advice = `${node}'s "${request.type}" handler returned nothing or was still waiting. It should promptly return { type: '${schema.type}'${fields.join('')} }.`
   return [
-    ...seen,
-    `${node} received the request, and by then its handler of "${request.type}" had given no answer: it returned none, or it was still waiting for something.`,
-    `Return { type: '${shape.type}'${demanded(shape)
-      .map((field) => `, ${field}: …`)
-      .join('')} } from the handler, and let it not wait too long before.`,
+    originalReply &&
+      step.event(originalReply, `${node} replied to an identical request. It must reply to repeats too.`),
+    waits && describeWaitChain(waits, invokedAt),
+    loggedError ?? step.missing(at, advice, { node }),
   ]
-}
-
-function sameBody({ msg_id: _one, ...one }: Body, { msg_id: _other, ...other }: Body): boolean {
-  return JSON.stringify(one) === JSON.stringify(other)
-}
-
-const answeredBefore = (node: string, at: number) =>
-  `${node} answered the same request at ${formatTime(at)}, the first time; it must answer every time.`
-
-function errorText(node: string, { code, text }: Body): string {
-  return typeof text === 'string'
-    ? `${node} answered error ${formatValue(code)}: ${text.replace(/\.?$/, '.')}`
-    : `${node} answered error ${formatValue(code)}.`
 }

@@ -1,109 +1,113 @@
 import { type Body, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatList, formatValue, pluralize } from '../format.ts'
+import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatList, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
+import { type Step, step } from '../steps.ts'
 
-/** A request and the answer it must get: these very fields, or a predicate that says what is wrong. */
-export type ScriptStep = { request: Body; expect: Body | ((answer: Body) => string | undefined) }
+/** `expect` is the exact reply, or a function that returns a description of what is wrong with the reply. */
+export type ScriptStep = { request: Body; expect: Body | ((reply: Body) => string | undefined) }
 
-/** A scripted talk with one node went as written. Lists are compared as sets: their order means nothing here. */
-export function checkScript({ index, trace }: Run, steps: ScriptStep[], client = 'c1'): Finding {
+type Mismatch = { reason: string; problem: string }
+
+/** How many exchanges to show before the one that failed. */
+const contextSize = 3
+const maxBodyLength = 200
+
+/** Compares a client's replies with the script, ignoring the order of array elements. */
+export function checkScript({ index, trace }: Run, script: ScriptStep[], client = 'c1'): Finding {
   const operations = index.operations.filter((operation) => operation.client === client)
-  const isAmongSeveral = new Set(operations.map(({ node }) => node)).size > 1
-  for (const [index, { request, expect }] of steps.entries()) {
-    const operation = operations[index]
-    const body = operation?.reply?.body
-    const at = operation?.invokedAt ?? trace.end.at
-    const before = steps.slice(0, index).map((step) => step.request)
-    // As it was sent: fields may have been copied into it.
-    const asked = (place: number, written: Body) => withoutIds(operations[place]?.request ?? written)
-    const whom = (place: number) => (isAmongSeveral ? `${operations[place]?.node}: ` : '')
-    const chain = before
-      .map(
-        (earlier, place) =>
-          `${whom(place)}${exchange(asked(place, earlier), operations[place]?.reply?.body)}`,
-      )
-      .slice(-recent)
-    if (before.length > recent) chain.unshift(andBefore(before.length - recent))
-    if (body === undefined) {
-      const same = before.some((earlier) => formatValue(earlier) === formatValue(request))
-      return { kind: 'fails', at, chain, message: same ? answeredOnlyOnce(request) : notAnswered(request) }
-    }
-    const answer = withoutIds(body)
-    const problem = typeof expect === 'function' ? expect(answer) : differenceFrom(expect, answer)
-    if (problem !== undefined) {
-      return {
-        kind: 'fails',
+  for (const [i, { request, expect }] of script.entries()) {
+    const operation = operations[i]
+    const { node = trace.plan.nodes[0] ?? '', invokedAt: at = trace.end.at, reply } = operation ?? {}
+    const context = operations
+      .slice(0, i)
+      .slice(-contextSize)
+      .map((earlier) => describeExchange(earlier, formatValue))
+    if (operation === undefined || reply === undefined) {
+      const isRepeat = script
+        .slice(0, i)
+        .some((earlier) => formatValue(earlier.request) === formatValue(request))
+      return fail({
+        reason: isRepeat ? 'no-reply-to-repeat' : 'no-reply',
+        message: `${node} didn't reply to "${request.type}"${isRepeat ? ' when the client repeated it. Repeated requests need a reply too' : ''}.`,
+        steps: [...context, step.missing(at, `${node} sent no reply to ${formatBody(request)}.`, { node })],
         at,
-        chain,
-        message: `${whom(index)}${inFull(asked(index, request))} was answered ${inFull(answer)}: ${problem}.`,
-      }
+      })
     }
+    const actual = withoutIds(reply.body)
+    const mismatch = findMismatch(expect, actual)
+    if (mismatch === undefined) continue
+    return fail({
+      reason: mismatch.reason,
+      message: `${node}'s reply to "${request.type}" is wrong: ${mismatch.problem}.`,
+      at,
+      expected: typeof expect === 'function' ? undefined : expect,
+      actual,
+      steps: [...context, describeExchange(operation, formatBody)],
+    })
   }
   return holds
 }
 
-/** How many exchanges before the failed one are told: what led to it, not the whole talk. */
-const recent = 3
-
-const andBefore = (amount: number) => `${pluralize(amount, 'earlier request')} went as expected.`
-const notAnswered = (request: Body) => `${formatValue(request)} got no answer.`
-const answeredOnlyOnce = (request: Body) =>
-  `${formatValue(request)} was sent again, as a client may, and got no answer this time; the first time it was answered.`
-
-/** What went wrong is shown whole, unless it is very long. */
-const mostLetters = 200
-
-function inFull(body: Body): string {
-  const text = JSON.stringify(body)
-  return text.length <= mostLetters ? text : `${text.slice(0, mostLetters - 3)}...`
-}
-
-function exchange(request: Body, answer: Body | undefined): string {
-  return `${formatValue(request)} was answered ${answer === undefined ? 'nothing' : formatValue(withoutIds(answer))}.`
-}
-
-function differenceFrom(expected: Body, answer: Body): string | undefined {
-  if (canonical(expected as Json) === canonical(answer as Json)) return undefined
-  const field = Object.keys(expected).find((name) => isOtherList(expected[name], answer[name]))
-  if (field === undefined) return fieldDifference(expected, answer) ?? `expected ${formatValue(expected)}`
-  return `"${field}" ${listDifference(expected[field] as Json[], answer[field] as Json[])}`
-}
-
-/** The first field that is not as it should be, in an answer of the right type: a whole body is longer than a line. */
-function fieldDifference(expected: Body, answer: Body): string | undefined {
-  if (expected.type !== answer.type) return undefined
-  const given = new Set(Object.keys(answer))
-  const lacking = Object.keys(expected).find((name) => !given.has(name))
-  if (lacking !== undefined) return `it lacks "${lacking}"`
-  const foreign = [...given].find((name) => !Object.hasOwn(expected, name))
-  if (foreign !== undefined) return `"${foreign}" is not documented`
-  const other = Object.keys(expected).find(
-    (name) => canonical(expected[name] as Json) !== canonical(answer[name] as Json),
+function describeExchange(
+  { node, request, sent }: Operation,
+  format: (body: Body) => string,
+): Step | undefined {
+  const reply = sent.reply?.event
+  return (
+    reply &&
+    step.event(
+      reply,
+      `${node} received ${format(withoutIds(request))} and replied ${format(withoutIds(reply.body))}.`,
+    )
   )
-  return other === undefined ? undefined : `expected "${other}" to be ${formatValue(expected[other] as Json)}`
 }
 
-function isOtherList(expected: unknown, answered: unknown): boolean {
-  if (!Array.isArray(expected) || !Array.isArray(answered)) return false
-  return canonical(expected) !== canonical(answered)
+function formatBody(body: Body): string {
+  const json = JSON.stringify(body)
+  return json.length <= maxBodyLength ? json : `${json.slice(0, maxBodyLength - 1)}…`
 }
 
-/** What a list lacks or has too much, by name: lists are longer than a line. */
-function listDifference(expected: Json[], answered: Json[]): string {
-  const lacking = expected.filter((item) => !answered.some((other) => canonical(other) === canonical(item)))
-  const foreign = answered.filter((item) => !expected.some((other) => canonical(other) === canonical(item)))
-  if (lacking.length > 0) return `lacks ${formatList(lacking.map(formatValue))}`
-  if (foreign.length > 0) return `holds ${formatList(foreign.map(formatValue))}, which should not be there`
-  return 'holds something twice'
+function findMismatch(expected: ScriptStep['expect'], actual: Body): Mismatch | undefined {
+  if (typeof expected === 'function') {
+    const problem = expected(actual)
+    return problem === undefined ? undefined : { reason: 'wrong-reply', problem }
+  }
+  if (isEquivalent(expected, actual)) return undefined
+  if (expected.type !== actual.type)
+    return { reason: 'wrong-reply-type', problem: `expected ${formatValue(expected)}` }
+  const fields = Object.keys(expected).filter((field) => !isEquivalent(expected[field], actual[field]))
+  const array = fields.find((field) => Array.isArray(expected[field]) && Array.isArray(actual[field]))
+  if (array !== undefined) return compareArrays(array, expected[array] as Json[], actual[array] as Json[])
+  const missing = fields.find((field) => !Object.hasOwn(actual, field))
+  if (missing !== undefined) return { reason: 'missing-field', problem: `"${missing}" is missing` }
+  const extra = Object.keys(actual).find((field) => !Object.hasOwn(expected, field))
+  if (extra !== undefined) return { reason: 'extra-field', problem: `"${extra}" isn't a documented field` }
+  const [field = ''] = fields
+  return { reason: 'wrong-field', problem: `expected "${field}" to be ${formatValue(expected[field])}` }
 }
 
-/** JSON with sorted keys and sorted lists, so that equal sets have equal texts. */
-function canonical(value: Json): string {
-  if (Array.isArray(value)) return `[${value.map(canonical).sort().join(',')}]`
+function compareArrays(field: string, expected: Json[], actual: Json[]): Mismatch {
+  const missing = expected.filter((a) => !actual.some((b) => isEquivalent(a, b))).map(formatValue)
+  const extra = actual.filter((a) => !expected.some((b) => isEquivalent(a, b))).map(formatValue)
+  if (missing.length > 0)
+    return { reason: 'missing-item', problem: `"${field}" is missing ${formatList(missing)}` }
+  if (extra.length > 0)
+    return { reason: 'extra-item', problem: `"${field}" shouldn't contain ${formatList(extra)}` }
+  return { reason: 'duplicate-item', problem: `"${field}" contains a duplicate` }
+}
+
+function isEquivalent(a: unknown, b: unknown): boolean {
+  return toSortedJson(a as Json) === toSortedJson(b as Json)
+}
+
+/** Sorts both object keys and array elements. */
+function toSortedJson(value: Json): string {
+  if (Array.isArray(value)) return `[${value.map(toSortedJson).sort().join(',')}]`
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   const entries = Object.keys(value)
     .sort()
-    .map((key) => `${JSON.stringify(key)}:${canonical(value[key] as Json)}`)
+    .map((key) => `${JSON.stringify(key)}:${toSortedJson(value[key] as Json)}`)
   return `{${entries.join(',')}}`
 }

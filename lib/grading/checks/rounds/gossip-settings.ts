@@ -1,27 +1,26 @@
 import { type Run, runEndTime } from '../run.ts'
 
-/** How many peers a node tells in a round, and how many milliseconds lie between two rounds. */
 export type GossipSettings = { fanout: number; intervalMs: number }
 
-/** A time in which a node was up and its settings did not change: from one event to before another, half-open. */
+/** A half-open interval during which a node was up and its settings didn't change. */
 export type SettingsPeriod = {
   node: string
   settings: GossipSettings
   from: { at: number; id: number }
   to: { at: number; id: number }
-  /** Whether it began with the program's start, and not with a `configure`. */
+  /** True if the period began when the node started, rather than with a `configure` request. */
   isInitial: boolean
 }
 
-/** The stretches of every node, node by node and in order. A node that starts, or starts again, has the defaults. */
+/** Periods ordered by node, then by time. A restart resets a node to the defaults. */
 export function findSettingsPeriods(run: Run, defaults: GossipSettings): SettingsPeriod[] {
   const { trace, index } = run
-  const told = new Map<number, { node: string; settings: GossipSettings }>()
+  const changesByEventId = new Map<number, { node: string; settings: GossipSettings }>()
   for (const { request, node, sent } of index.operations) {
     const [arrival] = sent.deliveries
     if (request.type !== 'configure' || arrival === undefined) continue
     const { fanout, gossip_interval_ms } = request
-    told.set(arrival.id, {
+    changesByEventId.set(arrival.id, {
       node,
       settings: { fanout: fanout as number, intervalMs: gossip_interval_ms as number },
     })
@@ -30,8 +29,8 @@ export function findSettingsPeriods(run: Run, defaults: GossipSettings): Setting
   const open = new Map<string, SettingsPeriod>()
   const closed: SettingsPeriod[] = []
   const close = (node: string, to: SettingsPeriod['to']) => {
-    const stretch = open.get(node)
-    if (stretch !== undefined) closed.push({ ...stretch, to })
+    const period = open.get(node)
+    if (period !== undefined) closed.push({ ...period, to })
     open.delete(node)
   }
   for (const event of trace.events) {
@@ -40,7 +39,7 @@ export function findSettingsPeriods(run: Run, defaults: GossipSettings): Setting
     } else if (event.kind === 'crash') {
       close(event.node, event)
     } else if (event.kind === 'deliver') {
-      const change = told.get(event.id)
+      const change = changesByEventId.get(event.id)
       if (change === undefined) continue
       close(change.node, event)
       open.set(change.node, { ...change, from: event, to: end, isInitial: false })

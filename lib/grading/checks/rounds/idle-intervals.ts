@@ -1,40 +1,42 @@
 import { valueKey } from '../../../simulator/protocol/message.ts'
 import { type Run, runEndTime } from '../run.ts'
 
-/** A time in which nothing was to be told, half-open. */
+/** A half-open interval during which there was nothing new to gossip. */
 export type IdleInterval = { from: number; to: number }
 
-/** The times from `afterMs` after all live nodes had come to know all the same until one of them knew more, or less. */
+/** Each interval starts `afterMs` after the live nodes converge, and ends at the next state change. */
 export function findIdleIntervals(run: Run, afterMs: number): IdleInterval[] {
-  const held = new Map<string, Set<string>>()
-  const all = new Map<string, number>()
+  const keysByNode = new Map<string, Set<string>>()
+  const allKeys = new Set<string>()
   const idle: IdleInterval[] = []
   let missing = 0
-  let since: number | undefined
+  let convergedAt: number | undefined
   const recount = () => {
     missing = 0
-    for (const keys of held.values()) missing += all.size - keys.size
+    for (const keys of keysByNode.values()) missing += allKeys.size - keys.size
   }
   for (const event of run.trace.events) {
     if (event.kind === 'start') {
-      held.set(event.node, new Set())
+      keysByNode.set(event.node, new Set())
       recount()
     } else if (event.kind === 'crash') {
-      held.delete(event.node)
+      keysByNode.delete(event.node)
       recount()
     } else if (event.kind === 'learn') {
       const key = valueKey(event.value)
-      held.get(event.node)?.add(key)
-      all.set(key, event.at)
+      keysByNode.get(event.node)?.add(key)
+      allKeys.add(key)
       recount()
     } else if (event.kind === 'forget') {
-      held.get(event.node)?.delete(valueKey(event.value))
+      keysByNode.get(event.node)?.delete(valueKey(event.value))
       recount()
     } else continue
-    if (since !== undefined && event.at > since + afterMs) idle.push({ from: since + afterMs, to: event.at })
-    since = missing === 0 ? event.at : undefined
+    if (convergedAt !== undefined && event.at > convergedAt + afterMs)
+      idle.push({ from: convergedAt + afterMs, to: event.at })
+    convergedAt = missing === 0 ? event.at : undefined
   }
   const end = runEndTime(run)
-  if (since !== undefined && end > since + afterMs) idle.push({ from: since + afterMs, to: end })
+  if (convergedAt !== undefined && end > convergedAt + afterMs)
+    idle.push({ from: convergedAt + afterMs, to: end })
   return idle
 }

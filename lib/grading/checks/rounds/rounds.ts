@@ -1,22 +1,20 @@
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 
-/** What a node sent of itself in one go: the forwards that left it in one step of its program. */
+/** The forwards that a node sent while handling a single event. */
 export type GossipRound = {
   node: string
   at: number
-  /** In the order they left. */
   sends: SentMessage[]
-  /** The different nodes they went to. */
+  /** The distinct destinations. */
   peers: string[]
-  /** Whose message the node was handling, if it was handling one. */
+  /** The sender of the message being handled, if any. */
   triggeredBy: string | undefined
 }
 
 /**
- * Every round of a run, in order. Forwards are put together by the event that caused them rather than by the clock:
- * a timer and a client's request at the same instant make two rounds. What goes to nobody but the one whose message
- * is being handled is a reaction to that message and no round.
+ * Groups forwards by their cause, so a timer and a client request at the same instant produce two rounds.
+ * Sending only to the node whose message is being handled counts as a response, not a round.
  */
 export function findGossipRounds({ trace, index }: Run): GossipRound[] {
   const rounds = new Map<number | undefined, GossipRound>()
@@ -33,7 +31,7 @@ export function findGossipRounds({ trace, index }: Run): GossipRound[] {
   return [...rounds.values()].filter(({ peers, triggeredBy }) => peers.some((peer) => peer !== triggeredBy))
 }
 
-/** The nodes that were drawn for a round, whether or not the one it reacts to is among them. */
+/** A round's destinations, excluding the node that triggered it. */
 export function getSelectedPeers({ peers, triggeredBy }: GossipRound): string[] {
   return peers.filter((peer) => peer !== triggeredBy)
 }

@@ -3,7 +3,7 @@ import { isForward, type SentMessage } from '../../../simulator/trace/trace-inde
 import type { Run } from '../run.ts'
 import { findGossipRounds, type GossipRound } from './rounds.ts'
 
-/** What made a node send: its own timer or start, a client's request of some type, or another node's message. */
+/** What caused a send. Node startup counts as `timer`. */
 export type SendTrigger =
   | { kind: 'timer' }
   | { kind: 'client'; type: string }
@@ -16,25 +16,24 @@ export function getSendTrigger({ trace, index }: Run, { event }: SentMessage): S
   return { kind: 'client', type: index.sent[trigger.message]?.event.body.type ?? '' }
 }
 
-/** The rounds of each node that some occasion made, in order. */
+/** The rounds with a matching trigger, grouped by node. */
 export function findRoundsByTrigger(
   run: Run,
-  isWanted: (occasion: SendTrigger) => boolean,
+  matches: (trigger: SendTrigger) => boolean,
 ): Map<string, GossipRound[]> {
   const rounds = new Map<string, GossipRound[]>(run.trace.plan.nodes.map((node) => [node, []]))
   for (const round of findGossipRounds(run)) {
     const [first] = round.sends
-    if (first !== undefined && isWanted(getSendTrigger(run, first))) rounds.get(round.node)?.push(round)
+    if (first !== undefined && matches(getSendTrigger(run, first))) rounds.get(round.node)?.push(round)
   }
   return rounds
 }
 
-/** The rounds that each node made of itself, in order. */
 export function findTimerRounds(run: Run): Map<string, GossipRound[]> {
   return findRoundsByTrigger(run, ({ kind }) => kind === 'timer')
 }
 
-/** The forwards of a node that no client asked for, in order. */
+/** A node's forwards that weren't triggered by a client request. */
 export function findBackgroundForwards(run: Run, node: string): SentMessage[] {
   return run.index.serverMessages.filter(
     (sent) => sent.event.src === node && isForward(sent) && getSendTrigger(run, sent).kind !== 'client',

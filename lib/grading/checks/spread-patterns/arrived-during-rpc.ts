@@ -5,48 +5,52 @@ import { getOutgoingGossip } from './outgoing-gossip.ts'
 import type { StallPattern } from './pattern.ts'
 import type { PropagationStall } from './stall.ts'
 
-/** A node's request to another one, from its sending to the answer's arrival, and the values in it. */
-type Wait = { asked: EventOf<'send'>; answered: EventOf<'deliver'>; keys: ReadonlySet<string> }
+/** A completed RPC and the keys of the values that it carried. */
+type Rpc = { request: EventOf<'send'>; reply: EventOf<'deliver'>; keys: ReadonlySet<string> }
 
 /**
- * A queue that is emptied when an answer comes loses what was put into it meanwhile. So it is only where every value
- * that came in such a time was never sent, and another one, which came at another time, was.
+ * Clearing a queue when a reply arrives loses the values queued during the RPC. Matches only if no such value was
+ * ever sent, and at least one other value was.
  */
 export function matchArrivedDuringRpc({ run, value, from, to }: PropagationStall): StallPattern | undefined {
-  const waits = waitsOf(run, from, to)
-  if (waits.length === 0) return undefined
+  const rpcs = findRpcs(run, from, to)
+  if (rpcs.length === 0) return undefined
   const sent = new Set(
     getOutgoingGossip(run, from).flatMap(({ event, keys }) => (event.dest === to ? [...keys] : [])),
   )
   const key = valueKey(value)
-  const wait = waitAt(waits, key, run.index.replicaState.get(key)?.learned.get(from))
-  if (wait === undefined) return undefined
-  const [meanwhile, otherwise] = [new Set<string>(), new Set<string>()]
+  const rpc = findPendingRpc(rpcs, key, run.index.replicaState.get(key)?.learned.get(from))
+  if (rpc === undefined) return undefined
+  const [duringRpc, outsideRpc] = [new Set<string>(), new Set<string>()]
   for (const [key, { learned }] of run.index.replicaState)
     if (learned.has(from))
-      (waitAt(waits, key, learned.get(from)) === undefined ? otherwise : meanwhile).add(key)
-  if ([...meanwhile].some((key) => sent.has(key)) || ![...otherwise].some((key) => sent.has(key)))
+      (findPendingRpc(rpcs, key, learned.get(from)) === undefined ? outsideRpc : duringRpc).add(key)
+  if ([...duringRpc].some((key) => sent.has(key)) || ![...outsideRpc].some((key) => sent.has(key)))
     return undefined
-  const { asked, answered } = wait
+  const { request, reply } = rpc
   return {
-    kind: 'came-while-waiting',
-    request: asked.body.type,
-    requestedAt: asked.at,
-    repliedAt: answered.at,
+    kind: 'arrived-during-rpc',
+    request: request.body.type,
+    requestedAt: request.at,
+    repliedAt: reply.at,
   }
 }
 
-/** What a node learns in a step is seen after that step's messages, so a request may hold what seems to come later. */
-function waitAt(waits: readonly Wait[], key: string, learn: EventOf<'learn'> | undefined): Wait | undefined {
-  return waits.find(
-    ({ asked, answered, keys }) =>
-      learn !== undefined && asked.id < learn.id && learn.id < answered.id && !keys.has(key),
+/** Skips RPCs that carried the value, because the trace records a handler's `learn` events after its sends. */
+function findPendingRpc(
+  rpcs: readonly Rpc[],
+  key: string,
+  learn: EventOf<'learn'> | undefined,
+): Rpc | undefined {
+  return rpcs.find(
+    ({ request, reply, keys }) =>
+      learn !== undefined && request.id < learn.id && learn.id < reply.id && !keys.has(key),
   )
 }
 
-function waitsOf(run: Run, from: string, to: string): Wait[] {
+function findRpcs(run: Run, from: string, to: string): Rpc[] {
   return getOutgoingGossip(run, from).flatMap(({ event, keys }) => {
-    const [answered] = run.index.sent[event.message]?.reply?.deliveries ?? []
-    return event.dest === to && answered !== undefined ? [{ asked: event, answered, keys }] : []
+    const [reply] = run.index.sent[event.message]?.reply?.deliveries ?? []
+    return event.dest === to && reply !== undefined ? [{ request: event, reply, keys }] : []
   })
 }

@@ -24,56 +24,61 @@ export function explainStall(link: StalledLink): Step[] {
 function describePattern({ run, value, from, to }: StalledLink, pattern: StallPattern): string {
   const label = formatValue(value)
   switch (pattern.kind) {
-    case 'forgot':
+    case 'dropped-value':
       return `${from} itself no longer had ${label}.`
-    case 'came-while-waiting': {
+    case 'arrived-during-rpc': {
       const { request, requestedAt, repliedAt } = pattern
       return `${label} arrived while ${from}'s "${request}" to ${to} awaited a reply (${formatTime(requestedAt)} to ${formatTime(repliedAt)}). No value that arrived in that interval was sent to ${to}.`
     }
-    case 'same-values': {
+    case 'repeated-batch': {
       const { messages, values } = pattern
       const contents =
         values.length === 1 ? `only ${formatValue(values[0])}` : `the same ${values.length} values`
       return `${from}'s remaining ${pluralize(messages, 'batch', 'batches')} all carried ${contents}, never ${label}.`
     }
-    case 'full-lists': {
+    case 'sliding-window': {
       const { messages, values, known } = pattern
       return `${from} had at least ${known} values, but its remaining ${pluralize(messages, 'batch', 'batches')} carried only ${values} each, never ${label}.`
     }
-    case 'few-rounds':
+    case 'round-limit':
       return `${from} stopped sending ${label} after ${pluralize(pattern.times.length, 'round')}.`
-    case 'counted-hops': {
+    case 'hop-limit': {
       const { field, counts } = pattern
       return `${label} stopped after ${pluralize(counts.length, 'hop')}, on which "${field}" was ${formatList(counts.map(String), 8)}.`
     }
-    case 'fell-silent': {
+    case 'stopped-sending': {
       const { at, type, values, sendsReplies } = pattern
       return `${from} had stopped sending${sendsReplies ? ', except for replies' : ''}. Its last message was ${formatType(type)}${values === 0 ? '' : ` with ${values} values`} at ${formatTime(at)}.`
     }
-    case 'left-out': {
+    case 'skipped-peer': {
       const { messages, dests, sendsReplies, position } = pattern
       const role = run.trace.plan.topology === undefined ? 'peer' : 'neighbor'
       return `${sendsReplies ? 'Apart from replies, ' : ''}${from} sent ${pluralize(messages, 'message')} to ${formatList(dests)} and none to ${to}${position ? `, its ${position} ${role}` : ''}.`
     }
-    case 'passed-over': {
+    case 'skipped-value': {
       const { type, values, newer } = pattern
       return newer === undefined
         ? `${from}'s next "${type}" carried ${values} older values, and no later one carried ${label}.`
         : `${from}'s next "${type}" carried the newer value ${formatValue(newer)} but not ${label}.`
     }
-    case 'asked-in-vain': {
+    case 'failed-pull': {
       const { times, requestBody, replyBody } = pattern
       return `${to} later pulled from ${from} ${formatOccurrences(times)}. It last sent ${formatValue(withoutIds(requestBody))} and got ${formatValue(withoutIds(replyBody))}.`
     }
   }
 }
 
-export function describeWaitChain({ nodes, end }: WaitChain): string {
+export function describeWaitChain(waits: WaitChain, at: number): Step {
+  const [from = '', to = ''] = waits.nodes
+  return step.cause(step.note(at, formatWaitChain(waits), { node: from, link: { from, to } }))
+}
+
+function formatWaitChain({ nodes, end }: WaitChain): string {
   const waits = nodes.slice(1).map((node, i) => `${nodes[i]}${i === 0 ? ' waited' : ''} for ${node}`)
-  if (end === 'circle') return `${waits.join(', ')}: a circular wait.`
+  if (end === 'cycle') return `${waits.join(', ')}: a circular wait.`
   const rest = waits.length > maxWaitsShown ? `, and so on through ${nodes.length} nodes` : ''
   const text = `${waits.slice(0, maxWaitsShown).join(', ')}${rest}.`
-  return end === 'silent' ? `${text} ${nodes.at(-1)} never replied.` : text
+  return end === 'no-reply' ? `${text} ${nodes.at(-1)} never replied.` : text
 }
 
 export function describeReorderedRemoval(node: string, { removed, added }: ReorderedRemoval): Step[] {

@@ -10,8 +10,8 @@ import { findStall, type StalledLink } from './stall.ts'
 import { matchStoppedSending } from './stopped-sending.ts'
 import { matchTruncatedBatches } from './truncated-batches.ts'
 
-/** Those that explain most come first. */
-const patterns = [
+/** Ordered from most to least informative. */
+const matchers = [
   matchDroppedValue,
   matchArrivedDuringRpc,
   matchTruncatedBatches,
@@ -23,18 +23,18 @@ const patterns = [
   matchFailedPull,
 ]
 
-/** How a value stopped, where the trace shows a rule in it. */
-export function findStallPattern(end: StalledLink): StallPattern | undefined {
-  const stop = findStall(end)
-  if (stop === undefined) return undefined
-  const { run, from, since } = stop
-  // What it does afterwards says nothing of values that the crash took.
+/** Finds the first known pattern that explains why a value didn't cross a link. */
+export function findStallPattern(link: StalledLink): StallPattern | undefined {
+  const stall = findStall(link)
+  if (stall === undefined) return undefined
+  const { run, from, since } = stall
+  // A crash wipes the value, so its absence from later messages proves nothing.
   const hasCrashed = run.trace.events.some(
     (event) => event.kind === 'crash' && event.node === from && event.id > since.id,
   )
-  for (const pattern of hasCrashed ? [matchSkippedPeer] : patterns) {
-    const found = pattern(stop)
-    if (found !== undefined) return found
+  for (const match of hasCrashed ? [matchSkippedPeer] : matchers) {
+    const pattern = match(stall)
+    if (pattern !== undefined) return pattern
   }
   return undefined
 }

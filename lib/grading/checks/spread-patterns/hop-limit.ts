@@ -3,17 +3,16 @@ import { getOutgoingGossip } from './outgoing-gossip.ts'
 import type { StallPattern } from './pattern.ts'
 import type { PropagationStall } from './stall.ts'
 
-/** A number that goes down to this is used up. */
-const usedUp = 1
+const expiredTtl = 1
 
 /**
- * A field of the messages that brought a value to `from` went down, or up, by one with each hop, and `from` did not
- * pass the value on. Nor did any message of the run have a count beyond that.
+ * Matches a TTL or hop counter: a field changed by one on each hop to `from`, which didn't forward the value,
+ * and no message in the run went past that count.
  */
 export function matchHopLimit({ run, value, from }: PropagationStall): StallPattern | undefined {
   const key = valueKey(value)
   if (getOutgoingGossip(run, from).some(({ keys }) => keys.has(key))) return undefined
-  const bodies = bodiesTo({ run, value, from })
+  const bodies = getBodiesOnPath({ run, value, from })
   const [first, second] = bodies
   if (first === undefined || second === undefined) return undefined
   for (const field of Object.keys(first)) {
@@ -24,16 +23,16 @@ export function matchHopLimit({ run, value, from }: PropagationStall): StallPatt
     const step = next - start
     if (Math.abs(step) !== 1 || counts.some((count, index) => count !== start + index * step)) continue
     const last = counts.at(-1) ?? 0
-    if (step < 0 && last > usedUp) continue
-    const isBeyond = ({ [field]: count }: Body) => typeof count === 'number' && (count - last) * step > 0
-    if (run.index.serverMessages.some(({ event }) => isBeyond(event.body))) continue
-    return { kind: 'counted-hops', field, counts }
+    if (step < 0 && last > expiredTtl) continue
+    const exceedsLimit = ({ [field]: count }: Body) => typeof count === 'number' && (count - last) * step > 0
+    if (run.index.serverMessages.some(({ event }) => exceedsLimit(event.body))) continue
+    return { kind: 'hop-limit', field, counts }
   }
   return undefined
 }
 
-/** The messages by which the value came from node to node, the first one first. */
-function bodiesTo({ run, value, from }: Pick<PropagationStall, 'run' | 'value' | 'from'>): Body[] {
+/** The bodies of the messages that carried the value from its origin to `from`, in order. */
+function getBodiesOnPath({ run, value, from }: Pick<PropagationStall, 'run' | 'value' | 'from'>): Body[] {
   const learned = run.index.replicaState.get(valueKey(value))?.learned
   const bodies: Body[] = []
   for (let node = from; ; ) {

@@ -4,26 +4,26 @@ import { isForward, isToOtherNode } from '../../../simulator/trace/trace-index.t
 import type { Run } from '../run.ts'
 import { findPayloadValues, findValuesInBody } from '../values/values-in-message.ts'
 
-/** A message that a node sent to another one, and the values in it, by `valueKey`. */
+/** A message to a peer, with the `valueKey` of each value that it carries. */
 export type OutgoingGossip = {
   event: EventOf<'send'>
   keys: ReadonlySet<string>
-  /** More values than one stand in it outside of lists, so which of them it brings nobody can tell. */
+  /** Several scalar fields match known values, so the payload can't be identified. */
   isAmbiguous: boolean
 }
 
-const talks = new WeakMap<Run, Map<string, OutgoingGossip[]>>()
+const cache = new WeakMap<Run, Map<string, OutgoingGossip[]>>()
 
-/** What a node sent to others of its own accord, in order. What answers a request is left out. */
+/** A node's messages to its peers in time order, excluding replies. */
 export function getOutgoingGossip(run: Run, node: string): readonly OutgoingGossip[] {
-  const ofRun = talks.get(run) ?? new Map<string, OutgoingGossip[]>()
-  talks.set(run, ofRun)
-  const talk = ofRun.get(node) ?? gatherTalk(run, node)
-  ofRun.set(node, talk)
-  return talk
+  const byNode = cache.get(run) ?? new Map<string, OutgoingGossip[]>()
+  cache.set(run, byNode)
+  const gossip = byNode.get(node) ?? collectGossip(run, node)
+  byNode.set(node, gossip)
+  return gossip
 }
 
-function gatherTalk({ index }: Run, node: string): OutgoingGossip[] {
+function collectGossip({ index }: Run, node: string): OutgoingGossip[] {
   const values = new Set<Value>([...index.replicaState.values()].map(({ value }) => value))
   return index.serverMessages
     .filter((sent) => sent.event.src === node && isForward(sent) && isToOtherNode(sent))
@@ -33,7 +33,6 @@ function gatherTalk({ index }: Run, node: string): OutgoingGossip[] {
     })
 }
 
-/** Whether a node answered anybody but clients. */
 export function hasRepliedToPeers({ index }: Run, node: string): boolean {
   return index.serverMessages.some((sent) => sent.event.src === node && sent.isReply)
 }

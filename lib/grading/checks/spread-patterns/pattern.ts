@@ -1,33 +1,33 @@
 import type { Body, Value } from '../../../simulator/protocol/message.ts'
 
-/** How a value stopped, as far as the trace proves it. All times are simulated milliseconds. */
+/** Why a value didn't get from a sender to a receiver. Times are in simulated ms. */
 export type StallPattern =
-  /** The node itself no longer showed it from then on. */
-  | { kind: 'forgot'; at: number }
-  /** It came while `from` awaited an answer of `to`, and what came so was never sent. */
-  | { kind: 'came-while-waiting'; request: string; requestedAt: number; repliedAt: number }
-  /** All messages from a time on held the same values, and not this one. */
-  | { kind: 'same-values'; from: number; messages: number; values: Value[] }
-  /** All messages from a time on held this many values, though the node knew more, and not this one. */
-  | { kind: 'full-lists'; from: number; messages: number; values: number; known: number }
-  /** It was sent at these times, and then no more. */
-  | { kind: 'few-rounds'; times: number[] }
-  /** A field of the messages that brought it counted the hops. */
-  | { kind: 'counted-hops'; field: string; counts: number[] }
-  /** The node had sent its last message before the value came. */
-  | { kind: 'fell-silent'; at: number; type: string; values: number; sendsReplies: boolean }
-  /** The node never sends the other one anything. */
+  /** The sender discarded the value. */
+  | { kind: 'dropped-value'; at: number }
+  /** The value arrived while the sender awaited a reply, and no such value was ever sent. */
+  | { kind: 'arrived-during-rpc'; request: string; requestedAt: number; repliedAt: number }
+  /** Starting at `at`, every batch carried the same other values. */
+  | { kind: 'repeated-batch'; at: number; messages: number; values: Value[] }
+  /** Starting at `at`, every batch carried only `values` of the sender's `known` values. */
+  | { kind: 'sliding-window'; at: number; messages: number; values: number; known: number }
+  /** The sender gossiped the value at these times and then stopped. */
+  | { kind: 'round-limit'; times: number[] }
+  /** A TTL or hop counter reached its limit. */
+  | { kind: 'hop-limit'; field: string; counts: number[] }
+  /** The sender had stopped gossiping before the value arrived. */
+  | { kind: 'stopped-sending'; at: number; type: string; values: number; sendsReplies: boolean }
+  /** The sender never gossiped to the receiver. */
   | {
-      kind: 'left-out'
+      kind: 'skipped-peer'
       messages: number
       dests: string[]
       sendsReplies: boolean
       position: PeerPosition | undefined
     }
-  /** Other values left in the next message, and this one was left behind. */
-  | { kind: 'passed-over'; at: number; type: string; values: number; newer: Value | undefined }
-  /** `to` asked for values this often, last by this question, and the answers came without it. */
-  | { kind: 'asked-in-vain'; times: number; requestBody: Body; replyBody: Body }
+  /** The next batch carried other values but not this one. */
+  | { kind: 'skipped-value'; at: number; type: string; values: number; newer: Value | undefined }
+  /** The receiver pulled, but the replies omitted the value. The bodies are from the last pull. */
+  | { kind: 'failed-pull'; times: number; requestBody: Body; replyBody: Body }
 
-/** Where somebody stands in the list of those that a node can send to. */
+/** A position in a node's peer list. */
 export type PeerPosition = 'first' | 'last'

@@ -4,13 +4,12 @@ import { containsValue, type Operation, type SentMessage } from '../../../simula
 import type { Run } from '../run.ts'
 import { getReplicaHistory } from '../values/replica-history.ts'
 
-/** The message that told a node of a removal, and the later one by which the element itself came. */
 export type ReorderedRemoval = { removed: DeliveredMessage; added: DeliveredMessage }
 export type DeliveredMessage = { sent: SentMessage; delivery: EventOf<'deliver'> }
 
 /**
- * A removal that came to a node before the element did, which then stayed there. A message with the element tells of
- * its removal if the sender no longer showed it, or was the node at which it was removed.
+ * Finds a removal that reached `node` before the element did. A message that mentions the element counts as a removal
+ * if its sender had already deleted the element or handled the client's remove request.
  */
 export function findReorderedRemoval(
   run: Run,
@@ -22,26 +21,27 @@ export function findReorderedRemoval(
   const key = valueKey(value)
   const delivery = trace.events[index.replicaState.get(key)?.learned.get(node)?.cause ?? -1]
   const sent = delivery?.kind === 'deliver' ? index.sent[delivery.message] : undefined
-  const [removedAt] = removal.sent.deliveries
-  if (delivery?.kind !== 'deliver' || sent === undefined || removedAt === undefined) return undefined
-  const knowing = getReplicaHistory(run)
-  const showed = ({ event }: SentMessage) => knowing.hadValue(event.src, key, stepEnd(run, event))
-  if (!showed(sent)) return undefined
-  const tells = (one: SentMessage) =>
-    !showed(one) &&
-    (knowing.spans(one.event.src, key).some(({ from }) => from.id < one.event.id) ||
-      (one.event.src === removal.node && one.event.id > removedAt.id))
-  for (const one of index.serverMessages) {
-    const [arrival] = one.deliveries
-    if (one.event.dest !== node || arrival === undefined || arrival.id >= delivery.id) continue
-    if (containsValue(one.event.body, value) && tells(one))
-      return { removed: { sent: one, delivery: arrival }, added: { sent, delivery } }
+  const [removeRequest] = removal.sent.deliveries
+  if (delivery?.kind !== 'deliver' || sent === undefined || removeRequest === undefined) return undefined
+  const history = getReplicaHistory(run)
+  const senderHadValue = ({ event }: SentMessage) =>
+    history.hadValue(event.src, key, findHandlerEnd(run, event))
+  if (!senderHadValue(sent)) return undefined
+  const isRemoval = (message: SentMessage) =>
+    !senderHadValue(message) &&
+    (history.spans(message.event.src, key).some(({ from }) => from.id < message.event.id) ||
+      (message.event.src === removal.node && message.event.id > removeRequest.id))
+  for (const message of index.serverMessages) {
+    const [arrival] = message.deliveries
+    if (message.event.dest !== node || arrival === undefined || arrival.id >= delivery.id) continue
+    if (containsValue(message.event.body, value) && isRemoval(message))
+      return { removed: { sent: message, delivery: arrival }, added: { sent, delivery } }
   }
   return undefined
 }
 
-/** The last event of the step in which a message was sent: only then is seen what the step made of the node. */
-function stepEnd({ trace }: Run, { id, cause }: EventOf<'send'>): { id: number } {
+/** The last event from the handler that sent a message. The trace records state changes after sends. */
+function findHandlerEnd({ trace }: Run, { id, cause }: EventOf<'send'>): { id: number } {
   let last = id
   while (cause !== undefined && trace.events[last + 1]?.cause === cause) last++
   return { id: last }

@@ -5,10 +5,10 @@ import { getOutgoingGossip, hasRepliedToPeers } from './outgoing-gossip.ts'
 import type { PeerPosition, StallPattern } from './pattern.ts'
 import type { PropagationStall } from './stall.ts'
 
-/** How often dice may leave somebody out for so long before it is called a rule. */
-const chance = 1 / 1000
+/** The pattern matches only if random peer selection is at most this likely to explain it. */
+const significanceLevel = 1 / 1000
 
-/** One that a node can send to, and that gets nothing from it in the whole run, while others do. */
+/** Matches if the sender gossiped to other peers but never to this one. */
 export function matchSkippedPeer({
   run,
   value,
@@ -16,37 +16,40 @@ export function matchSkippedPeer({
   to,
   learnedFrom,
 }: PropagationStall): StallPattern | undefined {
-  const talk = getOutgoingGossip(run, from)
-  const others = listOf(run, from)
-  if (talk.length === 0 || !others.includes(to) || talk.some(({ event }) => event.dest === to))
+  const gossip = getOutgoingGossip(run, from)
+  const peers = getPeers(run, from)
+  if (gossip.length === 0 || !peers.includes(to) || gossip.some(({ event }) => event.dest === to))
     return undefined
-  const isDrawn = talk.some(({ event }) => run.trace.events[event.cause ?? -1]?.kind === 'timer')
-  const { size: draws } = new Set(talk.map(({ event }) => `${event.at} ${event.dest}`))
-  const isMapped = run.trace.plan.topology !== undefined
-  if ((isDrawn || !isMapped) && (1 - 1 / others.length) ** draws > chance) return undefined
-  const place = (['first', 'last'] as const).find((one) => isLeftOutByAll(run, one, from, to))
-  const dests = [...new Set(talk.map(({ event }) => event.dest))]
-  // Whoever tells only the one from whom he has it makes another mistake.
-  const back = talk.filter(({ keys }) => keys.has(valueKey(value)))
-  if (back.length > 0 && back.every(({ event }) => event.dest === learnedFrom)) return undefined
+  const isTimerDriven = gossip.some(({ event }) => run.trace.events[event.cause ?? -1]?.kind === 'timer')
+  const { size: draws } = new Set(gossip.map(({ event }) => `${event.at} ${event.dest}`))
+  const hasTopology = run.trace.plan.topology !== undefined
+  if ((isTimerDriven || !hasTopology) && (1 - 1 / peers.length) ** draws > significanceLevel) return undefined
+  const position = (['first', 'last'] as const).find((candidate) =>
+    isSkippedByAllNodes(run, candidate, from, to),
+  )
+  const dests = [...new Set(gossip.map(({ event }) => event.dest))]
+  // Sending a value only back to its source is a different mistake.
+  const valueSends = gossip.filter(({ keys }) => keys.has(valueKey(value)))
+  if (valueSends.length > 0 && valueSends.every(({ event }) => event.dest === learnedFrom)) return undefined
   return {
-    kind: 'left-out',
-    messages: talk.length,
+    kind: 'skipped-peer',
+    messages: gossip.length,
     dests,
     sendsReplies: hasRepliedToPeers(run, from),
-    position: place,
+    position,
   }
 }
 
-/** Those that a node can send to, in the order in which it is told them. */
-function listOf({ trace: { plan } }: Run, node: string): string[] {
+function getPeers({ trace: { plan } }: Run, node: string): string[] {
   return plan.topology?.[node] ?? plan.nodes.filter((other) => other !== node)
 }
 
-function isLeftOutByAll(run: Run, place: PeerPosition, from: string, to: string): boolean {
-  const at = (node: string) => listOf(run, node).at(place === 'first' ? 0 : -1)
+function isSkippedByAllNodes(run: Run, position: PeerPosition, from: string, to: string): boolean {
+  const getPeerAtPosition = (node: string) => getPeers(run, node).at(position === 'first' ? 0 : -1)
   return (
-    at(from) === to &&
-    run.index.serverMessages.every((sent) => !isForward(sent) || at(sent.event.src) !== sent.event.dest)
+    getPeerAtPosition(from) === to &&
+    run.index.serverMessages.every(
+      (sent) => !isForward(sent) || getPeerAtPosition(sent.event.src) !== sent.event.dest,
+    )
   )
 }

@@ -3,10 +3,7 @@ import { getOutgoingGossip } from './outgoing-gossip.ts'
 import type { StallPattern } from './pattern.ts'
 import type { PropagationStall } from './stall.ts'
 
-/**
- * The next message with values left without this one, though all the others in it had come before: a full list that
- * left no room, or one that had come only later, and took its place.
- */
+/** Matches if the value was never sent, and the next batch either was full or carried a newer value. */
 export function matchSkippedValue({
   run,
   value,
@@ -15,20 +12,20 @@ export function matchSkippedValue({
   learnedFrom,
 }: PropagationStall): StallPattern | undefined {
   const key = valueKey(value)
-  const talk = getOutgoingGossip(run, from)
-  const next = talk.find(
+  const gossip = getOutgoingGossip(run, from)
+  const next = gossip.find(
     ({ event, keys, isAmbiguous }) =>
       event.id > since.id && event.dest !== learnedFrom && (isAmbiguous || keys.size > 0),
   )
-  if (next === undefined || next.isAmbiguous || talk.some(({ keys }) => keys.has(key))) return undefined
+  if (next === undefined || next.isAmbiguous || gossip.some(({ keys }) => keys.has(key))) return undefined
   const { event, keys } = next
   const newer = [...keys].find(
     (other) => (run.index.replicaState.get(other)?.learned.get(from)?.id ?? 0) > since.id,
   )
-  const most = Math.max(...talk.map((one) => one.keys.size))
-  if (newer === undefined && (keys.size < 2 || keys.size < most)) return undefined
+  const maxBatchSize = Math.max(...gossip.map((message) => message.keys.size))
+  if (newer === undefined && (keys.size < 2 || keys.size < maxBatchSize)) return undefined
   return {
-    kind: 'passed-over',
+    kind: 'skipped-value',
     at: event.at,
     type: event.body.type,
     values: keys.size,

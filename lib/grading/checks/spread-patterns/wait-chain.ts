@@ -3,42 +3,46 @@ import type { Operation, SentMessage } from '../../../simulator/trace/trace-inde
 import type { Run } from '../run.ts'
 
 /**
- * Nodes of which each waited for the next one's answer. In a `circle` the last one stands in the row before; one that
- * is `silent` got the question and did not answer it in the whole run.
+ * Each node waited for a reply from the next. The chain ends in `cycle` if the last node also appears earlier,
+ * and in `no-reply` if the last node received the request but never replied.
  */
-export type WaitChain = { nodes: string[]; end: 'circle' | 'silent' | 'open' }
+export type WaitChain = { nodes: string[]; end: 'cycle' | 'no-reply' | 'open' }
 
-type Moment = { id: number; at: number }
-type Wait = { question: SentMessage; ms: number }
+type TracePosition = { id: number; at: number }
+type Wait = { rpc: SentMessage; ms: number }
 
 /**
- * Whom a node waited for, with a client's request to answer, and whom that one waited for meanwhile, for most of the
- * time. One wait alone is no row.
+ * Follows the RPCs that blocked a client request. Each wait must last more than half as long as the first,
+ * and a chain needs at least two waits.
  */
-export function findWaitChain(run: Run, { node, sent }: Operation, until: Moment): WaitChain | undefined {
+export function findWaitChain(
+  run: Run,
+  { node, sent }: Operation,
+  until: TracePosition,
+): WaitChain | undefined {
   const nodes = [node]
   let end: WaitChain['end'] = 'open'
-  let leastMs = 0
+  let minWaitMs = 0
   for (let request = sent; ; ) {
-    const longest = longestWait(run, request, until)
-    if (longest === undefined || longest.ms <= leastMs) break
-    if (nodes.length === 1) leastMs = longest.ms / 2
-    request = longest.question
+    const longest = findLongestWait(run, request, until)
+    if (longest === undefined || longest.ms <= minWaitMs) break
+    if (nodes.length === 1) minWaitMs = longest.ms / 2
+    request = longest.rpc
     const { dest } = request.event
-    const isCircle = nodes.includes(dest)
+    const isCycle = nodes.includes(dest)
     nodes.push(dest)
     end =
-      request.reply === undefined && request.deliveries.length > 0 ? 'silent' : isCircle ? 'circle' : 'open'
-    if (isCircle) break
+      request.reply === undefined && request.deliveries.length > 0 ? 'no-reply' : isCycle ? 'cycle' : 'open'
+    if (isCycle) break
   }
   return nodes.length > 2 ? { nodes, end } : undefined
 }
 
-/** Of what a request made its receiver ask others, what had no answer longest; the receiver had not answered before. */
-function longestWait(
+/** The slowest RPC that a request's receiver waited for before it replied. */
+function findLongestWait(
   run: Run,
   { deliveries: [arrival], reply }: SentMessage,
-  until: Moment,
+  until: TracePosition,
 ): Wait | undefined {
   if (arrival === undefined) return undefined
   return run.index.serverMessages
@@ -48,20 +52,20 @@ function longestWait(
         event.id < until.id &&
         event.body.msg_id !== undefined &&
         !isReply &&
-        comesOf(run, event, arrival),
+        isCausedBy(run, event, arrival),
     )
-    .flatMap((question): Wait[] => {
-      const told = question.reply?.deliveries[0]
-      const end = told !== undefined && told.id < until.id ? told : until
-      const isOver = reply !== undefined && reply.event.id < end.id
-      return isOver ? [] : [{ question, ms: end.at - question.event.at }]
+    .flatMap((rpc): Wait[] => {
+      const response = rpc.reply?.deliveries[0]
+      const end = response !== undefined && response.id < until.id ? response : until
+      const hadReplied = reply !== undefined && reply.event.id < end.id
+      return hadReplied ? [] : [{ rpc, ms: end.at - rpc.event.at }]
     })
     .sort((a, b) => b.ms - a.ms)[0]
 }
 
-/** Whether one event led to the other, through whatever messages and timers. */
-function comesOf({ trace }: Run, { cause }: EventOf<'send'>, { id }: Moment): boolean {
-  let at = cause
-  while (at !== undefined && at > id) at = trace.events[at]?.cause
-  return at === id
+/** Follows `cause` links transitively. */
+function isCausedBy({ trace }: Run, { cause }: EventOf<'send'>, { id }: TracePosition): boolean {
+  let ancestorId = cause
+  while (ancestorId !== undefined && ancestorId > id) ancestorId = trace.events[ancestorId]?.cause
+  return ancestorId === id
 }

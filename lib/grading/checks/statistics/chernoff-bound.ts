@@ -1,7 +1,7 @@
 /**
- * A bound on P(the mean of n independent draws is at least as far from its expectation as this, on the same side), for
- * draws whose `value` is that of 0, 1, 2, … with these probabilities, those numbers themselves if it is not given. Chernoff's ("A measure of asymptotic efficiency", 1952): for every
- * θ of the right sign, P ≤ (E[e^(θX)] · e^(−θ·mean))^n. It holds for every n, and the best θ makes it nearly exact.
+ * A one-sided bound on the probability that the mean of n independent samples is at least as extreme as `mean`.
+ * A sample equals `value(x)` with probability `probabilities[x]`.
+ * Minimizes (E[e^(θX)] · e^(−θ·mean))^n over θ (Chernoff, "A measure of asymptotic efficiency", 1952).
  */
 export function chernoffBound(
   mean: number,
@@ -13,9 +13,9 @@ export function chernoffBound(
   if (mean === expectation) return 1
   const sign = Math.sign(mean - expectation)
   const exponent = (theta: number) => logMoment(sign * theta, mean, probabilities, value)
-  // Convex in θ: the minimum lies in an interval whose ends are higher, which thirds make smaller.
+  // The exponent is convex in θ, so bracket the minimum and then run a ternary search.
   let [low, high] = [0, 1]
-  while (exponent(2 * high) < exponent(high) && high < steepest) high *= 2
+  while (exponent(2 * high) < exponent(high) && high < maxTheta) high *= 2
   high *= 2
   for (let step = 0; step < 60; step++) {
     const [left, right] = [low + (high - low) / 3, high - (high - low) / 3]
@@ -25,10 +25,10 @@ export function chernoffBound(
   return Math.min(1, Math.exp(n * exponent((low + high) / 2)))
 }
 
-/** Beyond the largest or smallest draw of all the exponent falls for ever. */
-const steepest = 1e4
+/** Caps the search, because the exponent has no minimum if `mean` is outside the range of the samples. */
+const maxTheta = 1e4
 
-/** log E[e^(θ(X − mean))], with the largest power taken out so that none overflows. */
+/** log E[e^(θ(X − mean))], computed with log-sum-exp to avoid overflow. */
 function logMoment(
   theta: number,
   mean: number,

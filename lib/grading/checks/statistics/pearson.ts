@@ -1,11 +1,11 @@
-/** Pearson's statistic: Σ (observed − expected)² ÷ expected, over cells that are each expected to hold something. */
+/** Pearson's χ² statistic: Σ (observed − expected)² / expected. */
 export function pearsonChiSquare(observed: readonly number[], expected: readonly number[]): number {
   if (observed.length !== expected.length) {
     throw new RangeError(`${observed.length} observed cells, ${expected.length} expected`)
   }
   return observed.reduce((sum, count, index) => {
     const mean = expected[index] ?? 0
-    if (!(mean > 0)) throw new RangeError(`cell ${index} is expected to hold ${mean}`)
+    if (!(mean > 0)) throw new RangeError(`the expected count of cell ${index} must be positive, got ${mean}`)
     return sum + (count - mean) ** 2 / mean
   }, 0)
 }

@@ -1,8 +1,9 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatTime, formatType, formatValue } from '../format.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
+import { step } from '../steps.ts'
 import { parseValueKeys } from './merges.ts'
 import { getReplicaHistory } from './replica-history.ts'
 import {
@@ -13,39 +14,45 @@ import {
   type SetWorkload,
 } from './set-workload.ts'
 
-/** A value that a client brought to a node, which acknowledged it; `isShown` by the time the client had the answer. */
+/** `isVisible` says whether the node had the value when the ack arrived. If not, `visibleValues` is what it had. */
 export type AckedWrite = { value: Value; operation: Operation; isVisible: boolean; visibleValues: Value[] }
 
-/** With `removed` those that are to be taken out are among them. */
+/** Set `removed` to include values that a client also removed. */
 export function findAckedWrites(run: Run, workload: SetWorkload, { removed = false } = {}): AckedWrite[] {
-  const knowing = getReplicaHistory(run)
-  const answers = new Map(run.index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
+  const history = getReplicaHistory(run)
+  const deliveriesByBody = new Map(run.index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
   const writes = removed ? getWritesByValue(run, workload) : getUnremovedWrites(run, workload)
   return [...writes].flatMap(([key, operations]) =>
     operations.filter(isAcknowledged).flatMap((operation): AckedWrite[] => {
-      const answered = operation.reply && answers.get(operation.reply.body)
-      if (answered === undefined) return []
-      const isShown = knowing.hadValue(operation.node, key, answered)
-      const shown = isShown ? [] : parseValueKeys(knowing.keysAt(operation.node, answered))
-      return [{ value: parseValueKey(key), operation, isVisible: isShown, visibleValues: shown }]
+      const ack = operation.reply && deliveriesByBody.get(operation.reply.body)
+      if (ack === undefined) return []
+      const isVisible = history.hadValue(operation.node, key, ack)
+      const visibleValues = isVisible ? [] : parseValueKeys(history.keysAt(operation.node, ack))
+      return [{ value: parseValueKey(key), operation, isVisible, visibleValues }]
     }),
   )
 }
 
-/** A node shows what it acknowledged, from the moment its client has the answer at the latest. */
+/** Requires a node to have a value by the time the client receives the ack. */
 export function checkAckedWritesVisible(run: Run, workload: SetWorkload): Finding {
-  const all = findAckedWrites(run, workload)
-  const missing = all.find(({ isVisible }) => !isVisible)
-  if (missing === undefined) return all.length > 0 ? holds : { kind: 'idle', why: nothingTakenIn }
+  const writes = findAckedWrites(run, workload)
+  const missing = writes.find(({ isVisible }) => !isVisible)
+  if (missing === undefined)
+    return writes.length > 0
+      ? holds
+      : { kind: 'idle', why: 'Skipped: no acknowledged value was left to check.' }
   const { value, operation, visibleValues } = missing
-  const { client, node, request, invokedAt, reply } = operation
-  const { type, msg_id: _id, ...fields } = request
-  const [given] = Object.values(fields)
-  return {
-    kind: 'fails',
+  const { node, invokedAt, reply } = operation
+  return fail({
+    reason: 'acked-write-not-visible',
+    message: `${node} acknowledged ${formatValue(value)}, but its "${workload.read}" didn't include it. A value must be readable once it's acknowledged.`,
     at: invokedAt,
-    message: `At ${formatTime(invokedAt)} ${client} sent ${node} ${formatType(type)} of ${formatValue(given)}, and got "${reply?.body.type}". From then on ${node}'s "${workload.read}" should show ${formatValue(value)}; it showed ${formatValue(visibleValues)}.`,
-  }
+    value,
+    actual: visibleValues,
+    steps: [
+      step.requested(operation, value),
+      step.replied(operation, value),
+      step.missing(reply?.at ?? invokedAt, `${node} had ${formatValue(visibleValues)}.`, { node, value }),
+    ],
+  })
 }
-
-const nothingTakenIn = 'Not judged: no value was acknowledged that a node still has to show.'

@@ -1,71 +1,76 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatList, formatOccurrences, formatTime, formatValue, pluralize } from '../format.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatList, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
-import { customEncodingNote, usesCustomEncoding } from './encoded-values.ts'
-import { explainMissingValue } from './missing-values.ts'
-import { getReplicaHistory, type ReplicaHistory } from './replica-history.ts'
+import type { Step } from '../steps.ts'
+import { explainLateValue } from './late-values.ts'
+import { describeOtherValues, explainMissingValue } from './missing-values.ts'
+import { getReplicaHistory } from './replica-history.ts'
 import { getWritesByValue, type SetWorkload } from './set-workload.ts'
 
-type Late = { value: Value; key: string; write: Operation; nodes: string[]; deadline: number }
+type OverdueValue = { value: Value; key: string; write: Operation; nodes: string[]; deadline: number }
 
 /**
- * Every node that is up at the end knows every acknowledged value at its deadline: `withinMs` after the last
- * acknowledgement of all, or after its own last restart if that was later.
+ * Requires every live node to have every acknowledged value at its deadline, which is `withinMs` after the run's last
+ * ack or the node's last restart, whichever is later.
  */
 export function checkConvergenceDeadline(run: Run, workload: SetWorkload, withinMs: number): Finding {
-  const { trace, index } = run
-  const knowing = getReplicaHistory(run)
+  const { index } = run
+  const history = getReplicaHistory(run)
   const acknowledged = [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
     const write = operations.find(({ reply }) => reply?.body.type === `${workload.write}_ok`)
     return write === undefined ? [] : [{ key, write }]
   })
-  const lastAt = Math.max(...acknowledged.map(({ write }) => write.reply?.at ?? 0))
-  const restarted = restartsOf(run)
-  const deadlineOf = (node: string) => Math.max(lastAt, restarted.get(node) ?? 0) + withinMs
+  const lastAckAt = Math.max(...acknowledged.map(({ write }) => write.reply?.at ?? 0))
+  const restartTimes = findLastRestartTimes(run)
+  const getDeadline = (node: string) => Math.max(lastAckAt, restartTimes.get(node) ?? 0) + withinMs
   const isLate = (node: string, key: string) => {
-    const deadline = deadlineOf(node)
-    return !knowing
+    const deadline = getDeadline(node)
+    return !history
       .spans(node, key)
       .some(({ from, to }) => from.at <= deadline && (to === undefined || to.at > deadline))
   }
-  const late: Late[] = []
+  const overdue: OverdueValue[] = []
   for (const { key, write } of acknowledged) {
     const nodes = [...index.liveNodes].filter((node) => isLate(node, key))
     const [first] = nodes
     if (first === undefined) continue
-    const deadline = deadlineOf(first)
+    const deadline = getDeadline(first)
     const value = write.request[workload.field] as Value
-    late.push({ value, key, write, deadline, nodes: nodes.filter((node) => deadlineOf(node) === deadline) })
+    overdue.push({
+      value,
+      key,
+      write,
+      deadline,
+      nodes: nodes.filter((node) => getDeadline(node) === deadline),
+    })
   }
-  const [first] = late
+  const [first] = overdue
   if (first === undefined) return holds
-  const { value, write, nodes, deadline } = first
+  const { value, nodes, deadline } = first
   const [node = ''] = nodes
-  const since =
-    deadline === lastAt + withinMs
-      ? lastValue(lastAt, write)
-      : `${node} ${wasThere(run, node) ? 'restarted' : 'started'} at ${formatTime(deadline - withinMs)}`
-  const others = late.length === 1 ? '' : ` (And ${pluralize(late.length - 1, 'other value')} likewise.)`
-  return {
-    kind: 'fails',
+  const start = deadline === lastAckAt + withinMs ? 'write' : wasUpInitially(run, node) ? 'restart' : 'join'
+  const since = start === 'write' ? 'the last acknowledged write' : `${node} ${start}ed`
+  return fail({
+    reason: `not-converged-after-${start}`,
+    message: `${formatList(nodes)} didn't have value ${formatValue(value)} at the deadline of ${formatTime(deadline)}, which is ${formatTime(withinMs)} after ${since}.${describeOtherValues(overdue.length)}`,
     at: deadline,
-    message: `${formatValue(value)} was acknowledged by ${write.node} at ${formatTime(write.reply?.at ?? write.invokedAt)}; ${since}. By ${formatTime(deadline)}, ${formatTime(withinMs)} later, ${trace.plan.nodes.length === index.liveNodes.size ? 'every node' : 'every live node'} should know it, and ${formatList(nodes)} did not.${others}`,
-    chain: why(run, knowing, first),
-  }
+    value,
+    actual: { nodes, affectedValues: overdue.length },
+    steps: explainOverdueValue(run, first),
+  })
 }
 
-/** When each node that came back did so for the last time. */
-function restartsOf({ trace }: Run): Map<string, number> {
+function findLastRestartTimes({ trace }: Run): Map<string, number> {
   const restarts = new Map<string, number>()
   for (const event of trace.events)
     if (event.kind === 'start' && event.again) restarts.set(event.node, event.at)
   return restarts
 }
 
-/** Whether a node was up when the first message arrived anywhere; one that joins late is down from the first on. */
-function wasThere({ trace }: Run, node: string): boolean {
+/** A late join is simulated as a crash before the run's first delivery. */
+function wasUpInitially({ trace }: Run, node: string): boolean {
   for (const event of trace.events) {
     if (event.kind === 'deliver') return true
     if (event.kind === 'crash' && event.node === node) return false
@@ -73,27 +78,10 @@ function wasThere({ trace }: Run, node: string): boolean {
   return false
 }
 
-function lastValue(lastAt: number, write: Operation): string {
-  return write.reply?.at === lastAt
-    ? 'no value came after it'
-    : `the last value of all was acknowledged at ${formatTime(lastAt)}`
-}
-
-function why(run: Run, knowing: ReplicaHistory, { value, key, write, nodes, deadline }: Late): string[] {
-  const never = nodes.filter((node) => !run.index.replicaState.get(key)?.holders.has(node))
-  if (never.length > 0) return explainMissingValue(run, value, never, write)
-  const [node = ''] = nodes
-  const learned = knowing.spans(node, key).find(({ from }) => from.at > deadline)?.from
-  const before = run.index.serverMessages.filter(
-    ({ event }) => event.dest === node && event.at < deadline && knowing.keysInMessage(event.body).has(key),
-  )
-  const lost = before.filter(({ deliveries }) => deliveries.length === 0).length
-  const inVain = lost === before.length ? ' in vain' : lost > 0 ? `, ${lost} of them in vain` : ''
-  const unsent = usesCustomEncoding(run) ? customEncodingNote : `Until then nobody had sent it to ${node}.`
-  return [
-    before.length === 0
-      ? unsent
-      : `Until then it had been sent to ${node} ${formatOccurrences(before.length)}${inVain}.`,
-    ...(learned === undefined ? [] : [`${node} learned it at ${formatTime(learned.at)}.`]),
-  ]
+function explainOverdueValue(run: Run, { value, key, write, nodes, deadline }: OverdueValue): Step[] {
+  const missing = nodes.filter((node) => !run.index.replicaState.get(key)?.holders.has(node))
+  if (missing.length > 0) return explainMissingValue(run, value, missing, write)
+  const spans = nodes.flatMap((node) => getReplicaHistory(run).spans(node, key))
+  const arrivals = spans.map(({ from }) => from).filter(({ at }) => at > deadline)
+  return explainLateValue(run, write, arrivals, deadline)
 }

@@ -5,35 +5,33 @@ import { getWrittenValues } from './forwarded-values.ts'
 import type { SetWorkload } from './set-workload.ts'
 import { findValuesInBody } from './values-in-message.ts'
 
-/** How a value came to a node for the first time. For runs in which nobody forgets. */
+/** How a value first reached a node. Assumes that nodes never lose values. */
 export type FirstArrival = {
   node: string
   key: string
   value: Value
-  /** The node that sent it, undefined where a client did. */
+  /** The sender, or undefined if it was a client. */
   from: string | undefined
-  /** The type of the message that brought it. */
+  /** The message type. */
   type: string
   via: 'tree' | 'gossip'
-  /** Messages from node to node between the client's request and this node. */
+  /** The distance from the node that received the client's request. */
   hops: number
   delivery: EventOf<'deliver'>
   learnEvent: EventOf<'learn'>
 }
 
-/** By node and value key with a blank between them, in the order in which values came. */
+/** Keyed by `${node} ${valueKey}`, in order of arrival. */
 export type FirstArrivals = Map<string, FirstArrival>
 
-/** The type of the messages by which a value crosses the tree; whatever else brings one is gossip. */
+/** Any other message type that carries a value counts as gossip. */
 export const treeMessageType = 'tree_broadcast'
 
-/** How values get in and are read back. */
 const workload: SetWorkload = { write: 'broadcast', field: 'message', read: 'read', list: 'messages' }
 
 /**
- * The first arrival of every value that a node came to know. It is the message by which the node learned the value, if
- * the value stands in it, and else the first that had the value in it: one that only names a value, as what its sender
- * has, need not bring it. What no message shows is left out.
+ * Prefers the message that caused the node to store the value, since an earlier one may have been only a digest.
+ * Falls back to the first message that contained the value, and omits values that appear in no message.
  */
 export const findFirstArrivals = memoizePerRun((run): FirstArrivals => {
   const { trace, index } = run
@@ -44,49 +42,50 @@ export const findFirstArrivals = memoizePerRun((run): FirstArrivals => {
     const body = index.sent[event.message]?.event.body
     if (body === undefined) continue
     for (const value of findValuesInBody(body, values)) {
-      const place = `${event.dest} ${valueKey(value)}`
-      if (!earliest.has(place)) earliest.set(place, event)
+      const arrivalKey = `${event.dest} ${valueKey(value)}`
+      if (!earliest.has(arrivalKey)) earliest.set(arrivalKey, event)
     }
   }
-  const all: { place: string; brought: EventOf<'deliver'>; learned: EventOf<'learn'> }[] = []
-  for (const [key, { value, learned: by }] of index.replicaState) {
-    for (const [node, learned] of by) {
-      const place = `${node} ${key}`
+  const candidates: { arrivalKey: string; delivery: EventOf<'deliver'>; learned: EventOf<'learn'> }[] = []
+  for (const [key, { value, learned: learnEvents }] of index.replicaState) {
+    for (const [node, learned] of learnEvents) {
+      const arrivalKey = `${node} ${key}`
       const cause = trace.events[learned.cause ?? -1]
       const body = cause?.kind === 'deliver' ? index.sent[cause.message]?.event.body : undefined
-      const showing = body !== undefined && findValuesInBody(body, new Set([value])).size > 0
-      const brought = showing && cause?.kind === 'deliver' ? cause : earliest.get(place)
-      if (brought !== undefined && brought.id < learned.id) all.push({ place, brought, learned })
+      const causeHasValue = body !== undefined && findValuesInBody(body, new Set([value])).size > 0
+      const delivery = causeHasValue && cause?.kind === 'deliver' ? cause : earliest.get(arrivalKey)
+      if (delivery !== undefined && delivery.id < learned.id)
+        candidates.push({ arrivalKey, delivery, learned })
     }
   }
   const arrivals: FirstArrivals = new Map()
-  for (const { place, brought, learned } of all.sort((a, b) => a.brought.id - b.brought.id)) {
-    const type = index.sent[brought.message]?.event.body.type ?? ''
-    const isOwn = isClient(brought.src)
+  for (const { arrivalKey, delivery, learned } of candidates.sort((a, b) => a.delivery.id - b.delivery.id)) {
+    const type = index.sent[delivery.message]?.event.body.type ?? ''
+    const isFromClient = isClient(delivery.src)
     const key = valueKey(learned.value)
-    const sender = isOwn ? undefined : arrivals.get(`${brought.src} ${key}`)
-    if (!isOwn && sender === undefined) continue
-    arrivals.set(place, {
+    const sender = isFromClient ? undefined : arrivals.get(`${delivery.src} ${key}`)
+    if (!isFromClient && sender === undefined) continue
+    arrivals.set(arrivalKey, {
       node: learned.node,
       key,
       value: learned.value,
-      from: isOwn ? undefined : brought.src,
+      from: isFromClient ? undefined : delivery.src,
       type,
-      via: isOwn || type === treeMessageType ? 'tree' : 'gossip',
+      via: isFromClient || type === treeMessageType ? 'tree' : 'gossip',
       hops: sender === undefined ? 0 : sender.hops + 1,
-      delivery: brought,
+      delivery,
       learnEvent: learned,
     })
   }
   return arrivals
 })
 
-/** The nodes that a value passed on its way to this one, the one that had it from a client first. */
+/** The arrivals along a value's path, from its origin to `arrival`. */
 export function getPropagationPath(arrivals: FirstArrivals, arrival: FirstArrival): FirstArrival[] {
-  const way = [arrival]
-  for (let at: FirstArrival | undefined = arrival; at?.from !== undefined; ) {
-    at = arrivals.get(`${at.from} ${at.key}`)
-    if (at !== undefined) way.unshift(at)
+  const path = [arrival]
+  for (let hop: FirstArrival | undefined = arrival; hop?.from !== undefined; ) {
+    hop = arrivals.get(`${hop.from} ${hop.key}`)
+    if (hop !== undefined) path.unshift(hop)
   }
-  return way
+  return path
 }

@@ -1,187 +1,167 @@
 import { type Body, isClient, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatTime, formatValue } from '../format.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
+import { step } from '../steps.ts'
 
-/** What the requests of a task mean to the laws of merging. */
+/** Tells `checkMergeLaws` how to interpret a task's requests. */
 export type MergeLawsSpec = {
   /**
-   * What an answered request made its replica take in, part by part, each as a text that stands for it wherever it
-   * comes from: an `add` of 1 and a `merge` of [1, 2] have one part in common. None where it should have changed
-   * nothing, and undefined for a request that is no update.
+   * Splits an update into IDs of its atomic parts, so that `add 1` and `merge [1, 2]` share one part.
+   * Returns an empty array for a no-op, and undefined if the request isn't an update.
    */
-  splitUpdate(request: Body, answer: Body): string[] | undefined
-  /** The update in a few words, such as "merge [1,2]". */
-  formatUpdate(request: Body, answer: Body): string
-  /** What a replica shows, where that is not best said as a list of JSON. */
+  splitUpdate(request: Body, reply: Body): string[] | undefined
+  /** A short label, such as "merge [1,2]". */
+  formatUpdate(request: Body, reply: Body): string
+  /** Defaults to a JSON array. */
   formatState?(values: readonly Value[]): string
 }
 
-/** An update that a replica acknowledged, and what it showed from then on. */
-type AppliedUpdate = { description: string; at: number; visibleValues: Value[] }
+/** An acknowledged update and the replica's state after it. */
+type AppliedUpdate = { description: string; ack: TraceEvent; visibleValues: Value[] }
 
-/** A replica at one moment. */
+/** A snapshot of a replica, with the updates that led to it. */
 type MergeState = { node: string; steps: AppliedUpdate[]; visibleValues: Value[] }
 
-/** Two states that should be the same, since the same went into both. */
+/** Two states that differ even though they result from the same updates. */
 export type MergeViolation = { first: MergeState; second: MergeState }
 
-/**
- * Replicas that took in the same show the same, in whatever order, in whatever portions and however often it came.
- * For replicas that are cut off from each other all the time; every moment of each of them counts.
- */
-export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
-  const { violation, compared } = findMergeViolation(run, laws)
-  if (violation === undefined) return compared ? holds : { kind: 'idle', why: nothingToCompare }
-  const { first, second } = violation
-  const say = laws.formatState ?? ((values: readonly Value[]) => formatValue([...values]))
-  return {
-    kind: 'fails',
-    at: Math.max(endOf(first), endOf(second)),
-    message:
-      first.node === second.node
-        ? `${history(first, say, 'showed')}. ${laterHistory(first, second, say)}. Nothing new had come, and no other node was heard. ${describeViolatedLaw(violation)}`
-        : `${history(first, say)}; ${history(second, say)}. The same went into both, and they were cut off from each other. ${describeViolatedLaw(violation)}`,
-    chain:
-      first.node === second.node ? stepsOf(second, say) : [...stepsOf(first, say), ...stepsOf(second, say)],
-  }
+const lawDescriptions = {
+  commutative: "the order of updates can't matter",
+  idempotent: "repeating an update can't change the state",
+  associative: "the grouping of updates can't matter",
 }
 
-/** Of the states that contradict each other the two that took least; `compared` when there were any to compare. */
+/** Requires isolated replicas with the same updates to have the same state, regardless of order, grouping or repeats. */
+export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
+  const { violation, compared } = findMergeViolation(run, laws)
+  if (!compared)
+    return { kind: 'idle', why: 'Skipped: no two isolated replicas acknowledged the same updates.' }
+  if (violation === undefined) return holds
+  const { first, second } = violation
+  const format = laws.formatState ?? ((values: readonly Value[]) => formatValue([...values]))
+  const law = findViolatedLaw(violation)
+  const isSameReplica = first.node === second.node
+  const problem = isSameReplica
+    ? `${first.node} went from ${format(first.visibleValues)} to ${format(second.visibleValues)} without receiving anything new.`
+    : `After the same updates in isolation, ${first.node} has ${format(first.visibleValues)} but ${second.node} has ${format(second.visibleValues)}.`
+  return fail({
+    reason: `not-${law}`,
+    message: `${problem} Merging must be ${law}: ${lawDescriptions[law]}.`,
+    expected: first.visibleValues,
+    actual: second.visibleValues,
+    steps: (isSameReplica ? [second] : [first, second]).flatMap(({ node, steps }) =>
+      steps.map(({ ack, description, visibleValues }) =>
+        step.event(ack, `${node} applied ${description} and had ${format(visibleValues)}.`),
+      ),
+    ),
+  })
+}
+
+/** Finds the violation with the fewest updates. `compared` is false if no two states had the same updates. */
 export function findMergeViolation(
   run: Run,
   laws: MergeLawsSpec,
 ): { violation: MergeViolation | undefined; compared: boolean } {
   const groups = new Map<string, Map<string, MergeState>>()
-  // Then others have a say in what a replica shows, too.
+  // Once replicas communicate, their state no longer depends only on client updates.
   if (run.index.serverMessages.some(({ deliveries }) => deliveries.length > 0))
     return { violation: undefined, compared: false }
   let compared = false
-  for (const { parts, state } of statesOf(run, laws)) {
+  for (const { parts, state } of collectStates(run, laws)) {
     const group = groups.get(parts)
-    const shown = state.visibleValues.map(valueKey).sort().join()
-    if (group === undefined) groups.set(parts, new Map([[shown, state]]))
+    const stateKey = state.visibleValues.map(valueKey).sort().join()
+    if (group === undefined) groups.set(parts, new Map([[stateKey, state]]))
     else {
       compared = true
-      const known = group.get(shown)
-      if (known === undefined || known.steps.length > state.steps.length) group.set(shown, state)
+      const existing = group.get(stateKey)
+      if (existing === undefined || existing.steps.length > state.steps.length) group.set(stateKey, state)
     }
   }
-  const clashes = [...groups.values()].flatMap((group): MergeViolation[] => {
-    const [one, other] = [...group.values()].sort((a, b) => a.steps.length - b.steps.length)
-    return one === undefined || other === undefined ? [] : [{ first: one, second: other }]
+  const violations = [...groups.values()].flatMap((group): MergeViolation[] => {
+    const [first, second] = [...group.values()].sort((a, b) => a.steps.length - b.steps.length)
+    return first === undefined || second === undefined ? [] : [{ first, second }]
   })
-  const [clash] = clashes.sort((a, b) => weightOf(a) - weightOf(b))
-  return { violation: clash, compared }
+  const [violation] = violations.sort((a, b) => countUpdates(a) - countUpdates(b))
+  return { violation, compared }
 }
 
-function weightOf({ first, second }: MergeViolation): number {
+function countUpdates({ first, second }: MergeViolation): number {
   return first.steps.length + second.steps.length
 }
 
-/** Which law the two break: the one that allows what alone differs between them. */
-export function describeViolatedLaw({ first, second }: MergeViolation): string {
-  const [a, b] = [first, second].map(({ steps }) => steps.map(({ description }) => description)) as [
-    string[],
-    string[],
-  ]
-  if (sorted(a) === sorted(b)) return commutative
-  return sorted([...new Set(a)]) === sorted([...new Set(b)]) ? idempotent : associative
+function findViolatedLaw({ first, second }: MergeViolation): keyof typeof lawDescriptions {
+  const a = first.steps.map(({ description }) => description)
+  const b = second.steps.map(({ description }) => description)
+  if (toSortedKey(a) === toSortedKey(b)) return 'commutative'
+  return toSortedKey([...new Set(a)]) === toSortedKey([...new Set(b)]) ? 'idempotent' : 'associative'
 }
 
-function sorted(texts: string[]): string {
-  return JSON.stringify([...texts].sort())
+function toSortedKey(items: string[]): string {
+  return JSON.stringify([...items].sort())
 }
 
-/** What a replica knows of itself while the run is gone through. */
+/** A replica's running state during the scan of the trace. */
 type Replica = {
   steps: AppliedUpdate[]
   parts: Set<string>
-  shown: Map<string, Value>
-  waiting: Set<Operation>
+  values: Map<string, Value>
+  pending: Set<Operation>
 }
 
-function statesOf(run: Run, laws: MergeLawsSpec): { parts: string; state: MergeState }[] {
+function collectStates(run: Run, laws: MergeLawsSpec): { parts: string; state: MergeState }[] {
   const { trace, index } = run
-  const asked = new Map(index.operations.map((operation) => [operation.sent.event.message, operation]))
-  const answered = new Map(index.operations.map((operation) => [operation.reply?.body, operation]))
+  const byRequestId = new Map(index.operations.map((operation) => [operation.sent.event.message, operation]))
+  const byReplyBody = new Map(index.operations.map((operation) => [operation.reply?.body, operation]))
   const replicas = new Map(
     trace.plan.nodes.map((node): [string, Replica] => [
       node,
-      { steps: [], parts: new Set(), shown: new Map(), waiting: new Set() },
+      { steps: [], parts: new Set(), values: new Map(), pending: new Set() },
     ]),
   )
   const states: { parts: string; state: MergeState }[] = []
   for (const event of trace.events) {
-    const replica = replicas.get(nodeOf(event) ?? '')
-    if (event.kind === 'learn') replica?.shown.set(valueKey(event.value), event.value)
-    else if (event.kind === 'forget') replica?.shown.delete(valueKey(event.value))
+    const replica = replicas.get(getNode(event) ?? '')
+    if (event.kind === 'learn') replica?.values.set(valueKey(event.value), event.value)
+    else if (event.kind === 'forget') replica?.values.delete(valueKey(event.value))
     else if (event.kind === 'crash') replicas.delete(event.node)
     else if (event.kind === 'deliver' && !isClient(event.dest)) {
-      const operation = asked.get(event.message)
-      if (operation !== undefined) replica?.waiting.add(operation)
+      const operation = byRequestId.get(event.message)
+      if (operation !== undefined) replica?.pending.add(operation)
     } else if (event.kind === 'deliver') {
-      const operation = answered.get(index.sent[event.message]?.event.body)
-      const state = operation && stateAfter(operation, replicas.get(operation.node), laws)
+      const operation = byReplyBody.get(index.sent[event.message]?.event.body)
+      const state = operation && recordUpdate(operation, event, replicas.get(operation.node), laws)
       if (state !== undefined) states.push(state)
     }
   }
   return states
 }
 
-function nodeOf(event: TraceEvent): string | undefined {
+function getNode(event: TraceEvent): string | undefined {
   if ('node' in event) return event.node
   return event.kind === 'deliver' ? event.dest : undefined
 }
 
-/** The replica's state now that a client has this answer; undefined where it is no update, or others are under way. */
-function stateAfter(operation: Operation, replica: Replica | undefined, laws: MergeLawsSpec) {
+/** Records an acknowledged update. Returns a snapshot unless other requests are still pending on the replica. */
+function recordUpdate(
+  operation: Operation,
+  ack: TraceEvent,
+  replica: Replica | undefined,
+  laws: MergeLawsSpec,
+) {
   const { node, request, reply } = operation
-  replica?.waiting.delete(operation)
+  replica?.pending.delete(operation)
   if (replica === undefined || reply === undefined) return undefined
   const parts = laws.splitUpdate(request, reply.body)
   if (parts === undefined) return undefined
   for (const part of parts) replica.parts.add(part)
-  const shown = [...replica.shown.values()]
-  replica.steps.push({
-    description: laws.formatUpdate(request, reply.body),
-    at: reply.at,
-    visibleValues: shown,
-  })
-  if (replica.waiting.size > 0) return undefined
+  const visibleValues = [...replica.values.values()]
+  replica.steps.push({ description: laws.formatUpdate(request, reply.body), ack, visibleValues })
+  if (replica.pending.size > 0) return undefined
   return {
-    parts: sorted([...replica.parts]),
-    state: { node, steps: [...replica.steps], visibleValues: shown },
+    parts: toSortedKey([...replica.parts]),
+    state: { node, steps: [...replica.steps], visibleValues },
   }
 }
-
-function endOf({ steps }: MergeState): number {
-  return steps.at(-1)?.at ?? 0
-}
-
-type Say = (values: readonly Value[]) => string
-
-function history({ node, steps, visibleValues }: MergeState, say: Say, verb = 'shows'): string {
-  return `${node} took ${steps.map(({ description }) => description).join(', then ')} and ${verb} ${say(visibleValues)}`
-}
-
-/** One replica, later: it took something once more. */
-function laterHistory(one: MergeState, { steps, visibleValues }: MergeState, say: Say): string {
-  const more = steps.slice(one.steps.length).map(({ description }) => description)
-  return `Then it took ${more.join(', then ')} and showed ${say(visibleValues)}`
-}
-
-function stepsOf({ node, steps }: MergeState, say: Say): string[] {
-  return steps.map(
-    ({ description, at, visibleValues }) =>
-      `${node} took ${description} at ${formatTime(at)} and showed ${say(visibleValues)} then.`,
-  )
-}
-
-const commutative = 'The order must not matter: merging is commutative, and associative.'
-const idempotent = 'How often it comes must not matter: merging is idempotent.'
-const associative = 'In which portions it comes must not matter: merging takes in all that either side holds.'
-const nothingToCompare =
-  'Not judged: no two replicas that were cut off from each other acknowledged the same updates.'

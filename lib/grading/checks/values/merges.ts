@@ -1,85 +1,89 @@
 import { type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatTime, formatType, formatValue } from '../format.ts'
+import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatValue, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
+import { step } from '../steps.ts'
 import { getReplicaHistory } from './replica-history.ts'
 import { getWritesByValue, isAcknowledged, parseValueKey, type SetWorkload } from './set-workload.ts'
 
-/** A client's merge that was answered. Of sets there are the keys of their values. */
+/** An acknowledged merge request. The sets contain value keys. */
 export type MergeRequest = {
+  operation: Operation
   client: string
   node: string
   at: number
-  /** What came with the request, repetitions and all. */
+  /** The request's values, including duplicates. */
   list: Value[]
-  /** What the node showed as the request came. */
+  /** The node's state when the request arrived. */
   before: Set<string>
-  /** The same and all that it had acknowledged. */
+  /** `before`, plus every value that the node had acknowledged. */
   held: Set<string>
-  /** What it showed as the client had the answer. */
+  /** The node's state when the client received the reply. */
   after: Set<string>
-  /** How many of the list were new to the node. */
+  /** The number of distinct values in `list` that aren't in `before`. */
   newCount: number
-  /** How many it said were. */
   reportedNewCount: Json | undefined
 }
 
-/** Every merge that a client was answered, in order. */
 export function findMerges(run: Run, workload: SetWorkload): MergeRequest[] {
   const { merge } = workload
   const { index } = run
-  const asked = index.operations.filter(
+  const merges = index.operations.filter(
     ({ request, reply }) => request.type === merge?.write && reply?.body.type === `${request.type}_ok`,
   )
-  if (merge === undefined || asked.length === 0) return []
-  const knowing = getReplicaHistory(run)
-  const answers = new Map(index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
-  const acknowledgements = [...getWritesByValue(run, workload)].flatMap(([key, operations]) =>
+  if (merge === undefined || merges.length === 0) return []
+  const history = getReplicaHistory(run)
+  const deliveriesByBody = new Map(index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
+  const acks = [...getWritesByValue(run, workload)].flatMap(([key, operations]) =>
     operations.filter(isAcknowledged).flatMap(({ node, reply }) => {
-      const at = reply && answers.get(reply.body)
+      const at = reply && deliveriesByBody.get(reply.body)
       return at === undefined ? [] : [{ node, key, at }]
     }),
   )
-  return asked.flatMap(({ client, node, request, sent, reply }): MergeRequest[] => {
+  return merges.flatMap((operation): MergeRequest[] => {
+    const { client, node, request, sent, reply } = operation
     const [arrival] = sent.deliveries
-    const answered = reply === undefined ? undefined : answers.get(reply.body)
-    const list = request[merge.list]
-    if (arrival === undefined || reply === undefined || answered === undefined || !Array.isArray(list))
+    const replyDelivery = reply === undefined ? undefined : deliveriesByBody.get(reply.body)
+    const list = request[merge.list] as Value[] | undefined
+    if (arrival === undefined || reply === undefined || replyDelivery === undefined || !Array.isArray(list))
       return []
-    const before = new Set(knowing.keysAt(node, arrival))
-    // What it has acknowledged it holds, whether it shows it or not.
-    const taken = acknowledgements.filter((one) => one.node === node && one.at.id < arrival.id)
-    const held = new Set([...before, ...taken.map(({ key }) => key)])
-    const after = new Set(knowing.keysAt(node, answered))
-    const fresh = newIn(list as Value[], before)
-    const values = { list: list as Value[], before, held, after }
+    const before = new Set(history.keysAt(node, arrival))
+    const earlierAcks = acks.filter((ack) => ack.node === node && ack.at.id < arrival.id)
+    const held = new Set([...before, ...earlierAcks.map(({ key }) => key)])
+    const after = new Set(history.keysAt(node, replyDelivery))
+    const newCount = countNewValues(list, before)
+    const reportedNewCount = reply.body.new_count
     return [
-      { client, node, at: arrival.at, ...values, newCount: fresh, reportedNewCount: reply.body.new_count },
+      { operation, client, node, at: arrival.at, list, before, held, after, newCount, reportedNewCount },
     ]
   })
 }
 
-/** `new_count` is the number of values that the node did not hold. */
+/** Requires `new_count` to equal the number of merged values that the node didn't already have. */
 export function checkNewCount(run: Run, workload: SetWorkload): Finding {
   const merges = findMerges(run, workload)
-  const wrong = merges.find(({ list, held, reportedNewCount }) => reportedNewCount !== newIn(list, held))
-  if (wrong === undefined) return merges.length > 0 ? holds : { kind: 'idle', why: nothingMerged }
-  const { client, node, at, list, held, reportedNewCount } = wrong
-  const fresh = newIn(list, held)
-  return {
-    kind: 'fails',
+  const wrong = merges.find(
+    ({ list, held, reportedNewCount }) => reportedNewCount !== countNewValues(list, held),
+  )
+  if (wrong === undefined)
+    return merges.length > 0 ? holds : { kind: 'idle', why: 'Skipped: no merge was acknowledged.' }
+  const { operation, node, at, list, held, reportedNewCount: actual } = wrong
+  const expected = countNewValues(list, held)
+  return fail({
+    reason: 'wrong-new-count',
+    message: `${node} already had ${formatValue(parseValueKeys(held))}, so merging ${formatValue(list)} adds ${pluralize(expected, 'value')}. Expected new_count to be ${expected}, but got ${formatValue(actual)}.`,
     at,
-    message: `At ${formatTime(at)} ${node} held ${formatValue(parseValueKeys(held))}, and ${client} sent it ${formatType(workload.merge?.write)} of ${formatValue(list)}. Of these ${fresh === 1 ? '1 is' : `${fresh} are`} new, so new_count should be ${fresh}; it was ${formatValue(reportedNewCount)}.`,
-  }
+    expected,
+    actual,
+    steps: [step.requested(operation), step.replied(operation)],
+  })
 }
 
-function newIn(list: Value[], keys: ReadonlySet<string>): number {
+function countNewValues(list: Value[], keys: ReadonlySet<string>): number {
   return new Set(list.map(valueKey).filter((key) => !keys.has(key))).size
 }
 
-/** The values of these keys. */
 export function parseValueKeys(keys: Iterable<string>): Value[] {
   return [...keys].map(parseValueKey)
 }
-
-const nothingMerged = 'Not judged: no merge was acknowledged.'

@@ -173,3 +173,8 @@ function summarizeSends(run: Run, value: Value, node: string, at: number): Step[
   const isEcho = dests.size === 1 && cause?.kind === 'deliver' && dests.has(cause.src)
   return note(`${node} sent ${label} only ${isEcho ? 'back to' : 'to'} ${formatList([...dests])}.`)
 }
+
+/** A sentence to append to a message that names only the first of `total` affected values. */
+export function describeOtherValues(total: number): string {
+  return total === 1 ? '' : ` ${pluralize(total - 1, 'other value')} had the same problem.`
+}

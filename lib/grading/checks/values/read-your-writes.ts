@@ -1,22 +1,30 @@
-import { type Finding, holds } from '../finding.ts'
+import { type Finding, fail, holds } from '../finding.ts'
 import { formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
+import { step } from '../steps.ts'
 import { getWritesByValue, type SetWorkload } from './set-workload.ts'
 
-/** A node shows a value itself from the moment its client has the acknowledgement, at the latest. */
+/** Fails if a node acknowledges a value before its reads include it. */
 export function checkReadYourWrites(run: Run, workload: SetWorkload): Finding {
   for (const [key, writes] of getWritesByValue(run, workload)) {
-    for (const { node, client, request, reply } of writes) {
+    for (const write of writes) {
+      const { node, reply } = write
       const learned = run.index.replicaState.get(key)?.learned.get(node)
-      // Never shown at all is lost, and told as such.
+      // `checkNoLostValues` reports values that are never stored.
       if (learned === undefined || reply?.body.type !== `${workload.write}_ok`) continue
       if (learned.at <= reply.at) continue
-      const value = formatValue(request[workload.field])
-      return {
-        kind: 'fails',
+      const { value } = learned
+      return fail({
+        reason: 'ack-before-store',
+        message: `${node} acknowledged ${formatValue(value)}, but its "${workload.read}" didn't include it for another ${formatTime(learned.at - reply.at)}. A value must be readable once it's acknowledged.`,
         at: reply.at,
-        message: `At ${formatTime(reply.at)} ${node} answered ${client}'s "${workload.write}" of ${value} with "${reply.body.type}". Its "${workload.read}" should show ${value} from then on; it did from ${formatTime(learned.at)} on.`,
-      }
+        value,
+        steps: [
+          step.requested(write, value),
+          step.cause(step.replied(write, value)),
+          step.stateChanged(learned),
+        ],
+      })
     }
   }
   return holds

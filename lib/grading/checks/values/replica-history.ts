@@ -1,12 +1,12 @@
 import { type Body, isHeader, type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
-import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import type { Run } from '../run.ts'
 
-/** A stretch of events during which a node knew a value: from the one to the other, or to the end. */
-export type VisibilitySpan = { from: TraceEvent; to: TraceEvent | undefined }
+/** An interval during which a node had a value. `to` is undefined if the node kept it until the end. */
+export type VisibilitySpan = { from: EventOf<'learn'>; to: TraceEvent | undefined }
 
-/** Who knew what when, as the observer saw it. What a node learns in a step is known only after that step's sends. */
+/** Each node's observed values over time. The trace records a handler's state changes after its sends. */
 export class ReplicaHistory {
   /** By node, then by `valueKey`. */
   readonly #spans = new Map<string, Map<string, VisibilitySpan[]>>()
@@ -18,8 +18,8 @@ export class ReplicaHistory {
       if (event.kind === 'learn') {
         const key = valueKey(event.value)
         this.#values.set(key, event.value)
-        const ofNode = this.#spans.get(event.node)
-        ofNode?.set(key, [...(ofNode.get(key) ?? []), { from: event, to: undefined }])
+        const nodeSpans = this.#spans.get(event.node)
+        nodeSpans?.set(key, [...(nodeSpans.get(key) ?? []), { from: event, to: undefined }])
       } else if (event.kind === 'forget') {
         this.#close(event.node, valueKey(event.value), event)
       } else if (event.kind === 'crash') {
@@ -28,7 +28,7 @@ export class ReplicaHistory {
     }
   }
 
-  /** Every value that any node ever knew, by key. */
+  /** Every value that any node ever stored, by key. */
   get values(): ReadonlyMap<string, Value> {
     return this.#values
   }
@@ -37,17 +37,17 @@ export class ReplicaHistory {
     return this.#spans.get(node)?.get(key) ?? []
   }
 
-  /** Whether a node knew a value when this event happened. */
+  /** Whether the node had the value at the given event. */
   hadValue(node: string, key: string, { id }: { id: number }): boolean {
     return this.spans(node, key).some(({ from, to }) => from.id <= id && (to === undefined || id < to.id))
   }
 
-  /** Keys of all that a node knew when this event happened. */
+  /** The keys of the node's values at the given event. */
   keysAt(node: string, event: { id: number }): string[] {
     return [...(this.#spans.get(node)?.keys() ?? [])].filter((key) => this.hadValue(node, key, event))
   }
 
-  /** Keys of the values that stand anywhere in a body, as themselves. */
+  /** The keys of stored values that appear at any depth in a body. Ignores headers and substrings. */
   keysInMessage(body: Body | undefined): Set<string> {
     const found = new Set<string>()
     const walk = (part: Json | Body | undefined): void => {

@@ -1,29 +1,29 @@
 import { type Body, type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, holds } from '../finding.ts'
-import { formatList, formatTime, formatValue, pluralize } from '../format.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatList, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
-import { explainMissingValue } from './missing-values.ts'
+import { step } from '../steps.ts'
+import { describeOtherValues, explainMissingValue } from './missing-values.ts'
 
-/**
- * How values get in and are read back: request type and field, answer type and field. Where there is a `merge` they
- * come in by it as well, all of its list at once. Where values can be removed, `remove` is the request for it, with the
- * same field, and a merge brings removals in its list `tombstones`.
- */
+/** The request types and field names of a task that replicates a set. */
 export type SetWorkload = {
   write: string
+  /** The field of a `write` or `remove` request that holds the value. */
   field: string
   read: string
+  /** The field of a `read` reply that holds the values. */
   list: string
+  /** A bulk write: its request type, and the fields that hold added and removed values. */
   merge?: { write: string; list: string; tombstones?: string }
   remove?: string
 }
 
-/** Values that a client asked to bring in, with the request that did; a value asked for twice keeps both. */
+/** Client writes, grouped by `valueKey`. */
 export function getWritesByValue({ index }: Run, workload: SetWorkload): Map<string, Operation[]> {
   const writes = new Map<string, Operation[]>()
   for (const operation of index.operations) {
-    for (const value of broughtBy(operation.request, workload)) {
+    for (const value of getAddedValues(operation.request, workload)) {
       const key = valueKey(value)
       writes.set(key, [...(writes.get(key) ?? []), operation])
     }
@@ -31,12 +31,12 @@ export function getWritesByValue({ index }: Run, workload: SetWorkload): Map<str
   return writes
 }
 
-/** The same of values that a client asked to take out. What was refused, with an error that says so, is not among them. */
+/** Client removals, grouped by `valueKey`. Excludes requests that were rejected with an error. */
 export function getRemovalsByValue({ index }: Run, workload: SetWorkload): Map<string, Operation[]> {
   const removals = new Map<string, Operation[]>()
   for (const operation of index.operations) {
     if (operation.reply?.body.type === 'error') continue
-    for (const value of takenOutBy(operation.request, workload)) {
+    for (const value of getRemovedValues(operation.request, workload)) {
       const key = valueKey(value)
       removals.set(key, [...(removals.get(key) ?? []), operation])
     }
@@ -44,28 +44,27 @@ export function getRemovalsByValue({ index }: Run, workload: SetWorkload): Map<s
   return removals
 }
 
-/** `writesOf` without what a client asked to take out as well. */
 export function getUnremovedWrites(run: Run, workload: SetWorkload): Map<string, Operation[]> {
   const removals = getRemovalsByValue(run, workload)
   return new Map([...getWritesByValue(run, workload)].filter(([key]) => !removals.has(key)))
 }
 
-function broughtBy(request: Body, { write, field, merge }: SetWorkload): Json[] {
+function getAddedValues(request: Body, { write, field, merge }: SetWorkload): Json[] {
   if (request.type === write) return [request[field] ?? null]
-  return request.type === merge?.write ? listIn(request, merge?.list) : []
+  return request.type === merge?.write ? getArrayField(request, merge?.list) : []
 }
 
-function takenOutBy(request: Body, { remove, field, merge }: SetWorkload): Json[] {
+function getRemovedValues(request: Body, { remove, field, merge }: SetWorkload): Json[] {
   if (request.type === remove) return [request[field] ?? null]
-  return request.type === merge?.write ? listIn(request, merge?.tombstones) : []
+  return request.type === merge?.write ? getArrayField(request, merge?.tombstones) : []
 }
 
-function listIn(request: Body, field: string | undefined): Json[] {
+function getArrayField(request: Body, field: string | undefined): Json[] {
   const list = field === undefined ? undefined : request[field]
   return Array.isArray(list) ? list : []
 }
 
-/** The value that a key of `writesOf` stands for. */
+/** The inverse of `valueKey`. */
 export function parseValueKey(key: string): Value {
   return JSON.parse(key)
 }
@@ -74,74 +73,81 @@ export function isAcknowledged({ request, reply }: Operation): boolean {
   return reply?.body.type === `${request.type}_ok`
 }
 
-/** Every acknowledged value, and every value seen at all, is known to every live node at the end. */
+/** Requires every live node to end up with every value that was acknowledged or stored anywhere. */
 export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
   const { replicaState, liveNodes } = run.index
   const writes = getUnremovedWrites(run, workload)
-  let isAnyKept = writes.size === 0
+  let isCheckable = writes.size === 0
   const lost: { value: Value; missing: string[]; write: Operation }[] = []
   for (const [key, operations] of writes) {
     const acknowledged = operations.find(isAcknowledged)
-    const known = replicaState.get(key)
-    if (acknowledged === undefined && known === undefined) continue
-    isAnyKept = true
-    const missing = [...liveNodes].filter((node) => !known?.holders.has(node))
+    const replicas = replicaState.get(key)
+    if (acknowledged === undefined && replicas === undefined) continue
+    isCheckable = true
+    const missing = [...liveNodes].filter((node) => !replicas?.holders.has(node))
     const write = acknowledged ?? (operations[0] as Operation)
     if (missing.length > 0) lost.push({ value: parseValueKey(key), missing, write })
   }
   const [first] = lost
-  if (first === undefined) return isAnyKept ? holds : { kind: 'idle', why: nothingKept(workload) }
-  const others = lost.length === 1 ? '' : ` (And ${pluralize(lost.length - 1, 'other value')} likewise.)`
-  const { value, missing, write } = first
-  const at = write.reply?.at ?? write.invokedAt
-  const how = isAcknowledged(write) ? `was acknowledged by ${write.node}` : 'was seen'
-  const where =
-    liveNodes.size === 1
-      ? `its "${workload.read}" should show it`
-      : `should be known to ${liveNodes.size === 2 ? 'both' : `all ${liveNodes.size}`} nodes`
-  return {
-    kind: 'fails',
-    at,
-    message: `${formatValue(value)} ${how} at ${formatTime(at)} and ${where}; at the end, ${formatTime(run.trace.end.at)}, ${formatList(missing)} ${missing.length === 1 ? 'does' : 'do'} not know it.${others}`,
-    chain: explainMissingValue(run, value, missing, write),
+  if (!isCheckable) {
+    const why = `Skipped: no ${formatWriteTypes(workload)} was acknowledged, and no "${workload.read}" returned a value.`
+    return { kind: 'idle', why }
   }
+  if (first === undefined) return holds
+  const { value, missing, write } = first
+  const isAcked = isAcknowledged(write)
+  return fail({
+    reason: isAcked ? 'value-missing' : 'unacked-value-missing',
+    message: `${formatList(missing)} ended the run without value ${formatValue(value)}. Once a value is ${isAcked ? 'acknowledged' : 'stored'}, every node's "${workload.read}" should eventually include it.${describeOtherValues(lost.length)}`,
+    at: write.reply?.at ?? write.invokedAt,
+    value,
+    actual: { nodes: missing, affectedValues: lost.length },
+    steps: explainMissingValue(run, value, missing, write),
+  })
 }
 
-const nothingKept = (workload: SetWorkload) =>
-  `Not judged: no ${requestsOf(workload)} was acknowledged, and no "${workload.read}" showed a value.`
-
-/** What nodes say they know was broadcast by somebody, and stands once in the list. */
+/** Fails if a read contains a duplicate, or a value that no client wrote. */
 export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
   const writes = getWritesByValue(run, workload)
   for (const event of run.trace.events) {
     if (event.kind === 'repeat') {
-      return {
-        kind: 'fails',
+      const { node, value } = event
+      const [write] = writes.get(valueKey(value)) ?? []
+      return fail({
+        reason: 'duplicate-value',
+        message: `${node}'s "${workload.read}" returned ${formatValue(value)} more than once. Each value should appear only once.`,
         at: event.at,
-        message: `At ${formatTime(event.at)} the list in ${event.node}'s "${workload.read}" answer holds ${formatValue(event.value)} more than once. Each value belongs in it once.`,
-      }
+        value,
+        steps: [
+          write && step.requested(write, value),
+          step.event(event, `${node} listed ${formatValue(value)} again.`),
+        ],
+      })
     }
     if (event.kind === 'learn' && !writes.has(valueKey(event.value))) {
-      const twin = coerceToOtherType(event.value)
-      const hint =
-        twin !== undefined && writes.has(valueKey(twin))
-          ? ` ${formatValue(twin)} was: numbers and strings are different values.`
-          : ''
-      return {
-        kind: 'fails',
+      const { node, value } = event
+      const coerced = coerceToOtherType(value)
+      const write = coerced === undefined ? undefined : writes.get(valueKey(coerced))?.[0]
+      const hint = write
+        ? ` A client sent ${formatValue(coerced)}, but numbers and strings are different values.`
+        : ''
+      return fail({
+        reason: write ? 'coerced-value' : 'phantom-value',
+        message: `${node}'s "${workload.read}" returned ${formatValue(value)}, which no client sent with ${formatWriteTypes(workload)}.${hint}`,
         at: event.at,
-        message: `At ${formatTime(event.at)} ${event.node} says it knows ${formatValue(event.value)}, which nobody ever sent with ${requestsOf(workload)}.${hint}`,
-      }
+        value,
+        steps: [write && step.requested(write, coerced), step.cause(step.stateChanged(event))],
+      })
     }
   }
   return holds
 }
 
-function requestsOf({ write, merge }: SetWorkload): string {
+function formatWriteTypes({ write, merge }: SetWorkload): string {
   return merge === undefined ? `"${write}"` : `"${write}" or "${merge.write}"`
 }
 
-/** The same text as a number, or the same number as a text. */
+/** Converts a number to a string, or a numeric string to a number. */
 export function coerceToOtherType(value: Value): Value | undefined {
   if (typeof value === 'number') return String(value)
   return value.trim() !== '' && Number.isFinite(Number(value)) ? Number(value) : undefined

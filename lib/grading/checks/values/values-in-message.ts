@@ -1,57 +1,59 @@
 import { type Body, isHeader, type Json, type Value } from '../../../simulator/protocol/message.ts'
 
-/**
- * Which of these values a body names. It finds what `carries` finds, with one look at the body however many values
- * there are.
- */
-export function findValuesInBody(body: Body, among: ReadonlySet<Json | undefined>): Set<Value> {
+/** Like `containsValue`, but tests all the candidates in one pass over the body. */
+export function findValuesInBody(body: Body, candidates: ReadonlySet<Json | undefined>): Set<Value> {
   const found = new Set<Value>()
-  look(body, among, found)
+  collectValues(body, candidates, found)
   return found
 }
 
-/** What `valuesIn` finds, and the texts among these values that stand inside a longer text or the name of a field. */
-export function findEmbeddedValues(body: Body, among: ReadonlySet<Value>): Set<Value> {
-  const found = findValuesInBody(body, among)
-  const texts = [...among].filter((value) => typeof value === 'string' && value.length >= leastTelling)
-  const whole = JSON.stringify(body)
-  for (const text of texts)
-    if (whole.includes(written(text)) || whole.includes(written(written(text)))) found.add(text)
+/** Like `findValuesInBody`, but also finds long strings inside other strings or field names. */
+export function findEmbeddedValues(body: Body, candidates: ReadonlySet<Value>): Set<Value> {
+  const found = findValuesInBody(body, candidates)
+  const strings = [...candidates].filter(
+    (value) => typeof value === 'string' && value.length >= minSubstringLength,
+  )
+  const json = JSON.stringify(body)
+  for (const text of strings)
+    if (json.includes(escapeJson(text)) || json.includes(escapeJson(escapeJson(text)))) found.add(text)
   return found
 }
 
 /**
- * The values that a message carries. A number that stands beside the value, such as an id, can happen to equal another
- * one; so where a message seems to carry several, only those in its lists count.
+ * The values that a message carries. A scalar field such as an ID can equal a value by coincidence,
+ * so if several values match, only those inside arrays or objects count.
  */
 export function findPayloadValues(body: Body, values: ReadonlySet<Value>): Value[] {
-  const plain = new Set<Value>()
-  const listed = new Set<Value>()
+  const scalars = new Set<Value>()
+  const nested = new Set<Value>()
   for (const field in body) {
     if (isHeader(field)) continue
-    const given = body[field] ?? null
-    look(given, values, typeof given === 'object' ? listed : plain)
+    const content = body[field] ?? null
+    collectValues(content, values, typeof content === 'object' ? nested : scalars)
   }
-  const all = new Set([...plain, ...listed])
-  return [...(all.size > 1 ? listed : all)]
+  const all = new Set([...scalars, ...nested])
+  return [...(all.size > 1 ? nested : all)]
 }
 
-/** A shorter text may stand in another by chance. */
-const leastTelling = 20
+/** A shorter string could appear inside another by coincidence. */
+const minSubstringLength = 20
 
-/** A value as it stands in JSON, without the quotes around it. */
-function written(value: Value): string {
+function escapeJson(value: Value): string {
   return JSON.stringify(value).slice(1, -1)
 }
 
-function look(part: Body | Json | undefined, among: ReadonlySet<Json | undefined>, found: Set<Value>): void {
+function collectValues(
+  part: Body | Json | undefined,
+  candidates: ReadonlySet<Json | undefined>,
+  found: Set<Value>,
+): void {
   if (typeof part === 'string' || typeof part === 'number') {
-    if (among.has(part)) found.add(part)
+    if (candidates.has(part)) found.add(part)
   } else if (Array.isArray(part)) {
-    for (const item of part) look(item, among, found)
+    for (const item of part) collectValues(item, candidates, found)
   } else if (typeof part === 'object' && part !== null) {
     for (const field of Object.keys(part)) {
-      if (!isHeader(field)) look(part[field], among, found)
+      if (!isHeader(field)) collectValues(part[field], candidates, found)
     }
   }
 }

@@ -1,27 +1,26 @@
-/** How many writes of each client a version builds on. A client that is not named stands at 0. */
+/** The number of writes from each client that a version has seen. A missing entry means 0. */
 export type VersionVector = { [client: string]: number }
 
-/** Whether whoever wrote `above` had seen all that `below` had. Equal vectors cover each other. */
-export function dominates(above: VersionVector, below: VersionVector): boolean {
-  return Object.keys(below).every((client) => getVectorEntry(above, client) >= getVectorEntry(below, client))
+/** Whether `a` is at least `b` in every entry. Equal vectors dominate each other. */
+export function dominates(a: VersionVector, b: VersionVector): boolean {
+  return Object.keys(b).every((client) => getVectorEntry(a, client) >= getVectorEntry(b, client))
 }
 
-/** Equal vectors, 0 or nothing. */
-export function areVectorsEqual(one: VersionVector, other: VersionVector): boolean {
-  return dominates(one, other) && dominates(other, one)
+export function areVectorsEqual(a: VersionVector, b: VersionVector): boolean {
+  return dominates(a, b) && dominates(b, a)
 }
 
-/** Of each client's entries the largest. */
+/** The element-wise maximum. */
 export function mergeVectors(vectors: readonly VersionVector[]): VersionVector {
-  const all = new Map<string, number>()
+  const merged = new Map<string, number>()
   for (const vector of vectors) {
     for (const client of Object.keys(vector))
-      all.set(client, Math.max(all.get(client) ?? 0, getVectorEntry(vector, client)))
+      merged.set(client, Math.max(merged.get(client) ?? 0, getVectorEntry(vector, client)))
   }
-  return Object.fromEntries(all)
+  return Object.fromEntries(merged)
 }
 
-/** Those that no other one covers; of equal ones all. */
+/** The versions that no other version strictly dominates. */
 export function findMaximalVersions<T extends { vc: VersionVector }>(versions: readonly T[]): T[] {
   return versions.filter(({ vc }) =>
     versions.every((other) => !dominates(other.vc, vc) || dominates(vc, other.vc)),
@@ -36,7 +35,7 @@ export function sumVector(vector: VersionVector): number {
   return Object.values(vector).reduce((sum, entry) => sum + entry, 0)
 }
 
-/** As learners read it: {c1:2, c2:1}. */
+/** For example, `{c1:2, c2:1}`. */
 export function formatVector(vector: VersionVector): string {
   const entries = Object.keys(vector)
     .sort()
@@ -44,8 +43,7 @@ export function formatVector(vector: VersionVector): string {
   return `{${entries.join(', ')}}`
 }
 
-/** Whether a field of an answer can be one: names with whole numbers from 0 on. */
-export function isVersionVector(given: unknown): given is VersionVector {
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) return false
-  return Object.values(given).every((entry) => Number.isInteger(entry) && (entry as number) >= 0)
+export function isVersionVector(value: unknown): value is VersionVector {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return false
+  return Object.values(value).every((entry) => Number.isInteger(entry) && (entry as number) >= 0)
 }

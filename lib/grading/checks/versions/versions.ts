@@ -6,47 +6,45 @@ import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { dominates, findMaximalVersions, isVersionVector, type VersionVector } from './version-vector.ts'
 
-// A store that keeps versions: what clients wrote, the vector that each write should have got, and what is to remain.
+// A reference model of a versioned store: the vector that each write should get, and which versions should survive.
 
-/** How concurrent writes are settled: by version vectors, or by the latest clock. */
+/** How concurrent writes are resolved: version vectors or last write wins. */
 export type ConflictMode = 'vv' | 'lww'
 
-/** A write that a node took. */
 export type VersionedWrite = {
   operation: Operation
   arrival: EventOf<'deliver'>
   key: string
   value: Json
-  /** What the observer calls it: key, " = ", value. */
+  /** The entry's ID in `learn` and `forget` events. */
   label: string
   context: VersionVector
-  /** The vector it should get. */
+  /** The expected vector. */
   vc: VersionVector
-  /** The one it was answered, if it is one at all. */
+  /** The vector in the node's reply, if valid. */
   reportedVc: VersionVector | undefined
-  /** What the node's own clock said when it came, in milliseconds since the run began. */
+  /** The node's local clock when the write arrived, in ms since the start of the run. */
   clock: number
 }
 
-/** A version as an answer shows it. */
+/** A version in a read reply. */
 export type VersionedValue = { value: Json; vc: VersionVector }
 
 /**
- * The writes of a run but for those that were refused, in the order in which they arrived. A client writes through one
- * node, so its writes of a key have a number each. In lww mode vectors settle nothing, and a write's is what it was
- * answered.
+ * The writes that weren't rejected, in order of arrival. Each client writes through one node, so its writes to a key
+ * are numbered sequentially. In `lww` mode vectors don't resolve conflicts, so the reported vector is accepted as is.
  */
 export function findVersionedWrites(run: Run): VersionedWrite[] {
   const clock = createClockReader(run.trace)
   const isLww = getConflictMode(run) === 'lww'
   const counts = new Map<string, number>()
-  return arrivals(run).map(({ operation, arrival }): VersionedWrite => {
+  return findAcceptedWrites(run).map(({ operation, arrival }): VersionedWrite => {
     const { request, node, client, reply } = operation
     const key = request.key as string
     const context = (isVersionVector(request.context) ? request.context : {}) as VersionVector
-    const number = (counts.get(`${client} ${key}`) ?? 0) + 1
-    counts.set(`${client} ${key}`, number)
-    const answered = isVersionVector(reply?.body.vc) ? (reply.body.vc as VersionVector) : undefined
+    const sequence = (counts.get(`${client} ${key}`) ?? 0) + 1
+    counts.set(`${client} ${key}`, sequence)
+    const reportedVc = isVersionVector(reply?.body.vc) ? (reply.body.vc as VersionVector) : undefined
     const value = request.value as Json
     return {
       operation,
@@ -55,19 +53,19 @@ export function findVersionedWrites(run: Run): VersionedWrite[] {
       value,
       label: formatKeyValue(key, value),
       context,
-      vc: (isLww ? answered : undefined) ?? { ...context, [client]: number },
-      reportedVc: answered,
+      vc: (isLww ? reportedVc : undefined) ?? { ...context, [client]: sequence },
+      reportedVc,
       clock: Math.floor(clock(node, arrival)) - epochMs,
     }
   })
 }
 
-function arrivals({ index }: Run): { operation: Operation; arrival: EventOf<'deliver'> }[] {
+function findAcceptedWrites({ index }: Run): { operation: Operation; arrival: EventOf<'deliver'> }[] {
   return index.operations
     .flatMap((operation) => {
       const [arrival] = operation.sent.deliveries
-      const refused = operation.reply?.body.type === 'error'
-      return operation.request.type !== 'vv_write' || arrival === undefined || refused
+      const isRejected = operation.reply?.body.type === 'error'
+      return operation.request.type !== 'vv_write' || arrival === undefined || isRejected
         ? []
         : [{ operation, arrival }]
     })
@@ -78,44 +76,46 @@ export function formatKeyValue(key: string, value: Json): string {
   return `${key} = ${canonicalJson(value)}`
 }
 
-/** What the scenario set; without a word of it, vv. */
 export function getConflictMode({ index }: Run): ConflictMode {
   return index.operations.some(({ request }) => request.type === 'set_mode' && request.mode === 'lww')
     ? 'lww'
     : 'vv'
 }
 
-/** Which of these versions of one key are to remain when every node knows them all. */
+/** The versions of one key that should remain after the replicas converge. */
 export function findSurvivingVersions(
   mode: ConflictMode,
   versions: readonly VersionedWrite[],
 ): VersionedWrite[] {
   if (mode === 'vv') return findMaximalVersions(versions)
   const last = versions.reduce<VersionedWrite | undefined>(
-    (best, one) => (best === undefined || isLater(one, best) ? one : best),
+    (best, version) => (best === undefined || isLater(version, best) ? version : best),
     undefined,
   )
   return last === undefined ? [] : [last]
 }
 
-function isLater(one: VersionedWrite, other: VersionedWrite): boolean {
-  return one.clock === other.clock ? one.operation.node >= other.operation.node : one.clock > other.clock
+function isLater(a: VersionedWrite, b: VersionedWrite): boolean {
+  return a.clock === b.clock ? a.operation.node >= b.operation.node : a.clock > b.clock
 }
 
-/** Whether a version says nothing that another does not. */
-export function isDominated({ vc }: { vc: VersionVector }, by: readonly { vc: VersionVector }[]): boolean {
-  return by.some((other) => dominates(other.vc, vc) && !dominates(vc, other.vc))
+/** Whether another version strictly dominates this one. */
+export function isDominated(
+  { vc }: { vc: VersionVector },
+  others: readonly { vc: VersionVector }[],
+): boolean {
+  return others.some((other) => dominates(other.vc, vc) && !dominates(vc, other.vc))
 }
 
-/** The versions in the answer to a `vv_read`; undefined where it is no list of them. */
-export function parseReadVersions(answer: Body | undefined): VersionedValue[] | undefined {
-  const values = answer?.values
-  if (answer?.type !== 'vv_read_ok' || !Array.isArray(values)) return undefined
-  return values.every(isShown) ? (values as VersionedValue[]) : undefined
+/** The versions in a `vv_read` reply, or undefined if the reply is malformed. */
+export function parseReadVersions(reply: Body | undefined): VersionedValue[] | undefined {
+  const values = reply?.values
+  if (reply?.type !== 'vv_read_ok' || !Array.isArray(values)) return undefined
+  return values.every(isVersionedValue) ? (values as VersionedValue[]) : undefined
 }
 
-function isShown(given: Json): boolean {
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) return false
-  const fields = Object.keys(given)
-  return fields.length === 2 && fields.includes('value') && isVersionVector(given.vc)
+function isVersionedValue(item: Json): boolean {
+  if (typeof item !== 'object' || item === null || Array.isArray(item)) return false
+  const fields = Object.keys(item)
+  return fields.length === 2 && fields.includes('value') && isVersionVector(item.vc)
 }

@@ -8,28 +8,30 @@ import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
 
-const inLine: Partial<Plan> = {
+const linePlan: Partial<Plan> = {
   topology: lineTopology(3),
   operations: [broadcast(100, 'n1', 4242)],
   until: 2000,
 }
 
-describe('no value goes back to the node it came from', () => {
-  it('where the sender is left out', () => {
-    expect(checkNoEchoes(simulateProgram(createForwardingProgram(allNeighbors), inLine), workload)).toEqual({
-      kind: 'holds',
-    })
+describe('checkNoEchoes passes', () => {
+  it('when nodes skip the sender', () => {
+    expect(checkNoEchoes(simulateProgram(createForwardingProgram(allNeighbors), linePlan), workload)).toEqual(
+      {
+        kind: 'holds',
+      },
+    )
   })
 
-  it('where two nodes that have it from a third send it to each other', () => {
-    const ran = simulateProgram(createForwardingProgram(allNeighbors), {
-      ...inLine,
+  it('when two nodes get a value from a third and send it to each other', () => {
+    const run = simulateProgram(createForwardingProgram(allNeighbors), {
+      ...linePlan,
       topology: fullMeshTopology(3),
     })
-    expect(checkNoEchoes(ran, workload)).toEqual({ kind: 'holds' })
+    expect(checkNoEchoes(run, workload)).toEqual({ kind: 'holds' })
   })
 
-  it('where it is sent because a client broadcast it once more', () => {
+  it('when a client broadcasts the value again', () => {
     const main = (node: Node) => {
       createForwardingProgram(allNeighbors)(node)
       node.on('broadcast', ({ message }, { src }) => {
@@ -37,27 +39,31 @@ describe('no value goes back to the node it came from', () => {
         return { type: 'broadcast_ok' }
       })
     }
-    const twice = [broadcast(100, 'n1', 4242, 'c1'), broadcast(500, 'n2', 4242, 'c2')]
-    const ran = simulateProgram(main, { topology: lineTopology(2), operations: twice, until: 2000 })
-    expect(checkNoEchoes(ran, workload)).toEqual({ kind: 'holds' })
+    const operations = [broadcast(100, 'n1', 4242, 'c1'), broadcast(500, 'n2', 4242, 'c2')]
+    const run = simulateProgram(main, { topology: lineTopology(2), operations, until: 2000 })
+    expect(checkNoEchoes(run, workload)).toEqual({ kind: 'holds' })
   })
 })
 
-describe('a value goes back', () => {
+describe('checkNoEchoes fails', () => {
   const echo = createForwardingProgram(allNeighbors, undefined, { echoes: true })
 
-  it('where nobody is left out', () => {
-    expect(expectFailure(checkNoEchoes(simulateProgram(echo, inLine), workload))).toEqual({
-      kind: 'fails',
+  it('when nodes forward to the sender, and blames the link back to it', () => {
+    expect(checkNoEchoes(simulateProgram(echo, linePlan), workload)).toMatchObject({
+      reason: 'echo',
       at: 110,
-      message:
-        'n2 got 4242 from n1 at 110 ms and sent it to n1 at 110 ms. Whoever told a node knows already: a value never goes back over the edge it came by. (So did 1 more forward.)',
-      chain: ['c1 broadcast 4242 at n1 at 100 ms.', 'n1 sent it to n2 at 100 ms.'],
+      value: 4242,
+      actual: 2,
+      steps: [
+        { node: 'n1', at: 100 },
+        { kind: 'deliver', node: 'n2' },
+        { node: 'n2', link: { from: 'n2', to: 'n1' }, isCause: true },
+      ],
     })
   })
 
-  it('in a list, and later by a timer', () => {
-    const late = createForwardingProgram(
+  it('when a timer echoes the value in a batch', () => {
+    const delayedEcho = createForwardingProgram(
       allNeighbors,
       (node, to, message) => {
         node.after(30, () => node.send(to, { type: 'values', values: [message] }))
@@ -65,16 +71,16 @@ describe('a value goes back', () => {
       { echoes: true },
     )
     const main = (node: Node) => {
-      late(node)
+      delayedEcho(node)
       node.on('values', ({ values: [message] }, { src }) => {
         if (node.id === 'n2') node.after(30, () => node.send(src, { type: 'values', values: [message] }))
       })
     }
-    const ran = simulateProgram(main, { ...inLine, topology: lineTopology(2) })
-    expect(expectFailure(checkNoEchoes(ran, workload))).toMatchObject({ at: 170 })
+    const run = simulateProgram(main, { ...linePlan, topology: lineTopology(2) })
+    expect(expectFailure(checkNoEchoes(run, workload))).toMatchObject({ at: 170 })
   })
 
-  it('in a one-way receipt, which should be an answer', () => {
+  it('with a hint when the echo looks like an ack', () => {
     const main = (node: Node) => {
       createForwardingProgram(allNeighbors)(node)
       node.on('broadcast', ({ message }, { src }) => {
@@ -82,13 +88,11 @@ describe('a value goes back', () => {
         return { type: 'broadcast_ok' }
       })
     }
-    const ran = simulateProgram(main, { ...inLine, topology: lineTopology(2) })
-    expect(expectFailure(checkNoEchoes(ran, workload)).chain?.at(-1)).toBe(
-      'What came was a "broadcast", and what went back a "got". If that is to say "I have it": an acknowledgement is free if it is an answer. Send the value with node.rpc, and return the "got" from the handler.',
-    )
+    const run = simulateProgram(main, { ...linePlan, topology: lineTopology(2) })
+    expect(expectFailure(checkNoEchoes(run, workload)).steps.at(-1)?.kind).toBe('note')
   })
 
-  it('in a message that values travel in as well, and that is no receipt', () => {
+  it("without that hint when the echo's message type also spreads values", () => {
     const viaRoot = (node: Node) => {
       const seen = installBroadcastHandlers(node, (v) =>
         node.send(node.id === 'n1' ? 'n2' : 'n1', { type: 'climb', v }),
@@ -100,9 +104,7 @@ describe('a value goes back', () => {
       node.on('down', ({ v }) => void seen.add(v))
     }
     const topology = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] }
-    const ran = simulateProgram(viaRoot, { topology, operations: [broadcast(100, 'n2', 4242)], until: 2000 })
-    expect(expectFailure(checkNoEchoes(ran, workload)).chain?.at(-1)).toBe(
-      'What came was a "climb", and what went back a "down".',
-    )
+    const run = simulateProgram(viaRoot, { topology, operations: [broadcast(100, 'n2', 4242)], until: 2000 })
+    expect(expectFailure(checkNoEchoes(run, workload)).steps.at(-1)?.kind).toBe('send')
   })
 })

@@ -7,8 +7,8 @@ import { expectFailure } from '../../../support/finding.ts'
 import { installBroadcastHandlers, sendOnceProgram } from '../../../support/programs.ts'
 import { broadcast, read, simulateProgram } from '../../../support/run.ts'
 
-/** Sends n2 what it knows every 500 ms, for ever. */
-function restless(node: Node): void {
+/** n1 resends its values to n2 every 500 ms. */
+function gossipForever(node: Node): void {
   const seen = installBroadcastHandlers(node)
   if (node.id !== 'n1') return
   node.every(500, () => {
@@ -18,42 +18,41 @@ function restless(node: Node): void {
 
 const plan = { operations: [broadcast(100, 'n1', 42)], until: 4000 }
 
-describe('the network falls silent', () => {
-  it('when each value is told once', () => {
+describe('checkQuiescence passes', () => {
+  it('when each value is sent once', () => {
     expect(checkQuiescence(simulateProgram(sendOnceProgram, plan), 2000)).toEqual({ kind: 'holds' })
   })
 
-  it('counting from the last request', () => {
+  it('when a later request extends the deadline', () => {
     const late = { ...plan, operations: [...plan.operations, read(1900, 'n2', 'c2')] }
-    expect(checkQuiescence(simulateProgram(restless, { ...late, until: 3900 }), 2000)).toEqual({
+    expect(checkQuiescence(simulateProgram(gossipForever, { ...late, until: 3900 }), 2000)).toEqual({
       kind: 'holds',
     })
   })
+
+  it('when the last message is sent exactly at the deadline', () => {
+    // The request is at 100 ms and the last message at 3,500 ms.
+    const run = simulateProgram(gossipForever, plan)
+    expect(checkQuiescence(run, 3400)).toEqual({ kind: 'holds' })
+    expect(checkQuiescence(run, 3399)).toMatchObject({ at: 3500, actual: 1 })
+  })
 })
 
-describe('the network does not fall silent', () => {
-  it('when messages go on, and the busiest link is named', () => {
-    expect(expectFailure(checkQuiescence(simulateProgram(restless, plan), 2000))).toEqual({
-      kind: 'fails',
-      at: 2500,
-      message:
-        'The last client request was made at 100 ms. The network should be silent from 2.1 s on, but 3 more messages went between nodes, the last at 3.5 s: n1 → n2 "gossip".',
-      chain: ['Most of it: n1 → n2 "gossip", 3 times.'],
-    })
+describe('checkQuiescence fails', () => {
+  it('when traffic continues, and points to the busiest link', () => {
+    const finding = expectFailure(checkQuiescence(simulateProgram(gossipForever, plan), 2000))
+    expect(finding).toMatchObject({ reason: 'traffic-after-deadline', at: 2500, actual: 3 })
+    expect(finding.steps.at(-1)).toMatchObject({ at: 3500, link: { from: 'n1', to: 'n2' } })
   })
 
-  it('in a storm that a cap cut off', () => {
+  it('when a message storm hits the cap', () => {
     const storm = simulateProgram(noDedup, {
       topology: ringTopology(6),
       operations: [broadcast(100, 'n1', 42)],
       caps: { messages: 300 },
     })
-    const { end } = storm.trace
-    const { message, at, chain } = expectFailure(checkQuiescence(storm, 2000))
-    expect(at).toBe(end.at)
-    expect(message).toMatch(
-      /^A message storm: after 1 client request, the nodes had sent \d+ messages by [\d.]+ m?s, and the harness cut the run off\./,
-    )
-    expect(chain?.[0]).toMatch(/^Most of it: n\d → n\d "broadcast", \d+ times\.$/)
+    const finding = expectFailure(checkQuiescence(storm, 2000))
+    expect(finding).toMatchObject({ reason: 'message-storm', at: storm.trace.end.at })
+    expect(finding.steps.at(-1)?.link).toBeDefined()
   })
 })

@@ -15,120 +15,109 @@ import chain from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcas
 import cyclic from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/cyclic-overlay.ts'
 import star from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/star.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/solution.ts'
-import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { request, simulateProgram } from '../../../support/run.ts'
 
-/** Every node of so many is asked for its neighbours. */
-const asked = (main: ProgramMain, size: number, who = nodeIds(size)) =>
+const queryTree = (main: ProgramMain, size: number, queried = nodeIds(size)) =>
   simulateProgram(main, {
     nodes: nodeIds(size),
-    operations: who.map((node, index) => request(100, node, 'tree_info', `c${index + 1}`)),
+    operations: queried.map((node, index) => request(100, node, 'tree_info', `c${index + 1}`)),
     until: 1000,
   })
 
-/** A program whose nodes name whom they are told to name, each time the next list. */
-const naming =
+/** Each node replies to its nth `tree_info` with the nth entry in its array. */
+const reportNeighbors =
   (lists: { [node: string]: unknown[] }) =>
   (node: Node): void => {
-    let times = 0
+    let requestCount = 0
     node.on('tree_info', () => ({
       type: 'tree_info_ok',
-      neighbors: lists[node.id]?.[times++] ?? [],
+      neighbors: lists[node.id]?.[requestCount++] ?? [],
       message_count: 0,
     }))
     node.on('read', () => ({ type: 'read_ok', messages: [] }))
   }
 
 describe.each([1, 2, 3, 9, 25, 100])('with %i nodes', (size) => {
-  it('a right tree is symmetric, without cycles, connected, narrow and shallow', () => {
-    const ran = asked(solution, size)
+  it('the reference tree passes every check', () => {
+    const run = queryTree(solution, size)
     const findings = [
-      checkNeighborLists(ran),
-      checkSymmetric(ran),
-      checkAcyclic(ran),
-      checkConnected(ran),
-      checkMaxDegree(ran, 8),
-      checkDiameter(ran),
+      checkNeighborLists(run),
+      checkSymmetric(run),
+      checkAcyclic(run),
+      checkConnected(run),
+      checkMaxDegree(run, 8),
+      checkDiameter(run),
     ]
     expect(findings).toEqual(Array.from({ length: 6 }, () => ({ kind: 'holds' })))
   })
 })
 
-it('the longest way allowed is four times the binary logarithm, rounded up', () => {
+it('maxTreeDiameter is 4 · ⌈log₂ n⌉', () => {
   expect([1, 2, 3, 4, 5, 25, 64, 65, 100].map(maxTreeDiameter)).toEqual([0, 4, 8, 8, 12, 20, 24, 28, 28])
 })
 
-describe('what is wrong with a tree is found', () => {
-  it('an edge that one end does not know of', () => {
-    expect(expectFailure(checkSymmetric(asked(asymmetric, 2)))).toEqual({
-      kind: 'fails',
-      message:
-        'n2 names n1 as its neighbour in the tree, and n1 does not name n2. An edge has two ends: each should name the other.',
-      chain: ['n2 named n1.', 'n1 named no neighbours.'],
+describe('the overlay checks', () => {
+  it('blame an asymmetric edge on the node that omits it', () => {
+    expect(checkSymmetric(queryTree(asymmetric, 2))).toMatchObject({
+      reason: 'asymmetric-edge',
+      steps: [{ node: 'n2' }, { node: 'n1', link: { from: 'n1', to: 'n2' }, isCause: true }],
     })
   })
 
-  it('a cycle', () => {
-    expect(expectFailure(checkAcyclic(asked(cyclic, 3))).message).toContain(
-      'The edge n2–n3 closes a cycle: the two are joined by n2–n1–n3 as well.',
-    )
+  it('reject a cycle', () => {
+    expect(checkAcyclic(queryTree(cyclic, 3))).toMatchObject({ reason: 'cycle', actual: ['n2', 'n1', 'n3'] })
   })
 
-  it('two parts with no way between them', () => {
-    const parts = naming({ n1: [['n2']], n2: [['n1']], n3: [['n4']], n4: [['n3']] })
-    expect(expectFailure(checkConnected(asked(parts, 4))).message).toContain(
-      'there is no way from n1 to n3 and n4.',
-    )
+  it('reject a disconnected graph', () => {
+    const twoPairs = reportNeighbors({ n1: [['n2']], n2: [['n1']], n3: [['n4']], n4: [['n3']] })
+    expect(checkConnected(queryTree(twoPairs, 4))).toMatchObject({
+      reason: 'disconnected',
+      actual: ['n3', 'n4'],
+    })
   })
 
-  it('a node with nine neighbours, and not one with eight', () => {
-    expect(checkMaxDegree(asked(star, 9), 8)).toEqual({ kind: 'holds' })
-    expect(expectFailure(checkMaxDegree(asked(star, 10), 8)).message).toMatch(/^n1 names 9 neighbours/)
+  it('allow 8 neighbors but not 9', () => {
+    expect(checkMaxDegree(queryTree(star, 9), 8)).toEqual({ kind: 'holds' })
+    expect(checkMaxDegree(queryTree(star, 10), 8)).toMatchObject({ actual: 9, steps: [{ node: 'n1' }] })
   })
 
-  it('a way of 21 hops among 25 nodes, and not one of 20', () => {
-    const rows = (length: number): ProgramMain => {
-      const row = nodeIds(length)
-      return naming(
+  it('allow a diameter of 20 but not 21 with 25 nodes', () => {
+    const createLine = (length: number): ProgramMain => {
+      const line = nodeIds(length)
+      return reportNeighbors(
         Object.fromEntries(
-          nodeIds(25).map((id, place) => [
+          nodeIds(25).map((id, i) => [
             id,
-            // Those that are left over all hang on the second in the row.
-            [
-              place < length
-                ? [row[place - 1], row[place + 1]].filter((other) => other !== undefined)
-                : ['n2'],
-            ],
+            // The remaining nodes attach to n2, which doesn't lengthen the path.
+            [i < length ? [line[i - 1], line[i + 1]].filter((other) => other !== undefined) : ['n2']],
           ]),
         ),
       )
     }
-    expect(checkDiameter(asked(rows(21), 25))).toEqual({ kind: 'holds' })
-    expect(expectFailure(checkDiameter(asked(rows(22), 25))).message).toContain('a value has to make 21 hops')
-    expect(expectFailure(checkDiameter(asked(chain, 25))).message).toContain('a value has to make 24 hops')
+    expect(checkDiameter(queryTree(createLine(21), 25))).toEqual({ kind: 'holds' })
+    expect(checkDiameter(queryTree(createLine(22), 25))).toMatchObject({ expected: 20, actual: 21 })
+    expect(checkDiameter(queryTree(chain, 25))).toMatchObject({ expected: 20, actual: 24 })
   })
 
-  it.each<[string, unknown[], string]>([
-    ['no list', ['n2'], 'it was "n2".'],
-    ['a name that nobody has', [['n3']], '"n3" in it is not the name of a node.'],
-    ['a number for a name', [[2]], '2 in it is not the name of a node.'],
-    ['the node itself', [['n1']], 'n1 itself stood in it.'],
-    ['a name twice', [['n2', 'n2']], 'n2 stood in it more than once.'],
-  ])('neighbours that are %s', (_, lists, text) => {
-    expect(expectFailure(checkNeighborLists(asked(naming({ n1: lists }), 2))).message).toContain(text)
+  it.each([
+    ['n2', 'neighbors-not-array'],
+    [['n3'], 'unknown-neighbor'],
+    [[2], 'unknown-neighbor'],
+    [['n1'], 'self-neighbor'],
+    [['n2', 'n2'], 'duplicate-neighbor'],
+  ])('reject the neighbors %j as %s', (neighbors, reason) => {
+    expect(checkNeighborLists(queryTree(reportNeighbors({ n1: [neighbors] }), 2))).toMatchObject({ reason })
   })
 
-  it('a tree that changes', () => {
-    const ran = asked(naming({ n1: [['n2'], ['n2', 'n3']] }), 3, ['n1', 'n1'])
-    expect(expectFailure(checkNeighborLists(ran)).message).toContain(
-      'n1 named n2 as its neighbours in the tree at 100 ms, and n2 and n3 at 100 ms.',
-    )
+  it('reject a tree that changes', () => {
+    const run = queryTree(reportNeighbors({ n1: [['n2'], ['n2', 'n3']] }), 3, ['n1', 'n1'])
+    expect(checkNeighborLists(run)).toMatchObject({ reason: 'tree-changed', actual: ['n2', 'n3'] })
   })
 
-  it('but not the same neighbours in another order', () => {
-    const ran = asked(
-      naming({
+  it('allow the same neighbors in a different order', () => {
+    const run = queryTree(
+      reportNeighbors({
         n1: [
           ['n2', 'n3'],
           ['n3', 'n2'],
@@ -137,19 +126,19 @@ describe('what is wrong with a tree is found', () => {
       3,
       ['n1', 'n1'],
     )
-    expect(checkNeighborLists(ran)).toEqual({ kind: 'holds' })
+    expect(checkNeighborLists(run)).toEqual({ kind: 'holds' })
   })
 })
 
-describe('of nodes that were not asked', () => {
-  it('nothing is known', () => {
-    expect(getReportedNeighbors(asked(solution, 3, ['n2']))).toEqual(new Map([['n2', ['n1']]]))
+describe("nodes that weren't queried", () => {
+  it('have no reported neighbors', () => {
+    expect(getReportedNeighbors(queryTree(solution, 3, ['n2']))).toEqual(new Map([['n2', ['n1']]]))
   })
 
-  it('nothing is held against them', () => {
-    const ran = asked(asymmetric, 3, ['n1'])
-    expect(checkSymmetric(ran)).toEqual({ kind: 'holds' })
-    expect(checkConnected(ran).kind).toBe('idle')
-    expect(checkAcyclic(asked(solution, 3, [])).kind).toBe('idle')
+  it("don't cause failures", () => {
+    const run = queryTree(asymmetric, 3, ['n1'])
+    expect(checkSymmetric(run)).toEqual({ kind: 'holds' })
+    expect(checkConnected(run).kind).toBe('idle')
+    expect(checkAcyclic(queryTree(solution, 3, [])).kind).toBe('idle')
   })
 })

@@ -2,16 +2,15 @@ import { describe, expect, it } from 'vitest'
 import { checkAvailability } from '../../../../lib/grading/checks/requests/availability.ts'
 import { broadcastReplySchemas } from '../../../../lib/grading/scenarios/broadcast.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
-import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { blockingProgram, createRetryingProgram, runPartitioned } from '../../../support/partitioned.ts'
 import { installBroadcastHandlers, storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast } from '../../../support/run.ts'
 
-const judged = (main: ProgramMain, plan: Parameters<typeof runPartitioned>[1] = {}) =>
+const check = (main: ProgramMain, plan: Parameters<typeof runPartitioned>[1] = {}) =>
   checkAvailability(runPartitioned(main, plan), broadcastReplySchemas, 1000)
 
-const answeringAfter = (ms: number) => (node: Node) => {
+const replyAfter = (ms: number) => (node: Node) => {
   const seen = installBroadcastHandlers(node)
   node.on('broadcast', ({ message }, request) => {
     seen.add(message)
@@ -19,60 +18,61 @@ const answeringAfter = (ms: number) => (node: Node) => {
   })
 }
 
-describe('both sides keep answering', () => {
+describe('checkAvailability passes', () => {
   it('when nodes do not wait for each other', () => {
-    expect(judged(createRetryingProgram(500))).toEqual({ kind: 'holds' })
+    expect(check(createRetryingProgram(500))).toEqual({ kind: 'holds' })
   })
 
-  it('when an answer takes as long as it may', () => {
-    expect(judged(answeringAfter(1000))).toEqual({ kind: 'holds' })
+  it('when a reply arrives exactly at the deadline', () => {
+    expect(check(replyAfter(1000))).toEqual({ kind: 'holds' })
   })
 
-  it('when a late answer is one to a request made before the cut', () => {
-    expect(judged(answeringAfter(1001), { operations: [broadcast(500, 'n1', 1)] })).toEqual({ kind: 'holds' })
+  it('when the slow request was made before the partition', () => {
+    expect(check(replyAfter(1001), { operations: [broadcast(500, 'n1', 1)] })).toEqual({ kind: 'holds' })
   })
 
-  it('when a cap ended the run before the answer was due', () => {
-    expect(judged(answeringAfter(900), { caps: { events: 8 } })).toEqual({ kind: 'holds' })
+  it('when a cap stops the run before the deadline', () => {
+    expect(check(replyAfter(900), { caps: { events: 8 } })).toEqual({ kind: 'holds' })
   })
 })
 
-describe('a side stops answering', () => {
-  it('when an answer waits for the other side, and the message says on what', () => {
-    expect(expectFailure(judged(blockingProgram))).toEqual({
-      kind: 'fails',
+describe('checkAvailability fails', () => {
+  it('when a node waits for the other side, and blames the dropped message', () => {
+    expect(check(blockingProgram)).toMatchObject({
+      reason: 'late-reply',
       at: 2000,
-      message:
-        'While the partition "halves" stood, from 1 s to 6 s, c1 sent n1 a "broadcast" at 2 s. A node should go on answering, within 1 s. n1 answered only at 6.02 s.',
-      chain: [
-        'On receiving it n1 sent n2 a "store"; the partition dropped what it sent to n2.',
-        'It answered when a message from n2 arrived, at 6.02 s.',
+      steps: [
+        { kind: 'cut', at: 1000 },
+        { kind: 'send', at: 2000 },
+        { link: { from: 'n1', to: 'n2' }, isCause: true },
+        { kind: 'deliver', at: 6020 },
+        { kind: 'send', at: 6020 },
       ],
     })
   })
 
-  it('when an answer is a moment late', () => {
-    expect(expectFailure(judged(answeringAfter(1001))).message).toContain('n1 answered only at 3 s.')
+  it('when a reply is 1 ms late', () => {
+    expect(check(replyAfter(1001))).toMatchObject({ reason: 'late-reply' })
   })
 
-  it('when no answer comes at all', () => {
-    const silent = (node: Node) => {
+  it('when there is no reply', () => {
+    const neverReply = (node: Node) => {
       storeOnlyProgram(node)
       node.on('broadcast', () => {})
     }
-    expect(expectFailure(judged(silent))).toMatchObject({
-      message: expect.stringContaining('n1 did not answer at all.'),
-      chain: ['n1 received the request, and its handler of "broadcast" answered nothing.'],
-    })
+    expect(check(neverReply)).toMatchObject({ reason: 'no-reply' })
   })
 
-  it('when it refuses, and its reason is repeated', () => {
-    const refusing = (node: Node) => {
+  it('when the reply is an error, and quotes it', () => {
+    const rejectWrites = (node: Node) => {
       storeOnlyProgram(node)
       node.on('broadcast', () => {
         throw node.error(11, 'no majority')
       })
     }
-    expect(expectFailure(judged(refusing)).message).toContain('At 2 s n1 answered error 11: no majority')
+    expect(check(rejectWrites)).toMatchObject({
+      reason: 'error-reply',
+      message: expect.stringContaining('no majority'),
+    })
   })
 })

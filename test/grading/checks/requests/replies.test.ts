@@ -6,35 +6,35 @@ import { expectFailure } from '../../../support/finding.ts'
 import { storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../../support/run.ts'
 
-const shapes: ReplySchemas = {
+const schemas: ReplySchemas = {
   broadcast: { type: 'broadcast_ok', fields: [] },
   read: { type: 'read_ok', fields: ['messages'] },
 }
 
-const judged = (main: (node: Node) => void, plan: Partial<Plan> = {}) =>
-  checkReplies(simulateProgram(main, { operations: [read(100, 'n1', 'c1')], ...plan }), shapes)
+const check = (main: (node: Node) => void, plan: Partial<Plan> = {}) =>
+  checkReplies(simulateProgram(main, { operations: [read(100, 'n1', 'c1')], ...plan }), schemas)
 
-/** A node that answers its clients' reads in this way, and the harness as it should. */
-const answering = (answer: (node: Node) => unknown) => (node: Node) => {
-  node.on('read', (_, { src }) => (src === 'c0' ? { type: 'read_ok', messages: [] } : answer(node)) as never)
+/** Uses `handler` for client reads, but replies correctly to the observer (c0). */
+const handleReads = (handler: (node: Node) => unknown) => (node: Node) => {
+  node.on('read', (_, { src }) => (src === 'c0' ? { type: 'read_ok', messages: [] } : handler(node)) as never)
 }
 
-describe('answers are as documented', () => {
-  it('when each has its type and exactly its fields', () => {
-    expect(judged(storeOnlyProgram, { operations: [broadcast(100, 'n1', 1), read(200, 'n2')] })).toEqual({
+describe('checkReplies passes', () => {
+  it('when each reply has the documented type and fields', () => {
+    expect(check(storeOnlyProgram, { operations: [broadcast(100, 'n1', 1), read(200, 'n2')] })).toEqual({
       kind: 'holds',
     })
   })
 
-  it.each([{}, { since: 3 }])('when a field that may be missing is %j', (more) => {
+  it.each([{}, { since: 3 }])('with or without an optional field: %j', (fields) => {
     const optional = { read: { type: 'read_ok', fields: ['messages', 'since?'] } }
-    const main = answering(() => ({ type: 'read_ok', messages: [], ...more }))
-    const ran = simulateProgram(main, { operations: [read(100, 'n1', 'c1')] })
-    expect(checkReplies(ran, optional)).toEqual({ kind: 'holds' })
+    const main = handleReads(() => ({ type: 'read_ok', messages: [], ...fields }))
+    const run = simulateProgram(main, { operations: [read(100, 'n1', 'c1')] })
+    expect(checkReplies(run, optional)).toEqual({ kind: 'holds' })
   })
 
-  it('when nothing is said of the type that was asked', () => {
-    expect(judged(storeOnlyProgram, { operations: [request(100, 'n1', 'constructor')] })).toEqual({
+  it('when the request type has no schema', () => {
+    expect(check(storeOnlyProgram, { operations: [request(100, 'n1', 'constructor')] })).toEqual({
       kind: 'holds',
     })
   })
@@ -43,36 +43,33 @@ describe('answers are as documented', () => {
     ['was down', { kind: 'crash', node: 'n1', at: 50 }],
     ['was paused for too long', { kind: 'pause', node: 'n1', from: 50, to: 9000 }],
     ['was paused to the end', { kind: 'pause', node: 'n1', from: 50, to: 20_000 }],
-  ])('when a node did not answer because it %s', (_, fault) => {
-    expect(judged(storeOnlyProgram, { faults: [fault] })).toEqual({ kind: 'holds' })
+  ])("when a node didn't reply because it %s", (_, fault) => {
+    expect(check(storeOnlyProgram, { faults: [fault] })).toEqual({ kind: 'holds' })
   })
 
-  it('when a node crashed before it could answer', () => {
+  it('when a node crashed before it could reply', () => {
     const slow = (node: Node) => {
       node.on('read', (_, message) => {
         if (message.src !== 'c0')
           node.after(500, () => node.reply(message, { type: 'read_ok', messages: [] }))
       })
     }
-    expect(judged(slow, { faults: [{ kind: 'crash', node: 'n1', at: 300 }] })).toEqual({ kind: 'holds' })
+    expect(check(slow, { faults: [{ kind: 'crash', node: 'n1', at: 300 }] })).toEqual({ kind: 'holds' })
   })
 })
 
-describe('answers are not as documented', () => {
-  it('when there is none', () => {
-    expect(expectFailure(judged(answering(() => {})))).toEqual({
-      kind: 'fails',
+describe('checkReplies fails', () => {
+  const neverReply = handleReads(() => {})
+
+  it('when there is no reply', () => {
+    expect(check(neverReply)).toMatchObject({
+      reason: 'no-reply',
       at: 100,
-      message:
-        'c1 sent n1 a "read" at 100 ms and expected "read_ok". No answer came by 5.1 s, when c1 gave up.',
-      chain: [
-        'n1 received the request, and by then its handler of "read" had given no answer: it returned none, or it was still waiting for something.',
-        "Return { type: 'read_ok', messages: … } from the handler, and let it not wait too long before.",
-      ],
+      steps: [{ kind: 'send' }, { kind: 'missing', node: 'n1', at: 5100 }],
     })
   })
 
-  it('when the same request was answered before, and the chain says so', () => {
+  it('when a repeated request gets no reply, and points to the first reply', () => {
     const onlyOnce = (node: Node) => {
       const seen = new Set()
       node.on('broadcast', ({ message }) => {
@@ -82,114 +79,79 @@ describe('answers are not as documented', () => {
       })
     }
     const operations = [broadcast(100, 'n1', 1), broadcast(200, 'n1', 2), broadcast(300, 'n1', 1)]
-    const { at, chain } = expectFailure(judged(onlyOnce, { operations }))
+    const { at, steps } = expectFailure(check(onlyOnce, { operations }))
     expect(at).toBe(300)
-    expect(chain?.[0]).toBe(
-      'n1 answered the same request at 100 ms, the first time; it must answer every time.',
-    )
+    expect(steps[0]).toMatchObject({ kind: 'send', node: 'n1', at: 100 })
   })
 
-  it('when there is none by the end of the run', () => {
-    expect(
-      expectFailure(
-        judged(
-          answering(() => {}),
-          { until: 1000 },
-        ),
-      ).message,
-    ).toMatch(/No answer came by the end of the run at 1 s\.$/)
+  it('when the run ends without a reply', () => {
+    expect(check(neverReply, { until: 1000 })).toMatchObject({ reason: 'no-reply' })
   })
 
-  it('when it comes too late, and the chain says so', () => {
+  it('when the reply comes after the timeout', () => {
     const slow = (node: Node) => {
       node.on('read', (_, message) => {
         if (message.src !== 'c0')
           node.after(6000, () => node.reply(message, { type: 'read_ok', messages: [] }))
       })
     }
-    expect(expectFailure(judged(slow)).chain).toEqual(['n1 did answer, at 6.1 s: too late.'])
+    expect(check(slow)).toMatchObject({ reason: 'late-reply', steps: [{ at: 100 }, { at: 6100 }] })
   })
 
-  it('when the program’s own filter refused the request', () => {
-    const deaf = (node: Node) => {
+  it('when node.filter rejects the request', () => {
+    const rejectAll = (node: Node) => {
       storeOnlyProgram(node)
       node.filter(() => false)
     }
-    expect(expectFailure(judged(deaf)).chain).toEqual(["n1's own node.filter refused the request at 100 ms."])
+    expect(expectFailure(check(rejectAll)).steps.at(-1)).toMatchObject({ kind: 'drop', node: 'n1', at: 100 })
   })
 
-  it('when it is an error', () => {
-    const busy = answering((node) => {
+  it('when the reply is an error', () => {
+    const busy = handleReads((node) => {
       throw node.error(11, 'busy')
     })
-    expect(expectFailure(judged(busy)).message).toBe(
-      'c1 sent n1 a "read" at 100 ms and expected "read_ok". n1 answered error 11: busy.',
-    )
+    expect(check(busy)).toMatchObject({ reason: 'error-reply', actual: { code: 11, text: 'busy' } })
   })
 
-  it('when it has another type', () => {
-    expect(expectFailure(judged(answering(() => ({ type: 'list' })))).message).toMatch(
-      /It answered "list"\.$/,
-    )
+  it.each([
+    [{ type: 'list' }, 'wrong-reply-type', 'list'],
+    [{ type: 'read_ok' }, 'missing-field', ['messages']],
+    [{ type: 'read_ok', messages: [], count: 0 }, 'extra-field', ['count']],
+    [{ type: 'read_ok', messages: [], count: 0, since: 1 }, 'extra-field', ['count', 'since']],
+  ])('when the reply is %j', (body, reason, actual) => {
+    expect(check(handleReads(() => body))).toMatchObject({ reason, actual, isMalformed: true })
   })
 
-  it('when it lacks a field', () => {
-    expect(expectFailure(judged(answering(() => ({ type: 'read_ok' })))).message).toBe(
-      'c1 sent n1 a "read" at 100 ms. The answer "read_ok" lacks the field "messages": {"type":"read_ok","in_reply_to":1}.',
-    )
-  })
-
-  it('when it has a field too many', () => {
-    const chatty = answering(() => ({ type: 'read_ok', messages: [], count: 0 }))
-    expect(expectFailure(judged(chatty)).message).toContain(
-      'The answer "read_ok" has a field "count" that is not documented',
-    )
-  })
-
-  it('when it has several, and all are named', () => {
-    const chatty = answering(() => ({ type: 'read_ok', messages: [], count: 0, since: 1 }))
-    expect(expectFailure(judged(chatty)).message).toContain(
-      'has fields "count" and "since" that are not documented',
-    )
-  })
-
-  it.each<[string, unknown, string]>([
-    ['is no list', 3, 'it has 3.'],
-    ['holds no records', [3], 'one is 3.'],
-    ['holds one with a field too many', [{ id: 1, at: 2 }], 'one has "at", too: {"id":1,"at":2}.'],
-    ['holds one without a field', [{ id: 1 }, {}], 'one lacks the field "id": {}.'],
-  ])('when a list of records %s', (_, messages, said) => {
-    const main = answering(() => ({ type: 'read_ok', messages }))
+  it.each([
+    [3, 'not-an-array', 3],
+    [[3], 'not-an-object', 3],
+    [[{ id: 1, at: 2 }], 'extra-field', { id: 1, at: 2 }],
+    [[{ id: 1 }, {}], 'missing-field', {}],
+  ])('when a field that should hold records is %j', (messages, reason, actual) => {
+    const main = handleReads(() => ({ type: 'read_ok', messages }))
     const records = { read: { type: 'read_ok', fields: ['messages'], items: { messages: ['id'] } } }
-    const { message } = expectFailure(
-      checkReplies(simulateProgram(main, { operations: [read(100, 'n1', 'c1')] }), records),
-    )
-    expect(message).toContain(`should have in "messages" a list of records with "id" each; ${said}`)
+    const run = simulateProgram(main, { operations: [read(100, 'n1', 'c1')] })
+    expect(checkReplies(run, records)).toMatchObject({ reason, actual })
   })
 
-  it('and only a wrong shape says that its content is not to be judged', () => {
-    const misshapen = (answer: (node: Node) => unknown) =>
-      expectFailure(judged(answering(answer))).isMisshapen
-    expect(misshapen(() => ({ type: 'read_ok' }))).toBe(true)
-    expect(misshapen(() => ({ type: 'list' }))).toBe(true)
-    expect(misshapen(() => {})).toBeUndefined()
-    expect(
-      misshapen((node) => {
-        throw node.error(11, 'busy')
-      }),
-    ).toBeUndefined()
+  it('without marking a missing reply or an error as malformed', () => {
+    expect(expectFailure(check(neverReply)).isMalformed).toBeUndefined()
+    expect(expectFailure(check(handleReads(() => ({ type: 'error', code: 11 })))).isMalformed).toBeUndefined()
   })
 })
 
-it('a missing answer is explained by both the wait and a logged error', () => {
+it('explains a missing reply with both the wait chain and a logged error', () => {
   const main = (node: Node) => {
     node.on('help', () =>
       node.id === 'n2' ? node.rpc('n1', { type: 'help' }, { timeoutMs: 60_000 }) : new Promise(() => {}),
     )
-    answering(() => {
+    handleReads(() => {
       node.log('TypeError: no luck')
       return node.rpc('n2', { type: 'help' }, { timeoutMs: 60_000 })
     })(node)
   }
-  expect(expectFailure(judged(main)).chain?.join(' ')).toMatch(/n1 waited for n2.* TypeError: no luck/)
+  expect(expectFailure(check(main)).steps.slice(1)).toMatchObject([
+    { link: { from: 'n1', to: 'n2' } },
+    { kind: 'log', node: 'n1' },
+  ])
 })

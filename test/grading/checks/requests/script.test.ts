@@ -5,127 +5,116 @@ import { expectFailure } from '../../../support/finding.ts'
 import { storeOnlyProgram } from '../../../support/programs.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
-const told: ScriptStep = { request: { type: 'broadcast', message: 1 }, expect: { type: 'broadcast_ok' } }
-const shown = (...messages: (number | string)[]): ScriptStep => ({
+const writeOne: ScriptStep = { request: { type: 'broadcast', message: 1 }, expect: { type: 'broadcast_ok' } }
+const expectRead = (...messages: (number | string)[]): ScriptStep => ({
   request: { type: 'read' },
   expect: { type: 'read_ok', messages },
 })
 
-function judged(steps: ScriptStep[], main: (node: Node) => void = storeOnlyProgram, client = 'c1') {
+function check(steps: ScriptStep[], main: (node: Node) => void = storeOnlyProgram, client = 'c1') {
   const operations = steps.map(({ request }) => ({ at: 0, client, node: 'n1', body: request }))
   return checkScript(simulateProgram(main, { nodes: ['n1'], operations }), steps, client)
 }
 
-describe('a conversation goes as scripted', () => {
-  it('when every answer is the one expected', () => {
-    expect(judged([shown(), told, shown(1)])).toEqual({ kind: 'holds' })
+describe('checkScript passes', () => {
+  it('when every reply matches', () => {
+    expect(check([expectRead(), writeOne, expectRead(1)])).toEqual({ kind: 'holds' })
   })
 
-  it('whatever the order of a list', () => {
-    const two: ScriptStep = { request: { type: 'broadcast', message: 'a' }, expect: { type: 'broadcast_ok' } }
-    expect(judged([told, two, shown('a', 1)])).toEqual({ kind: 'holds' })
+  it('regardless of array order', () => {
+    const writeA: ScriptStep = {
+      request: { type: 'broadcast', message: 'a' },
+      expect: { type: 'broadcast_ok' },
+    }
+    expect(check([writeOne, writeA, expectRead('a', 1)])).toEqual({ kind: 'holds' })
   })
 
-  it('when a predicate has nothing to object to', () => {
+  it('when a validator reports no problem', () => {
     const step: ScriptStep = {
       request: { type: 'read' },
       expect: ({ type }) => (type === 'read_ok' ? undefined : 'no'),
     }
-    expect(judged([step])).toEqual({ kind: 'holds' })
+    expect(check([step])).toEqual({ kind: 'holds' })
   })
 
-  it('with another client than c1', () => {
-    expect(judged([told], storeOnlyProgram, 'c7')).toEqual({ kind: 'holds' })
+  it('for a client other than c1', () => {
+    expect(check([writeOne], storeOnlyProgram, 'c7')).toEqual({ kind: 'holds' })
   })
 })
 
-describe('a conversation goes wrong', () => {
-  it('at the first answer that differs, and the chain is what was said before', () => {
-    expect(expectFailure(judged([told, shown(2), shown(3)]))).toEqual({
-      kind: 'fails',
+describe('checkScript fails', () => {
+  it('at the first reply that differs', () => {
+    expect(check([writeOne, expectRead(2), expectRead(3)])).toMatchObject({
+      reason: 'missing-item',
       at: 0,
-      message: '{"type":"read"} was answered {"type":"read_ok","messages":[1]}: "messages" lacks 2.',
-      chain: ['{"type":"broadcast","message":1} was answered {"type":"broadcast_ok"}.'],
+      expected: { messages: [2] },
+      actual: { messages: [1] },
+      steps: [{ node: 'n1' }, { node: 'n1' }],
     })
   })
 
   it.each([
-    [{ type: 'count_ok', sent: 3, peers: 2 }, 'expected "sent" to be 2'],
-    [{ type: 'count_ok', peers: 2 }, 'it lacks "sent"'],
-    [{ type: 'count_ok', sent: 2, peers: 2, more: 1 }, '"more" is not documented'],
-    [{ type: 'counted', sent: 2, peers: 2 }, 'expected {"type":"count_ok","sent":2,"peers":2}'],
-  ])('by a field: %j', (answer, difference) => {
+    [{ type: 'count_ok', sent: 3, peers: 2 }, 'wrong-field'],
+    [{ type: 'count_ok', peers: 2 }, 'missing-field'],
+    [{ type: 'count_ok', sent: 2, peers: 2, more: 1 }, 'extra-field'],
+    [{ type: 'counted', sent: 2, peers: 2 }, 'wrong-reply-type'],
+  ])('when the reply is %j', (reply, reason) => {
     const step: ScriptStep = { request: { type: 'count' }, expect: { type: 'count_ok', sent: 2, peers: 2 } }
-    const main = (node: Node) => node.on('count', () => answer)
-    expect(expectFailure(judged([step], main)).message).toContain(`: ${difference}.`)
+    const main = (node: Node) => node.on('count', () => reply)
+    expect(check([step], main)).toMatchObject({ reason, actual: reply })
   })
 
-  it('naming what a list holds too much, or twice', () => {
-    expect(expectFailure(judged([told, shown()])).message).toMatch(
-      /: "messages" holds 1, which should not be there\.$/,
-    )
-    const twice = (node: Node) => {
+  it('when an array has an extra item', () => {
+    expect(check([writeOne, expectRead()])).toMatchObject({ reason: 'extra-item' })
+  })
+
+  it('when the reply has 1 instead of "1"', () => {
+    expect(check([writeOne, expectRead('1')]).kind).toBe('fails')
+  })
+
+  it('when an array has a duplicate', () => {
+    const readDuplicates = (node: Node) => {
       storeOnlyProgram(node)
       node.on('read', () => ({ type: 'read_ok', messages: [1, 1] }))
     }
-    expect(expectFailure(judged([told, shown(1)], twice)).message).toMatch(
-      /: "messages" holds something twice\.$/,
-    )
+    expect(check([writeOne, expectRead(1)], readDuplicates)).toMatchObject({ reason: 'duplicate-item' })
   })
 
-  it('when 1 is answered for "1"', () => {
-    expect(judged([told, shown('1')]).kind).toBe('fails')
+  it('with at most three earlier exchanges as context', () => {
+    const steps = [expectRead(), expectRead(), expectRead(), expectRead(), expectRead(), expectRead(1)]
+    expect(expectFailure(check(steps)).steps).toHaveLength(4)
   })
 
-  it('when a value stands in a list twice', () => {
-    const twice = (node: Node) => {
-      storeOnlyProgram(node)
-      node.on('read', () => ({ type: 'read_ok', messages: [1, 1] }))
-    }
-    expect(judged([told, shown(1)], twice).kind).toBe('fails')
-  })
-
-  it('after a long talk, of which the chain keeps the end', () => {
-    const steps = [shown(), shown(), shown(), shown(), shown(), shown(1)]
-    expect(expectFailure(judged(steps)).chain).toEqual([
-      '2 earlier requests went as expected.',
-      ...Array.from({ length: 3 }, () => '{"type":"read"} was answered {"type":"read_ok","messages":[]}.'),
-    ])
-  })
-
-  it('when a request that was answered once is not answered again', () => {
+  it('when a repeated request gets no reply', () => {
     const onlyOnce = (node: Node) => {
-      let times = 0
-      node.on('broadcast', () => (times++ === 0 ? { type: 'broadcast_ok' } : undefined))
+      let count = 0
+      node.on('broadcast', () => (count++ === 0 ? { type: 'broadcast_ok' } : undefined))
     }
-    expect(expectFailure(judged([told, told], onlyOnce)).message).toBe(
-      '{"type":"broadcast","message":1} was sent again, as a client may, and got no answer this time; the first time it was answered.',
-    )
+    expect(check([writeOne, writeOne], onlyOnce)).toMatchObject({ reason: 'no-reply-to-repeat' })
   })
 
-  it('when there is no answer', () => {
-    const mute = (node: Node) => {
+  it('when there is no reply', () => {
+    const neverReply = (node: Node) => {
       storeOnlyProgram(node)
       node.on('broadcast', () => {})
     }
-    expect(expectFailure(judged([told, shown()], mute))).toMatchObject({
-      message: '{"type":"broadcast","message":1} got no answer.',
-      chain: [],
+    expect(check([writeOne, expectRead()], neverReply)).toMatchObject({
+      reason: 'no-reply',
+      steps: [{ kind: 'missing', node: 'n1' }],
     })
   })
 
-  it('when it never came to the request', () => {
-    const steps = [told, told, told]
-    const ran = simulateProgram(storeOnlyProgram, { nodes: ['n1'], operations: [], until: 500 })
-    expect(expectFailure(checkScript(ran, steps)).message).toBe(
-      '{"type":"broadcast","message":1} got no answer.',
-    )
+  it('when the run ends before the request is sent', () => {
+    const steps = [writeOne, writeOne, writeOne]
+    const run = simulateProgram(storeOnlyProgram, { nodes: ['n1'], operations: [], until: 500 })
+    expect(checkScript(run, steps)).toMatchObject({ reason: 'no-reply' })
   })
 
-  it('when a predicate objects, in its words', () => {
-    const step: ScriptStep = { request: { type: 'read' }, expect: () => 'it should know better' }
-    expect(expectFailure(judged([step])).message).toBe(
-      '{"type":"read"} was answered {"type":"read_ok","messages":[]}: it should know better.',
-    )
+  it('when a validator reports a problem, and quotes it', () => {
+    const step: ScriptStep = { request: { type: 'read' }, expect: () => 'custom problem' }
+    expect(check([step])).toMatchObject({
+      reason: 'wrong-reply',
+      message: expect.stringContaining('custom problem'),
+    })
   })
 })

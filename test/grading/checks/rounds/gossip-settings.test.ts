@@ -5,14 +5,14 @@ import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { baseGossipPlan, configure, createGossiper, gossipDefaults } from '../../../support/gossiper.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
 
-const stretches = (plan: Partial<Plan>) =>
+const getPeriods = (plan: Partial<Plan>) =>
   findSettingsPeriods(simulateProgram(createGossiper(), { ...baseGossipPlan, ...plan }), gossipDefaults).map(
     ({ node, settings, from, to, isInitial }) => [node, settings.intervalMs, from.at, to.at, isInitial],
   )
 
-describe('the settings of a node', () => {
-  it('are the defaults until a client changes them', () => {
-    expect(stretches({ operations: [configure(1000, 'n2', 3, 500)] })).toEqual([
+describe('findSettingsPeriods', () => {
+  it('uses the defaults until a client changes them', () => {
+    expect(getPeriods({ operations: [configure(1000, 'n2', 3, 500)] })).toEqual([
       ['n1', 200, 0, 5000, true],
       ['n2', 200, 0, 1000, true],
       ['n2', 500, 1000, 5000, false],
@@ -20,9 +20,9 @@ describe('the settings of a node', () => {
     ])
   })
 
-  it('are forgotten in a crash', () => {
+  it('resets to the defaults after a crash', () => {
     expect(
-      stretches({
+      getPeriods({
         nodes: ['n1'],
         operations: [configure(1000, 'n1', 3, 500)],
         faults: [{ kind: 'crash', node: 'n1', at: 2000, restartAt: 3000 }],
@@ -35,28 +35,28 @@ describe('the settings of a node', () => {
   })
 })
 
-describe('idle times', () => {
-  const idle = (plan: Partial<Plan> = {}) =>
+describe('findIdleIntervals', () => {
+  const getIntervals = (plan: Partial<Plan> = {}) =>
     findIdleIntervals(simulateProgram(createGossiper(), { ...baseGossipPlan, ...plan }), 1000)
 
-  it('begin some time after the last node learned the last value, and end with the next value', () => {
-    // n1 pushes at 200 ms; both others have it at 210 ms.
-    const again = broadcast(3000, 'n1', 4712, 'c2')
-    expect(idle({ operations: [...(baseGossipPlan.operations ?? []), again] })).toEqual([
+  it('starts an interval after convergence and ends it at the next write', () => {
+    // n1 pushes at 200 ms, so its peers have the value at 210 ms.
+    const secondWrite = broadcast(3000, 'n1', 4712, 'c2')
+    expect(getIntervals({ operations: [...(baseGossipPlan.operations ?? []), secondWrite] })).toEqual([
       { from: 1210, to: 3000 },
-      // The next round but one is at 3.2 s.
+      // The second value is pushed at 3.2 s.
       { from: 4210, to: 5000 },
     ])
   })
 
-  it('wait for a node that starts late', () => {
-    expect(idle({ faults: [{ kind: 'crash', node: 'n3', at: 1, restartAt: 2500 }] })).toEqual([
+  it('waits for a node that starts late to catch up', () => {
+    expect(getIntervals({ faults: [{ kind: 'crash', node: 'n3', at: 1, restartAt: 2500 }] })).toEqual([
       { from: 1210, to: 2500 },
       { from: 3610, to: 5000 },
     ])
   })
 
-  it('never come where a node stays without', () => {
-    expect(idle({ loss: 1 })).toEqual([])
+  it('finds nothing if the nodes never converge', () => {
+    expect(getIntervals({ loss: 1 })).toEqual([])
   })
 })

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { findStallPattern } from '../../../../lib/grading/checks/spread-patterns/find.ts'
+import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import { checkNoLostValues } from '../../../../lib/grading/checks/values/set-workload.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
@@ -8,77 +10,79 @@ import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 
-/** The last thing said of why a node lacks a value; clients bring n1 these values, one after another. */
-function howItStopped(
-  main: ProgramMain,
-  times: { [value: string]: number },
-  plan: Partial<Plan> = {},
-): string {
+/** Broadcasts each value to n1 at the given time, and returns the pattern on the link where one got lost. */
+function findPattern(main: ProgramMain, times: { [value: string]: number }, plan: Partial<Plan> = {}) {
   const operations = Object.entries(times).map(([value, at]) =>
     broadcast(at, 'n1', Number(value), `c${value}`),
   )
-  const ran = simulateProgram(main, { operations, until: 2000, ...plan })
-  return expectFailure(checkNoLostValues(ran, workload)).chain?.at(-1) ?? ''
+  const run = simulateProgram(main, { operations, until: 2000, ...plan })
+  const { value = '', steps } = expectFailure(checkNoLostValues(run, workload))
+  const link = findCauseStep(steps)?.link
+  if (link === undefined) throw new Error('expected the finding to blame a link')
+  return findStallPattern({ run, value, ...link })
 }
 
-/** Every 100 ms tells all others what `pick` leaves of its values. */
-function teller(pick: (seen: Value[]) => Value[]): ProgramMain {
+/** Every 100 ms, sends all peers the values that `pick` selects. */
+function createGossiper(pick: (seen: Value[]) => Value[]): ProgramMain {
   return (node) => {
-    const seen = learner(node)
+    const seen = installHandlers(node)
     node.every(100, () => {
       const messages = pick([...seen])
-      if (messages.length > 0) for (const peer of node.peers) node.send(peer, { type: 'news', messages })
+      if (messages.length > 0) for (const peer of node.peers) node.send(peer, { type: 'gossip', messages })
     })
   }
 }
 
-function learner(node: Node): Set<Value> {
+function installHandlers(node: Node): Set<Value> {
   const seen = installBroadcastHandlers(node)
-  node.on('news', ({ messages }) => {
+  node.on('gossip', ({ messages }) => {
     for (const message of messages) seen.add(message)
-    return { type: 'news_ok' }
+    return { type: 'gossip_ok' }
   })
   return seen
 }
 
-const cutUntil = (to: number): Partial<Plan> => ({
-  faults: [{ kind: 'partition', name: 'wall', from: 0, to, links: [{ from: ['n1'], to: ['n2'] }] }],
+const partitionUntil = (to: number): Partial<Plan> => ({
+  faults: [{ kind: 'partition', name: 'split', from: 0, to, links: [{ from: ['n1'], to: ['n2'] }] }],
 })
 
-describe('how a value stopped is told', () => {
-  it('when a queue was emptied with what had come while an answer was awaited', () => {
-    const clears = (node: Node) => {
-      const seen = learner(node)
-      const told = new Set<Value>()
+describe('findStallPattern', () => {
+  it('matches a queue that is cleared when a reply arrives', () => {
+    const main = (node: Node) => {
+      const seen = installHandlers(node)
+      const sent = new Set<Value>()
       node.filter(({ body }) => {
-        if (body.in_reply_to !== undefined) for (const message of seen) told.add(message)
+        if (body.in_reply_to !== undefined) for (const message of seen) sent.add(message)
         return true
       })
       node.every(100, () => {
-        const messages = [...seen].filter((message) => !told.has(message))
-        if (node.id === 'n1' && messages.length > 0) void node.rpc('n2', { type: 'news', messages })
+        const messages = [...seen].filter((message) => !sent.has(message))
+        if (node.id === 'n1' && messages.length > 0) void node.rpc('n2', { type: 'gossip', messages })
       })
     }
-    expect(howItStopped(clears, { 1: 150, 2: 210 })).toBe(
-      'It came between n1\'s "news" to n2, at 200 ms, and the answer, at 220 ms; nothing that came in between was sent to n2.',
-    )
+    expect(findPattern(main, { 1: 150, 2: 210 })).toEqual({
+      kind: 'arrived-during-rpc',
+      request: 'gossip',
+      requestedAt: 200,
+      repliedAt: 220,
+    })
   })
 
-  it('when a log was taken to be told as far as it had grown while an answer was awaited', () => {
-    const skips = (node: Node) => {
+  it('matches a cursor that skips entries appended during an RPC', () => {
+    const main = (node: Node) => {
       const log: Value[] = []
-      let [told, busy] = [0, false]
-      learner(node)
+      let [sent, busy] = [0, false]
+      installHandlers(node)
       if (node.id !== 'n1') return
       const push = () => {
-        if (busy || told === log.length) return
+        if (busy || sent === log.length) return
         busy = true
-        void node.rpc('n2', { type: 'news', messages: log.slice(told) })
+        void node.rpc('n2', { type: 'gossip', messages: log.slice(sent) })
       }
       node.filter(({ body }) => {
         if (body.in_reply_to !== undefined) {
           busy = false
-          told = log.length
+          sent = log.length
         }
         return true
       })
@@ -89,139 +93,124 @@ describe('how a value stopped is told', () => {
       })
       node.on('read', () => ({ type: 'read_ok', messages: log }))
     }
-    expect(howItStopped(skips, { 1: 150, 2: 155 })).toBe(
-      'It came between n1\'s "news" to n2, at 150 ms, and the answer, at 170 ms; nothing that came in between was sent to n2.',
-    )
+    expect(findPattern(main, { 1: 150, 2: 155 })).toEqual({
+      kind: 'arrived-during-rpc',
+      request: 'gossip',
+      requestedAt: 150,
+      repliedAt: 170,
+    })
   })
 
-  it('when it was asked for in vain', () => {
-    const asks = (node: Node) => {
-      const seen = learner(node)
+  it('matches pulls whose replies omit the value', () => {
+    const main = (node: Node) => {
+      const seen = installHandlers(node)
       const newest = () => Math.max(0, ...([...seen] as number[]))
-      node.on('newer', ({ than }) => ({ type: 'newer_ok', values: [...seen].filter((each) => each > than) }))
+      node.on('newer', ({ than }) => ({
+        type: 'newer_ok',
+        values: [...seen].filter((value) => value > than),
+      }))
       node.filter(({ body }) => {
         for (const value of body.type === 'newer_ok' ? body.values : []) seen.add(value)
         return true
       })
       if (node.id === 'n2') node.every(100, () => void node.rpc('n1', { type: 'newer', than: newest() }))
     }
-    expect(howItStopped(asks, { 5: 110, 3: 350 }, { until: 1000 })).toBe(
-      'Later n2 asked n1 6 times; the last time it sent {"type":"newer","than":5} and got {"type":"newer_ok","values":[]}.',
-    )
+    expect(findPattern(main, { 5: 110, 3: 350 }, { until: 1000 })).toMatchObject({
+      kind: 'failed-pull',
+      times: 6,
+      requestBody: { than: 5 },
+      replyBody: { values: [] },
+    })
   })
 
-  it('but not where it told something, and the answer only names that', () => {
-    const tells = (node: Node) => {
-      const seen = learner(node)
-      node.on('news', ({ messages }) => {
+  it("doesn't mistake an acknowledged push for a pull", () => {
+    const main = (node: Node) => {
+      const seen = installHandlers(node)
+      node.on('gossip', ({ messages }) => {
         for (const message of messages) seen.add(message)
-        return { type: 'news_ok', messages }
+        return { type: 'gossip_ok', messages }
       })
       if (node.id === 'n2')
         for (const value of [7, 8])
-          node.after(500 + value, () => void node.rpc('n1', { type: 'news', messages: [value] }))
+          node.after(500 + value, () => void node.rpc('n1', { type: 'gossip', messages: [value] }))
     }
-    expect(howItStopped(tells, { 3: 350 }, { until: 1000 })).toBe(
-      'None of the 2 messages that n1 sent carried it.',
-    )
+    expect(findPattern(main, { 3: 350 }, { until: 1000 })).toBeUndefined()
   })
 
-  it('when the node no longer had it', () => {
-    const forgetful = (node: Node) => {
-      const seen = learner(node)
+  it('matches a sender that discarded the value', () => {
+    const main = (node: Node) => {
+      const seen = installHandlers(node)
       node.after(150, () => seen.clear())
-      node.after(200, () => node.send('n2', { type: 'news', messages: [...seen] }))
+      node.after(200, () => node.send('n2', { type: 'gossip', messages: [...seen] }))
     }
-    expect(howItStopped(forgetful, { 1: 110 })).toBe('From 150 ms on n1 itself no longer showed it.')
+    expect(findPattern(main, { 1: 110 })).toEqual({ kind: 'dropped-value', at: 150 })
   })
 
-  it('when the same values are sent for ever', () => {
-    expect(
-      howItStopped(
-        teller((seen) => seen.slice(0, 2)),
-        { 1: 110, 2: 120, 3: 350 },
-      ),
-    ).toBe('From 400 ms on all 16 messages with values that n1 sent held the same 2, and not 3.')
+  it.each([[[1, 2]], [[1]]])('matches batches that always carry %j', (values) => {
+    const main = createGossiper((seen) => seen.slice(0, values.length))
+    const times = { 1: 110, 2: values.includes(2) ? 120 : 340, 3: 350 }
+    expect(findPattern(main, times)).toEqual({ kind: 'repeated-batch', at: 400, messages: 16, values })
   })
 
-  it('when the same single value is', () => {
-    expect(
-      howItStopped(
-        teller((seen) => seen.slice(0, 1)),
-        { 1: 110, 2: 350 },
-      ),
-    ).toBe('From 400 ms on all 16 messages with values that n1 sent held 1 alone.')
+  it('matches a sliding window that evicted the value', () => {
+    const main = createGossiper((seen) => seen.slice(-2))
+    expect(findPattern(main, { 1: 110, 2: 120, 3: 250, 4: 950 }, partitionUntil(600))).toEqual({
+      kind: 'sliding-window',
+      at: 300,
+      messages: 17,
+      values: 2,
+      known: 3,
+    })
   })
 
-  it('when newer values pushed it out of a list that is always as long', () => {
-    const times = { 1: 110, 2: 120, 3: 250, 4: 950 }
-    expect(
-      howItStopped(
-        teller((seen) => seen.slice(-2)),
-        times,
-        cutUntil(600),
-      ),
-    ).toBe(
-      'n1 sent 1 to n2 at 200 ms; the partition "wall" dropped it at 200 ms. From 300 ms on n1 knew 3 values or more, and sent 2 in each of 17 messages; 1 was in none.',
-    )
-  })
-
-  it('but not where lists of news happen to be as long', () => {
-    const told = new Set<Value>()
-    const newsOnly = teller((seen) => {
-      const news = seen.filter((value) => !told.has(value))
-      for (const value of news) told.add(value)
-      return news
+  it("doesn't mistake equal-sized deltas for a sliding window", () => {
+    const sent = new Set<Value>()
+    const main = createGossiper((seen) => {
+      const delta = seen.filter((value) => !sent.has(value))
+      for (const value of delta) sent.add(value)
+      return delta
     })
     const times = { 1: 110, 2: 120, 3: 210, 4: 220, 5: 310, 6: 320, 7: 410, 8: 420 }
-    expect(howItStopped(newsOnly, times, cutUntil(250))).toBe(
-      'n1 sent 1 to n2 at 200 ms; the partition "wall" dropped it at 200 ms. It was not sent again.',
-    )
+    expect(findPattern(main, times, partitionUntil(250))).toBeUndefined()
   })
 
-  it('when it was sent in a few rounds and then no more', () => {
+  it('matches a value that is gossiped for only a few rounds', () => {
     const rounds = new Map<Value, number>()
-    const thrice = teller((seen) =>
+    const main = createGossiper((seen) =>
       seen.filter((value) => {
         rounds.set(value, (rounds.get(value) ?? 0) + 1)
         return (rounds.get(value) ?? 0) <= 3
       }),
     )
-    expect(howItStopped(thrice, { 1: 110 }, cutUntil(1000))).toBe(
-      'n1 sent 1 to n2 at 400 ms; the partition "wall" dropped it at 400 ms. n1 sent it 3 times, at 200 ms, 300 ms and 400 ms, and never again.',
-    )
+    expect(findPattern(main, { 1: 110 }, partitionUntil(1000))).toEqual({
+      kind: 'round-limit',
+      times: [200, 300, 400],
+    })
   })
 
-  it('but not where the later ones only ask about it', () => {
-    const asks = (node: Node) => {
-      const seen = learner(node)
+  it("doesn't count a different message type as another round", () => {
+    const main = (node: Node) => {
+      const seen = installHandlers(node)
       node.on('broadcast', ({ message }) => {
         seen.add(message)
-        node.send('n2', { type: 'news', messages: [message] })
+        node.send('n2', { type: 'gossip', messages: [message] })
         node.after(300, () => node.send('n2', { type: 'known', messages: [message] }))
         return { type: 'broadcast_ok' }
       })
       node.on('known', () => {})
     }
-    expect(howItStopped(asks, { 1: 110 }, cutUntil(1000))).not.toContain('never again')
+    expect(findPattern(main, { 1: 110 }, partitionUntil(1000))).toBeUndefined()
   })
 
-  it('but not as long as another round may follow', () => {
-    expect(
-      howItStopped(
-        teller((seen) => seen),
-        { 1: 110 },
-        { ...cutUntil(1000), until: 450 },
-      ),
-    ).toBe(
-      'n1 sent 1 to n2 at 400 ms; the partition "wall" dropped it at 400 ms. It was sent 3 times in all.',
-    )
+  it("doesn't report a round limit while another round could follow", () => {
+    const main = createGossiper((seen) => seen)
+    expect(findPattern(main, { 1: 110 }, { ...partitionUntil(1000), until: 450 })).toBeUndefined()
   })
 
   const line = { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2', 'n4'], n4: ['n3'] }
 
-  it('when a field of the messages counted the hops', () => {
-    const counting = (node: Node) => {
+  it('matches an expired TTL', () => {
+    const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       node.on('broadcast', ({ message, ttl = 3 }) => {
         if (!seen.has(message) && ttl > 1)
@@ -231,44 +220,50 @@ describe('how a value stopped is told', () => {
         return { type: 'broadcast_ok' }
       })
     }
-    expect(howItStopped(counting, { 42: 110 }, { topology: line })).toBe(
-      'After 2 hops it went no farther: "ttl" in its messages had gone 2 and 1.',
-    )
+    expect(findPattern(main, { 42: 110 }, { topology: line })).toEqual({
+      kind: 'hop-limit',
+      field: 'ttl',
+      counts: [2, 1],
+    })
   })
 
-  it('when the node had sent its last message before', () => {
+  it('matches a sender that had already stopped gossiping', () => {
     let rounds = 0
-    const tires = teller((seen) => (seen.length > 0 && rounds++ < 5 ? seen : []))
-    expect(howItStopped(tires, { 1: 110, 2: 950 })).toBe(
-      'n1 had sent its last message by then: a "news", at 400 ms.',
-    )
+    const main = createGossiper((seen) => (seen.length > 0 && rounds++ < 5 ? seen : []))
+    expect(findPattern(main, { 1: 110, 2: 950 })).toMatchObject({ kind: 'stopped-sending', at: 400 })
   })
 
-  const toFirst = (node: Node) => {
-    const seen = learner(node)
+  const gossipToFirstPeer = (node: Node) => {
+    const seen = installHandlers(node)
     const [first = ''] = node.peers
-    node.every(100, () => node.send(first, { type: 'news', messages: [...seen] }))
+    node.every(100, () => node.send(first, { type: 'gossip', messages: [...seen] }))
   }
 
-  it('when a node never sends another one anything', () => {
-    expect(howItStopped(toFirst, { 1: 110 }, { nodes: ['n1', 'n2', 'n3'] })).toBe(
-      'All 19 messages that n1 sent went to n2; n3, the last of its peers, got none.',
-    )
+  it('matches a peer that is never selected', () => {
+    expect(findPattern(gossipToFirstPeer, { 1: 110 }, { nodes: ['n1', 'n2', 'n3'] })).toMatchObject({
+      kind: 'skipped-peer',
+      messages: 19,
+      dests: ['n2'],
+      position: 'last',
+    })
   })
 
-  it('but not where dice may have had it so', () => {
-    expect(howItStopped(toFirst, { 1: 110 }, { nodes: ['n1', 'n2', 'n3'], until: 350 })).toBe(
-      'n1 sent it to n2 only.',
-    )
+  it("doesn't report a skipped peer that random selection could explain", () => {
+    expect(
+      findPattern(gossipToFirstPeer, { 1: 110 }, { nodes: ['n1', 'n2', 'n3'], until: 350 }),
+    ).toBeUndefined()
   })
 
-  it('when the next list was full', () => {
-    const full = (node: Node) => {
-      const seen = learner(node)
-      node.after(200, () => node.send('n2', { type: 'news', messages: [...seen].slice(0, 2) }))
+  it("matches a value that didn't fit in the next batch", () => {
+    const main = (node: Node) => {
+      const seen = installHandlers(node)
+      node.after(200, () => node.send('n2', { type: 'gossip', messages: [...seen].slice(0, 2) }))
     }
-    expect(howItStopped(full, { 1: 110, 2: 120, 3: 130 })).toBe(
-      'n1\'s next "news", at 200 ms, held 2 values that had come before, and no later one held it.',
-    )
+    expect(findPattern(main, { 1: 110, 2: 120, 3: 130 })).toEqual({
+      kind: 'skipped-value',
+      at: 200,
+      type: 'gossip',
+      values: 2,
+    })
   })
 })

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomial-bounds.ts'
 import { binomialAtLeast, binomialAtMost } from '../../../support/binomial-tails.ts'
 
-describe('plausible counts', () => {
-  it('leave out no more than the error, and one step less would', () => {
+describe('binomialBounds', () => {
+  it('returns the tightest bounds within the error probability', () => {
     for (const [n, p, error] of [
       [2000, 0.0298, 1e-6],
       [50, 0.5, 0.01],
@@ -18,11 +18,11 @@ describe('plausible counts', () => {
     }
   })
 
-  it('are all counts where little is tried', () => {
+  it('allows every count when there are few trials', () => {
     expect(binomialBounds(3, 0.5, 1e-6)).toEqual({ min: 0, max: 3 })
   })
 
-  it('are one where nothing is left to chance', () => {
+  it('allows a single count when p is 0 or 1', () => {
     expect(binomialBounds(5, 0, 0.01)).toEqual({ min: 0, max: 0 })
     expect(binomialBounds(5, 1, 0.01)).toEqual({ min: 5, max: 5 })
   })

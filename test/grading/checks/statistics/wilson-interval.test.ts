@@ -3,24 +3,24 @@ import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomi
 import { wilsonInterval } from '../../../../lib/grading/checks/statistics/wilson-interval.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 
-describe("Wilson's interval", () => {
+describe('wilsonInterval', () => {
   // Newcombe, "Two-sided confidence intervals for the single proportion", 1998, table I, method 3.
   it.each([
     [81, 263, 0.2553, 0.3662],
     [15, 148, 0.0624, 0.1605],
     [0, 20, 0, 0.1611],
     [1, 29, 0.0061, 0.1718],
-  ])('of %i in %i is from %d to %d', (k, n, low, high) => {
+  ])('for %i successes in %i trials is [%d, %d]', (k, n, low, high) => {
     const interval = wilsonInterval(k, n, 0.05)
     expect(interval.low).toBeCloseTo(low, 4)
     expect(interval.high).toBeCloseTo(high, 4)
   })
 
-  it('says nothing where nothing was tried', () => {
+  it('is [0, 1] with no trials', () => {
     expect(wilsonInterval(0, 0, 0.05)).toEqual({ low: 0, high: 1 })
   })
 
-  it('holds the true probability about as often as it says', () => {
+  it('covers the true probability at about the nominal rate', () => {
     const random = createRng(1, 'wilson')
     let missed = 0
     const experiments = 4000

@@ -9,8 +9,8 @@ import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers, sendOnceProgram, storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 
-/** n1 tells n2 all it knows at these times. */
-const tellingAt =
+/** n1 sends all its values to n2 at the given times. */
+const gossipAt =
   (...times: number[]) =>
   (node: Node) => {
     const seen = installBroadcastHandlers(node)
@@ -26,85 +26,93 @@ const plan: Partial<Plan> = {
   operations: [broadcast(100, 'n1', 42, 'c1'), broadcast(600, 'n1', 43, 'c2')],
   until: 10_000,
 }
-const inTime = (main: ProgramMain, more: Partial<Plan> = {}) =>
-  checkConvergenceDeadline(simulateProgram(main, { ...plan, ...more }), workload, 1000)
+const check = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
+  checkConvergenceDeadline(simulateProgram(main, { ...plan, ...overrides }), workload, 1000)
 
-describe('five seconds after the last value (here: one)', () => {
-  it('every node knows every value', () => {
-    expect(inTime(tellingAt(1500))).toEqual({ kind: 'holds' })
+describe('checkConvergenceDeadline', () => {
+  it('measures the deadline from the last acknowledged write', () => {
+    expect(check(gossipAt(1500))).toEqual({ kind: 'holds' })
   })
 
-  it('is not too late for an early value', () => {
-    expect(inTime(sendOnceProgram)).toEqual({ kind: 'holds' })
+  it('passes when values are forwarded immediately', () => {
+    expect(check(sendOnceProgram)).toEqual({ kind: 'holds' })
   })
 
-  it('is over when a value comes later, which is told', () => {
-    expect(expectFailure(inTime(tellingAt(1700)))).toMatchObject({
+  it('fails when a value arrives after the deadline', () => {
+    expect(check(gossipAt(1700))).toMatchObject({
+      reason: 'not-converged-after-write',
       at: 1600,
-      message:
-        '42 was acknowledged by n1 at 100 ms; the last value of all was acknowledged at 600 ms. By 1.6 s, 1 s later, every node should know it, and n2 did not. (And 1 other value likewise.)',
-      chain: ['Until then nobody had sent it to n2.', 'n2 learned it at 1.71 s.'],
+      value: 42,
+      actual: { nodes: ['n2'], affectedValues: 2 },
+      steps: [{ at: 100 }, { kind: 'missing', node: 'n1' }, { kind: 'deliver', node: 'n2', at: 1710 }],
     })
   })
 
-  it('invents no restart where the times are fractions', () => {
+  it.each([
+    [1000, 'fails'],
+    [1600, 'fails'],
+    [1601, 'holds'],
+  ])('counts only values that a node still has at the deadline: cleared at %i ms, it %s', (at, kind) => {
+    const main = (node: Node) => {
+      const seen = installBroadcastHandlers(node)
+      node.after(at, () => seen.clear())
+    }
+    expect(check(main, { nodes: ['n1'] }).kind).toBe(kind)
+  })
+
+  it("doesn't mistake floating-point error for a restart", () => {
     const operations = [broadcast(100.1, 'n1', 42, 'c1')]
-    expect(expectFailure(inTime(storeOnlyProgram, { operations })).message).toContain(
-      'no value came after it',
-    )
+    expect(check(storeOnlyProgram, { operations })).toMatchObject({ reason: 'not-converged-after-write' })
   })
 
-  it('says how often a late value had been lost before', () => {
+  it('points to the last dropped attempt to send a late value', () => {
     const faults = [{ kind: 'loss' as const, from: 0, to: 1600, probability: 1 }]
-    expect(expectFailure(inTime(tellingAt(650, 850, 1700), { faults })).chain?.[0]).toBe(
-      'Until then it had been sent to n2 twice in vain.',
-    )
+    const { steps } = expectFailure(check(gossipAt(650, 850, 1700), { faults }))
+    expect(steps[1]).toMatchObject({ kind: 'send', at: 850, value: 42 })
   })
 
-  it('is explained for a value that never comes', () => {
-    expect(expectFailure(inTime(storeOnlyProgram)).chain).toEqual([
-      'c1 sent 42 to n1 at 100 ms.',
-      'n1 never sent it to n2.',
-      'n1 sent no message to any node in the whole run.',
-    ])
+  it('points to the missing send when a value never arrives', () => {
+    const { steps } = expectFailure(check(storeOnlyProgram))
+    expect(steps[1]).toMatchObject({ kind: 'missing', link: { from: 'n1', to: 'n2' }, value: 42 })
   })
 
-  it('begins anew for a node that restarts', () => {
+  it('extends the deadline for a node that restarts', () => {
     const faults = [{ kind: 'crash' as const, node: 'n2', at: 900, restartAt: 4000 }]
-    expect(inTime(tellingAt(4900), { faults })).toEqual({ kind: 'holds' })
-    expect(expectFailure(inTime(tellingAt(5100), { faults })).message).toContain(
-      'n2 restarted at 4 s. By 5 s, 1 s later',
-    )
+    expect(check(gossipAt(4900), { faults })).toEqual({ kind: 'holds' })
+    expect(check(gossipAt(5100), { faults })).toMatchObject({
+      reason: 'not-converged-after-restart',
+      at: 5000,
+    })
   })
 
-  it('begins with its start for a node that joins late', () => {
+  it('extends the deadline for a node that joins late', () => {
     const faults = [{ kind: 'crash' as const, node: 'n2', at: 1, restartAt: 4000 }]
-    expect(expectFailure(inTime(tellingAt(5100), { faults })).message).toContain('n2 started at 4 s. By 5 s')
+    expect(check(gossipAt(5100), { faults })).toMatchObject({ reason: 'not-converged-after-join', at: 5000 })
   })
 
-  it('asks nothing of a node that is down', () => {
-    expect(inTime(storeOnlyProgram, { faults: [{ kind: 'crash', node: 'n2', at: 900 }] })).toEqual({
+  it('ignores a node that is down', () => {
+    expect(check(storeOnlyProgram, { faults: [{ kind: 'crash', node: 'n2', at: 900 }] })).toEqual({
       kind: 'holds',
     })
   })
 })
 
-describe('only to neighbours', () => {
-  const sendingTo = (dest: string) => (node: Node) => {
+describe('the neighbors-only check of task 1.3', () => {
+  const sendTo = (dest: string) => (node: Node) => {
     if (node.id === 'n1') node.send(dest, { type: 'gossip' })
   }
-  const judged = (dest: string) =>
-    onlyToNeighbours(simulateProgram(sendingTo(dest), { topology: lineTopology(3) }))
+  const checkSendTo = (dest: string) =>
+    onlyToNeighbours(simulateProgram(sendTo(dest), { topology: lineTopology(3) }))
 
-  it('holds for a message to one of them', () => {
-    expect(judged('n2')).toEqual({ kind: 'holds' })
+  it('accepts a message to a neighbor', () => {
+    expect(checkSendTo('n2')).toEqual({ kind: 'holds' })
   })
 
-  it('does not hold for one to the node itself', () => {
-    expect(expectFailure(judged('n1')).message).toMatch(/^At 0 ms n1 sent a "gossip" to itself\./)
+  it('rejects a message to the node itself', () => {
+    expect(checkSendTo('n1')).toMatchObject({ reason: 'R_SELF', at: 0 })
   })
 
-  it('does not hold for one to a stranger', () => {
-    expect(expectFailure(judged('n3')).message).toContain('which is not its neighbour')
+  it('rejects a message to a non-neighbor', () => {
+    expect(checkSendTo('n3')).toMatchObject({ reason: 'not-a-neighbor' })
   })
 })

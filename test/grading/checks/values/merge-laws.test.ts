@@ -1,10 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import {
-  checkMergeLaws,
-  describeViolatedLaw,
-  findMergeViolation,
-} from '../../../../lib/grading/checks/values/merge-laws.ts'
+import { checkMergeLaws, findMergeViolation } from '../../../../lib/grading/checks/values/merge-laws.ts'
 import type { Check, Grader } from '../../../../lib/grading/grade/grader.ts'
 import { shrinkFailure } from '../../../../lib/grading/grade/shrink.ts'
 import { permutations, withDuplicates } from '../../../../lib/grading/scenarios/isolated.ts'
@@ -23,74 +19,62 @@ import {
 } from '../../../support/replicas.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
-const judge = (main: ProgramMain, histories: Value[][][]) =>
+const checkHistories = (main: ProgramMain, histories: Value[][][]) =>
   checkMergeLaws(runIsolated(main, histories), mergeLaws)
 
-/** Every order of these states, once as it is and once with repetitions, and all of them as one. */
-const everyHistory = (from: Value[][]) => [
-  ...permutations(from),
-  ...permutations(from).map((order, place) => withDuplicates(createRng(place, 'repeats'), order, 2)),
-  [from.flat()],
+/** Every permutation of the updates, with and without duplicates, plus all of them as one merge. */
+const allHistories = (updates: Value[][]) => [
+  ...permutations(updates),
+  ...permutations(updates).map((order, i) => withDuplicates(createRng(i, 'repeats'), order, 2)),
+  [updates.flat()],
 ]
 
-const four: Value[][] = [['+a'], ['-a', 1], [1, 2], [3]]
+const fourUpdates: Value[][] = [['+a'], ['-a', 1], [1, 2], [3]]
 
-describe('four updates in every order, with repetitions', () => {
-  it.each(Object.entries(correctReplicas))('leave no trace of it in %s', (_, main) => {
-    expect(judge(main, everyHistory(four))).toEqual({ kind: 'holds' })
+describe('four updates in every order, with duplicates', () => {
+  it.each(Object.entries(correctReplicas))('pass for %s', (_, main) => {
+    expect(checkHistories(main, allHistories(fourUpdates))).toEqual({ kind: 'holds' })
   })
 
-  it.each(Object.entries(buggyReplicas))('find out %s', (_, main) => {
-    expect(judge(main, everyHistory(four)).kind).toBe('fails')
+  it.each(Object.entries(buggyReplicas))('fail for %s', (_, main) => {
+    expect(checkHistories(main, allHistories(fourUpdates)).kind).toBe('fails')
   })
 })
 
-describe('any states, in any order, with any repetitions', () => {
+describe('arbitrary updates in every order, with duplicates', () => {
   const settings = { numRuns: 40, seed: 20_261_123 }
 
-  it.each(Object.entries(correctReplicas))('are lawful merged by %s', (_, main) => {
+  it.each(Object.entries(correctReplicas))('never fail for %s', (_, main) => {
     fc.assert(
-      fc.property(arbitraryStates, (from) => {
-        expect(judge(main, everyHistory(from)).kind).not.toBe('fails')
+      fc.property(arbitraryStates, (updates) => {
+        expect(checkHistories(main, allHistories(updates)).kind).not.toBe('fails')
       }),
       settings,
     )
   })
 
-  it.each(Object.entries(buggyReplicas))('come to a clash merged by %s', (_, main) => {
-    const found = fc.check(
-      fc.property(arbitraryStates, (from) => judge(main, everyHistory(from)).kind !== 'fails'),
+  it.each(Object.entries(buggyReplicas))('produce a counterexample for %s', (_, main) => {
+    const result = fc.check(
+      fc.property(arbitraryStates, (updates) => checkHistories(main, allHistories(updates)).kind !== 'fails'),
       settings,
     )
-    expect(found.failed).toBe(true)
+    expect(result.failed).toBe(true)
   })
 })
 
-describe('a clash', () => {
-  const told = (main: ProgramMain, histories: Value[][][]) => {
-    const { message, chain } = expectFailure(judge(main, histories))
-    return [message, ...(chain ?? [])]
-  }
-  const last = buggyReplicas['what came last'] as ProgramMain
+describe('a violation', () => {
+  const keepLastUpdate = buggyReplicas['what came last'] as ProgramMain
 
-  it('is told with what went in and what is shown', () => {
-    expect(
-      told(last, [
-        [['x', 'y'], ['z']],
-        [['z'], ['x', 'y']],
-      ]),
-    ).toEqual([
-      'n1 took merge ["x","y"], then merge ["z"] and shows ["z"]; n2 took merge ["z"], then merge ["x","y"] and shows ["x","y"]. The same went into both, and they were cut off from each other. The order must not matter: merging is commutative, and associative.',
-      'n1 took merge ["x","y"] at 10 ms and showed ["x","y"] then.',
-      'n1 took merge ["z"] at 20 ms and showed ["z"] then.',
-      'n2 took merge ["z"] at 10 ms and showed ["z"] then.',
-      'n2 took merge ["x","y"] at 20 ms and showed ["x","y"] then.',
-    ])
+  it('of commutativity includes both states and their updates', () => {
+    const updates = [['x', 'y'], ['z']]
+    const finding = expectFailure(checkHistories(keepLastUpdate, [updates, updates.toReversed()]))
+    expect(finding).toMatchObject({ reason: 'not-commutative', at: 20, expected: ['z'], actual: ['x', 'y'] })
+    expect(finding.steps.map(({ node }) => node)).toEqual(['n1', 'n2', 'n1', 'n2'])
   })
 
-  it('is looked for at every moment, and the one that needs least is told', () => {
+  it('is reported with the fewest possible updates', () => {
     const { violation } = findMergeViolation(
-      runIsolated(last, [
+      runIsolated(keepLastUpdate, [
         [[1], [2], [3]],
         [[2], [1], [3]],
       ]),
@@ -99,33 +83,30 @@ describe('a clash', () => {
     expect([violation?.first.steps.length, violation?.second.steps.length]).toEqual([2, 2])
   })
 
-  it('may be of a replica with itself', () => {
-    const { violation } = findMergeViolation(
-      runIsolated(buggyReplicas['a count'] as ProgramMain, [[[1], [1]]]),
-      mergeLaws,
-    )
-    expect(
-      violation && [violation.first.node, violation.second.node, describeViolatedLaw(violation)],
-    ).toEqual(['n1', 'n1', 'How often it comes must not matter: merging is idempotent.'])
+  it('of idempotence needs only one replica', () => {
+    expect(checkHistories(buggyReplicas['a count'] as ProgramMain, [[[1], [1]]])).toMatchObject({
+      reason: 'not-idempotent',
+      steps: [{ node: 'n1' }, { node: 'n1' }],
+    })
   })
 
-  it('of portions alone is told as that', () => {
-    const shortest: ProgramMain = (node) => {
-      let held: Value[] = []
+  it('of associativity is reported when only the grouping differs', () => {
+    const keepFirstElement: ProgramMain = (node) => {
+      let state: Value[] = []
       node.on('merge', ({ elements }) => {
-        held = [...new Set([...held, ...elements.slice(0, 1)])].sort()
+        state = [...new Set([...state, ...elements.slice(0, 1)])].sort()
         return { type: 'merge_ok' }
       })
-      node.on('read', () => ({ type: 'read_ok', elements: held }))
+      node.on('read', () => ({ type: 'read_ok', elements: state }))
     }
-    expect(expectFailure(judge(shortest, [[[1, 2]], [[1], [2]]])).message).toContain(
-      'In which portions it comes must not matter',
-    )
+    expect(checkHistories(keepFirstElement, [[[1, 2]], [[1], [2]]])).toMatchObject({
+      reason: 'not-associative',
+    })
   })
 })
 
-describe('nothing is compared', () => {
-  const silent: ProgramMain = (node) => {
+describe('the check is skipped', () => {
+  const neverReply: ProgramMain = (node) => {
     node.on('merge', () => undefined)
     node.on('read', () => ({ type: 'read_ok', elements: [] }))
   }
@@ -136,24 +117,27 @@ describe('nothing is compared', () => {
     })
   }
 
-  it('where updates are not acknowledged', () => {
-    expect(judge(silent, everyHistory(four)).kind).toBe('idle')
+  it("when updates aren't acknowledged", () => {
+    expect(checkHistories(neverReply, allHistories(fourUpdates)).kind).toBe('idle')
   })
 
-  it('where replicas hear of each other', () => {
-    const plan = { ...buildMergePlan(everyHistory([[1], [2]])), faults: [] }
+  it('when replicas communicate', () => {
+    const plan = { ...buildMergePlan(allHistories([[1], [2]])), faults: [] }
     expect(checkMergeLaws(simulateProgram(gossiping, plan), mergeLaws).kind).toBe('idle')
   })
 
-  it('where no two of them took the same', () => {
-    expect(judge(buggyReplicas['what came last'] as ProgramMain, [[[1]], [[2]]]).kind).toBe('idle')
+  it('when no two replicas got the same updates', () => {
+    expect(checkHistories(buggyReplicas['what came last'] as ProgramMain, [[[1]], [[2]]]).kind).toBe('idle')
   })
 })
 
-describe('made smaller', () => {
+describe('shrinking', () => {
   const check: Check = {
-    ...{ id: 'laws', name: 'Merging is lawful', required: true, scenarios: ['isolated'] },
-    evaluate: (ran) => checkMergeLaws(ran, mergeLaws),
+    id: 'laws',
+    name: 'Merge laws',
+    required: true,
+    scenarios: ['isolated'],
+    evaluate: (run) => checkMergeLaws(run, mergeLaws),
   }
   const grader: Grader = {
     contract: {},
@@ -165,22 +149,26 @@ describe('made smaller', () => {
   }
 
   it.each(Object.entries(buggyReplicas))(
-    'a clash of %s is of two replicas at most, and of few updates',
+    'reduces a violation by %s to at most two replicas and four updates',
     async (_, main) => {
       const sandbox = createInProcessSandbox({
         broken: main,
         right: correctReplicas['a union'] as ProgramMain,
       })
-      const failing = {
-        run: runIsolated(main, everyHistory(four)),
-        finding: expectFailure(judge(main, everyHistory(four))),
+      const failingRun = {
+        run: runIsolated(main, allHistories(fourUpdates)),
+        finding: expectFailure(checkHistories(main, allHistories(fourUpdates))),
       }
-      const small = await shrinkFailure({
-        ...{ grader, check, failingRun: failing, sandbox },
-        ...{ program: createFakeBundle('broken'), reference: createFakeBundle('right') },
+      const shrunk = await shrinkFailure({
+        grader,
+        check,
+        failingRun,
+        sandbox,
+        program: createFakeBundle('broken'),
+        reference: createFakeBundle('right'),
         onShrink() {},
       })
-      const { nodes, operations } = small.run.trace.plan
+      const { nodes, operations } = shrunk.run.trace.plan
       const items = operations.flatMap(({ body }) => body.elements as Value[])
       expect(nodes.length).toBeLessThanOrEqual(2)
       expect(operations.length).toBeLessThanOrEqual(4)

@@ -7,66 +7,61 @@ import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers, sendOnceProgram, storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 
-/** Why a node lacks 42, which c1 gave n1 at 100 ms. */
-function whyLost(main: ProgramMain, plan: Partial<Plan> = {}): string[] {
-  const ran = simulateProgram(main, { operations: [broadcast(100, 'n1', 42)], until: 1000, ...plan })
-  return expectFailure(checkNoLostValues(ran, workload)).chain ?? []
+/** Broadcasts 42 to n1 at 100 ms, and summarizes each step after that request as "time kind node [link]". */
+function explain(main: ProgramMain, plan: Partial<Plan> = {}): string[] {
+  const run = simulateProgram(main, { operations: [broadcast(100, 'n1', 42)], until: 1000, ...plan })
+  const [request, ...steps] = expectFailure(checkNoLostValues(run, workload)).steps
+  expect(request).toMatchObject({ kind: 'send', node: 'n1', at: 100 })
+  return steps.map(
+    ({ at, kind, node, link }) => `${at} ${kind} ${node}${link ? ` ${link.from}>${link.to}` : ''}`,
+  )
 }
 
-const wall: Plan['faults'][number] = {
+const partition: Plan['faults'][number] = {
   kind: 'partition',
-  name: 'wall',
+  name: 'partition',
   from: 105,
   to: 200,
   links: [{ from: ['n1'], to: ['n2'] }],
 }
 
-describe('a lost value is explained', () => {
-  it('when no node sends anything', () => {
-    expect(whyLost(storeOnlyProgram)).toEqual([
-      'c1 sent 42 to n1 at 100 ms.',
-      'n1 never sent it to n2.',
-      'n1 sent no message to any node in the whole run.',
-    ])
+describe('explainMissingValue explains', () => {
+  it('a node that sends nothing', () => {
+    expect(explain(storeOnlyProgram)).toEqual(['100 missing n1 n1>n2', '100 note n1'])
   })
 
-  it('without a claim that it was never sent, when messages encode their values', () => {
-    const encoder = (node: Node) => {
+  it('encoded messages without claiming that the value was never sent', () => {
+    const main = (node: Node) => {
       installBroadcastHandlers(node, (message) =>
-        node.send('n2', { type: 'news', json: JSON.stringify([message]) }),
+        node.send('n2', { type: 'gossip', json: JSON.stringify([message]) }),
       )
     }
-    expect(whyLost(encoder, { operations: [broadcast(100, 'n1', 424242)], loss: 1 }).slice(1)).toEqual([
-      'From then on n1 sent n2 1 message; 0 arrived.',
-      "Your messages encode their values, so the workbench can't tell which of them carried it.",
+    expect(explain(main, { operations: [broadcast(100, 'n1', 424242)], loss: 1 })).toEqual([
+      '100 note n1 n1>n2',
     ])
   })
 
-  it('by the error that its receiver answered', () => {
-    const asker = (node: Node) => {
+  it('an error reply', () => {
+    const main = (node: Node) => {
       installBroadcastHandlers(
         node,
-        (message) => void node.rpc('n2', { type: 'news', message }).catch(() => {}),
+        (message) => void node.rpc('n2', { type: 'gossip', message }).catch(() => {}),
       )
     }
-    expect(whyLost(asker).at(-1)).toContain('n2 answered error 10 (n2 has no handler for "news").')
+    expect(explain(main)).toEqual(['100 send n1 n1>n2', '110 send n2 n2>n1'])
   })
 
-  it('when it was never sent along an edge', () => {
+  it('a skipped neighbor', () => {
     const topology = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] }
-    const toOne = (node: Node) => {
+    const main = (node: Node) => {
       installBroadcastHandlers(node, (message) => node.send('n2', { type: 'broadcast', message }))
     }
-    expect(whyLost(toOne, { topology })).toEqual([
-      'c1 sent 42 to n1 at 100 ms.',
-      'n1 never sent it to n3, its neighbour.',
-      'The one message that n1 sent went to n2; n3, the last of its neighbours, got none.',
-    ])
+    expect(explain(main, { topology })).toEqual(['100 missing n1 n1>n3', '100 note n1 n1>n3'])
   })
 
-  it('by the neighbour that tells the node other values, where there is one', () => {
+  it('a skipped value on the link that carried other values', () => {
     const topology = { n1: ['n2', 'n3'], n2: ['n1', 'n3'], n3: ['n1', 'n2'] }
-    const keepsOdd = (node: Node) => {
+    const main = (node: Node) => {
       installBroadcastHandlers(node, (message) => {
         if (node.id === 'n1') node.send('n2', { type: 'broadcast', message })
         else if (node.id === 'n2' && Number(message) % 2 === 1)
@@ -74,124 +69,111 @@ describe('a lost value is explained', () => {
       })
     }
     const operations = [broadcast(100, 'n1', 42), broadcast(200, 'n1', 43, 'c2')]
-    expect(whyLost(keepsOdd, { topology, operations })).toEqual([
-      'c1 sent 42 to n1 at 100 ms.',
-      'It reached n2 at 110 ms in a message from n1.',
-      'n2 never sent it to n3, its neighbour.',
-      'n2\'s next "broadcast", at 210 ms, held 43, which had come later, and not 42.',
+    expect(explain(main, { topology, operations })).toEqual([
+      '110 deliver n2 n1>n2',
+      '110 missing n2 n2>n3',
+      '210 note n2 n2>n3',
     ])
   })
 
-  it('when messages were sent, but none with the value in it', () => {
-    const chatty = (node: Node) => {
+  it('messages that omit the value', () => {
+    const main = (node: Node) => {
       installBroadcastHandlers(node, () => node.send('n2', { type: 'note' }))
     }
-    expect(whyLost(chatty).at(-1)).toBe('The one message that n1 sent did not carry it.')
+    expect(explain(main)).toEqual(['100 missing n1 n1>n2', '100 note n1'])
   })
 
-  it('when it stopped half-way, with the way it came', () => {
+  it('a value that stopped at an intermediate node', () => {
     const topology = { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2'] }
-    const onlyFirst = (node: Node) => {
+    const main = (node: Node) => {
       installBroadcastHandlers(node, (message) => {
         if (node.id === 'n1') node.send('n2', { type: 'broadcast', message })
       })
     }
-    expect(whyLost(onlyFirst, { topology })).toEqual([
-      'c1 sent 42 to n1 at 100 ms.',
-      'It reached n2 at 110 ms in a message from n1.',
-      'n2 never sent it to n3, its neighbour.',
-      'n2 sent no message to any node in the whole run.',
+    expect(explain(main, { topology })).toEqual([
+      '110 deliver n2 n1>n2',
+      '110 missing n2 n2>n3',
+      '110 note n2',
     ])
   })
 
-  it('when the network lost it', () => {
-    expect(whyLost(sendOnceProgram, { loss: 1 })).toEqual([
-      'c1 sent 42 to n1 at 100 ms.',
-      'n1 sent 42 to n2 at 100 ms; the network lost the message. It was not sent again.',
-    ])
+  it('a lost message', () => {
+    expect(explain(sendOnceProgram, { loss: 1 })).toEqual(['100 send n1 n1>n2', '100 missing n1 n1>n2'])
   })
 
-  it('when the network lost it again and again', () => {
-    const stubborn = (node: Node) => {
+  it('the last of several lost messages', () => {
+    const main = (node: Node) => {
       installBroadcastHandlers(node, (message) => {
         node.every(100, () => node.send('n2', { type: 'broadcast', message }))
       })
     }
-    expect(whyLost(stubborn, { loss: 1, until: 450 }).at(-1)).toBe(
-      'n1 sent 42 to n2 at 400 ms; the network lost the message. It was sent 3 times in all.',
-    )
+    expect(explain(main, { loss: 1, until: 450 })).toEqual(['400 send n1 n1>n2', '400 missing n1 n1>n2'])
   })
 
-  it('when a partition cut it off, by the partition’s name', () => {
-    expect(whyLost(sendOnceProgram, { faults: [wall] }).at(-1)).toBe(
-      'n1 sent 42 to n2 at 100 ms; the partition "wall" dropped it at 110 ms. It was not sent again.',
-    )
+  it('a missing retry after a heal', () => {
+    expect(explain(sendOnceProgram, { faults: [partition] })).toEqual([
+      '100 send n1 n1>n2',
+      '200 missing n1 n1>n2',
+    ])
   })
 
-  it('when the receiver was down', () => {
+  it('a missing retry after the receiver restarts', () => {
     const faults: Plan['faults'] = [{ kind: 'crash', node: 'n2', at: 105, restartAt: 200 }]
-    expect(whyLost(sendOnceProgram, { faults }).at(-1)).toBe(
-      'n1 sent 42 to n2 at 100 ms; n2 was down when it arrived at 110 ms. It was not sent again.',
-    )
+    expect(explain(sendOnceProgram, { faults })).toEqual(['100 send n1 n1>n2', '200 missing n1 n1>n2'])
   })
 
-  it('when the receiver has no handler for it', () => {
-    const shouting = (node: Node) => {
+  it('a missing handler by blaming the receiver', () => {
+    const main = (node: Node) => {
       installBroadcastHandlers(node, (message) => node.send('n2', { type: 'gossip', message }))
     }
-    expect(whyLost(shouting).at(-1)).toBe(
-      'n1 sent 42 to n2 at 100 ms, in a "gossip" that arrived at 110 ms; n2 has no handler for "gossip".',
-    )
+    expect(explain(main)).toEqual(['100 send n2 n1>n2'])
   })
 
-  it('when the receiver’s own filter refused it', () => {
-    const walled = (node: Node) => {
+  it('a message that node.filter rejected', () => {
+    const main = (node: Node) => {
       sendOnceProgram(node)
       node.filter(({ src }) => src !== 'n1')
     }
-    expect(whyLost(walled).at(-1)).toBe(
-      "n1 sent 42 to n2 at 100 ms; n2's own node.filter refused it at 110 ms. It was not sent again.",
-    )
+    expect(explain(main)).toEqual(['100 send n1 n1>n2', '110 missing n1 n1>n2'])
   })
 
-  it('when it was on its way as the run ended', () => {
-    expect(whyLost(sendOnceProgram, { until: 105 }).at(-1)).toBe(
-      'n1 sent 42 to n2 at 100 ms; it was still on its way when the run ended.',
-    )
+  it('a message still in flight at the end', () => {
+    expect(explain(sendOnceProgram, { until: 105 })).toEqual(['100 send n1 n1>n2', '105 note n1 n1>n2'])
   })
 
-  const carefree = (node: Node) => {
+  const ignoreOnN2 = (node: Node) => {
     sendOnceProgram(node)
     if (node.id === 'n2') node.on('broadcast', () => {})
   }
 
-  it('when it was delivered and not kept', () => {
-    expect(whyLost(carefree).at(-1)).toBe(
-      'n1 sent 42 to n2 at 100 ms, in a "broadcast" that arrived at 110 ms; n2 did not keep it.',
-    )
+  it('a value that was delivered but not stored', () => {
+    expect(explain(ignoreOnN2)).toEqual(['100 send n1 n1>n2', '110 deliver n2 n1>n2'])
   })
 
-  it('when one copy was delivered and not kept, whatever became of the other', () => {
+  it('the delivered copy of a duplicated message', () => {
     const plan: Partial<Plan> = {
       duplicate: 1,
       latency: { kind: 'uniform', min: 1, max: 100 },
-      faults: [{ ...wall, from: 150, to: 300 }],
+      faults: [{ ...partition, from: 150, to: 300 }],
     }
-    // The seed is one that brings one copy through before the cut, and the other one not.
+    // Find a seed where one copy arrives and the partition drops the other.
     const seed = [1, 2, 3, 4, 5, 6, 7, 8].find((candidate) => {
-      const ran = simulateProgram(carefree, {
+      const run = simulateProgram(ignoreOnN2, {
         operations: [broadcast(100, 'n1', 42)],
         ...plan,
         seed: candidate,
       })
-      const [sent] = ran.index.serverMessages
+      const [sent] = run.index.serverMessages
       return sent?.deliveries.length === 1 && sent.drops.length === 1
     })
-    expect(whyLost(carefree, { ...plan, seed: seed as number }).at(-1)).toMatch(/; n2 did not keep it\.$/)
+    expect(explain(ignoreOnN2, { ...plan, seed: seed as number })).toEqual([
+      '100 send n1 n1>n2',
+      expect.stringContaining('deliver n2'),
+    ])
   })
 
-  it('when the node that took it never kept it itself', () => {
-    const passesOn = (node: Node) => {
+  it('an origin that never stored the value', () => {
+    const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       node.on('broadcast', ({ message }, { src }) => {
         if (src === 'n1') seen.add(message)
@@ -199,35 +181,28 @@ describe('a lost value is explained', () => {
         return { type: 'broadcast_ok' }
       })
     }
-    expect(whyLost(passesOn)).toEqual([
-      'c1 sent 42 to n1 at 100 ms.',
-      'n1 answered at 100 ms, but never showed the value itself.',
-      'n1 sent it to n2 only.',
-    ])
+    expect(explain(main)).toEqual(['100 missing n1', '100 note n1'])
   })
 
-  it('when a node forgot it', () => {
-    const forgetful = (node: Node) => {
+  it('a discarded value', () => {
+    const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       node.after(300, () => seen.clear())
     }
-    expect(whyLost(forgetful, { nodes: ['n1'] })).toEqual([
-      'c1 sent 42 to n1 at 100 ms.',
-      'n1 knew it and then no longer showed it, from 300 ms on.',
-    ])
+    expect(explain(main, { nodes: ['n1'] })).toEqual(['300 forget n1'])
   })
 
-  it('when a node lost it in a crash, and nobody told it again', () => {
+  it('a value that was lost in a crash and never resent', () => {
     const faults: Plan['faults'] = [{ kind: 'crash', node: 'n2', at: 500, restartAt: 600 }]
-    expect(whyLost(sendOnceProgram, { faults }).slice(1)).toEqual([
-      'It reached n2 at 110 ms in a message from n1.',
-      'n2 crashed at 500 ms, and what it knew was gone.',
-      'Nobody sent it to n2 after that.',
+    expect(explain(sendOnceProgram, { faults })).toEqual([
+      '110 deliver n2 n1>n2',
+      '500 crash n2',
+      '500 missing n2',
     ])
   })
 
-  it('when a node lost it in a crash, and being told again did not help', () => {
-    const stubborn = (node: Node) => {
+  it('a resend after a crash that was also lost', () => {
+    const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       if (node.id === 'n1') {
         node.every(400, () => {
@@ -239,10 +214,11 @@ describe('a lost value is explained', () => {
       { kind: 'crash', node: 'n2', at: 500, restartAt: 600 },
       { kind: 'loss', from: 700, to: 900, probability: 1 },
     ]
-    expect(whyLost(stubborn, { faults }).slice(1)).toEqual([
-      'It reached n2 at 410 ms in a message from n1.',
-      'n2 crashed at 500 ms, and what it knew was gone.',
-      'n1 sent 42 to n2 at 800 ms; the network lost the message. It was not sent again.',
+    expect(explain(main, { faults })).toEqual([
+      '410 deliver n2 n1>n2',
+      '500 crash n2',
+      '800 send n1 n1>n2',
+      '800 missing n1 n1>n2',
     ])
   })
 })

@@ -1,44 +1,43 @@
 import { describe, expect, it } from 'vitest'
 import { checkReadYourWrites } from '../../../../lib/grading/checks/values/read-your-writes.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
-import { expectFailure } from '../../../support/finding.ts'
 import { storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 
-const once = (main: (node: Node) => void) =>
+const check = (main: (node: Node) => void) =>
   checkReadYourWrites(
     simulateProgram(main, { operations: [broadcast(100, 'n1', 42)], until: 1000 }),
     workload,
   )
 
-/** Shows a value when 400 ms have passed, and acknowledges it then or before. */
-const late = (acknowledges: 'at once' | 'then') => (node: Node) => {
-  const shown: unknown[] = []
+/** Stores each value after a 400 ms delay. */
+const createSlowStore = (ack: 'before' | 'after') => (node: Node) => {
+  const messages: unknown[] = []
   node.on('broadcast', ({ message }, request) => {
-    if (acknowledges === 'at once') node.reply(request, { type: 'broadcast_ok' })
+    if (ack === 'before') node.reply(request, { type: 'broadcast_ok' })
     node.after(400, () => {
-      shown.push(message)
-      if (acknowledges === 'then') node.reply(request, { type: 'broadcast_ok' })
+      messages.push(message)
+      if (ack === 'after') node.reply(request, { type: 'broadcast_ok' })
     })
   })
-  node.on('read', () => ({ type: 'read_ok', messages: shown }))
+  node.on('read', () => ({ type: 'read_ok', messages }))
 }
 
-describe('what a node has acknowledged', () => {
-  it('it shows', () => {
-    expect(once(storeOnlyProgram)).toEqual({ kind: 'holds' })
+describe('checkReadYourWrites', () => {
+  it('passes when a value is stored immediately', () => {
+    expect(check(storeOnlyProgram)).toEqual({ kind: 'holds' })
   })
 
-  it('it need not show before', () => {
-    expect(once(late('then'))).toEqual({ kind: 'holds' })
+  it('passes when the ack waits until the value is stored', () => {
+    expect(check(createSlowStore('after'))).toEqual({ kind: 'holds' })
   })
 
-  it('it may not show later', () => {
-    expect(expectFailure(once(late('at once')))).toEqual({
-      kind: 'fails',
+  it('fails when the ack comes first', () => {
+    expect(check(createSlowStore('before'))).toMatchObject({
+      reason: 'ack-before-store',
       at: 100,
-      message:
-        'At 100 ms n1 answered c1\'s "broadcast" of 42 with "broadcast_ok". Its "read" should show 42 from then on; it did from 500 ms on.',
+      value: 42,
+      steps: [{ at: 100 }, { node: 'n1', isCause: true }, { kind: 'learn', at: 500 }],
     })
   })
 })

@@ -7,12 +7,12 @@ import { broadcast, read, simulateProgram, workload } from '../../../support/run
 
 const operations = [broadcast(100, 'n1', 42), read(200, 'n1')]
 
-describe('reading changes nothing', () => {
-  it('when it is answered at once, from memory', () => {
+describe('checkReadsArePure', () => {
+  it('passes when reads reply immediately from memory', () => {
     expect(checkReadsArePure(simulateProgram(sendOnceProgram, { operations }))).toEqual({ kind: 'holds' })
   })
 
-  it('is broken by a read that sends', () => {
+  it('fails when a read sends a message', () => {
     const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       node.on('read', () => {
@@ -22,71 +22,59 @@ describe('reading changes nothing', () => {
     }
     expect(expectFailure(checkReadsArePure(simulateProgram(main, { operations })))).toMatchObject({
       at: 0,
-      message: 'At 0 ms on n1: answering "read" sent a message; reading must not change anything.',
+      reason: 'unreadable-state',
     })
   })
 
-  it('is broken by a value that is shown once and then no more', () => {
+  it('fails when a value disappears', () => {
     const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       node.after(300, () => seen.clear())
     }
     expect(expectFailure(checkReadsArePure(simulateProgram(main, { operations })))).toMatchObject({
       at: 300,
-      message: 'At 300 ms n1 no longer shows 42, which it had shown before. A value once known stays known.',
+      reason: 'value-disappeared',
+      value: 42,
     })
   })
 })
 
-/** Shows clients something else than the harness. */
-const twoFaced = (toClients: (seen: unknown[]) => unknown[]) => (node: Node) => {
+/** Returns the true state to the observer (c0) and a transformed one to clients. */
+const transformReads = (transform: (seen: unknown[]) => unknown[]) => (node: Node) => {
   const seen = installBroadcastHandlers(node)
   node.on('read', (_, { src }) => ({
     type: 'read_ok',
-    messages: src === 'c0' ? [...seen] : toClients([...seen]),
+    messages: src === 'c0' ? [...seen] : transform([...seen]),
   }))
 }
 
-describe('a client’s read agrees with what the harness sees', () => {
-  it('when it shows the same values, in any order', () => {
-    const reversed = twoFaced((seen) => seen.toReversed())
+describe('checkReadsMatchState', () => {
+  it('accepts the same values in any order', () => {
+    const reversed = transformReads((seen) => seen.toReversed())
     const plan = { operations: [broadcast(100, 'n1', 1), broadcast(150, 'n1', 2), read(200, 'n1')] }
     expect(checkReadsMatchState(simulateProgram(reversed, plan), workload)).toEqual({ kind: 'holds' })
   })
 
-  it('when it is of a node that came back with empty memory', () => {
+  it('accepts an empty read after a restart', () => {
     const faults = [{ kind: 'crash', node: 'n1', at: 120, restartAt: 150 } as const]
     expect(checkReadsMatchState(simulateProgram(storeOnlyProgram, { operations, faults }), workload)).toEqual(
       { kind: 'holds' },
     )
   })
 
-  it('unless a value is missing from it', () => {
-    expect(
-      expectFailure(
-        checkReadsMatchState(
-          simulateProgram(
-            twoFaced(() => []),
-            { operations },
-          ),
-          workload,
-        ),
-      ),
-    ).toMatchObject({
-      at: 200,
-      message:
-        'At 200 ms n1 answered c2\'s "read" without 42, though asked by the harness at the same moment it said otherwise.',
-    })
+  it('fails when a read omits a value', () => {
+    const main = transformReads(() => [])
+    const finding = checkReadsMatchState(simulateProgram(main, { operations }), workload)
+    expect(finding).toMatchObject({ reason: 'read-omits-value', at: 200, value: 42 })
   })
 
-  it('unless a value is in it that the harness did not see', () => {
-    const more = twoFaced((seen) => [...seen, '42'])
-    expect(
-      expectFailure(checkReadsMatchState(simulateProgram(more, { operations }), workload)).message,
-    ).toContain('with "42" in it')
+  it('fails when a read has an extra value', () => {
+    const main = transformReads((seen) => [...seen, '42'])
+    const finding = checkReadsMatchState(simulateProgram(main, { operations }), workload)
+    expect(finding).toMatchObject({ reason: 'read-has-extra-value', value: '42' })
   })
 
-  it('and one that is answered later is not judged, for things may have happened in between', () => {
+  it('ignores a delayed reply, since the state may have changed', () => {
     const slow = (node: Node) => {
       storeOnlyProgram(node)
       node.on('read', (_, message) => {

@@ -3,48 +3,48 @@ import { ReplicaHistory } from '../../../../lib/grading/checks/values/replica-hi
 import { sendOnceProgram } from '../../../support/programs.ts'
 import { broadcast, eventsOfKind, simulateProgram } from '../../../support/run.ts'
 
-const ran = simulateProgram(sendOnceProgram, {
+const run = simulateProgram(sendOnceProgram, {
   operations: [broadcast(100, 'n1', 42), broadcast(300, 'n1', '42')],
   faults: [{ kind: 'crash', node: 'n2', at: 200, restartAt: 250 }],
 })
-const knowing = new ReplicaHistory(ran)
-const at = (ms: number) => ran.trace.events.findLast((event) => event.at <= ms) ?? { id: -1 }
+const history = new ReplicaHistory(run)
+const eventAt = (ms: number) => run.trace.events.findLast((event) => event.at <= ms) ?? { id: -1 }
 
-describe('who knew what when', () => {
-  it('begins with the event by which it was seen', () => {
-    const [learn] = eventsOfKind(ran, 'learn').filter(({ node }) => node === 'n2')
+describe('ReplicaHistory', () => {
+  it('starts a span at the learn event', () => {
+    const [learn] = eventsOfKind(run, 'learn').filter(({ node }) => node === 'n2')
     expect(learn).toMatchObject({ at: 110, value: 42 })
-    expect(knowing.hadValue('n2', '42', { id: (learn?.id ?? 0) - 1 })).toBe(false)
-    expect(knowing.hadValue('n2', '42', { id: learn?.id ?? 0 })).toBe(true)
+    expect(history.hadValue('n2', '42', { id: (learn?.id ?? 0) - 1 })).toBe(false)
+    expect(history.hadValue('n2', '42', { id: learn?.id ?? 0 })).toBe(true)
   })
 
-  it('ends with a crash, and does not begin again by itself', () => {
-    expect(knowing.hadValue('n2', '42', at(199))).toBe(true)
-    expect(knowing.hadValue('n2', '42', at(260))).toBe(false)
-    expect(knowing.spans('n2', '42')).toMatchObject([{ from: { at: 110 }, to: { kind: 'crash', at: 200 } }])
+  it("ends a span at a crash and doesn't resume it on restart", () => {
+    expect(history.hadValue('n2', '42', eventAt(199))).toBe(true)
+    expect(history.hadValue('n2', '42', eventAt(260))).toBe(false)
+    expect(history.spans('n2', '42')).toMatchObject([{ from: { at: 110 }, to: { kind: 'crash', at: 200 } }])
   })
 
-  it('tells a number from a text', () => {
-    expect(knowing.keysAt('n2', at(5000))).toEqual(['"42"'])
-    expect(knowing.keysAt('n1', at(5000))).toEqual(['42', '"42"'])
+  it('distinguishes numbers from strings', () => {
+    expect(history.keysAt('n2', eventAt(5000))).toEqual(['"42"'])
+    expect(history.keysAt('n1', eventAt(5000))).toEqual(['42', '"42"'])
   })
 
-  it('holds nothing of a value or a node that there is not', () => {
-    expect(knowing.spans('n1', '7')).toEqual([])
-    expect(knowing.keysAt('n9', at(5000))).toEqual([])
+  it('is empty for an unknown value or node', () => {
+    expect(history.spans('n1', '7')).toEqual([])
+    expect(history.keysAt('n9', eventAt(5000))).toEqual([])
   })
 })
 
-describe('the values that a body carries', () => {
-  it('are found wherever they stand, as themselves', () => {
-    expect([...knowing.keysInMessage({ type: 'gossip', news: { from: ['n1'], list: [[42], 7] } })]).toEqual([
+describe('keysInMessage', () => {
+  it('finds nested values but not substrings', () => {
+    expect([...history.keysInMessage({ type: 'gossip', data: { from: ['n1'], list: [[42], 7] } })]).toEqual([
       '42',
     ])
-    expect([...knowing.keysInMessage({ type: 'gossip', text: 'it is 42' })]).toEqual([])
+    expect([...history.keysInMessage({ type: 'gossip', text: 'it is 42' })]).toEqual([])
   })
 
-  it('are none of the numbers that belong to the protocol', () => {
-    expect([...knowing.keysInMessage({ type: '42', msg_id: 42 })]).toEqual([])
-    expect([...knowing.keysInMessage(undefined)]).toEqual([])
+  it('ignores headers', () => {
+    expect([...history.keysInMessage({ type: '42', msg_id: 42 })]).toEqual([])
+    expect([...history.keysInMessage(undefined)]).toEqual([])
   })
 })

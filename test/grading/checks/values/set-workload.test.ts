@@ -6,95 +6,87 @@ import {
   getWritesByValue,
 } from '../../../../lib/grading/checks/values/set-workload.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
-import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers, sendOnceProgram, storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, request, simulateProgram, workload } from '../../../support/run.ts'
 
-const lost = (main: ProgramMain, plan: Parameters<typeof simulateProgram>[1] = {}) =>
+const check = (main: ProgramMain, plan: Parameters<typeof simulateProgram>[1] = {}) =>
   checkNoLostValues(
     simulateProgram(main, { operations: [broadcast(100, 'n1', 42)], until: 1000, ...plan }),
     workload,
   )
 
-describe('nothing is lost', () => {
+describe("checkNoLostValues doesn't fail", () => {
   it('when every value reaches every node', () => {
-    expect(lost(sendOnceProgram)).toEqual({ kind: 'holds' })
+    expect(check(sendOnceProgram)).toEqual({ kind: 'holds' })
   })
 
-  it('when nobody acknowledged a value and nobody shows it', () => {
-    expect(lost((node) => node.on('read', () => ({ type: 'read_ok', messages: [] })))).toEqual({
-      kind: 'idle',
-      why: 'Not judged: no "broadcast" was acknowledged, and no "read" showed a value.',
-    })
+  it('when no value was acknowledged or stored', () => {
+    expect(check((node) => node.on('read', () => ({ type: 'read_ok', messages: [] }))).kind).toBe('idle')
   })
 
   it('when the node that lacks a value is down at the end', () => {
-    expect(lost(storeOnlyProgram, { faults: [{ kind: 'crash', node: 'n2', at: 50 }] })).toEqual({
+    expect(check(storeOnlyProgram, { faults: [{ kind: 'crash', node: 'n2', at: 50 }] })).toEqual({
       kind: 'holds',
     })
   })
 })
 
-describe('something is lost', () => {
+describe('checkNoLostValues fails', () => {
   it('when a node lacks an acknowledged value at the end', () => {
-    expect(expectFailure(lost(storeOnlyProgram))).toMatchObject({
-      at: 100,
-      message:
-        '42 was acknowledged by n1 at 100 ms and should be known to both nodes; at the end, 1 s, n2 does not know it.',
-    })
+    expect(check(storeOnlyProgram)).toMatchObject({ reason: 'value-missing', at: 100, value: 42 })
   })
 
-  it('when several nodes lack it, and they are named', () => {
-    const { message } = expectFailure(lost(storeOnlyProgram, { nodes: ['n1', 'n2', 'n3'] }))
-    expect(message).toContain('n2 and n3 do not know it.')
+  it('with every node that lacks the value', () => {
+    const finding = check(storeOnlyProgram, { nodes: ['n1', 'n2', 'n3'] })
+    expect(finding).toMatchObject({ actual: { nodes: ['n2', 'n3'] } })
   })
 
-  it('when a single node does not show it', () => {
-    const forgetful = (node: Node) => {
+  it('when the only node omits the value from reads', () => {
+    const main = (node: Node) => {
       storeOnlyProgram(node)
       node.on('read', () => ({ type: 'read_ok', messages: [] }))
     }
-    expect(expectFailure(lost(forgetful, { nodes: ['n1'] })).message).toBe(
-      '42 was acknowledged by n1 at 100 ms and its "read" should show it; at the end, 1 s, n1 does not know it.',
-    )
+    expect(check(main, { nodes: ['n1'] })).toMatchObject({ actual: { nodes: ['n1'] } })
   })
 
-  it('when a value was seen somewhere, though nobody acknowledged it', () => {
-    const silent = (node: Node) => {
+  it("when a stored but unacknowledged value doesn't spread", () => {
+    const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       node.on('broadcast', ({ message }) => void seen.add(message))
     }
-    expect(expectFailure(lost(silent)).message).toMatch(/^42 was seen at 100 ms and should be known/)
+    expect(check(main)).toMatchObject({ reason: 'unacked-value-missing', at: 100, value: 42 })
   })
 
-  it('when a value was seen, though its client was answered with an error', () => {
-    const refusing = (node: Node) => {
+  it("when a stored but rejected value doesn't spread", () => {
+    const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       node.on('broadcast', ({ message }) => {
         seen.add(message)
         throw node.error(11, 'try again')
       })
     }
-    expect(expectFailure(lost(refusing)).message).toMatch(/^42 was seen at 100 ms and should be known/)
+    expect(check(main)).toMatchObject({ reason: 'unacked-value-missing', at: 100, value: 42 })
   })
 
-  it('when a node came back with empty memory', () => {
+  it("when a restarted node doesn't catch up", () => {
     const plan: Parameters<typeof simulateProgram>[1] = {
       faults: [{ kind: 'crash', node: 'n2', at: 200, restartAt: 300 }],
     }
-    expect(expectFailure(lost(sendOnceProgram, plan)).message).toContain('n2 does not know it.')
+    expect(check(sendOnceProgram, plan)).toMatchObject({ actual: { nodes: ['n2'] } })
   })
 
-  it('and the message tells of the first value, and how many there are', () => {
+  it('with the first lost value and the total', () => {
     const operations = [broadcast(100, 'n1', 'a'), broadcast(200, 'n2', 'b'), broadcast(300, 'n1', 'c')]
-    const { message } = expectFailure(lost(storeOnlyProgram, { operations }))
-    expect(message).toMatch(/^"a" was acknowledged.* \(And 2 other values likewise\.\)$/)
+    expect(check(storeOnlyProgram, { operations })).toMatchObject({
+      value: 'a',
+      actual: { affectedValues: 3 },
+    })
   })
 })
 
-/** A node whose read shows `messages` from the moment a client says "go". */
-const showing = (messages: unknown[]) => (node: Node) => {
+/** Appends `messages` to its reads after a client sends "go". */
+const appendToReads = (messages: unknown[]) => (node: Node) => {
   const seen = installBroadcastHandlers(node)
   let extra: unknown[] = []
   node.on('go', () => {
@@ -104,43 +96,30 @@ const showing = (messages: unknown[]) => (node: Node) => {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen, ...extra] }))
 }
 
-describe('phantoms and duplicates:', () => {
-  const found = (messages: unknown[]) =>
+describe('checkNoPhantoms', () => {
+  const checkWithExtras = (messages: unknown[]) =>
     checkNoPhantoms(
-      simulateProgram(showing(messages), {
+      simulateProgram(appendToReads(messages), {
         nodes: ['n1'],
         operations: [broadcast(100, 'n1', 42), request(200, 'n1', 'go', 'c2')],
       }),
       workload,
     )
 
-  it('none, when each value in a list was broadcast and stands in it once', () => {
-    expect(found([])).toEqual({ kind: 'holds' })
+  it('passes when each value was broadcast and appears once', () => {
+    expect(checkWithExtras([])).toEqual({ kind: 'holds' })
   })
 
-  it('a value that stands in a list twice', () => {
-    expect(expectFailure(found([42]))).toMatchObject({
-      at: 200,
-      message:
-        'At 200 ms the list in n1\'s "read" answer holds 42 more than once. Each value belongs in it once.',
-    })
-  })
-
-  it('a value that nobody broadcast', () => {
-    expect(expectFailure(found([7]))).toMatchObject({
-      at: 200,
-      message: 'At 200 ms n1 says it knows 7, which nobody ever sent with "broadcast".',
-    })
-  })
-
-  it('a text for a number, with the number named', () => {
-    expect(expectFailure(found(['42'])).message).toBe(
-      'At 200 ms n1 says it knows "42", which nobody ever sent with "broadcast". 42 was: numbers and strings are different values.',
-    )
+  it.each([
+    [42, 'duplicate-value'],
+    [7, 'phantom-value'],
+    ['42', 'coerced-value'],
+  ])('reports an extra %j as %s', (value, reason) => {
+    expect(checkWithExtras([value])).toMatchObject({ reason, at: 200, value })
   })
 })
 
-describe('the twin', () => {
+describe('coerceToOtherType', () => {
   it.each<[string | number, string | number | undefined]>([
     [1, '1'],
     ['1', 1],
@@ -150,17 +129,17 @@ describe('the twin', () => {
     [' ', undefined],
     ['one', undefined],
     ['Infinity', undefined],
-  ])('of %j is %j', (value, twin) => {
-    expect(coerceToOtherType(value)).toBe(twin)
+  ])('converts %j to %j', (value, expected) => {
+    expect(coerceToOtherType(value)).toBe(expected)
   })
 })
 
-it('a value that two clients bring in keeps both requests', () => {
-  const ran = simulateProgram(sendOnceProgram, {
+it('getWritesByValue keeps both requests when two clients write the same value', () => {
+  const run = simulateProgram(sendOnceProgram, {
     operations: [broadcast(100, 'n1', 5, 'c1'), broadcast(100, 'n2', 5, 'c2')],
   })
   expect(
-    getWritesByValue(ran, workload)
+    getWritesByValue(run, workload)
       .get('5')
       ?.map(({ client }) => client),
   ).toEqual(['c1', 'c2'])

@@ -9,42 +9,42 @@ import {
   sumVector,
 } from '../../../../lib/grading/checks/versions/version-vector.ts'
 
-describe('a vector', () => {
-  it('covers what has no larger entry, itself included', () => {
+describe('a version vector', () => {
+  it('dominates any vector with no larger entry, including itself', () => {
     expect(dominates({ c1: 2, c2: 1 }, { c1: 1 })).toBe(true)
     expect(dominates({ c1: 2 }, { c1: 2 })).toBe(true)
     expect(dominates({ c1: 2 }, {})).toBe(true)
   })
 
-  it('does not cover what names another client, however large its own entries', () => {
+  it("doesn't dominate a concurrent vector", () => {
     expect(dominates({ c1: 9 }, { c2: 1 })).toBe(false)
     expect(dominates({ c2: 1 }, { c1: 9 })).toBe(false)
   })
 
-  it('is the same with a 0 as without', () => {
+  it('treats a missing entry as 0', () => {
     expect(areVectorsEqual({ c1: 1, c2: 0 }, { c1: 1 })).toBe(true)
     expect(areVectorsEqual({ c1: 1 }, { c1: 2 })).toBe(false)
   })
 
-  it('has no entries but its own', () => {
+  it('ignores inherited properties', () => {
     expect(dominates({}, { constructor: 1 })).toBe(false)
   })
 
-  it('is made of whole numbers', () => {
+  it('contains only non-negative integers', () => {
     expect([{}, { c1: 3 }].every(isVersionVector)).toBe(true)
     expect([null, [], 'c1', { c1: 1.5 }, { c1: -1 }, { c1: '1' }].some(isVersionVector)).toBe(false)
   })
 
-  it('is told in the order of clients', () => {
+  it('can be formatted in client order and summed', () => {
     expect(formatVector({ c2: 1, c1: 3 })).toBe('{c1:3, c2:1}')
     expect(sumVector({ c2: 1, c1: 3 })).toBe(4)
   })
 })
 
-describe('of several', () => {
+describe('a set of versions', () => {
   const versions = [{ c1: 1 }, { c2: 1 }, { c1: 1, c2: 1 }, { c1: 2 }, { c1: 2 }].map((vc) => ({ vc }))
 
-  it('the maximum has of each client the largest entry', () => {
+  it('merges to the element-wise maximum', () => {
     expect(mergeVectors(versions.map(({ vc }) => vc as { [client: string]: number }))).toEqual({
       c1: 2,
       c2: 1,
@@ -52,7 +52,7 @@ describe('of several', () => {
     expect(mergeVectors([])).toEqual({})
   })
 
-  it('those are maximal that no other one covers, equal ones all', () => {
+  it("keeps every version that isn't strictly dominated", () => {
     expect(findMaximalVersions(versions as { vc: { [client: string]: number } }[])).toEqual([
       { vc: { c1: 1, c2: 1 } },
       { vc: { c1: 2 } },

@@ -1,0 +1,39 @@
+import type { EventOf } from '../../../simulator/trace/event.ts'
+import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { formatNumber, formatValue, pluralize } from '../format.ts'
+import type { Run } from '../run.ts'
+import { type Step, step } from '../steps.ts'
+import { customEncodingNote, usesCustomEncoding } from './encoded-values.ts'
+import { describeArrival, findSendsTo } from './missing-values.ts'
+
+/** Explains the earliest of a value's late arrivals, since the later ones may only be its consequence. */
+export function explainLateValue(
+  run: Run,
+  write: Operation,
+  arrivals: EventOf<'learn'>[],
+  deadline: number,
+): Step[] {
+  const [learn] = arrivals.toSorted((a, b) => a.id - b.id)
+  if (learn === undefined) return [step.requested(write)]
+  const { node, value } = learn
+  const attempts = findSendsTo(run, value, node).filter(({ event }) => event.at < deadline)
+  const dropped = attempts.filter(({ deliveries }) => deliveries.length === 0).length
+  const heal = run.trace.events.findLast(
+    (event): event is EventOf<'heal'> =>
+      event.kind === 'heal' && event.at > write.invokedAt && event.at < deadline,
+  )
+  const arrival = describeArrival(run, learn)
+  const { link } = arrival
+  const summary =
+    attempts.length === 0
+      ? `No node had sent ${formatValue(value)} to ${node} yet.`
+      : `${formatNumber(dropped)} of ${pluralize(attempts.length, 'attempt')} to reach ${node} had been dropped.`
+  const text = `The deadline passed. ${usesCustomEncoding(run) ? customEncodingNote : summary}`
+  return [
+    step.requested(write, value),
+    ...attempts.slice(-1).map((last) => step.sent(last, value)),
+    ...(heal ? [step.fault(heal)] : []),
+    step.missing(deadline, text, { node: link?.from ?? node, link, value }),
+    arrival,
+  ]
+}
