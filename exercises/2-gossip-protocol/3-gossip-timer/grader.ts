@@ -7,12 +7,7 @@ import {
   type Mistake,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import {
-  noPhantomValuesCheck,
-  repliesCheck,
-  singleNodeScriptCheck,
-  validReadsCheck,
-} from '../../shared-checks.ts'
+import { noPhantomValuesCheck, repliesCheck, scriptCheck, validReadsCheck } from '../../shared-checks.ts'
 import { answers, contract, defaults, loss, withinMs } from './bounds.ts'
 import { onlyRounds } from './checks/only-rounds.ts'
 import { roundsAsAnswered } from './checks/round-answers.ts'
@@ -31,7 +26,7 @@ const clusters = everywhere.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
   repliesCheck(everywhere, answers),
-  singleNodeScriptCheck(script),
+  scriptCheck(script),
   validReadsCheck(everywhere, workload),
   {
     id: 'new-count',

@@ -4,7 +4,7 @@ import {
   noLostValuesCheck,
   noPhantomValuesCheck,
   repliesCheck,
-  singleNodeScriptCheck,
+  scriptCheck,
   validReadsCheck,
 } from '../../shared-checks.ts'
 import { answers, contract, gold, healWithinMs, knobFactor, relaxed, required } from './bounds.ts'
@@ -24,7 +24,7 @@ const clusters = everywhere.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
   repliesCheck(everywhere, answers),
-  singleNodeScriptCheck(script),
+  scriptCheck(script),
   validReadsCheck(['talk', 'few', 'knob'], workload),
   {
     id: 'stats',

@@ -1,5 +1,5 @@
 import type { Check, Grader, Mistake } from '#checks'
-import { repliesCheck, singleNodeScriptCheck } from '../../shared-checks.ts'
+import { repliesCheck, scriptCheck } from '../../shared-checks.ts'
 import { answers, contract, equalWithinMs, lagToleranceMs, report, requests } from './bounds.ts'
 import { writesTaken } from './checks/acknowledged-writes.ts'
 import { reportsAgree } from './checks/cost-reports.ts'
@@ -29,7 +29,7 @@ const clusters = everywhere.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
   repliesCheck(everywhere, answers),
-  singleNodeScriptCheck(script),
+  scriptCheck(script),
   {
     id: 'reads',
     name: 'Reads are true and change nothing',

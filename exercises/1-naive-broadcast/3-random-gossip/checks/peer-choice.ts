@@ -1,6 +1,4 @@
 import {
-  chiSquareCriticalValue,
-  chiSquareTail,
   type Finding,
   findGossipRounds,
   formatList,
@@ -10,10 +8,10 @@ import {
   type GossipRound,
   getSelectedPeers,
   holds,
-  pearsonChiSquare,
   pluralize,
   type Run,
 } from '#checks'
+import { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare } from '#statistics'
 
 /** Nothing is concluded from a row of choices that holds fewer for each of its cells. */
 const leastExpected = 2

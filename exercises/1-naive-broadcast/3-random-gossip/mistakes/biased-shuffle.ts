@@ -1,5 +1,11 @@
-import { chiSquareTail, type Mistake, pearsonChiSquare } from '#checks'
-import { biasedShuffleMistake, detectPositionBias, significanceLevel } from '#mistakes'
+import type { Mistake } from '#checks'
+import {
+  biasedShuffleMistake,
+  chiSquareTail,
+  detectPositionBias,
+  pearsonChiSquare,
+  significanceLevel,
+} from '#statistics'
 import { choicesByPlace, choicesByRound } from '../checks/peer-choice.ts'
 import { loadOf } from '../scenarios/load.ts'
 

@@ -1,4 +1,5 @@
-import { binomialBounds, chernoffBound, type Finding, holds, pluralize, type Run } from '#checks'
+import { type Finding, holds, pluralize, type Run } from '#checks'
+import { binomialBounds, chernoffBound } from '#statistics'
 import { computeReachDistribution } from '#theory'
 import type { Json } from '#trace'
 import { fanoutIn } from './fanout-in-force.ts'

@@ -1,14 +1,5 @@
-import {
-  chiSquareCriticalValue,
-  chiSquareTail,
-  type Finding,
-  formatList,
-  formatNumber,
-  holds,
-  pearsonChiSquare,
-  pluralize,
-  type Run,
-} from '#checks'
+import { type Finding, formatList, formatNumber, holds, pluralize, type Run } from '#checks'
+import { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare } from '#statistics'
 import { isRegular, sizeOf, wavesOf } from './waves.ts'
 
 /** Nothing is concluded about a node that should have chosen one of its peers fewer times than this. */

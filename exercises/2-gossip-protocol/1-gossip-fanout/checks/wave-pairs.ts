@@ -1,13 +1,5 @@
-import {
-  chiSquareCriticalValue,
-  chiSquareTail,
-  type Finding,
-  formatNumber,
-  holds,
-  pearsonChiSquare,
-  pluralize,
-  type Run,
-} from '#checks'
+import { type Finding, formatNumber, holds, pluralize, type Run } from '#checks'
+import { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare } from '#statistics'
 import { isRegular, sizeOf, wavesOf } from './waves.ts'
 
 /** Nothing is concluded from pairs of which any should have come up fewer times than this. */

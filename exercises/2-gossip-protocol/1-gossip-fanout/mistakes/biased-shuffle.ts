@@ -1,5 +1,5 @@
 import type { Mistake } from '#checks'
-import { biasedShuffleMistake, detectPositionBias } from '#mistakes'
+import { biasedShuffleMistake, detectPositionBias } from '#statistics'
 import { drawsOf } from '../checks/wave-draws.ts'
 import { candidatesOf, wavesOf } from '../checks/waves.ts'
 

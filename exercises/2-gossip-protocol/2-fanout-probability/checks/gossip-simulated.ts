@@ -1,4 +1,5 @@
-import { binomialBounds, chernoffBound, type Finding, holds, logGamma, pluralize, type Run } from '#checks'
+import { type Finding, holds, pluralize, type Run } from '#checks'
+import { binomialBounds, chernoffBound, lgamma } from '#statistics'
 import { solveInfectForever } from '#theory'
 import { type Asked, bodyText, type Simulation, simulationsIn } from './fanout-requests.ts'
 
@@ -190,7 +191,7 @@ export function simulatesAnew(run: Run): Finding {
 function chanceOfOneValue(trials: number, p: number, times: number): number {
   if (p <= 0 || p >= 1) return 1
   const k = Math.min(trials, Math.floor((trials + 1) * p))
-  const ways = logGamma(trials + 1) - logGamma(k + 1) - logGamma(trials - k + 1)
+  const ways = lgamma(trials + 1) - lgamma(k + 1) - lgamma(trials - k + 1)
   return Math.exp(ways + k * Math.log(p) + (trials - k) * Math.log1p(-p)) ** (times - 1)
 }
 

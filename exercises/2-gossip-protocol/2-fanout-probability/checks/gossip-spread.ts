@@ -1,4 +1,5 @@
-import { chernoffBound, type Finding, formatAllOf, formatNumber, holds, pluralize, type Run } from '#checks'
+import { type Finding, formatAllOf, formatNumber, holds, pluralize, type Run } from '#checks'
+import { chernoffBound } from '#statistics'
 import { fillBinomialPmf } from '#theory'
 import type { Asked, Simulation } from './fanout-requests.ts'
 import {

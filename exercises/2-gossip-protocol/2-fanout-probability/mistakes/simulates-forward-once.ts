@@ -1,4 +1,5 @@
-import { binomialBounds, formatNumber, type Mistake, pluralize } from '#checks'
+import { formatNumber, type Mistake, pluralize } from '#checks'
+import { binomialBounds } from '#statistics'
 import { computeReachDistribution, solveInfectAndDie, solveInfectForever } from '#theory'
 import type { Pool } from '../checks/gossip-simulated.ts'
 import { telling, textOf, unlikely } from '../checks/telling-trials.ts'

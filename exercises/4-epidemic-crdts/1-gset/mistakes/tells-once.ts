@@ -8,5 +8,5 @@ export const tellsOnce: Mistake = {
     'After an element was sent the replica takes it for told. What was sent into a partition or was lost on the way is not sent again.',
   fix: 'Send the whole set in every round. Telling somebody what he knows does no harm: a union is idempotent.',
   supersedes: ['no-timer'],
-  evidence: (run) => detectNoRetransmission(run, { inVain: true }),
+  evidence: (run) => detectNoRetransmission(run, { requireDrop: true }),
 }

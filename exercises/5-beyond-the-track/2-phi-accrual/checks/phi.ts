@@ -1,13 +1,5 @@
-import {
-  type Finding,
-  formatNumber,
-  formatTime,
-  formatValue,
-  gammaTail,
-  holds,
-  pluralize,
-  type Run,
-} from '#checks'
+import { type Finding, formatNumber, formatTime, formatValue, holds, pluralize, type Run } from '#checks'
+import { gammaTail } from '#statistics'
 import { fewestGaps, newsEveryMs, normalModel, tolerance } from '../bounds.ts'
 import { recordIn } from './heartbeats.ts'
 import { mean, type Reading, type Rules, replay, rightReplay, rightRules } from './replay.ts'

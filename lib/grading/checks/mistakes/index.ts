@@ -1,6 +1,5 @@
 // `#mistakes`, an entry point for exercises: mistake detectors that several tasks share.
 
-export { biasedShuffleMistake, detectPositionBias, significanceLevel } from './biased-shuffle.ts'
 export { detectDivisionByZero } from './division-by-zero.ts'
 export { detectEchoToSender } from './echo-to-sender.ts'
 export { detectEvictedPeers } from './evicted-peers.ts'

@@ -1,4 +1,4 @@
-import { logGamma } from './log-gamma.ts'
+import { lgamma } from 'mathjs/number'
 
 /** The relative tolerance for convergence. */
 const precision = 1e-15
@@ -15,7 +15,7 @@ export function gammaTail(a: number, x: number): number {
   if (!(a > 0) || !(x >= 0)) throw new RangeError(`Q(${a}, ${x}) is undefined: expected a > 0 and x ≥ 0`)
   if (x === 0) return 1
   if (x === Number.POSITIVE_INFINITY) return 0
-  const scale = Math.exp(a * Math.log(x) - x - logGamma(a))
+  const scale = Math.exp(a * Math.log(x) - x - lgamma(a))
   return x < a + 1 ? 1 - scale * lowerSeries(a, x) : scale * upperFraction(a, x)
 }
 

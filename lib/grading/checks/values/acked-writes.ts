@@ -40,7 +40,7 @@ export function checkAckedWritesVisible(run: Run, workload: SetWorkload): Findin
   if (missing === undefined)
     return writes.length > 0
       ? holds
-      : { kind: 'idle', why: 'Skipped: no acknowledged value was left to check.' }
+      : { kind: 'idle', why: 'Not checked: no acknowledged value was left to check.' }
   const { value, operation, visibleValues } = missing
   const { node, invokedAt, reply } = operation
   return fail({

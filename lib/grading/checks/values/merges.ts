@@ -67,7 +67,7 @@ export function checkNewCount(run: Run, workload: SetWorkload): Finding {
     ({ list, held, reportedNewCount }) => reportedNewCount !== countNewValues(list, held),
   )
   if (wrong === undefined)
-    return merges.length > 0 ? holds : { kind: 'idle', why: 'Skipped: no merge was acknowledged.' }
+    return merges.length > 0 ? holds : { kind: 'idle', why: 'Not checked: no merge was acknowledged.' }
   const { operation, node, at, list, held, reportedNewCount: actual } = wrong
   const expected = countNewValues(list, held)
   return fail({

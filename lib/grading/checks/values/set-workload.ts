@@ -90,7 +90,7 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
   }
   const [first] = lost
   if (!isCheckable) {
-    const why = `Skipped: no ${formatWriteTypes(workload)} was acknowledged, and no "${workload.read}" returned a value.`
+    const why = `Not checked: no ${formatWriteTypes(workload)} was acknowledged, and no "${workload.read}" returned a value.`
     return { kind: 'idle', why }
   }
   if (first === undefined) return holds

@@ -74,7 +74,7 @@ describe('the check for sampling without replacement', () => {
 
   it('rejects the same message sent to a peer twice', () => {
     const finding = withoutReplacement(simulateProgram(gossipTo(['n2', 'n3', 'n2']), basePlan))
-    expect(finding).toMatchObject({ reason: 'R_DUP', at: 500 })
+    expect(finding).toMatchObject({ kind: 'fails', at: 500 })
   })
 
   it('accepts two different messages to one peer', () => {
@@ -89,11 +89,11 @@ describe('the check for a fanout of 2 or 3', () => {
   })
 
   it('rejects four peers', () => {
-    expect(checkFanoutOf(gossipTo(['n2', 'n3', 'n4', 'n5']))).toMatchObject({ reason: 'R_MANY', at: 500 })
+    expect(checkFanoutOf(gossipTo(['n2', 'n3', 'n4', 'n5']))).toMatchObject({ kind: 'fails', at: 500 })
   })
 
   it('rejects one peer if another also needs the value', () => {
-    expect(checkFanoutOf(gossipTo(['n2']))).toMatchObject({ reason: 'R_FEW', at: 500 })
+    expect(checkFanoutOf(gossipTo(['n2']))).toMatchObject({ kind: 'fails', at: 500 })
   })
 
   it('rejects an empty message to one peer if another is missing a value', () => {

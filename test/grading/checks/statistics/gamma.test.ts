@@ -29,9 +29,9 @@ describe('Q(a, x)', () => {
 
   it('is continuous where the series gives way to the continued fraction', () => {
     for (const a of [0.5, 5, 287.5]) {
-      const [below, above] = [gammaTail(a, a + 1 - 1e-8), gammaTail(a, a + 1 + 1e-8)]
+      const [below, above] = [gammaTail(a, a + 1 - 1e-9), gammaTail(a, a + 1 + 1e-9)]
       expect(below).toBeGreaterThan(above)
-      expect(relativeError(below, above)).toBeLessThan(1e-7)
+      expect(relativeError(below, above)).toBeLessThan(1e-8)
     }
   })
 

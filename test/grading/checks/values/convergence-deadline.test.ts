@@ -109,7 +109,7 @@ describe('the neighbors-only check of task 1.3', () => {
   })
 
   it('rejects a message to the node itself', () => {
-    expect(checkSendTo('n1')).toMatchObject({ reason: 'R_SELF', at: 0 })
+    expect(checkSendTo('n1')).toMatchObject({ kind: 'fails', at: 0 })
   })
 
   it('rejects a message to a non-neighbor', () => {

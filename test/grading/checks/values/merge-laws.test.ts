@@ -135,7 +135,6 @@ describe('shrinking', () => {
   const check: Check = {
     id: 'laws',
     name: 'Merge laws',
-    required: true,
     scenarios: ['isolated'],
     evaluate: (run) => checkMergeLaws(run, mergeLaws),
   }

@@ -1,0 +1,10 @@
+// `#statistics`, an entry point for exercises. It's separate from `#checks` so that other graders don't load mathjs.
+
+export { lgamma } from 'mathjs/number'
+export { biasedShuffleMistake, detectPositionBias, significanceLevel } from '../mistakes/biased-shuffle.ts'
+export { binomialBounds } from './binomial-bounds.ts'
+export { chernoffBound } from './chernoff-bound.ts'
+export { chiSquareCriticalValue } from './chi-square-critical-value.ts'
+export { chiSquareTail } from './chi-square-tail.ts'
+export { gammaTail } from './gamma-tail.ts'
+export { pearsonChiSquare } from './pearson.ts'
