@@ -97,9 +97,13 @@ function findStalledLink(run: Run, value: Value, missing: string[]): StalledLink
     .filter((to) => !learned.has(to))
     .flatMap((to) => [...learned.keys()].map((from) => ({ run, value, from, to })))
     .filter(({ from, to }) => topology?.[to]?.includes(from) ?? true)
-  // Prefer a link that carried traffic, because a spanning tree leaves most links unused on purpose.
+  // Prefer a link that carried traffic in either direction, because a spanning tree leaves most links unused on purpose.
   const used = new Set(run.index.serverMessages.map(({ event }) => `${event.src} ${event.dest}`))
-  return links.find(({ from, to }) => used.has(`${from} ${to}`)) ?? links[0]
+  return (
+    links.find(({ from, to }) => used.has(`${from} ${to}`)) ??
+    links.find(({ from, to }) => used.has(`${to} ${from}`)) ??
+    links[0]
+  )
 }
 
 /** The plan's topology, unless the program ignores it and builds its own overlay. */

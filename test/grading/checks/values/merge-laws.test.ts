@@ -135,7 +135,7 @@ describe('shrinking', () => {
   const check: Check = {
     id: 'laws',
     name: 'Merge laws',
-    scenarios: ['isolated'],
+    scenarios: ['test'],
     evaluate: (run) => checkMergeLaws(run, mergeLaws),
   }
   const grader: Grader = {

@@ -76,6 +76,16 @@ describe('explainMissingValue explains', () => {
     ])
   })
 
+  it('an edge that only the receiver uses, rather than an unused edge', () => {
+    const main = (node: Node) => {
+      installBroadcastHandlers(node, (message) => {
+        if (node.id !== 'n2') node.send('n2', { type: 'broadcast', message })
+      })
+    }
+    const operations = [broadcast(100, 'n1', 42), broadcast(200, 'n3', 43)]
+    expect(explain(main, { nodes: ['n1', 'n2', 'n3'], operations })).toContain('110 missing n2 n2>n3')
+  })
+
   it('messages that omit the value', () => {
     const main = (node: Node) => {
       installBroadcastHandlers(node, () => node.send('n2', { type: 'note' }))
