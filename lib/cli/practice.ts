@@ -1,6 +1,6 @@
 import type { InterviewQuestion } from '../course/track/study/interview.ts'
-import { pluralize } from '../ui/text/text.ts'
 import { renderAnswer, renderQuestion } from '../ui/text/study/question-text.ts'
+import { pluralize } from '../ui/text/text.ts'
 import type { CliContext } from './context.ts'
 import { createLineReader } from './line-reader.ts'
 import { loadStudyStyle } from './study.ts'
@@ -20,13 +20,13 @@ export async function runPracticeSession(
       ...renderQuestion(question, style),
     )
     context.notify(
-      `\n${index === 0 ? 'Answer aloud or type here. ' : ''}Press Enter for the answer, or q to quit.`,
+      `\n${index === 0 ? 'Answer aloud or type here. ' : ''}Press Enter for the answer, or q and Enter to quit.`,
     )
     if (!(await shouldContinue())) break
     context.print(...renderAnswer(question, style), '')
     answered++
     if (answered === questions.length) break
-    context.notify('Press Enter for the next question, or q to quit.')
+    context.notify('Press Enter for the next question, or q and Enter to quit.')
     if (!(await shouldContinue())) break
   }
   context.notify(`Practiced ${answered} of ${pluralize(questions.length, 'question')}.`)

@@ -79,4 +79,6 @@ it.each([
   [['in', '--shard', '3/2'], 'no-shard'],
   [['in', '--task', '9.9'], 'unknown-task'],
   [['merge', 'in'], 'no-report'],
-])('class rejects %j with %s', (args, errorCode) => expectUsageError(['class', ...args], errorCode, cwd))
+])('class rejects %j with %s', async (args, errorCode) => {
+  await expectUsageError(['class', ...args], errorCode, cwd)
+})

@@ -60,7 +60,7 @@ describe('explore', () => {
     )
     const size = '--nodes 3 --values 1 --faults 1 --seconds 100'.split(' ')
     const { stdout } = await runWorkbench(['explore', '1.5', '--file', file, ...size, '--json'])
-    expect(JSON.parse(stdout)).toMatchObject({ found: null, finished: [expect.anything()] })
+    expect(JSON.parse(stdout)).toMatchObject({ found: null, finished: [{ faults: 0 }, { faults: 1 }] })
   })
 
   it('rejects an unsupported task and lists the supported ones', async () => {

@@ -161,5 +161,7 @@ describe('workbench fanout', () => {
     ['--nodes 10 --solve rounds --fanout 2 --rounds 3', 'rounds-given'],
     ['--nodes 10 --target 0.9 --solve nodes', /Allowed choices are fanout, rounds/],
     ['--nodes 9000000 --target 0.9 --rounds 20 --trials 10', 'too-many-nodes'],
-  ])('rejects "%s"', (args, error) => expectUsageError(`fanout ${args}`, error))
+  ])('rejects "%s"', async (args, error) => {
+    await expectUsageError(`fanout ${args}`, error)
+  })
 })

@@ -74,7 +74,7 @@ describe('workbench simulate', () => {
     expect(text).toMatch(/Table 3: pull, feedback, counter/)
     expect(text).toMatch(/s +paper +\.18 .*\n +\w+ +0\.1\d+/)
     expect(text).toMatch(/:\st_ave\./)
-    expect(text).toMatch(/0\.2032, 0\.0595, 0\.0198, 0\.0070, 0\.0025/)
+    expect(text).toMatch(/0\.2032,\s0\.0595,\s0\.0198,\s0\.0070,\s0\.0025/)
     expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
   })
 
@@ -102,5 +102,7 @@ describe('workbench simulate', () => {
     ['--nodes 1 --model blind-coin', 'rumor-alone'],
     ['--nodes 5 --trials 5', 'trials-without-tables'],
     ['--reproduce turing', /Allowed choices are demers/],
-  ])('rejects "%s"', (args, error) => expectUsageError(`simulate ${args}`, error))
+  ])('rejects "%s"', async (args, error) => {
+    await expectUsageError(`simulate ${args}`, error)
+  })
 })

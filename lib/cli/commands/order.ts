@@ -41,7 +41,7 @@ export async function run({ options, context }: Invocation): Promise<number> {
       answer === undefined ? '' : answer === getCausalOrder(question) ? 'Correct. ' : 'Incorrect. '
     print('', ...wrapIndented('', verdict + formatOrderAnswer(question, style.symbols), style.width))
     if (readLine === undefined) return 0
-    notify('\nPress Enter for the next question, or q to quit.')
+    notify('\nPress Enter for the next question, or q and Enter to quit.')
     if ((await readLine()) === undefined) return 0
   }
 }

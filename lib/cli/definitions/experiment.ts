@@ -5,7 +5,7 @@ export const experimentCommands: CliCommand[] = [
     name: 'fanout',
     summary: 'calculate the fanout a cluster needs',
     examples: {
-      'fanout --nodes 25 --target 0.99 --rounds 5': 'minimum fanout',
+      'fanout --nodes 25 --target 0.99 --rounds 5': 'as a table',
       'fanout --nodes 25 --target 0.99 --rounds 5 --json': 'as JSON',
       'fanout --guess 100': 'a quiz',
     },
