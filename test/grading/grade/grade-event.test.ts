@@ -3,12 +3,19 @@ import { loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
+import type { Finding } from '../../../lib/grading/checks/finding.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
-import type { Grader } from '../../../lib/grading/grade/grader.ts'
+import type { Check, Grader } from '../../../lib/grading/grade/grader.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
-import { createTestGrader, markShrunkFrom, runLargeScenario, runSmallScenario } from '../../support/grader.ts'
+import {
+  createTestGrader,
+  lostValuesCheck,
+  markShrunkFrom,
+  runLargeScenario,
+  runSmallScenario,
+} from '../../support/grader.ts'
 import { createInProcessSandbox } from '../../support/in-process-sandbox.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
 
@@ -80,7 +87,15 @@ describe('grading events', () => {
   })
 
   it('keeps the smallest run so far if shrinking is aborted', async () => {
-    const { sizes, failedCheck } = await gradeBuggyProgram(ringGrader, (nodes) => nodes < 6)
+    // Without steps to focus on, shrinking takes several rounds.
+    const check: Check = {
+      ...lostValuesCheck,
+      evaluate: (run) => ({ ...lostValuesCheck.evaluate(run), steps: [] }) as Finding,
+    }
+    const { sizes, failedCheck } = await gradeBuggyProgram(
+      { ...ringGrader, checks: [check] },
+      (nodes) => nodes < 6,
+    )
     expect(sizes).toHaveLength(2)
     expect(sizes[1]).toBeGreaterThan(2)
     expect(failedCheck).toMatchObject({ size: { nodes: sizes[1] }, shrunkFrom: { nodes: 6 } })

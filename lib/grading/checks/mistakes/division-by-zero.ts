@@ -1,3 +1,4 @@
+import { getHandlerLabel } from '../../../simulator/trace/event.ts'
 import { formatTime, formatType, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 
@@ -21,7 +22,7 @@ export function detectDivisionByZero(
     )
     if (hasDenominator) continue
     const context = `At ${formatTime(arrival.at)}, ${node} received ${formatType(report)} before its first "${by}".`
-    const handlerThrew = end.kind === 'threw' && end.node === node && end.while.includes(report)
+    const handlerThrew = end.kind === 'threw' && end.node === node && end.while === getHandlerLabel(report)
     if (handlerThrew && /NaN|Infinity|finite|not a number/i.test(end.error)) {
       return `${context} Its handler threw: ${end.error}.`
     }
