@@ -33,15 +33,19 @@ async function printDiagram(
   const network = buildNetworkView(trace)
   const explanation = buildExplanation(failed, network)
   const anchors = getDiagramAnchors(explanation)
-  const chart = trace.plan.chart && (await import('../ui/text/chart/chart.ts')).createRunChart(network, explanation)
+  const chart =
+    trace.plan.chart && (await import('../ui/text/chart/chart.ts')).createRunChart(network, explanation)
   const node = explanation.violation.node ?? ''
   const chartLines = chart && [
-    ...wrap(`At ${formatTime(explanation.violation.at)}, ${chart.summary(explanation.violation.at, node)}`, style.width),
+    ...wrap(
+      `At ${formatTime(explanation.violation.at)}, ${chart.summary(explanation.violation.at, node)}`,
+      style.width,
+    ),
     ...chart.render(trace.end.at, node, { ...style, height: diagramRows }),
   ]
   print(
     '',
-    style.paint('title', `Run ${runIdForPlan(report.task, trace.plan)}`),
+    style.paint('title', `The run ${runIdForPlan(report.task, trace.plan)}`),
     ...(chartLines ?? renderSpaceTime(trace, { ...style, anchors, maxEvents: diagramRows })),
   )
 }
