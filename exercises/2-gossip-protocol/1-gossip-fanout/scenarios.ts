@@ -1,10 +1,10 @@
-import type { ReplySchemas, Run, Scenario, ScriptStep } from '#checks'
+import type { ReplySchemas, Scenario, ScriptStep } from '#checks'
 import {
-  edgeCaseValues as awkward,
   broadcastRequest,
   broadcastStep,
   buildPeriodicPlan,
   edgeCaseScript,
+  edgeCaseValues,
   fullMeshTopology,
   nodeIds,
   pickRandom,
@@ -17,7 +17,7 @@ import {
 } from '#scenarios'
 import type { Contract, PlanDraft } from '#trace'
 import { singleNodeScenario } from '../../shared-scenarios.ts'
-import { sizeOf, wavesOf } from './checks/waves.ts'
+import { findWaves, getExpectedSize } from './checks/waves.ts'
 
 export const contract: Contract = {
   configure: { fanout: 'integer' },
@@ -26,36 +26,36 @@ export const contract: Contract = {
   gossip_stats: {},
 }
 
-export const answers: ReplySchemas = {
+export const replySchemas: ReplySchemas = {
   configure: { type: 'configure_ok', fields: [] },
   broadcast: { type: 'broadcast_ok', fields: [] },
   read: { type: 'read_ok', fields: ['messages'] },
   gossip_stats: { type: 'gossip_stats_ok', fields: ['received', 'forwarded', 'duplicates'] },
 }
 
-/** How long a node may keep a value before its wave leaves. */
-export const withinMs = 50
-/** The longest way through 25 nodes, with 20 ms and the longest wait at each, takes less. */
+/** The deadline for forwarding a new value. */
+export const maxDelayMs = 50
+/** Long enough for a value to pass through 25 nodes, with 20 ms of latency and the maximum delay at each. */
 const quietMs = 2000
 
-const noStats = { type: 'gossip_stats_ok', received: 0, forwarded: 0, duplicates: 0 }
+const zeroStats = { type: 'gossip_stats_ok', received: 0, forwarded: 0, duplicates: 0 }
 
 export const script: ScriptStep[] = [
   readStep([]),
-  { request: { type: 'gossip_stats' }, expect: noStats },
+  { request: { type: 'gossip_stats' }, expect: zeroStats },
   ...edgeCaseScript,
   { request: { type: 'configure', fanout: 3 }, expect: { type: 'configure_ok' } },
-  // The same value again changes nothing.
+  // Broadcasts are idempotent.
   broadcastStep(1),
   broadcastStep(7),
-  readStep([...awkward, 7]),
-  // There is nobody to send to, and what clients say is no gossip.
-  { request: { type: 'gossip_stats' }, expect: noStats },
-  { request: { type: 'gossip_stats' }, expect: noStats },
+  readStep([...edgeCaseValues, 7]),
+  // A single node has no peers, and client requests don't count as gossip.
+  { request: { type: 'gossip_stats' }, expect: zeroStats },
+  { request: { type: 'gossip_stats' }, expect: zeroStats },
 ]
 
-/** Requests to nodes that are all each other's peers, and when all is quiet every node is asked what it knows. */
-function wavePlan(size: number, requests: TimedRequest[]): PlanDraft {
+/** Runs `requests` on a full mesh, then reads every node's values and stats once traffic has stopped. */
+function buildPlan(size: number, requests: TimedRequest[]): PlanDraft {
   const nodes = nodeIds(size)
   const finalAt = Math.max(...requests.map(({ at }) => at)) + quietMs
   const final = nodes.flatMap((node): TimedRequest[] => [
@@ -75,18 +75,11 @@ function configure(at: number, node: string, fanout: number): TimedRequest {
   return { at, node, body: { type: 'configure', fanout } }
 }
 
-function hears(
-  run: Run,
-  isSo: (size: number, wave: { fanout: number; from: string | undefined }) => boolean,
-) {
-  return wavesOf(run).waves.some((wave) => isSo(sizeOf(run, wave), wave))
-}
-
-// A program that stops where there are too few peers has to have met enough of them first: hence this order.
+// `few-peers` comes first: diagnosing a crash on too few peers needs a run that starts with enough of them.
 export const scenarios: Scenario[] = [
   {
     name: 'few-peers',
-    title: 'Three nodes, told a fanout of 1, then 2, then 3, then 10: there are never more than two peers.',
+    title: 'Three nodes with fanout 1, 2, 3 and then 10, although each has only two peers.',
     seeds: 3,
     plan(random) {
       const nodes = nodeIds(3)
@@ -100,44 +93,47 @@ export const scenarios: Scenario[] = [
           ),
         { at: 2900 + 3000 * phase, node: pickRandom(random, nodes), body: { type: 'gossip_stats' } },
       ])
-      return wavePlan(3, requests)
+      return buildPlan(3, requests)
     },
     coverageGoals: [
       {
-        name: 'a node has fewer peers left to tell than its fanout says',
-        isMet: (run) => hears(run, (size, { fanout, from }) => size < fanout && from !== undefined),
+        name: 'a node has fewer eligible peers than its fanout',
+        isMet: (run) =>
+          findWaves(run).waves.some(
+            (wave) => getExpectedSize(run, wave) < wave.fanout && wave.from !== undefined,
+          ),
       },
     ],
   },
   singleNodeScenario(script, contract),
   {
     name: 'pair',
-    title: 'Two nodes and the default fanout: whoever is told has nobody left to tell.',
+    title: 'Two nodes with the default fanout: the receiver has no peer to forward to.',
     seeds: 1,
     plan(random) {
       const requests = randomBroadcasts(random, ['n1', 'n2'], { count: 4, from: 100, everyMs: 200 })
-      return wavePlan(2, requests)
+      return buildPlan(2, requests)
     },
   },
   {
     name: 'five-nodes',
-    title: 'Five nodes and the default fanout; many values, and some that are broadcast once more.',
+    title: 'Five nodes with the default fanout and many values, some of them broadcast twice.',
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(5)
-      const values = [...toShuffled(random, awkward), ...randomDistinctValues(random, 70)]
+      const values = [...toShuffled(random, edgeCaseValues), ...randomDistinctValues(random, 70)]
       const requests = values.map((message, index) =>
         broadcastRequest(100 + 100 * index, pickRandom(random, nodes), message),
       )
-      const again = values.slice(0, 20).flatMap((message, index) => [
-        // At the same moment at another node, or much later, when it has gone round.
+      const duplicates = values.slice(0, 20).flatMap((message, index) => [
+        // Alternates between a concurrent duplicate and one sent after the value has spread.
         broadcastRequest(100 + 100 * index + (index % 2) * 1500, pickRandom(random, nodes), message),
       ])
-      return wavePlan(5, [...requests, ...again])
+      return buildPlan(5, [...requests, ...duplicates])
     },
     coverageGoals: [
       {
-        name: 'a client broadcasts a value that the node knows',
+        name: 'a client broadcasts a value that the node already has',
         isMet: ({ index }) =>
           index.operations.some(({ request, node, sent }) => {
             const known = index.replicaState.get(JSON.stringify(request.message))?.learned.get(node)
@@ -148,22 +144,22 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'ten-nodes',
-    title: 'Ten nodes, each with a fanout of its own, which changes.',
+    title: 'Ten nodes, each with its own fanout, reconfigured halfway through.',
     seeds: 3,
     plan(random) {
       const nodes = nodeIds(10)
       const values = randomDistinctValues(random, 16)
-      const phase = (from: number, some: number[]) => [
+      const phase = (from: number, phaseValues: number[]) => [
         ...nodes.map((node) => configure(from, node, randInt(random, 1, 4))),
-        ...some.map((message, index) =>
+        ...phaseValues.map((message, index) =>
           broadcastRequest(from + 100 + 50 * index, pickRandom(random, nodes), message),
         ),
       ]
-      return wavePlan(10, [...phase(100, values.slice(0, 8)), ...phase(4000, values.slice(8))])
+      return buildPlan(10, [...phase(100, values.slice(0, 8)), ...phase(4000, values.slice(8))])
     },
     coverageGoals: [
       {
-        name: 'a node is told a value that it knows',
+        name: 'a node receives a duplicate',
         isMet: ({ index }) =>
           index.serverMessages.length >
           [...index.replicaState.values()].reduce((n, k) => n + k.learned.size, 0),
@@ -172,19 +168,19 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'many-waves',
-    title: 'Twenty-five nodes and the default fanout; two thousand values, each a wave of its own.',
+    title: 'Twenty-five nodes with the default fanout and 2,000 values.',
     seeds: 1,
     plan(random) {
       const nodes = nodeIds(25)
       const requests = randomBroadcasts(random, nodes, { count: 2000, from: 100, everyMs: 10 })
-      // Nobody is asked after every step here: it would cost more than the waves.
-      const { observe: _, ...plan } = wavePlan(25, requests)
+      // Observing node state after every event would cost more than the gossip itself.
+      const { observe: _, ...plan } = buildPlan(25, requests)
       return { ...plan, caps: { messages: 200_000, events: 800_000 } }
     },
     coverageGoals: [
       {
-        name: 'a wave dies out before it has reached everybody',
-        isMet: (run) => wavesOf(run).waves.length < 2000 * 25,
+        name: 'a value dies out before reaching every node',
+        isMet: (run) => findWaves(run).waves.length < 2000 * 25,
       },
     ],
   },

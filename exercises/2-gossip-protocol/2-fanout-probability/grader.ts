@@ -1,8 +1,8 @@
 import type { Check, Grader, Mistake } from '#checks'
-import { answersFanout } from './checks/fanout-answers.ts'
-import { calculatesEpidemic, calculatesIndependent } from './checks/fanout-calculated.ts'
-import { simulatesAnew, simulatesAsTheory } from './checks/gossip-simulated.ts'
-import { throwsAllTrials } from './checks/gossip-spread.ts'
+import { checkEpidemicFanouts, checkIndependentFanouts } from './checks/calculations.ts'
+import { checkReplyShapes } from './checks/reply-shapes.ts'
+import { checkResultsVary, checkSimulations } from './checks/simulations.ts'
+import { checkTrialCount } from './checks/trial-count.ts'
 import { countsFailedTrialsInAverage } from './mistakes/counts-failed-trials-in-average.ts'
 import { floatDrift } from './mistakes/float-drift.ts'
 import { nInsteadOfNMinus1 } from './mistakes/n-instead-of-n-minus-1.ts'
@@ -13,65 +13,65 @@ import { strictTarget } from './mistakes/strict-target.ts'
 import { contract, scenarios } from './scenarios.ts'
 
 /**
- * How often dice may be refused, in each of the twenty-eight comparisons that a grading makes: two for each of thirteen
- * questions, one for how the answers to the one that is asked often spread, and one for what all counts are multiples of.
+ * The probability that one statistical test rejects a correct program. Grading runs up to 28: two for each of 13
+ * parameter sets, one for the variance and one for a common divisor.
  */
-const falseAlarm = 2e-8
+const errorRate = 2e-8
 
-const everywhere = scenarios.map(({ name }) => name)
-const withoutEpidemic = everywhere.filter((name) => name !== 'epidemic')
+const allScenarios = scenarios.map(({ name }) => name)
+const withoutEpidemic = allScenarios.filter((name) => name !== 'epidemic')
 
 const checks: Check[] = [
   {
     id: 'answers',
     name: 'Every request gets its answer',
     scenarios: withoutEpidemic,
-    evaluate: (run) => answersFanout(run, 'independent'),
+    evaluate: (run) => checkReplyShapes(run, 'independent'),
   },
   {
     id: 'known',
     name: 'Known questions come out right',
     scenarios: ['known'],
-    evaluate: calculatesIndependent,
+    evaluate: checkIndependentFanouts,
   },
   {
     id: 'fanouts',
     name: 'The fanout is the smallest',
     scenarios: ['many'],
-    evaluate: calculatesIndependent,
+    evaluate: checkIndependentFanouts,
   },
   {
     id: 'edges',
     name: 'One node, and a target of 1',
     scenarios: ['edges'],
-    evaluate: calculatesIndependent,
+    evaluate: checkIndependentFanouts,
   },
   {
     id: 'close',
     name: 'A target met exactly is met',
     scenarios: ['close'],
-    evaluate: calculatesIndependent,
+    evaluate: checkIndependentFanouts,
   },
-  // First: the same dice again and again look like wrong ones.
+  // Runs before the comparison with theory, which would misreport a reused seed as a wrong model.
   {
     id: 'anew',
     name: 'Every simulation throws new dice',
     scenarios: ['simulations'],
-    evaluate: simulatesAnew,
+    evaluate: checkResultsVary,
   },
   {
     id: 'simulations',
     name: 'Simulations agree with the theory',
     scenarios: ['simulations'],
-    evaluate: (run) => simulatesAsTheory(run, falseAlarm),
+    evaluate: (run) => checkSimulations(run, errorRate),
   },
   {
     id: 'trials',
     name: 'All trials are made',
     scenarios: ['simulations'],
-    // It takes many answers to tell.
+    // Shrinking would reduce the sample size.
     shrinkable: false,
-    evaluate: (run) => throwsAllTrials(run, falseAlarm),
+    evaluate: (run) => checkTrialCount(run, errorRate),
   },
   {
     id: 'epidemic',
@@ -79,13 +79,12 @@ const checks: Check[] = [
     gold: true,
     scenarios: ['epidemic'],
     evaluate(run) {
-      const answered = answersFanout(run, 'epidemic')
-      return answered.kind === 'fails' ? answered : calculatesEpidemic(run)
+      const finding = checkReplyShapes(run, 'epidemic')
+      return finding.kind === 'fails' ? finding : checkEpidemicFanouts(run)
     },
   },
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   nInsteadOfNMinus1,
   offByOneK,

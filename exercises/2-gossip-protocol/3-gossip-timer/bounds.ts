@@ -4,14 +4,12 @@ import { solveInfectForever } from '#theory'
 import type { Contract } from '#trace'
 import { tolerance } from './checks/round-interval.ts'
 
-/** Until a client says otherwise. */
 export const defaults: GossipSettings = { fanout: 2, intervalMs: 200 }
 
-/** Of all messages between nodes, in the scenarios with loss. */
+/** The message loss rate in the lossy scenarios. */
 export const loss = 0.3
 
-/** The longest that a message takes, in milliseconds. */
-const latencyMs = 20
+const maxLatencyMs = 20
 
 export const contract: Contract = {
   ...periodicContract,
@@ -19,43 +17,43 @@ export const contract: Contract = {
   gossip_sync: { messages: 'values' },
 }
 
-export const answers: ReplySchemas = {
+export const replySchemas: ReplySchemas = {
   ...periodicReplySchemas,
   gossip_round: { type: 'gossip_round_ok', fields: ['peers_contacted', 'messages_sent'] },
 }
 
-/** How often a value may be late on a right program: some fifty values a grading make less than one in a million. */
-const falseAlarm = 1e-9
+/** The probability that a correct program delivers a value late. Over about 50 values, the total stays below 10⁻⁶. */
+const errorRate = 1e-9
 
 /**
- * Milliseconds in which a right program brings a value everywhere. Whoever knows it when a time of 1.1 intervals and
- * one latency begins makes a round in it, and the round arrives in it: so in each such time at least as many come to
- * know it as in a round of the synchronous model in which everybody pushes. In that model the value is everywhere
- * after `roundsUntil` rounds, but for one in 10⁹ cases.
+ * The time a correct program needs to deliver a value to every node. Within 1.1 intervals plus the latency, every
+ * informed node completes a round, so the synchronous push model gives an upper bound on the number of such periods.
+ * With `active: 1`, a single node must first pull the values from every peer and then push them to every peer.
  */
-export function withinMs(spread: { nodes: number; loss: number } | { nodes: number; active: 1 }): number {
-  const roundMs = defaults.intervalMs * (1 + tolerance) + latencyMs
+export function getDeadlineMs(
+  cluster: { nodes: number; loss: number } | { nodes: number; active: 1 },
+): number {
+  const roundMs = defaults.intervalMs * (1 + tolerance) + maxLatencyMs
   const rounds =
-    'active' in spread ? 2 * meetings(spread.nodes) : roundsUntil(spread.nodes, spread.loss, falseAlarm)
+    'active' in cluster
+      ? 2 * roundsToContactAllPeers(cluster.nodes)
+      : roundsToConverge(cluster.nodes, cluster.loss, errorRate)
   return Math.ceil(rounds * roundMs)
 }
 
-/** After how many rounds the chance that somebody is still without a value is at most `miss`. */
-export function roundsUntil(nodes: number, loss: number, miss: number): number {
+/** The number of rounds after which some node lacks a value with probability at most `miss`. */
+export function roundsToConverge(nodes: number, loss: number, miss: number): number {
   const fanout = Math.min(defaults.fanout, nodes - 1)
-  for (let most = 16; ; most *= 2) {
-    const rounds = solveInfectForever({ nodes, fanout, loss, crashed: 0 }, most).findIndex(
+  for (let maxRounds = 16; ; maxRounds *= 2) {
+    const rounds = solveInfectForever({ nodes, fanout, loss, crashed: 0 }, maxRounds).findIndex(
       ({ pMiss }) => pMiss <= miss,
     )
     if (rounds >= 0) return rounds
   }
 }
 
-/**
- * Rounds in which one node alone meets each of the others: it misses a given one for r rounds with chance
- * (1 − K/(N−1))^r. It hears of all values in so many, and spreads them in as many more.
- */
-function meetings(nodes: number): number {
+/** A node misses a given peer for r rounds with probability (1 − K/(N−1))^r. This takes the union bound over peers. */
+function roundsToContactAllPeers(nodes: number): number {
   const missOnce = 1 - defaults.fanout / (nodes - 1)
-  return Math.ceil(Math.log(falseAlarm / (nodes - 1)) / Math.log(missOnce))
+  return Math.ceil(Math.log(errorRate / (nodes - 1)) / Math.log(missOnce))
 }

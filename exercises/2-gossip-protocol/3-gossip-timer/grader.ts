@@ -8,11 +8,11 @@ import {
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { noPhantomValuesCheck, repliesCheck, scriptCheck, validReadsCheck } from '../../shared-checks.ts'
-import { answers, contract, defaults, loss, withinMs } from './bounds.ts'
-import { onlyRounds } from './checks/only-rounds.ts'
-import { roundsAsAnswered } from './checks/round-answers.ts'
-import { keepsRhythm } from './checks/round-interval.ts'
-import { newCountsAreRight } from './checks/sync-counts.ts'
+import { contract, defaults, getDeadlineMs, loss, replySchemas } from './bounds.ts'
+import { checkIdleTraffic } from './checks/idle-traffic.ts'
+import { checkRoundInterval } from './checks/round-interval.ts'
+import { checkRoundReplies } from './checks/round-replies.ts'
+import { checkNewCounts } from './checks/sync-counts.ts'
 import { awaitsEachPeer } from './mistakes/awaits-each-peer.ts'
 import { configureIgnoredByRunningTimer } from './mistakes/configure-ignored-by-running-timer.ts'
 import { newCountCountsAll } from './mistakes/new-count-counts-all.ts'
@@ -21,42 +21,42 @@ import { pushesOnlyNew } from './mistakes/pushes-only-new.ts'
 import { timerDriftPileup } from './mistakes/timer-drift-pileup.ts'
 import { scenarios, script } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'talk')
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = allScenarios.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, replySchemas),
   scriptCheck(script),
-  validReadsCheck(everywhere, workload),
+  validReadsCheck(allScenarios, workload),
   {
     id: 'new-count',
     name: 'new_count counts only what was new',
     needsExactTiming: true,
-    scenarios: everywhere,
-    evaluate: newCountsAreRight,
+    scenarios: allScenarios,
+    evaluate: checkNewCounts,
   },
   {
     id: 'idle',
     name: 'Without news, K requests a round',
     needsExactTiming: true,
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => onlyRounds(run, defaults, 'gossip_sync'),
+    evaluate: (run) => checkIdleTraffic(run, defaults, 'gossip_sync'),
   },
   {
     id: 'asked-rounds',
     name: 'A round that is asked for is made',
     needsExactTiming: true,
-    scenarios: everywhere,
-    evaluate: roundsAsAnswered,
+    scenarios: allScenarios,
+    evaluate: checkRoundReplies,
   },
   {
     id: 'rhythm',
     name: 'Rounds come each interval, ±10 %',
     needsExactTiming: true,
-    scenarios: everywhere.filter((name) => name !== 'one-active'),
+    scenarios: allScenarios.filter((name) => name !== 'one-active'),
     acceptsPartialRuns: true,
-    evaluate: (run) => keepsRhythm(run, defaults, 'gossip_sync'),
+    evaluate: (run) => checkRoundInterval(run, defaults, 'gossip_sync'),
   },
   {
     id: 'timer-alone',
@@ -64,7 +64,7 @@ const checks: Check[] = [
     scenarios: ['timer-alone'],
     evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
-      return checkAckedValuesAfterHeal(run, workload, withinMs({ nodes, loss: 0 }))
+      return checkAckedValuesAfterHeal(run, workload, getDeadlineMs({ nodes, loss: 0 }))
     },
   },
   {
@@ -73,8 +73,8 @@ const checks: Check[] = [
     scenarios: ['lossy-2', 'lossy-25'],
     evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
-      const known = checkConvergenceDeadline(run, workload, withinMs({ nodes, loss }))
-      return known.kind === 'fails' ? known : checkNoLostValues(run, workload)
+      const finding = checkConvergenceDeadline(run, workload, getDeadlineMs({ nodes, loss }))
+      return finding.kind === 'fails' ? finding : checkNoLostValues(run, workload)
     },
   },
   {
@@ -83,10 +83,10 @@ const checks: Check[] = [
     scenarios: ['late-join'],
     evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
-      return checkConvergenceDeadline(run, workload, withinMs({ nodes, loss: 0 }))
+      return checkConvergenceDeadline(run, workload, getDeadlineMs({ nodes, loss: 0 }))
     },
   },
-  noPhantomValuesCheck(clusters, workload),
+  noPhantomValuesCheck(clusterScenarios, workload),
   {
     id: 'pull',
     name: 'Who is never told learns by asking',
@@ -94,12 +94,11 @@ const checks: Check[] = [
     scenarios: ['one-active'],
     evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
-      return checkAckedValuesAfterHeal(run, workload, withinMs({ nodes, active: 1 }))
+      return checkAckedValuesAfterHeal(run, workload, getDeadlineMs({ nodes, active: 1 }))
     },
   },
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   noTimer,
   awaitsEachPeer,

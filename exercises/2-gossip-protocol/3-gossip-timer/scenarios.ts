@@ -24,25 +24,25 @@ import {
 } from '#scenarios'
 import type { Body, Fault, Plan, PlanDraft } from '#trace'
 import { messageLossGoal } from '../../shared-scenarios.ts'
-import { contract, loss, withinMs } from './bounds.ts'
+import { contract, getDeadlineMs, loss } from './bounds.ts'
 
-/** The largest honest run takes some 4,000 messages. */
+/** A correct program sends at most about 4,000 messages. */
 const caps = { messages: 15_000 }
 
-const syncTells = (newCount: number) => (answer: Body) => {
-  const { type, new_count, messages, ...rest } = answer
+const expectNewCount = (newCount: number) => (reply: Body) => {
+  const { type, new_count, messages, ...rest } = reply
   const [extra] = Object.keys(rest)
   if (type !== 'gossip_sync_ok') return 'expected a "gossip_sync_ok"'
   if (extra !== undefined) return `the field "${extra}" is not documented`
-  if (messages !== undefined && !Array.isArray(messages)) return '"messages" is no list'
+  if (messages !== undefined && !Array.isArray(messages)) return '"messages" is not an array'
   return new_count === newCount ? undefined : `expected new_count ${newCount}`
 }
 
 const sync = (messages: (number | string)[], newCount: number): ScriptStep => ({
   request: { type: 'gossip_sync', messages },
-  expect: syncTells(newCount),
+  expect: expectNewCount(newCount),
 })
-/** What it sent is judged by the run. */
+/** `checkRoundReplies` verifies the messages that the round sends. */
 const round = (peers: number): ScriptStep => ({
   request: { type: 'gossip_round' },
   expect: ({ peers_contacted }) =>
@@ -52,9 +52,9 @@ const configure = (fanout: number, intervalMs: number): ScriptStep => ({
   request: { type: 'configure', fanout, gossip_interval_ms: intervalMs },
   expect: { type: 'configure_ok' },
 })
-const known = [7, '7', '', 0, 8, 9, '__proto__', 10]
+const finalValues = [7, '7', '', 0, 8, 9, '__proto__', 10]
 
-/** With n1, which has two peers. All values come from here, so n1 knows neither more nor less. */
+/** Runs against n1, which has two peers. The script is the only source of values, so n1's state is predictable. */
 export const script: ScriptStep[] = [
   readStep([]),
   round(2),
@@ -71,11 +71,11 @@ export const script: ScriptStep[] = [
   configure(9, 200),
   round(2),
   broadcastStep(10),
-  readStep(known),
+  readStep(finalValues),
 ]
 
-const comesLater: CoverageGoal = {
-  name: 'a node starts when all values are known to the others',
+const lateJoinGoal: CoverageGoal = {
+  name: 'a node starts after the other nodes have every value',
   isMet({ trace, index }) {
     const restart = trace.events.find((event) => event.kind === 'start' && event.again)
     return [...index.replicaState.values()].every(({ learned }) =>
@@ -86,9 +86,9 @@ const comesLater: CoverageGoal = {
   },
 }
 
-/** Nobody could tell anybody: what spreads after that, spreads by itself. */
-const heldBack: CoverageGoal = {
-  name: 'when the cut ends every value is on one node alone',
+/** Eager forwarding failed, so only the timer can spread the values. */
+const isolatedValuesGoal: CoverageGoal = {
+  name: 'each value is on a single node when the partition heals',
   isMet(run: Run) {
     const healedAt = lastHealTime(findPartitions(run)) ?? 0
     return [...run.index.replicaState.values()].every(
@@ -97,15 +97,15 @@ const heldBack: CoverageGoal = {
   },
 }
 
-/** Values at random among these nodes, one in each tenth of a second or so. */
-function values(random: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
+/** Broadcasts to random nodes, about 150 ms apart. */
+function scheduleBroadcasts(random: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
   return randomDistinctValues(random, count).map((message, index) =>
     broadcastRequest(from + 150 * index + randInt(random, 0, 99), pickRandom(random, nodes), message),
   )
 }
 
-/** Rounds to be made at random nodes, one in each fifth of a second. */
-function rounds(random: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
+/** `gossip_round` requests to random nodes, about 200 ms apart. */
+function scheduleRounds(random: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
   return Array.from({ length: count }, (_, index) => ({
     at: from + 200 * index + randInt(random, 0, 199),
     node: pickRandom(random, nodes),
@@ -113,8 +113,7 @@ function rounds(random: Rng, nodes: string[], count: number, from: number): Time
   }))
 }
 
-/** Each node is cut off from all others. */
-function everyoneAlone(nodes: string[], from: number, to: number): Fault {
+function isolateAllNodes(nodes: string[], from: number, to: number): Fault {
   const links = nodes.flatMap((node) =>
     partitionOneWay(
       [node],
@@ -124,28 +123,36 @@ function everyoneAlone(nodes: string[], from: number, to: number): Fault {
   return { kind: 'partition', name: 'everybody alone', from, to, links }
 }
 
-type Story = { requests: TimedRequest[]; lastAt: number; settleMs: number; lingerMs?: number } & Partial<Plan>
+type PlanOptions = {
+  requests: TimedRequest[]
+  lastAt: number
+  settleMs: number
+  lingerMs?: number
+} & Partial<Plan>
 
-function planOf(nodes: string[], { requests, lastAt, settleMs, lingerMs = 2500, ...more }: Story): PlanDraft {
+function buildPlan(
+  nodes: string[],
+  { requests, lastAt, settleMs, lingerMs = 2500, ...planOverrides }: PlanOptions,
+): PlanDraft {
   const readAt = lastAt + settleMs + 20
   return buildPeriodicPlan(nodes, [...requests, ...readAllNodes(readAt, nodes)], {
     contract,
     caps,
     until: readAt + lingerMs,
-    ...more,
+    ...planOverrides,
   })
 }
 
-const lossy = (name: string, size: number, title: string): Scenario => ({
+const lossyScenario = (name: string, size: number, title: string): Scenario => ({
   name,
   title,
   seeds: 2,
   plan(random) {
     const nodes = nodeIds(size)
-    return planOf(nodes, {
-      requests: [...values(random, nodes, 5, 300), ...rounds(random, nodes, 12, 1000)],
+    return buildPlan(nodes, {
+      requests: [...scheduleBroadcasts(random, nodes, 5, 300), ...scheduleRounds(random, nodes, 12, 1000)],
       lastAt: 1000,
-      settleMs: withinMs({ nodes: size, loss }),
+      settleMs: getDeadlineMs({ nodes: size, loss }),
       loss,
     })
   },
@@ -155,76 +162,78 @@ const lossy = (name: string, size: number, title: string): Scenario => ({
 export const scenarios: Scenario[] = [
   {
     name: 'talk',
-    title: 'A client talks to one of three nodes.',
+    title: 'A client sends scripted requests to one of three nodes.',
     seeds: 1,
     plan() {
       const requests = script.map(({ request }) => ({ at: 0, node: 'n1', body: request }))
       const plan = buildPeriodicPlan(nodeIds(3), requests, {
-        ...{ contract, caps, until: 9000 },
+        contract,
+        caps,
+        until: 9000,
         latency: { kind: 'constant', ms: 10 },
       })
       return { ...plan, operations: plan.operations.map((operation) => ({ ...operation, client: 'c1' })) }
     },
   },
-  lossy('lossy-2', 2, 'Two nodes, also asked for rounds; three in ten messages between them are lost.'),
-  lossy(
-    'lossy-25',
-    25,
-    'Twenty-five nodes, also asked for rounds; three in ten messages between them are lost.',
-  ),
+  lossyScenario('lossy-2', 2, 'Two nodes with 30% message loss. Clients also request rounds.'),
+  lossyScenario('lossy-25', 25, 'Twenty-five nodes with 30% message loss. Clients also request rounds.'),
   {
     name: 'timer-alone',
-    title: 'Five nodes. While clients hand in values, every message between nodes is dropped, for a second.',
+    title: 'Five nodes, all isolated for one second while clients broadcast values.',
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(5)
-      return planOf(nodes, {
-        requests: values(random, nodes, 4, 350),
+      return buildPlan(nodes, {
+        requests: scheduleBroadcasts(random, nodes, 4, 350),
         lastAt: 1301,
-        settleMs: withinMs({ nodes: nodes.length, loss: 0 }),
-        faults: [everyoneAlone(nodes, 251, 1301)],
+        settleMs: getDeadlineMs({ nodes: nodes.length, loss: 0 }),
+        faults: [isolateAllNodes(nodes, 251, 1301)],
       })
     },
-    coverageGoals: [heldBack],
+    coverageGoals: [isolatedValuesGoal],
   },
   {
     name: 'late-join',
-    title: 'Nine nodes, of which one starts four seconds after the others and gets no value of its own.',
+    title: 'Nine nodes. One starts four seconds late and gets no values from clients.',
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(9)
       const [late = '', ...early] = toShuffled(random, nodes)
-      return planOf(nodes, {
-        requests: values(random, early, 4, 300),
+      return buildPlan(nodes, {
+        requests: scheduleBroadcasts(random, early, 4, 300),
         lastAt: 4500,
-        settleMs: withinMs({ nodes: nodes.length, loss: 0 }),
+        settleMs: getDeadlineMs({ nodes: nodes.length, loss: 0 }),
         faults: [{ kind: 'crash', node: late, at: 1, restartAt: 4500 }],
       })
     },
-    coverageGoals: [comesLater],
+    coverageGoals: [lateJoinGoal],
   },
   {
     name: 'reconfigured',
-    title: 'Six nodes that soon know all; then clients change fanouts and intervals, and ask for rounds.',
+    title: 'Six nodes converge. Then clients change fanouts and intervals, and request rounds.',
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(6)
       const [a = '', b = '', c = '', d = '', e = ''] = toShuffled(random, nodes)
-      const soon = () => randInt(random, 0, 199)
-      const ask = (at: number, node: string): TimedRequest => ({ at, node, body: { type: 'gossip_round' } })
-      return planOf(nodes, {
+      const jitter = () => randInt(random, 0, 199)
+      const roundRequest = (at: number, node: string): TimedRequest => ({
+        at,
+        node,
+        body: { type: 'gossip_round' },
+      })
+      return buildPlan(nodes, {
         requests: [
-          ...values(random, nodes, 2, 300),
+          ...scheduleBroadcasts(random, nodes, 2, 300),
           configureRequest(50, e, 2, 500),
-          ...[4100, 4700, 5300].map((at) => ask(at + soon(), a)),
-          configureRequest(4000 + soon(), b, 3, 100),
-          configureRequest(4000 + soon(), c, 1, 1000),
-          configureRequest(4000 + soon(), d, 2, 200),
-          configureRequest(4600 + soon(), d, 2, 200),
-          ask(6500 + soon(), c),
-          configureRequest(8000 + soon(), c, 3, 100),
-          configureRequest(8000 + soon(), b, 4, 700),
-          configureRequest(8000 + soon(), e, 9, 200),
+          ...[4100, 4700, 5300].map((at) => roundRequest(at + jitter(), a)),
+          configureRequest(4000 + jitter(), b, 3, 100),
+          configureRequest(4000 + jitter(), c, 1, 1000),
+          configureRequest(4000 + jitter(), d, 2, 200),
+          configureRequest(4600 + jitter(), d, 2, 200),
+          roundRequest(6500 + jitter(), c),
+          configureRequest(8000 + jitter(), c, 3, 100),
+          configureRequest(8000 + jitter(), b, 4, 700),
+          configureRequest(8000 + jitter(), e, 9, 200),
         ],
         lastAt: 8200,
         settleMs: 3000,
@@ -234,22 +243,22 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'one-active',
-    title: 'Five nodes, of which four are told to make a round a minute. Only the fifth goes on as before.',
+    title: 'Five nodes. Four are slowed to one round per minute, and the fifth keeps its interval.',
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(5)
-      const [, ...quiet] = toShuffled(random, nodes)
-      return planOf(nodes, {
+      const [, ...slowNodes] = toShuffled(random, nodes)
+      return buildPlan(nodes, {
         requests: [
-          ...quiet.map((node, index) => configureRequest(11 + index, node, 2, 60_000)),
-          ...values(random, quiet, 4, 350),
+          ...slowNodes.map((node, index) => configureRequest(11 + index, node, 2, 60_000)),
+          ...scheduleBroadcasts(random, slowNodes, 4, 350),
         ],
         lastAt: 1301,
-        settleMs: withinMs({ nodes: nodes.length, active: 1 }),
-        faults: [everyoneAlone(nodes, 251, 1301)],
+        settleMs: getDeadlineMs({ nodes: nodes.length, active: 1 }),
+        faults: [isolateAllNodes(nodes, 251, 1301)],
         lingerMs: 500,
       })
     },
-    coverageGoals: [heldBack],
+    coverageGoals: [isolatedValuesGoal],
   },
 ]

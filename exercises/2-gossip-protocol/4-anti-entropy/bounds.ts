@@ -2,8 +2,8 @@ import type { ReplySchemas } from '#checks'
 import { broadcastContract, broadcastReplySchemas } from '#scenarios'
 import type { Contract } from '#trace'
 
-const { topology: _map, ...valuesContract } = broadcastContract
-const { topology: _told, ...valuesAnswers } = broadcastReplySchemas
+const { topology: _topologyRequest, ...valuesContract } = broadcastContract
+const { topology: _topologyReply, ...valuesReplySchemas } = broadcastReplySchemas
 
 export const contract: Contract = {
   ...valuesContract,
@@ -11,25 +11,23 @@ export const contract: Contract = {
   digest_sync: { remote_digest: 'any', remote_messages: 'values|null' },
 }
 
-/** The answers to `digest_sync` are of two shapes; the talk looks at both. */
-export const answers: ReplySchemas = {
-  ...valuesAnswers,
+/** Omits `digest_sync`, whose two reply shapes are checked by the script. */
+export const replySchemas: ReplySchemas = {
+  ...valuesReplySchemas,
   digest: { type: 'digest_ok', fields: ['digest', 'count'] },
 }
 
-/** A node begins an exchange at least this often, in milliseconds. */
+/** The maximum time between the exchanges that a node initiates. */
 export const everyMs = 500
 
 /**
- * So long after the last value, or the heal, all nodes hold all. Exchanges in which both sides learn, one a node every
- * 500 ms with up to six messages of 20 ms one after another, have eight full rounds in it; ten nodes are then still
- * unequal less than once in 10⁷ times, even if each exchange sees only what was so at the round's beginning
- * (test/exercises/anti-entropy.test.ts simulates it).
+ * The convergence deadline after the last write or heal. It allows eight rounds of push-pull exchanges (500 ms plus up
+ * to six 20 ms messages each), after which ten nodes still differ with probability below 10⁻⁷. See grader.test.ts.
  */
-export const equalWithinMs = 5000
+export const convergenceDeadlineMs = 5000
 
-/** Bytes that a node may send a second while all hold the same, on average over `forMs`. */
-export const inSync = { perSecond: 2000, forMs: 10_000 }
+/** Each node's budget in bytes per second after convergence, averaged over `forMs`. */
+export const idleBudget = { perSecond: 2000, forMs: 10_000 }
 
-/** Gold: what a difference of three values may cost, as a share of the whole state. */
-export const differenceShare = 0.2
+/** For gold: the budget for repairing a three-value difference, as a fraction of the full state's size. */
+export const repairBudgetFraction = 0.2

@@ -1,12 +1,19 @@
 import { type Check, checkConvergenceAfterHeal, type Grader, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { noPhantomValuesCheck, repliesCheck, scriptCheck, validReadsCheck } from '../../shared-checks.ts'
-import { answers, contract, differenceShare, equalWithinMs, everyMs, inSync } from './bounds.ts'
-import { costsByDifference } from './checks/cost-by-difference.ts'
-import { digestsTellSets } from './checks/digests.ts'
-import { beginsOften } from './checks/exchange-pace.ts'
-import { learnsBothWays } from './checks/learns-both-ways.ts'
-import { cheapInSync, stateOnlyOnMismatch } from './checks/traffic-in-sync.ts'
+import {
+  contract,
+  convergenceDeadlineMs,
+  everyMs,
+  idleBudget,
+  repairBudgetFraction,
+  replySchemas,
+} from './bounds.ts'
+import { checkDigests } from './checks/digests.ts'
+import { checkExchangeInterval } from './checks/exchange-interval.ts'
+import { checkIdleBandwidth, checkNoRedundantTransfers } from './checks/idle-traffic.ts'
+import { checkPushPull } from './checks/push-pull.ts'
+import { checkRepairCost } from './checks/repair-cost.ts'
 import { alwaysFullState } from './mistakes/always-full-state.ts'
 import { ambiguousDigestEncoding } from './mistakes/ambiguous-digest-encoding.ts'
 import { asksAndNeverTells } from './mistakes/asks-and-never-tells.ts'
@@ -17,74 +24,73 @@ import { orderDependentDigest } from './mistakes/order-dependent-digest.ts'
 import { repeatChangesDigest } from './mistakes/repeat-changes-digest.ts'
 import { staleDigest } from './mistakes/stale-digest.ts'
 import { transferredCountsAll } from './mistakes/transferred-counts-all.ts'
-import { script } from './scenarios/talk.ts'
+import { script } from './scenarios/script.ts'
 import { scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = ['few', 'halves', 'many', 'three-differ']
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = ['few', 'halves', 'many', 'three-differ']
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
-  validReadsCheck(everywhere, workload),
+  repliesCheck(allScenarios, replySchemas),
+  validReadsCheck(allScenarios, workload),
   {
     id: 'digests',
     name: 'Equal digests mean equal sets',
     scenarios: ['digests', 'talk'],
-    evaluate: digestsTellSets,
+    evaluate: checkDigests,
   },
   scriptCheck(script),
-  // Before what comes of it: where nobody asks, nobody learns.
+  // Comes before the convergence check, because missing exchanges would be the root cause.
   {
     id: 'pace',
     name: 'An exchange begins every 500 ms',
     needsExactTiming: true,
-    scenarios: clusters,
-    evaluate: (run) => beginsOften(run, everyMs),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkExchangeInterval(run, everyMs),
   },
   {
     id: 'equal',
     name: 'After 5 s all nodes hold the same',
-    scenarios: clusters,
-    evaluate: (run) => checkConvergenceAfterHeal(run, workload, equalWithinMs),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkConvergenceAfterHeal(run, workload, convergenceDeadlineMs),
   },
   {
     id: 'digests-agree',
     name: 'In the end all digests agree',
-    scenarios: clusters,
-    evaluate: digestsTellSets,
+    scenarios: clusterScenarios,
+    evaluate: checkDigests,
   },
   {
     id: 'both-ways',
     needsExactTiming: true,
     name: 'Both sides learn in an exchange',
     scenarios: ['halves', 'many'],
-    evaluate: learnsBothWays,
+    evaluate: checkPushPull,
   },
   {
     id: 'full-state',
     name: 'Values travel only on a mismatch',
     scenarios: ['few', 'many'],
-    evaluate: (run) => stateOnlyOnMismatch(run, workload),
+    evaluate: (run) => checkNoRedundantTransfers(run, workload),
   },
   {
     id: 'in-sync',
     name: 'In sync, 2,000 bytes a second',
     scenarios: ['few', 'many'],
-    // With fewer values it would be a few bytes too many, and look like a trifle.
+    // A shrunk run would barely exceed the limit and understate the problem.
     shrinkable: false,
-    evaluate: (run) => cheapInSync(run, inSync),
+    evaluate: (run) => checkIdleBandwidth(run, idleBudget),
   },
-  noPhantomValuesCheck(clusters, workload),
+  noPhantomValuesCheck(clusterScenarios, workload),
   {
     id: 'difference',
     name: 'A small difference costs little',
     gold: true,
     scenarios: ['three-differ'],
-    evaluate: (run) => costsByDifference(run, differenceShare),
+    evaluate: (run) => checkRepairCost(run, repairBudgetFraction),
   },
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   orderDependentDigest,
   countAsDigest,

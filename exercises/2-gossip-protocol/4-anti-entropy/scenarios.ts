@@ -14,21 +14,21 @@ import {
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
-import type { Body, Fault, PlanDraft, PlannedOperation, Value } from '#trace'
+import type { Fault, PlanDraft, Value } from '#trace'
 import { divergenceGoal } from '../../shared-scenarios.ts'
-import { contract, equalWithinMs, inSync } from './bounds.ts'
-import { settledAfterMs } from './checks/traffic-in-sync.ts'
-import { script, talkers } from './scenarios/talk.ts'
+import { contract, convergenceDeadlineMs, idleBudget } from './bounds.ts'
+import { settledAfterMs } from './checks/idle-traffic.ts'
+import { script, scriptNodes } from './scenarios/script.ts'
 
-/** Room for programs that tell each of 2,000 values to everybody at once, and for bulky messages. */
+/** High enough for programs that eagerly send each of 2,000 values to every peer, or send large messages. */
 const caps = { messages: 60_000, events: 600_000, bytes: 64_000_000 }
-const plain = { contract, caps, observe: broadcastObserver }
+const basePlan = { contract, caps, observe: broadcastObserver }
 
 const oneToThirty = Array.from({ length: 30 }, (_, index) => index + 1)
 
 /**
- * Sets that careless digests take for each other, or the same set for two. Each goes to a node of its own. One that comes
- * in two orders comes in the first of them again, next to the others: then nothing but the order differs.
+ * Sets that expose weak digests, one per node. A set that appears in two orders also repeats in the first order, to
+ * show that the digest depends on the order and not on the node.
  */
 const sets: Value[][] = [
   [],
@@ -55,68 +55,57 @@ const sets: Value[][] = [
   [4, 7, 9],
   [1, 2, 3],
   ['__proto__', 'constructor'],
-  // Equal to who sorts without a comparison, so they stay in the order in which they came.
+  // The default sort() treats these as equal and keeps their insertion order.
   [1, '1'],
   ['1', 1],
   [1, '1'],
-  // One to who cuts numbers down to whole ones of 32 bits.
+  // These collide in hashes that truncate numbers to 32-bit integers.
   [1],
   [1.5],
   [2 ** 32 + 1],
   [-1],
-  // A sum of fractions rounds otherwise when the order is another.
+  // Floating-point sums depend on the order.
   oneToThirty,
   [...oneToThirty].reverse(),
   oneToThirty,
 ]
 
-/** Each value at one node, all of them in a tenth of a second, every node the same number. */
-function loaded(nodes: string[], values: Value[], from = 0): TimedRequest[] {
+/** Distributes the values round-robin across the nodes within 100 ms. */
+function distributeValues(nodes: string[], values: Value[], from = 0): TimedRequest[] {
   return values.map((message, index) =>
     broadcastRequest(from + 10 + (index % 90), nodes[index % nodes.length] ?? '', message),
   )
 }
 
-type Story = { requests: TimedRequest[]; until: number; faults?: Fault[] }
+type PlanOptions = { requests: TimedRequest[]; until: number; faults?: Fault[] }
 
-function planOf(nodes: string[], { requests, ...more }: Story): PlanDraft {
-  return buildPeriodicPlan(nodes, requests, { ...plain, ...more })
+function buildPlan(nodes: string[], { requests, ...planOverrides }: PlanOptions): PlanDraft {
+  return buildPeriodicPlan(nodes, requests, { ...basePlan, ...planOverrides })
 }
 
-/** Every node is asked for its digest, and for its values. */
-function inspected(at: number, nodes: string[]): TimedRequest[] {
+function readDigestsAndValues(at: number, nodes: string[]): TimedRequest[] {
   return [...nodes.map((node) => ({ at, node, body: { type: 'digest' } })), ...readAllNodes(at, nodes)]
 }
 
-/** One client makes these requests, one every hundredth of a second if it need not wait. */
-function inTurn(
-  requests: { body: Body; node: string; copies?: { [field: string]: string } }[],
-): PlannedOperation[] {
-  return requests.map(({ body, node, copies }, index) => ({
-    ...{ at: 10 * index, client: 'c1', node, body },
-    ...(copies === undefined ? {} : { copies }),
-  }))
-}
-
-/** Values that are texts of some length, so that telling them all costs much more than asking. */
-function longTexts(random: Rng, count: number, length: number): Value[] {
+/** Long values make a state transfer much more expensive than a digest. */
+function randomLongStrings(random: Rng, count: number, length: number): Value[] {
   return randomDistinctValues(random, count).map((value) => `value ${value} `.padEnd(length, '.'))
 }
 
-/** Until then nobody is told anything, and yet every node begins exchanges. */
-const toldAt = 1000
-const common = 2000
+/** Writes start late, to check that nodes initiate exchanges even with an empty state. */
+const firstWriteAt = 1000
+const sharedValueCount = 2000
 const settledMs = 6500
 
 export const scenarios: Scenario[] = [
   {
     name: 'talk',
-    title: 'Two nodes that are cut apart, and a client that talks to one, and then to the other.',
+    title: 'A client sends scripted requests to two partitioned nodes.',
     seeds: 1,
     plan() {
       const until = 20_000
-      const { node, other } = talkers
-      const apart: Fault = {
+      const { node, other } = scriptNodes
+      const partition: Fault = {
         kind: 'partition',
         name: 'apart',
         from: 0,
@@ -124,22 +113,28 @@ export const scenarios: Scenario[] = [
         links: partitionBetween([node], [other]),
       }
       const plan = buildPeriodicPlan([node, other], [], {
-        ...plain,
+        ...basePlan,
         until,
-        faults: [apart],
+        faults: [partition],
         latency: { kind: 'constant', ms: 10 },
       })
-      return { ...plan, operations: inTurn(script.map(({ request: body, ...line }) => ({ body, ...line }))) }
+      const operations = script.map(({ request, node, copies }, index) => ({
+        at: 10 * index,
+        client: 'c1',
+        node,
+        body: request,
+        ...(copies && { copies }),
+      }))
+      return { ...plan, operations }
     },
   },
   {
     name: 'digests',
-    title: 'Nodes that never hear from each other hold small sets, some of them equal.',
+    title: 'Isolated nodes store small sets, some of them equal.',
     seeds: 1,
     plan() {
       const nodes = nodeIds(sets.length)
-      // One cut for all of them: each is on a side of its own.
-      const alone: Fault = {
+      const isolation: Fault = {
         kind: 'partition',
         name: 'everybody alone',
         from: 0,
@@ -153,29 +148,29 @@ export const scenarios: Scenario[] = [
           { at: 100, node, body: { type: 'digest' } },
         ]
       })
-      return buildPeriodicPlan(nodes, requests, { ...plain, faults: [alone], until: 1000 })
+      return buildPeriodicPlan(nodes, requests, { ...basePlan, faults: [isolation], until: 1000 })
     },
   },
   {
     name: 'few',
-    title: 'Three nodes. After a second two of them get twenty long texts; then there is nothing new.',
+    title: 'Three nodes. After one second, two of them receive 20 long strings, and then writes stop.',
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(3)
-      const values = longTexts(random, 20, 200)
-      const equalBy = toldAt + 100 + equalWithinMs
-      return planOf(nodes, {
+      const values = randomLongStrings(random, 20, 200)
+      const convergedBy = firstWriteAt + 100 + convergenceDeadlineMs
+      return buildPlan(nodes, {
         requests: [
-          ...loaded(toShuffled(random, nodes).slice(1), values, toldAt),
-          ...inspected(equalBy + 100, nodes),
+          ...distributeValues(toShuffled(random, nodes).slice(1), values, firstWriteAt),
+          ...readDigestsAndValues(convergedBy + 100, nodes),
         ],
-        until: equalBy + settledAfterMs + inSync.forMs + 500,
+        until: convergedBy + settledAfterMs + idleBudget.forMs + 500,
       })
     },
   },
   {
     name: 'halves',
-    title: 'Ten nodes, cut in two for five seconds while both sides take values.',
+    title: 'Ten nodes, partitioned in half for five seconds while both sides accept writes.',
     seeds: 2,
     plan(random) {
       const nodes = nodeIds(10)
@@ -183,68 +178,69 @@ export const scenarios: Scenario[] = [
       const order = toShuffled(random, nodes)
       const sides = [order.slice(0, 5), order.slice(5)]
       const values = randomDistinctValues(random, 42)
-      const late = values
+      const lateWrites = values
         .slice(30)
         .map((message, index) =>
           broadcastRequest(from + 300 * index + 50, pickRandom(random, sides[index % 2] ?? nodes), message),
         )
       const to = from + 5000
-      return planOf(nodes, {
+      return buildPlan(nodes, {
         requests: [
-          ...loaded(nodes, values.slice(0, 30)),
-          ...late,
-          ...inspected(to + equalWithinMs + 100, nodes),
+          ...distributeValues(nodes, values.slice(0, 30)),
+          ...lateWrites,
+          ...readDigestsAndValues(to + convergenceDeadlineMs + 100, nodes),
         ],
         faults: [{ kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }],
-        until: to + equalWithinMs + 1000,
+        until: to + convergenceDeadlineMs + 1000,
       })
     },
     coverageGoals: [divergenceGoal],
   },
   {
     name: 'many',
-    title: 'Ten nodes that share 2,000 values. Long after, five of them are given three more.',
+    title: 'Ten nodes share 2,000 values. Much later, five of them receive three more.',
     seeds: 1,
     plan(random) {
       const nodes = nodeIds(10)
-      const values = randomDistinctValues(random, common + 3)
-      const newAt = settledMs + inSync.forMs
-      const late = toShuffled(random, nodes)
+      const values = randomDistinctValues(random, sharedValueCount + 3)
+      const lateWritesAt = settledMs + idleBudget.forMs
+      const lateWrites = toShuffled(random, nodes)
         .slice(0, 5)
-        .flatMap((node) => values.slice(common).map((message) => broadcastRequest(newAt, node, message)))
-      return planOf(nodes, {
+        .flatMap((node) =>
+          values.slice(sharedValueCount).map((message) => broadcastRequest(lateWritesAt, node, message)),
+        )
+      return buildPlan(nodes, {
         requests: [
-          ...loaded(nodes, values.slice(0, common)),
-          ...inspected(settledMs - 500, nodes),
-          ...late,
-          ...inspected(newAt + equalWithinMs + 100, nodes),
+          ...distributeValues(nodes, values.slice(0, sharedValueCount)),
+          ...readDigestsAndValues(settledMs - 500, nodes),
+          ...lateWrites,
+          ...readDigestsAndValues(lateWritesAt + convergenceDeadlineMs + 100, nodes),
         ],
-        until: newAt + equalWithinMs + 500,
+        until: lateWritesAt + convergenceDeadlineMs + 500,
       })
     },
   },
   {
     name: 'three-differ',
-    title: 'Two nodes that share 2,000 texts are cut apart; one gets two more, and the other one.',
+    title:
+      'Two nodes share 2,000 strings. During a partition, one receives two more and the other receives one.',
     seeds: 1,
     plan(random) {
       const nodes = nodeIds(2)
-      const values = longTexts(random, common + 3, 40)
-      const [one = '', other = ''] = toShuffled(random, nodes)
-      const [a = '', b = '', c = ''] = values.slice(common)
-      const cut = { from: 6000 + randInt(random, 0, 499), to: 9000 + randInt(random, 0, 499) }
-      return planOf(nodes, {
+      const values = randomLongStrings(random, sharedValueCount + 3, 40)
+      const [left = '', other = ''] = toShuffled(random, nodes)
+      const [a = '', b = '', c = ''] = values.slice(sharedValueCount)
+      const interval = { from: 6000 + randInt(random, 0, 499), to: 9000 + randInt(random, 0, 499) }
+      return buildPlan(nodes, {
         requests: [
-          ...loaded(nodes, values.slice(0, common)),
-          ...[
-            broadcastRequest(7000, one, a),
-            broadcastRequest(7300, one, b),
-            broadcastRequest(7600, other, c),
-          ],
-          ...inspected(cut.to + equalWithinMs + 100, nodes),
+          ...distributeValues(nodes, values.slice(0, sharedValueCount)),
+          broadcastRequest(7000, left, a),
+          broadcastRequest(7300, left, b),
+          broadcastRequest(7600, other, c),
+          ...readDigestsAndValues(interval.to + convergenceDeadlineMs + 100, nodes),
         ],
-        faults: [{ kind: 'partition', name: 'apart', ...cut, links: partitionInHalf(nodes) }],
-        until: cut.to + equalWithinMs + 500,
+        faults: [{ kind: 'partition', name: 'apart', ...interval, links: partitionInHalf(nodes) }],
+        until: interval.to + convergenceDeadlineMs + 500,
       })
     },
     coverageGoals: [divergenceGoal],

@@ -7,30 +7,30 @@ import {
   scriptCheck,
   validReadsCheck,
 } from '../../shared-checks.ts'
-import { answers, contract, gold, healWithinMs, knobFactor, relaxed, required } from './bounds.ts'
-import { knobTurns } from './checks/configured-traffic.ts'
-import { statsAgree } from './checks/gossip-stats.ts'
-import { fewMessages, spreadsFast } from './checks/load-cost.ts'
+import { contract, gold, healWithinMs, minTrafficFactor, relaxed, replySchemas, required } from './bounds.ts'
+import { checkTrafficIncrease } from './checks/configured-traffic.ts'
+import { checkStats } from './checks/gossip-stats.ts'
+import { checkLatency, checkMessagesPerOp } from './checks/load-cost.ts'
 import { floods } from './mistakes/floods.ts'
 import { givesUpOnPeers } from './mistakes/gives-up-on-peers.ts'
 import { ignoresConfigure } from './mistakes/ignores-configure.ts'
 import { lossyUnderPartition } from './mistakes/lossy-under-partition.ts'
 import { nanOnEmpty } from './mistakes/nan-on-empty.ts'
 import { tooLazy } from './mistakes/too-lazy.ts'
-import { glance, scenarios, script } from './scenarios.ts'
+import { buildComparisonPlan, scenarios, script } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'talk')
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = allScenarios.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, replySchemas),
   scriptCheck(script),
   validReadsCheck(['talk', 'few', 'knob'], workload),
   {
     id: 'stats',
     name: 'gossip_stats tells the truth',
     scenarios: ['few', 'cut-5', 'partitions', 'knob'],
-    evaluate: statsAgree,
+    evaluate: checkStats,
   },
   {
     id: 'messages',
@@ -38,14 +38,14 @@ const checks: Check[] = [
     scenarios: ['load'],
     shrinkable: false,
     acceptsPartialRuns: true,
-    evaluate: (run) => fewMessages(run, workload, required.perOp),
+    evaluate: (run) => checkMessagesPerOp(run, workload, required.perOp),
   },
   {
     id: 'latency',
     name: 'Median under 400 ms, all under 600',
     scenarios: ['load'],
     shrinkable: false,
-    evaluate: (run) => spreadsFast(run, workload, required),
+    evaluate: (run) => checkLatency(run, workload, required),
   },
   noLostValuesCheck(['few', 'load'], workload),
   {
@@ -59,22 +59,21 @@ const checks: Check[] = [
     name: 'configure sets the traffic',
     scenarios: ['knob'],
     shrinkable: false,
-    evaluate: (run) => knobTurns(run, knobFactor),
+    evaluate: (run) => checkTrafficIncrease(run, minTrafficFactor),
   },
-  noPhantomValuesCheck(clusters, workload),
+  noPhantomValuesCheck(clusterScenarios, workload),
   {
     id: 'gold',
     name: 'Under 5 messages a request',
     gold: true,
     scenarios: ['load'],
     evaluate(run) {
-      const few = fewMessages(run, workload, gold.perOp)
-      return few.kind === 'fails' ? few : spreadsFast(run, workload, gold)
+      const finding = checkMessagesPerOp(run, workload, gold.perOp)
+      return finding.kind === 'fails' ? finding : checkLatency(run, workload, gold)
     },
   },
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   nanOnEmpty,
   floods,
@@ -92,7 +91,7 @@ const grader: Grader = {
   checks,
   mistakes,
   references: {
-    plan: glance,
+    plan: buildComparisonPlan,
     programs: ['flood', 'tree', 'periodic', 'hybrid'],
     limits: [required, relaxed, gold],
   },

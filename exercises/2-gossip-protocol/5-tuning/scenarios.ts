@@ -29,17 +29,16 @@ import {
 import type { Fault, Plan, PlanDraft, Topology } from '#trace'
 import { messageLossGoal } from '../../shared-scenarios.ts'
 import { contract, fast, healWithinMs, slow } from './bounds.ts'
-import { evenLoad } from './checks/configured-traffic.ts'
-import { steadyLoad } from './scenarios/load.ts'
+import { findMeasurementWindow } from './checks/configured-traffic.ts'
+import { buildSteadyLoad } from './scenarios/load.ts'
 
-/** A flood whose messages are answered takes some 112,000 for the load. */
+/** Flooding with acks sends about 112,000 messages in the load scenario. */
 const caps = { messages: 130_000, events: 500_000, bytes: 80_000_000 }
-const plain = { contract, caps, latency: { kind: 'constant' as const, ms: 100 } }
+const basePlan = { contract, caps, latency: { kind: 'constant' as const, ms: 100 } }
 const perSecond = 100
-/** The load of the limits: from 1 s on, for twenty. */
-const loaded = { from: 1000, to: 21_000, perSecond }
-/** The load with partitions: long enough for three of them. */
-const cutLoad = { from: 1000, to: 13_000, perSecond }
+const benchmarkLoad = { from: 1000, to: 21_000, perSecond }
+/** Long enough for three partitions. */
+const partitionLoad = { from: 1000, to: 13_000, perSecond }
 
 const stats = (received: number, unique: number): ScriptStep => ({
   request: { type: 'gossip_stats' },
@@ -52,7 +51,7 @@ const stats = (received: number, unique: number): ScriptStep => ({
   },
 })
 
-/** With a node that has no peers: it sends nothing to anybody. */
+/** Runs against a single node, which sends no gossip. */
 export const script: ScriptStep[] = [
   readStep([]),
   stats(0, 0),
@@ -66,59 +65,59 @@ export const script: ScriptStep[] = [
   stats(3, 2),
 ]
 
-const everyStats = (at: number, nodes: readonly string[]) => readAllNodes(at, nodes, 'gossip_stats')
+const requestStats = (at: number, nodes: readonly string[]) => readAllNodes(at, nodes, 'gossip_stats')
 
-function planOf(
+function buildPlan(
   topology: Topology,
-  { requests, ...more }: { requests: TimedRequest[]; until: number } & Partial<Plan>,
+  { requests, ...planOverrides }: { requests: TimedRequest[]; until: number } & Partial<Plan>,
 ): PlanDraft {
-  return buildPeriodicPlan(Object.keys(topology), requests, { ...plain, topology, ...more })
+  return buildPeriodicPlan(Object.keys(topology), requests, { ...basePlan, topology, ...planOverrides })
 }
 
-/** The load without faults, and two seconds more. */
-function loadPlan(random: Rng, { from, to }: { from: number; to: number }): PlanDraft {
+/** A fault-free load, followed by two seconds for traffic to drain. */
+function buildLoadPlan(random: Rng, { from, to }: { from: number; to: number }): PlanDraft {
   const topology = gridTopology(5)
-  const requests = steadyLoad(random, Object.keys(topology), { from, to, perSecond })
-  return planOf(topology, { requests, until: to + 2000 })
+  const requests = buildSteadyLoad(random, Object.keys(topology), { from, to, perSecond })
+  return buildPlan(topology, { requests, until: to + 2000 })
 }
 
-/** Three seconds of the load: enough to set programs side by side. */
-export function glance(random: Rng): PlanDraft {
-  return loadPlan(random, { from: loaded.from, to: loaded.from + 3000 })
+/** A three-second load for comparing programs side by side. */
+export function buildComparisonPlan(random: Rng): PlanDraft {
+  return buildLoadPlan(random, { from: benchmarkLoad.from, to: benchmarkLoad.from + 3000 })
 }
 
-const turnedAt = 5000
+const reconfiguredAt = 5000
 
-/** One load in a hundred is too uneven to compare its halves, and would let any program pass. */
-function knobLoad(random: Rng, nodes: string[]): TimedRequest[] {
-  const load = steadyLoad(random, nodes, { from: 1000, to: 9000, perSecond })
-  return evenLoad(load, turnedAt) === undefined ? knobLoad(random, nodes) : load
+/** Retries the roughly 1% of loads whose halves are too uneven to compare, since any program would pass on them. */
+function buildBalancedLoad(random: Rng, nodes: string[]): TimedRequest[] {
+  const load = buildSteadyLoad(random, nodes, { from: 1000, to: 9000, perSecond })
+  return findMeasurementWindow(load, reconfiguredAt) === undefined ? buildBalancedLoad(random, nodes) : load
 }
 
-function cut(name: string, from: number, links: ReturnType<typeof partitionInHalf>): Fault {
+function createPartition(name: string, from: number, links: ReturnType<typeof partitionInHalf>): Fault {
   return { kind: 'partition', name, from, to: from + 3000, links }
 }
 
-const writesIntoCuts: CoverageGoal = {
-  name: 'in each cut a value is acknowledged that cannot be everywhere',
+const partitionedWritesGoal: CoverageGoal = {
+  name: 'a write is acknowledged during every partition',
   isMet(run: Run) {
-    const cuts = findPartitions(run)
-    const met = new Set(
+    const partitions = findPartitions(run)
+    const partitionsWithWrites = new Set(
       run.index.operations.flatMap(({ request, reply, invokedAt }) => {
-        const standing = activePartitionAt(cuts, invokedAt)
-        return request.type === 'broadcast' && reply !== undefined && standing !== undefined
-          ? [standing.name]
+        const active = activePartitionAt(partitions, invokedAt)
+        return request.type === 'broadcast' && reply !== undefined && active !== undefined
+          ? [active.name]
           : []
       }),
     )
-    return met.size === run.trace.plan.faults.length
+    return partitionsWithWrites.size === run.trace.plan.faults.length
   },
 }
 
 export const scenarios: Scenario[] = [
   {
     name: 'talk',
-    title: 'One node without peers, and a client that talks to it.',
+    title: 'A client sends scripted requests to a single node.',
     seeds: 1,
     plan() {
       const shared = { contract, observe: broadcastObserver }
@@ -127,22 +126,22 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'few',
-    title: 'Five nodes, all of them neighbours; twenty values, and many questions for statistics.',
+    title: 'Five fully connected nodes, 20 values and frequent stats requests.',
     seeds: 2,
     plan(random) {
       const topology = fullMeshTopology(5)
       const nodes = Object.keys(topology)
       const values = randomDistinctValues(random, 20)
-      return planOf(topology, {
+      return buildPlan(topology, {
         requests: [
-          ...everyStats(7, nodes),
+          ...requestStats(7, nodes),
           ...values.map((message, index) =>
             broadcastRequest(500 + 101 * index, pickRandom(random, nodes), message),
           ),
           ...Array.from({ length: 12 }, (_, index) =>
-            everyStats(600 + 203 * index + randInt(random, 0, 99), [pickRandom(random, nodes)]),
+            requestStats(600 + 203 * index + randInt(random, 0, 99), [pickRandom(random, nodes)]),
           ).flat(),
-          ...everyStats(8000, nodes),
+          ...requestStats(8000, nodes),
           ...readAllNodes(8000, nodes),
         ],
         until: 8500,
@@ -151,7 +150,7 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'cut-5',
-    title: 'Five nodes, cut in two for twelve seconds; in the last three both sides take values.',
+    title: 'Five nodes, partitioned for 12 seconds. Both sides accept writes during the last three.',
     seeds: 2,
     plan(random) {
       const topology = fullMeshTopology(5)
@@ -159,67 +158,67 @@ export const scenarios: Scenario[] = [
       const order = toShuffled(random, nodes)
       const sides = [order.slice(0, 2), order.slice(2)]
       const values = randomDistinctValues(random, 10)
-      // Long enough for whoever strikes off a peer that does not answer to strike off all on the other side.
+      // Long enough for a program that evicts unresponsive peers to evict the entire other side.
       const to = 13_000
-      return planOf(topology, {
+      return buildPlan(topology, {
         requests: [
           ...values.map((message, index) =>
             broadcastRequest(to - 3000 + 150 * index, pickRandom(random, sides[index % 2] ?? nodes), message),
           ),
-          ...everyStats(to + healWithinMs + 100, nodes),
+          ...requestStats(to + healWithinMs + 100, nodes),
           ...readAllNodes(to + healWithinMs + 100, nodes),
         ],
         faults: [{ kind: 'partition', name: 'two halves', from: 1000, to, links: partitionInHalf(order) }],
         until: to + healWithinMs + 1500,
       })
     },
-    coverageGoals: [writesIntoCuts],
+    coverageGoals: [partitionedWritesGoal],
   },
   {
     name: 'load',
-    title: 'Twenty-five nodes in a square grid, 100 ms apart; 100 requests a second for twenty seconds.',
+    title: 'Twenty-five nodes in a grid with 100 ms latency, at 100 requests/s for 20 seconds.',
     seeds: 1,
-    plan: (random) => loadPlan(random, loaded),
+    plan: (random) => buildLoadPlan(random, benchmarkLoad),
   },
   {
     name: 'partitions',
-    title: 'The same load for twelve seconds; three times something is cut off for three.',
+    title: 'The same load for 12 seconds, with three partitions of three seconds each.',
     seeds: 1,
     plan(random) {
       const topology = gridTopology(5)
       const nodes = Object.keys(topology)
-      const at = (ms: number) => ms + randInt(random, 0, 499)
-      const until = cutLoad.to + healWithinMs
-      return planOf(topology, {
+      const withJitter = (ms: number) => ms + randInt(random, 0, 499)
+      const until = partitionLoad.to + healWithinMs
+      return buildPlan(topology, {
         requests: [
-          ...steadyLoad(random, nodes, cutLoad),
-          ...everyStats(until + 100, nodes),
+          ...buildSteadyLoad(random, nodes, partitionLoad),
+          ...requestStats(until + 100, nodes),
           ...readAllNodes(until + 100, nodes),
         ],
         faults: [
-          cut('two halves', at(2000), partitionInHalf(toShuffled(random, nodes))),
-          cut('one alone', at(5600), isolateNode(nodes, pickRandom(random, nodes))),
-          cut('two others', at(9200), partitionInHalf(toShuffled(random, nodes))),
+          createPartition('two halves', withJitter(2000), partitionInHalf(toShuffled(random, nodes))),
+          createPartition('one alone', withJitter(5600), isolateNode(nodes, pickRandom(random, nodes))),
+          createPartition('two others', withJitter(9200), partitionInHalf(toShuffled(random, nodes))),
         ],
         until: until + 500,
       })
     },
-    coverageGoals: [writesIntoCuts],
+    coverageGoals: [partitionedWritesGoal],
   },
   {
     name: 'knob',
     title:
-      'The same load for eight seconds, a tenth of all messages lost; halfway all nodes are told to gossip more.',
+      'The same load for eight seconds with 10% message loss. Halfway through, all nodes are configured to gossip faster.',
     seeds: 1,
     plan(random) {
       const topology = gridTopology(5)
       const nodes = Object.keys(topology)
-      return planOf(topology, {
+      return buildPlan(topology, {
         requests: [
           ...nodes.map((node) => configureRequest(500, node, slow.fanout, slow.intervalMs)),
-          ...knobLoad(random, nodes),
-          ...nodes.map((node) => configureRequest(turnedAt, node, fast.fanout, fast.intervalMs)),
-          ...everyStats(9050, nodes),
+          ...buildBalancedLoad(random, nodes),
+          ...nodes.map((node) => configureRequest(reconfiguredAt, node, fast.fanout, fast.intervalMs)),
+          ...requestStats(9050, nodes),
         ],
         loss: 0.1,
         until: 9500,

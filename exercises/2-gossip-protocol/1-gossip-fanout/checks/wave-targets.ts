@@ -1,128 +1,119 @@
 import {
   type Finding,
+  fail,
   formatList,
-  formatTime,
   formatType,
   formatValue,
   holds,
+  pluralize,
   type Run,
   runEndTime,
+  type Step,
+  step,
 } from '#checks'
 import type { SentMessage } from '#trace'
-import { candidatesOf, sizeOf, type Wave, wavesOf } from './waves.ts'
+import {
+  describeReceipt,
+  findWaves,
+  getCandidates,
+  getExpectedSize,
+  getGossipValue,
+  type Wave,
+} from './waves.ts'
 
-/** Timers are exact; this is for a program that counts in whole milliseconds from a time that is none. */
+/** Allows for programs that round fractional times to whole milliseconds. */
 const slackMs = 1
 
 /**
- * Every node forwards every value once: within `withinMs` of hearing it first, to as many different peers as the
- * fanout says (to all candidates, if there are fewer), never to itself, never to the one it heard it from, and never
- * again. A run that was cut off is judged by what was sent too much.
+ * A node must forward each new value once, within `withinMs`, to `fanout` distinct peers other than the source (or to
+ * all of them, if there are fewer). Missing sends are ignored if the run was stopped early.
  */
-export function wavesGoOnce(run: Run, withinMs: number): Finding {
-  const { waves, unheard } = wavesOf(run)
+export function checkWaves(run: Run, maxDelayMs: number): Finding {
+  const { waves, phantoms } = findWaves(run)
   for (const wave of waves) {
-    const wrong = wrongIn(run, wave, withinMs)
-    if (wrong === undefined) continue
-    return {
-      kind: 'fails',
-      at: wrong.at,
-      message: `${heardText(wave)} ${expectedText(run, wave)} ${wrong.text}`,
-      chain: chainOf(run, wave),
-    }
+    const finding = checkWave(run, wave, maxDelayMs)
+    if (finding.kind === 'fails') return finding
   }
-  const [invented] = unheard
-  if (invented === undefined) return holds
-  const { src, dest, at, body } = invented.event
-  return {
-    kind: 'fails',
-    at,
-    message: `At ${formatTime(at)} ${src} sent ${dest} a "gossip" with ${formatValue(body.message)}, which it had not heard from anybody.`,
-  }
-}
-
-type Wrong = { at: number; text: string }
-
-function wrongIn(run: Run, wave: Wave, withinMs: number): Wrong | undefined {
-  const { node, from, heard, sends } = wave
-  const size = sizeOf(run, wave)
-  const due = heard.at + withinMs
-  const dests = new Map<string, number>()
-  for (const [index, { event }] of sends.entries()) {
-    const { dest, at } = event
-    const before = dests.get(dest)
-    dests.set(dest, at)
-    if (dest === node) return { at, text: `At ${formatTime(at)} it sent it to itself.` }
-    if (dest === from) return { at, text: `At ${formatTime(at)} it sent it back to ${from}.` }
-    if (before !== undefined) {
-      const when =
-        before === at ? `at ${formatTime(at)}` : `at ${formatTime(before)} and at ${formatTime(at)}`
-      return { at, text: `It sent it to ${dest} twice, ${when}.` }
-    }
-    if (index >= size) return { at, text: `It sent it to ${formatList(allOf(sends), 8)}.` }
-    if (at > due + slackMs) return { at, text: `It sent it to ${dest} only at ${formatTime(at)}.` }
-  }
-  const isWhole = run.trace.end.kind === 'finished' && runEndTime(run) > due + slackMs
-  if (sends.length === size || !isWhole) return undefined
-  const sent = sends.length === 0 ? 'nobody' : `${formatList(allOf(sends))} alone`
-  return { at: due, text: `It sent it to ${sent}.` }
-}
-
-function allOf(sends: Wave['sends']): string[] {
-  return sends.map(({ event }) => event.dest)
-}
-
-function heardText({ node, value, from, heard }: Wave): string {
-  return `At ${formatTime(heard.at)} ${node} heard ${formatValue(value)} for the first time, from ${from ?? `client ${heard.src}`}.`
-}
-
-function expectedText(run: Run, wave: Wave): string {
-  const candidates = candidatesOf(run, wave)
-  const { fanout, from } = wave
-  if (candidates.length === 0) return 'Nobody is left to tell.'
-  if (candidates.length <= fanout) {
-    const besides = from === undefined ? 'itself' : `itself and ${from}`
-    const all = candidates.length === 1 ? 'the only one there is' : 'all there are'
-    return `With a fanout of ${fanout} it should tell ${formatList(candidates, 8)}, ${all} besides ${besides}, once.`
-  }
-  const others = from === undefined ? 'of the others' : `of those that are neither itself nor ${from}`
-  return `With a fanout of ${fanout} it should tell ${fanout} ${others}, once${fanout === 1 ? '' : ' each'}.`
-}
-
-/** What went out, and on what occasion: to see a second wave for what it is. */
-function chainOf(run: Run, wave: Wave): string[] {
-  const { node, sends } = wave
-  if (sends.length === 0) return [`${node} sent no "gossip" with this value in the whole run.`]
-  const times = [...new Set(sends.map(({ event }) => event.at))]
-  return times.slice(0, 4).map((at) => {
-    const group = sends.filter(({ event }) => event.at === at)
-    const again = repetitionBefore(run, wave, group[0])
-    const why =
-      again === undefined ? '' : `, after ${again.src} had sent it once more at ${formatTime(again.at)}`
-    return `${node} sent it to ${formatList(allOf(group), 8)} at ${formatTime(at)}${why}.`
+  const [phantom] = phantoms
+  if (phantom === undefined) return holds
+  const value = getGossipValue(phantom)
+  return fail({
+    reason: 'phantom-gossip',
+    message: `${phantom.event.src} gossiped ${formatValue(value)}, a value it had never received.`,
+    value,
+    steps: [step.sent(phantom, value)],
   })
 }
 
-/** The message that made a node send, if it brought the value again; a timer may have rung in between. */
-function repetitionBefore({ trace, index }: Run, { heard, value }: Wave, sent: SentMessage | undefined) {
-  let cause = trace.events[sent?.event.cause ?? -1]
-  while (cause?.kind === 'timer') cause = trace.events[cause.cause ?? -1]
-  if (cause?.kind !== 'deliver' || cause.id === heard.id) return undefined
-  return index.sent[cause.message]?.event.body.message === value ? cause : undefined
+function checkWave(run: Run, wave: Wave, maxDelayMs: number): Finding {
+  const { node, from, value, receipt, sends } = wave
+  const size = getExpectedSize(run, wave)
+  const deadline = receipt.at + maxDelayMs
+  const failWith = (reason: string, problem: string, steps: (Step | undefined)[]) =>
+    fail({
+      reason,
+      message: `${node} sent ${formatValue(value)} ${problem}. ${describeExpectedWave(run, wave)}`,
+      value,
+      expected: size,
+      actual: sends.length,
+      steps: [describeReceipt(wave), ...steps],
+    })
+  const targets = sends.map(({ event }) => event.dest)
+  for (const [index, sent] of sends.entries()) {
+    const { dest, at } = sent.event
+    const failSend = (reason: string, problem: string, earlier?: SentMessage) =>
+      failWith(reason, problem, [
+        earlier && step.sent(earlier, value),
+        findDuplicateTrigger(run, wave, sent),
+        step.cause(step.sent(sent, value)),
+      ])
+    const firstToDest = sends[targets.indexOf(dest)]
+    if (dest === node) return failSend('sent-to-self', 'to itself')
+    if (dest === from) return failSend('echo-to-source', `back to ${from}`)
+    if (firstToDest !== sent) return failSend('duplicate-target', `to ${dest} twice`, firstToDest)
+    if (index >= size) return failSend('too-many-targets', `to ${formatList(targets, 8)}`, sends[index - 1])
+    if (at > deadline + slackMs) return failSend('late-forward', `after the ${maxDelayMs} ms limit`)
+  }
+  const isPastDeadline = run.trace.end.kind === 'finished' && runEndTime(run) > deadline + slackMs
+  if (sends.length === size || !isPastDeadline) return holds
+  return failWith('too-few-targets', sends.length === 0 ? 'to no peers' : `only to ${formatList(targets)}`, [
+    step.missing(deadline, `${node} had sent ${sends.length} of ${pluralize(size, 'forward')}.`, {
+      node,
+      value,
+    }),
+  ])
 }
 
-/** Nodes say nothing to each other but `gossip`, with one value in it; answers to it are free. */
-export function onlyGossip(run: Run): Finding {
-  const [first] = wavesOf(run).foreign
+function describeExpectedWave(run: Run, wave: Wave): string {
+  const candidates = getCandidates(run, wave)
+  const { fanout, from } = wave
+  if (candidates.length === 0) return 'It has no other peers, so it should send nothing.'
+  const exclusion = from === undefined ? '' : ` other than ${from}`
+  const targets =
+    candidates.length <= fanout ? formatList(candidates, 8) : `${pluralize(fanout, 'peer')}${exclusion}`
+  return `With fanout ${fanout}, it should forward the value once to ${targets}.`
+}
+
+/** Finds a repeat delivery of the value that triggered `sent`, directly or through timers. */
+function findDuplicateTrigger({ trace, index }: Run, wave: Wave, sent: SentMessage): Step | undefined {
+  const { node, receipt, value } = wave
+  let cause = trace.events[sent.event.cause ?? -1]
+  while (cause?.kind === 'timer') cause = trace.events[cause.cause ?? -1]
+  if (cause?.kind !== 'deliver' || cause.id === receipt.id) return undefined
+  if (index.sent[cause.message]?.event.body.message !== value) return undefined
+  return step.event(cause, `${node} received ${formatValue(value)} again, from ${cause.src}.`, value)
+}
+
+/** Apart from replies, nodes may send each other only `gossip` messages that carry a single value. */
+export function checkOnlyGossip(run: Run): Finding {
+  const [first] = findWaves(run).malformed
   if (first === undefined) return holds
-  const { src, dest, at, body } = first.event
-  const wrong =
-    body.type === 'gossip'
-      ? `without a value as its "message": ${formatValue(body)}`
-      : `: ${formatValue(body)}`
-  return {
-    kind: 'fails',
-    at,
-    message: `At ${formatTime(at)} ${src} sent ${dest} ${formatType(body.type)}${body.type === 'gossip' ? ' ' : ''}${wrong}. Nodes tell each other values by {"type":"gossip","message":…} and by nothing else.`,
-  }
+  const { src, body } = first.event
+  const isGossip = body.type === 'gossip'
+  return fail({
+    reason: isGossip ? 'malformed-gossip' : 'unexpected-message-type',
+    message: `${src} sent ${formatType(body.type)}${isGossip ? ` whose "message" isn't a single value` : ''}. Nodes may send each other only {"type":"gossip","message":…}.`,
+    actual: body,
+    steps: [step.sent(first)],
+  })
 }

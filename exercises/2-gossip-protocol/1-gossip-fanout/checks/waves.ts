@@ -1,86 +1,87 @@
-import { memoizePerRun, type Run } from '#checks'
-import { type EventOf, isClient, isForward, type SentMessage, type Value } from '#trace'
-import { fanoutIn } from './fanout-in-force.ts'
+import { formatValue, memoizePerRun, type Run, type Step, step } from '#checks'
+import { type EventOf, isClient, isForward, type Json, type SentMessage, type Value } from '#trace'
+import { createFanoutLookup } from './configured-fanout.ts'
 
-/** What a node owes a value that it heard for the first time, and what it sent of it. */
+/** A node's first receipt of a value, and the messages that it sent to forward that value. */
 export type Wave = {
   node: string
   value: Value
-  /** Who told it first; undefined when a client did. */
+  /** The source node, or undefined if a client sent the value. */
   from: string | undefined
-  heard: EventOf<'deliver'>
-  /** The fanout in force when it heard. */
+  receipt: EventOf<'deliver'>
+  /** The node's fanout at the time of receipt. */
   fanout: number
-  /** Every `gossip` with the value that the node ever sent, in order. */
   sends: SentMessage[]
 }
 
 export type Waves = {
-  /** In the order in which values were heard. */
+  /** In order of receipt. */
   waves: Wave[]
-  /** Forwards that were no `gossip` with a value as its message. */
-  foreign: SentMessage[]
-  /** Gossip with a value that its sender had not heard. */
-  unheard: SentMessage[]
+  /** Forwards that aren't well-formed `gossip` messages. */
+  malformed: SentMessage[]
+  /** Gossip carrying a value that the sender hadn't received. */
+  phantoms: SentMessage[]
 }
 
-/** The value in a message between nodes, if it is gossip. */
-export function gossipOf({ event: { body } }: SentMessage): Value | undefined {
-  const { message } = body
-  if (body.type !== 'gossip') return undefined
-  return typeof message === 'string' || typeof message === 'number' ? message : undefined
+export function getGossipValue({ event: { body } }: SentMessage): Value | undefined {
+  return body.type === 'gossip' && isValue(body.message) ? body.message : undefined
 }
 
-/** Every wave of a run: a node hears a value, in a client's `broadcast` or in another's `gossip`, and forwards it. */
-export const wavesOf = memoizePerRun((run): Waves => {
+export const findWaves = memoizePerRun((run): Waves => {
   const { trace, index } = run
-  const fanoutAt = fanoutIn(run)
-  const all: Waves = { waves: [], foreign: [], unheard: [] }
-  // By the value itself: a Map tells 1 from "1".
+  const fanoutAt = createFanoutLookup(run)
+  const result: Waves = { waves: [], malformed: [], phantoms: [] }
   const byNode = new Map<string, Map<Value, Wave>>(trace.plan.nodes.map((node) => [node, new Map()]))
   for (const event of trace.events) {
     if (event.kind === 'deliver') {
       const sent = index.sent[event.message]
-      const value = sent === undefined ? undefined : told(sent)
+      const value = sent === undefined ? undefined : getDeliveredValue(sent)
       const waves = byNode.get(event.dest)
       if (value === undefined || waves === undefined || waves.has(value)) continue
       const { dest: node, src } = event
       const from = isClient(src) ? undefined : src
-      const wave = { node, value, from, heard: event, fanout: fanoutAt(node, event.id), sends: [] }
+      const wave = { node, value, from, receipt: event, fanout: fanoutAt(node, event.id), sends: [] }
       waves.set(value, wave)
-      all.waves.push(wave)
+      result.waves.push(wave)
     } else if (event.kind === 'send' && !isClient(event.src) && !isClient(event.dest)) {
       const sent = index.sent[event.message]
       if (sent === undefined || !isForward(sent)) continue
-      const value = gossipOf(sent)
-      if (value === undefined) all.foreign.push(sent)
-      else (byNode.get(event.src)?.get(value)?.sends ?? all.unheard).push(sent)
+      const value = getGossipValue(sent)
+      if (value === undefined) result.malformed.push(sent)
+      else (byNode.get(event.src)?.get(value)?.sends ?? result.phantoms).push(sent)
     }
   }
-  return all
+  return result
 })
 
-/** What a message tells the node that gets it. */
-function told(sent: SentMessage): Value | undefined {
+function getDeliveredValue(sent: SentMessage): Value | undefined {
   const { src, body } = sent.event
-  if (!isClient(src)) return sent.isReply ? undefined : gossipOf(sent)
+  if (!isClient(src)) return sent.isReply ? undefined : getGossipValue(sent)
   return body.type === 'broadcast' ? (body.message as Value) : undefined
 }
 
-/** The peers that a wave may go to: all but the node itself and the one it heard the value from. */
-export function candidatesOf({ trace }: Run, { node, from }: Wave): string[] {
+export function describeReceipt({ node, value, receipt }: Wave): Step {
+  return step.event(receipt, `${node} first received ${formatValue(value)}, from ${receipt.src}.`, value)
+}
+
+/** The eligible targets: every node except the sender and its source. */
+export function getCandidates({ trace }: Run, { node, from }: Wave): string[] {
   return trace.plan.nodes.filter((other) => other !== node && other !== from)
 }
 
-/** How many different peers a wave goes to: the fanout, or all candidates if there are fewer. */
-export function sizeOf({ trace }: Run, { from, fanout }: Wave): number {
+/** The fanout, capped at the number of candidates. */
+export function getExpectedSize({ trace }: Run, { from, fanout }: Wave): number {
   return Math.min(fanout, trace.plan.nodes.length - (from === undefined ? 1 : 2))
 }
 
-/** Whether a wave went out as it should: to so many peers, all different, and each of them one that it may go to. */
-export function isRegular(run: Run, wave: Wave): boolean {
+/** Whether the wave went to the expected number of distinct, eligible peers. */
+export function isValidWave(run: Run, wave: Wave): boolean {
   const dests = new Set(wave.sends.map(({ event }) => event.dest))
-  const size = sizeOf(run, wave)
+  const size = getExpectedSize(run, wave)
   const isAllowed = !dests.has(wave.node) && (wave.from === undefined || !dests.has(wave.from))
   return isAllowed && dests.size === size && wave.sends.length === size
+}
+
+export function isValue(json: Json | undefined): json is Value {
+  return typeof json === 'string' || typeof json === 'number'
 }

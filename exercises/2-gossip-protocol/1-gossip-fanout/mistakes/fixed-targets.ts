@@ -1,44 +1,42 @@
 import { formatList, type Mistake, pluralize } from '#checks'
-import { byChance, ways } from '../checks/chance-of-draws.ts'
-import { sizeOf, type Wave, wavesOf } from '../checks/waves.ts'
+import { binomialCoefficient, significanceLevel } from '../checks/statistics.ts'
+import { findWaves, getExpectedSize, type Wave } from '../checks/waves.ts'
 
 export const fixedTargets: Mistake = {
   slug: 'fixed-targets',
-  title: 'The peers are drawn once and kept',
+  title: 'Fixed gossip targets',
   cause:
-    'The node draws its peers at the start, or when it is configured, and keeps to them. Who is in nobody’s choice hears nothing, whatever is broadcast.',
-  fix: 'Draw inside the function that forwards, for every value anew.',
-  /**
-   * Every node that had values from clients, and a choice, sent all of these to the same peers, from the first to the
-   * last. What it had from others it sent to the same, but for the one it had it from.
-   */
+    'The node samples its peers once, at startup or on "configure", and reuses them. A node that no peer selected never receives gossip.',
+  fix: 'Sample inside the forwarding function, once per value.',
+  /** Each node sent all client values to the same peers, and relayed gossip to those peers too, except the source. */
   evidence(run) {
     const { nodes } = run.trace.plan
     const byNode = new Map<string, Wave[]>(nodes.map((node) => [node, []]))
-    for (const wave of wavesOf(run).waves) byNode.get(wave.node)?.push(wave)
-    const kept: Kept[] = []
+    for (const wave of findWaves(run).waves) byNode.get(wave.node)?.push(wave)
+    const selections: FixedSelection[] = []
     for (const [node, waves] of byNode) {
       const [first, ...later] = waves.filter(({ from }) => from === undefined)
       if (first === undefined || later.length === 0) continue
-      const size = sizeOf(run, first)
+      const size = getExpectedSize(run, first)
       if (size >= nodes.length - 1) continue
       const targets = new Set(first.sends.map(({ event }) => event.dest))
-      if (targets.size !== size || !waves.every((wave) => keepsTo(targets, wave))) return undefined
-      const chance = ways(nodes.length - 1, size) ** -later.length
-      kept.push({ node, targets, times: later.length + 1, chance })
+      if (targets.size !== size || !waves.every((wave) => usesTargets(targets, wave))) return undefined
+      const probability = binomialCoefficient(nodes.length - 1, size) ** -later.length
+      selections.push({ node, targets, valueCount: later.length + 1, probability })
     }
-    const [most] = kept.toSorted((a, b) => a.chance - b.chance)
-    // Any node may be the one.
-    if (most === undefined || nodes.length * most.chance > byChance) return undefined
-    const { node, targets, times } = most
+    const [leastLikely] = selections.toSorted((a, b) => a.probability - b.probability)
+    // Bonferroni correction: any of the nodes could have produced the least likely result.
+    if (leastLikely === undefined || nodes.length * leastLikely.probability > significanceLevel)
+      return undefined
+    const { node, targets, valueCount } = leastLikely
     const others = nodes.filter((other) => other !== node && !targets.has(other))
-    return `${node} had ${pluralize(times, 'value')} from clients and sent every one of them to ${formatList([...targets])}; to ${formatList(others)} it sent none of them.`
+    return `${node} received ${pluralize(valueCount, 'value')} from clients and sent them all to ${formatList([...targets])}, never to ${formatList(others)}.`
   },
 }
 
-type Kept = { node: string; targets: Set<string>; times: number; chance: number }
+type FixedSelection = { node: string; targets: Set<string>; valueCount: number; probability: number }
 
-function keepsTo(targets: Set<string>, { from, sends }: Wave): boolean {
+function usesTargets(targets: Set<string>, { from, sends }: Wave): boolean {
   const dests = new Set(sends.map(({ event }) => event.dest))
   if (from !== undefined) return [...targets].every((target) => target === from || dests.has(target))
   return sends.length === targets.size && sends.every(({ event }) => targets.has(event.dest))

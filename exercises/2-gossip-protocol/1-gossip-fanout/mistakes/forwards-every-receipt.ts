@@ -1,47 +1,44 @@
 import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
 import { type EventOf, isClient } from '#trace'
-import { gossipOf, type Wave, wavesOf } from '../checks/waves.ts'
+import { findWaves, getGossipValue, type Wave } from '../checks/waves.ts'
 
 export const forwardsEveryReceipt: Mistake = {
   slug: 'forwards-every-receipt',
-  title: 'Every receipt starts a wave',
+  title: 'Missing deduplication',
   cause:
-    'The node forwards a value each time it comes, known or not. Every message then makes as many more as the fanout says, and their number grows without end.',
-  fix: 'Forward only when the value is new: if the node knows it already, count a duplicate and stop there.',
+    'The node forwards a value every time it arrives. Each message then causes `fanout` more, so traffic grows without bound.',
+  fix: 'Forward only new values. If the node already has the value, count a duplicate and stop.',
   supersedes: ['echoes-to-source'],
-  /**
-   * A value was forwarded whenever gossip brought it once more. That it left later, or again for another reason (an answer
-   * came, or a timer rang, or a client said it), is another mistake.
-   */
+  /** Every duplicate gossip directly triggered a forward. Resends on a reply, timer or client request don't count. */
   evidence(run) {
-    const repeats = repeatsOf(run)
-    const again = repeats.flatMap(({ wave, came }) => {
-      const sent = wave.sends.find(({ event }) => event.cause === came.id)
+    const duplicates = findDuplicateDeliveries(run)
+    const forwarded = duplicates.flatMap(({ wave, delivery }) => {
+      const sent = wave.sends.find(({ event }) => event.cause === delivery.id)
       return sent === undefined ? [] : [{ wave, at: sent.event.at }]
     })
-    const [first] = again
-    if (first === undefined || repeats.length - again.length > unfinished) return undefined
-    const { node, value, heard, sends } = first.wave
-    return `${node} heard ${formatValue(value)} at ${formatTime(heard.at)} and forwarded it, and at ${formatTime(first.at)}, when it came once more, forwarded it again: ${pluralize(sends.length, 'forward')} of this value in this run.`
+    const [first] = forwarded
+    if (first === undefined || duplicates.length - forwarded.length > maxUnforwarded) return undefined
+    const { node, value, receipt, sends } = first.wave
+    return `${node} forwarded ${formatValue(value)} after receiving it at ${formatTime(receipt.at)}, and again when a duplicate arrived at ${formatTime(first.at)}: ${pluralize(sends.length, 'forward')} in total.`
   },
 }
 
-/** Of all times that gossip brought a known value, it may have been forwarded so many fewer: a run may end in one. */
-const unfinished = 1
+/** The run may be stopped while a node is handling a duplicate. */
+const maxUnforwarded = 1
 
-/** Each time that gossip brought a value to a node that had heard it, and that had somebody else to tell. */
-function repeatsOf(run: Run): { wave: Wave; came: EventOf<'deliver'> }[] {
+/** Gossip deliveries of values that the receiver already had. With two nodes, there's no peer to forward them to. */
+function findDuplicateDeliveries(run: Run): { wave: Wave; delivery: EventOf<'deliver'> }[] {
   const { trace, index } = run
   if (trace.plan.nodes.length <= 2) return []
   const waves = new Map(
-    wavesOf(run).waves.map((wave) => [`${wave.node} ${JSON.stringify(wave.value)}`, wave]),
+    findWaves(run).waves.map((wave) => [`${wave.node} ${JSON.stringify(wave.value)}`, wave]),
   )
-  return trace.events.flatMap((came) => {
-    if (came.kind !== 'deliver' || isClient(came.src)) return []
-    const sent = index.sent[came.message]
-    const value = sent === undefined || sent.isReply ? undefined : gossipOf(sent)
-    const wave = waves.get(`${came.dest} ${JSON.stringify(value)}`)
-    const isRepeat = value !== undefined && wave !== undefined && wave.heard.id !== came.id
-    return isRepeat ? [{ wave, came }] : []
+  return trace.events.flatMap((delivery) => {
+    if (delivery.kind !== 'deliver' || isClient(delivery.src)) return []
+    const sent = index.sent[delivery.message]
+    const value = sent === undefined || sent.isReply ? undefined : getGossipValue(sent)
+    const wave = waves.get(`${delivery.dest} ${JSON.stringify(value)}`)
+    const isRepeat = value !== undefined && wave !== undefined && wave.receipt.id !== delivery.id
+    return isRepeat ? [{ wave, delivery }] : []
   })
 }

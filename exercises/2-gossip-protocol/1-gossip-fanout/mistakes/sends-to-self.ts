@@ -4,8 +4,7 @@ import { detectMessageToSelf } from '#mistakes'
 export const sendsToSelf: Mistake = {
   slug: 'sends-to-self',
   title: 'A node gossips to itself',
-  cause:
-    'The node is in the list that it draws from, so a part of its waves is spent on telling itself what it knows.',
-  fix: 'Draw from node.peers, which are all the others, and not from node.nodeIds.',
+  cause: 'The node samples from a list that includes its own ID, so some forwards are wasted.',
+  fix: 'Sample from node.peers, which excludes the node itself, instead of node.nodeIds.',
   evidence: detectMessageToSelf,
 }

@@ -1,50 +1,52 @@
-import type { Run } from '#checks'
+import { formatList, type Run, type Step, step, type Violation } from '#checks'
 import { type Body, type Operation, withoutIds } from '#trace'
-
-// The requests of the task that calculates fanouts.
 
 export type Calculation = { nodes: number; target: number; rounds: number }
 export type Simulation = { nodes: number; fanout: number; rounds: number; trials: number }
 
-/** A request, and what came back; the answer is undefined when none came. */
-export type Asked<Question> = { question: Question; operation: Operation; answer: Body | undefined }
+/** A request's parameters and the body of its reply, if it got one. */
+export type Query<Params> = { params: Params; operation: Operation; reply: Body | undefined }
 
 export type Model = 'independent' | 'epidemic'
 
-/** Without a `model` the independent one is meant. */
-export function isOf(request: Body, model: Model): boolean {
+export type Problem = Pick<Violation, 'reason' | 'message' | 'expected' | 'actual'>
+
+/** The default model is `independent`. */
+export function usesModel(request: Body, model: Model): boolean {
   return (request.model ?? 'independent') === model
 }
 
-/** The calculations of one model that a run asks for. */
-export function calculationsIn(run: Run, model: Model): Asked<Calculation>[] {
-  return asked(run, 'calc_fanout', (request) => {
+export function findCalculations(run: Run, model: Model): Query<Calculation>[] {
+  return findQueries(run, 'calc_fanout', (request) => {
     const { nodes, target_prob: target, rounds } = request
-    return isOf(request, model) ? ({ nodes, target, rounds } as Calculation) : undefined
+    return usesModel(request, model) ? ({ nodes, target, rounds } as Calculation) : undefined
   })
 }
 
-export function simulationsIn(run: Run): Asked<Simulation>[] {
-  return asked(run, 'simulate_gossip', (request) => request as unknown as Simulation)
+export function findSimulations(run: Run): Query<Simulation>[] {
+  return findQueries(run, 'simulate_gossip', (request) => request as unknown as Simulation)
 }
 
-function asked<Question>(
+function findQueries<Params>(
   { index }: Run,
   type: string,
-  read: (request: Body) => Question | undefined,
-): Asked<Question>[] {
+  parse: (request: Body) => Params | undefined,
+): Query<Params>[] {
   return index.operations.flatMap((operation) => {
     const { request, reply } = operation
-    const question = request.type === type ? read(request) : undefined
-    return question === undefined ? [] : [{ question, operation, answer: reply?.body }]
+    const params = request.type === type ? parse(request) : undefined
+    return params === undefined ? [] : [{ params, operation, reply: reply?.body }]
   })
 }
 
-/** A request or an answer in words: calc_fanout with nodes 25, target_prob 0.99 and rounds 5. */
-export function bodyText(body: Body): string {
+/** For example, "calc_fanout with nodes 25, target_prob 0.99 and rounds 5". */
+export function describeBody(body: Body): string {
   const { type, ...fields } = withoutIds(body)
   const parts = Object.entries(fields).map(([name, value]) => `${name} ${JSON.stringify(value)}`)
-  if (parts.length === 0) return type
-  const last = parts.at(-1)
-  return `${type} with ${parts.length === 1 ? last : `${parts.slice(0, -1).join(', ')} and ${last}`}`
+  return parts.length === 0 ? type : `${type} with ${formatList(parts, parts.length)}`
+}
+
+export function describeOperation(operation: Operation, notes: string[] = []): Step[] {
+  const reply = step.replied(operation)
+  return [step.requested(operation), reply, ...notes.map((note) => step.note(reply.at, note))]
 }

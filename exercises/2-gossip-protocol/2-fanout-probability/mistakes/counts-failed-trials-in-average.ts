@@ -1,37 +1,38 @@
 import { formatNumber, type Mistake, pluralize } from '#checks'
-import { deliveredIn, isPlausibleMean, type Pool } from '../checks/gossip-simulated.ts'
-import { telling, textOf, unlikely } from '../checks/telling-trials.ts'
+import { countSuccesses, isPlausibleMean, type Pool } from '../checks/simulations.ts'
+import { describePool, findTestablePools, significanceLevel } from '../checks/testable-pools.ts'
 
 export const countsFailedTrialsInAverage: Mistake = {
   slug: 'counts-failed-trials-in-average',
-  title: 'The average counts trials that did not deliver',
+  title: 'Failed trials included in the average',
   cause:
-    'A trial that is not done within its rounds never came to a number of rounds to all, and is counted as if it had.',
-  fix: 'Add up the rounds of the trials that deliver to all, and divide by how many these are.',
-  /** The shares are right; the averages count trials that failed, by the rounds they were given, or as none. */
+    "A trial that doesn't reach every node within the round limit has no completion time, but the average counts it anyway.",
+  fix: 'Sum the rounds of the successful trials and divide by the number of successful trials.',
   evidence(run) {
-    const some = telling(run).filter(({ delivered, trials }) => delivered > 0 && delivered < trials)
-    const first = some.find(
-      ({ question, delivered, average }) => !isPlausibleMean(question, average, delivered, unlikely),
+    const mixedPools = findTestablePools(run).filter(
+      ({ successes, trials }) => successes > 0 && successes < trials,
+    )
+    const first = mixedPools.find(
+      ({ params, successes, average }) => !isPlausibleMean(params, average, successes, significanceLevel),
     )
     if (first === undefined) return undefined
-    for (const [counted, name] of [
-      [(rounds: number) => rounds, 'with all the rounds they were given'],
-      [(rounds: number) => rounds + 1, 'with one round more than they were given'],
-      [() => 0, 'with no rounds'],
+    for (const [roundsPerFailure, description] of [
+      [(rounds: number) => rounds, 'the round limit'],
+      [(rounds: number) => rounds + 1, 'the round limit plus one'],
+      [() => 0, 'zero rounds'],
     ] as const) {
       const explains = (pool: Pool) => {
-        const { rounds, trials } = pool.question
-        // What is left of the sums when those that failed are taken out of them.
-        const sum = pool.asked.reduce((total, asked) => {
-          const failed = trials - deliveredIn(asked)
-          return total + Number(asked.answer?.avg_rounds_to_all) * trials - failed * counted(rounds)
+        const { rounds, trials } = pool.params
+        // Subtract what the failed trials would have contributed.
+        const sum = pool.queries.reduce((total, query) => {
+          const failed = trials - countSuccesses(query)
+          return total + Number(query.reply?.avg_rounds_to_all) * trials - failed * roundsPerFailure(rounds)
         }, 0)
-        return isPlausibleMean(pool.question, sum / pool.delivered, pool.delivered, unlikely)
+        return isPlausibleMean(pool.params, sum / pool.successes, pool.successes, significanceLevel)
       }
-      if (!some.every(explains)) continue
-      const failed = first.trials - first.delivered
-      return `For ${textOf(first)}, ${formatNumber(failed)} of all the ${pluralize(first.trials, 'trial')} thrown did not deliver to all. The average of ${first.average.toFixed(3)} is what comes out when these are counted ${name}.`
+      if (!mixedPools.every(explains)) continue
+      const failed = first.trials - first.successes
+      return `For ${describePool(first)}, ${formatNumber(failed)} of ${pluralize(first.trials, 'trial')} failed. The average of ${first.average.toFixed(3)} matches counting each of them as ${description}.`
     }
     return undefined
   },

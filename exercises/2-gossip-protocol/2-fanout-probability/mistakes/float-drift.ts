@@ -1,19 +1,16 @@
 import type { Mistake } from '#checks'
-import { exactlyMissed, isBinary, leastExact, textOf } from '../checks/answered-fanouts.ts'
+import { describeResult, findBoundaryErrors, isWrong } from '../checks/fanout-results.ts'
 
 export const floatDrift: Mistake = {
   slug: 'float-drift',
-  title: 'A target that is met exactly is missed by rounding',
+  title: 'Floating-point error at the boundary',
   cause:
-    'Neither 0.936 nor (2/5)^3 is a number that a computer holds exactly. Where the miss is exactly 1 - target_prob, the two often differ in their last digit, and sometimes the wrong way.',
-  fix: 'Allow for it: miss <= 1 - target_prob + 1e-9, once a target of 1, which needs all N - 1 others, is answered. Or compare whole numbers: multiply both sides until no fraction is left.',
-  /** Targets that need no rounding are met, and of those that need it some are missed. */
+    "Floating point can't represent 0.936 or (2/5)^3 exactly. When the miss probability equals 1 - target_prob, the two often differ in the last digit, which can flip the comparison.",
+  fix: 'Handle a target of 1 first (it needs all N - 1 peers), then add a tolerance: miss <= 1 - target_prob + 1e-9. Or multiply out the fractions and compare integers.',
   evidence(run) {
-    const found = exactlyMissed(run)
-    if (found === undefined) return undefined
-    const binary = found.exact.filter(isBinary)
-    if (binary.length < leastExact || binary.some(found.isMissed)) return undefined
-    const { first, missed, exact } = found
-    return `Of ${exact.length} targets in this run that are met exactly, ${missed} were taken for missed, and no other; of the ${binary.length} among them that a computer need not round, none. For ${textOf(first)} the answer was ${first.said}. With ${first.right} the miss is exactly 1 − ${first.question.target}.`
+    const boundary = findBoundaryErrors(run)
+    if (boundary === undefined || boundary.representable.some(isWrong)) return undefined
+    const { first, errors, exact, representable } = boundary
+    return `The only errors were on ${errors.length} of the ${exact.length} targets that are met exactly, and the ${representable.length} that need no rounding were correct. ${describeResult(first)} Fanout ${first.expected} misses with probability exactly 1 − ${first.params.target}.`
   },
 }

@@ -1,16 +1,15 @@
 import type { Mistake } from '#checks'
-import { answersBy } from '../checks/answered-fanouts.ts'
-import { smallest } from '../checks/smallest-fanout.ts'
+import { detectWrongFormula } from '../checks/fanout-results.ts'
 
 export const nInsteadOfNMinus1: Mistake = {
   slug: 'n-instead-of-n-minus-1',
-  title: 'A node is counted among those it may tell',
-  cause: 'The formula divides by the number of nodes. A node tells others only, of which there is one less.',
-  fix: 'Divide by nodes - 1: the miss is (1 - K/(N - 1))^R.',
-  /** The fanouts are those of a node that may also tell itself. */
-  evidence(run) {
-    return answersBy(run, '(1 − K/N)^R, with N in place of N − 1,', (question) =>
-      smallest(question, (fanout) => (1 - fanout / question.nodes) ** question.rounds),
-    )
-  },
+  title: 'Dividing by N instead of N − 1',
+  cause: 'The formula divides by the number of nodes, but a node never selects itself.',
+  fix: 'Divide by nodes - 1: the miss probability is (1 - K/(N - 1))^R.',
+  evidence: (run) =>
+    detectWrongFormula(
+      run,
+      '(1 − K/N)^R, with N instead of N − 1',
+      ({ nodes, rounds }, fanout) => (1 - fanout / nodes) ** rounds,
+    ),
 }

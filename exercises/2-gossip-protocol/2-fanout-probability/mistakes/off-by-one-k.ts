@@ -1,29 +1,29 @@
 import type { Mistake } from '#checks'
-import { answered, enough, most } from '../checks/answered-fanouts.ts'
-import { bodyText, type Calculation } from '../checks/fanout-requests.ts'
+import type { Calculation } from '../checks/fanout-requests.ts'
+import { describeResult, findFanoutResults, minMatchRate, minReplies } from '../checks/fanout-results.ts'
 
 export const offByOneK: Mistake = {
   slug: 'off-by-one-k',
   title: 'The fanout is off by one',
   cause:
-    'The loop goes one step further than the first fanout that meets the target, or stops one before it. Often the counter is increased once more after the test.',
-  fix: 'Return the very fanout for which the test holds, and check by hand: it holds there, and not for one less.',
-  /** All fanouts are one too large, or all are one too small, as far as they can be. */
+    'The loop stops one step before or after the first fanout that meets the target, often because the counter is incremented after the test.',
+  fix: 'Return the first fanout that passes the test. Check by hand that K passes and K - 1 fails.',
   evidence(run) {
-    const all = answered(run)
-    if (all.length < enough) return undefined
-    for (const step of [1, -1]) {
-      const off = all.filter(({ said, right }) => said === right + step)
-      const clamped = all.filter(({ said, right, question }) => said === right && isEnd(right, question))
-      const [first] = off
-      if (first === undefined || off.length + clamped.length < most * all.length) continue
-      const size = step === 1 ? 'larger' : 'smaller'
-      return `Of ${all.length} fanouts ${off.length} are one ${size} than they should be: for ${bodyText(first.operation.request)} the answer was ${first.said}, and ${first.right} is right.`
+    const results = findFanoutResults(run)
+    if (results.length < minReplies) return undefined
+    const clamped = results.filter(
+      ({ actual, expected, params }) => actual === expected && isAtLimit(expected, params),
+    )
+    for (const offset of [1, -1]) {
+      const matches = results.filter(({ actual, expected }) => actual === expected + offset)
+      const [first] = matches
+      if (first === undefined || matches.length + clamped.length < minMatchRate * results.length) continue
+      return `${matches.length} of ${results.length} fanouts are too ${offset === 1 ? 'large' : 'small'} by one. ${describeResult(first)}`
     }
     return undefined
   },
 }
 
-function isEnd(fanout: number, { nodes }: Calculation): boolean {
+function isAtLimit(fanout: number, { nodes }: Calculation): boolean {
   return fanout === 1 || fanout === nodes - 1
 }

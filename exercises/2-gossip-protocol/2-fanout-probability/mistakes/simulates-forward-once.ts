@@ -1,36 +1,35 @@
 import { formatNumber, type Mistake, pluralize } from '#checks'
 import { binomialBounds } from '#statistics'
 import { computeReachDistribution, solveInfectAndDie, solveInfectForever } from '#theory'
-import type { Pool } from '../checks/gossip-simulated.ts'
-import { telling, textOf, unlikely } from '../checks/telling-trials.ts'
+import type { Pool } from '../checks/simulations.ts'
+import { describePool, findTestablePools, significanceLevel } from '../checks/testable-pools.ts'
 
 export const simulatesForwardOnce: Mistake = {
   slug: 'simulates-forward-once',
-  title: 'Who has told once tells nobody new',
+  title: 'Simulated nodes forward only once',
   cause:
-    'A node reaches somebody new only in the round after it was told. Either it stays silent from then on: that is the gossip of task 2.1, and it dies out. Or it goes on telling the peers that it drew first, who know already.',
-  fix: 'Let all who are informed when a round begins tell, in every round, and let each draw its peers anew every time.',
-  /**
-   * The shares are those of gossip in which a node speaks only in the round after it was told. To tell the same peers
-   * again in every later round comes to the same.
-   */
+    'A node reaches new peers only in the round after it is informed. It then either stops, so the gossip dies out as in task 2.1, or keeps contacting the same peers.',
+  fix: 'In every round, let every node that was informed at the start of the round sample new peers.',
+  /** The delivery rates match the infect-and-die model instead of infect-forever. */
   evidence(run) {
-    const pools = telling(run)
+    const pools = findTestablePools(run)
     let sample: Pool | undefined
     for (const pool of pools) {
-      const { nodes, fanout, rounds } = pool.question
-      const spread = { nodes, fanout, loss: 0, crashed: 0 }
-      const once = solveInfectAndDie(spread, rounds, Number.POSITIVE_INFINITY)?.[rounds]?.pAll ?? 0
-      // To leave out the node that one was told by, or to count no rounds, gives a little more.
-      const atMost = computeReachDistribution({ nodes, fanout, excludesSource: true })[nodes] ?? 0
-      if (pool.delivered < binomialBounds(pool.trials, once, unlikely).min) return undefined
-      if (pool.delivered > binomialBounds(pool.trials, atMost, unlikely).max) return undefined
-      const forever = solveInfectForever(spread, rounds)[rounds]?.pAll ?? 0
-      if (pool.delivered < binomialBounds(pool.trials, forever, unlikely).min) sample ??= pool
+      const { nodes, fanout, rounds } = pool.params
+      const model = { nodes, fanout, loss: 0, crashed: 0 }
+      const pOnce = solveInfectAndDie(model, rounds, Number.POSITIVE_INFINITY)?.[rounds]?.pAll ?? 0
+      // The upper bound allows for programs that exclude the source or ignore the round limit.
+      const pOnceMax = computeReachDistribution({ nodes, fanout, excludesSource: true })[nodes] ?? 0
+      if (pool.successes < binomialBounds(pool.trials, pOnce, significanceLevel).min) return undefined
+      if (pool.successes > binomialBounds(pool.trials, pOnceMax, significanceLevel).max) return undefined
+      const pForever = solveInfectForever(model, rounds)[rounds]?.pAll ?? 0
+      if (pool.successes < binomialBounds(pool.trials, pForever, significanceLevel).min) sample ??= pool
     }
     if (sample === undefined) return undefined
     const others =
-      pools.length === 1 ? '' : `, and so with the ${pools.length - 1} other questions of this run,`
-    return `For ${textOf(sample)}, ${formatNumber(sample.delivered)} of all the ${pluralize(sample.trials, 'trial')} thrown delivered to all. That${others} is what comes out when a node tells somebody new only in the round after it was told.`
+      pools.length === 1
+        ? ''
+        : ` So do the results for the other ${pluralize(pools.length - 1, 'parameter set')}.`
+    return `For ${describePool(sample)}, ${formatNumber(sample.successes)} of ${pluralize(sample.trials, 'trial')} reached every node. That matches a model where each node forwards only once.${others}`
   },
 }

@@ -1,13 +1,13 @@
-import { pickRandom, type Rng, randInt, toShuffled } from '#scenarios'
+import { pickRandom, type Rng, randInt } from '#scenarios'
 import { computeSingleSenderMiss, findSingleSenderFanout, meetsTargetExactly } from '#theory'
 import type { Body } from '#trace'
-import { epidemicMiss, epidemicSolution } from '../checks/fanout-calculated.ts'
+import { computeEpidemicMiss, solveEpidemic } from '../checks/calculations.ts'
 import type { Calculation, Simulation } from '../checks/fanout-requests.ts'
 
-/** What no question may come nearer to than this, unless it meets it exactly: P(miss) and 1 − target. */
+/** P(miss) must equal 1 − target or differ by more than this, so that any reasonable tolerance passes. */
 const margin = 1e-6
 
-export function calculation({ nodes, target, rounds }: Calculation, model?: string): Body {
+export function calcRequest({ nodes, target, rounds }: Calculation, model?: string): Body {
   return {
     type: 'calc_fanout',
     nodes,
@@ -17,90 +17,84 @@ export function calculation({ nodes, target, rounds }: Calculation, model?: stri
   }
 }
 
-export function simulation(question: Simulation): Body {
-  return { type: 'simulate_gossip', ...question }
+export function simulateRequest(params: Simulation): Body {
+  return { type: 'simulate_gossip', ...params }
 }
 
-/** Different every time, of all sizes, with targets as people write them. */
-export function ordinary(random: Rng, count: number): Calculation[] {
-  return distinct(count, () => {
+/** Cases with various cluster sizes and targets of up to four decimal places. */
+export function generateTypicalCases(random: Rng, count: number): Calculation[] {
+  return generateDistinctCases(count, () => {
     const places = randInt(random, 1, 4)
     return {
       nodes: randInt(random, 3, pickRandom(random, [12, 60, 300])),
-      target: rounded(random(), places) || 0.5,
+      target: roundTo(random(), places) || 0.5,
       rounds: randInt(random, 1, 12),
     }
   })
 }
 
-/** The target is met exactly, by the fanout with which this begins; not one digit is missing from it. */
-export function met(random: Rng, count: number): Calculation[] {
-  return distinct(count, () => {
-    // A fraction with nothing but 2 and 5 in its denominator is a decimal, and so are its powers.
-    const others = pickRandom(random, [2, 4, 5, 8, 10, 16, 20, 25, 30, 40, 50, 60, 80, 100])
-    const fanout = randInt(random, 1, others - 1)
+/** Cases where some fanout meets the target exactly. */
+export function generateExactCases(random: Rng, count: number): Calculation[] {
+  return generateDistinctCases(count, () => {
+    // Denominators made mostly of 2s and 5s tend to give terminating decimals.
+    const peers = pickRandom(random, [2, 4, 5, 8, 10, 16, 20, 25, 30, 40, 50, 60, 80, 100])
+    const fanout = randInt(random, 1, peers - 1)
     const rounds = randInt(random, 1, 6)
-    const target = rounded(1 - ((others - fanout) / others) ** rounds, 10)
-    const question = { nodes: others + 1, target, rounds }
-    return meetsTargetExactly(question, fanout, target) && target <= 0.999 ? question : undefined
+    const target = roundTo(1 - ((peers - fanout) / peers) ** rounds, 10)
+    const params = { nodes: peers + 1, target, rounds }
+    return meetsTargetExactly(params, fanout, target) && target <= 0.999 ? params : undefined
   })
 }
 
-/** The target is met or missed by a hair, from 2 to 100 millionths. */
-export function near(random: Rng, count: number): Calculation[] {
-  return distinct(count, () => {
+/** Cases where some fanout meets or misses the target by 2·10⁻⁶ to 10⁻⁴. */
+export function generateNearBoundaryCases(random: Rng, count: number): Calculation[] {
+  return generateDistinctCases(count, () => {
     const nodes = randInt(random, 3, 100)
     const rounds = randInt(random, 1, 6)
     const miss = computeSingleSenderMiss({ nodes, rounds }, randInt(random, 1, nodes - 2))
-    const hair = (random() < 0.5 ? 1 : -1) * (2e-6 + random() * 98e-6)
-    const target = rounded(1 - miss + hair, 8)
+    const offset = (random() < 0.5 ? 1 : -1) * (2e-6 + random() * 98e-6)
+    const target = roundTo(1 - miss + offset, 8)
     return miss >= 0.001 ? { nodes, target, rounds } : undefined
   })
 }
 
-export function epidemics(random: Rng, count: number): Calculation[] {
-  const questions: Calculation[] = []
-  while (questions.length < count) {
-    const question = {
+export function generateEpidemicCases(random: Rng, count: number): Calculation[] {
+  const cases: Calculation[] = []
+  while (cases.length < count) {
+    const params = {
       nodes: randInt(random, 3, pickRandom(random, [8, 14, 20])),
       target: pickRandom(random, [0.5, 0.9, 0.95, 0.99, 0.999]),
       rounds: randInt(random, 3, 8),
     }
-    const { fanout } = epidemicSolution(question)
-    const isClear = (k: number) =>
-      k < 1 || Math.abs(epidemicMiss(question, k) - (1 - question.target)) > 2 * margin
-    if (isClear(fanout) && isClear(fanout - 1)) questions.push(question)
+    const { fanout } = solveEpidemic(params)
+    const isUnambiguous = (k: number) =>
+      k < 1 || Math.abs(computeEpidemicMiss(params, k) - (1 - params.target)) > 2 * margin
+    if (isUnambiguous(fanout) && isUnambiguous(fanout - 1)) cases.push(params)
   }
-  return questions
+  return cases
 }
 
-/** So many questions, none twice, of which each is met exactly or clearly not. */
-function distinct(count: number, draw: () => Calculation | undefined): Calculation[] {
-  const questions = new Map<string, Calculation>()
-  while (questions.size < count) {
-    const question = draw()
-    if (question !== undefined && isClear(question)) questions.set(JSON.stringify(question), question)
+function generateDistinctCases(count: number, generate: () => Calculation | undefined): Calculation[] {
+  const cases = new Map<string, Calculation>()
+  while (cases.size < count) {
+    const params = generate()
+    if (params !== undefined && isUnambiguous(params)) cases.set(JSON.stringify(params), params)
   }
-  return [...questions.values()]
+  return [...cases.values()]
 }
 
-function isClear(question: Calculation): boolean {
-  const { target } = question
+function isUnambiguous(params: Calculation): boolean {
+  const { target } = params
   if (!(target > 0 && target < 1)) return false
-  const fanout = findSingleSenderFanout(question, target)
+  const fanout = findSingleSenderFanout(params, target)
   return [fanout - 1, fanout].every(
     (k) =>
       k < 1 ||
-      meetsTargetExactly(question, k, target) ||
-      Math.abs(computeSingleSenderMiss(question, k) - (1 - target)) > 1.5 * margin,
+      meetsTargetExactly(params, k, target) ||
+      Math.abs(computeSingleSenderMiss(params, k) - (1 - target)) > 1.5 * margin,
   )
 }
 
-function rounded(probability: number, places: number): number {
+function roundTo(probability: number, places: number): number {
   return Number(probability.toFixed(places))
-}
-
-/** In random order. */
-export function mixed<T>(random: Rng, ...lists: T[][]): T[] {
-  return toShuffled(random, lists.flat())
 }

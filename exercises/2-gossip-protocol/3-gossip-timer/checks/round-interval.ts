@@ -1,120 +1,121 @@
 import {
   type Finding,
+  fail,
   findIdleIntervals,
   findRoundsByTrigger,
   findSettingsPeriods,
   findTimerRounds,
+  formatList,
   formatTime,
+  type GossipRound,
   type GossipSettings,
   holds,
   type IdleInterval,
   type Run,
   type SettingsPeriod,
+  type Step,
+  step,
+  type Violation,
 } from '#checks'
 
-/** How far from the interval the gap between two rounds may be, as a share of it. */
+/** The fraction by which the gap between rounds may differ from the interval. */
 export const tolerance = 0.1
 
-/** So long after all nodes know all, nothing is left that could call for more than the rounds. */
-const calmAfterMs = 1000
+/** The time allowed after convergence for extra traffic to stop. */
+const settleMs = 1000
 
-/** The times in which the rounds are all that a node has to send. */
-export function calmTimes(run: Run): IdleInterval[] {
-  return findIdleIntervals(run, calmAfterMs)
+/** The intervals in which nodes should send nothing but their periodic rounds. */
+export function findSteadyIntervals(run: Run): IdleInterval[] {
+  return findIdleIntervals(run, settleMs)
 }
 
 /**
- * Every node makes a round each interval, from its start on: two of its rounds are at most 1.1 intervals apart, rounds
- * that a client asked for between them or not, and the first comes that soon after the start or a `configure`. While
- * nobody lacks anything they are no less than 0.9 intervals apart: before, a node may push what is new besides.
+ * A node must start a round within 1.1 intervals of its startup, its last `configure` or its previous round, including
+ * client-requested ones. Timer rounds must also be at least 0.9 intervals apart, but only after convergence, because
+ * nodes may push new values eagerly.
  */
-export function keepsRhythm(run: Run, defaults: GossipSettings, type: string): Finding {
-  const made = findRoundsByTrigger(
+export function checkRoundInterval(run: Run, defaults: GossipSettings, type: string): Finding {
+  const allRounds = findRoundsByTrigger(
     run,
-    (occasion) => occasion.kind === 'timer' || (occasion.kind === 'client' && occasion.type !== 'broadcast'),
+    (trigger) => trigger.kind === 'timer' || (trigger.kind === 'client' && trigger.type !== 'broadcast'),
   )
-  const timed = findTimerRounds(run)
-  const calm = calmTimes(run)
-  const faults = findSettingsPeriods(run, defaults).flatMap((stretch): Irregular[] => {
-    const rounds = (made.get(stretch.node) ?? []).filter(
-      ({ sends }) =>
-        sends.some(({ event }) => event.body.type === type) && isWithin(sends[0]?.event.id ?? 0, stretch),
+  const timerRounds = findTimerRounds(run)
+  const steadyIntervals = findSteadyIntervals(run)
+  const violations = findSettingsPeriods(run, defaults).flatMap((period) => {
+    const isInPeriod = ({ sends }: GossipRound) => isWithin(sends[0]?.event.id ?? 0, period)
+    const rounds = (allRounds.get(period.node) ?? []).filter(
+      (round) => isInPeriod(round) && round.sends.some(({ event }) => event.body.type === type),
     )
-    const own = (timed.get(stretch.node) ?? []).filter(({ sends }) =>
-      isWithin(sends[0]?.event.id ?? 0, stretch),
+    const late = findLateRound(period, rounds)
+    const early = findEarlyRound(
+      period,
+      (timerRounds.get(period.node) ?? []).filter(isInPeriod),
+      steadyIntervals,
     )
-    const late = firstLate(
-      stretch,
-      rounds.map(({ at }) => at),
-    )
-    const early = firstEarly(
-      stretch,
-      own.map(({ at }) => at),
-      calm,
-    )
-    return [late, early].filter((found) => found !== undefined)
+    return [late, early].filter((violation) => violation !== undefined)
   })
-  const [first] = faults.sort((a, b) => a.at - b.at)
-  return first === undefined ? holds : { kind: 'fails', at: first.at, message: sentence(first) }
+  return violations.sort((a, b) => a.at - b.at)[0] ?? holds
 }
 
-type Irregular = {
-  kind: 'late' | 'early'
-  stretch: SettingsPeriod
-  from: number
-  at: number
-  next: number | undefined
+export function isWithin(eventId: number, { from, to }: SettingsPeriod): boolean {
+  return eventId > from.id && eventId < to.id
 }
 
-/** Whether an event lies in a stretch. What the event that begins it brings about comes after it. */
-export function isWithin(id: number, { from, to }: SettingsPeriod): boolean {
-  return id > from.id && id < to.id
-}
-
-function firstLate(stretch: SettingsPeriod, times: number[]): Irregular | undefined {
-  const most = stretch.settings.intervalMs * (1 + tolerance)
-  let from = stretch.from.at
-  for (const at of [...times, stretch.to.at]) {
-    if (at - from > most) {
-      return { kind: 'late', stretch, from, at: from + most, next: times.includes(at) ? at : undefined }
-    }
-    from = at
-  }
-  return undefined
-}
-
-function firstEarly(stretch: SettingsPeriod, times: number[], calm: IdleInterval[]): Irregular | undefined {
-  const least = stretch.settings.intervalMs * (1 - tolerance)
-  for (const [index, at] of times.entries()) {
-    const from = times[index - 1]
-    if (from === undefined || at - from >= least) continue
-    if (calm.some((idle) => from >= idle.from && at < idle.to)) {
-      return { kind: 'early', stretch, from, at, next: at }
+function findLateRound(period: SettingsPeriod, rounds: GossipRound[]): Violation | undefined {
+  const { node, settings } = period
+  const maxGap = settings.intervalMs * (1 + tolerance)
+  for (let index = 0; index <= rounds.length; index++) {
+    const [previous, next] = [rounds[index - 1], rounds[index]]
+    const from = (previous ?? period.from).at
+    const gap = (next ?? period.to).at - from
+    if (gap > maxGap) {
+      return fail({
+        reason: next === undefined ? 'missing-round' : 'late-round',
+        message: `${node} went ${formatTime(gap)} without a round. With a ${settings.intervalMs} ms interval, the limit is ${formatTime(maxGap)}.`,
+        at: from + maxGap,
+        expected: maxGap,
+        actual: gap,
+        steps: [
+          describePeriod(period),
+          previous && describeRound(previous),
+          step.missing(from + maxGap, `${node} should have started a round by now.`, { node }),
+          next && describeRound(next),
+        ],
+      })
     }
   }
   return undefined
 }
 
-function sentence({ kind, stretch, from, at, next }: Irregular): string {
-  const { node, settings, isInitial } = stretch
-  const { intervalMs } = settings
-  const rule = isInitial
-    ? `Its interval is ${intervalMs} ms`
-    : `Since the "configure" at ${formatTime(stretch.from.at)} its interval is ${intervalMs} ms`
-  const range = `${formatTime(intervalMs * (1 - tolerance))} to ${formatTime(intervalMs * (1 + tolerance))}`
-  if (kind === 'early') {
-    const two =
-      at === from
-        ? `made two rounds at ${formatTime(at)}`
-        : `made a round at ${formatTime(from)} and another at ${formatTime(at)}, ${formatTime(at - from)} later`
-    return `${node} ${two}, though nobody lacked anything. ${rule}: two rounds should be ${range} apart.`
+function findEarlyRound(
+  period: SettingsPeriod,
+  rounds: GossipRound[],
+  steadyIntervals: IdleInterval[],
+): Violation | undefined {
+  const { intervalMs } = period.settings
+  const minGap = intervalMs * (1 - tolerance)
+  for (const [index, round] of rounds.entries()) {
+    const previous = rounds[index - 1]
+    if (previous === undefined) continue
+    const gap = round.at - previous.at
+    if (gap >= minGap || !steadyIntervals.some(({ from, to }) => previous.at >= from && round.at < to))
+      continue
+    return fail({
+      reason: 'early-round',
+      message: `After convergence, ${period.node} started two rounds ${formatTime(gap)} apart. They should be ${formatTime(minGap)} to ${formatTime(intervalMs * (1 + tolerance))} apart.`,
+      expected: minGap,
+      actual: gap,
+      steps: [describePeriod(period), describeRound(previous), describeRound(round)],
+    })
   }
-  const since =
-    from === stretch.from.at
-      ? isInitial
-        ? `${node} started at ${formatTime(from)}`
-        : `${node} was told its interval at ${formatTime(from)}`
-      : `${node} made a round at ${formatTime(from)}`
-  const then = next === undefined ? 'none came' : `the next one came at ${formatTime(next)}`
-  return `${since}. ${rule}, so ${from === stretch.from.at ? 'its next round' : 'another'} was due by ${formatTime(at)}; ${then}.`
+  return undefined
+}
+
+function describePeriod({ node, from, settings, isInitial }: SettingsPeriod): Step {
+  const action = isInitial ? 'started' : 'was configured'
+  return step.note(from.at, `${node} ${action} with a ${settings.intervalMs} ms interval.`, { node })
+}
+
+function describeRound({ node, peers, sends: [first] }: GossipRound): Step | undefined {
+  return first && step.event(first.event, `${node} gossiped to ${formatList(peers)}.`)
 }

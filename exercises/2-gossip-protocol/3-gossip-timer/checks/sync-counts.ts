@@ -1,57 +1,65 @@
-import { type Finding, formatTime, formatValue, getReplicaHistory, holds, pluralize, type Run } from '#checks'
-import { containsValue, type SentMessage, type Value, valueKey } from '#trace'
+import { type Finding, fail, formatValue, getReplicaHistory, holds, pluralize, type Run, step } from '#checks'
+import { containsValue, type Json, type SentMessage, type Value, valueKey } from '#trace'
 
-/** A `gossip_sync` that was answered: which of its values were new to the node, and how many it said were. */
-export type Counted = {
+/** A `gossip_sync` request and the `new_count` that the node reported for it. */
+export type SyncExchange = {
   src: string
   node: string
   at: number
-  list: Value[]
-  fresh: Value[]
-  said: unknown
-  answer: SentMessage
+  values: Value[]
+  newValues: Value[]
+  reported: Json | undefined
+  request: SentMessage
+  reply: SentMessage
 }
 
-/** Every answered `gossip_sync` of the run, clients' and nodes' alike. What a node learned is what its `read` shows. */
-export function countedSyncs(run: Run): Counted[] {
+/** Every acknowledged `gossip_sync`, whether from a client or a node. */
+export function findSyncExchanges(run: Run): SyncExchange[] {
   const { trace, index } = run
-  const knowing = getReplicaHistory(run)
-  return index.sent.flatMap(({ event, deliveries, reply }): Counted[] => {
+  const history = getReplicaHistory(run)
+  return index.sent.flatMap((request): SyncExchange[] => {
+    const { event, deliveries, reply } = request
     const { src, dest: node, body } = event
     const [arrival] = deliveries
     if (body.type !== 'gossip_sync' || arrival === undefined || reply?.event.body.type !== 'gossip_sync_ok')
       return []
     if (!Array.isArray(body.messages) || trace.plan.nodes.includes(node) === false) return []
-    const list = body.messages as Value[]
-    const fresh = [...new Set(list)].filter((value) => !knowing.hadValue(node, valueKey(value), arrival))
-    return [{ src, node, at: arrival.at, list, fresh, said: reply.event.body.new_count, answer: reply }]
+    const values = body.messages as Value[]
+    const newValues = [...new Set(values)].filter(
+      (value) => !history.hadValue(node, valueKey(value), arrival),
+    )
+    return [
+      { src, node, at: arrival.at, values, newValues, reported: reply.event.body.new_count, request, reply },
+    ]
   })
 }
 
-/** `new_count` is the number of values that the node did not know, when they came or when it got round to them. */
-export function newCountsAreRight(run: Run): Finding {
-  const wrong = countedSyncs(run).find(
-    (counted) => counted.said !== counted.fresh.length && !isCountedLater(run, counted),
+/** `new_count` must be the number of values that were new, either on arrival or when the node processed them. */
+export function checkNewCounts(run: Run): Finding {
+  const wrong = findSyncExchanges(run).find(
+    (sync) => sync.reported !== sync.newValues.length && !isValidDelayedCount(run, sync),
   )
   if (wrong === undefined) return holds
-  const { src, node, at, list, said } = wrong
-  const fresh = wrong.fresh.length
-  return {
-    kind: 'fails',
+  const { node, at, values, newValues, reported, request, reply } = wrong
+  return fail({
+    reason: 'wrong-new-count',
+    message: `${node} reported new_count: ${formatValue(reported)}, expected ${newValues.length}. Of the ${pluralize(values.length, 'value')} it received, only distinct new ones count.`,
     at,
-    message: `At ${formatTime(at)} ${node} got a "gossip_sync" with ${pluralize(list.length, 'value')} from ${src}, of which ${fresh === 0 ? 'none was' : `${fresh} ${fresh === 1 ? 'was' : 'were'}`} new to it. Its answer should say new_count ${fresh}, and said ${formatValue(said as never)}.`,
-  }
+    expected: newValues.length,
+    actual: reported,
+    steps: [step.received(request), step.cause(step.sent(reply))],
+  })
 }
 
-/** Whether only such values are left out as another message had brought before the node answered. */
-function isCountedLater({ index }: Run, { node, fresh, said, answer }: Counted): boolean {
-  if (typeof said !== 'number' || said > fresh.length) return false
-  const came = index.sent.filter(({ deliveries }) =>
-    deliveries.some(({ dest, id }) => dest === node && id < answer.event.id),
+/** Whether the count omits only values that another message delivered before the node replied. */
+function isValidDelayedCount({ index }: Run, { node, newValues, reported, reply }: SyncExchange): boolean {
+  if (typeof reported !== 'number' || reported > newValues.length) return false
+  const received = index.sent.filter(({ deliveries }) =>
+    deliveries.some(({ dest, id }) => dest === node && id < reply.event.id),
   )
-  // One of them is the gossip_sync itself.
-  const own = fresh.filter(
-    (value) => came.filter(({ event }) => containsValue(event.body, value)).length === 1,
+  // A single match is this request itself.
+  const exclusiveValues = newValues.filter(
+    (value) => received.filter(({ event }) => containsValue(event.body, value)).length === 1,
   )
-  return said >= own.length
+  return reported >= exclusiveValues.length
 }

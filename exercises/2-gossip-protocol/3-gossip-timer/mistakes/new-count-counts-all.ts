@@ -1,22 +1,20 @@
 import { formatTime, type Mistake, pluralize } from '#checks'
-import { countedSyncs } from '../checks/sync-counts.ts'
+import { findSyncExchanges } from '../checks/sync-counts.ts'
 
 export const newCountCountsAll: Mistake = {
   slug: 'new-count-counts-all',
   title: 'Known values are counted as new',
-  cause:
-    'new_count is the length of the list that came in, and not the number of values in it that were unknown.',
-  fix: 'Compare the size of your set before and after you add the list: the difference is new_count.',
-  /** Every `new_count` was the length of the list, also where the node knew some of its values. */
+  cause: 'new_count is the length of the incoming array instead of the number of new values in it.',
+  fix: 'Compare the size of your set before and after adding the values. The difference is new_count.',
   evidence(run) {
-    const syncs = countedSyncs(run)
-    const known = syncs.find(({ list, fresh }) => fresh.length < new Set(list).size)
+    const syncs = findSyncExchanges(run)
+    const example = syncs.find(({ values, newValues }) => newValues.length < new Set(values).size)
     if (
-      known === undefined ||
-      syncs.some(({ list, said }) => said !== list.length && said !== new Set(list).size)
+      example === undefined ||
+      syncs.some(({ values, reported }) => reported !== values.length && reported !== new Set(values).size)
     )
       return undefined
-    const { src, node, at, list, fresh, said } = known
-    return `At ${formatTime(at)} ${src} sent ${node} a "gossip_sync" with ${pluralize(list.length, 'value')}. ${node} knew ${new Set(list).size - fresh.length} of them, and answered new_count ${JSON.stringify(said)}; so it did every time.`
+    const { src, node, at, values, newValues, reported } = example
+    return `At ${formatTime(at)}, ${src} sent ${node} a "gossip_sync" with ${pluralize(values.length, 'value')}. ${node} already had ${new Set(values).size - newValues.length} of them but reported new_count: ${JSON.stringify(reported)}. Every reply counted all the values.`
   },
 }

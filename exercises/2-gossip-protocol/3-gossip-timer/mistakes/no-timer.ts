@@ -4,9 +4,9 @@ import { defaults } from '../bounds.ts'
 
 export const noTimer: Mistake = {
   slug: 'no-timer',
-  title: 'Nothing happens by itself',
+  title: 'No gossip timer',
   cause:
-    'Values are passed on when a message comes in, and only then. Whoever was away or unlucky at that moment is never told again.',
-  fix: 'Set a timer when the program starts: node.every(200, round) makes a round of its own accord, again and again. Keep what it returns: "configure" has to cancel this timer and set another.',
+    'Values are forwarded only when a message arrives. A node that misses that one forward never gets the value.',
+  fix: 'Start a timer at startup with node.every(200, round). Keep the returned timer so that "configure" can cancel and replace it.',
   evidence: (run) => detectMissingTimer(run, defaults),
 }

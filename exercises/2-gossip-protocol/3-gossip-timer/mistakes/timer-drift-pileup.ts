@@ -1,56 +1,56 @@
 import { findSettingsPeriods, findTimerRounds, formatTime, type Mistake, pluralize } from '#checks'
 import { defaults } from '../bounds.ts'
-import { calmTimes, isWithin } from '../checks/round-interval.ts'
+import { findSteadyIntervals, isWithin } from '../checks/round-interval.ts'
 
 export const timerDriftPileup: Mistake = {
   slug: 'timer-drift-pileup',
-  title: 'More and more timers',
+  title: 'Leaked timers',
   cause:
-    'A new timer is set while the old one still runs: at the end of every round, whoever asked for it, or in every "configure". Each of them goes on making rounds, and the rate grows with every one.',
-  fix: 'Have one timer. Keep what node.every returns, and cancel it before you set another; what a round does should not set any.',
+    'The node starts a timer without canceling the old one, after each round or on each "configure". Every timer keeps firing, so the round rate keeps growing.',
+  fix: "Use a single timer. Keep the result of node.every and cancel it before starting another. Don't start timers inside a round.",
   /**
-   * A node began with one round an interval, and later, never told an interval shorter than its first, made many more:
-   * more than one timer makes them. In a run that was cut off there may have been no calm, and so many rounds that none
-   * is needed.
+   * A node started at one round per interval and later ran far more, although its interval was never shortened.
+   * Only steady-state windows count, unless the traffic got the run stopped early.
    */
   evidence(run) {
-    const calm = calmTimes(run)
+    const steadyIntervals = findSteadyIntervals(run)
     const rounds = findTimerRounds(run)
-    const stretches = findSettingsPeriods(run, defaults)
-    const others = run.trace.plan.nodes.length - 1
+    const periods = findSettingsPeriods(run, defaults)
+    const peerCount = run.trace.plan.nodes.length - 1
     for (const node of run.trace.plan.nodes) {
-      const its = stretches.filter((stretch) => stretch.node === node)
-      const shortest = Math.min(...its.map(({ settings }) => settings.intervalMs))
-      const [start] = its
+      const nodePeriods = periods.filter((period) => period.node === node)
+      const shortest = Math.min(...nodePeriods.map(({ settings }) => settings.intervalMs))
+      const [start] = nodePeriods
       if (start === undefined || shortest < start.settings.intervalMs) continue
-      // Half a round, and the other half later, is another mistake.
+      // Ignore partial rounds, which indicate a different mistake.
       const times = (rounds.get(node) ?? [])
         .filter(({ sends, peers }) => {
-          const stretch = its.find((one) => isWithin(sends[0]?.event.id ?? 0, one))
-          return peers.length >= Math.min(stretch?.settings.fanout ?? 1, others)
+          const period = nodePeriods.find((candidate) => isWithin(sends[0]?.event.id ?? 0, candidate))
+          return peers.length >= Math.min(period?.settings.fanout ?? 1, peerCount)
         })
         .map(({ at }) => at)
-      const early = start.from.at + beginning * shortest
-      const first = times.filter((at) => at <= early)
-      if (first.length !== 1) continue
-      const length = intervals * shortest
-      const isCalm = (from: number) =>
-        run.trace.end.kind === 'capped' || calm.some((idle) => from >= idle.from && from + length <= idle.to)
-      const crowd = times
-        .map((from) => ({ from, made: times.filter((at) => at >= from && at < from + length).length }))
-        .find(({ from, made }) => made >= leastRounds && isCalm(from))
-      if (crowd === undefined) continue
-      return `${node} was never told an interval shorter than ${shortest} ms. It made ${pluralize(first.length, 'round')} by ${formatTime(early)}; from ${formatTime(crowd.from)} to ${formatTime(crowd.from + length)}, in ${intervals} intervals, its timers made ${pluralize(crowd.made, 'round')}.`
+      const startupEnd = start.from.at + startupIntervals * shortest
+      const startupRounds = times.filter((at) => at <= startupEnd)
+      if (startupRounds.length !== 1) continue
+      const windowMs = windowIntervals * shortest
+      const isSteady = (from: number) =>
+        run.trace.end.kind === 'capped' ||
+        steadyIntervals.some((idle) => from >= idle.from && from + windowMs <= idle.to)
+      const burst = times
+        .map((from) => ({ from, count: times.filter((at) => at >= from && at < from + windowMs).length }))
+        .find(({ from, count }) => count >= minRounds && isSteady(from))
+      if (burst === undefined) continue
+      return `${node}'s interval was never below ${shortest} ms. It ran ${pluralize(startupRounds.length, 'round')} by ${formatTime(startupEnd)}, but ${pluralize(burst.count, 'round')} in the ${windowIntervals} intervals from ${formatTime(burst.from)} to ${formatTime(burst.from + windowMs)}.`
     }
     return undefined
   },
 }
 
-/** Rounds are counted over so many intervals: an unsteady timer makes about as many rounds in them, and no more. */
-const intervals = 10
+/** The window is long enough for timer jitter to average out. */
+const windowIntervals = 10
 
-/** A second timer makes twice as many rounds as there are intervals; one that is only unsteady, not so many. */
-const leastRounds = 18
+/** Two timers produce about 20 rounds per window, which jitter alone can't explain. */
+const minRounds = 18
 
-/** In so many intervals from the start one timer rings once. */
-const beginning = 1.5
+/** A single timer fires exactly once in this many intervals after startup. */
+const startupIntervals = 1.5

@@ -1,103 +1,112 @@
 import {
   type Finding,
-  formatTime,
+  fail,
   formatValue,
   getReplicaHistory,
   holds,
   memoizePerRun,
   pluralize,
   type Run,
+  type Step,
+  step,
 } from '#checks'
-import { type Json, type Value, valueKey } from '#trace'
+import { type Json, type Operation, type Value, valueKey } from '#trace'
 
-/** A client's `digest` request: what the node held, and what it answered. */
-export type Digested = {
+/** A node's reply to a `digest` request, and its state at the time. */
+export type DigestSample = {
+  operation: Operation
   node: string
   at: number
-  /** The event of the request's arrival. */
+  /** The ID of the request's delivery event. */
   id: number
-  /** In the order in which the node came to know them. */
+  /** In insertion order. */
   values: Value[]
-  /** One text for each set, whatever the order. */
+  /** An order-independent key for `values`. */
   set: string
   digest: Json | undefined
   count: Json | undefined
 }
 
-/** Every `digest` that a client was answered. What a node holds is what its `read` shows. */
-export const digestsOf = memoizePerRun((run): readonly Digested[] => {
-  const asked = run.index.operations.filter(
+export const findDigestSamples = memoizePerRun((run): readonly DigestSample[] => {
+  const operations = run.index.operations.filter(
     ({ request, reply }) => request.type === 'digest' && reply?.body.type === 'digest_ok',
   )
-  if (asked.length === 0) return []
-  const knowing = getReplicaHistory(run)
-  return asked.flatMap(({ node, sent, reply }): Digested[] => {
+  if (operations.length === 0) return []
+  const history = getReplicaHistory(run)
+  return operations.flatMap((operation): DigestSample[] => {
+    const { node, sent, reply } = operation
     const [arrival] = sent.deliveries
     if (arrival === undefined || reply === undefined) return []
-    const keys = knowing.keysAt(node, arrival)
-    const values = keys.map((key) => knowing.values.get(key) as Value)
+    const keys = history.keysAt(node, arrival)
+    const values = keys.map((key) => history.values.get(key) as Value)
     const set = [...keys].sort().join()
-    return [{ node, at: arrival.at, id: arrival.id, values, set, ...fieldsOf(reply.body) }]
+    const { digest, count } = reply.body
+    return [{ operation, node, at: arrival.at, id: arrival.id, values, set, digest, count }]
   })
 })
 
-function fieldsOf({ digest, count }: { [field: string]: Json | undefined }) {
-  return { digest, count }
-}
+/** Equal sets with different digests (`same-set`), or different sets with equal digests (`same-digest`). */
+export type DigestConflict = { kind: 'same-set' | 'same-digest'; earlier: DigestSample; later: DigestSample }
 
-/** Two answers that contradict each other: of equal sets with different digests, or the other way round. */
-export type Clash = { kind: 'same-set' | 'same-digest'; one: Digested; other: Digested }
-
-export function clashesIn(digested: readonly Digested[]): Clash[] {
-  const bySet = new Map<string, Digested>()
-  const byDigest = new Map<string, Digested>()
-  const clashes: Clash[] = []
-  for (const other of digested) {
-    const digest = valueKey(other.digest ?? null)
-    const twin = bySet.get(other.set)
-    if (twin !== undefined && valueKey(twin.digest ?? null) !== digest)
-      clashes.push({ kind: 'same-set', one: twin, other })
-    const double = byDigest.get(digest)
-    if (double !== undefined && double.set !== other.set)
-      clashes.push({ kind: 'same-digest', one: double, other })
-    if (twin === undefined) bySet.set(other.set, other)
-    if (double === undefined) byDigest.set(digest, other)
+export function findDigestConflicts(samples: readonly DigestSample[]): DigestConflict[] {
+  const bySet = new Map<string, DigestSample>()
+  const byDigest = new Map<string, DigestSample>()
+  const conflicts: DigestConflict[] = []
+  for (const later of samples) {
+    const digest = valueKey(later.digest ?? null)
+    const withSameSet = bySet.get(later.set)
+    if (withSameSet !== undefined && valueKey(withSameSet.digest ?? null) !== digest)
+      conflicts.push({ kind: 'same-set', earlier: withSameSet, later })
+    const withSameDigest = byDigest.get(digest)
+    if (withSameDigest !== undefined && withSameDigest.set !== later.set)
+      conflicts.push({ kind: 'same-digest', earlier: withSameDigest, later })
+    if (withSameSet === undefined) bySet.set(later.set, later)
+    if (withSameDigest === undefined) byDigest.set(digest, later)
   }
-  return clashes
+  return conflicts
 }
 
-/** Equal sets have equal digests, on whichever node; different sets have different ones; and the count is right. */
-export function digestsTellSets(run: Run): Finding {
-  const digested = digestsOf(run)
-  const miscounted = digested.find(({ values, count: said }) => said !== values.length)
+/** Across all nodes, digests must be equal exactly when the sets are equal, and `count` must be the set's size. */
+export function checkDigests(run: Run): Finding {
+  const samples = findDigestSamples(run)
+  const miscounted = samples.find(({ values, count }) => count !== values.length)
   if (miscounted !== undefined) {
-    const { node, at, values, count: said } = miscounted
-    return {
-      kind: 'fails',
+    const { node, at, values, count } = miscounted
+    return fail({
+      reason: 'wrong-count',
+      message: `${node}'s digest reply has count: ${formatValue(count)}, expected ${values.length}.`,
       at,
-      message: `At ${formatTime(at)} ${node} held ${contents(values)}, and was asked for its "digest". The count should be ${values.length}, and was ${formatValue(said)}.`,
-    }
+      expected: values.length,
+      actual: count,
+      steps: [toStep(miscounted)],
+    })
   }
-  const [clash] = clashesIn(digested)
-  if (clash === undefined) return holds
-  return { kind: 'fails', at: clash.other.at, message: clashText(clash) }
+  const [conflict] = findDigestConflicts(samples)
+  if (conflict === undefined) return holds
+  const isCollision = conflict.kind === 'same-digest'
+  return fail({
+    reason: isCollision ? 'digest-collision' : 'unstable-digest',
+    message: isCollision
+      ? 'Two different sets have the same digest, so nodes would never reconcile them.'
+      : 'The same set produced two different digests. Equal sets must have equal digests.',
+    at: conflict.later.at,
+    steps: [toStep(conflict.earlier), toStep(conflict.later)],
+  })
 }
 
-export function clashText({ kind, one, other }: Clash): string {
-  if (kind === 'same-set') {
-    const where = one.node === other.node ? `${one.node}, asked twice,` : `${one.node} and ${other.node} both`
-    const held = contents(one.values)
-    const inOrder =
-      held === contents(other.values)
-        ? held
-        : `${held}, which came to ${other.node} as ${contents(other.values)}`
-    return `${where} held ${inOrder}. Equal sets should have equal digests; the answers were ${formatValue(one.digest)} and ${formatValue(other.digest)}.`
-  }
-  const who = one.node === other.node ? 'later' : other.node
-  return `${one.node} held ${contents(one.values)} and ${who} ${contents(other.values)}. Different sets should have different digests; both answered ${formatValue(one.digest)}.`
+export function describeConflict({ earlier, later }: DigestConflict): string {
+  return `${describeSample(earlier)} ${describeSample(later)}`
 }
 
-function contents(values: Value[]): string {
+function describeSample({ node, values, digest }: DigestSample): string {
+  return `${node} had ${formatValues(values)} and returned the digest ${formatValue(digest)}.`
+}
+
+function toStep(sample: DigestSample): Step {
+  return { ...step.replied(sample.operation), text: describeSample(sample) }
+}
+
+function formatValues(values: Value[]): string {
   const text = JSON.stringify(values)
   return text.length <= 60 ? text : pluralize(values.length, 'value')
 }

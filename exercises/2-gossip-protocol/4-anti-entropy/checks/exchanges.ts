@@ -1,25 +1,24 @@
 import { findBackgroundForwards, type Run } from '#checks'
 import { type EventOf, isClient, type TraceEvent } from '#trace'
 
-/** Something that a node learned in an exchange: who had begun it, whether or not that was the learner. */
-export type Lesson = { learn: EventOf<'learn'>; begun: number; beginner: string }
+/** A value that a node learned in an exchange. `exchangeId` is the timer or start event that triggered the exchange. */
+export type Transfer = { learn: EventOf<'learn'>; exchangeId: number; initiator: string }
 
-/** What nodes learned from each other, with the step of a node, by its timer or at its start, that it all goes back to. */
-export function lessonsOf(run: Run): Lesson[] {
-  return run.trace.events.flatMap((event): Lesson[] => {
+export function findTransfers(run: Run): Transfer[] {
+  return run.trace.events.flatMap((event): Transfer[] => {
     if (event.kind !== 'learn') return []
-    const root = rootOf(run, event)
+    const root = findRootCause(run, event)
     if (root?.kind !== 'timer' && root?.kind !== 'start') return []
-    return [{ learn: event, begun: root.id, beginner: root.node }]
+    return [{ learn: event, exchangeId: root.id, initiator: root.node }]
   })
 }
 
-/** Where a chain of messages began; undefined when a client began it. */
-export function rootOf({ trace, index }: Run, from: TraceEvent): TraceEvent | undefined {
+/** Follows causes back to the event that started the exchange. Returns undefined if a client started it. */
+export function findRootCause({ trace, index }: Run, from: TraceEvent): TraceEvent | undefined {
   let event = from
   while (event.cause !== undefined) {
     const cause = trace.events[event.cause]
-    // A node that was told something may take its time to answer. One that got its own answer goes on by itself.
+    // A timer set while handling a peer's request is a delayed response. Any other timer starts a new exchange.
     const isReaction =
       cause?.kind === 'deliver' && !isClient(cause.src) && index.sent[cause.message]?.isReply === false
     if (event.kind === 'timer' && !isReaction) return event
@@ -29,15 +28,15 @@ export function rootOf({ trace, index }: Run, from: TraceEvent): TraceEvent | un
   return event
 }
 
-/** When each node began an exchange: its timers' messages to others. */
-export function beginningsOf(run: Run): Map<string, number[]> {
+/** The times at which each node sent messages from a timer or at startup. */
+export function findExchangeStarts(run: Run): Map<string, number[]> {
   return new Map(
     run.trace.plan.nodes.map((node) => {
-      const own = findBackgroundForwards(run, node).filter(({ event }) => {
+      const initiated = findBackgroundForwards(run, node).filter(({ event }) => {
         const { kind } = run.trace.events[event.cause ?? 0] ?? {}
         return kind === 'timer' || kind === 'start'
       })
-      return [node, [...new Set(own.map(({ event }) => event.at))]]
+      return [node, [...new Set(initiated.map(({ event }) => event.at))]]
     }),
   )
 }

@@ -1,27 +1,26 @@
-import { formatNumber, formatOccurrences, formatTime, type Mistake } from '#checks'
+import { formatNumber, formatOccurrences, formatTime, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { clashesIn, digestsOf } from '../checks/digests.ts'
-import { needlessState } from '../checks/traffic-in-sync.ts'
+import { findDigestConflicts, findDigestSamples } from '../checks/digests.ts'
+import { findRedundantTransfers } from '../checks/idle-traffic.ts'
 
 export const alwaysFullState: Mistake = {
   slug: 'always-full-state',
-  title: 'Everything is sent every time',
+  title: 'Full state in every exchange',
   cause:
-    'An exchange begins with all the values, before anybody has compared digests. Nodes that hold the same go on sending each other all of it.',
-  fix: 'Begin with the digest alone: remote_messages may be null. Send values only when the answer says that the digests differ.',
-  /**
-   * Nodes that had long held the same went on sending each other most of it, and did so of their own accord. What a node
-   * sends in answer, or where digests of equal sets differ, is another story.
-   */
+    'Each exchange sends all values before comparing digests, so converged nodes keep sending their full state.',
+  fix: 'Send only the digest first (remote_messages may be null). Send values only if the reply reports a mismatch.',
+  /** Ignores state that is sent in response to a message, or because equal sets have different digests. */
   evidence(run) {
-    const needless = needlessState(run, workload).filter(({ unasked, of }) => unasked * 2 > of)
-    const [one] = needless
-    if (one === undefined || needless.length < leastTimes) return undefined
-    if (clashesIn(digestsOf(run)).some(({ kind }) => kind === 'same-set')) return undefined
-    const { node, unasked, of, first } = one
-    return `${formatOccurrences(needless.length)} a node named most of the values within a second while all held the same, in messages that its timer sent. At ${formatTime(first.at)}, say, ${node} began to send ${first.dest} ${formatNumber(unasked)} of ${formatNumber(of)}.`
+    const transfers = findRedundantTransfers(run, workload).filter(
+      ({ unsolicited, stateSize }) => unsolicited.size * 2 > stateSize,
+    )
+    const [example] = transfers
+    if (example === undefined || transfers.length < minTransfers) return undefined
+    if (findDigestConflicts(findDigestSamples(run)).some(({ kind }) => kind === 'same-set')) return undefined
+    const { src, dest, at } = example.first.event
+    return `After convergence, a node's timer sent most of the state within a second ${formatOccurrences(transfers.length)}. For example, at ${formatTime(at)}, ${src} started sending ${formatNumber(example.unsolicited.size)} of ${pluralize(example.stateSize, 'value')} to ${dest}.`
   },
 }
 
-/** Once or twice may be a late answer to a difference. */
-const leastTimes = 5
+/** A few transfers could be late responses to a real mismatch. */
+const minTransfers = 5

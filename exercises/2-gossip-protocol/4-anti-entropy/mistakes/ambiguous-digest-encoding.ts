@@ -1,40 +1,41 @@
 import type { Mistake } from '#checks'
-import { clashesIn, clashText, type Digested, digestsOf } from '../checks/digests.ts'
+import {
+  type DigestSample,
+  describeConflict,
+  findDigestConflicts,
+  findDigestSamples,
+} from '../checks/digests.ts'
 
 export const ambiguousDigestEncoding: Mistake = {
   slug: 'ambiguous-digest-encoding',
-  title: 'Different values look the same in the digest',
+  title: 'Ambiguous digest encoding',
   cause:
-    'The values go into the digest as plain text. So 1 and "1" leave the same mark, and two values that are strung together may read as one.',
-  fix: 'Hash a text from which the values could be read back: JSON.stringify keeps the quotes of a string, and of a whole sorted list the borders as well.',
-  /**
-   * Written down without quotes, with commas or nothing or a border that no value holds between them, those different
-   * sets look the same that had one digest, and no others had.
-   */
+    'Values are hashed as plain strings, so 1 and "1" look the same, and two concatenated values can look like one.',
+  fix: 'Hash an unambiguous encoding. JSON.stringify on the sorted array preserves both quotes and element boundaries.',
+  /** For some separator, digests collide exactly when the joined, unquoted values are equal. */
   evidence(run) {
-    const digested = digestsOf(run)
-    const clashes = clashesIn(digested).filter(({ kind }) => kind === 'same-digest')
-    const [clash] = clashes
-    const isSo = [',', '', '\0'].some(
-      (between) =>
-        clashes.every(({ one, other }) => asText(one, between) === asText(other, between)) &&
-        isTold(digested, between),
+    const samples = findDigestSamples(run)
+    const conflicts = findDigestConflicts(samples).filter(({ kind }) => kind === 'same-digest')
+    const [conflict] = conflicts
+    const isExplained = [',', '', '\0'].some(
+      (separator) =>
+        conflicts.every(({ earlier, later }) => encode(earlier, separator) === encode(later, separator)) &&
+        encodingDeterminesDigest(samples, separator),
     )
-    return isSo && clash !== undefined ? clashText(clash) : undefined
+    return isExplained && conflict !== undefined ? describeConflict(conflict) : undefined
   },
 }
 
-/** Whether all sets that look the same had one digest. */
-function isTold(digested: readonly Digested[], between: string): boolean {
+function encodingDeterminesDigest(samples: readonly DigestSample[], separator: string): boolean {
   const byText = new Map<string, string>()
-  return digested.every((one) => {
-    const [text, digest] = [asText(one, between), JSON.stringify(one.digest)]
+  return samples.every((sample) => {
+    const [text, digest] = [encode(sample, separator), JSON.stringify(sample.digest)]
     const before = byText.get(text)
     byText.set(text, digest)
     return before === undefined || before === digest
   })
 }
 
-function asText({ values }: Digested, between: string): string {
-  return values.map(String).sort().join(between)
+function encode({ values }: DigestSample, separator: string): string {
+  return values.map(String).sort().join(separator)
 }

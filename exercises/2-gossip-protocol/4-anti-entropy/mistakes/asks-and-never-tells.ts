@@ -1,17 +1,16 @@
 import { formatTime, type Mistake, pluralize } from '#checks'
-import { oneWayIn, tellsNothing } from '../checks/learns-both-ways.ts'
+import { detectOneWayFlow, isPullOnly } from '../checks/push-pull.ts'
 
 export const asksAndNeverTells: Mistake = {
   slug: 'asks-and-never-tells',
-  title: 'Whoever asks takes, and gives nothing back',
+  title: 'Pull without push',
   cause:
-    'An exchange brings the node that begins it what the other holds, and ends there. What the other lacks stays where it is, until that one asks by itself.',
-  fix: 'When the answer says that the digests differ, look for the values that its list (local_messages) lacks, and send them to the same node, for example as the remote_messages of a second digest_sync.',
-  /** All exchanges taught those who had begun them, and nobody but in answers ever sent a value. */
+    "The initiator takes the responder's values and stops there. The responder doesn't catch up until it initiates its own exchange.",
+  fix: 'On a mismatch, find the values missing from local_messages and send them to the same node, for example as remote_messages in a second digest_sync.',
   evidence(run) {
-    const found = oneWayIn(run)
-    if (found === undefined || !tellsNothing(run, found)) return undefined
-    const { exchanges, first } = found
-    return `${pluralize(exchanges, 'exchange')} taught the node that had begun it something, such as ${first.learn.node} at ${formatTime(first.learn.at)}. No node ever sent another a value but in an answer.`
+    const flow = detectOneWayFlow(run)
+    if (flow === undefined || !isPullOnly(run, flow)) return undefined
+    const { exchanges, first } = flow
+    return `The initiator learned values in ${pluralize(exchanges, 'exchange')}, such as ${first.learn.node} at ${formatTime(first.learn.at)}. Nodes sent values only in responses.`
   },
 }

@@ -1,43 +1,50 @@
 import type { Mistake, Run } from '#checks'
-import { clashesIn, clashText, type Digested, digestsOf } from '../checks/digests.ts'
+import {
+  type DigestSample,
+  describeConflict,
+  findDigestConflicts,
+  findDigestSamples,
+} from '../checks/digests.ts'
 
 export const orderDependentDigest: Mistake = {
   slug: 'order-dependent-digest',
-  title: 'The digest depends on the order of arrival',
+  title: 'Order-dependent digest',
   cause:
-    'The same values, come in another order, give another digest. Two nodes get them in different orders, so their digests may differ for ever.',
-  fix: 'Sort before you hash, by a text that tells values apart, such as JSON.stringify(value): a bare sort() takes 1 and "1" for equal, and leaves them as they came. Or combine one hash for each value, by an exclusive or or a sum of whole numbers; a sum of fractions rounds otherwise in another order.',
+    'The digest depends on insertion order. Nodes receive values in different orders, so their digests may never match.',
+  fix: 'Sort by an unambiguous key such as JSON.stringify(value) before hashing; a plain sort() treats 1 and "1" as equal. Or combine per-value hashes with XOR or integer addition. Floating-point addition depends on order.',
   supersedes: ['always-full-state'],
-  /**
-   * Nodes to which the same values came, each once and from clients alone, answered different digests where the orders
-   * differ, and equal ones where they do not: so it is the order, and neither a repetition nor which node it is.
-   */
+  /** Digests differ when the order differs and match when it matches, which rules out a dependence on the node. */
   evidence(run) {
-    const digested = digestsOf(run).filter((one) => heldAsTold(run, one))
-    const clash = clashesIn(digested).find(
-      ({ kind, one, other }) => kind === 'same-set' && order(one) !== order(other),
+    const samples = findDigestSamples(run).filter((sample) => hasOnlyUniqueBroadcasts(run, sample))
+    const conflict = findDigestConflicts(samples).find(
+      ({ kind, earlier, later }) => kind === 'same-set' && orderKey(earlier) !== orderKey(later),
     )
-    if (clash === undefined) return undefined
-    const alike = digested.flatMap((one, place) =>
-      digested
-        .slice(place + 1)
-        .filter((other) => one.node !== other.node && one.values.length > 1 && order(one) === order(other))
-        .map((other) => JSON.stringify(one.digest) === JSON.stringify(other.digest)),
+    if (conflict === undefined) return undefined
+    const sameOrderMatches = samples.flatMap((earlier, index) =>
+      samples
+        .slice(index + 1)
+        .filter(
+          (later) =>
+            earlier.node !== later.node && earlier.values.length > 1 && orderKey(earlier) === orderKey(later),
+        )
+        .map((later) => JSON.stringify(earlier.digest) === JSON.stringify(later.digest)),
     )
-    return alike.length > 0 && alike.every(Boolean) ? clashText(clash) : undefined
+    return sameOrderMatches.length > 0 && sameOrderMatches.every(Boolean)
+      ? describeConflict(conflict)
+      : undefined
   },
 }
 
-const order = ({ values }: Digested) => JSON.stringify(values)
+const orderKey = ({ values }: DigestSample) => JSON.stringify(values)
 
-/** Whether all that a node held had come by broadcasts, each value by one, and nothing else had come. */
-function heldAsTold({ index }: Run, { node, id, values }: Digested): boolean {
-  const came = index.sent.filter(
+/** Whether the node received each of its values in exactly one broadcast, and no other writes. */
+function hasOnlyUniqueBroadcasts({ index }: Run, { node, id, values }: DigestSample): boolean {
+  const received = index.sent.filter(
     ({ event, deliveries }) =>
       event.dest === node &&
       deliveries.some((arrival) => arrival.id < id) &&
       !['digest', 'read'].includes(event.body.type),
   )
-  const told = came.map(({ event }) => event.body.type === 'broadcast' && event.body.message)
-  return JSON.stringify(told) === JSON.stringify(values)
+  const broadcastValues = received.map(({ event }) => event.body.type === 'broadcast' && event.body.message)
+  return JSON.stringify(broadcastValues) === JSON.stringify(values)
 }

@@ -1,25 +1,32 @@
 import { formatList, formatTime, formatValue, type Mistake } from '#checks'
-import { bringing, type DigestPair, digestPairs, sameDigest, sameSet } from '../checks/digest-pairs.ts'
+import {
+  type DigestPair,
+  findDigestPairs,
+  getWrites,
+  hasSameDigest,
+  hasSameSet,
+} from '../checks/digest-pairs.ts'
 
 export const repeatChangesDigest: Mistake = {
   slug: 'repeat-changes-digest',
-  title: 'A value that comes again changes the digest',
+  title: 'Duplicates change the digest',
   cause:
-    'What a node holds already is worked into its digest when it comes once more, though the set stays as it is: an exclusive or takes it out again, and a sum counts it twice.',
-  fix: 'Ask first whether the value is new, with seen.has(value), and only then change the digest.',
-  /** What a node held was broadcast to it again, and its digest changed; where nothing came, it did not. */
+    'The node updates its digest even for a value it already has. XOR then cancels the value out, and a sum counts it twice.',
+  fix: 'Check seen.has(value) first, and update the digest only for new values.',
+  /** The digest changed after a duplicate broadcast but was stable when there were no writes. */
   evidence(run) {
-    const still = digestPairs(run).filter(sameSet)
-    const quiet = still.filter((pair) => bringing(pair).length === 0)
-    const changed = still.find((pair) => !sameDigest(pair) && onlyRepeats(pair))
-    if (changed === undefined || quiet.length === 0 || !quiet.every(sameDigest)) return undefined
+    const sameSetPairs = findDigestPairs(run).filter(hasSameSet)
+    const withoutWrites = sameSetPairs.filter((pair) => getWrites(pair).length === 0)
+    const changed = sameSetPairs.find((pair) => !hasSameDigest(pair) && hasOnlyBroadcasts(pair))
+    if (changed === undefined || withoutWrites.length === 0 || !withoutWrites.every(hasSameDigest))
+      return undefined
     const { before, after } = changed
-    const again = bringing(changed).map(({ request }) => formatValue(request.message))
-    return `Until ${formatTime(after.at)} ${after.node} was told ${formatList(again)} again, which it held already. Its digest was ${formatValue(before.digest)} before that, and ${formatValue(after.digest)} after.`
+    const duplicates = getWrites(changed).map(({ request }) => formatValue(request.message))
+    return `By ${formatTime(after.at)}, ${after.node} had received ${formatList(duplicates)} again, and its digest changed from ${formatValue(before.digest)} to ${formatValue(after.digest)}.`
   },
 }
 
-function onlyRepeats(pair: DigestPair): boolean {
-  const came = bringing(pair)
-  return came.length > 0 && came.every(({ request }) => request.type === 'broadcast')
+function hasOnlyBroadcasts(pair: DigestPair): boolean {
+  const writes = getWrites(pair)
+  return writes.length > 0 && writes.every(({ request }) => request.type === 'broadcast')
 }

@@ -1,33 +1,30 @@
 import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
-import { bringing, type DigestPair, digestPairs, sameDigest } from '../checks/digest-pairs.ts'
+import { type DigestPair, findDigestPairs, getWrites, hasSameDigest } from '../checks/digest-pairs.ts'
 
 export const staleDigest: Mistake = {
   slug: 'stale-digest',
-  title: 'The digest stays as it was',
-  cause:
-    'When values come with a digest_sync, the digest does not change; when clients broadcast them, it does. It is kept from before, or only broadcast works new values into it.',
-  fix: 'Let one function take in new values, wherever they come from, and let it bring the digest up to date, or throw the kept one away.',
-  /** A node's digest changed with what clients broadcast, and never with what came by `digest_sync`. */
+  title: 'Stale digest',
+  cause: 'The cached digest is updated on broadcast, but not when values arrive in a digest_sync.',
+  fix: 'Add all new values through one function that also updates or invalidates the digest.',
   evidence(run) {
-    const grown = digestPairs(run).filter(({ before, after }) => after.values.length > before.values.length)
-    const [synced, told] = [
-      grown.filter((pair) => only(pair, 'digest_sync')),
-      grown.filter((pair) => only(pair, 'broadcast')),
-    ]
-    const stale = synced.find(
-      ({ before, after }) => after.values.length - before.values.length >= leastValues,
+    const grown = findDigestPairs(run).filter(
+      ({ before, after }) => after.values.length > before.values.length,
     )
-    if (stale === undefined || !synced.every(sameDigest)) return undefined
-    if (told.length === 0 || told.some(sameDigest)) return undefined
+    const grownBySync = grown.filter((pair) => hasOnlyWritesOfType(pair, 'digest_sync'))
+    const grownByBroadcast = grown.filter((pair) => hasOnlyWritesOfType(pair, 'broadcast'))
+    const stale = grownBySync.find(
+      ({ before, after }) => after.values.length - before.values.length >= minValues,
+    )
+    if (stale === undefined || !grownBySync.every(hasSameDigest)) return undefined
+    if (grownByBroadcast.length === 0 || grownByBroadcast.some(hasSameDigest)) return undefined
     const { before, after } = stale
-    return `At ${formatTime(after.at)} ${after.node} held ${pluralize(after.values.length, 'value')}, of which ${after.values.length - before.values.length} had come with a "digest_sync" since ${formatTime(before.at)}. Its digest was ${formatValue(after.digest)}, as before.`
+    return `Between ${formatTime(before.at)} and ${formatTime(after.at)}, "digest_sync" took ${after.node} from ${before.values.length} to ${pluralize(after.values.length, 'value')}, but its digest stayed ${formatValue(after.digest)}.`
   },
 }
 
-/** A single new value may have been given no mark of its own. */
-const leastValues = 2
+/** A single new value could leave the digest unchanged through a collision. */
+const minValues = 2
 
-/** Whether it was by such requests, and no others, that anything can have come in between. */
-function only(pair: DigestPair, type: string): boolean {
-  return bringing(pair).every(({ request }) => request.type === type)
+function hasOnlyWritesOfType(pair: DigestPair, type: string): boolean {
+  return getWrites(pair).every(({ request }) => request.type === type)
 }

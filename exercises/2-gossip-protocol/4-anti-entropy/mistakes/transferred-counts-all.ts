@@ -4,13 +4,11 @@ import { type Value, valueKey } from '#trace'
 export const transferredCountsAll: Mistake = {
   slug: 'transferred-counts-all',
   title: 'Known values are counted as transferred',
-  cause:
-    'transferred is the length of remote_messages, and not the number of values in it that were new to this node.',
-  fix: 'Compare the size of your set before and after the merge: the difference is what was transferred.',
-  /** `transferred` was the length of the list that came, though the node knew some of its values. */
+  cause: 'transferred is the length of remote_messages instead of the number of new values in it.',
+  fix: 'Compare the size of your set before and after the merge, and report the difference.',
   evidence(run) {
-    const knowing = getReplicaHistory(run)
-    let seen: string | undefined
+    const history = getReplicaHistory(run)
+    let evidence: string | undefined
     for (const { request, node, sent, reply } of run.index.operations) {
       const [arrival] = sent.deliveries
       const list = request.remote_messages
@@ -19,10 +17,10 @@ export const transferredCountsAll: Mistake = {
       const { transferred } = reply.body
       if (transferred !== list.length && transferred !== new Set(list).size) return undefined
       const keys = [...new Set((list as Value[]).map((value) => valueKey(value)))]
-      const known = keys.filter((key) => knowing.hadValue(node, key, arrival)).length
+      const known = keys.filter((key) => history.hadValue(node, key, arrival)).length
       if (known === 0) continue
-      seen ??= `At ${formatTime(arrival.at)} ${node} got a "digest_sync" with ${pluralize(list.length, 'value')}, of which it knew ${known}. It answered transferred ${String(transferred)}; so many came, and fewer were new.`
+      evidence ??= `At ${formatTime(arrival.at)}, ${node} received a "digest_sync" with ${pluralize(list.length, 'value')}. It already had ${known} of them but reported transferred: ${String(transferred)}.`
     }
-    return seen
+    return evidence
   },
 }

@@ -1,61 +1,78 @@
-import { type Finding, formatNumber, formatTime, holds, type Run } from '#checks'
+import { type Finding, fail, formatNumber, formatTime, holds, type Run, step } from '#checks'
 import type { TimedRequest } from '#scenarios'
+import type { Operation } from '#trace'
 
-/** Traffic before and after all nodes were configured for the second time, in messages a second. */
-export type Turned = { slow: number; fast: number; settings: [string, string] }
+/** Messages per second before and after the nodes were reconfigured. */
+type TrafficChange = { slow: number; fast: number; settings: [string, string]; reconfigure: Operation }
 
-/** So long after a `configure` its effect is there. */
+/** The time allowed for new settings to take effect. */
 const settleMs = 1000
-/** The load must be the same before and after, but for chance. */
-const alike = 0.2
+/** The fraction by which the write rates of the two phases may differ. */
+const loadTolerance = 0.2
 
-/** Undefined where there were not two configurations with a load that went on after them. */
-export function knobOf({ index, trace }: Run): Turned | undefined {
-  const configures = index.operations.filter(({ request }) => request.type === 'configure')
-  const texts = [
-    ...new Set(configures.map(({ request }) => `(${request.fanout}, ${request.gossip_interval_ms} ms)`)),
-  ]
-  const [slowText, fastText] = texts
-  if (slowText === undefined || fastText === undefined || texts.length > 2) return undefined
-  const isSecond = ({ request }: (typeof configures)[number]) =>
-    `(${request.fanout}, ${request.gossip_interval_ms} ms)` === fastText
-  const turnedAt = Math.min(...configures.filter(isSecond).map(({ invokedAt }) => invokedAt))
-  const span = evenLoad(trace.plan.operations, turnedAt)
+/** Returns undefined unless the run has exactly two configurations under comparable load. */
+export function measureTrafficChange({ index, trace }: Run): TrafficChange | undefined {
+  const [initial, ...later] = index.operations.filter(({ request }) => request.type === 'configure')
+  if (initial === undefined) return undefined
+  const changes = later.filter((operation) => !hasSameSettings(operation, initial))
+  const [reconfigure] = changes
+  if (reconfigure === undefined || !changes.every((change) => hasSameSettings(change, reconfigure)))
+    return undefined
+  const reconfiguredAt = reconfigure.invokedAt
+  const span = findMeasurementWindow(trace.plan.operations, reconfiguredAt)
   if (span === undefined) return undefined
   const { from, to } = span
   const rate = (begin: number, end: number) =>
     index.serverMessages.filter(({ event }) => event.at >= begin && event.at < end).length /
     ((end - begin) / 1000)
   return {
-    slow: rate(from, turnedAt),
-    fast: rate(turnedAt + settleMs, to),
-    settings: [slowText, fastText],
+    slow: rate(from, reconfiguredAt),
+    fast: rate(reconfiguredAt + settleMs, to),
+    settings: [formatSettings(initial), formatSettings(reconfigure)],
+    reconfigure,
   }
 }
 
-/** The times between which traffic is measured; undefined unless values come about as often before `turnedAt` as after. */
-export function evenLoad(
+function hasSameSettings({ request: a }: Operation, { request: b }: Operation): boolean {
+  return a.fanout === b.fanout && a.gossip_interval_ms === b.gossip_interval_ms
+}
+
+function formatSettings({ request }: Operation): string {
+  return `fanout ${request.fanout} every ${request.gossip_interval_ms} ms`
+}
+
+/** Returns undefined unless the write rate is about the same before and after `reconfiguredAt`. */
+export function findMeasurementWindow(
   requests: TimedRequest[],
-  turnedAt: number,
+  reconfiguredAt: number,
 ): { from: number; to: number } | undefined {
-  const load = requests.filter(({ body }) => body.type === 'broadcast').map(({ at }) => at)
-  const [from, to] = [Math.min(...load) + settleMs, Math.max(...load)]
-  if (from >= turnedAt || turnedAt + settleMs >= to) return undefined
-  const loadIn = (begin: number, end: number) =>
-    load.filter((at) => at >= begin && at < end).length / (end - begin)
-  const [before, after] = [loadIn(from, turnedAt), loadIn(turnedAt + settleMs, to)]
-  return Math.abs(before - after) > alike * after ? undefined : { from, to }
+  const writeTimes = requests.filter(({ body }) => body.type === 'broadcast').map(({ at }) => at)
+  const [from, to] = [Math.min(...writeTimes) + settleMs, Math.max(...writeTimes)]
+  if (from >= reconfiguredAt || reconfiguredAt + settleMs >= to) return undefined
+  const writeRate = (begin: number, end: number) =>
+    writeTimes.filter((at) => at >= begin && at < end).length / (end - begin)
+  const [before, after] = [writeRate(from, reconfiguredAt), writeRate(reconfiguredAt + settleMs, to)]
+  return Math.abs(before - after) > loadTolerance * after ? undefined : { from, to }
 }
 
-/** The second configuration makes at least `factor` times the traffic of the first. */
-export function knobTurns(run: Run, factor: number): Finding {
-  const turned = knobOf(run)
-  if (turned === undefined || turned.fast >= factor * turned.slow) return holds
-  const { slow, fast, settings } = turned
+/** The second configuration must produce at least `factor` times the traffic of the first. */
+export function checkTrafficIncrease(run: Run, factor: number): Finding {
+  const traffic = measureTrafficChange(run)
+  if (traffic === undefined || traffic.fast >= factor * traffic.slow) return holds
+  const { slow, fast, settings, reconfigure } = traffic
   const [before, after] = settings
-  return {
-    kind: 'fails',
-    at: run.trace.end.at,
-    message: `Under the same load all nodes together sent ${formatNumber(slow)} messages a second with fanout and interval ${before}, and ${formatNumber(fast)} from ${formatTime(settleMs)} after they were told ${after}. At least ${factor} times as many should go: ${formatNumber(factor * slow)}.`,
-  }
+  return fail({
+    reason: 'traffic-increase-too-small',
+    message: `Under the same load, faster gossip settings should produce at least ${factor} times the traffic: ${formatNumber(factor * slow)} messages/s, not ${formatNumber(fast)}.`,
+    expected: factor * slow,
+    actual: fast,
+    steps: [
+      step.note(reconfigure.invokedAt, `With ${before}, the cluster sent ${formatNumber(slow)} messages/s.`),
+      step.requested(reconfigure),
+      step.note(
+        run.trace.end.at,
+        `With ${after}, it sent ${formatNumber(fast)} messages/s, not counting the first ${formatTime(settleMs)}.`,
+      ),
+    ],
+  })
 }

@@ -1,47 +1,53 @@
 import {
   type Finding,
+  fail,
   formatNumber,
   formatTime,
-  formatType,
   formatValue,
   getWritesByValue,
   holds,
+  parseValueKey,
   pluralize,
   type Run,
   type SetWorkload,
+  type Step,
+  step,
 } from '#checks'
+import type { EventOf } from '#trace'
 
-/** What a load cost, and how fast its values were everywhere. Times are milliseconds; infinite where a value was not. */
+/** Message cost and propagation latency. A value that never reaches every node has infinite latency. */
 export type Cost = { operations: number; messages: number; perOp: number; medianMs: number; maxMs: number }
 
-/** Messages count from the first operation until so long after the last. */
-const trailMs = 2000
-/** With fewer operations a rate says nothing. */
-const leastOperations = 500
+/** Messages count from the first operation until this long after the last. */
+const drainMs = 2000
+/** Shorter runs don't give a meaningful rate. */
+const minOperations = 500
 
-/** Undefined for a run that is no load. Operations that the plan has and a cut-off run did not reach count. */
-export function costOf(run: Run, workload: SetWorkload): Cost | undefined {
+/** Counts all planned operations, even if the run was stopped early. Returns undefined if there are too few. */
+export function measureCost(run: Run, workload: SetWorkload): Cost | undefined {
   const { index, trace } = run
   const times = trace.plan.operations
     .filter(({ body }) => body.type === workload.write || body.type === workload.read)
     .map(({ at }) => at)
-  if (times.length < leastOperations) return undefined
-  const [from, to] = [Math.min(...times), Math.max(...times) + trailMs]
+  if (times.length < minOperations) return undefined
+  const [from, to] = [Math.min(...times), Math.max(...times) + drainMs]
   const messages = index.serverMessages.filter(({ event }) => event.at >= from && event.at < to).length
-  const spreads = spreadsOf(run, workload)
+  const latencies = measurePropagation(run, workload)
     .map(({ ms }) => ms)
     .sort((a, b) => a - b)
   return {
-    ...{ operations: times.length, messages, perOp: messages / times.length },
-    medianMs: spreads[Math.floor(spreads.length / 2)] ?? 0,
-    maxMs: spreads.at(-1) ?? 0,
+    operations: times.length,
+    messages,
+    perOp: messages / times.length,
+    medianMs: latencies[Math.floor(latencies.length / 2)] ?? 0,
+    maxMs: latencies.at(-1) ?? 0,
   }
 }
 
-type Spread = { key: string; from: number; ms: number; last: string }
+type Propagation = { key: string; from: number; ms: number; last: string }
 
-/** For each acknowledged value, how long it took from the client's request to the last node that showed it. */
-function spreadsOf({ index, trace }: Run, workload: SetWorkload): Spread[] {
+/** For each acknowledged value, the time from the client's request until the last node stored it. */
+function measurePropagation({ index, trace }: Run, workload: SetWorkload): Propagation[] {
   return [...getWritesByValue({ index, trace }, workload)].flatMap(([key, operations]) => {
     if (!operations.some(({ reply }) => reply !== undefined)) return []
     const learned = index.replicaState.get(key)?.learned
@@ -50,74 +56,72 @@ function spreadsOf({ index, trace }: Run, workload: SetWorkload): Spread[] {
       const at = learned?.get(node)?.at ?? Number.POSITIVE_INFINITY
       if (at > last.at) last = { node, at }
     }
-    // Not from the first node that shows it: all could hide a value and show it at one moment.
+    // Start at the request. Otherwise nodes could cheat by hiding a value and revealing it simultaneously.
     const from = Math.min(...operations.map(({ invokedAt }) => invokedAt))
     return [{ key, from, ms: last.at - from, last: last.node }]
   })
 }
 
-/** Fewer than `limit` messages between nodes for each client operation, reads included. */
-export function fewMessages(run: Run, workload: SetWorkload, limit: number): Finding {
-  const cost = costOf(run, workload)
+/** Requires fewer than `limit` server messages per client operation, including reads. */
+export function checkMessagesPerOp(run: Run, workload: SetWorkload, limit: number): Finding {
+  const cost = measureCost(run, workload)
   if (cost === undefined || cost.perOp < limit) return holds
-  const kinds = new Map<string, number>()
+  const byType = new Map<string, { last: EventOf<'send'>; count: number }>()
   for (const { event } of run.index.serverMessages)
-    kinds.set(event.body.type, (kinds.get(event.body.type) ?? 0) + 1)
-  const most = [...kinds].sort(([, a], [, b]) => b - a).slice(0, 3)
-  const sofar =
+    byType.set(event.body.type, { last: event, count: (byType.get(event.body.type)?.count ?? 0) + 1 })
+  const topTypes = [...byType.values()].sort((a, b) => b.count - a.count).slice(0, 3)
+  const stopNote =
     run.trace.end.kind === 'finished' ? '' : ` by ${formatTime(run.trace.end.at)}, when the run was stopped`
-  return {
-    kind: 'fails',
+  return fail({
+    reason: 'too-many-messages',
+    message: `${pluralize(cost.operations, 'operation')} cost ${pluralize(cost.messages, 'message')}${stopNote}. That's ${formatNumber(cost.perOp)} per operation, and it should be under ${limit}.`,
     at: run.trace.end.at,
-    message: `${pluralize(cost.operations, 'operation')} cost ${pluralize(cost.messages, 'message')}${sofar}: ${formatNumber(cost.perOp)} for each, where fewer than ${limit} will do.`,
-    chain: most.map(([type, amount]) => `${pluralize(amount, 'message')} of them were "${type}".`),
-  }
+    expected: limit,
+    actual: cost.perOp,
+    steps: topTypes.map(({ last, count }) =>
+      step.event(last, `The nodes had sent ${pluralize(count, `"${last.body.type}" message`)}.`),
+    ),
+  })
 }
 
-/** Half of the values are everywhere in less than `medianMs`, and every one in less than `maxMs`. */
-export function spreadsFast(
+export function checkLatency(
   run: Run,
   workload: SetWorkload,
   { medianMs, maxMs }: { medianMs: number; maxMs: number },
 ): Finding {
-  const cost = costOf(run, workload)
+  const cost = measureCost(run, workload)
   if (cost === undefined || (cost.medianMs < medianMs && cost.maxMs < maxMs)) return holds
-  const [slowest] = spreadsOf(run, workload).sort((a, b) => b.ms - a.ms)
-  const { from = 0, key = '' } = slowest ?? {}
-  return {
-    kind: 'fails',
-    at: from,
-    message: `From a client's request until every node showed it a value took ${inTheMiddle(cost.medianMs)}, and ${atMost(cost.maxMs)}. Less than ${formatTime(medianMs)} and ${formatTime(maxMs)} are asked for.`,
-    chain: slowest === undefined ? [] : [tellSlowest(run, slowest), ...wayTo(run, key, slowest.last)],
-  }
+  const [slowest] = measurePropagation(run, workload).sort((a, b) => b.ms - a.ms)
+  const isComplete = Number.isFinite(cost.maxMs)
+  return fail({
+    reason: isComplete ? 'latency-too-high' : 'incomplete-propagation',
+    message: `The median time from a request until every node had the value was ${formatLatency(cost.medianMs)}, and the maximum was ${formatLatency(cost.maxMs)}. They should be under ${formatTime(medianMs)} and ${formatTime(maxMs)}.`,
+    at: slowest?.from,
+    expected: { medianMs, maxMs },
+    actual: isComplete ? { medianMs: cost.medianMs, maxMs: cost.maxMs } : undefined,
+    steps: slowest === undefined ? [] : describeSlowestPath(run, slowest),
+  })
 }
 
-function tellSlowest({ index }: Run, { key, from, ms, last }: Spread): string {
-  const value = formatValue(index.replicaState.get(key)?.value)
-  return `The slowest was ${value}: it was broadcast at ${formatTime(from)}, and ${last} ${Number.isFinite(ms) ? `showed it at ${formatTime(from + ms)}` : 'never showed it'}.`
-}
+const maxPathSteps = 30
 
-/** How a value came to a node: the nodes on the way, when each knew it, and by what message. */
-function wayTo({ index, trace }: Run, key: string, node: string): string[] {
+/** Traces the value back from the last node that stored it. */
+function describeSlowestPath({ index, trace }: Run, { key, from, last }: Propagation): Step[] {
+  const value = parseValueKey(key)
   const learned = index.replicaState.get(key)?.learned
-  const way: string[] = []
-  for (let at = learned?.get(node); at !== undefined && way.length < 30; ) {
-    const cause = trace.events[at.cause ?? -1]
-    const from = cause?.kind === 'deliver' ? learned?.get(cause.src) : undefined
-    const brought = cause?.kind === 'deliver' && from ? index.sent[cause.message] : undefined
-    const by = brought === undefined ? '' : ` in ${formatType(brought.event.body.type)}`
-    way.unshift(`${at.node} at ${formatTime(at.at)}${by}`)
-    at = from
+  const path: Step[] = []
+  let event = learned?.get(last)
+  if (event === undefined)
+    path.push(step.missing(trace.end.at, `${last} never stored it.`, { node: last, value }))
+  while (event !== undefined && path.length < maxPathSteps) {
+    const cause = trace.events[event.cause ?? -1]
+    const delivered = cause?.kind === 'deliver' ? index.sent[cause.message] : undefined
+    path.unshift(delivered === undefined ? step.stateChanged(event) : step.received(delivered, value))
+    event = delivered && learned?.get(delivered.event.src)
   }
-  return way.length < 2 ? [] : [`Its way there: ${way.join(', ')}.`]
+  return [step.note(from, `A client broadcast ${formatValue(value)}, the slowest value.`, { value }), ...path]
 }
 
-function inTheMiddle(ms: number): string {
-  return Number.isFinite(ms)
-    ? `${formatTime(ms)} in the middle (the median)`
-    : 'for ever in more than half of all cases'
-}
-
-function atMost(ms: number): string {
-  return Number.isFinite(ms) ? `${formatTime(ms)} at most` : 'some never came to every node'
+export function formatLatency(ms: number): string {
+  return Number.isFinite(ms) ? formatTime(ms) : 'infinite'
 }

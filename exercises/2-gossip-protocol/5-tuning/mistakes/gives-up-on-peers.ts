@@ -3,9 +3,9 @@ import { detectEvictedPeers } from '#mistakes'
 
 export const givesUpOnPeers: Mistake = {
   slug: 'gives-up-on-peers',
-  title: 'Who did not answer is struck off for good',
+  title: 'Unresponsive peers are evicted permanently',
   cause:
-    'A peer that left a request without an answer is taken for dead and never drawn again. It was behind the partition, and so was this node for it; when that heals, each side has struck off the other.',
-  fix: 'Ask again later, however often a peer was silent: to ask a dead one costs a message, and a peer that is back may be waiting to be asked.',
+    "A peer that doesn't reply is treated as dead and never selected again. During a partition, each side evicts the other, so they never reconnect.",
+  fix: 'Keep retrying unresponsive peers. A retry costs one message, and the peer may be reachable again.',
   evidence: detectEvictedPeers,
 }

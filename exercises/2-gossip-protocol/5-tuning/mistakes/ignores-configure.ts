@@ -1,22 +1,20 @@
 import { formatNumber, type Mistake } from '#checks'
-import { knobOf } from '../checks/configured-traffic.ts'
+import { measureTrafficChange } from '../checks/configured-traffic.ts'
 
 export const ignoresConfigure: Mistake = {
   slug: 'ignores-configure',
-  title: 'The settings change nothing',
-  cause:
-    'The handler of "configure" answers, and neither the peers of a round nor the running timer hear of it.',
-  fix: 'Store the fanout where the rounds read it; cancel the timer that makes the rounds and set it anew with gossip_interval_ms.',
-  /** All nodes were told to gossip much more, and sent as much as before. */
+  title: '"configure" has no effect',
+  cause: 'The "configure" handler replies but updates neither the fanout nor the running timer.',
+  fix: 'Store the fanout where each round reads it. Cancel the gossip timer and restart it with gossip_interval_ms.',
   evidence(run) {
-    const turned = knobOf(run)
-    if (turned === undefined || turned.slow === 0) return undefined
-    const ratio = turned.fast / turned.slow
-    if (ratio > same || ratio < 1 / same) return undefined
-    const [before, after] = turned.settings
-    return `With ${before} the nodes sent ${formatNumber(turned.slow)} messages a second, and with ${after} ${formatNumber(turned.fast)}.`
+    const traffic = measureTrafficChange(run)
+    if (traffic === undefined || traffic.slow === 0) return undefined
+    const ratio = traffic.fast / traffic.slow
+    if (ratio > noiseFactor || ratio < 1 / noiseFactor) return undefined
+    const [before, after] = traffic.settings
+    return `The cluster sent ${formatNumber(traffic.slow)} messages/s with ${before}, and ${formatNumber(traffic.fast)} with ${after}.`
   },
 }
 
-/** What chance and the load's own changes make of equal rates. */
-const same = 1.15
+/** Rates within this factor of each other count as unchanged. */
+const noiseFactor = 1.15

@@ -14,13 +14,13 @@ import { isForward, type SentMessage } from '#trace'
 
 export const lossyUnderPartition: Mistake = {
   slug: 'lossy-under-partition',
-  title: 'What a partition drops is gone',
+  title: 'No repair after a partition',
   cause:
-    'Values are delivered once. A message that ran into a partition is not sent again, and nobody finds out what a node lacks.',
-  fix: 'Let nodes compare now and then what they have, by a count, a digest, or numbers for each sender, and send what is missing.',
+    'Each value is sent once. Messages dropped by a partition are never retried, and nodes never check what their peers are missing.',
+  fix: 'Add anti-entropy: periodically compare state using a count, a digest or per-sender sequence numbers, and send the missing values.',
   /**
-   * An acknowledged value ran into a partition, is missing at the end, and nobody sent it there a second time. After the
-   * last heal nodes sent each other values alone: who sends anything else may compare, and do that wrong.
+   * A partition dropped an acknowledged value, which was never resent and is still missing. A message without values
+   * after the heal suggests buggy anti-entropy instead, so it rules out this diagnosis.
    */
   evidence(run) {
     const healedAt = lastHealTime(findPartitions(run))
@@ -28,32 +28,33 @@ export const lossyUnderPartition: Mistake = {
     const values = getWrittenValues(run, workload)
     const dropped = new Map<unknown, { src: string; dest: string; at: number; by: string }>()
     const resent = new Set<unknown>()
-    if (run.index.serverMessages.some((sent) => comparesAfter(sent, healedAt, values))) return undefined
+    if (run.index.serverMessages.some((sent) => isControlMessageAfter(sent, healedAt, values)))
+      return undefined
     for (const { event, drops } of run.index.serverMessages) {
       const { src, dest, at, body } = event
-      const cut = drops.find(({ reason }) => reason === 'cut')
-      if (cut === undefined && at < healedAt) continue
+      const partitionDrop = drops.find(({ reason }) => reason === 'cut')
+      if (partitionDrop === undefined && at < healedAt) continue
       for (const value of findValuesInBody(body, values)) {
         if (at >= healedAt || dropped.get(value)?.dest === dest) resent.add(value)
-        else if (!dropped.has(value)) dropped.set(value, { src, dest, at, by: cut?.by ?? '' })
+        else if (!dropped.has(value)) dropped.set(value, { src, dest, at, by: partitionDrop?.by ?? '' })
       }
     }
     const lost = [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
       const acknowledged = operations.some(({ reply }) => reply?.body.type === `${workload.write}_ok`)
-      const known = run.index.replicaState.get(key)
-      const drop = dropped.get(known?.value)
-      const isEverywhere = [...run.index.liveNodes].every((node) => known?.holders.has(node))
-      if (!acknowledged || isEverywhere || drop === undefined || resent.has(known?.value)) return []
-      return [{ value: known?.value, drop }]
+      const replicas = run.index.replicaState.get(key)
+      const drop = dropped.get(replicas?.value)
+      const isEverywhere = [...run.index.liveNodes].every((node) => replicas?.holders.has(node))
+      if (!acknowledged || isEverywhere || drop === undefined || resent.has(replicas?.value)) return []
+      return [{ value: replicas?.value, drop }]
     })
     const [first] = lost
     if (first === undefined) return undefined
     const { src, dest, at, by } = first.drop
-    return `${src} sent ${formatValue(first.value)} to ${dest} at ${formatTime(at)}, and the partition "${by}" dropped it. The last partition healed at ${formatTime(healedAt)}; after that nobody sent it to anybody. So it went with ${pluralize(lost.length, 'value')}.`
+    return `${src} sent ${formatValue(first.value)} to ${dest} at ${formatTime(at)}, and the partition "${by}" dropped it. No node resent it after the last heal at ${formatTime(healedAt)}. This affected ${pluralize(lost.length, 'value')}.`
   },
 }
 
-function comparesAfter(
+function isControlMessageAfter(
   sent: SentMessage,
   healedAt: number,
   values: ReturnType<typeof getWrittenValues>,

@@ -1,44 +1,40 @@
-import { findValuesInBody, formatOccurrences, formatTime, getWrittenValues, type Mistake } from '#checks'
+import { findValuesInBody, formatTime, getWrittenValues, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, valueKey } from '#trace'
 import { required } from '../bounds.ts'
-import { costOf } from '../checks/load-cost.ts'
+import { formatLatency, measureCost } from '../checks/load-cost.ts'
 
 export const tooLazy: Mistake = {
   slug: 'too-lazy',
-  title: 'Values wait too long on their way',
+  title: 'Too much delay per hop',
   cause:
-    'A value moves on only when a timer rings, and it takes several such steps to everybody. Each step costs the 100 ms of the message and, on average, half an interval and more.',
-  fix: 'Take fewer steps: let the node that has a value from its client send that value, alone, to all others at once, and count these messages like all others. Keep the timer for what was lost.',
-  /**
-   * In a load without faults most values were slow, and on the nodes on their way they waited long before they went on.
-   * Where only some values are slow, it is not the usual wait that makes them so.
-   */
+    'Values move only when a timer fires, and they need several hops. Each hop costs 100 ms of latency plus, on average, at least half an interval.',
+  fix: 'Use fewer hops: when a client broadcasts a value, send just that value to all peers immediately, and include those messages in your stats. Keep the timer for repairing losses.',
+  /** In a fault-free run, the median latency is too high and nodes hold values for a long time before forwarding. */
   evidence(run) {
     const { faults, loss } = run.trace.plan
-    const cost = costOf(run, workload)
+    const cost = measureCost(run, workload)
     if (cost === undefined || faults.length > 0 || loss !== undefined) return undefined
     if (cost.medianMs < required.medianMs) return undefined
     const values = getWrittenValues(run, workload)
-    const left = new Set<string>()
-    let [waits, total] = [0, 0]
+    const forwarded = new Set<string>()
+    let [waits, totalWaitMs] = [0, 0]
     for (const sent of run.index.serverMessages) {
       const { src, at, body } = sent.event
       if (!isForward(sent)) continue
       for (const value of findValuesInBody(body, values)) {
         const key = valueKey(value)
-        if (left.has(`${src} ${key}`)) continue
-        left.add(`${src} ${key}`)
+        if (forwarded.has(`${src} ${key}`)) continue
+        forwarded.add(`${src} ${key}`)
         const learnedAt = run.index.replicaState.get(key)?.learned.get(src)?.at ?? at
         waits++
-        total += Math.max(0, at - learnedAt)
+        totalWaitMs += Math.max(0, at - learnedAt)
       }
     }
-    if (waits === 0 || total / waits < longMs) return undefined
-    const median = Number.isFinite(cost.medianMs) ? formatTime(cost.medianMs) : 'for ever'
-    return `Before a node passed a value on, it kept it for ${formatTime(total / waits)} on average, ${formatOccurrences(waits)}. With several such stops on its way a value took ${median} in the middle.`
+    if (waits === 0 || totalWaitMs / waits < minMeanWaitMs) return undefined
+    return `Nodes held a value for ${formatTime(totalWaitMs / waits)} on average before forwarding it, over ${pluralize(waits, 'forward')}. The median propagation time was ${formatLatency(cost.medianMs)}.`
   },
 }
 
-/** A wait shorter than this is no matter beside the hops. */
-const longMs = 100
+/** Shorter waits matter less than the network latency. */
+const minMeanWaitMs = 100

@@ -7,22 +7,22 @@ import {
   toShuffled,
 } from '#scenarios'
 
-/** Requests at a steady rate, each at a random node: broadcasts of distinct values and reads, as many of each. */
-export function steadyLoad(
+/** Requests to random nodes at a constant rate. Half are broadcasts of distinct values, and half are reads. */
+export function buildSteadyLoad(
   random: Rng,
   nodes: readonly string[],
   { from, to, perSecond }: { from: number; to: number; perSecond: number },
 ): TimedRequest[] {
   const count = Math.round(((to - from) * perSecond) / 1000)
   const values = randomDistinctValues(random, Math.floor(count / 2))
-  const kinds = toShuffled(
+  const valueIndexes = toShuffled(
     random,
     Array.from({ length: count }, (_, index) => index),
   )
-  return kinds.map((kind, index) => {
+  return valueIndexes.map((valueIndex, index) => {
     const at = from + (index * 1000) / perSecond
     const node = pickRandom(random, nodes)
-    const message = values[kind]
+    const message = values[valueIndex]
     return message === undefined ? { at, node, body: { type: 'read' } } : broadcastRequest(at, node, message)
   })
 }

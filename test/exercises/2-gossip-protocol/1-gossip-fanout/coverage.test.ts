@@ -1,118 +1,127 @@
 import { describe, expect, it } from 'vitest'
 import {
-  coverageOf,
-  coversAsTheory,
+  checkCoverage,
+  measureCoverage,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/coverage.ts'
+import { sum } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/statistics.ts'
 import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomial-bounds.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import { computeReachDistribution } from '../../../../lib/theory/forward-once.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { broadcast, read, simulateProgram } from '../../../support/run.ts'
-import { firstOf, wavesPlan, waving } from './waves.ts'
+import { buildMeshPlan, createForwarder, selectFirst } from './forwarder.ts'
 
-const error = 5e-7
+const errorRate = 5e-7
 const nodes = 25
-const right = computeReachDistribution({ nodes, fanout: 2, excludesSource: true })
+const correct = computeReachDistribution({ nodes, fanout: 2, excludesSource: true })
 const echoing = computeReachDistribution({ nodes, fanout: 2, excludesSource: false })
 
-const of = (reached: number[]) => ({ nodes, fanout: 2, reached })
+const check = (reached: number[], rate = errorRate) => checkCoverage({ nodes, fanout: 2, reached }, rate)
 
-/** So many reaches from a distribution. */
 function sample(random: Rng, count: number, distribution: number[]): number[] {
   return Array.from({ length: count }, () => {
-    let left = random()
+    let remaining = random()
     const reach = distribution.findIndex((p) => {
-      left -= p
-      return left < 0
+      remaining -= p
+      return remaining < 0
     })
     return reach < 0 ? distribution.length - 1 : reach
   })
 }
 
-function refused(times: number, draw: (random: Rng) => number[], level: number, name: string): number {
-  const random = createRng(1, name)
+function measureRejectionRate(
+  trials: number,
+  generate: (random: Rng) => number[],
+  level: number,
+  rngLabel: string,
+): number {
+  const random = createRng(1, rngLabel)
   let failed = 0
-  for (let trial = 0; trial < times; trial++) {
-    if (coversAsTheory(of(draw(random)), level).kind === 'fails') failed++
+  for (let trial = 0; trial < trials; trial++) {
+    if (check(generate(random), level).kind === 'fails') failed++
   }
-  return failed / times
+  return failed / trials
 }
 
-describe('the coverage of a run', () => {
-  it('is how many nodes show each value at the end, by their reads', () => {
+describe('measureCoverage', () => {
+  it('counts the nodes whose final read includes each value', () => {
     const operations = [
       broadcast(100, 'n1', 42, 'c1'),
       broadcast(200, 'n2', '42', 'c2'),
       ...['n1', 'n2', 'n3', 'n4'].map((node, index) => read(1000, node, `c${index + 5}`)),
     ]
-    const ran = simulateProgram(
-      waving((node, src) => firstOf(node.id === 'n1' ? 1 : 0)(node, src, 0)),
-      wavesPlan(4, operations),
+    const run = simulateProgram(
+      createForwarder((node, src) => selectFirst(node.id === 'n1' ? 1 : 0)(node, src, 0)),
+      buildMeshPlan(4, operations),
     )
-    expect(coverageOf(ran)).toEqual({ nodes: 4, fanout: 2, reached: [2, 1] })
+    expect(measureCoverage(run)).toMatchObject({
+      nodes: 4,
+      fanout: 2,
+      reached: [2, 1],
+      worstBroadcast: { node: 'n2' },
+    })
   })
 })
 
-describe('the reach of 2,000 waves', () => {
+describe('checkCoverage', () => {
   const random = createRng(1, 'coverage')
 
-  it('drawn from the theory agrees with it', () => {
-    expect(coversAsTheory(of(sample(random, 2000, right)), error)).toEqual({ kind: 'holds' })
+  it('accepts a sample from the theoretical distribution', () => {
+    expect(check(sample(random, 2000, correct))).toEqual({ kind: 'holds' })
   })
 
-  it('does not when sources are not left out', () => {
-    const { message, chain } = expectFailure(coversAsTheory(of(sample(random, 2000, echoing)), error))
-    expect(message).toMatch(
-      /^2,000 values were broadcast on 25 nodes with a fanout of 2\. By theory they reach 84\.55 % of the nodes on average; they reached 82\.\d\d %\.$/,
-    )
-    expect(chain).toEqual(['So far off, or further, are dice less than once in 6,000,000 times.'])
+  it('rejects the lower mean caused by echoing to the source', () => {
+    expect(check(sample(random, 2000, echoing))).toMatchObject({
+      reason: 'wrong-mean-coverage',
+      expected: expect.closeTo(21.14),
+      actual: expect.closeTo(20.6, 0),
+    })
   })
 
-  it('does not when too many or too few reach all, with the mean as it should be', () => {
-    const { max } = binomialBounds(2000, right[nodes] ?? 0, error / 3)
-    const reached = sample(random, 2000, right).map((amount) => (amount === nodes ? nodes - 1 : amount))
-    const { message } = expectFailure(coversAsTheory(of(reached), error))
-    expect(message).toMatch(/By theory 2\.98 % of them reach every node, here \d+ to \d+; 0 did\.$/)
-    expect(message).toContain(` to ${max};`)
+  it('rejects a correct mean if no value reaches every node', () => {
+    const { max } = binomialBounds(2000, correct[nodes] ?? 0, errorRate / 3)
+    const reached = sample(random, 2000, correct).map((reach) => (reach === nodes ? nodes - 1 : reach))
+    expect(check(reached)).toMatchObject({ reason: 'wrong-full-coverage-rate', expected: { max }, actual: 0 })
   })
 
-  it('does not when it is always the same, with the mean as it should be', () => {
+  it('rejects a correct mean if the distribution is too narrow', () => {
     const reached = Array.from({ length: 2000 }, (_, index) =>
       index < 60 ? nodes : index % 8 === 0 ? 22 : 21,
     )
-    expect(expectFailure(coversAsTheory(of(reached), error)).message).toMatch(
-      /By theory [\d.]+ % of them reach 20 nodes or fewer; 0\.00 % did\.$/,
-    )
+    expect(check(reached)).toMatchObject({
+      reason: 'wrong-coverage-distribution',
+      expected: sum(correct.slice(0, 21)),
+      actual: 0,
+    })
   })
 })
 
-describe('the bounds', () => {
-  it('refuse what is drawn from the theory no more often than they say', () => {
-    const often = refused(400, (random) => sample(random, 100, right), 0.1, 'false alarm')
-    expect(often).toBeGreaterThan(0)
-    expect(often).toBeLessThan(0.1)
+describe('checkCoverage error rates', () => {
+  it('stays below the requested false positive rate', () => {
+    const rate = measureRejectionRate(400, (random) => sample(random, 100, correct), 0.1, 'false alarm')
+    expect(rate).toBeGreaterThan(0)
+    expect(rate).toBeLessThan(0.1)
   })
 
-  it('at the level of a grading refused none of 100', () => {
-    expect(refused(100, (random) => sample(random, 2000, right), error, 'at the level')).toBe(0)
+  it('accepts 100 correct samples at the rate used for grading', () => {
+    expect(
+      measureRejectionRate(100, (random) => sample(random, 2000, correct), errorRate, 'at the level'),
+    ).toBe(0)
   })
 
-  // Nearly 4 spreads beyond the bound: of 100 none gets through.
-  it('let nothing through that sends values back to their source', () => {
-    expect(refused(100, (random) => sample(random, 2000, echoing), error, 'power')).toBe(1)
+  it('rejects all of 100 samples that echo to the source', () => {
+    expect(measureRejectionRate(100, (random) => sample(random, 2000, echoing), errorRate, 'power')).toBe(1)
   })
 
-  it('leave a margin of nearly 4 spreads between the wrong mean and the bound of the right one', () => {
-    const mean = (reach: number[]) => reach.reduce((sum, p, amount) => sum + p * amount, 0)
-    const spread = Math.sqrt(
-      echoing.reduce((sum, p, amount) => sum + p * (amount - mean(echoing)) ** 2, 0) / 2000,
+  it('puts the threshold about 4 standard errors above the mean of an echoing program', () => {
+    const mean = (distribution: number[]) => distribution.reduce((sum, p, reach) => sum + p * reach, 0)
+    const standardError = Math.sqrt(
+      echoing.reduce((sum, p, reach) => sum + p * (reach - mean(echoing)) ** 2, 0) / 2000,
     )
-    // The largest mean that is refused as too low.
-    const all = (amount: number) =>
-      Array.from({ length: 2000 }, (_, index) => Math.floor(amount) + Number(index < 2000 * (amount % 1)))
-    let bound = mean(right)
-    const onAverage = / on average; /
-    while (!onAverage.test(JSON.stringify(coversAsTheory(of(all(bound)), error)))) bound -= 0.01
-    expect((bound - mean(echoing)) / spread).toBeGreaterThan(3.9)
+    const sampleWithMean = (target: number) =>
+      Array.from({ length: 2000 }, (_, index) => Math.floor(target) + Number(index < 2000 * (target % 1)))
+    let bound = mean(correct)
+    while (expectFailure(check(sampleWithMean(bound))).reason !== 'wrong-mean-coverage') bound -= 0.01
+    expect((bound - mean(echoing)) / standardError).toBeGreaterThan(3.9)
   })
 })

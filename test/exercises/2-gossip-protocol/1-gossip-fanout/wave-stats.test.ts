@@ -1,60 +1,42 @@
 import { describe, expect, it } from 'vitest'
-import { showsWhatCame } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/shows-what-came.ts'
-import { statsAgree } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-stats.ts'
+import { checkReceivedValues } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/received-values.ts'
+import { checkStats } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-stats.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { broadcast, read, request, simulateProgram } from '../../../support/run.ts'
-import { configure, firstOf, type Told, wavesPlan, waving } from './waves.ts'
+import { buildMeshPlan, configure, createForwarder, type StatsHook, selectFirst } from './forwarder.ts'
 
-// Three nodes in a row of tellings: n1 tells n2 and n3, n2 tells n3, n3 tells n2. Both hear it twice.
+// n1 forwards to n2 and n3, which forward to each other, so both receive the value twice.
 const operations = [
   broadcast(100, 'n1', 42),
   broadcast(500, 'n3', 42),
   ...['n1', 'n2', 'n3'].map((node, index) => request(1000, node, 'gossip_stats', `c${index + 5}`)),
 ]
-const ranWith = (count?: (told: Told) => void) =>
-  simulateProgram(waving(firstOf(2), count === undefined ? {} : { count }), wavesPlan(3, operations))
+const runWith = (corruptStats?: StatsHook) =>
+  simulateProgram(createForwarder(selectFirst(2), { corruptStats }), buildMeshPlan(3, operations))
 
-describe('what a node says of itself', () => {
-  it('agrees with the trace', () => {
-    expect(statsAgree(ranWith())).toEqual({ kind: 'holds' })
+describe('checkStats', () => {
+  it('accepts counters that match the trace', () => {
+    expect(checkStats(runWith())).toEqual({ kind: 'holds' })
   })
 
-  it.each<[string, (told: Told) => void, string]>([
-    [
-      'received',
-      ({ first, stats }) => {
-        if (!first) stats.received--
-      },
-      'It answered received: 1, and it is 2.',
-    ],
-    [
-      'forwarded',
-      ({ stats }) => {
-        stats.forwarded++
-      },
-      'It answered forwarded: 3, and it is 1.',
-    ],
-    [
-      'duplicates',
-      ({ first, stats }) => {
-        if (first) stats.duplicates++
-      },
-      'It answered duplicates: 2, and it is 1.',
-    ],
-  ])('is found out where %s does not', (field, count, text) => {
-    const { message, chain, at } = expectFailure(statsAgree(ranWith(count)))
-    expect(message).toBe(`At 1 s c6 asked n2 for its "gossip_stats". ${text}`)
-    expect(chain?.[0]).toBe(
-      'By then n2 had received 2 "gossip" messages, 1 of them with a value it knew already, and sent 1.',
-    )
-    expect(chain?.[1]).toContain(`"${field}" counts`)
-    expect(at).toBe(1000)
+  it.each<[string, StatsHook, number, number]>([
+    ['received', (stats, isNew) => isNew || stats.received--, 2, 1],
+    ['forwarded', (stats) => stats.forwarded++, 1, 3],
+    ['duplicates', (stats, isNew) => isNew && stats.duplicates++, 1, 2],
+  ])('rejects a wrong "%s" counter', (field, corruptStats, expected, actual) => {
+    expect(checkStats(runWith(corruptStats))).toMatchObject({
+      reason: 'wrong-stats',
+      at: 1000,
+      expected: { [field]: expected },
+      actual: { [field]: actual },
+      steps: [{ kind: 'note' }, { kind: 'send', node: 'n2' }],
+    })
   })
 })
 
-it('says so when a node counts anew after a "configure"', () => {
-  const anew = (node: Node) => {
+it('points at the configure request that reset the counters', () => {
+  const resetsOnConfigure = (node: Node) => {
     let received = 0
     node.on('configure', () => {
       received = 0
@@ -67,19 +49,18 @@ it('says so when a node counts anew after a "configure"', () => {
     })
     node.on('gossip_stats', () => ({ type: 'gossip_stats_ok', received, forwarded: 0, duplicates: 0 }))
   }
-  const asked = [
+  const requests = [
     broadcast(100, 'n1', 42),
     configure(300, 'n2', 3),
     broadcast(500, 'n1', 43, 'c2'),
     request(1000, 'n2', 'gossip_stats', 'c3'),
   ]
-  expect(expectFailure(statsAgree(simulateProgram(anew, wavesPlan(2, asked)))).chain).toContain(
-    'So many there were since the "configure" at 300 ms. It changes the fanout, and the counts go on.',
-  )
+  const { steps } = expectFailure(checkStats(simulateProgram(resetsOnConfigure, buildMeshPlan(2, requests))))
+  expect(steps[0]).toMatchObject({ at: 300, node: 'n2' })
 })
 
-describe('what a node shows', () => {
-  const reading = (shown: (seen: number[]) => number[]) => (node: Node) => {
+describe('checkReceivedValues', () => {
+  const createProgram = (onRead: (seen: number[]) => number[]) => (node: Node) => {
     const seen: number[] = []
     node.on('broadcast', ({ message }) => {
       seen.push(message)
@@ -87,32 +68,21 @@ describe('what a node shows', () => {
       return { type: 'broadcast_ok' }
     })
     node.on('gossip', ({ message }) => void seen.push(message))
-    node.on('read', () => ({ type: 'read_ok', messages: shown(seen) }))
+    node.on('read', () => ({ type: 'read_ok', messages: onRead(seen) }))
   }
-  const plan = wavesPlan(2, [broadcast(100, 'n1', 42), read(500, 'n2')])
-  const judged = (shown: (seen: number[]) => number[]) => showsWhatCame(simulateProgram(reading(shown), plan))
+  const plan = buildMeshPlan(2, [broadcast(100, 'n1', 42), read(500, 'n2')])
+  const check = (onRead: (seen: number[]) => number[]) =>
+    checkReceivedValues(simulateProgram(createProgram(onRead), plan))
 
-  it('is what reached it', () => {
-    expect(judged((seen) => seen)).toEqual({ kind: 'holds' })
+  it('accepts a read of exactly the received values', () => {
+    expect(check((seen) => seen)).toEqual({ kind: 'holds' })
   })
 
-  it.each<[string, (seen: number[]) => number[], string]>([
-    [
-      'less',
-      () => [],
-      'without 42, which had reached it at 110 ms from n1. What a node has heard, it knows and shows.',
-    ],
-    [
-      'more',
-      (seen) => [...seen, 7],
-      'with 7, which had not reached it: no client had broadcast it there, and no "gossip" brought it as its "message".',
-    ],
-    [
-      'one value twice',
-      (seen) => [...seen, ...seen],
-      'with 42 in the list more than once. Each value belongs in it once.',
-    ],
-  ])('is not %s', (_, shown, text) => {
-    expect(expectFailure(judged(shown)).message).toBe(`At 500 ms n2 answered c2's "read" ${text}`)
+  it.each<[string, (seen: number[]) => number[], number]>([
+    ['missing-value', () => [], 42],
+    ['phantom-value', (seen) => [...seen, 7], 7],
+    ['duplicate-value', (seen) => [...seen, ...seen], 42],
+  ])('reports %s', (reason, onRead, value) => {
+    expect(check(onRead)).toMatchObject({ reason, value, at: 500 })
   })
 })

@@ -1,130 +1,127 @@
 import { describe, expect, it } from 'vitest'
 import {
-  onlyGossip,
-  wavesGoOnce,
+  checkOnlyGossip,
+  checkWaves,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-targets.ts'
+import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
-import { configure, type Draw, firstOf, wavesPlan, waving } from './waves.ts'
+import {
+  buildMeshPlan,
+  configure,
+  createForwarder,
+  type PeerSelector,
+  peersExcept,
+  selectFirst,
+} from './forwarder.ts'
 
-const judged = (draw: Draw, size = 4, again = false) =>
-  wavesGoOnce(simulateProgram(waving(draw, { again }), wavesPlan(size, [broadcast(100, 'n1', 42)])), 50)
-const said = (draw: Draw, size = 4) => expectFailure(judged(draw, size)).message
-const toAll: Draw = (node, src) => ({ peers: node.peers.filter((peer) => peer !== src) })
+const check = (select: PeerSelector, size = 4, operations = [broadcast(100, 'n1', 42)]) =>
+  checkWaves(simulateProgram(createForwarder(select), buildMeshPlan(size, operations)), 50)
+const selectAll: PeerSelector = (node, src) => ({ peers: peersExcept(node, src) })
 
-describe('a wave', () => {
-  it('goes once to as many peers as the fanout says', () => {
-    expect(judged(firstOf(2))).toEqual({ kind: 'holds' })
+describe('checkWaves', () => {
+  it('accepts forwarding once to `fanout` peers', () => {
+    expect(check(selectFirst(2))).toEqual({ kind: 'holds' })
   })
 
-  it.each([1, 2, 3])('goes to all there are, where they are fewer: %i nodes', (size) => {
-    expect(judged(toAll, size)).toEqual({ kind: 'holds' })
+  it.each([1, 2, 3])('caps the fanout at the number of eligible peers (%i nodes)', (size) => {
+    expect(check(selectAll, size)).toEqual({ kind: 'holds' })
   })
 
-  it('goes to as many as the node was told by then', () => {
+  it('uses the fanout in effect when the value arrived', () => {
     const operations = [configure(50, 'n1', 3), broadcast(100, 'n1', 42), configure(500, 'n1', 1)]
-    const draw: Draw = (node, src) => firstOf(node.id === 'n1' ? 3 : 2)(node, src, 42)
-    expect(wavesGoOnce(simulateProgram(waving(draw), wavesPlan(5, operations)), 50)).toEqual({
-      kind: 'holds',
+    const select: PeerSelector = (node, src) => selectFirst(node.id === 'n1' ? 3 : 2)(node, src, 42)
+    expect(check(select, 5, operations)).toEqual({ kind: 'holds' })
+    expect(check(selectFirst(2), 5, operations)).toMatchObject({
+      reason: 'too-few-targets',
+      expected: 3,
+      actual: 2,
     })
+  })
+
+  it('allows a delay of up to 50 ms', () => {
+    const withDelay =
+      (afterMs: number): PeerSelector =>
+      (node, src) => ({ ...selectFirst(2)(node, src, 42), afterMs })
+    expect(check(withDelay(50)).kind).toBe('holds')
+    expect(check(withDelay(60))).toMatchObject({ reason: 'late-forward', at: 160 })
+  })
+
+  it.each<[string, PeerSelector, string, string, string?]>([
+    ['too few peers', selectFirst(1), 'too-few-targets', 'n1'],
+    ['no peers', selectFirst(0), 'too-few-targets', 'n1'],
+    ['too many peers', selectFirst(3), 'too-many-targets', 'n1', 'n4'],
+    ['the node itself', (node) => ({ peers: [node.id, 'n4'] }), 'sent-to-self', 'n1', 'n1'],
+    ['the source', (node) => ({ peers: node.peers.slice(0, 2) }), 'echo-to-source', 'n2', 'n1'],
+    ['the same peer twice', () => ({ peers: ['n4', 'n4'] }), 'duplicate-target', 'n1', 'n4'],
+  ])('rejects forwarding to %s', (_, select, reason, from, to) => {
+    const failure = expectFailure(check(select))
+    const cause = findCauseStep(failure.steps)
+    expect(failure).toMatchObject({ reason, value: 42 })
+    expect(cause?.node).toBe(from)
+    expect(cause?.link).toEqual(to && { from, to })
+  })
+
+  it('rejects forwarding duplicates, even in a run that was stopped early', () => {
+    const plan = { ...buildMeshPlan(5, [broadcast(100, 'n1', 42)]), caps: { messages: 300 } }
+    const run = simulateProgram(createForwarder(selectFirst(2), { forwardsDuplicates: true }), plan)
+    expect(run.trace.end.kind).toBe('capped')
+    expect(checkWaves(run, 50)).toMatchObject({ reason: 'duplicate-target' })
+  })
+
+  it('shows the duplicate delivery that triggered a second wave', () => {
+    const delayed: PeerSelector = (node, src, value) => ({ ...selectFirst(2)(node, src, value), afterMs: 5 })
+    const plan = { ...buildMeshPlan(4, [broadcast(100, 'n1', 42)]), until: 140 }
     expect(
-      expectFailure(wavesGoOnce(simulateProgram(waving(firstOf(2)), wavesPlan(5, operations)), 50)).message,
-    ).toBe(
-      'At 100 ms n1 heard 42 for the first time, from client c1. With a fanout of 3 it should tell 3 of the others, once each. It sent it to n2 and n3 alone.',
-    )
-  })
-
-  it('may leave up to 50 ms later, and no later', () => {
-    const late =
-      (afterMs: number): Draw =>
-      (node, src) => ({ ...firstOf(2)(node, src, 42), afterMs })
-    expect(judged(late(50)).kind).toBe('holds')
-    expect(said(late(60))).toBe(
-      'At 100 ms n1 heard 42 for the first time, from client c1. With a fanout of 2 it should tell 2 of the others, once each. It sent it to n2 only at 160 ms.',
-    )
-  })
-
-  it.each<[string, Draw, RegExp]>([
-    ['too few', firstOf(1), /It sent it to n2 alone\.$/],
-    ['nobody', () => ({ peers: [] }), /It sent it to nobody\.$/],
-    ['too many', firstOf(3), /once each\. It sent it to n2, n3 and n4\.$/],
-    ['the node itself', (node) => ({ peers: [node.id, 'n4'] }), /At 100 ms it sent it to itself\.$/],
-    [
-      'the source',
-      (node) => ({ peers: node.peers.slice(0, 2) }),
-      /^At 110 ms n2 heard 42 for the first time, from n1\. With a fanout of 2 it should tell n3 and n4, all there are besides itself and n1, once\. At 110 ms it sent it back to n1\.$/,
-    ],
-    [
-      'one peer twice',
-      (node) => ({ peers: node.peers.slice(-1).flatMap((peer) => [peer, peer]) }),
-      /It sent it to n4 twice, at 100 ms\.$/,
-    ],
-  ])('does not go to %s', (_, draw, text) => {
-    expect(said(draw)).toMatch(text)
-  })
-
-  it('does not go out again when the value comes again, in a run that was cut off, too', () => {
-    const plan = { ...wavesPlan(5, [broadcast(100, 'n1', 42)]), caps: { messages: 300 } }
-    const ran = simulateProgram(waving(firstOf(2), { again: true }), plan)
-    expect(ran.trace.end.kind).toBe('capped')
-    expect(expectFailure(wavesGoOnce(ran, 50)).message).toMatch(
-      / twice, at \d+ ms and at \d+ ms\.$|It sent it to /,
-    )
-  })
-
-  it('is told apart from a second one, which went out because the value came again', () => {
-    const slowly: Draw = (node, src, value) => ({ ...firstOf(2)(node, src, value), afterMs: 5 })
-    const plan = { ...wavesPlan(4, [broadcast(100, 'n1', 42)]), until: 140 }
-    expect(
-      expectFailure(wavesGoOnce(simulateProgram(waving(slowly, { again: true }), plan), 50)).chain,
-    ).toEqual([
-      'n2 sent it to n3 and n4 at 120 ms.',
-      'n2 sent it to n1 and n4 at 135 ms, after n3 had sent it once more at 130 ms.',
+      expectFailure(
+        checkWaves(simulateProgram(createForwarder(delayed, { forwardsDuplicates: true }), plan), 50),
+      ).steps,
+    ).toMatchObject([
+      { kind: 'deliver', at: 115, link: { from: 'n1', to: 'n2' } },
+      { kind: 'deliver', at: 130, link: { from: 'n3', to: 'n2' } },
+      { kind: 'send', at: 135, link: { from: 'n2', to: 'n1' } },
     ])
   })
 
-  it('carries only what its sender has heard', () => {
-    const inventing = (node: Node) => {
+  it('rejects gossiping a value that the node never received', () => {
+    const program = (node: Node) => {
       installBroadcastHandlers(node)
       node.after(200, () => node.send('n2', { type: 'gossip', message: 7 }))
     }
-    expect(expectFailure(wavesGoOnce(simulateProgram(inventing, wavesPlan(2, [])), 50)).message).toBe(
-      'At 200 ms n1 sent n2 a "gossip" with 7, which it had not heard from anybody.',
-    )
+    expect(checkWaves(simulateProgram(program, buildMeshPlan(2, [])), 50)).toMatchObject({
+      reason: 'phantom-gossip',
+      value: 7,
+      at: 200,
+    })
   })
 })
 
-describe('what nodes say to each other', () => {
-  const saying = (body: { type: string; message?: unknown }) => (node: Node) => {
+describe('checkOnlyGossip', () => {
+  const createSender = (body: { type: string; message?: unknown }) => (node: Node) => {
     installBroadcastHandlers(node, () => node.send('n2', body))
   }
-  const ranWith = (body: { type: string; message?: unknown }) =>
-    simulateProgram(saying(body), wavesPlan(2, [broadcast(100, 'n1', 42)]))
+  const runWith = (body: { type: string; message?: unknown }) =>
+    simulateProgram(createSender(body), buildMeshPlan(2, [broadcast(100, 'n1', 42)]))
 
-  it('is gossip', () => {
-    expect(onlyGossip(ranWith({ type: 'gossip', message: 42 }))).toEqual({ kind: 'holds' })
+  it('accepts gossip', () => {
+    expect(checkOnlyGossip(runWith({ type: 'gossip', message: 42 }))).toEqual({ kind: 'holds' })
   })
 
-  it('is nothing else', () => {
-    expect(expectFailure(onlyGossip(ranWith({ type: 'tell', message: 42 }))).message).toBe(
-      'At 100 ms n1 sent n2 a "tell": {"type":"tell","message":42}. Nodes tell each other values by {"type":"gossip","message":…} and by nothing else.',
-    )
+  it.each([
+    ['unexpected-message-type', { type: 'tell', message: 42 }],
+    ['malformed-gossip', { type: 'gossip', message: [42] }],
+  ])('reports %s', (reason, body) => {
+    expect(checkOnlyGossip(runWith(body))).toMatchObject({ reason, actual: body, at: 100 })
   })
 
-  it('has one value in it', () => {
-    expect(expectFailure(onlyGossip(ranWith({ type: 'gossip', message: [42] }))).message).toMatch(
-      /^At 100 ms n1 sent n2 a "gossip" without a value as its "message": \{"type":"gossip","message":\[42\]\}\./,
-    )
-  })
-
-  it('may be answered', () => {
-    const asking = (node: Node) => {
+  it('accepts replies of any type', () => {
+    const program = (node: Node) => {
       installBroadcastHandlers(node, () => void node.rpc('n2', { type: 'gossip', message: 42 }))
       node.on('gossip', () => ({ type: 'thanks' }))
     }
-    expect(onlyGossip(simulateProgram(asking, wavesPlan(2, [broadcast(100, 'n1', 42)])))).toEqual({
+    expect(checkOnlyGossip(simulateProgram(program, buildMeshPlan(2, [broadcast(100, 'n1', 42)])))).toEqual({
       kind: 'holds',
     })
   })

@@ -4,17 +4,18 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
-type Answer = { [field: string]: unknown } | number | undefined
+/** Returns the reply's fields, an error code, or undefined for no reply. */
+export type Responder = (request: Body, index: number) => { [field: string]: unknown } | number | undefined
 
-/** One node that is asked all this in turn, and answers what `answers` says: a number is an error of that code. */
-export function talk(requests: Body[], answers: (request: Body, index: number) => Answer): Run {
-  let asked = 0
+/** Sends the requests in order to a single node. */
+export function runRequests(requests: Body[], respond: Responder): Run {
+  let requestCount = 0
   const main = (node: Node) => {
     for (const type of ['calc_fanout', 'simulate_gossip']) {
       node.on(type, (body) => {
-        const answer = answers(body, asked++)
-        if (typeof answer === 'number') throw node.error(answer, 'no')
-        return answer === undefined ? undefined : { type: `${type}_ok`, ...answer }
+        const reply = respond(body, requestCount++)
+        if (typeof reply === 'number') throw node.error(reply, 'no')
+        return reply === undefined ? undefined : { type: `${type}_ok`, ...reply }
       })
     }
     node.on('read', () => ({ type: 'read_ok', messages: [] }))

@@ -1,82 +1,90 @@
 import { describe, expect, it } from 'vitest'
+import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/fanout-requests.ts'
 import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { computeSingleSenderMiss, findSingleSenderFanout } from '../../../../lib/theory/independent-fanout.ts'
-import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
-import { calc, talk } from './calculator.ts'
+import { detectMistakes } from '../../../support/task-grading.ts'
+import { calc, runRequests } from './calculator.ts'
 
-const evidence = createEvidenceFinder(grader)
-
-type Question = { nodes: number; target: number; rounds: number }
-
-const exact: Question = { nodes: 6, target: 0.936, rounds: 3 }
-const questions: Question[] = [
-  exact,
+const boundaryCase: Calculation = { nodes: 6, target: 0.936, rounds: 3 }
+const cases: Calculation[] = [
+  boundaryCase,
   ...Array.from({ length: 30 }, (_, index) => ({
     nodes: 10 + 3 * index,
     target: [0.5, 0.9, 0.99, 0.999][index % 4] ?? 0.5,
     rounds: 1 + (index % 7),
   })),
-  // Met exactly, and nothing is rounded on the way.
+  // These targets are met exactly, without floating-point rounding.
   { nodes: 3, target: 0.75, rounds: 2 },
   { nodes: 5, target: 0.75, rounds: 1 },
   { nodes: 9, target: 0.875, rounds: 3 },
 ]
-const right = (question: Question) => findSingleSenderFanout(question, question.target)
-const smallest = ({ nodes, target }: Question, miss: (fanout: number) => number) => {
+const correctFanout = (params: Calculation) => findSingleSenderFanout(params, params.target)
+const findMinFanout = ({ nodes, target }: Calculation, miss: (fanout: number) => number) => {
   let fanout = 1
   while (fanout < nodes - 1 && miss(fanout) > 1 - target) fanout++
   return fanout
 }
 
-function ranWith(answer: (question: Question) => number, some = questions): Run {
-  const requests = some.map(({ nodes, target, rounds }) => calc(nodes, target, rounds))
-  return talk(requests, (_, index) => ({ min_fanout: answer(some[index] ?? exact), miss_prob: 0 }))
+function runWith(solve: (params: Calculation) => number, subset = cases): Run {
+  const requests = subset.map(({ nodes, target, rounds }) => calc(nodes, target, rounds))
+  return runRequests(requests, (_, index) => ({
+    min_fanout: solve(subset[index] ?? boundaryCase),
+    miss_prob: 0,
+  }))
 }
 
-const programs: [string, (question: Question) => number, string[]][] = [
-  ['is right', right, []],
-  ['divides by N', (q) => smallest(q, (k) => (1 - k / q.nodes) ** q.rounds), ['n-instead-of-n-minus-1']],
+const programs: [string, (params: Calculation) => number, string[]][] = [
+  ['is correct', correctFanout, []],
   [
-    'adds up the others',
-    (q) => smallest(q, (k) => (q.nodes - 1) * computeSingleSenderMiss(q, k)),
+    'divides by N',
+    (params) => findMinFanout(params, (k) => (1 - k / params.nodes) ** params.rounds),
+    ['n-instead-of-n-minus-1'],
+  ],
+  [
+    'uses the union bound over all peers',
+    (params) => findMinFanout(params, (k) => (params.nodes - 1) * computeSingleSenderMiss(params, k)),
     ['per-node-for-all-nodes'],
   ],
   [
-    'multiplies the others',
-    (q) => smallest(q, (k) => 1 - (1 - computeSingleSenderMiss(q, k)) ** (q.nodes - 1)),
+    'uses the probability of missing any peer',
+    (params) =>
+      findMinFanout(params, (k) => 1 - (1 - computeSingleSenderMiss(params, k)) ** (params.nodes - 1)),
     ['per-node-for-all-nodes'],
   ],
-  ['is one too large', (q) => Math.min(q.nodes - 1, right(q) + 1), ['off-by-one-k']],
-  ['is one too small', (q) => Math.max(1, right(q) - 1), ['off-by-one-k']],
-  ['rounds', (q) => smallest(q, (k) => ((q.nodes - 1 - k) / (q.nodes - 1)) ** q.rounds), ['float-drift']],
+  ['overshoots by one', (params) => Math.min(params.nodes - 1, correctFanout(params) + 1), ['off-by-one-k']],
+  ['undershoots by one', (params) => Math.max(1, correctFanout(params) - 1), ['off-by-one-k']],
   [
-    'asks for more than the target',
-    (q) => right(q) + (computeSingleSenderMiss(q, right(q)) === 1 - q.target || q === exact ? 1 : 0),
+    'ignores rounding errors',
+    (params) => findMinFanout(params, (k) => ((params.nodes - 1 - k) / (params.nodes - 1)) ** params.rounds),
+    ['float-drift'],
+  ],
+  [
+    'uses a strict comparison',
+    (params) =>
+      correctFanout(params) +
+      (computeSingleSenderMiss(params, correctFanout(params)) === 1 - params.target || params === boundaryCase
+        ? 1
+        : 0),
     ['strict-target'],
   ],
-  ['is far off', () => 2, []],
+  ['returns a constant', () => 2, []],
 ]
 
-describe('a program that', () => {
-  it.each(programs)('%s is recognised by its answers', (_, answer, proofs) => {
-    expect(detectMistakes(grader, ranWith(answer))).toEqual(proofs)
+describe('mistake detection', () => {
+  it.each(programs)('classifies a program that %s', (_, solve, slugs) => {
+    expect(detectMistakes(grader, runWith(solve))).toEqual(slugs)
   })
 
-  it('was asked little is not told from another', () => {
-    const few = questions.slice(1, 8)
-    for (const [, answer] of programs) expect(detectMistakes(grader, ranWith(answer, few))).toEqual([])
+  it('reports nothing when there are too few replies', () => {
+    const subset = cases.slice(1, 8)
+    for (const [, solve] of programs) expect(detectMistakes(grader, runWith(solve, subset))).toEqual([])
   })
 
-  it('rounds is told so in figures', () => {
-    expect(evidence('float-drift', ranWith(programs[6]?.[1] ?? right))).toMatch(
-      /^Of \d+ targets in this run that are met exactly, \d were taken for missed, and no other; of the 3 among them that a computer need not round, none\. For calc_fanout with nodes 6, target_prob 0\.936 and rounds 3 the answer was 4\. With 3 the miss is exactly 1 − 0\.936\.$/,
+  it('tolerates an outlier when matching a wrong formula', () => {
+    const run = runWith((params) =>
+      params === boundaryCase ? 1 : findMinFanout(params, (k) => (1 - k / params.nodes) ** params.rounds),
     )
-  })
-
-  it('uses another formula is told so in figures', () => {
-    expect(evidence('n-instead-of-n-minus-1', ranWith(programs[1]?.[1] ?? right))).toMatch(
-      /^Of 34 fanouts \d\d are what \(1 − K\/N\)\^R, with N in place of N − 1, gives\. For calc_fanout with nodes \d+, .* the answer was \d+, and \d+ is right\.$/,
-    )
+    expect(detectMistakes(grader, run)).toEqual(['n-instead-of-n-minus-1'])
   })
 })

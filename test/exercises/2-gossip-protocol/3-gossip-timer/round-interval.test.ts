@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { onlyRounds } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks/only-rounds.ts'
-import { keepsRhythm } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks/round-interval.ts'
+import { checkIdleTraffic } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks/idle-traffic.ts'
+import { checkRoundInterval } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks/round-interval.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {
@@ -12,133 +12,124 @@ import {
 } from '../../../support/gossiper.ts'
 import { request, simulateProgram } from '../../../support/run.ts'
 
-const rhythm = (habits: GossiperOverrides, plan: Partial<Plan> = {}) =>
-  keepsRhythm(
-    simulateProgram(createGossiper(habits), { ...baseGossipPlan, ...plan }),
+const checkInterval = (overrides: GossiperOverrides, plan: Partial<Plan> = {}) =>
+  checkRoundInterval(
+    simulateProgram(createGossiper(overrides), { ...baseGossipPlan, ...plan }),
     gossipDefaults,
     'gossip_sync',
   )
-const idle = (habits: GossiperOverrides, plan: Partial<Plan> = {}) =>
-  onlyRounds(
-    simulateProgram(createGossiper(habits), { ...baseGossipPlan, ...plan }),
+const checkIdle = (overrides: GossiperOverrides, plan: Partial<Plan> = {}) =>
+  checkIdleTraffic(
+    simulateProgram(createGossiper(overrides), { ...baseGossipPlan, ...plan }),
     gossipDefaults,
     'gossip_sync',
   )
 const slower: Partial<Plan> = { operations: [configure(1000, 'n1', 2, 500)] }
 
-describe('the rhythm', () => {
-  it('is kept by a timer, from the start on and through a change of settings', () => {
-    expect(rhythm({})).toEqual({ kind: 'holds' })
-    expect(rhythm({}, slower)).toEqual({ kind: 'holds' })
+describe('checkRoundInterval', () => {
+  it('accepts a regular timer, before and after reconfiguration', () => {
+    expect(checkInterval({})).toEqual({ kind: 'holds' })
+    expect(checkInterval({}, slower)).toEqual({ kind: 'holds' })
   })
 
-  it('is kept by a node that starts late', () => {
+  it('accepts a node that starts late', () => {
     const plan = { faults: [{ kind: 'crash' as const, node: 'n2', at: 1, restartAt: 1750 }] }
-    expect(rhythm({}, plan)).toEqual({ kind: 'holds' })
+    expect(checkInterval({}, plan)).toEqual({ kind: 'holds' })
   })
 
-  it('may be a tenth slower or faster', () => {
+  it('allows a 10% deviation', () => {
     for (const ms of [180, 220]) {
-      const plan = { operations: [configure(0, 'n1', 2, ms)] }
-      const finding = keepsRhythm(
-        simulateProgram(createGossiper(), { ...baseGossipPlan, ...plan }),
-        gossipDefaults,
-        'gossip_sync',
-      )
-      expect(finding).toEqual({ kind: 'holds' })
+      expect(checkInterval({}, { operations: [configure(0, 'n1', 2, ms)] })).toEqual({ kind: 'holds' })
     }
-    const deaf = { ignoresInterval: true }
-    expect(rhythm(deaf, { operations: [configure(1000, 'n1', 2, 182)] })).toEqual({ kind: 'holds' })
-    expect(rhythm(deaf, { operations: [configure(1000, 'n1', 2, 181)] }).kind).toBe('fails')
+    const fixedInterval = { ignoresInterval: true }
+    expect(checkInterval(fixedInterval, { operations: [configure(1000, 'n1', 2, 182)] })).toEqual({
+      kind: 'holds',
+    })
+    expect(checkInterval(fixedInterval, { operations: [configure(1000, 'n1', 2, 181)] }).kind).toBe('fails')
   })
 
-  it('is missed without a timer', () => {
-    expect(expectFailure(rhythm({ noTimer: true })).message).toBe(
-      'n1 started at 0 ms. Its interval is 200 ms, so its next round was due by 220 ms; none came.',
-    )
+  it('rejects a node without a timer', () => {
+    expect(checkInterval({ noTimer: true })).toMatchObject({
+      reason: 'missing-round',
+      at: expect.closeTo(220),
+    })
   })
 
-  it('is missed by a timer that does not hear of a shorter interval', () => {
-    expect(
-      expectFailure(rhythm({ ignoresInterval: true }, { operations: [configure(1010, 'n1', 2, 100)] }))
-        .message,
-    ).toBe(
-      'n1 was told its interval at 1.01 s. Since the "configure" at 1.01 s its interval is 100 ms, so its next round was due by 1.12 s; the next one came at 1.2 s.',
-    )
+  it('rejects a timer that ignores a shorter interval', () => {
+    const finding = checkInterval({ ignoresInterval: true }, { operations: [configure(1010, 'n1', 2, 100)] })
+    expect(finding).toMatchObject({
+      reason: 'late-round',
+      steps: [{ at: 1010 }, { kind: 'missing', node: 'n1', at: 1120 }, { at: 1200 }],
+    })
   })
 
-  it('is missed by one that does not hear of a longer one, once nobody lacks anything', () => {
-    expect(expectFailure(rhythm({ ignoresInterval: true }, { ...slower, until: 4000 })).message).toMatch(
-      /^n1 made a round at 1\.2 s and another at 1\.4 s, 200 ms later, though nobody lacked anything\. .*450 ms to 550 ms apart\.$/,
-    )
+  it('rejects a timer that ignores a longer interval after convergence', () => {
+    const finding = checkInterval({ ignoresInterval: true }, { ...slower, until: 4000 })
+    expect(finding).toMatchObject({ reason: 'early-round', at: 1400, expected: 450, actual: 200 })
   })
 
-  it('is not asked of the time in which values spread: what is new may be pushed besides', () => {
+  it('allows extra pushes while values are still spreading', () => {
     const eager: GossiperOverrides = {
       onSync: (node) => void node.after(3, () => node.send('n1', { type: 'gossip_sync' })),
     }
     const spreading = { operations: baseGossipPlan.operations ?? [], until: 600 }
-    expect(rhythm(eager, spreading)).toEqual({ kind: 'holds' })
+    expect(checkInterval(eager, spreading)).toEqual({ kind: 'holds' })
   })
 })
 
-describe('the idle rate', () => {
-  it('is that of the rounds', () => {
-    expect(idle({})).toEqual({ kind: 'holds' })
+describe('checkIdleTraffic', () => {
+  it('accepts regular rounds', () => {
+    expect(checkIdle({})).toEqual({ kind: 'holds' })
   })
 
-  it('follows the fanout, and there are no more peers than there are', () => {
-    expect(idle({}, { operations: [configure(10, 'n1', 1, 200), configure(12, 'n2', 9, 200)] })).toEqual({
-      kind: 'holds',
-    })
+  it('uses the configured fanout, capped at the peer count', () => {
+    expect(checkIdle({}, { operations: [configure(10, 'n1', 1, 200), configure(12, 'n2', 9, 200)] })).toEqual(
+      {
+        kind: 'holds',
+      },
+    )
   })
 
-  it('does not count what a client asked for', () => {
-    expect(idle({}, { operations: [request(3333, 'n1', 'gossip_round')] })).toEqual({ kind: 'holds' })
+  it('ignores rounds requested by a client', () => {
+    expect(checkIdle({}, { operations: [request(3333, 'n1', 'gossip_round')] })).toEqual({ kind: 'holds' })
   })
 
-  it.each<[string, GossiperOverrides, RegExp]>([
+  it.each<[string, GossiperOverrides, string]>([
+    ['too few peers', { selectPeers: (node) => node.peers.slice(0, 1) }, 'wrong-round-size'],
+    ['the same peer twice', { selectPeers: () => ['n2', 'n2'] }, 'duplicate-target'],
+    ['a message to the node itself', { selectPeers: () => ['n1', 'n2'] }, 'sent-to-self'],
     [
-      'too few peers',
-      { selectPeers: (node) => node.peers.slice(0, 1) },
-      /sent 1 message in a round, to n2\. With fanout 2 a round has 2 messages/,
-    ],
-    [
-      'the same peer twice',
-      { selectPeers: () => ['n2', 'n2'] },
-      /^At .* n1 sent "gossip_sync" to n2 and n2: the same node twice/,
-    ],
-    ['itself', { selectPeers: () => ['n1', 'n2'] }, /^At .* n1 sent a "gossip_sync" to itself\.$/],
-    [
-      'something else besides',
+      'an extra message per round',
       { onRound: (node) => node.send('n2', { type: 'hello' }) },
-      /sent n2 a "hello"\. Then only the rounds go on, made of "gossip_sync"\.$/,
+      'unexpected-message-type',
     ],
     [
-      'a message for every message',
+      'an extra message per sync',
       { onSync: (node, src) => node.send(src, { type: 'gossip_rest' }) },
-      /sent \w+ a "gossip_rest"\./,
+      'unexpected-message-type',
     ],
-  ])('is not kept with %s', (_, habits, message) => {
-    expect(expectFailure(idle(habits, { operations: [] })).message).toMatch(message)
+  ])('rejects %s', (_, overrides, reason) => {
+    expect(checkIdle(overrides, { operations: [] })).toMatchObject({ reason })
   })
 
-  it('is not kept at the end of a deck, and that is said', () => {
-    const decks = new Map<string, string[]>()
-    const deal: GossiperOverrides = {
+  it('adds a note when a round is short because the peer list ran out', () => {
+    const queues = new Map<string, string[]>()
+    const roundRobin: GossiperOverrides = {
       selectPeers: (node, fanout) => {
-        const deck = decks.get(node.id) ?? []
-        if (deck.length === 0) deck.push(...node.peers)
-        decks.set(node.id, deck)
-        return deck.splice(0, fanout)
+        const queue = queues.get(node.id) ?? []
+        if (queue.length === 0) queue.push(...node.peers)
+        queues.set(node.id, queue)
+        return queue.splice(0, fanout)
       },
     }
-    const failure = expectFailure(idle(deal, { nodes: ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'], operations: [] }))
-    expect(failure.message).toMatch(
-      /^Nobody lacked anything, and at .* n1 sent 1 message in a round, to n6\./,
+    const failure = expectFailure(
+      checkIdle(roundRobin, { nodes: ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'], operations: [] }),
     )
-    expect(failure.chain).toEqual([
-      'With the 2 rounds before this one n1 had then told each of the 5 others once.',
-    ])
+    expect(failure).toMatchObject({
+      reason: 'wrong-round-size',
+      expected: 2,
+      actual: 1,
+      steps: [{ link: { from: 'n1', to: 'n6' } }, { kind: 'note' }],
+    })
   })
 })

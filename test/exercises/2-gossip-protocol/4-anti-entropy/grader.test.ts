@@ -12,26 +12,27 @@ import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, testScenarios } from '../../../support/task-grading.ts'
 
 /**
- * P(some of ten nodes lacks a value after so many rounds), by splitting: of many copies those that are done are
- * replaced by copies of those that are not, and the shares left over multiplied. In a round every node has one
- * exchange with a random other, and both learn what the other held when the round began.
+ * Estimates P(one of ten nodes still lacks a value after `rounds` push-pull rounds). The event is rare, so this uses
+ * multilevel splitting: each round resamples from the unfinished states and multiplies the surviving fractions.
  */
-function missed(rounds: number, random: Rng): number {
+function estimateMissProbability(rounds: number, random: Rng): number {
   const copies = 4000
-  const all = 2 ** 10 - 1
+  const allInformed = 2 ** 10 - 1
   let states = new Array<number>(copies).fill(1)
-  let chance = 1
+  let probability = 1
   for (let round = 0; round < rounds; round++) {
-    const open = states.map((informed) => exchanged(informed, random)).filter((informed) => informed !== all)
-    chance *= open.length / copies
-    if (open.length === 0) return 0
-    states = states.map(() => open[Math.floor(random() * open.length)] as number)
+    const unfinished = states
+      .map((informed) => simulateRound(informed, random))
+      .filter((informed) => informed !== allInformed)
+    probability *= unfinished.length / copies
+    if (unfinished.length === 0) return 0
+    states = states.map(() => unfinished[Math.floor(random() * unfinished.length)] as number)
   }
-  return chance
+  return probability
 }
 
-/** Nodes are bits. */
-function exchanged(informed: number, random: Rng): number {
+/** `informed` is a bitmask of nodes. Each node exchanges start-of-round state with one random peer. */
+function simulateRound(informed: number, random: Rng): number {
   let after = informed
   for (let node = 0; node < 10; node++) {
     const other = (node + 1 + Math.floor(random() * 9)) % 10
@@ -41,32 +42,32 @@ function exchanged(informed: number, random: Rng): number {
   return after
 }
 
-it('leaves time for enough exchanges: eight rounds miss less than once in 10⁷', () => {
-  expect(missed(8, createRng(1, 'exchanges'))).toBeLessThan(1e-7)
-  expect(missed(3, createRng(1, 'exchanges'))).toBeGreaterThan(0.01)
+it('fails to converge in eight rounds with probability below 10⁻⁷', () => {
+  expect(estimateMissProbability(8, createRng(1, 'exchanges'))).toBeLessThan(1e-7)
+  expect(estimateMissProbability(3, createRng(1, 'exchanges'))).toBeGreaterThan(0.01)
 })
 
-// Those with 2,000 values are left to the author's proof: here they would take longer than all the rest.
-const quick = grader.scenarios.filter(({ name }) => !['many', 'three-differ'].includes(name))
+// The scenarios with 2,000 values are too slow for a unit test.
+const fastScenarios = grader.scenarios.filter(({ name }) => !['many', 'three-differ'].includes(name))
 
-testScenarios(grader, { 'a plain program': threeLegs }, { scenarios: quick })
+testScenarios(grader, { 'a three-message exchange': threeLegs }, { scenarios: fastScenarios })
 
-describe('the talk', () => {
-  const talk = buildScenarioPlan(grader, 'talk')
+describe('the scripted scenario', () => {
+  const plan = buildScenarioPlan(grader, 'talk')
 
   it.each<[string, ProgramMain, string[]]>([
-    ['nothing of a right program', threeLegs, []],
-    ['nothing of one that forgets nothing that a client sends', oneWay, []],
-    ['a digest that is kept', stale, ['stale-digest']],
-    ['a digest in which values count twice', repeats, ['repeat-changes-digest']],
+    ['no mistake in a correct program', threeLegs, []],
+    ['no mistake in a program that merges requests but not replies', oneWay, []],
+    ['a stale digest', stale, ['stale-digest']],
+    ['a digest that counts duplicates', repeats, ['repeat-changes-digest']],
     ['the loss of 0 and ""', losesFalsy, ['loses-falsy-values']],
-  ])('proves %s', (_, main, slugs) => {
-    expect(detectMistakes(grader, simulateProgram(main, talk))).toEqual(slugs)
+  ])('detects %s', (_, main, slugs) => {
+    expect(detectMistakes(grader, simulateProgram(main, plan))).toEqual(slugs)
   })
 
-  /** Answers by one function, which gets the digest and the values that came, and takes them in when it calls `learn`. */
-  type Sync = (isOwn: () => boolean, learn: () => number) => { match: boolean; transferred: number }
-  const syncing =
+  /** The core of a `digest_sync` handler. `merge` stores the incoming values and returns how many were new. */
+  type Sync = (digestMatches: () => boolean, merge: () => number) => { match: boolean; transferred: number }
+  const createProgram =
     (sync: Sync): ProgramMain =>
     (node) => {
       const seen = new Set<number | string>()
@@ -82,46 +83,43 @@ describe('the talk', () => {
       node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
       node.on('digest', () => ({ type: 'digest_ok', digest: digest(), count: seen.size }))
       node.on('digest_sync', ({ remote_digest, remote_messages }) => {
-        const learn = () => {
+        const merge = () => {
           const before = seen.size
           for (const value of remote_messages ?? []) seen.add(value)
           return seen.size - before
         }
-        const said = sync(() => remote_digest === digest(), learn)
-        return { type: 'digest_sync_ok', ...said, ...(said.match ? {} : { local_messages: [...seen] }) }
+        const result = sync(() => remote_digest === digest(), merge)
+        return { type: 'digest_sync_ok', ...result, ...(result.match ? {} : { local_messages: [...seen] }) }
       })
     }
-  const judged = (main: ProgramMain) =>
-    evaluateRun(grader, simulateProgram(main, talk)).findings.filter(isRequiredFailure)
+  const findFailures = (main: ProgramMain) =>
+    evaluateRun(grader, simulateProgram(main, plan)).findings.filter(isRequiredFailure)
 
-  it.each<[string, Sync, RegExp | undefined]>([
+  it.each<[string, Sync, object[]]>([
     [
-      'that compares, and then merges',
-      (isOwn, learn) => (isOwn() ? { match: true, transferred: 0 } : { match: false, transferred: learn() }),
-      undefined,
+      'accepts comparing before merging',
+      (digestMatches, merge) =>
+        digestMatches() ? { match: true, transferred: 0 } : { match: false, transferred: merge() },
+      [],
     ],
     [
-      'that merges, and then compares',
-      (isOwn, learn) => {
-        const transferred = learn()
-        return { match: isOwn(), transferred }
+      'rejects merging before comparing',
+      (digestMatches, merge) => {
+        const transferred = merge()
+        return { match: digestMatches(), transferred }
       },
-      /when the request came the digest was not that of what the node held|very digest/,
+      [{ actual: { type: 'digest_sync_ok', match: false, transferred: 2 } }],
     ],
     [
-      'that merges where the digest is its own',
-      (isOwn, learn) => {
-        const match = isOwn()
-        const transferred = learn()
+      'rejects merging when the digests match',
+      (digestMatches, merge) => {
+        const match = digestMatches()
+        const transferred = merge()
         return { match, transferred: match ? 0 : transferred }
       },
-      /had the node's own digest, and then nothing changes/,
+      [{ actual: { type: 'read_ok', messages: [1, '1', 'new', 7] } }],
     ],
-  ])('judges a program %s', (_, sync, text) => {
-    const failed = judged(syncing(sync)).map(({ finding }) =>
-      finding.kind === 'fails' ? finding.message : '',
-    )
-    if (text === undefined) expect(failed).toEqual([])
-    else expect(failed.join()).toMatch(text)
+  ])('%s', (_, sync, failures) => {
+    expect(findFailures(createProgram(sync)).map(({ finding }) => finding)).toMatchObject(failures)
   })
 })

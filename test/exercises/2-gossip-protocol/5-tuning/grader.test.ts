@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
-import { glance } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
+import { buildComparisonPlan } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { computeMetrics } from '../../../../lib/simulator/trace/metrics.ts'
 import lossy from '../../../../solutions/2-gossip-protocol/5-tuning/mistakes/lossy-under-partition.ts'
@@ -11,25 +11,25 @@ import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks } from '../../../support/task-grading.ts'
 
 describe('the reference programs', () => {
-  const costs = (main: ProgramMain) =>
-    computeMetrics(simulateProgram(main, glance(createRng(1, 'glance'))).index, 'broadcast')
+  const measure = (main: ProgramMain) =>
+    computeMetrics(simulateProgram(main, buildComparisonPlan(createRng(1, 'glance'))).index, 'broadcast')
 
   // 2E − (n − 1) for a flood without echo over a 5×5 grid, and n − 1 for a tree.
-  it('cost what the mathematics says', () => {
-    expect(costs(flood)).toMatchObject({ msgsPerWrite: 56, maxPropagationMs: 800 })
-    expect(costs(tree)).toMatchObject({ msgsPerWrite: 24 })
+  it('send the theoretical number of messages', () => {
+    expect(measure(flood)).toMatchObject({ msgsPerWrite: 56, maxPropagationMs: 800 })
+    expect(measure(tree)).toMatchObject({ msgsPerWrite: 24 })
   })
 })
 
-describe('the load', () => {
-  const bodies = buildScenarioPlan(grader, 'load').operations.map(({ body }) => body.type)
+describe('the load scenario', () => {
+  const types = buildScenarioPlan(grader, 'load').operations.map(({ body }) => body.type)
 
   it('has 2,000 operations, half of them reads', () => {
-    expect(bodies).toHaveLength(2000)
-    expect(bodies.filter((type) => type === 'read')).toHaveLength(1000)
+    expect(types).toHaveLength(2000)
+    expect(types.filter((type) => type === 'read')).toHaveLength(1000)
   })
 
-  it('goes on for twenty seconds, and two more are counted', () => {
+  it('lasts 20 seconds, plus two for traffic to drain', () => {
     const { operations, until } = buildScenarioPlan(grader, 'load')
     const times = operations.map(({ at }) => at)
     expect(Math.max(...times) - Math.min(...times)).toBe(19_990)
@@ -45,13 +45,13 @@ describe('the load', () => {
 })
 
 describe('a hub without repair', () => {
-  it.each([1, 2, 3])('fails wherever something is cut (seed %i)', (seed) => {
+  it.each([1, 2, 3])('fails under a partition (seed %i)', (seed) => {
     expect(
       findFailedChecks(grader, simulateProgram(lossy, buildScenarioPlan(grader, 'cut-5', seed))),
     ).toEqual(['healed'])
   })
 
-  it('does without faults', () => {
+  it('passes without faults', () => {
     expect(findFailedChecks(grader, simulateProgram(lossy, buildScenarioPlan(grader, 'few')))).toEqual([])
   })
 })

@@ -1,0 +1,12 @@
+/** A pattern less probable than this under uniform sampling counts as evidence of a mistake. */
+export const significanceLevel = 1e-6
+
+export function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0)
+}
+
+export function binomialCoefficient(n: number, k: number): number {
+  let product = 1
+  for (let i = 1; i <= k; i++) product *= (n - k + i) / i
+  return product
+}

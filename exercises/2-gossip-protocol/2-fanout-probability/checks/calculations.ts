@@ -1,0 +1,101 @@
+import { type Finding, fail, formatValue, holds, type Run } from '#checks'
+import {
+  computeSingleSenderMiss,
+  findSingleSenderFanout,
+  meetsTargetExactly,
+  solveInfectForever,
+} from '#theory'
+import { type Calculation, describeOperation, findCalculations, type Query } from './fanout-requests.ts'
+
+/** Replies may round probabilities to six decimal places. */
+const tolerance = 1e-6
+
+/** The smallest sufficient fanout and its miss probability. */
+export type Solution = { fanout: number; miss: number }
+
+export function checkIndependentFanouts(run: Run): Finding {
+  return checkCalculations(findCalculations(run, 'independent'), solveIndependent, (params, { fanout }) => {
+    const { nodes, rounds, target } = params
+    const formula = (k: number) =>
+      `(1 − ${k}/${nodes - 1})^${rounds} = ${formatProbability(computeSingleSenderMiss(params, k))}`
+    const notes = [`Fanout ${fanout} misses a given node with probability ${formula(fanout)}.`]
+    if (target < 1 && meetsTargetExactly(params, fanout, target))
+      notes.push(
+        `That equals 1 − ${target} = ${formatMaxMiss(target)}, so the target is met, although rounding may hide it.`,
+      )
+    if (target === 1 && fanout > 1)
+      notes.push(`A target of 1 allows no misses, and fanout ${fanout - 1} can still miss a node.`)
+    else if (fanout > 1)
+      notes.push(
+        `Fanout ${fanout - 1} gives ${formula(fanout - 1)}, more than 1 − ${target} = ${formatMaxMiss(target)}.`,
+      )
+    return notes
+  })
+}
+
+export function checkEpidemicFanouts(run: Run): Finding {
+  return checkCalculations(findCalculations(run, 'epidemic'), solveEpidemic, (params, { fanout }) => {
+    const describe = (k: number) =>
+      `Fanout ${k} misses at least one node with probability ${formatProbability(computeEpidemicMiss(params, k))}`
+    return fanout > 1
+      ? [`${describe(fanout)}.`, `${describe(fanout - 1)}, which is too high.`]
+      : [`${describe(fanout)}.`]
+  })
+}
+
+export function solveIndependent(params: Calculation): Solution {
+  const fanout = findSingleSenderFanout(params, params.target)
+  return { fanout, miss: computeSingleSenderMiss(params, fanout) }
+}
+
+export function solveEpidemic(params: Calculation): Solution {
+  const maxFanout = params.nodes - 1
+  let fanout = Math.min(1, maxFanout)
+  // Only sending to every peer guarantees delivery.
+  if (params.target === 1) fanout = maxFanout
+  while (fanout < maxFanout && computeEpidemicMiss(params, fanout) > 1 - params.target) fanout++
+  return { fanout, miss: computeEpidemicMiss(params, fanout) }
+}
+
+/** P(at least one node is missed) when every informed node contacts `fanout` peers in each round. */
+export function computeEpidemicMiss({ nodes, rounds }: Calculation, fanout: number): number {
+  return solveInfectForever({ nodes, fanout, loss: 0, crashed: 0 }, rounds)[rounds]?.pMiss ?? 0
+}
+
+function checkCalculations(
+  queries: Query<Calculation>[],
+  solve: (params: Calculation) => Solution,
+  explain: (params: Calculation, solution: Solution) => string[],
+): Finding {
+  for (const { params, operation, reply } of queries) {
+    if (reply?.type !== 'calc_fanout_ok') continue
+    const solution = solve(params)
+    const { min_fanout: fanout, miss_prob: miss } = reply
+    if (fanout === solution.fanout && Math.abs((miss as number) - solution.miss) <= tolerance) continue
+    const isFanoutCorrect = fanout === solution.fanout
+    const notes =
+      params.nodes === 1 ? ['A single node has no peers to contact or miss.'] : explain(params, solution)
+    return fail({
+      reason: isFanoutCorrect ? 'wrong-miss-probability' : 'wrong-fanout',
+      message: isFanoutCorrect
+        ? `The fanout is correct, but miss_prob should be ${formatProbability(solution.miss)}, not ${formatValue(miss)}.`
+        : `min_fanout should be ${solution.fanout}, not ${formatValue(fanout)}, with a miss_prob of ${formatProbability(solution.miss)}.`,
+      at: operation.invokedAt,
+      expected: solution,
+      actual: { fanout: fanout ?? null, miss: miss ?? null },
+      steps: describeOperation(operation, notes),
+    })
+  }
+  return holds
+}
+
+/** Formats 1 − target without floating-point noise. */
+function formatMaxMiss(target: number): string {
+  return String(Number((1 - target).toFixed(10)))
+}
+
+function formatProbability(probability: number): string {
+  return probability >= 1e-6 || probability === 0
+    ? String(Number(probability.toFixed(9)))
+    : probability.toPrecision(4)
+}

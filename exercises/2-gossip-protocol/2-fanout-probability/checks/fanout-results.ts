@@ -1,0 +1,70 @@
+import type { Run } from '#checks'
+import { meetsTargetExactly } from '#theory'
+import { solveIndependent } from './calculations.ts'
+import { type Calculation, describeBody, findCalculations, type Query } from './fanout-requests.ts'
+
+/** With fewer replies, different wrong formulas can't be told apart. */
+export const minReplies = 20
+
+/** The fraction of replies that must match a formula. It's below 1 to allow for rounding errors. */
+export const minMatchRate = 0.9
+
+type FanoutResult = Query<Calculation> & { actual: number; expected: number }
+
+/** The reported and correct fanouts for the nontrivial queries of the independent model. */
+export function findFanoutResults(run: Run): FanoutResult[] {
+  return findCalculations(run, 'independent').flatMap((query) => {
+    const { params, reply } = query
+    const actual = reply?.min_fanout
+    const isNontrivial = params.nodes > 2 && params.target > 0 && params.target < 1
+    if (!isNontrivial || typeof actual !== 'number') return []
+    return [{ ...query, actual, expected: solveIndependent(params).fanout }]
+  })
+}
+
+export function describeResult({ operation, actual, expected }: FanoutResult): string {
+  return `For ${describeBody(operation.request)}, the node returned ${actual} instead of ${expected}.`
+}
+
+type MissFormula = (params: Calculation, fanout: number) => number
+
+/** Returns evidence if nearly all reported fanouts follow from the given incorrect miss probability. */
+export function detectWrongFormula(run: Run, description: string, miss: MissFormula): string | undefined {
+  const results = findFanoutResults(run)
+  const matches = results.filter(({ params, actual }) => actual === findMinFanout(params, miss))
+  const example = matches.find(isWrong)
+  if (example === undefined || results.length < minReplies || matches.length < minMatchRate * results.length)
+    return undefined
+  return `${matches.length} of ${results.length} fanouts match ${description}. ${describeResult(example)}`
+}
+
+function findMinFanout(params: Calculation, miss: MissFormula): number {
+  let fanout = 1
+  while (fanout < params.nodes - 1 && miss(params, fanout) > 1 - params.target + 1e-9) fanout++
+  return fanout
+}
+
+/** With fewer cases, a rounding error can't be told apart from a strict comparison. */
+const minRepresentable = 3
+
+/** Returns details if the only errors are fanouts that are too large where the target is met exactly. */
+export function findBoundaryErrors(run: Run) {
+  const results = findFanoutResults(run)
+  const isExact = ({ params, expected }: FanoutResult) => meetsTargetExactly(params, expected, params.target)
+  const errors = results.filter(isWrong)
+  const [first] = errors
+  if (first === undefined || !errors.every((result) => result.actual > result.expected && isExact(result)))
+    return undefined
+  const exact = results.filter(isExact)
+  const representable = exact.filter(isRepresentable)
+  return representable.length < minRepresentable ? undefined : { first, errors, exact, representable }
+}
+
+export function isWrong({ actual, expected }: FanoutResult): boolean {
+  return actual !== expected
+}
+
+/** Whether the calculation uses only fractions that binary floating point represents exactly. */
+function isRepresentable({ params: { nodes, target } }: FanoutResult): boolean {
+  return Number.isInteger(Math.log2(nodes - 1)) && Number.isInteger(target * 2 ** 30)
+}

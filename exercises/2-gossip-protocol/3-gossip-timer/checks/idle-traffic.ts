@@ -1,0 +1,109 @@
+import {
+  type Finding,
+  fail,
+  findBackgroundForwards,
+  findGossipRounds,
+  findSettingsPeriods,
+  formatList,
+  formatType,
+  type GossipSettings,
+  getSendTrigger,
+  holds,
+  pluralize,
+  type Run,
+  type SettingsPeriod,
+  type Step,
+  step,
+} from '#checks'
+import type { SentMessage } from '#trace'
+import { findSteadyIntervals, isWithin } from './round-interval.ts'
+
+/**
+ * Once the cluster has converged, each timer tick must send one message of `type` to each of `fanout` distinct peers
+ * (or all peers, if there are fewer), and nothing else. Replies and client-triggered messages are exempt.
+ */
+export function checkIdleTraffic(run: Run, defaults: GossipSettings, type: string): Finding {
+  const peerCount = run.trace.plan.nodes.length - 1
+  const steadyIntervals = findSteadyIntervals(run)
+  for (const period of findSettingsPeriods(run, defaults)) {
+    const expected = Math.min(period.settings.fanout, peerCount)
+    const idleSends = findBackgroundForwards(run, period.node).filter(
+      ({ event }) =>
+        isWithin(event.id, period) &&
+        steadyIntervals.some(({ from, to }) => event.at >= from && event.at < to),
+    )
+    const rounds = new Map<number | undefined, SentMessage[]>()
+    for (const sent of idleSends)
+      rounds.set(sent.event.cause, [...(rounds.get(sent.event.cause) ?? []), sent])
+    for (const sends of rounds.values()) {
+      const finding = checkRound(run, period, sends, expected, type)
+      if (finding.kind === 'fails') return finding
+    }
+  }
+  return holds
+}
+
+function checkRound(
+  run: Run,
+  { node, settings }: SettingsPeriod,
+  sends: SentMessage[],
+  expected: number,
+  type: string,
+): Finding {
+  const [first] = sends
+  if (first === undefined) return holds
+  const peers = sends.map(({ event }) => event.dest)
+  const failWith = (reason: string, message: string, culprit: SentMessage) =>
+    fail({ reason, message, steps: [step.sent(culprit)] })
+
+  const unexpected = sends.find(({ event }) => event.body.type !== type)
+  if (unexpected !== undefined) {
+    const message = `${node} sent ${formatType(unexpected.event.body.type)} after convergence. Only "${type}" rounds should continue.`
+    return failWith('unexpected-message-type', message, unexpected)
+  }
+  const trigger = getSendTrigger(run, first)
+  if (trigger.kind === 'node') {
+    const message = `After convergence, a message from ${trigger.from} made ${node} send ${formatType(type)} outside its rounds. Put anything the sender needs in the reply.`
+    return failWith('triggered-by-peer', message, first)
+  }
+  const toSelf = sends[peers.indexOf(node)]
+  if (toSelf !== undefined)
+    return failWith('sent-to-self', `${node} sent ${formatType(type)} to itself.`, toSelf)
+  const duplicate = sends.find(({ event }, index) => peers.indexOf(event.dest) < index)
+  if (duplicate !== undefined)
+    return failWith(
+      'duplicate-target',
+      `${node} selected ${duplicate.event.dest} twice in one round.`,
+      duplicate,
+    )
+  if (peers.length === expected) return holds
+  return fail({
+    reason: 'wrong-round-size',
+    message: `After convergence, ${node} sent ${pluralize(peers.length, 'message')} in a round. With fanout ${settings.fanout}, it should send ${expected}, all at once.`,
+    expected,
+    actual: peers.length,
+    steps: [
+      step.event(first.event, `${node} sent "${type}" to ${formatList(peers)}.`),
+      peers.length < expected && detectExhaustedPeerList(run, node, sends),
+    ],
+  })
+}
+
+/** A node that cycles through a shuffled peer list sends a short round when the list runs out. */
+function detectExhaustedPeerList(run: Run, node: string, shortRound: SentMessage[]): Step | undefined {
+  const at = shortRound[0]?.event.at ?? 0
+  const peerCount = run.trace.plan.nodes.length - 1
+  const contacted = new Set(shortRound.map(({ event }) => event.dest))
+  const earlierRounds = findGossipRounds(run).filter((round) => round.node === node && round.at < at)
+  let rounds = 0
+  for (const { peers } of earlierRounds.reverse()) {
+    if (contacted.size === peerCount || peers.some((peer) => contacted.has(peer))) break
+    for (const peer of peers) contacted.add(peer)
+    rounds++
+  }
+  if (contacted.size < peerCount || rounds === 0) return undefined
+  return step.note(
+    at,
+    `In its last ${rounds + 1} rounds, ${node} had contacted each of its ${peerCount} peers exactly once.`,
+  )
+}

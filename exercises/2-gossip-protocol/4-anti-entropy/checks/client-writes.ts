@@ -1,0 +1,41 @@
+import { getReplicaHistory, type Run } from '#checks'
+import { type Value, valueKey } from '#trace'
+
+/** A new value that a client sent to a node, and whether the node stored it. */
+export type ClientWrite = {
+  node: string
+  at: number
+  value: Value
+  request: 'broadcast' | 'digest_sync'
+  /** All values in the request. */
+  list: Value[]
+  isStored: boolean
+}
+
+/** Values from a `broadcast` or a mismatched `digest_sync`, once per node and value. */
+export function findClientWrites(run: Run): ClientWrite[] {
+  const history = getReplicaHistory(run)
+  const writes = new Map<string, ClientWrite>()
+  for (const { request, node, sent, reply } of run.index.operations) {
+    const [arrival] = sent.deliveries
+    const list = getValuesToStore(request, reply?.body)
+    if (arrival === undefined || list === undefined) continue
+    for (const value of list) {
+      const key = valueKey(value)
+      if (writes.has(`${node} ${key}`) || history.hadValue(node, key, arrival)) continue
+      const isStored = history.spans(node, key).length > 0
+      const type = request.type === 'broadcast' ? 'broadcast' : 'digest_sync'
+      writes.set(`${node} ${key}`, { node, at: arrival.at, value, request: type, list, isStored })
+    }
+  }
+  return [...writes.values()]
+}
+
+function getValuesToStore(
+  { type, message, remote_messages: list }: { [field: string]: unknown },
+  reply: { [field: string]: unknown } | undefined,
+): Value[] | undefined {
+  if (type === 'broadcast') return reply?.type === 'broadcast_ok' ? [message as Value] : undefined
+  if (type !== 'digest_sync' || reply?.match !== false) return undefined
+  return Array.isArray(list) ? (list as Value[]) : undefined
+}

@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest'
+import { sum } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/statistics.ts'
+import {
+  checkUniformPairs,
+  countPairSelections,
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/uniform-pairs.ts'
+import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
+import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/pearson.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import {
+  buildMeshPlan,
+  createForwarder,
+  type PeerSelector,
+  peersExcept,
+  roundRobinBroadcasts,
+  selectRandom,
+} from './forwarder.ts'
+
+const errorRate = 1e-7
+/** Uniform over peers, but not over pairs. */
+const selectAdjacent: PeerSelector = (node, src) => {
+  const list = peersExcept(node, src)
+  const start = Math.floor(node.random() * list.length)
+  return { peers: [...list, ...list].slice(start, start + 2) }
+}
+
+const runWith = (select: PeerSelector, valueCount = 120) => {
+  const operations = roundRobinBroadcasts(valueCount, 6, 20)
+  return simulateProgram(createForwarder(select), {
+    ...buildMeshPlan(6, operations),
+    until: 20 * valueCount + 1000,
+  })
+}
+
+describe('checkUniformPairs', () => {
+  const run = runWith(selectRandom(2))
+
+  it('accepts uniform sampling', () => {
+    expect(checkUniformPairs(run, errorRate)).toEqual({ kind: 'holds' })
+  })
+
+  it('counts every pair, with a matching expected total', () => {
+    const { pairs, counts, expected } = countPairSelections(run)
+    expect(pairs.length).toBe(15)
+    expect(sum(counts)).toBe(run.index.serverMessages.length / 2)
+    expect(sum(expected)).toBeCloseTo(sum(counts), 9)
+  })
+
+  it('passes when the sample is too small', () => {
+    expect(checkUniformPairs(runWith(selectAdjacent, 20), errorRate)).toEqual({ kind: 'holds' })
+  })
+
+  it('rejects selecting adjacent peers', () => {
+    expect(checkUniformPairs(runWith(selectAdjacent), errorRate)).toMatchObject({
+      reason: 'biased-pairs',
+      actual: { unusedPairs: 0 },
+      steps: [{ kind: 'send' }],
+    })
+  })
+
+  it('reports how many pairs never occurred', () => {
+    const pairs = [
+      ['n1', 'n2'],
+      ['n3', 'n4'],
+      ['n5', 'n6'],
+    ]
+    const selectFixedPair: PeerSelector = (node, src) => {
+      const eligible = pairs.filter((pair) => !pair.includes(node.id) && !pair.includes(src))
+      return { peers: eligible[Math.floor(node.random() * eligible.length)] ?? [] }
+    }
+    expect(checkUniformPairs(runWith(selectFixedPair), errorRate)).toMatchObject({
+      actual: { unusedPairs: 12 },
+    })
+  })
+})
+
+// Models 10,000 waves on 25 nodes, about a quarter of a graded run.
+describe('the pair statistic under uniform sampling', () => {
+  const random = createRng(1, 'pairs')
+  const nodes = 25
+  const degreesOfFreedom = (nodes * (nodes - 1)) / 2 - 1
+
+  const statistic = () => {
+    const counts = new Array<number>(nodes * nodes).fill(0)
+    for (let wave = 0; wave < 10_000; wave++) {
+      // Four distinct nodes: the sender, its source and the two targets.
+      const picked: number[] = []
+      while (picked.length < 4) {
+        const node = Math.floor(random() * nodes)
+        if (!picked.includes(node)) picked.push(node)
+      }
+      const [, , a = 0, b = 0] = picked
+      const cell = Math.min(a, b) * nodes + Math.max(a, b)
+      counts[cell] = (counts[cell] ?? 0) + 1
+    }
+    const observed = counts.filter((_, cell) => Math.floor(cell / nodes) < cell % nodes)
+    return pearsonChiSquare(
+      observed,
+      observed.map(() => 10_000 / observed.length),
+    )
+  }
+
+  it('follows the χ² distribution', () => {
+    const values = Array.from({ length: 150 }, statistic)
+    const mean = values.reduce((sum, value) => sum + value, 0) / values.length
+    const stdDev = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length)
+    expect(Math.abs(mean / degreesOfFreedom - 1)).toBeLessThan(0.02)
+    expect(Math.abs(stdDev / Math.sqrt(2 * degreesOfFreedom) - 1)).toBeLessThan(0.2)
+    expect(Math.max(...values)).toBeLessThan(chiSquareCriticalValue(degreesOfFreedom, 1e-4))
+  })
+})

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest'
+import { sum } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/statistics.ts'
+import {
+  checkUniformPeers,
+  countPeerSelections,
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/uniform-peers.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import {
+  buildMeshPlan,
+  createForwarder,
+  type PeerSelector,
+  roundRobinBroadcasts,
+  selectByRandomSort,
+  selectFirst,
+  selectRandom,
+} from './forwarder.ts'
+
+const errorRate = 1e-7
+const runWith = (select: PeerSelector, valueCount = 80, nodes = 5) => {
+  const plan = {
+    ...buildMeshPlan(nodes, roundRobinBroadcasts(valueCount, nodes)),
+    until: 100 * valueCount + 2000,
+  }
+  return simulateProgram(createForwarder(select), plan)
+}
+
+describe('checkUniformPeers', () => {
+  const run = runWith(selectRandom(2))
+
+  it('accepts uniform sampling', () => {
+    expect(checkUniformPeers(run, errorRate)).toEqual({ kind: 'holds' })
+  })
+
+  it('counts every forward, with matching expected totals', () => {
+    const selections = countPeerSelections(run)
+    expect(sum(selections.flatMap(({ counts }) => counts))).toBe(run.index.serverMessages.length)
+    for (const { node, peers, counts, expected } of selections) {
+      expect(peers).not.toContain(node)
+      expect(sum(expected)).toBeCloseTo(sum(counts), 9)
+    }
+  })
+
+  it('ignores waves where the node had no choice', () => {
+    const [first] = countPeerSelections(runWith(selectFirst(2), 10, 3))
+    expect(first).toMatchObject({ counts: [0, 0], expected: [0, 0] })
+  })
+
+  it('ignores waves with too many targets', () => {
+    const oversized: PeerSelector = (node, src, value) =>
+      selectRandom(Number(value) % 3 === 0 ? 5 : 2)(node, src, value)
+    expect(checkUniformPeers(runWith(oversized, 300, 8), errorRate)).toEqual({ kind: 'holds' })
+  })
+
+  it('passes when the sample is too small', () => {
+    expect(checkUniformPeers(runWith(selectFirst(2), 8), errorRate)).toEqual({ kind: 'holds' })
+  })
+
+  it('rejects always selecting the first peers', () => {
+    expect(checkUniformPeers(runWith(selectFirst(2)), errorRate)).toMatchObject({
+      reason: 'biased-peers',
+      steps: [{ node: expect.any(String) }],
+    })
+  })
+
+  it('rejects sorting with a random comparator', () => {
+    expect(checkUniformPeers(runWith(selectByRandomSort, 300, 8), errorRate).kind).toBe('fails')
+  })
+})

@@ -1,0 +1,80 @@
+import { describe, expect, it } from 'vitest'
+import {
+  checkEpidemicFanouts,
+  checkIndependentFanouts,
+  computeEpidemicMiss,
+} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/calculations.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import { calc, runRequests } from './calculator.ts'
+
+const replyWith = (fanout: number, miss: number) => () => ({ min_fanout: fanout, miss_prob: miss })
+
+describe('the independent model', () => {
+  it('accepts the smallest fanout with a miss probability rounded to six places', () => {
+    const requests = [calc(25, 0.99, 5), calc(25, 0.99, 5, 'independent')]
+    expect(checkIndependentFanouts(runRequests(requests, replyWith(15, 0.007416)))).toEqual({ kind: 'holds' })
+  })
+
+  it.each([
+    [14, 0.0125587],
+    [16, 0.0041152],
+    [3, 0.512909],
+  ])('rejects fanout %i', (fanout, miss) => {
+    expect(checkIndependentFanouts(runRequests([calc(25, 0.99, 5)], replyWith(fanout, miss)))).toMatchObject({
+      reason: 'wrong-fanout',
+      expected: { fanout: 15, miss: expect.closeTo(0.007415771, 8) },
+      actual: { fanout, miss },
+    })
+  })
+
+  it('rejects a wrong miss probability', () => {
+    const run = runRequests([calc(25, 0.99, 5)], replyWith(15, 0.9926))
+    expect(checkIndependentFanouts(run)).toMatchObject({ reason: 'wrong-miss-probability' })
+  })
+
+  it('treats a miss probability equal to the limit as sufficient', () => {
+    expect(checkIndependentFanouts(runRequests([calc(6, 0.936, 3)], replyWith(3, 0.064)))).toEqual({
+      kind: 'holds',
+    })
+    const { expected, steps } = expectFailure(
+      checkIndependentFanouts(runRequests([calc(6, 0.936, 3)], replyWith(4, 0.008))),
+    )
+    expect(expected).toMatchObject({ fanout: 3 })
+    // One note each for fanouts 3 and 2, and one about rounding.
+    expect(steps.filter(({ kind }) => kind === 'note')).toHaveLength(3)
+  })
+
+  it('requires the maximum fanout for a target of 1', () => {
+    const run = runRequests([calc(1000, 1, 500)], replyWith(998, 0))
+    expect(checkIndependentFanouts(run)).toMatchObject({ reason: 'wrong-fanout', expected: { fanout: 999 } })
+  })
+
+  it('ignores error replies and requests for the other model', () => {
+    const requests = [calc(25, 0.99, 5, 'epidemic'), calc(25, 0.99, 5)]
+    const run = runRequests(requests, ({ model }) =>
+      model === undefined ? 10 : { min_fanout: 1, miss_prob: 0 },
+    )
+    expect(checkIndependentFanouts(run)).toEqual({ kind: 'holds' })
+  })
+})
+
+describe('the epidemic model', () => {
+  it.each([
+    [25, 0.99, 5, 3, 0.005274],
+    [25, 0.99, 10, 2, 0],
+    [25, 1, 5, 24, 0],
+    [1, 0.5, 1, 0, 0],
+  ])('with %i nodes, target %f and %i rounds, accepts fanout %i', (nodes, target, rounds, fanout, miss) => {
+    const exact = miss || computeEpidemicMiss({ nodes, target, rounds }, fanout)
+    const run = runRequests([calc(nodes, target, rounds, 'epidemic')], replyWith(fanout, exact))
+    expect(checkEpidemicFanouts(run)).toEqual({ kind: 'holds' })
+  })
+
+  it('rejects the result of the independent model', () => {
+    const run = runRequests([calc(25, 0.99, 5, 'epidemic')], replyWith(15, 0.007416))
+    expect(expectFailure(checkEpidemicFanouts(run))).toMatchObject({
+      reason: 'wrong-fanout',
+      expected: { fanout: 3, miss: expect.closeTo(0.005274, 5) },
+    })
+  })
+})

@@ -1,0 +1,137 @@
+import { describe, expect, it } from 'vitest'
+import {
+  checkResultsVary,
+  checkSimulations,
+  poolSimulations,
+} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/simulations.ts'
+import { countsFailedTrialsInAverage } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes/counts-failed-trials-in-average.ts'
+import { simulatesForwardOnce } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
+import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
+import type { Body } from '../../../../lib/simulator/protocol/message.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
+import { runRequests, simulate } from './calculator.ts'
+
+const errorRate = 2e-8
+const baseRequest = simulate(5, 1, 4, 500)
+const requests = Array.from({ length: 8 }, () => baseRequest)
+const replyWith = (rate: number, average: number | null) => () => ({
+  delivery_rate: rate,
+  avg_rounds_to_all: average,
+})
+
+/** Simulates `baseRequest`. The options inject bugs. */
+function createSimulator({ forwardsOnce = false, averagesFailures = false } = {}) {
+  const random = createRng(1, 'simulating')
+  const nodes = [0, 1, 2, 3, 4]
+  return () => {
+    let [successes, sum] = [0, 0]
+    for (let trial = 0; trial < 500; trial++) {
+      const informed = new Set([0])
+      let senders = [0]
+      let round = 0
+      for (; informed.size < 5 && round < 4; round++) {
+        const before = new Set(informed)
+        for (const sender of senders) {
+          const [peer = 0] = toShuffled(
+            random,
+            nodes.filter((node) => node !== sender),
+          )
+          informed.add(peer)
+        }
+        senders = [...informed].filter((node) => !forwardsOnce || !before.has(node))
+      }
+      const done = informed.size === 5
+      if (done) successes++
+      if (done || averagesFailures) sum += round
+    }
+    const divisor = averagesFailures ? 500 : successes
+    return { delivery_rate: successes / 500, avg_rounds_to_all: successes === 0 ? null : sum / divisor }
+  }
+}
+
+const check = (request: Body, rate: number, average: number | null) =>
+  checkSimulations(runRequests([request], replyWith(rate, average)), errorRate)
+
+describe('the simulation checks', () => {
+  const run = runRequests(requests, createSimulator())
+
+  it('accept a correct simulation', () => {
+    expect(checkSimulations(run, errorRate)).toEqual({ kind: 'holds' })
+    expect(checkResultsVary(run)).toEqual({ kind: 'holds' })
+    expect(simulatesForwardOnce.evidence(run)).toBeUndefined()
+    expect(countsFailedTrialsInAverage.evidence(run)).toBeUndefined()
+  })
+
+  it('pool requests with the same parameters', () => {
+    expect(poolSimulations(run)).toMatchObject([{ params: { nodes: 5, fanout: 1 }, trials: 4000 }])
+    const [pool] = poolSimulations(
+      runRequests([baseRequest, baseRequest], (_, index) => replyWith(0.5 + index / 4, 3 + index)()),
+    )
+    // 250 trials of 3 rounds and 375 of 4.
+    expect(pool).toMatchObject({ successes: 625, average: 3.6 })
+  })
+
+  it('reject and diagnose forwarding only once', () => {
+    const run = runRequests(requests, createSimulator({ forwardsOnce: true }))
+    expect(checkSimulations(run, errorRate)).toMatchObject({
+      reason: 'unlikely-rate',
+      expected: expect.closeTo(0.7697, 4),
+    })
+    expect(simulatesForwardOnce.evidence(run)).toBeDefined()
+    expect(countsFailedTrialsInAverage.evidence(run)).toBeUndefined()
+  })
+
+  it('reject and diagnose failed trials in the average', () => {
+    const run = runRequests(requests, createSimulator({ averagesFailures: true }))
+    expect(checkSimulations(run, errorRate)).toMatchObject({
+      reason: 'unlikely-mean',
+      expected: expect.closeTo(3.461, 3),
+    })
+    expect(countsFailedTrialsInAverage.evidence(run)).toBeDefined()
+    expect(simulatesForwardOnce.evidence(run)).toBeUndefined()
+  })
+
+  it.each([
+    ['fractional-trials', 0.7697, 3.46],
+    ['rate-out-of-range', 1.2, 3.46],
+    ['missing-mean', 0.77, null],
+    ['mean-above-limit', 0.77, 5],
+    ['impossible-mean', 0.77, 2.5],
+    ['unlikely-mean', 0.77, 3.9],
+  ])('report %s', (reason, rate, average) => {
+    expect(check(baseRequest, rate, average)).toMatchObject({ reason })
+  })
+
+  it.each([
+    [simulate(2, 1, 3, 5), 1, 1],
+    [simulate(6, 5, 3, 5), 1, 1],
+    [simulate(25, 1, 2, 5), 0, null],
+  ])('require the exact result when the outcome is deterministic: %o', (request, rate, average) => {
+    expect(check(request, rate, average)).toEqual({ kind: 'holds' })
+    const wrong = rate === 1 ? replyWith(1, Number(average) + 1) : replyWith(0.2, 2)
+    expect(checkSimulations(runRequests([request], wrong), errorRate).kind).toBe('fails')
+  })
+
+  it('reject identical results for repeated requests', () => {
+    const run = runRequests(requests, replyWith(0.77, 3.46))
+    expect(checkSimulations(run, errorRate)).toEqual({ kind: 'holds' })
+    expect(checkResultsVary(run)).toMatchObject({ reason: 'identical-results', actual: 0.77 })
+    // Identical results are plausible with few requests, or when success is nearly certain.
+    expect(checkResultsVary(runRequests(requests.slice(0, 3), replyWith(0.77, 3.46)))).toEqual({
+      kind: 'holds',
+    })
+    const nearlyCertain = [simulate(9, 3, 6, 100), simulate(9, 3, 6, 100)]
+    expect(checkResultsVary(runRequests(nearlyCertain, replyWith(1, 2.6)))).toEqual({ kind: 'holds' })
+    const certain = Array.from({ length: 8 }, () => simulate(2, 1, 3, 500))
+    expect(checkResultsVary(runRequests(certain, replyWith(1, 1)))).toEqual({ kind: 'holds' })
+  })
+
+  it('distinguish impossible results from unlikely ones', () => {
+    expect(check(simulate(6, 5, 3, 5), 1, 2)).toMatchObject({
+      reason: 'impossible-mean',
+      expected: { min: 1, max: 1 },
+    })
+    expect(check(simulate(6, 5, 3, 5), 0.6, 1)).toMatchObject({ reason: 'impossible-rate', expected: 1 })
+    expect(check(simulate(25, 1, 2, 5), 0.6, 2)).toMatchObject({ reason: 'impossible-rate', expected: 0 })
+  })
+})
