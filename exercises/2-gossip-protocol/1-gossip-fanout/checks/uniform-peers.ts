@@ -41,7 +41,6 @@ export function countPeerSelections(run: Run): PeerCounts[] {
  *
  * The test is conservative. Sampling k of a candidates without replacement scales the statistic's mean by
  * (a − k) / (a − 1): 0.955 for 2 of 23, and ½ for 2 of 3. That outweighs the error of the χ² approximation.
- * statistic is fatter than that of χ² where cells expect as many as here. The tests measure it.
  */
 export function checkUniformPeers(run: Run, errorRate: number): Finding {
   const rows = countPeerSelections(run).filter(

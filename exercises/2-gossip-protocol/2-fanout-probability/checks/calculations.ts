@@ -79,7 +79,7 @@ function checkCalculations(
       reason: isFanoutCorrect ? 'wrong-miss-probability' : 'wrong-fanout',
       message: isFanoutCorrect
         ? `The fanout is correct, but miss_prob should be ${formatProbability(solution.miss)}, not ${formatValue(miss)}.`
-        : `min_fanout should be ${solution.fanout}, not ${formatValue(fanout)}, with a miss_prob of ${formatProbability(solution.miss)}.`,
+        : `min_fanout was ${formatValue(fanout)}, expected ${solution.fanout} with a miss_prob of ${formatProbability(solution.miss)}.`,
       at: operation.invokedAt,
       expected: solution,
       actual: { fanout: fanout ?? null, miss: miss ?? null },

@@ -1,5 +1,5 @@
-import { type Finding, fail, formatNumber, holds, logGamma, pluralize, type Run } from '#checks'
-import { binomialBounds, chernoffBound } from '#statistics'
+import { type Finding, fail, formatNumber, holds, pluralize, type Run } from '#checks'
+import { binomialBounds, chernoffBound, lgamma } from '#statistics'
 import { solveInfectForever } from '#theory'
 import {
   describeOperation,
@@ -204,7 +204,7 @@ export function checkResultsVary(run: Run): Finding {
 function boundAllEqualProbability(trials: number, p: number, times: number): number {
   if (p <= 0 || p >= 1) return 1
   const k = Math.min(trials, Math.floor((trials + 1) * p))
-  const logCombinations = logGamma(trials + 1) - logGamma(k + 1) - logGamma(trials - k + 1)
+  const logCombinations = lgamma(trials + 1) - lgamma(k + 1) - lgamma(trials - k + 1)
   return Math.exp(logCombinations + k * Math.log(p) + (trials - k) * Math.log1p(-p)) ** (times - 1)
 }
 

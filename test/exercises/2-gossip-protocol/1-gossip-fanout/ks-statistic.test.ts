@@ -11,7 +11,7 @@ describe('ksStatistic', () => {
   })
 
   it('is the largest difference between the CDFs', () => {
-    // 0.5, 0.6, 1 against 0.2, 0.7, 1.
+    // The CDFs are 0.5, 0.6, 1 and 0.2, 0.7, 1.
     expect(ksStatistic([50, 10, 40], [0.2, 0.5, 0.3])).toBeCloseTo(0.3, 12)
   })
 

@@ -147,7 +147,7 @@ const careful: typeof naive = {
     findMinFanout(params, (k) => (1 - k / (params.nodes - 1)) ** params.rounds <= maxMiss(params) + 1e-9),
   'a tolerance of 10⁻¹²': (params) =>
     findMinFanout(params, (k) => 1 - computeSingleSenderMiss(params, k) >= params.target - 1e-12),
-  'a tolerance of 10⁻⁹ of what is allowed': (params) =>
+  'a relative tolerance of 10⁻⁹': (params) =>
     findMinFanout(params, (k) => computeSingleSenderMiss(params, k) <= maxMiss(params) * (1 + 1e-9)),
   'rounding to 12 places': (params) =>
     findMinFanout(
