@@ -9,19 +9,19 @@ export const reportType = 'bench_report'
 
 export type Entry = { key: string; value: Json; at: number; node: string }
 
-/** What a store does otherwise than it should. */
+/** Hooks for changing the store's behavior or injecting bugs. */
 export type KvStoreOverrides = {
-  wins?: (entry: Entry, held: Entry) => boolean
-  /** To whom an entry goes at once. */
+  wins?: (entry: Entry, current: Entry) => boolean
+  /** The recipients of each write. Defaults to all peers. */
   selectPeers?: (node: Node) => readonly string[]
-  /** Sends every entry again after so long. */
+  /** Resends each write once after this delay. */
   resendAfterMs?: number
   /** Sends itself a message with every write. */
   sendsToSelf?: boolean
-  /** Answers what others tell. */
+  /** Gossips by RPC, so that peers reply. */
   acksGossip?: boolean
   overrideReport?: (stats: KvStoreStats, store: Map<string, Entry>) => object
-  overrideRead?: (held: Entry | undefined) => object | undefined
+  overrideRead?: (current: Entry | undefined) => object | undefined
   writeId?: (writes: number) => number
   shouldStore?: (key: string) => boolean
 }
@@ -36,10 +36,10 @@ export type KvStoreStats = {
   lags: number[]
 }
 
-/** Tells every other node of each write, at once and by one message; the later write wins. */
-export function createKvStore(habits: KvStoreOverrides = {}): ProgramMain {
+/** A last-writer-wins store that immediately sends each write to every peer. */
+export function createKvStore(overrides: KvStoreOverrides = {}): ProgramMain {
   return (node: Node) => {
-    const held = new Map<string, Entry>()
+    const store = new Map<string, Entry>()
     const stats: KvStoreStats = {
       writes: 0,
       sent: 0,
@@ -50,43 +50,46 @@ export function createKvStore(habits: KvStoreOverrides = {}): ProgramMain {
       lags: [],
     }
     const wins =
-      habits.wins ?? ((one, other) => one.at > other.at || (one.at === other.at && one.node > other.node))
-    const take = (entry: Entry): boolean => {
-      const other = held.get(entry.key)
-      const isTaken = (other === undefined || wins(entry, other)) && habits.shouldStore?.(entry.key) !== false
-      if (isTaken) held.set(entry.key, entry)
-      return isTaken
+      overrides.wins ??
+      ((incoming, current) =>
+        incoming.at > current.at || (incoming.at === current.at && incoming.node > current.node))
+    const merge = (entry: Entry): boolean => {
+      const current = store.get(entry.key)
+      const isApplied =
+        (current === undefined || wins(entry, current)) && overrides.shouldStore?.(entry.key) !== false
+      if (isApplied) store.set(entry.key, entry)
+      return isApplied
     }
-    const tellAll = (entry: Entry) => {
+    const broadcast = (entry: Entry) => {
       stats.rounds++
-      for (const peer of habits.selectPeers?.(node) ?? node.peers) {
+      for (const peer of overrides.selectPeers?.(node) ?? node.peers) {
         stats.sent++
         const body = { type: 'tell', entry }
-        if (habits.acksGossip) void node.rpc(peer, body).catch(() => {})
+        if (overrides.acksGossip) void node.rpc(peer, body).catch(() => {})
         else node.send(peer, body)
       }
     }
     node.on('bench_write', ({ key, value }) => {
       stats.writes++
       const entry = { key, value, at: node.now(), node: node.id }
-      take(entry)
-      tellAll(entry)
+      merge(entry)
+      broadcast(entry)
       stats.firstSends += node.peers.length
-      if (habits.sendsToSelf) node.send(node.id, { type: 'tick' })
-      if (habits.resendAfterMs !== undefined) node.after(habits.resendAfterMs, () => tellAll(entry))
-      return { type: 'bench_write_ok', write_id: habits.writeId?.(stats.writes) ?? stats.writes }
+      if (overrides.sendsToSelf) node.send(node.id, { type: 'tick' })
+      if (overrides.resendAfterMs !== undefined) node.after(overrides.resendAfterMs, () => broadcast(entry))
+      return { type: 'bench_write_ok', write_id: overrides.writeId?.(stats.writes) ?? stats.writes }
     })
     node.on('tick', () => {})
     node.on('tell', ({ entry }) => {
-      if (take(entry)) stats.lags.push(node.now() - entry.at)
+      if (merge(entry)) stats.lags.push(node.now() - entry.at)
       stats.received++
-      if (habits.acksGossip) stats.replies++
+      if (overrides.acksGossip) stats.replies++
       return { type: 'tell_ok' }
     })
     node.on('bench_read', ({ key }) => {
-      const entry = held.get(key)
-      const answer = habits.overrideRead?.(entry)
-      if (answer !== undefined) return answer as never
+      const entry = store.get(key)
+      const reply = overrides.overrideRead?.(entry)
+      if (reply !== undefined) return reply as never
       if (entry === undefined) throw node.error(20, 'no such key')
       return { type: 'bench_read_ok', value: entry.value }
     })
@@ -95,23 +98,24 @@ export function createKvStore(habits: KvStoreOverrides = {}): ProgramMain {
       total_writes: stats.writes,
       total_gossip_msgs: stats.sent,
       msgs_per_write: stats.writes === 0 ? 0 : stats.sent / stats.writes,
-      keys_stored: held.size,
-      ...habits.overrideReport?.(stats, held),
+      keys_stored: store.size,
+      ...overrides.overrideReport?.(stats, store),
     }))
   }
 }
 
-/** Every request is a client's of its own: `storePlan` gives each its number. */
-function asked(at: number, node: string, body: PlannedOperation['body']): PlannedOperation {
+/** The client is a placeholder; `buildStorePlan` gives each request its own. */
+function buildRequest(at: number, node: string, body: PlannedOperation['body']): PlannedOperation {
   return { at, client: 'c', node, body }
 }
 export const write = (at: number, node: string, key: string, value: Json) =>
-  asked(at, node, { type: 'bench_write', key, value })
-export const readKey = (at: number, node: string, key: string) => asked(at, node, { type: 'bench_read', key })
-export const reportRequest = (at: number, node: string) => asked(at, node, { type: reportType })
+  buildRequest(at, node, { type: 'bench_write', key, value })
+export const readKey = (at: number, node: string, key: string) =>
+  buildRequest(at, node, { type: 'bench_read', key })
+export const reportRequest = (at: number, node: string) => buildRequest(at, node, { type: reportType })
 
-/** Three nodes, 10 ms apart, watched by the keys that are written. */
-export function buildStorePlan(operations: PlannedOperation[], changes: Partial<Plan> = {}): Partial<Plan> {
+/** A plan for three nodes that observes every key used in `operations`. */
+export function buildStorePlan(operations: PlannedOperation[], overrides: Partial<Plan> = {}): Partial<Plan> {
   const keys = [
     ...new Set(operations.flatMap(({ body }) => (typeof body.key === 'string' ? [body.key] : []))),
   ]
@@ -121,16 +125,15 @@ export function buildStorePlan(operations: PlannedOperation[], changes: Partial<
     observe: { request: { type: 'bench_read' }, reply: 'bench_read_ok', field: 'value', keys },
     operations: operations.map((operation, index) => ({ ...operation, client: `c${index + 1}` })),
     until: 12_000,
-    ...changes,
+    ...overrides,
   }
 }
 
-/** Cuts n3 off from the others. */
 export function isolateN3(from: number, to: number): Plan['faults'] {
   const others = ['n1', 'n2']
   const links = [
     { from: others, to: ['n3'] },
     { from: ['n3'], to: others },
   ]
-  return [{ kind: 'partition', name: 'one alone', from, to, links }]
+  return [{ kind: 'partition', name: 'n3 isolated', from, to, links }]
 }

@@ -7,96 +7,81 @@ import type { Fault, Plan, PlannedOperation } from '../../lib/simulator/trace/pl
 import type { ProgramMain } from './in-process-program.ts'
 import { simulateProgram } from './run.ts'
 
-/** What a last-writer-wins store does otherwise than it should. */
+/** Hooks for injecting bugs into an otherwise correct last-writer-wins store. */
 export type LwwStoreOverrides = {
-  /** Whether what comes takes the place of what is held. */
-  shouldReplace?: (held: Entry, incoming: Entry) => boolean
-  /** The same for what other nodes send; as `takes`, unless said otherwise. */
-  shouldReplaceFromPeer?: (held: Entry, incoming: Entry) => boolean
-  /** The ts of a write, in seconds. */
-  nextTimestamp?: (now: number, held: Entry | undefined, lastOwn: number) => number
-  /** What a write is answered. */
+  shouldReplace?: (stored: Entry, incoming: Entry) => boolean
+  /** Applies to gossip. Defaults to `shouldReplace`. */
+  shouldReplaceFromPeer?: (stored: Entry, incoming: Entry) => boolean
+  /** Times are in seconds. */
+  nextTimestamp?: (now: number, stored: Entry | undefined, lastLocalTs: number) => number
+  /** The timestamp to put in `write_ok`. */
   reportTimestamp?: (ts: number, node: Node) => number
-  reportUpdatedCount?: (taken: number, all: number) => number
+  reportUpdatedCount?: (updated: number, total: number) => number
   readEntry?: (entry: Entry | undefined, key: string) => { value: Json; ts: number } | undefined
-  /** What is told to every other node when a timer fires; all that is held, unless said otherwise. */
-  selectEntries?: (held: Map<string, Entry>, node: Node) => Map<string, Entry>
+  /** The entries to gossip in each round. */
+  selectEntries?: (stored: Map<string, Entry>, node: Node) => Map<string, Entry>
+  /** The gossip interval. Infinity disables gossip. */
   everyMs?: number
-  /** How long a write's answer takes. */
+  /** Delays `write_ok`. */
   replyDelayMs?: number
-  /** Called with what a client brought, as it comes. */
+  /** Called after each `write` or `kv_merge`. */
   onClientUpdate?: (node: Node, entries: [string, Entry][]) => void
 }
 
-const rightly: Required<
-  Pick<
-    LwwStoreOverrides,
-    | 'shouldReplace'
-    | 'nextTimestamp'
-    | 'reportTimestamp'
-    | 'reportUpdatedCount'
-    | 'readEntry'
-    | 'selectEntries'
-  >
-> = {
-  shouldReplace: (held, incoming) => compareEntries(incoming, held) > 0,
-  nextTimestamp: (now, held) => Math.max(now, (held?.ts ?? 0) + 1e-6),
-  reportTimestamp: (ts) => ts,
-  reportUpdatedCount: (taken) => taken,
-  readEntry: (entry) => entry,
-  selectEntries: (held) => held,
-}
-
-/** Keeps the entry of each key that wins, and tells everybody all of them. */
-export function createLwwStore(habits: LwwStoreOverrides = {}): ProgramMain {
-  const { shouldReplace, nextTimestamp, reportTimestamp, reportUpdatedCount, readEntry, selectEntries } = {
-    ...rightly,
-    ...habits,
-  }
+/** A last-writer-wins store that periodically sends its entries to every peer. */
+export function createLwwStore(overrides: LwwStoreOverrides = {}): ProgramMain {
+  const {
+    shouldReplace = (stored, incoming) => compareEntries(incoming, stored) > 0,
+    nextTimestamp = (now, stored) => Math.max(now, (stored?.ts ?? 0) + 1e-6),
+    reportTimestamp = (ts) => ts,
+    reportUpdatedCount = (updated) => updated,
+    readEntry = (entry) => entry,
+    selectEntries = (stored) => stored,
+  } = overrides
   return (node: Node) => {
-    const held = new Map<string, Entry>()
-    let lastOwn = 0
-    const take = (key: string, entry: Entry, rule = shouldReplace) => {
-      const mine = held.get(key)
-      if (mine !== undefined && !rule(mine, entry)) return false
-      held.set(key, entry)
+    const stored = new Map<string, Entry>()
+    let lastLocalTs = 0
+    const merge = (key: string, entry: Entry, rule = shouldReplace) => {
+      const current = stored.get(key)
+      if (current !== undefined && !rule(current, entry)) return false
+      stored.set(key, entry)
       return true
     }
     node.on('write', ({ key, value }, request) => {
-      const ts = nextTimestamp(node.now() / 1000, held.get(key), lastOwn)
-      lastOwn = ts
+      const ts = nextTimestamp(node.now() / 1000, stored.get(key), lastLocalTs)
+      lastLocalTs = ts
       const entry = { value, ts, node: node.id }
-      take(key, entry)
-      habits.onClientUpdate?.(node, [[key, entry]])
-      const answer = { type: 'write_ok', ts: reportTimestamp(ts, node) }
-      if (habits.replyDelayMs === undefined) return answer
-      node.after(habits.replyDelayMs, () => node.reply(request, answer))
+      merge(key, entry)
+      overrides.onClientUpdate?.(node, [[key, entry]])
+      const reply = { type: 'write_ok', ts: reportTimestamp(ts, node) }
+      if (overrides.replyDelayMs === undefined) return reply
+      node.after(overrides.replyDelayMs, () => node.reply(request, reply))
       return undefined
     })
     node.on('kv_read', ({ key }) => {
-      const shown = readEntry(held.get(key), key)
-      if (shown === undefined) throw node.error(20, 'nothing there')
-      return { type: 'kv_read_ok', key, value: shown.value, ts: shown.ts }
+      const entry = readEntry(stored.get(key), key)
+      if (entry === undefined) throw node.error(20, 'nothing there')
+      return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
     })
     node.on('kv_merge', ({ entries }) => {
-      const all = Object.entries<Entry>(entries)
-      const taken = all.filter(([key, entry]) => take(key, entry)).length
-      habits.onClientUpdate?.(node, all)
-      return { type: 'kv_merge_ok', updated: reportUpdatedCount(taken, all.length) }
+      const pairs = Object.entries<Entry>(entries)
+      const updated = pairs.filter(([key, entry]) => merge(key, entry)).length
+      overrides.onClientUpdate?.(node, pairs)
+      return { type: 'kv_merge_ok', updated: reportUpdatedCount(updated, pairs.length) }
     })
     node.on('tell', ({ entries }) => {
       for (const [key, entry] of Object.entries<Entry>(entries))
-        take(key, entry, habits.shouldReplaceFromPeer)
+        merge(key, entry, overrides.shouldReplaceFromPeer)
     })
-    if (habits.everyMs === Number.POSITIVE_INFINITY) return
-    node.every(habits.everyMs ?? 100, () => {
-      const entries = Object.fromEntries(selectEntries(held, node))
+    if (overrides.everyMs === Number.POSITIVE_INFINITY) return
+    node.every(overrides.everyMs ?? 100, () => {
+      const entries = Object.fromEntries(selectEntries(stored, node))
       for (const peer of node.peers) node.send(peer, { type: 'tell', entries })
     })
   }
 }
 
-/** One client for each node and moment. */
+/** Requests share a client only if they go to the same node at the same time. */
 function clientOf(at: number, node: string): string {
   return `c${at}${node.slice(1)}`
 }
@@ -118,13 +103,13 @@ export function kvMerge(at: number, node: string, entry: Entry, key = 'x'): Plan
   }
 }
 
-/** Two nodes, watched by what they hold under "x" and "y". */
+/** Runs two nodes and observes the keys "x" and "y". */
 export function runLwwStore(
-  habits: LwwStoreOverrides,
+  overrides: LwwStoreOverrides,
   operations: PlannedOperation[],
-  more: Partial<Plan> = {},
+  planOverrides: Partial<Plan> = {},
 ): Run {
-  return simulateProgram(createLwwStore(habits), {
+  return simulateProgram(createLwwStore(overrides), {
     operations,
     observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: ['x', 'y'] },
     contract: {
@@ -133,11 +118,11 @@ export function runLwwStore(
       kv_merge: { entries: 'object' },
     },
     until: 7000,
-    ...more,
+    ...planOverrides,
   })
 }
 
-const apart: Fault = {
+const partition: Fault = {
   kind: 'partition',
   name: 'apart',
   from: 0,
@@ -145,11 +130,11 @@ const apart: Fault = {
   links: partitionBetween(['n1'], ['n2']),
 }
 
-/** The same, and no node hears of another. */
+/** Like `runLwwStore`, with the nodes partitioned for the whole run. */
 export function runIsolatedLwwStore(
-  habits: LwwStoreOverrides,
+  overrides: LwwStoreOverrides,
   operations: PlannedOperation[],
-  more: Partial<Plan> = {},
+  planOverrides: Partial<Plan> = {},
 ): Run {
-  return runLwwStore(habits, operations, { faults: [apart], ...more })
+  return runLwwStore(overrides, operations, { faults: [partition], ...planOverrides })
 }

@@ -7,25 +7,25 @@ export const contract: Contract = {
   kv_merge: { entries: 'object' },
 }
 
-/** What a `kv_read` is answered where something is held; where nothing is, error 20. */
-export const answers: ReplySchemas = {
+/** Reading a missing key returns error 20 instead. */
+export const replySchemas: ReplySchemas = {
   write: { type: 'write_ok', fields: ['ts'] },
   kv_read: { type: 'kv_read_ok', fields: ['key', 'value', 'ts'] },
   kv_merge: { type: 'kv_merge_ok', fields: ['updated'] },
 }
 
-export function observed(keys: string[]): ObserverConfig {
+export function observeKeys(keys: string[]): ObserverConfig {
   return { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys }
 }
 
-/** A request is answered within this time: by the node itself, without asking others. */
-export const answerWithinMs = 100
+/** Nodes must reply from local state, without waiting for peers. */
+export const replyWithinMs = 100
 
-/** So long after the last change or the last heal all nodes hold the same. */
-export const equalWithinMs = 5000
+/** Measured from the last update or the last heal, whichever is later. */
+export const convergeWithinMs = 5000
 
-/** Clocks are off by this at most, before any of them is set back. */
-export const skewMs = 2000
+/** The largest clock offset, not counting clock jumps. */
+export const maxSkewMs = 2000
 
-/** Messages go on being lost for this long after the last change or the last heal, and then no more. */
-export const lossLingersMs = 1000
+/** How long message loss continues after the last update or heal. */
+export const extraLossMs = 1000

@@ -1,12 +1,13 @@
 import { type Check, checkMergeLaws, type Grader, type MergeLawsSpec, type Mistake } from '#checks'
 import { canonicalJson } from '#trace'
-import { answers, answerWithinMs, contract, equalWithinMs } from './bounds.ts'
-import { allHoldTheLatest } from './checks/all-hold-latest.ts'
-import { answersInOrder, entriesBy } from './checks/answers-alone.ts'
-import { followsClock } from './checks/follows-clock.ts'
-import { neverOlder, onlyWhatWasWritten } from './checks/shown-entries.ts'
-import { storeAnswers, storeReadsTruly } from './checks/store-reads.ts'
-import { writesWin } from './checks/writes-win.ts'
+import { contract, convergeWithinMs, replySchemas, replyWithinMs } from './bounds.ts'
+import { checkConvergence } from './checks/convergence.ts'
+import { checkIsolatedReplies } from './checks/isolated-replies.ts'
+import { checkStoreReads, checkStoreReplies } from './checks/replies.ts'
+import { checkNoPhantomEntries, checkNoRegressions } from './checks/stored-entries.ts'
+import { checkTimestamps } from './checks/timestamps.ts'
+import { getAckedEntries } from './checks/updates.ts'
+import { checkWritesWin } from './checks/writes-win.ts'
 import { arrivalOrderWins } from './mistakes/arrival-order-wins.ts'
 import { ignoresSeen } from './mistakes/ignores-seen.ts'
 import { lostEpsilon } from './mistakes/lost-epsilon.ts'
@@ -22,22 +23,22 @@ import { tieKeepsLocal } from './mistakes/tie-keeps-local.ts'
 import { tieTakesRemote } from './mistakes/tie-takes-remote.ts'
 import { updatedCountsAll } from './mistakes/updated-counts-all.ts'
 import { wallClockOnly } from './mistakes/wall-clock-only.ts'
-import { redated } from './scenarios/redated.ts'
+import { shiftTimestamps } from './scenarios/shift-timestamps.ts'
 import { scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const alone = ['talk', 'step-back']
-const cutApart = ['pairs', 'orders']
-const clusters = everywhere.filter((name) => !alone.includes(name) && !cutApart.includes(name))
+const allScenarios = scenarios.map(({ name }) => name)
+const singleNode = ['talk', 'step-back']
+const isolatedReplicas = ['pairs', 'orders']
+const clusters = allScenarios.filter((name) => !singleNode.includes(name) && !isolatedReplicas.includes(name))
 
-const laws: MergeLawsSpec = {
-  splitUpdate(request, answer) {
+const mergeLaws: MergeLawsSpec = {
+  splitUpdate(request, reply) {
     if (request.type === 'kv_read') return undefined
-    return entriesBy('', request, answer).map((part) => canonicalJson(part))
+    return getAckedEntries('', request, reply).map((part) => canonicalJson(part))
   },
   formatUpdate: ({ type, entries, key, value }) =>
     type === 'write' ? `write ${JSON.stringify({ key, value })}` : `kv_merge ${JSON.stringify(entries)}`,
-  // The observer's own words: x = "a".
+  // Entry IDs double as labels, such as x = "a".
   formatState: (values) => (values.length === 0 ? 'nothing' : values.join(', ')),
 }
 
@@ -45,68 +46,68 @@ const checks: Check[] = [
   {
     id: 'answers',
     name: 'Every request gets its answer',
-    scenarios: everywhere,
-    evaluate: (run) => storeAnswers(run, answers, answerWithinMs),
+    scenarios: allScenarios,
+    evaluate: (run) => checkStoreReplies(run, replySchemas, replyWithinMs),
   },
   {
     id: 'reads',
     name: 'Reads are true and change nothing',
     validatesReads: true,
-    scenarios: everywhere,
-    evaluate: storeReadsTruly,
+    scenarios: allScenarios,
+    evaluate: checkStoreReads,
   },
   {
     id: 'alone',
     name: 'One node alone answers as it should',
-    scenarios: alone,
-    evaluate: answersInOrder,
+    scenarios: singleNode,
+    evaluate: checkIsolatedReplies,
   },
   {
     id: 'clock',
     name: 'The ts of a write follows the clock',
-    scenarios: [...alone, ...clusters],
-    evaluate: followsClock,
+    scenarios: [...singleNode, ...clusters],
+    evaluate: checkTimestamps,
   },
   {
     id: 'laws',
     name: 'Merging in any order gives the same',
-    scenarios: cutApart,
-    evaluate: (run) => checkMergeLaws(run, laws),
+    scenarios: isolatedReplicas,
+    evaluate: (run) => checkMergeLaws(run, mergeLaws),
   },
   {
     id: 'order',
     name: 'The right entry wins',
-    scenarios: cutApart,
-    evaluate: answersInOrder,
+    scenarios: isolatedReplicas,
+    evaluate: checkIsolatedReplies,
   },
   {
     id: 'never-older',
     name: 'Only a winner replaces what is held',
     scenarios: clusters,
-    evaluate: neverOlder,
+    evaluate: checkNoRegressions,
   },
   {
     id: 'writes-win',
     name: 'A write wins over what its node saw',
     isPrerequisite: true,
     scenarios: ['step-back', ...clusters],
-    evaluate: writesWin,
+    evaluate: checkWritesWin,
   },
   {
     id: 'equal',
     name: 'After 5 s all nodes hold the same',
     scenarios: clusters,
-    evaluate: (run) => allHoldTheLatest(run, equalWithinMs),
+    evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'nothing-foreign',
     name: 'No node holds what nobody brought',
     scenarios: clusters,
-    evaluate: onlyWhatWasWritten,
+    evaluate: checkNoPhantomEntries,
   },
 ]
 
-/** In the order in which they are tried. */
+/** Detectors run in this order. */
 const mistakes: Mistake[] = [
   objectAsMap,
   nullIsMissing,
@@ -132,7 +133,7 @@ const grader: Grader = {
   scenarios,
   checks,
   mistakes,
-  shiftTimestamps: redated,
+  shiftTimestamps,
 }
 
 export default grader

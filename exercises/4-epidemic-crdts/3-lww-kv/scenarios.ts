@@ -9,25 +9,32 @@ import {
   toShuffled,
 } from '#scenarios'
 import { inFlightWritesScenario } from '../../shared-scenarios.ts'
-import { contract, equalWithinMs, observed, skewMs } from './bounds.ts'
-import { diverged, seenAhead } from './scenarios/sometimes.ts'
-import { asked, keys, skewed, steppedBack, storePlan, writes } from './scenarios/story.ts'
-import { entry, merge, read, script, write } from './scenarios/talk.ts'
-import { everyHistory, oppositeHistories, orderKeys } from './scenarios/ties.ts'
+import { contract, convergeWithinMs, maxSkewMs, observeKeys } from './bounds.ts'
+import { divergedAtHealGoal, futureEntryGoal } from './scenarios/coverage-goals.ts'
+import { entry, merge, read, script, write } from './scenarios/script.ts'
+import { buildAllOrders, buildOppositeOrders, orderKeys } from './scenarios/ties.ts'
+import {
+  buildStorePlan,
+  keys,
+  randomSkew,
+  randomWrites,
+  requestAt,
+  writeAroundClockJump,
+} from './scenarios/workload.ts'
 
 export const scenarios: Scenario[] = [
   {
     name: 'talk',
-    title: 'One node and a client: writes, reads and merges, one after another.',
+    title: 'One node handles a sequence of writes, reads and merges.',
     seeds: 1,
-    plan: () => buildIsolatedPlan([script], { contract, observe: observed(['x']) }, { until: 2000 }),
+    plan: () => buildIsolatedPlan([script], { contract, observe: observeKeys(['x']) }, { until: 2000 }),
   },
   {
     name: 'step-back',
-    title: 'One node, whose clock is set back between two writes of the same key.',
+    title: 'One node whose clock jumps back between two writes to the same key.',
     seeds: 1,
-    plan(random) {
-      const told = [
+    plan(rng) {
+      const requests = [
         { ...write('x', 'before'), at: 1000 },
         { ...write('x', 'after'), at: 1500 },
         read('x'),
@@ -38,138 +45,146 @@ export const scenarios: Scenario[] = [
         write('x', 'last'),
         read('x'),
       ]
-      const stepMs = -randInt(random, 1000, 5000)
-      const plan = buildIsolatedPlan([told], { contract, observe: observed(['x', 'y']) }, { until: 2500 })
+      const stepMs = -randInt(rng, 1000, 5000)
+      const plan = buildIsolatedPlan(
+        [requests],
+        { contract, observe: observeKeys(['x', 'y']) },
+        { until: 2500 },
+      )
       return { ...plan, faults: [...plan.faults, { kind: 'clock-step', node: 'n1', at: 1200, stepMs }] }
     },
   },
   {
     name: 'pairs',
-    title:
-      'Two nodes that are cut apart are given pairs of tied entries, one in this order, the other in that.',
+    title: 'Two isolated nodes merge pairs of tied entries in opposite orders.',
     seeds: 1,
-    plan: (random) =>
+    plan: (rng) =>
       buildIsolatedPlan(
-        oppositeHistories(random, 'x'),
-        { contract, observe: observed(['x']) },
+        buildOppositeOrders(rng, 'x'),
+        { contract, observe: observeKeys(['x']) },
         { until: 2500 },
       ),
   },
   {
     name: 'orders',
-    title:
-      'Twenty-four nodes that are cut apart are given four updates, each in another order, one of them twice.',
+    title: '24 isolated nodes each merge four updates in a different order, with one duplicate.',
     seeds: 1,
-    plan: (random) =>
-      buildIsolatedPlan(everyHistory(random), { contract, observe: observed(orderKeys) }, { until: 500 }),
+    plan: (rng) =>
+      buildIsolatedPlan(buildAllOrders(rng), { contract, observe: observeKeys(orderKeys) }, { until: 500 }),
   },
   {
     name: 'three',
-    title: 'Three nodes whose clocks disagree by up to four seconds; one of the clocks is set back.',
+    title: 'Three nodes with up to 4 s of clock skew; one clock jumps back.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(3)
-      const numbers = randomDistinctValues(random, 32)
-      const back = steppedBack(random, pickRandom(random, nodes), 2500, numbers.slice(24))
-      return storePlan(nodes, {
-        requests: [...writes(random, nodes, numbers.slice(0, 24), 100, 4000), ...back.requests],
-        faults: [back.fault],
-        skew: skewed(random, nodes),
+      const numbers = randomDistinctValues(rng, 32)
+      const clockJump = writeAroundClockJump(rng, pickRandom(rng, nodes), 2500, numbers.slice(24))
+      return buildStorePlan(nodes, {
+        requests: [...randomWrites(rng, nodes, numbers.slice(0, 24), 100, 4000), ...clockJump.requests],
+        faults: [clockJump.fault],
+        skew: randomSkew(rng, nodes),
       })
     },
   },
   {
     name: 'behind',
-    title:
-      'A node whose clock is far behind writes over what it has long seen of another, whose clock is ahead.',
+    title: 'A node with a slow clock overwrites entries from a node with a fast clock.',
     seeds: 1,
-    plan(random) {
-      const [fast = '', slow = ''] = toShuffled(random, nodeIds(2))
-      const values = randomDistinctValues(random, 2 * keys.length)
-      const at = 500 + equalWithinMs + 200
-      return storePlan(nodeIds(2), {
-        requests: keys.flatMap((key, place) => [
-          asked(500, fast, write(key, values[place] ?? 0)),
-          asked(at + 10 * place, slow, write(key, values[place + keys.length] ?? 1)),
+    plan(rng) {
+      const [fast = '', slow = ''] = toShuffled(rng, nodeIds(2))
+      const values = randomDistinctValues(rng, 2 * keys.length)
+      const at = 500 + convergeWithinMs + 200
+      return buildStorePlan(nodeIds(2), {
+        requests: keys.flatMap((key, index) => [
+          requestAt(500, fast, write(key, values[index] ?? 0)),
+          requestAt(at + 10 * index, slow, write(key, values[index + keys.length] ?? 1)),
         ]),
         faults: [{ kind: 'clock-step', node: slow, at: 2000, stepMs: -5000 }],
-        skew: { [fast]: skewMs, [slow]: -skewMs },
+        skew: { [fast]: maxSkewMs, [slow]: -maxSkewMs },
       })
     },
-    coverageGoals: [seenAhead],
+    coverageGoals: [futureEntryGoal],
   },
   {
     name: 'same-moment',
     title:
-      'Four nodes whose clocks agree are written to at the same moment, and given entries with equal ts.',
+      'Four nodes with synchronized clocks receive simultaneous writes and entries with equal timestamps.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(4)
-      const [x = 0, y = 0] = randomDistinctValues(random, 2)
-      // The entries under the other two keys have equal ts as well, and come from four nodes.
-      const tied = toShuffled(random, nodes).map((node, place) =>
-        asked(
+      const [x = 0, y = 0] = randomDistinctValues(rng, 2)
+      // The other two keys get ties through kv_merge, with four different node IDs.
+      const tied = toShuffled(rng, nodes).map((node, index) =>
+        requestAt(
           600,
           node,
           merge(
-            ['', entry([x + place], 60, `n${5 + place}`)],
-            ['__proto__', entry({ value: y + place }, 1, `n${9 - place}`)],
+            ['', entry([x + index], 60, `n${5 + index}`)],
+            ['__proto__', entry({ value: y + index }, 1, `n${9 - index}`)],
           ),
         ),
       )
-      const together = nodes.flatMap((node, place) => [
-        asked(400, node, write('x', 1000 * (place + 2) + randInt(random, 0, 999))),
-        asked(500, node, write('y', `text ${randInt(random, 1000, 9999)} of ${place}`)),
+      const simultaneous = nodes.flatMap((node, index) => [
+        requestAt(400, node, write('x', 1000 * (index + 2) + randInt(rng, 0, 999))),
+        requestAt(500, node, write('y', `text ${randInt(rng, 1000, 9999)} of ${index}`)),
       ])
-      return storePlan(nodes, { requests: [...together, ...tied] })
+      return buildStorePlan(nodes, { requests: [...simultaneous, ...tied] })
     },
   },
   {
     name: 'halves',
-    title: 'Five nodes, their clocks apart, cut in two for five seconds while both sides are written to.',
+    title: 'Five nodes with clock skew, partitioned for 5 s while both sides accept writes.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(5)
-      const order = toShuffled(random, nodes)
-      const from = 1000 + randInt(random, 0, 499)
+      const order = toShuffled(rng, nodes)
+      const from = 1000 + randInt(rng, 0, 499)
       const to = from + 5000
-      const [one = '', other = ''] = [order[0], order[4]]
-      const numbers = randomDistinctValues(random, 30)
-      const back = steppedBack(random, pickRandom(random, nodes), from + 2000, numbers.slice(22))
-      // Under each key of these somebody writes last, in the cut, on this side or on that.
-      const late = toShuffled(random, ['x', 'y']).map((key, place) =>
-        asked(
-          to - 200 + place,
-          place === 0 ? one : other,
-          merge([key, entry(numbers[20 + place] ?? 0, 60, 'n9')]),
+      const [leftNode = '', rightNode = ''] = [order[0], order[4]]
+      const numbers = randomDistinctValues(rng, 30)
+      const clockJump = writeAroundClockJump(rng, pickRandom(rng, nodes), from + 2000, numbers.slice(22))
+      // Just before the heal, each side receives the winning entry for one key.
+      const finalMerges = toShuffled(rng, ['x', 'y']).map((key, index) =>
+        requestAt(
+          to - 200 + index,
+          index === 0 ? leftNode : rightNode,
+          merge([key, entry(numbers[20 + index] ?? 0, 60, 'n9')]),
         ),
       )
-      return storePlan(nodes, {
-        requests: [...writes(random, nodes, numbers.slice(0, 20), 100, to - 500), ...back.requests, ...late],
-        faults: [back.fault, { kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }],
-        skew: skewed(random, nodes),
+      return buildStorePlan(nodes, {
+        requests: [
+          ...randomWrites(rng, nodes, numbers.slice(0, 20), 100, to - 500),
+          ...clockJump.requests,
+          ...finalMerges,
+        ],
+        faults: [
+          clockJump.fault,
+          { kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) },
+        ],
+        skew: randomSkew(rng, nodes),
       })
     },
-    coverageGoals: [diverged],
+    coverageGoals: [divergedAtHealGoal],
   },
   {
     name: 'lossy',
-    title: 'Five nodes, their clocks apart; a fifth of all messages is lost, some are doubled or overtaken.',
+    title: 'Five nodes with clock skew, 20% message loss, duplication and reordering.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(5)
-      const numbers = randomDistinctValues(random, 32)
-      const back = steppedBack(random, pickRandom(random, nodes), 1500, numbers.slice(24))
-      return storePlan(nodes, {
-        requests: [...writes(random, nodes, numbers.slice(0, 24), 100, 3000), ...back.requests],
-        faults: [back.fault],
-        skew: skewed(random, nodes),
-        isRough: true,
+      const numbers = randomDistinctValues(rng, 32)
+      const clockJump = writeAroundClockJump(rng, pickRandom(rng, nodes), 1500, numbers.slice(24))
+      return buildStorePlan(nodes, {
+        requests: [...randomWrites(rng, nodes, numbers.slice(0, 24), 100, 3000), ...clockJump.requests],
+        faults: [clockJump.fault],
+        skew: randomSkew(rng, nodes),
+        isUnreliable: true,
       })
     },
   },
   inFlightWritesScenario(({ nodes, writes, keys }) => {
-    const requests = writes.map(({ at, node, key, value }) => asked(at, node, write(key, value)))
-    return storePlan(nodes, { requests, watched: keys })
+    const requests = writes.map(({ at, node, key, value }) => requestAt(at, node, write(key, value)))
+    return buildStorePlan(nodes, { requests, observedKeys: keys })
   }),
 ]

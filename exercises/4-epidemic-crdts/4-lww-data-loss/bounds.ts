@@ -1,5 +1,5 @@
-/** So long after the last write, or the heal, every node shows what is to remain. */
-export const settledWithinMs = 5000
+/** Measured from the last write or the last heal, whichever is later. */
+export const convergeWithinMs = 5000
 
-/** A node answers by itself. Whoever waits for others waits longer, or for ever. */
-export const answeredWithinMs = 1000
+/** Nodes must reply from local state. One that waits for peers during a partition exceeds this limit. */
+export const replyWithinMs = 1000

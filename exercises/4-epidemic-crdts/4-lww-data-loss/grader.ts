@@ -1,14 +1,12 @@
 import { type Check, checkAvailability, checkReplies, type Grader, type Mistake, type Run } from '#checks'
-import { versionsReplySchemas as answers, versionsContract as contract } from '#scenarios'
+import { versionsContract, versionsReplySchemas } from '#scenarios'
 import { scheduleSearchCheck } from '../../shared-schedules.ts'
-import { answeredWithinMs, settledWithinMs } from './bounds.ts'
-import { vectorsAsDocumented } from './checks/answered-vectors.ts'
-import { losesOnlyCovered } from './checks/dropped-versions.ts'
-import { handsOutContext } from './checks/read-context.ts'
-import { readsSiblings } from './checks/read-siblings.ts'
-import { versionsReadTruly } from './checks/reads-truly.ts'
-import { settles } from './checks/settled-reads.ts'
-import { showsItsWrites } from './checks/shown-writes.ts'
+import { convergeWithinMs, replyWithinMs } from './bounds.ts'
+import { checkConvergence } from './checks/convergence.ts'
+import { checkNoDroppedVersions } from './checks/dropped-versions.ts'
+import { checkReadSiblings } from './checks/read-siblings.ts'
+import { checkReadContext, checkWriteVectors } from './checks/vectors.ts'
+import { checkStoreReads, checkWritesVisible } from './checks/visibility.ts'
 import { arrivalOrderWins } from './mistakes/arrival-order-wins.ts'
 import { comparesBySum } from './mistakes/compares-by-sum.ts'
 import { conflictAlwaysFalse } from './mistakes/conflict-always-false.ts'
@@ -34,94 +32,94 @@ import { vectorsBeforeClocks } from './mistakes/vectors-before-clocks.ts'
 import { schedules } from './scenarios/schedules.ts'
 import { scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const inVvMode = everywhere.filter((name) => !name.endsWith('lww'))
+const allScenarios = scenarios.map(({ name }) => name)
+const vvScenarios = allScenarios.filter((name) => !name.endsWith('lww'))
 
-const writeAnswer = { vv_write: { type: 'vv_write_ok', fields: ['vc'] } }
+const writeReplySchema = { vv_write: { type: 'vv_write_ok', fields: ['vc'] } }
 
 const checks: Check[] = [
   {
     id: 'answers',
     name: 'Every request gets its answer',
-    scenarios: everywhere,
-    evaluate: (run) => checkReplies(withoutFailedReads(run), answers),
+    scenarios: allScenarios,
+    evaluate: (run) => checkReplies(withoutFailedReads(run), versionsReplySchemas),
   },
   {
     id: 'available',
     name: 'Who is cut off goes on answering',
     scenarios: ['halves-vv', 'halves-lww', 'orders', schedules.scenario],
-    evaluate: (run) => checkAvailability(run, writeAnswer, answeredWithinMs),
+    evaluate: (run) => checkAvailability(run, writeReplySchema, replyWithinMs),
   },
   {
     id: 'reads',
     name: 'Reads show siblings and conflicts',
     validatesReads: true,
-    scenarios: everywhere,
+    scenarios: allScenarios,
     evaluate(run) {
-      const read = readsSiblings(run)
-      return read.kind === 'fails' ? read : showsItsWrites(run)
+      const finding = checkReadSiblings(run)
+      return finding.kind === 'fails' ? finding : checkWritesVisible(run)
     },
   },
   {
     id: 'vectors',
     name: 'Every write gets its own vector',
     isPrerequisite: true,
-    scenarios: inVvMode,
-    evaluate: vectorsAsDocumented,
+    scenarios: vvScenarios,
+    evaluate: checkWriteVectors,
   },
   {
     id: 'kept',
     name: 'Only what is covered disappears',
-    scenarios: inVvMode,
-    evaluate: losesOnlyCovered,
+    scenarios: vvScenarios,
+    evaluate: checkNoDroppedVersions,
   },
   {
     id: 'race',
     name: 'A race in vv mode leaves both',
     scenarios: ['race-vv'],
-    evaluate: (run) => settles(run, settledWithinMs, 'several'),
+    evaluate: (run) => checkConvergence(run, convergeWithinMs, 'several'),
   },
   {
     id: 'resolved',
     name: 'Who read all siblings settles them',
     scenarios: ['race-vv', 'halves-vv'],
-    evaluate: (run) => settles(run, settledWithinMs, 'one'),
+    evaluate: (run) => checkConvergence(run, convergeWithinMs, 'one'),
   },
   {
     id: 'loss',
     name: 'A race in lww mode leaves one',
     scenarios: ['race-lww'],
-    evaluate: (run) => settles(run, settledWithinMs),
+    evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'healed',
     name: 'In vv mode all end up equal',
     scenarios: ['halves-vv', 'orders', 'in-flight', schedules.scenario],
-    evaluate: (run) => settles(run, settledWithinMs),
+    evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'healed-lww',
     name: 'In lww mode all end up equal',
     scenarios: ['halves-lww'],
-    evaluate: (run) => settles(run, settledWithinMs),
+    evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'truly',
     name: 'Reads are true and change nothing',
-    scenarios: everywhere,
-    evaluate: versionsReadTruly,
+    scenarios: allScenarios,
+    evaluate: checkStoreReads,
   },
   {
     id: 'context',
     name: 'Reads hand out the context',
     gold: true,
-    scenarios: everywhere,
-    evaluate: handsOutContext,
+    scenarios: allScenarios,
+    evaluate: checkReadContext,
   },
   scheduleSearchCheck,
 ]
 
-/** Whether a read should have been answered with an error, and with which, is judged with what it should show. */
+/** The "reads" check decides whether an error is the correct reply to a read. */
 function withoutFailedReads({ trace, index }: Run): Run {
   const operations = index.operations.filter(
     ({ request, reply }) => request.type !== 'vv_read' || reply?.body.type !== 'error',
@@ -129,7 +127,7 @@ function withoutFailedReads({ trace, index }: Run): Run {
   return { trace, index: { ...index, operations } }
 }
 
-/** In the order in which they are tried. */
+/** Detectors run in this order. */
 const mistakes: Mistake[] = [
   keysAsFields,
   replaysTheRequest,
@@ -156,7 +154,7 @@ const mistakes: Mistake[] = [
 ]
 
 const grader: Grader = {
-  contract,
+  contract: versionsContract,
   featuredScenario: 'race-vv',
   writeType: 'vv_write',
   scenarios,

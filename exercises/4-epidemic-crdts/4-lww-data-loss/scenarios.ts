@@ -1,4 +1,4 @@
-import { type ConflictMode, type CoverageGoal, findVersionedWrites, type Run, type Scenario } from '#checks'
+import { type ConflictMode, type CoverageGoal, getStoreHistory, type Scenario } from '#checks'
 import {
   buildVersionsPlan,
   createRng,
@@ -13,132 +13,132 @@ import {
 import type { PlanDraft } from '#trace'
 import { divergenceGoal, inFlightWritesScenario } from '../../shared-scenarios.ts'
 import { searchScenario } from '../../shared-schedules.ts'
-import { settledWithinMs } from './bounds.ts'
-import { meetings, pairs } from './scenarios/meetings.ts'
+import { convergeWithinMs } from './bounds.ts'
+import { getWrites } from './checks/writes.ts'
+import { buildPairPhases, buildPhasedPartitions } from './scenarios/phased-partitions.ts'
 import { schedules } from './scenarios/schedules.ts'
-import { talk } from './scenarios/talk.ts'
+import { buildScript } from './scenarios/script.ts'
 
-/** Reads come this much later. */
-const spareMs = 100
-const settledMs = settledWithinMs + spareMs
+const marginMs = 100
+const readDelayMs = convergeWithinMs + marginMs
 
-/** A message takes longer than this: neither writer of a race can know of the other. */
+/** Shorter than the minimum latency, so neither node in a race has seen the other's write. */
 const raceMs = 4
-/** How far clocks are ahead: that of the first writer of a race by much more than the others. */
-const ahead = { first: { least: 400, most: 1000 }, others: { least: 0, most: 300 } }
+/** The first writer's clock is always the furthest ahead. */
+const skewRangeMs = { first: { min: 400, max: 1000 }, others: { min: 0, max: 300 } }
 
-/** Each node's own client is named by its number. */
+/** Each node has one client: c1 for n1, and so on. */
 const clientOf = (node: string) => node.replace('n', 'c')
 
 /**
- * Two clients write one key at two of three nodes, at the same time and without knowing of each other; later one of
- * them has read both, and writes again. A second key is written twice as well, but the second time by who had read it;
- * a third likewise, but in no time and at the other node, so that the clock of what covers need not be the later one.
- * The same in both modes: nothing but the mode depends on the mode. With odd seeds clocks disagree, and the first write bears
- * the later one; with even ones they agree, and the race is a tie.
+ * Two clients write three keys through different nodes. The plan is the same in both modes.
+ * - "cart" gets two concurrent writes, and later one that resolves the conflict.
+ * - "note" is overwritten by a client that has read it.
+ * - "draft" is overwritten immediately, so the dominating version may have the earlier timestamp.
+ *
+ * Odd seeds skew the clocks so that the first write has the later timestamp. Even seeds produce a tie.
  */
-function race(mode: ConflictMode, seed: number): PlanDraft {
-  const random = createRng(seed, 'race')
+function buildRacePlan(mode: ConflictMode, seed: number): PlanDraft {
+  const rng = createRng(seed, 'race')
   const nodes = nodeIds(3)
-  const story = new VersionedWorkload(nodes)
-  const [one = '', other = ''] = toShuffled(random, nodes)
-  const [at, isTie] = [200 + randInt(random, 0, 99), seed % 2 === 0]
+  const workload = new VersionedWorkload(nodes)
+  const [first = '', second = ''] = toShuffled(rng, nodes)
+  const [at, isTie] = [200 + randInt(rng, 0, 99), seed % 2 === 0]
   const skewOf = (node: string) => {
-    const { least, most } = node === one ? ahead.first : ahead.others
-    return randInt(random, least, most)
+    const { min, max } = node === first ? skewRangeMs.first : skewRangeMs.others
+    return randInt(rng, min, max)
   }
   const skew = isTie ? {} : Object.fromEntries(nodes.map((node) => [node, skewOf(node)]))
-  const note = { key: 'note', client: clientOf(one), node: one }
-  const cart = { key: 'cart', at, client: clientOf(one), node: one }
-  story.setMode(mode)
-  story.write({ ...cart, value: 'milk' })
-  const later = isTie ? at : at + randInt(random, 1, raceMs)
-  story.write({ ...cart, at: later, client: clientOf(other), node: other, value: 'bread' })
-  story.write({ ...note, at: at + 50, value: 'call Ann' })
-  const draft = { key: 'draft', at: at + 100, client: clientOf(one), node: one }
-  const seen = story.write({ ...draft, value: 'Dear Ann' })
-  const covering = { ...draft, at: later + 100, client: clientOf(other), node: other }
-  story.write({ ...covering, value: 'Dear Ann, dear Bob', context: seen })
-  story.assumeSynced()
-  const readAt = at + 100 + settledMs
-  story.readAll(readAt)
-  const both = story.contextAt(one, 'cart')
-  story.write({ ...cart, at: readAt + 100, value: 'milk and bread', context: both })
-  const heard = story.contextAt(other, 'note')
-  story.write({
+  const note = { key: 'note', client: clientOf(first), node: first }
+  const cart = { key: 'cart', at, client: clientOf(first), node: first }
+  workload.setMode(mode)
+  workload.write({ ...cart, value: 'milk' })
+  const secondAt = isTie ? at : at + randInt(rng, 1, raceMs)
+  workload.write({ ...cart, at: secondAt, client: clientOf(second), node: second, value: 'bread' })
+  workload.write({ ...note, at: at + 50, value: 'call Ann' })
+  const draft = { key: 'draft', at: at + 100, client: clientOf(first), node: first }
+  const draftVector = workload.write({ ...draft, value: 'Dear Ann' })
+  const revision = { ...draft, at: secondAt + 100, client: clientOf(second), node: second }
+  workload.write({ ...revision, value: 'Dear Ann, dear Bob', context: draftVector })
+  workload.assumeSynced()
+  const readAt = at + 100 + readDelayMs
+  workload.readAll(readAt)
+  const cartContext = workload.contextAt(first, 'cart')
+  workload.write({ ...cart, at: readAt + 100, value: 'milk and bread', context: cartContext })
+  const noteContext = workload.contextAt(second, 'note')
+  workload.write({
     ...note,
     at: readAt + 100,
-    client: clientOf(other),
-    node: other,
+    client: clientOf(second),
+    node: second,
     value: 'done',
-    context: heard,
+    context: noteContext,
   })
-  story.readAll(readAt + 100 + settledMs)
-  const until = readAt + 100 + settledMs + spareMs
-  return buildVersionsPlan(story, { skew, until })
+  workload.readAll(readAt + 100 + readDelayMs)
+  const until = readAt + 100 + readDelayMs + marginMs
+  return buildVersionsPlan(workload, { skew, until })
 }
 
-/** One of two clocks is so much behind; within this time its node's clients write so often. */
-const behind = { ms: 900, writes: 8, everyMs: 100 }
+const slowNode = { lagMs: 900, writes: 8, everyMs: 100 }
 
 /**
- * In lww mode a node whose clock is behind takes write after write, while the other's comes to it, and each is read at
- * once. Who takes the clock of a write from what is there keeps the last of them; so the other node has the last word.
+ * In lww mode, a node with a slow clock repeatedly overwrites a peer's version, and each write is read back. The peer
+ * writes last, so the outcome is the same for programs that advance timestamps past the stored one.
  */
-function late(random: Rng): PlanDraft {
+function buildSlowClockPlan(rng: Rng): PlanDraft {
   const nodes = nodeIds(2)
-  const [slow = '', fast = ''] = toShuffled(random, nodes)
-  const story = new VersionedWorkload(nodes)
-  story.setMode('lww')
-  const at = 200 + randInt(random, 0, 99)
-  const ahead = { key: 'x', client: clientOf(fast), node: fast }
-  story.write({ ...ahead, at, value: 'ahead' })
-  for (let count = 1; count <= behind.writes; count++) {
-    const when = at + count * behind.everyMs
-    story.write({ key: 'x', client: clientOf(slow), node: slow, at: when, value: `late ${count}` })
-    story.read(when, slow, 'x')
+  const [slow = '', fast = ''] = toShuffled(rng, nodes)
+  const workload = new VersionedWorkload(nodes)
+  workload.setMode('lww')
+  const at = 200 + randInt(rng, 0, 99)
+  const fastWriter = { key: 'x', client: clientOf(fast), node: fast }
+  workload.write({ ...fastWriter, at, value: 'ahead' })
+  for (let count = 1; count <= slowNode.writes; count++) {
+    const writeAt = at + count * slowNode.everyMs
+    workload.write({ key: 'x', client: clientOf(slow), node: slow, at: writeAt, value: `late ${count}` })
+    workload.read(writeAt, slow, 'x')
   }
-  const lastAt = at + 2 * behind.ms
-  story.write({ ...ahead, at: lastAt, value: 'last' })
-  story.readAll(lastAt + settledMs)
-  return buildVersionsPlan(story, {
-    skew: { [fast]: behind.ms },
-    until: lastAt + settledMs + spareMs,
+  const lastAt = at + 2 * slowNode.lagMs
+  workload.write({ ...fastWriter, at: lastAt, value: 'last' })
+  workload.readAll(lastAt + readDelayMs)
+  return buildVersionsPlan(workload, {
+    skew: { [fast]: slowNode.lagMs },
+    until: lastAt + readDelayMs + marginMs,
   })
 }
 
-const keysInHalves = ['', '__proto__', 'cart']
+const partitionKeys = ['', '__proto__', 'cart']
 
-/** Five nodes that know the same are cut in two; both sides write. After the heal somebody settles what there is. */
-function halves(mode: ConflictMode, seed: number): PlanDraft {
-  const random = createRng(seed, 'halves')
+/** Five synchronized nodes are partitioned and both sides write. After the heal, clients resolve the conflicts. */
+function buildPartitionPlan(mode: ConflictMode, seed: number): PlanDraft {
+  const rng = createRng(seed, 'halves')
   const nodes = nodeIds(5)
-  const story = new VersionedWorkload(nodes)
-  const order = toShuffled(random, nodes)
+  const workload = new VersionedWorkload(nodes)
+  const order = toShuffled(rng, nodes)
   const sides = [order.slice(0, 2), order.slice(2)]
-  story.setMode(mode)
-  const known = new Map(
-    keysInHalves.map((key, index) => {
-      const node = pickRandom(random, nodes)
+  workload.setMode(mode)
+  const initialVectors = new Map(
+    partitionKeys.map((key, index) => {
+      const node = pickRandom(rng, nodes)
       return [
         key,
-        story.write({ at: 100 + 50 * index, client: clientOf(node), node, key, value: `${key} at first` }),
+        workload.write({ at: 100 + 50 * index, client: clientOf(node), node, key, value: `${key} at first` }),
       ]
     }),
   )
-  story.assumeSynced()
-  const from = 100 + 50 * keysInHalves.length + settledMs
+  workload.assumeSynced()
+  const from = 100 + 50 * partitionKeys.length + readDelayMs
   const to = from + 3000
-  const values = new Map(keysInHalves.map((key) => [key, awkwardValues(random, key)]))
-  for (let index = 0; index < 4 * keysInHalves.length; index++) {
-    const key = keysInHalves[index % keysInHalves.length] as string
-    const round = Math.floor(index / keysInHalves.length)
-    const node = pickRandom(random, sides[round % 2] ?? nodes)
-    // Every key gets a write on each side that builds on what all know, and then others that may be blind.
-    const context = round < 2 || random() < 0.5 ? (known.get(key) ?? {}) : {}
+  const values = new Map(partitionKeys.map((key) => [key, shuffleEdgeCaseValues(rng, key)]))
+  for (let index = 0; index < 4 * partitionKeys.length; index++) {
+    const key = partitionKeys[index % partitionKeys.length] as string
+    const round = Math.floor(index / partitionKeys.length)
+    const node = pickRandom(rng, sides[round % 2] ?? nodes)
+    // The first write on each side uses the context from before the partition. Later writes may be blind.
+    const context = round < 2 || rng() < 0.5 ? (initialVectors.get(key) ?? {}) : {}
     const value = values.get(key)?.[round] ?? round
-    story.write({
-      at: from + 100 + 150 * index + randInt(random, 0, 49),
+    workload.write({
+      at: from + 100 + 150 * index + randInt(rng, 0, 49),
       client: clientOf(node),
       node,
       key,
@@ -146,51 +146,51 @@ function halves(mode: ConflictMode, seed: number): PlanDraft {
       context,
     })
   }
-  story.assumeSynced()
-  story.readAll(to + settledMs)
-  for (const [index, key] of keysInHalves.slice(1).entries()) {
-    const node = pickRandom(random, nodes)
-    const at = to + settledMs + 100 + 50 * index
-    const context = story.contextAt(node, key)
-    story.write({ at, client: clientOf(node), node, key, value: `${key} at last`, context })
+  workload.assumeSynced()
+  workload.readAll(to + readDelayMs)
+  for (const [index, key] of partitionKeys.slice(1).entries()) {
+    const node = pickRandom(rng, nodes)
+    const at = to + readDelayMs + 100 + 50 * index
+    const context = workload.contextAt(node, key)
+    workload.write({ at, client: clientOf(node), node, key, value: `${key} at last`, context })
   }
-  const readAt = to + 2 * settledMs + 200
-  story.readAll(readAt)
-  const cut = {
+  const readAt = to + 2 * readDelayMs + 200
+  workload.readAll(readAt)
+  const partition = {
     kind: 'partition' as const,
     name: 'halves',
     from,
     to,
     links: partitionBetween(order.slice(0, 2), order.slice(2)),
   }
-  return buildVersionsPlan(story, { faults: [cut], until: readAt + spareMs })
+  return buildVersionsPlan(workload, { faults: [partition], until: readAt + marginMs })
 }
 
-/** One of them is as good as nothing to a careless program. */
-function awkwardValues(random: Rng, key: string) {
-  return toShuffled(random, [0, { a: [1], b: '1' }, `${key} in words`, ['1', 1]])
+/** Values of mixed types, including a falsy one. */
+function shuffleEdgeCaseValues(rng: Rng, key: string) {
+  return toShuffled(rng, [0, { a: [1], b: '1' }, `${key} in words`, ['1', 1]])
 }
 
-const historyKeys = Array.from({ length: 8 }, (_, index) => `k${index + 1}`)
+const pairwiseKeys = Array.from({ length: 8 }, (_, index) => `k${index + 1}`)
 const phaseMs = 1500
 
 /**
- * Three nodes that meet two at a time, in any order, while their clients write; messages are lost, doubled and
- * overtake each other until all may meet. Every key has a history of its own: four writes, anywhere, blind or not.
+ * Three nodes connect one pair at a time, in random order, over a network that drops, duplicates and reorders messages.
+ * Each key gets four writes on random nodes, with or without a context.
  */
-function orders(random: Rng): PlanDraft {
+function buildPairwisePlan(rng: Rng): PlanDraft {
   const nodes = nodeIds(3)
-  const story = new VersionedWorkload(nodes)
-  const phases = [[], ...toShuffled(random, pairs(nodes))]
+  const workload = new VersionedWorkload(nodes)
+  const phases = [[], ...toShuffled(rng, buildPairPhases(nodes))]
   const end = phases.length * phaseMs
-  story.setMode('vv')
-  const writes = historyKeys.flatMap((key) =>
-    [0, 1, 2, 3].map((step) => ({ key, step, at: randInt(random, 50, end - 100) })),
+  workload.setMode('vv')
+  const writes = pairwiseKeys.flatMap((key) =>
+    [0, 1, 2, 3].map((step) => ({ key, step, at: randInt(rng, 50, end - 100) })),
   )
   for (const { key, step, at } of writes.toSorted((a, b) => a.at - b.at)) {
-    const node = pickRandom(random, nodes)
-    const context = random() < 0.5 ? {} : story.contextAt(node, key)
-    story.write({
+    const node = pickRandom(rng, nodes)
+    const context = rng() < 0.5 ? {} : workload.contextAt(node, key)
+    workload.write({
       at,
       client: clientOf(node),
       node,
@@ -199,31 +199,34 @@ function orders(random: Rng): PlanDraft {
       context,
     })
   }
-  story.readAll(end + settledMs)
-  return buildVersionsPlan(story, {
-    faults: [...meetings(nodes, phases, phaseMs), { kind: 'loss', from: 0, to: end, probability: 0.1 }],
-    ...{ duplicate: 0.1, reorder: 0.2, reorderMs: 200, until: end + settledMs + spareMs },
+  workload.readAll(end + readDelayMs)
+  return buildVersionsPlan(workload, {
+    faults: [
+      ...buildPhasedPartitions(nodes, phases, phaseMs),
+      { kind: 'loss', from: 0, to: end, probability: 0.1 },
+    ],
+    duplicate: 0.1,
+    reorder: 0.2,
+    reorderMs: 200,
+    until: end + readDelayMs + marginMs,
   })
 }
 
-/** Neither writer's node showed what the other had written when it took its own. */
-const raced: CoverageGoal = {
-  name: 'two nodes take a write of one key, and neither knows of the other',
-  isMet(run: Run) {
-    const [one, other] = findVersionedWrites(run).filter(({ key }) => key === 'cart')
-    const learned = one && run.index.replicaState.get(JSON.stringify(one.label))?.learned
-    return (
-      one !== undefined &&
-      other !== undefined &&
-      !((learned?.get(other.operation.node)?.id ?? Infinity) < other.arrival.id)
-    )
+const concurrentWritesGoal: CoverageGoal = {
+  name: 'two nodes accept concurrent writes to the same key',
+  isMet(run) {
+    const [first, second] = getWrites(run).filter(({ key }) => key === 'cart')
+    if (first === undefined || second === undefined) return false
+    return getStoreHistory(run)
+      .spansOfEntry(second.node, first)
+      .every(({ from }) => from.id > second.received.id)
   },
 }
 
-function talkPlan(mode: ConflictMode): PlanDraft {
-  const story = talk(mode)
-  return buildVersionsPlan(story, {
-    until: story.until,
+function buildSingleNodePlan(mode: ConflictMode): PlanDraft {
+  const workload = buildScript(mode)
+  return buildVersionsPlan(workload, {
+    until: workload.until,
     latency: { kind: 'constant', ms: 10 },
   })
 }
@@ -231,65 +234,65 @@ function talkPlan(mode: ConflictMode): PlanDraft {
 export const scenarios: Scenario[] = [
   {
     name: 'talk-vv',
-    title: 'One node and its clients, in vv mode: blind writes, old contexts, contexts that cover all.',
+    title: 'One node in vv mode handles writes with empty, stale and current contexts.',
     seeds: 1,
-    plan: () => talkPlan('vv'),
+    plan: () => buildSingleNodePlan('vv'),
   },
   {
     name: 'talk-lww',
-    title: 'The same talk with one node in lww mode.',
+    title: 'One node handles the same requests in lww mode.',
     seeds: 1,
-    plan: () => talkPlan('lww'),
+    plan: () => buildSingleNodePlan('lww'),
   },
   {
     name: 'race-vv',
     title:
-      'Three nodes in vv mode; two clients write one key at two of them at once, and later one settles it.',
+      'Three nodes in vv mode; two clients write a key concurrently, and one later resolves the conflict.',
     seeds: 2,
-    plan: (_, seed) => race('vv', seed),
-    coverageGoals: [raced],
+    plan: (_, seed) => buildRacePlan('vv', seed),
+    coverageGoals: [concurrentWritesGoal],
   },
   {
     name: 'race-lww',
-    title: 'The very same race in lww mode.',
+    title: 'The same race in lww mode.',
     seeds: 2,
-    plan: (_, seed) => race('lww', seed),
-    coverageGoals: [raced],
+    plan: (_, seed) => buildRacePlan('lww', seed),
+    coverageGoals: [concurrentWritesGoal],
   },
   {
     name: 'behind-lww',
-    title: 'Two nodes in lww mode; one whose clock is behind takes writes of what the other has written.',
+    title: "Two nodes in lww mode; the one with the slower clock overwrites the other's write.",
     seeds: 1,
-    plan: (_, seed) => late(createRng(seed, 'behind')),
+    plan: (_, seed) => buildSlowClockPlan(createRng(seed, 'behind')),
   },
   {
     name: 'orders',
     title:
-      'Three nodes in vv mode that meet two at a time; eight keys of four writes each, on a bad network.',
+      'Three nodes in vv mode connect one pair at a time over an unreliable network; eight keys get four writes each.',
     seeds: 2,
-    plan: orders,
+    plan: buildPairwisePlan,
   },
   {
     name: 'halves-vv',
-    title: 'Five nodes in vv mode, cut in two while both sides write.',
+    title: 'Five nodes in vv mode, partitioned while both sides accept writes.',
     seeds: 2,
-    plan: (_, seed) => halves('vv', seed),
+    plan: (_, seed) => buildPartitionPlan('vv', seed),
     coverageGoals: [divergenceGoal],
   },
   {
     name: 'halves-lww',
-    title: 'The same cut in lww mode.',
+    title: 'The same partition in lww mode.',
     seeds: 1,
-    plan: (_, seed) => halves('lww', seed),
+    plan: (_, seed) => buildPartitionPlan('lww', seed),
     coverageGoals: [divergenceGoal],
   },
   inFlightWritesScenario(({ nodes, writes, lastAt }) => {
-    const story = new VersionedWorkload(nodes)
-    story.setMode('vv')
+    const workload = new VersionedWorkload(nodes)
+    workload.setMode('vv')
     for (const { at, node, key, value } of writes)
-      story.write({ at, node, key, value, client: clientOf(node), context: story.contextAt(node, key) })
-    story.readAll(lastAt + settledMs)
-    return buildVersionsPlan(story, { until: lastAt + settledMs + spareMs })
+      workload.write({ at, node, key, value, client: clientOf(node), context: workload.contextAt(node, key) })
+    workload.readAll(lastAt + readDelayMs)
+    return buildVersionsPlan(workload, { until: lastAt + readDelayMs + marginMs })
   }),
   searchScenario(schedules),
 ]

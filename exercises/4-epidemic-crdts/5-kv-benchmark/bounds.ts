@@ -1,7 +1,7 @@
 import type { ReplySchemas } from '#checks'
 import type { Contract, StoreRequestTypes } from '#trace'
 
-// The numbers that the task text promises.
+// Keep these values in sync with task.md.
 
 export const contract: Contract = {
   bench_write: { key: 'string', value: 'any' },
@@ -9,8 +9,8 @@ export const contract: Contract = {
   bench_report: {},
 }
 
-/** A `bench_read` may be answered with an error; the check of reads looks at both. */
-export const answers: ReplySchemas = {
+/** `bench_read` may return an error, so `checkStoreReads` validates its replies. */
+export const replySchemas: ReplySchemas = {
   bench_write: { type: 'bench_write_ok', fields: ['write_id'] },
   bench_report: {
     type: 'bench_report_ok',
@@ -18,18 +18,18 @@ export const answers: ReplySchemas = {
   },
 }
 
-export const requests: StoreRequestTypes = { write: 'bench_write', read: 'bench_read' }
-export const report = 'bench_report'
+export const requestTypes: StoreRequestTypes = { write: 'bench_write', read: 'bench_read' }
+export const reportType = 'bench_report'
 
-/** After the last write, or the heal where that is later, all replicas are equal within this time. */
-export const equalWithinMs = 5000
+/** Measured from the last write or the last heal, whichever is later. */
+export const convergeWithinMs = 5000
 
-/** How far a node's own time of convergence may be off: clocks may be read in whole milliseconds, at both ends. */
+/** The sender and the receiver may each round their clock to whole milliseconds. */
 export const lagToleranceMs = 2
 
-/** Replicas and faults of the benchmark, every size with every fault. */
+/** The benchmark runs every cluster size with every fault. */
 export const sizes = [5, 10, 25] as const
 export const faults = ['normal', 'loss', 'partition'] as const
 
-/** What a program may send in one run before it is stopped; the text says so. */
-export const mostMessages = 100_000
+/** A run is stopped after this many messages. */
+export const maxMessages = 100_000

@@ -1,12 +1,12 @@
 import type { Check, Grader, Mistake } from '#checks'
 import { repliesCheck, scriptCheck } from '../../shared-checks.ts'
-import { answers, contract, equalWithinMs, lagToleranceMs, report, requests } from './bounds.ts'
-import { writesTaken } from './checks/acknowledged-writes.ts'
-import { reportsAgree } from './checks/cost-reports.ts'
-import { lagsAgree } from './checks/lag-reports.ts'
-import { newestKept } from './checks/newest-kept.ts'
-import { replicasAgree } from './checks/replicas.ts'
-import { storeReadTruly } from './checks/store-reads.ts'
+import { contract, convergeWithinMs, lagToleranceMs, replySchemas, requestTypes } from './bounds.ts'
+import { checkConvergence } from './checks/convergence.ts'
+import { checkCostReports } from './checks/cost-reports.ts'
+import { checkLagReports } from './checks/lag-reports.ts'
+import { checkNewestKept } from './checks/newest-kept.ts'
+import { checkStoreReads } from './checks/reads.ts'
+import { checkWrites } from './checks/writes.ts'
 import { arrivalOrderWins } from './mistakes/arrival-order-wins.ts'
 import { constantReport } from './mistakes/constant-report.ts'
 import { countsAnswersAsGossip } from './mistakes/counts-answers-as-gossip.ts'
@@ -21,58 +21,58 @@ import { nanOnEmpty } from './mistakes/nan-on-empty.ts'
 import { neverConverges } from './mistakes/never-converges.ts'
 import { ownKeysOnly } from './mistakes/own-keys-only.ts'
 import { tieKeepsOwn } from './mistakes/tie-keeps-own.ts'
-import { script } from './scenarios/talk.ts'
+import { script } from './scenarios/script.ts'
 import { measuredRuns, scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'talk')
+const allScenarios = scenarios.map(({ name }) => name)
+const clusters = allScenarios.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, replySchemas),
   scriptCheck(script),
   {
     id: 'reads',
     name: 'Reads are true and change nothing',
     validatesReads: true,
     scenarios: clusters,
-    evaluate: (run) => storeReadTruly(run, requests),
+    evaluate: checkStoreReads,
   },
   {
     id: 'writes',
     name: 'A write shows at once, numbered',
     isPrerequisite: true,
     scenarios: clusters,
-    evaluate: (run) => writesTaken(run, requests),
+    evaluate: checkWrites,
   },
   {
     id: 'converges',
     name: 'After 5 s all nodes hold the same',
     scenarios: clusters,
-    evaluate: (run) => replicasAgree(run, requests, equalWithinMs),
+    evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'newest',
     name: 'What was replaced stays away',
     scenarios: clusters,
-    evaluate: (run) => newestKept(run, requests, equalWithinMs),
+    evaluate: (run) => checkNewestKept(run, convergeWithinMs),
   },
   {
     id: 'reports',
     name: 'Reports agree with what happened',
     scenarios: clusters,
     slackMs: 150,
-    evaluate: (run) => reportsAgree(run, report, requests),
+    evaluate: checkCostReports,
   },
   {
     id: 'gold',
     name: 'Reports say how long writes took',
     gold: true,
     scenarios: clusters,
-    evaluate: (run) => lagsAgree(run, report, requests, lagToleranceMs),
+    evaluate: (run) => checkLagReports(run, lagToleranceMs),
   },
 ]
 
-/** In the order in which they are tried. */
+/** Detectors run in this order. */
 const mistakes: Mistake[] = [
   nanOnEmpty,
   keysInAnObject,
@@ -93,11 +93,11 @@ const mistakes: Mistake[] = [
 const grader: Grader = {
   contract,
   featuredScenario: 'replicas-5-loss',
-  writeType: requests.write,
+  writeType: requestTypes.write,
   scenarios,
   checks,
   mistakes,
-  benchmark: { requests, runs: measuredRuns },
+  benchmark: { requests: requestTypes, runs: measuredRuns },
 }
 
 export default grader

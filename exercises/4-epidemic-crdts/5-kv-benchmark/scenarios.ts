@@ -12,34 +12,34 @@ import {
 } from '#scenarios'
 import type { Fault, Json, ObserverConfig, Plan, PlanDraft } from '#trace'
 import { inFlightWritesScenario } from '../../shared-scenarios.ts'
-import { contract, equalWithinMs, faults, mostMessages, report, requests, sizes } from './bounds.ts'
-import { askedApart, storeLoad } from './scenarios/store-load.ts'
-import { awkward, script } from './scenarios/talk.ts'
+import { contract, convergeWithinMs, faults, maxMessages, reportType, requestTypes, sizes } from './bounds.ts'
+import { edgeCases, script } from './scenarios/script.ts'
+import { buildStoreLoad, requestFromEachNode } from './scenarios/store-load.ts'
 
-const { write, read } = requests
+const { write, read } = requestTypes
 const keys = ['k1', 'k2', 'k3', 'k4']
 
-/** All requests of the load come in this time; the partitions stand in the middle of it and end with it. */
+/** Partitions start while the load is running and heal when it ends. */
 const load = { from: 300, to: 2500 }
-const cut = { from: 700, to: 2500 }
-const dueAt = load.to + equalWithinMs
+const partitionWindow = { from: 700, to: 2500 }
+const deadline = load.to + convergeWithinMs
 
-function observing(watched: string[]): ObserverConfig {
-  return { request: { type: read }, reply: `${read}_ok`, field: 'value', keys: watched }
+function observeKeys(observedKeys: string[]): ObserverConfig {
+  return { request: { type: read }, reply: `${read}_ok`, field: 'value', keys: observedKeys }
 }
 
-function planOf(nodes: string[], asked: TimedRequest[], more: Partial<Plan>): PlanDraft {
-  return buildPeriodicPlan(nodes, asked, {
-    until: dueAt + 300,
-    observe: observing(keys),
+function buildPlan(nodes: string[], operations: TimedRequest[], overrides: Partial<Plan>): PlanDraft {
+  return buildPeriodicPlan(nodes, operations, {
+    until: deadline + 300,
+    observe: observeKeys(keys),
     contract,
-    caps: { messages: mostMessages, events: 8 * mostMessages, bytes: 400 * mostMessages },
-    ...more,
+    caps: { messages: maxMessages, events: 8 * maxMessages, bytes: 400 * maxMessages },
+    ...overrides,
   })
 }
 
-/** Two values each, of different kinds or fields. In most pairs neither is greater by JavaScript's own comparison. */
-const unordered: [Json, Json][] = [
+/** Pairs of different types or shapes. For most of them, both `a < b` and `a > b` are false. */
+const incomparablePairs: [Json, Json][] = [
   [{ a: 1 }, { b: 2 }],
   [7, 'x'],
   [null, 'null'],
@@ -47,157 +47,173 @@ const unordered: [Json, Json][] = [
 ]
 
 /**
- * Two nodes write in the same millisecond, and one of them again before it can have heard of the other. Who keeps both
- * and shows the greatest, or the least, may show the other's once more when its own is replaced.
+ * Two nodes write in the same millisecond, and one overwrites its value before any gossip arrives. A store that keeps
+ * siblings and returns the highest or lowest may then revert to a value it had replaced.
  */
-const crossings = [1, 2, 3].flatMap((round) => [
+const races = [1, 2, 3].flatMap((round) => [
   { key: `cross ${round}`, values: [`${round} m`, `${round} z`, `${round} a`] as const },
   { key: `across ${round}`, values: [`${round} m`, `${round} a`, `${round} z`] as const },
 ])
-const crossingsFrom = 1810
-const crossingsApartMs = 30
+const racesStartAt = 1810
+const raceIntervalMs = 30
 
-/** Three replicas, keys and values that trip programs, and writes in the same millisecond. */
-function trickyPlan(random: Rng): PlanDraft {
+function buildEdgeCasePlan(rng: Rng): PlanDraft {
   const nodes = nodeIds(3)
-  const [one, other, third] = toShuffled(random, nodes) as [string, string, string]
-  const at = (ms: number, node: string, body: TimedRequest['body']): TimedRequest => ({ at: ms, node, body })
-  const writing = (key: string, value: (typeof awkward)[number]['value']) => ({ type: write, key, value })
-  const reporting = (ms: number) => nodes.map((node) => at(ms, node, { type: report }))
-  const tied = [
-    at(2000, one, writing('tie', 'one')),
-    at(2000, other, writing('tie', 'other')),
-    at(2000, one, writing('twice', 'first')),
-    at(2000, one, writing('twice', 'second')),
-    at(2000, other, writing('tie too', 2)),
-    at(2000, one, writing('tie too', 1)),
-    at(2000, third, writing('tie too', 10)),
-    ...unordered.flatMap(([a, b], index) => [
-      at(2000, one, writing(`tie ${index}`, a)),
-      at(2000, third, writing(`tie ${index}`, b)),
+  const [first, second, third] = toShuffled(rng, nodes) as [string, string, string]
+  const requestAt = (ms: number, node: string, body: TimedRequest['body']): TimedRequest => ({
+    at: ms,
+    node,
+    body,
+  })
+  const writeBody = (key: string, value: (typeof edgeCases)[number]['value']) => ({ type: write, key, value })
+  const requestReports = (ms: number) => nodes.map((node) => requestAt(ms, node, { type: reportType }))
+  const tiedWrites = [
+    requestAt(2000, first, writeBody('tie', 'one')),
+    requestAt(2000, second, writeBody('tie', 'other')),
+    requestAt(2000, first, writeBody('twice', 'first')),
+    requestAt(2000, first, writeBody('twice', 'second')),
+    requestAt(2000, second, writeBody('tie too', 2)),
+    requestAt(2000, first, writeBody('tie too', 1)),
+    requestAt(2000, third, writeBody('tie too', 10)),
+    ...incomparablePairs.flatMap(([a, b], index) => [
+      requestAt(2000, first, writeBody(`tie ${index}`, a)),
+      requestAt(2000, third, writeBody(`tie ${index}`, b)),
     ]),
   ]
-  const crossed = crossings.flatMap(({ key, values: [a, b, instead] }, index) => {
-    const [here, there] = toShuffled(random, nodes) as [string, string]
-    const from = crossingsFrom + index * crossingsApartMs
+  const racingWrites = races.flatMap(({ key, values: [a, b, replacement] }, index) => {
+    const [nodeA, nodeB] = toShuffled(rng, nodes) as [string, string]
+    const from = racesStartAt + index * raceIntervalMs
     return [
-      at(from, here, writing(key, a)),
-      at(from, there, writing(key, b)),
-      at(from + 3, there, writing(key, instead)),
+      requestAt(from, nodeA, writeBody(key, a)),
+      requestAt(from, nodeB, writeBody(key, b)),
+      requestAt(from + 3, nodeB, writeBody(key, replacement)),
     ]
   })
-  const asked = [
-    ...reporting(20),
-    ...awkward.map(({ key, value }, index) =>
-      at(500 + 100 * index, pickRandom(random, [one, other]), writing(key, value)),
+  const operations = [
+    ...requestReports(20),
+    ...edgeCases.map(({ key, value }, index) =>
+      requestAt(500 + 100 * index, pickRandom(rng, [first, second]), writeBody(key, value)),
     ),
-    at(600, one, writing('later', 4001)),
-    at(1700, other, writing('later', 4002)),
-    ...reporting(1801),
-    ...crossed,
-    ...tied,
-    ...reporting(2000),
-    ...reporting(2013),
-    ...reporting(2000 + equalWithinMs + 100),
-    ...awkward.map(({ key }) => at(2000 + equalWithinMs + 100, third, { type: read, key })),
-    at(2000 + equalWithinMs + 100, third, { type: read, key: 'never written' }),
+    requestAt(600, first, writeBody('later', 4001)),
+    requestAt(1700, second, writeBody('later', 4002)),
+    ...requestReports(1801),
+    ...racingWrites,
+    ...tiedWrites,
+    ...requestReports(2000),
+    ...requestReports(2013),
+    ...requestReports(2000 + convergeWithinMs + 100),
+    ...edgeCases.map(({ key }) => requestAt(2000 + convergeWithinMs + 100, third, { type: read, key })),
+    requestAt(2000 + convergeWithinMs + 100, third, { type: read, key: 'never written' }),
   ]
-  const watched = [
+  const observedKeys = [
     ...new Set([
-      ...awkward.map(({ key }) => key),
+      ...edgeCases.map(({ key }) => key),
       ...['later', 'tie', 'twice', 'tie too', 'never written'],
-      ...unordered.map((_, index) => `tie ${index}`),
-      ...crossings.map(({ key }) => key),
+      ...incomparablePairs.map((_, index) => `tie ${index}`),
+      ...races.map(({ key }) => key),
     ]),
   ]
-  return planOf(nodes, asked, {
-    observe: observing(watched),
-    until: 2000 + equalWithinMs + 300,
+  return buildPlan(nodes, operations, {
+    observe: observeKeys(observedKeys),
+    until: 2000 + convergeWithinMs + 300,
   })
 }
 
-type Fate = (typeof faults)[number]
+type FaultKind = (typeof faults)[number]
 
-/** One of the nine: so many replicas under a load, and what the network does to them. */
-function loadPlan(random: Rng, size: number, fault: Fate): PlanDraft {
+function buildLoadPlan(rng: Rng, size: number, fault: FaultKind): PlanDraft {
   const nodes = nodeIds(size)
-  const asked = [
-    ...askedApart(random, nodes, { type: report }, { from: 1, to: load.from }),
-    ...storeLoad(random, nodes, { write, read, keys, writes: 10 + size, reads: 20 + 4 * size, ...load }),
-    ...askedApart(random, nodes, { type: report }, load),
-    ...askedApart(random, nodes, { type: report }, { from: load.from, to: load.to + 1000 }),
-    ...nodes.map((node) => ({ at: dueAt + 100, node, body: { type: report } })),
-    ...nodes.map((node) => ({ at: dueAt + 100, node, body: { type: read, key: pickRandom(random, keys) } })),
+  const operations = [
+    ...requestFromEachNode(rng, nodes, { type: reportType }, { from: 1, to: load.from }),
+    ...buildStoreLoad(rng, nodes, { write, read, keys, writes: 10 + size, reads: 20 + 4 * size, ...load }),
+    ...requestFromEachNode(rng, nodes, { type: reportType }, load),
+    ...requestFromEachNode(rng, nodes, { type: reportType }, { from: load.from, to: load.to + 1000 }),
+    ...nodes.map((node) => ({ at: deadline + 100, node, body: { type: reportType } })),
+    ...nodes.map((node) => ({ at: deadline + 100, node, body: { type: read, key: pickRandom(rng, keys) } })),
   ]
   switch (fault) {
     case 'normal':
-      return planOf(nodes, asked, {})
+      return buildPlan(nodes, operations, {})
     case 'loss':
-      return planOf(nodes, asked, { loss: 0.1 })
+      return buildPlan(nodes, operations, { loss: 0.1 })
     case 'partition': {
-      const order = toShuffled(random, nodes)
-      const alone = order.at(-1) ?? ''
-      const split: Fault =
+      const order = toShuffled(rng, nodes)
+      const isolated = order.at(-1) ?? ''
+      const partition: Fault =
         size === 10
-          ? { kind: 'partition', name: 'one alone', ...cut, links: isolateNode(nodes, alone) }
-          : { kind: 'partition', name: 'two halves', ...cut, links: partitionInHalf(order) }
-      return planOf(nodes, asked, { faults: [split] })
+          ? {
+              kind: 'partition',
+              name: 'one isolated',
+              ...partitionWindow,
+              links: isolateNode(nodes, isolated),
+            }
+          : { kind: 'partition', name: 'two halves', ...partitionWindow, links: partitionInHalf(order) }
+      return buildPlan(nodes, operations, { faults: [partition] })
     }
   }
 }
 
-function nameOf(size: number, fault: Fate): string {
+function getScenarioName(size: number, fault: FaultKind): string {
   return fault === 'normal' ? `replicas-${size}` : `replicas-${size}-${fault}`
 }
 
-const writesIntoCuts: CoverageGoal = {
-  name: 'a write is acknowledged while a partition stands',
+const partitionedWriteGoal: CoverageGoal = {
+  name: 'a write is acknowledged during a partition',
   isMet: (run: Run) => {
-    const cuts = findPartitions(run)
+    const partitions = findPartitions(run)
     return run.index.operations.some(
       ({ request, reply }) =>
-        request.type === write && reply !== undefined && activePartitionAt(cuts, reply.at) !== undefined,
+        request.type === write &&
+        reply !== undefined &&
+        activePartitionAt(partitions, reply.at) !== undefined,
     )
   },
 }
 
-const whatHappens: { [fault in Fate]: string } = {
-  normal: 'nothing is lost',
-  loss: 'a tenth of all messages between them is lost',
-  partition: 'for 1.8 seconds they are cut in two',
+const faultDescriptions: { [fault in FaultKind]: string } = {
+  normal: 'no faults',
+  loss: '10% message loss',
+  partition: 'a 1.8 s partition',
 }
 
 export const scenarios: Scenario[] = [
   {
     name: 'talk',
-    title: 'One node without peers, asked in turn.',
+    title: 'A single node handles a sequence of requests.',
     seeds: 1,
     plan: () => buildScriptPlan(script, { contract }),
   },
   {
     name: 'tricky',
-    title: 'Three replicas, keys and values that trip programs, and several writes in one millisecond.',
+    title: 'Three replicas with edge-case keys and values, and several writes in the same millisecond.',
     seeds: 1,
-    plan: trickyPlan,
+    plan: buildEdgeCasePlan,
   },
   inFlightWritesScenario(({ nodes, writes, keys, lastAt }) => {
-    const asked = writes.map(({ at, node, key, value }) => ({ at, node, body: { type: write, key, value } }))
-    return planOf(nodes, asked, { observe: observing(keys), until: lastAt + equalWithinMs + 300 })
+    const operations = writes.map(({ at, node, key, value }) => ({
+      at,
+      node,
+      body: { type: write, key, value },
+    }))
+    return buildPlan(nodes, operations, {
+      observe: observeKeys(keys),
+      until: lastAt + convergeWithinMs + 300,
+    })
   }),
   ...sizes.flatMap((size) =>
     faults.map(
       (fault): Scenario => ({
-        name: nameOf(size, fault),
-        title: `${size} replicas under a load of writes and reads; ${whatHappens[fault]}.`,
+        name: getScenarioName(size, fault),
+        title: `${size} replicas handle writes and reads with ${faultDescriptions[fault]}.`,
         seeds: 1,
-        plan: (random) => loadPlan(random, size, fault),
-        coverageGoals: fault === 'partition' ? [writesIntoCuts] : [],
+        plan: (rng) => buildLoadPlan(rng, size, fault),
+        coverageGoals: fault === 'partition' ? [partitionedWriteGoal] : [],
       }),
     ),
   ),
 ]
 
-/** The nine of the benchmark, by what the network does to them. */
+/** The benchmark's nine runs, grouped by fault. */
 export const measuredRuns = faults.flatMap((fault) =>
-  sizes.map((replicas) => ({ scenario: nameOf(replicas, fault), replicas, fault })),
+  sizes.map((replicas) => ({ scenario: getScenarioName(replicas, fault), replicas, fault })),
 )

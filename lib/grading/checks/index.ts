@@ -67,6 +67,22 @@ export { type Run, runEndTime } from './run.ts'
 export { describeReorderedRemoval, explainStall } from './spread-patterns/describe.ts'
 export { findReorderedRemoval } from './spread-patterns/reordered-removal.ts'
 export { type Step, step } from './steps.ts'
+export {
+  describeStoreChange,
+  describeWrite,
+  explainMissingWrite,
+  findMessagesContaining,
+  findSearchToken,
+  formatKeyValue,
+} from './store/explain.ts'
+export {
+  type EntrySpan,
+  findTriggeringSender,
+  getStoreHistory,
+  hasDiverged,
+  type StoreEntry,
+} from './store/history.ts'
+export { failRequest, findUnreadableStore, isKeyNotFound } from './store/replies.ts'
 export { type AckedWrite, checkAckedWritesVisible, findAckedWrites } from './values/acked-writes.ts'
 export { checkAckedValuesAfterHeal, checkConvergenceAfterHeal } from './values/convergence-after-heal.ts'
 export { checkConvergenceDeadline } from './values/convergence-deadline.ts'
@@ -105,15 +121,10 @@ export {
   isVersionVector,
   mergeVectors,
   sumVector,
+  type VersionVector,
 } from './versions/version-vector.ts'
 export {
   type ConflictMode,
-  findSurvivingVersions,
-  findVersionedWrites,
-  formatKeyValue,
-  getConflictMode,
-  isDominated,
   parseReadVersions,
   type VersionedValue,
-  type VersionedWrite,
 } from './versions/versions.ts'

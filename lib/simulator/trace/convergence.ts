@@ -21,12 +21,12 @@ function convergedOf(
   { replicaState, liveNodes }: TraceIndex,
   writes: readonly StoreWrite[],
 ): WriteConvergence[] {
-  const known = writes.flatMap(({ text }) => replicaState.get(valueKey(text)) ?? [])
+  const known = writes.flatMap(({ entryId }) => replicaState.get(valueKey(entryId)) ?? [])
   const final = known.find(({ holders }) => holders.size === liveNodes.size)
   const reached = new Map([...liveNodes].map((node) => [node, learnedAt(final, node)]))
   const converged: WriteConvergence[] = []
   for (const write of [...writes].reverse()) {
-    const itself = replicaState.get(valueKey(write.text))
+    const itself = replicaState.get(valueKey(write.entryId))
     for (const node of liveNodes) {
       const earlier = Math.min(reached.get(node) ?? never, learnedAt(itself, node))
       reached.set(node, earlier)

@@ -5,7 +5,7 @@ import { formatStoreEntry, type StoreRequestTypes, type StoreWrite } from './wri
 const keyDoesNotExist = 20
 
 /** A client's read that was answered, with a value or with the word that there is none. */
-export type StoreRead = { operation: Operation; text: string | undefined }
+export type StoreRead = { operation: Operation; entryId: string | undefined }
 
 /** All answered reads in the order they were made. */
 export function findStoreReads(facts: TraceIndex, { read }: StoreRequestTypes): StoreRead[] {
@@ -13,9 +13,9 @@ export function findStoreReads(facts: TraceIndex, { read }: StoreRequestTypes): 
     const { request, reply } = operation
     if (request.type !== read || reply === undefined) return []
     const { type, code, value } = reply.body
-    if (type === 'error') return code === keyDoesNotExist ? [{ operation, text: undefined }] : []
+    if (type === 'error') return code === keyDoesNotExist ? [{ operation, entryId: undefined }] : []
     if (value === undefined) return []
-    return [{ operation, text: formatStoreEntry(request.key as string, value as Json) }]
+    return [{ operation, entryId: formatStoreEntry(request.key as string, value as Json) }]
   })
 }
 
@@ -24,7 +24,7 @@ export function findStoreReads(facts: TraceIndex, { read }: StoreRequestTypes): 
  * there was one. Of two acknowledged in the same instant neither is the older.
  */
 export function findStaleReads(reads: readonly StoreRead[], writes: readonly StoreWrite[]): StoreRead[] {
-  return reads.filter(({ operation, text }) => {
+  return reads.filter(({ operation, entryId }) => {
     const { key } = operation.request
     const before = writes.filter(
       (write) =>
@@ -33,8 +33,8 @@ export function findStaleReads(reads: readonly StoreRead[], writes: readonly Sto
     const newest = Math.max(...before.map(({ acknowledged }) => acknowledged?.at ?? 0))
     if (before.length === 0) return false
     return (
-      text === undefined ||
-      before.some((write) => write.text === text && (write.acknowledged?.at ?? 0) < newest)
+      entryId === undefined ||
+      before.some((write) => write.entryId === entryId && (write.acknowledged?.at ?? 0) < newest)
     )
   })
 }

@@ -8,11 +8,11 @@ export type StoreRequestTypes = { write: string; read: string }
 /** A point in a run: an event's id tells what came first within one millisecond. */
 export type TracePoint = { id: number; at: number }
 
-/** A client's write that came to its node. `text` is what the observer calls the key with this value. */
+/** A client's write that came to its node. `entryId` is what the observer calls the key with this value. */
 export type StoreWrite = {
   key: string
   value: Json
-  text: string
+  entryId: string
   node: string
   operation: Operation
   /** When it came to the node. */
@@ -30,7 +30,7 @@ export function findStoreWrites(facts: TraceIndex, { write }: StoreRequestTypes)
     const { key, value } = request as { key: string; value: Json } & typeof request
     const acknowledged = reply?.body.type === `${write}_ok` ? sent.reply?.event : undefined
     return [
-      { key, value, text: formatStoreEntry(key, value), node, operation, received: taken, acknowledged },
+      { key, value, entryId: formatStoreEntry(key, value), node, operation, received: taken, acknowledged },
     ]
   })
   return writes.sort((a, b) => a.received.id - b.received.id)

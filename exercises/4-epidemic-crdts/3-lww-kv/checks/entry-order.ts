@@ -1,25 +1,22 @@
+import { formatValue } from '#checks'
 import type { Json } from '#trace'
 
-/** What a last-writer-wins store holds under a key. `ts` is in seconds since the Unix epoch. */
+/** A last-writer-wins register. `ts` is in seconds since the Unix epoch. */
 export type Entry = { value: Json; ts: number; node: string }
 
-/** Positive when `a` wins over `b`, 0 when nothing tells which came later: by ts, then by node. */
+/** Orders entries by timestamp, then by node ID. Positive if `a` wins. */
 export function compareEntries(a: Entry, b: Entry): number {
   if (a.ts !== b.ts) return a.ts - b.ts
   return a.node < b.node ? -1 : a.node > b.node ? 1 : 0
 }
 
-export function entryText({ value, ts, node }: Entry): string {
-  const text = JSON.stringify({ value, ts, node })
-  return text.length <= mostLetters ? text : `${text.slice(0, mostLetters - 3)}...`
+export function formatEntry(entry: Entry | undefined): string {
+  return entry === undefined ? 'no value' : `${formatValue(entry.value)} (ts ${entry.ts}, node ${entry.node})`
 }
 
-const mostLetters = 120
-
-/** Why one entry wins over another, or at least doesn't lose, as a sentence part. */
-export function whyItWins(winner: Entry, loser: Entry): string {
-  if (winner.ts !== loser.ts) return `its ts is greater than ${loser.ts}`
-  if (winner.node !== loser.node)
-    return `the ts are equal, and "${winner.node}" is greater than "${loser.node}"`
-  return 'ts and node are the same'
+/** A clause that names the field that decides between two entries. */
+export function explainOrder(winner: Entry, loser: Entry): string {
+  if (winner.ts !== loser.ts) return `ts ${winner.ts} > ${loser.ts}`
+  if (winner.node !== loser.node) return `the timestamps tie and "${winner.node}" > "${loser.node}"`
+  return 'both have the same timestamp and node ID'
 }

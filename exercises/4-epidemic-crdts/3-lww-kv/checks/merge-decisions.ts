@@ -1,61 +1,79 @@
-import type { Run } from '#checks'
-import { canonicalJson, formatStoreEntry } from '#trace'
-import { entriesBy } from './answers-alone.ts'
-import type { Entry } from './entry-order.ts'
+import { formatTime, formatValue, getStoreHistory, type Run } from '#checks'
+import { canonicalJson } from '#trace'
+import { compareEntries, type Entry, formatEntry } from './entry-order.ts'
+import { getMergeEntries, getUpdates, type Update } from './updates.ts'
 
-/** A client gave a node an entry of a key under which it held another; the observer saw which of the two it kept. */
-export type Decision = {
-  node: string
-  at: number
-  key: string
-  held: Entry
+/** A `kv_merge` made a node choose between its current value for a key and a different one. */
+export type MergeDecision = {
+  update: Update
+  current: Entry
   incoming: Entry
-  /** Whether the request brought nothing else. */
-  isAlone: boolean
-  isTaken: boolean
+  isOnlyEntry: boolean
+  isApplied: boolean
 }
 
-type Came = { key: string; entry: Entry }
-
-/** Every choice between two values that a `kv_merge` of a client asked for, in order. */
-export function decisionsIn({ trace, index }: Run): Decision[] {
-  const asked = new Map(index.operations.map((operation) => [operation.sent.event.message, operation]))
-  const shown = new Map(trace.plan.nodes.map((node): [string, Set<string>] => [node, new Set()]))
-  /** By node and text: the entry with which a value came there last, which is what it holds when it shows the value. */
-  const came = new Map(trace.plan.nodes.map((node): [string, Map<string, Came>] => [node, new Map()]))
-  const decisions: Decision[] = []
-  let open: Omit<Decision, 'isTaken'>[] = []
-  const close = () => {
-    for (const choice of open) {
-      const texts = shown.get(choice.node)
-      const isTaken = texts?.has(formatStoreEntry(choice.key, choice.incoming.value)) === true
-      const isKept = texts?.has(formatStoreEntry(choice.key, choice.held.value)) === true
-      if (isTaken !== isKept) decisions.push({ ...choice, isTaken })
-    }
-    open = []
+export function findMergeDecisions(run: Run): MergeDecision[] {
+  const history = getStoreHistory(run)
+  // The observer doesn't see timestamps, so assume that a stored value has the one it was last submitted with.
+  const lastSubmitted = new Map<string, Entry>()
+  const decisions: MergeDecision[] = []
+  for (const update of getUpdates(run).toSorted((a, b) => a.received.id - b.received.id)) {
+    const { node, key, entry, entryId, received, operation } = update
+    const before = history.entryAt(node, key, received.id)?.entryId
+    const current = lastSubmitted.get(`${node} ${before}`)
+    lastSubmitted.set(`${node} ${entryId}`, entry)
+    if (!update.isMerge || current === undefined || before === entryId) continue
+    const next = run.trace.events.find(
+      ({ id, kind }) => id > received.id && (kind === 'deliver' || kind === 'timer'),
+    )
+    const after = history.entryAt(node, key, next?.id)?.entryId
+    if (after !== before && after !== entryId) continue
+    const isOnlyEntry = getMergeEntries(operation.request).length === 1
+    decisions.push({ update, current, incoming: entry, isOnlyEntry, isApplied: after === entryId })
   }
-  for (const event of trace.events) {
-    if (event.kind === 'learn') shown.get(event.node)?.add(String(event.value))
-    else if (event.kind === 'forget') shown.get(event.node)?.delete(String(event.value))
-    else if (event.kind === 'deliver' || event.kind === 'timer') close()
-    const operation = event.kind === 'deliver' ? asked.get(event.message) : undefined
-    if (event.kind !== 'deliver' || operation === undefined) continue
-    const { node, request, reply } = operation
-    const entries = entriesBy(node, request, reply?.body)
-    for (const [key, incoming] of entries) {
-      const held = [...(shown.get(node) ?? [])]
-        .map((text) => came.get(node)?.get(text))
-        .find((known) => known?.key === key)?.entry
-      if (held !== undefined && request.type === 'kv_merge' && differs(held, incoming)) {
-        open.push({ node, at: event.at, key, held, incoming, isAlone: entries.length === 1 })
-      }
-      came.get(node)?.set(formatStoreEntry(key, incoming.value), { key, entry: incoming })
-    }
-  }
-  close()
   return decisions
 }
 
-function differs(one: Entry, other: Entry): boolean {
-  return canonicalJson(one.value) !== canonicalJson(other.value)
+export function isIncomingOlder({ current, incoming }: MergeDecision): boolean {
+  return incoming.ts < current.ts
+}
+
+export function formatDecision({ update, current, incoming, isApplied }: MergeDecision): string {
+  const choice = isApplied
+    ? `replaced ${formatEntry(current)} with ${formatEntry(incoming)}`
+    : `kept ${formatEntry(current)} and rejected ${formatEntry(incoming)}`
+  return `At ${formatTime(update.received.at)}, ${update.node} ${choice} for key ${formatValue(update.key)}.`
+}
+
+/**
+ * Returns evidence if every timestamp tie was resolved according to `rule`. Only pairs of entries that were merged in
+ * both orders count, because a single order can't distinguish the rules.
+ */
+export function detectTieRule(
+  run: Run,
+  rule: { acceptsWinner: boolean; acceptsLoser: boolean },
+): string | undefined {
+  // In a request with several entries, an unrelated bug could have skipped the tied one.
+  const ties = findMergeDecisions(run).filter(
+    ({ current, incoming, isOnlyEntry }) => isOnlyEntry && current.ts === incoming.ts,
+  )
+  const pairs = ties.flatMap((winnerLast) => {
+    if (compareEntries(winnerLast.incoming, winnerLast.current) <= 0) return []
+    const loserLast = ties.findLast((tie) => isReverseOf(tie, winnerLast))
+    return loserLast === undefined ? [] : [{ winnerLast, loserLast }]
+  })
+  const followsRule = pairs.every(
+    ({ winnerLast, loserLast }) =>
+      winnerLast.isApplied === rule.acceptsWinner && loserLast.isApplied === rule.acceptsLoser,
+  )
+  const [first] = pairs
+  if (first === undefined || !followsRule) return undefined
+  return `${formatDecision(first.winnerLast)} ${formatDecision(first.loserLast)}`
+}
+
+function isReverseOf(a: MergeDecision, b: MergeDecision): boolean {
+  return (
+    canonicalJson([a.update.key, a.current, a.incoming]) ===
+    canonicalJson([b.update.key, b.incoming, b.current])
+  )
 }

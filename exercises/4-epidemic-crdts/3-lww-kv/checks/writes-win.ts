@@ -1,101 +1,123 @@
-import { type Finding, formatTime, formatValue, holds, type Run } from '#checks'
-import type { TraceEvent } from '#trace'
-import type { Brought } from './entries.ts'
-import { compareEntries, entryText, whyItWins } from './entry-order.ts'
-import { causeOf, origin, Showing, type Shown } from './shown-entries.ts'
+import {
+  describeStoreChange,
+  type Finding,
+  fail,
+  formatKeyValue,
+  formatTime,
+  formatValue,
+  getStoreHistory,
+  holds,
+  memoizePerRun,
+  type Run,
+  step,
+} from '#checks'
+import { createClockReader, type TraceEvent } from '#trace'
+import { compareEntries, explainOrder, formatEntry } from './entry-order.ts'
+import {
+  describeUpdate,
+  findStoredUpdates,
+  findTimestampMismatches,
+  getUpdates,
+  storedUpdateAt,
+  type Update,
+} from './updates.ts'
 
-/**
- * A write that does not win over what its node had seen: an earlier write of its own, or what it showed. `isHeld` when
- * the node showed it as the write arrived.
- */
-export type Beaten = {
-  write: Brought
-  by: Brought
-  isOwn: boolean
-  isHeld: boolean
-  shown: Shown | undefined
+/** A write that fails to beat an entry that its node had already seen. */
+type LosingWrite = {
+  write: Update
+  winner: Update
+  /** The winner is an earlier write on the same node. */
+  isWinnerLocal: boolean
+  /** The winner was still stored when the write arrived. */
+  isWinnerStored: boolean
 }
 
-export function beatenWrites(showing: Showing): Beaten[] {
-  const { all } = showing.entries
-  return all.flatMap((write, place): Beaten[] => {
-    if (write.operation.request.type !== 'write') return []
-    const { at, key, answered, arrival } = write
-    // Those in hand at the same time have no order.
-    const own = all.slice(0, place).filter((e) => e.at === at && e.key === key && e.answered.id < arrival.id)
-    const shown = showing
-      .of(at, key)
-      .filter(({ brought, from }) => brought !== write && from.id < answered.id)
-    const held = showing.at(at, key, arrival)
-    const candidates = [
-      ...own.map((by) => ({ by, isOwn: by.operation.request.type === 'write', shown: undefined })),
-      ...shown.map((seen) => ({ by: seen.brought, isOwn: false, shown: seen })),
-    ].map((seen) => ({ ...seen, write, isHeld: seen.by === held }))
-    const [worst] = candidates
-      .filter(({ by }) => compareEntries(write.entry, by.entry) <= 0)
-      .sort((a, b) => compareEntries(b.by.entry, a.by.entry))
-    return worst === undefined ? [] : [worst]
-  })
-}
+/** Clocks are read in whole milliseconds, and a timestamp may add a small increment. */
+export const clockPrecisionSeconds = 0.002
 
-/** A write wins over all that its node has seen of that key, and is shown there as soon as it is answered. */
-export function writesWin(run: Run): Finding {
-  const showing = new Showing(run)
-  const [beaten] = beatenWrites(showing)
-  if (beaten !== undefined) return beatenFinding(run, beaten)
-  for (const write of showing.entries.all) {
-    const { at, key, entry, answered } = write
-    const next = nextStep(run, at, answered.id)
-    const held = showing.at(at, key, next)?.entry
-    if (!isObserved(run, key) || (held !== undefined && compareEntries(held, entry) >= 0)) continue
-    const instead = held === undefined ? 'and it shows nothing' : `and it shows ${entryText(held)}`
-    return {
-      kind: 'fails',
-      at: answered.at,
-      message: `${origin(write)} From then on ${at} should hold it, or what wins over it, ${instead}.`,
-      chain: [],
-    }
+export const getLosingWrites = memoizePerRun((run) =>
+  getUpdates(run).flatMap((write): LosingWrite[] => {
+    if (write.isMerge) return []
+    const { node, key, received, acknowledged } = write
+    // Concurrent requests have no defined order, so only completed ones count.
+    const completed = getUpdates(run).filter(
+      (update) => update.node === node && update.key === key && update.acknowledged.id < received.id,
+    )
+    const stored = findStoredUpdates(run, node, key)
+      .filter(({ update, event }) => update !== write && event.id < acknowledged.id)
+      .map(({ update }) => update)
+    const [winner] = [...completed, ...stored].sort((a, b) => compareEntries(b.entry, a.entry))
+    if (winner === undefined || compareEntries(write.entry, winner.entry) > 0) return []
+    const isWinnerLocal = !winner.isMerge && completed.includes(winner)
+    const isWinnerStored = winner === storedUpdateAt(run, node, key, received.id)
+    return [{ write, winner, isWinnerLocal, isWinnerStored }]
+  }),
+)
+
+/** A write must beat every entry that its node has seen for the key, and be visible there once acknowledged. */
+export function checkWritesWin(run: Run): Finding {
+  const [losing] = getLosingWrites(run)
+  if (losing !== undefined) return failLosingWrite(run, losing)
+  for (const update of getUpdates(run)) {
+    const { node, key, entry, acknowledged } = update
+    if (!getStoreHistory(run).observedKeys.includes(key)) continue
+    // The observer records changes after the reply is sent, so look just before the node's next input.
+    const next = run.trace.events.find((event) => event.id > acknowledged.id && isInputTo(node, event))
+    const stored = storedUpdateAt(run, node, key, next?.id)
+    if (stored !== undefined && compareEntries(stored.entry, entry) >= 0) continue
+    return fail({
+      reason: 'write-not-visible',
+      message: `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. It had ${formatEntry(stored?.entry)}.`,
+      at: acknowledged.at,
+      value: update.entryId,
+      expected: entry,
+      actual: stored?.entry,
+      steps: [stored && describeUpdate(stored), step.cause(describeUpdate(update))],
+    })
   }
   return holds
 }
 
-function beatenFinding(run: Run, { write, by, shown }: Beaten): Finding {
-  const { at, key, entry, answered, operation } = write
-  const seen = shown === undefined ? 'had taken before' : `had shown since ${formatTime(shown.from.at)}`
-  return {
-    kind: 'fails',
-    at: answered.at,
-    message: `At ${formatTime(answered.at)} ${at} answered ${operation.client}'s write of ${formatValue(key)} = ${formatValue(entry.value)} with ts ${entry.ts}. It must win over ${entryText(by.entry)}, which ${at} ${seen}, and does not: ${whyItWins(by.entry, entry)}.`,
-    chain: [
-      origin(by),
-      ...(shown === undefined || by.at === at ? [] : causeOf(run, shown.from)),
-      ...stepsOf(run, at, answered.id),
-    ],
-  }
-}
-
-/** That a clock was set back before. */
-function stepsOf({ trace }: Run, node: string, before: number): string[] {
-  return trace.events.flatMap((event) =>
-    event.kind === 'clock' && event.node === node && event.id < before
-      ? [
-          `At ${formatTime(event.at)} the clock of ${node} was set ${event.stepMs < 0 ? 'back' : 'forward'} by ${formatTime(Math.abs(event.stepMs))}.`,
-        ]
-      : [],
+function failLosingWrite(run: Run, { write, winner }: LosingWrite): Finding {
+  const { node, acknowledged } = write
+  const [span] = getStoreHistory(run).spansOfEntry(node, winner)
+  const clockJumps = run.trace.events.flatMap((event) =>
+    event.kind === 'clock' && event.node === node && event.id < acknowledged.id ? [step.fault(event)] : [],
   )
+  return fail({
+    reason: 'write-loses',
+    message: `The write ${formatKeyValue(write)} must beat ${formatValue(winner.value)}, which ${node} had already seen, but ${explainOrder(winner.entry, write.entry)}.`,
+    at: acknowledged.at,
+    value: write.entryId,
+    actual: write.entry,
+    steps: [
+      describeUpdate(winner),
+      winner.node !== node && span && describeStoreChange(run, span.from),
+      ...clockJumps,
+      step.cause(describeUpdate(write)),
+    ],
+  })
 }
 
-/** The beginning of what happened next on a node, or the end: until then all that came of the step before is seen. */
-function nextStep({ trace }: Run, node: string, after: number): { id: number } {
-  return trace.events.slice(after + 1).find((event) => isStepOn(event, node)) ?? { id: trace.events.length }
-}
-
-function isStepOn(event: TraceEvent, node: string): boolean {
+function isInputTo(node: string, event: TraceEvent): boolean {
   if (event.kind === 'deliver') return event.dest === node
   return (event.kind === 'timer' || event.kind === 'crash') && event.node === node
 }
 
-function isObserved({ trace }: Run, key: string): boolean {
-  const { observe } = trace.plan
-  return observe !== undefined && 'keys' in observe && observe.keys.includes(key)
+/** Returns evidence of a write that loses to the stored entry and satisfies `matches`. */
+export function detectLosingWrite(
+  run: Run,
+  matches: (losing: LosingWrite, clockSeconds: number) => boolean,
+): string | undefined {
+  const readClock = createClockReader(run.trace)
+  const clockAt = ({ node, received }: Update) => readClock(node, received) / 1000
+  const candidates = getLosingWrites(run).filter(
+    (losing) => losing.isWinnerStored && matches(losing, clockAt(losing.write)),
+  )
+  const example =
+    candidates.find(({ write, winner }) => compareEntries(write.entry, winner.entry) < 0) ?? candidates[0]
+  // The timestamps come from replies, so they prove nothing if the replies contradict each other.
+  if (example === undefined || findTimestampMismatches(run).length > 0) return undefined
+  const { write, winner } = example
+  return `At ${formatTime(write.acknowledged.at)}, ${write.node}'s clock read ${clockAt(write).toFixed(3)} s and it assigned ts ${write.entry.ts} to ${formatKeyValue(write)}. That doesn't beat its stored entry, ${formatEntry(winner.entry)}.`
 }

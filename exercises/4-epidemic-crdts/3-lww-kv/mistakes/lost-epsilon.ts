@@ -1,24 +1,23 @@
 import type { Mistake } from '#checks'
-import { Showing } from '../checks/shown-entries.ts'
-import { beatenWrites } from '../checks/writes-win.ts'
-import { sameSeconds, stamped } from '../checks/wrong-stamps.ts'
+import { clockPrecisionSeconds, detectLosingWrite, getLosingWrites } from '../checks/writes-win.ts'
 
 export const lostEpsilon: Mistake = {
   slug: 'lost-epsilon',
-  title: 'What is added to ts is too little to count',
+  title: 'Timestamp increment lost to rounding',
   cause:
-    'A write gets the very ts that it should beat. Numbers of the size of today’s seconds, 1.8e9, are 2.4e-7 apart: to add 1e-9 or Number.EPSILON to one gives the same number.',
-  fix: 'Add a microsecond, 1e-6, or a millisecond, 1e-3.',
+    'A write gets the same ts as the entry it should beat. Floating-point numbers near 1.8e9, the current Unix time, are 2.4e-7 apart, so adding 1e-9 or Number.EPSILON has no effect.',
+  fix: 'Add a microsecond (1e-6) or a millisecond (1e-3).',
   supersedes: ['wall-clock-only', 'ignores-seen'],
-  /** A write got the very ts of what it had to beat, well ahead of the clock: something was meant to be added to it. */
-  evidence(run) {
-    return stamped(
+  /** An equal timestamp that is ahead of the clock must have been derived from the stored one. */
+  evidence: (run) =>
+    detectLosingWrite(
       run,
-      ({ write, by, isHeld }, clock) =>
-        isHeld && write.entry.ts === by.entry.ts && by.entry.ts > clock + sameSeconds,
-    )
-  },
-  /** Adding too little gives the same ts, never a smaller one. */
+      ({ write, winner }, clock) =>
+        write.entry.ts === winner.entry.ts && winner.entry.ts > clock + clockPrecisionSeconds,
+    ),
+  /** A lost increment gives an equal timestamp, never a lower one. */
   isRefutedBy: (run) =>
-    beatenWrites(new Showing(run)).some(({ write, by, isHeld }) => isHeld && write.entry.ts < by.entry.ts),
+    getLosingWrites(run).some(
+      ({ write, winner, isWinnerStored }) => isWinnerStored && write.entry.ts < winner.entry.ts,
+    ),
 }

@@ -1,20 +1,23 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
-import { type Read, readsIn } from '../checks/reads-alone.ts'
+import { formatTime, formatValue, isKeyNotFound, type Mistake } from '#checks'
+import { returnsEntry, runReferenceModel } from '../checks/isolated-replies.ts'
 
 export const nullIsMissing: Mistake = {
   slug: 'null-is-missing',
-  title: 'null, false, 0 or "" is taken for nothing',
+  title: 'Falsy value treated as missing',
   cause:
-    'Whether a key is held is asked of its value, with if (value), value == null or value ?? …, or a written null deletes. But null and false and 0 and "" are values as any other.',
-  fix: 'Ask the store and not the value: held.has(key), or whether held.get(key) is undefined where it gives the whole entry.',
-  /** Only what is false to JavaScript, or null, was answered as missing, and all else rightly. */
+    'The node tests for a key with if (value), value == null or value ?? …, or treats writing null as a delete. But null, false, 0 and "" are valid values.',
+  fix: 'Test for the key instead: use store.has(key), or compare the whole entry with undefined.',
+  /** Some reads are correct, and every wrong one returns error 20 for a falsy value. */
   evidence(run) {
-    const reads = readsIn(run).filter(({ held }) => held !== undefined)
-    const wrong = reads.filter(({ isRight }) => !isRight)
-    const isMissing = ({ operation, held }: Read) => operation.reply?.body.code === 20 && !held?.value
-    const [first] = wrong
-    if (first === undefined || wrong.length === reads.length || !wrong.every(isMissing)) return undefined
-    const { operation, key, held } = first
-    return `At ${formatTime(operation.invokedAt)} ${operation.node} held ${formatValue(key)} = ${formatValue(held?.value)}, and answered error 20, as if nothing were there. Other values it showed.`
+    const reads = runReferenceModel(run).filter(({ expected }) => expected !== undefined)
+    const wrongReads = reads.filter(
+      ({ operation, expected }) => expected && !returnsEntry(operation, expected),
+    )
+    const [first] = wrongReads
+    if (first === undefined || wrongReads.length === reads.length) return undefined
+    if (!wrongReads.every(({ operation, expected }) => isKeyNotFound(operation) && !expected?.value))
+      return undefined
+    const { invokedAt, node, request } = first.operation
+    return `At ${formatTime(invokedAt)}, ${node} returned error 20 for ${formatValue(request.key)}, whose value was ${formatValue(first.expected?.value)}. It returned other values correctly.`
   },
 }

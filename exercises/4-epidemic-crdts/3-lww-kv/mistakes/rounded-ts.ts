@@ -1,31 +1,26 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
-import { Entries } from '../checks/entries.ts'
+import { formatKeyValue, formatTime, type Mistake } from '#checks'
+import { findTimestampMismatches } from '../checks/updates.ts'
 
 export const roundedTs: Mistake = {
   slug: 'rounded-ts',
-  title: 'The ts in an answer is rounded',
+  title: 'Rounded timestamp in replies',
   cause:
-    'A ts is rounded to milliseconds or seconds before it is answered. Then it is not that of the entry any more: two entries of which one wins seem to be tied, or to win the other way round.',
-  fix: 'Answer the very number that is held. A ts has as many digits as it needs to tell two writes apart.',
+    'Replies round ts to milliseconds or seconds, so it no longer matches the entry. Two entries can then appear tied, or in the wrong order.',
+  fix: 'Return the stored ts unchanged. It needs its full precision to order writes.',
   supersedes: ['lost-epsilon', 'wall-clock-only', 'ignores-seen'],
-  /** A value that came with a finer ts is shown with a rounded one, and no value with any other ts than its own. */
   evidence(run) {
-    const { misdated } = new Entries(run)
-    const [first] = misdated
-    if (first === undefined || !misdated.every(({ shown, brought }) => isRounded(shown, brought.entry.ts)))
+    const mismatches = findTimestampMismatches(run)
+    const [first] = mismatches
+    if (first === undefined || !mismatches.every(({ ts, update }) => isRounded(ts, update.entry.ts)))
       return undefined
-    const { brought, shown, at } = first
-    const { key, entry } = brought
-    return `${formatValue(key)} = ${formatValue(entry.value)} came with ts ${entry.ts}. At ${formatTime(at)} it was shown with ts ${shown}.`
+    const { read, update, ts } = first
+    return `${formatKeyValue(update)} has ts ${update.entry.ts}, but a read at ${formatTime(read.invokedAt)} returned ts ${ts}.`
   },
 }
 
-/** Whole seconds, or whole milliseconds, are what a ts is rounded to. */
-const steps = [1, 1000]
-
+/** Whether `ts` is `exact` rounded up or down to whole seconds or milliseconds. */
 function isRounded(ts: number, exact: number): boolean {
-  return steps.some((step) => {
-    const near = [Math.floor(exact * step), Math.ceil(exact * step)]
-    return near.some((whole) => whole / step === ts)
-  })
+  return [1, 1000].some(
+    (scale) => ts === Math.floor(exact * scale) / scale || ts === Math.ceil(exact * scale) / scale,
+  )
 }

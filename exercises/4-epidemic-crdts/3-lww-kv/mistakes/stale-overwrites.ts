@@ -1,36 +1,37 @@
-import { formatOccurrences, formatTime, formatType, formatValue, type Mistake } from '#checks'
-import { isClient, type Json } from '#trace'
-import { entryText } from '../checks/entry-order.ts'
-import { decisionsIn } from '../checks/merge-decisions.ts'
-import { Showing, stepsBack } from '../checks/shown-entries.ts'
+import {
+  describeStoreChange,
+  findTriggeringSender,
+  formatOccurrences,
+  formatTime,
+  type Mistake,
+} from '#checks'
+import { isClient } from '#trace'
+import { formatEntry } from '../checks/entry-order.ts'
+import { findMergeDecisions, isIncomingOlder } from '../checks/merge-decisions.ts'
+import { findRegressions } from '../checks/stored-entries.ts'
+import { findTimestampMismatches } from '../checks/updates.ts'
 
 export const staleOverwrites: Mistake = {
   slug: 'stale-overwrites',
-  title: 'A peer puts an older entry over a newer one',
-  cause:
-    'kv_merge compares, and the handler of what replicas send each other does not: a peer that is behind overwrites what is newer here.',
-  fix: 'Let everything that comes in pass one function, which compares and then stores: writes, kv_merge, and your own messages.',
-  /**
-   * Another node's messages put an older entry in the place of a newer one, the same one several times, and no client's
-   * request did. Where entries are compared, if in a wrong way, what gave way once does not come back to do so again.
-   */
+  title: 'Stale gossip overwrites newer entries',
+  cause: "kv_merge compares entries but the gossip handler doesn't, so a lagging peer overwrites newer data.",
+  fix: 'Route writes, kv_merge and gossip through one function that compares before it stores.',
+  /** The same overwrite must happen repeatedly. With any consistent ordering, even a wrong one, it could happen only once. */
   evidence(run) {
-    const showing = new Showing(run)
-    const times = new Map<string, number>()
-    const byPeer = stepsBack(run, showing).flatMap(({ node, from, to }) => {
-      const cause = run.trace.events[to.from.cause ?? -1]
-      const isOlder = to.brought.entry.ts < from.brought.entry.ts
-      if (!isOlder || cause?.kind !== 'deliver' || isClient(cause.src)) return []
-      const step = JSON.stringify([node, from.brought.entry as Json, to.brought.entry as Json])
-      times.set(step, (times.get(step) ?? 0) + 1)
-      return [{ node, from, to, cause, step }]
-    })
-    const first = byPeer.find(({ step }) => (times.get(step) ?? 0) > 1)
-    if (first === undefined || showing.entries.misdated.length > 0) return undefined
-    if (decisionsIn(run).some(({ held, incoming, isTaken }) => incoming.ts < held.ts && isTaken))
+    if (findTimestampMismatches(run).length > 0) return undefined
+    if (findMergeDecisions(run).some((decision) => isIncomingOlder(decision) && decision.isApplied))
       return undefined
-    const { node, from, to, cause, step } = first
-    const type = run.index.sent[cause.message]?.event.body.type
-    return `At ${formatTime(cause.at)} ${node} held ${formatValue(from.brought.key)} as ${entryText(from.brought.entry)}, and ${formatType(type)} from ${cause.src} put ${entryText(to.brought.entry)} in its place, which is older. The very same happened there ${formatOccurrences(times.get(step) ?? 0)}.`
+    const overwrites = findRegressions(run).filter(({ winner, loser, event }) => {
+      const sender = findTriggeringSender(run, event)
+      return loser.entry.ts < winner.entry.ts && sender !== undefined && !isClient(sender)
+    })
+    for (const { winner, loser, event } of overwrites) {
+      const count = overwrites.filter(
+        (other) => other.event.node === event.node && other.winner === winner && other.loser === loser,
+      ).length
+      if (count > 1)
+        return `At ${formatTime(event.at)}, ${describeStoreChange(run, event).text} That entry has ts ${loser.entry.ts}, but it overwrote the newer ${formatEntry(winner.entry)} ${formatOccurrences(count)}.`
+    }
+    return undefined
   },
 }

@@ -1,18 +1,17 @@
 import type { Mistake } from '#checks'
-import { sameSeconds, stamped } from '../checks/wrong-stamps.ts'
+import { clockPrecisionSeconds, detectLosingWrite } from '../checks/writes-win.ts'
 
 export const wallClockOnly: Mistake = {
   slug: 'wall-clock-only',
-  title: 'ts is the clock and nothing else',
+  title: 'Timestamps use only the wall clock',
   cause:
-    'A write is stamped with what the clock says. When the clock is set back, or two writes come within one of its milliseconds, a later write loses to an earlier one of the same node.',
-  fix: 'Take the greater of the clock and of a little more than the ts that is held under the key.',
+    'If the clock jumps back, or two writes arrive in the same millisecond, a later write loses to an earlier one on the same node.',
+  fix: "Use the maximum of the clock and the stored entry's ts plus a small increment.",
   supersedes: ['ignores-seen'],
-  /** A write got what the clock said, and loses to an earlier one of the same node and key. */
-  evidence(run) {
-    return stamped(
+  evidence: (run) =>
+    detectLosingWrite(
       run,
-      ({ isOwn, isHeld, write }, clock) => isOwn && isHeld && Math.abs(write.entry.ts - clock) < sameSeconds,
-    )
-  },
+      ({ write, isWinnerLocal }, clock) =>
+        isWinnerLocal && Math.abs(write.entry.ts - clock) < clockPrecisionSeconds,
+    ),
 }

@@ -1,54 +1,40 @@
-import {
-  type Finding,
-  findVersionedWrites,
-  formatTime,
-  getConflictMode,
-  getReplicaHistory,
-  holds,
-  isDominated,
-  type Run,
-  type VersionedWrite,
-} from '#checks'
+import { describeStoreChange, type Finding, fail, holds, type Run } from '#checks'
 import type { EventOf } from '#trace'
-import { historyOf, versionsText, versionText } from './version-words.ts'
+import { getVvModeWrites } from './vectors.ts'
+import {
+  describeWrites,
+  findNewerVersion,
+  findStoredWrites,
+  formatVersion,
+  formatVersions,
+  type VersionedWrite,
+} from './writes.ts'
 
-/** A version that a node no longer showed though nothing it held covers it. */
-export type Dropped = { event: EventOf<'forget'>; written: VersionedWrite; left: VersionedWrite[] }
+type DroppedVersion = { event: EventOf<'forget'>; write: VersionedWrite; remaining: VersionedWrite[] }
 
-/** In vv mode, in the order in which it happened. */
-export function droppedIn(run: Run): Dropped[] {
-  if (getConflictMode(run) === 'lww') return []
-  const writes = new Map<string, VersionedWrite[]>()
-  for (const written of findVersionedWrites(run))
-    writes.set(written.label, [...(writes.get(written.label) ?? []), written])
-  const knowing = getReplicaHistory(run)
-  return run.trace.events.flatMap((event): Dropped[] => {
+/** Versions that a node discarded in vv mode without having one that dominates them. */
+export function findDroppedVersions(run: Run): DroppedVersion[] {
+  const writes = getVvModeWrites(run)
+  return run.trace.events.flatMap((event) => {
     if (event.kind !== 'forget') return []
-    const [written, twin] = writes.get(event.value as string) ?? []
-    // Of equal values written twice nobody can tell here which of them is gone.
-    if (written === undefined || twin !== undefined) return []
-    // What a step brings is told before what it takes, so the newcomers are among them.
-    const held = knowing.keysAt(event.node, event).flatMap((key) => writes.get(JSON.parse(key)) ?? [])
-    const left = held.filter(({ key }) => key === written.key)
-    return isDominated(written, left) ? [] : [{ event, written, left }]
+    const [write, duplicate] = writes.filter(({ entryId }) => entryId === event.value)
+    // The observer can't distinguish two writes of the same value.
+    if (write === undefined || duplicate !== undefined) return []
+    // A handler's `learn` events precede its `forget` events, so this includes any replacement.
+    const remaining = findStoredWrites(run, event.node, write.key, event)
+    return findNewerVersion(write, remaining) ? [] : [{ event, write, remaining }]
   })
 }
 
-/** What a node has shown it goes on showing, until it shows a version that covers it. */
-export function losesOnlyCovered(run: Run): Finding {
-  const [first] = droppedIn(run)
+export function checkNoDroppedVersions(run: Run): Finding {
+  const [first] = findDroppedVersions(run)
   if (first === undefined) return holds
-  const { event, written, left } = first
-  const cause = run.trace.events[event.cause ?? -1]
-  const when = cause?.kind === 'deliver' ? `when a message from ${cause.src} arrived` : 'by itself'
-  const rest =
-    left.length === 0
-      ? 'It showed no version of that key any more.'
-      : `What it still showed was ${versionsText(left)}, and that does not cover it: who wrote that had not read ${versionText(written)}.`
-  return {
-    kind: 'fails',
+  const { event, write, remaining } = first
+  return fail({
+    reason: 'version-dropped',
+    message: `${event.node} discarded ${formatVersion(write)} and kept ${formatVersions(remaining)}. A version must stay until another one dominates it.`,
     at: event.at,
-    message: `At ${formatTime(event.at)}, ${when}, ${event.node} stopped showing ${versionText(written)} of ${JSON.stringify(written.key)}. ${rest}`,
-    chain: historyOf(run, written.key, event),
-  }
+    value: write.entryId,
+    steps: [...describeWrites(run, write.key, event, write), describeStoreChange(run, event)],
+  })
 }

@@ -1,151 +1,153 @@
 import {
   areVectorsEqual,
-  type ConflictMode,
-  dominates,
   type Finding,
+  fail,
   findMaximalVersions,
-  formatTime,
+  formatKeyValue,
   formatValue,
   formatVector,
-  getConflictMode,
   holds,
-  isDominated,
+  isKeyNotFound,
+  pluralize,
   type Run,
   type VersionedValue,
-  type VersionedWrite,
 } from '#checks'
-import { isClient } from '#trace'
-import { isUnknown, type Reading, readingsOf, readingText, writeOf } from './version-reads.ts'
-import { historyOf, keyText, versionsText, versionText } from './version-words.ts'
+import { canonicalJson } from '#trace'
+import {
+  describeRead,
+  getLocalWrites,
+  getReads,
+  isAckedBefore,
+  returnsWrite,
+  type VersionedRead,
+} from './reads.ts'
+import {
+  describeWrites,
+  findNewerVersion,
+  formatVersion,
+  isLost,
+  isLwwMode,
+  isSameVersion,
+  type VersionedWrite,
+} from './writes.ts'
+
+type Problem = { reason: string; message: string; write?: VersionedWrite }
 
 /**
- * What a client reads is made of versions that were written, none of them twice and none that another has covered,
- * with the conflict told truly; and it holds all that this node's own clients wrote, unless something covers it.
+ * A read must return only written versions, with no duplicates or dominated ones, and the correct conflict flag. It must
+ * also reflect every write that its node has acknowledged.
  */
-export function readsSiblings(run: Run): Finding {
-  const mode = getConflictMode(run)
-  const disturbed = disturbances(run)
-  for (const reading of readingsOf(run)) {
-    const heard = (disturbed.get(reading.node) ?? []).filter((id) => id < reading.arrival.id)
-    const problem = problemOf(reading, mode, heard)
+export function checkReadSiblings(run: Run): Finding {
+  for (const read of getReads(run)) {
+    const problem = findProblem(run, read)
     if (problem === undefined) continue
-    return {
-      kind: 'fails',
-      at: reading.arrival.at,
-      message: `${readingText(reading)}. ${problem}`,
-      chain: historyOf(run, reading.key, reading.arrival),
-    }
+    const { reason, message, write } = problem
+    const steps = [...describeWrites(run, read.key, read.received, write), describeRead(read)]
+    return fail({ reason, message, at: read.received.at, value: write?.entryId, steps })
   }
   return holds
 }
 
-/** When each node heard from another one, as ids of events. Until then it knows its clients' writes alone. */
-function disturbances({ trace }: Run): Map<string, number[]> {
-  const heard = new Map<string, number[]>(trace.plan.nodes.map((node) => [node, []]))
-  for (const event of trace.events) {
-    if (event.kind === 'deliver' && !isClient(event.src) && !isClient(event.dest))
-      heard.get(event.dest)?.push(event.id)
+function findProblem(run: Run, read: VersionedRead): Problem | undefined {
+  const { operation, earlierWrites, key, node, versions } = read
+  const localWrites = getLocalWrites(read)
+  // A write may be visible once it arrives, and must be once it is acknowledged.
+  const acked = localWrites.filter((write) => isAckedBefore(write, read))
+  const latest = acked.at(-1)
+  if (isKeyNotFound(operation)) {
+    if (latest === undefined) return undefined
+    const message = `${node} returned error 20 after acknowledging ${formatKeyValue(latest)}.`
+    return { reason: 'key-not-found', message, write: latest }
   }
-  return heard
-}
-
-/** `heard` are the messages of other nodes that came before the read. */
-function problemOf(reading: Reading, mode: ConflictMode, heard: number[]): string | undefined {
-  const { operation, before, key, node, arrival, shown } = reading
-  const isLone = heard.length === 0
-  const taken = before.filter((written) => written.operation.node === node)
-  // A write may show from when it came, and must from when it's acknowledged.
-  const own = taken.filter((written) => (written.operation.reply?.at ?? arrival.at + 1) <= arrival.at)
-  const [last] = own.slice(-1)
-  if (isUnknown(operation)) return last === undefined ? undefined : notUnknown(last)
-  if ((isLone ? taken : before).length === 0) return isUnwritten(key, isLone ? node : undefined)
-  if (shown === undefined) return shapeText
+  if ((hasPeerMessageBefore(run, read) ? earlierWrites : localWrites).length === 0) {
+    const message = `No write to ${formatValue(key)} had reached ${node}, so the read should return error 20.`
+    return { reason: 'unwritten-key-found', message }
+  }
+  if (versions === undefined) {
+    const message =
+      'Expected a "vv_read_ok" whose "values" is an array of {"value": …, "vc": {…}}, with no other fields.'
+    return { reason: 'malformed-versions', message }
+  }
   return (
-    wrongVersions(shown, before) ??
-    (mode === 'lww' ? wrongLast(shown, last, taken, heard) : wrongSiblings(shown, own)) ??
-    wrongConflict(reading, mode, shown)
+    findInvalidVersion(versions, earlierWrites) ??
+    (isLwwMode(run) ? findLwwProblem(run, read, latest) : findSiblingProblem(versions, acked)) ??
+    findWrongConflictFlag(read, versions.length)
   )
 }
 
-/** Versions that nobody wrote, or that stand there twice. */
-function wrongVersions(shown: VersionedValue[], before: VersionedWrite[]): string | undefined {
-  if (shown.length === 0) return emptyText
+/** Whether the node received a message from a peer between event `sinceId` and the read. */
+function hasPeerMessageBefore({ index }: Run, { node, received }: VersionedRead, sinceId = -1): boolean {
+  return index.serverMessages.some(
+    ({ event, deliveries }) =>
+      event.dest === node && deliveries.some(({ id }) => sinceId < id && id < received.id),
+  )
+}
+
+function findInvalidVersion(versions: VersionedValue[], writes: VersionedWrite[]): Problem | undefined {
+  if (versions.length === 0)
+    return { reason: 'empty-versions', message: 'A read must return at least one version, or error 20.' }
   const seen = new Set<VersionedWrite>()
-  for (const version of shown) {
-    const written = writeOf(version, before)
-    if (written === undefined) return notWritten(version, before)
-    if (seen.has(written)) return `${versionText(version)} stands there more than once.`
-    seen.add(written)
+  for (const version of versions) {
+    const write = writes.find((candidate) => isSameVersion(candidate, version))
+    if (write === undefined) return explainUnknownVersion(version, writes)
+    if (seen.has(write))
+      return {
+        reason: 'duplicate-version',
+        message: `${formatVersion(version)} appears more than once.`,
+        write,
+      }
+    seen.add(write)
   }
   return undefined
 }
 
-function wrongSiblings(shown: VersionedValue[], own: VersionedWrite[]): string | undefined {
-  const old = shown.find((version) => isDominated(version, shown))
-  if (old !== undefined) {
-    const newer = shown.find(({ vc }) => dominates(vc, old.vc) && !dominates(old.vc, vc)) as VersionedValue
-    return `${versionText(newer)} covers ${versionText(old)}, whose every entry is as large or smaller; so ${formatValue(old.value)} is settled and should be gone.`
+function explainUnknownVersion({ value, vc }: VersionedValue, writes: VersionedWrite[]): Problem {
+  const candidates = writes.filter((write) => canonicalJson(write.value) === canonicalJson(value))
+  const misnumbered = candidates.find(({ reportedVc }) => reportedVc && areVectorsEqual(reportedVc, vc))
+  const write = misnumbered ?? candidates.at(-1)
+  if (write === undefined)
+    return { reason: 'phantom-value', message: `No client wrote ${formatValue(value)} to this key.` }
+  return {
+    reason: misnumbered ? 'wrong-vector' : 'vector-changed',
+    message: `${formatValue(value)} should have the vector ${formatVector(write.vc)}, but the ${misnumbered ? 'write was assigned' : 'read returned'} ${formatVector(vc)}.`,
+    write,
   }
-  const lost = findMaximalVersions(own).find(({ vc }) => !shown.some((version) => dominates(version.vc, vc)))
-  return lost === undefined ? undefined : `${takenHere(lost)}, and nothing there covers that.`
 }
 
-function wrongLast(
-  shown: VersionedValue[],
-  last: VersionedWrite | undefined,
-  taken: VersionedWrite[],
-  heard: number[],
-): string | undefined {
-  if (shown.length > 1) return 'In lww mode a key has one value.'
-  const [version] = shown
-  if (last === undefined || version === undefined || writeOf(version, taken.slice(taken.indexOf(last))))
-    return undefined
-  // What another node has told since may be the later one.
-  if (heard.some((id) => id > last.arrival.id)) return undefined
-  return `${takenHere(last)}. That is its latest, and replaces what was there.`
+function findSiblingProblem(versions: VersionedValue[], acked: VersionedWrite[]): Problem | undefined {
+  for (const version of versions) {
+    const newer = findNewerVersion(version, versions)
+    if (newer === undefined) continue
+    const message = `${formatVersion(version)} should be gone, because ${formatVersion(newer)} dominates it: every entry of its vector is at least as high.`
+    return { reason: 'dominated-sibling', message }
+  }
+  const lost = findMaximalVersions(acked).find((write) => isLost(write, versions))
+  if (lost === undefined) return undefined
+  const message = `${lost.node} lost an acknowledged write. The read should include ${formatVersion(lost)} or a version that dominates it.`
+  return { reason: 'missing-sibling', message, write: lost }
 }
 
-function wrongConflict(
-  { operation }: Reading,
-  mode: ConflictMode,
-  shown: VersionedValue[],
-): string | undefined {
-  const conflict = operation.reply?.body.conflict
-  const expected = mode === 'vv' && shown.length > 1
-  if (conflict === expected) return undefined
-  return mode === 'lww'
-    ? 'In lww mode conflict is always false.'
-    : `With ${shown.length === 1 ? 'one value' : 'several values'} conflict should be ${expected}.`
-}
-
-const shapeText =
-  'It should be a "vv_read_ok" whose values are a list of {"value": …, "vc": {…}}, with these two fields and no others.'
-const emptyText = 'The list of values is never empty: a read shows a version, or is answered with error 20.'
-
-function takenHere({ operation: { node, reply, client }, value, vc, reportedVc }: VersionedWrite): string {
-  const isRight = reportedVc !== undefined && areVectorsEqual(reportedVc, vc)
-  const vector = isRight ? formatVector(vc) : `whose vector should be ${formatVector(vc)},`
-  return `${node} had acknowledged ${client}'s ${formatValue(value)}${isRight ? '' : ','} ${vector} at ${formatTime(reply?.at ?? 0)}`
-}
-
-function notUnknown(last: VersionedWrite): string {
-  return `${takenHere(last)}, so the key exists.`
-}
-
-function isUnwritten(key: string, node: string | undefined): string {
-  const where = node === undefined ? '' : ` at ${node}, which had heard of no other node yet`
-  return `Nobody had written ${keyText(key)}${where}. Such a key is answered with error 20.`
-}
-
-function notWritten(version: VersionedValue, before: VersionedWrite[]): string {
-  const meant = before.filter(({ value }) => JSON.stringify(value) === JSON.stringify(version.value))
-  // A wrong vector given out with the write is shown as it was given out.
-  const given = meant.find(
-    ({ reportedVc }) => reportedVc !== undefined && areVectorsEqual(reportedVc, version.vc),
+function findLwwProblem(
+  run: Run,
+  read: VersionedRead,
+  latest: VersionedWrite | undefined,
+): Problem | undefined {
+  const { versions = [], node } = read
+  if (versions.length > 1)
+    return { reason: 'siblings-in-lww-mode', message: 'In lww mode, a read must return a single value.' }
+  // A peer may have sent a newer version since the write.
+  if (latest === undefined || hasPeerMessageBefore(run, read, latest.received.id)) return undefined
+  if (
+    getLocalWrites(read).some((write) => write.received.id >= latest.received.id && returnsWrite(read, write))
   )
-  if (given !== undefined)
-    return `When ${given.operation.client} wrote it, ${formatValue(version.value)} should have got ${formatVector(given.vc)}, and got ${formatVector(version.vc)}.`
-  return meant.length === 0
-    ? `Nobody had written ${formatValue(version.value)} under this key.`
-    : `${formatValue(version.value)} was written as ${versionsText(meant)}, and not with another vector.`
+    return undefined
+  const message = `${node} should return its latest write, ${formatVersion(latest)}. In lww mode, a write replaces the stored value.`
+  return { reason: 'stale-read', message, write: latest }
+}
+
+function findWrongConflictFlag({ conflict }: VersionedRead, versionCount: number): Problem | undefined {
+  const expected = versionCount > 1
+  if (conflict === expected) return undefined
+  const message = `The read returned ${pluralize(versionCount, 'value')}, so "conflict" should be ${expected}.`
+  return { reason: 'wrong-conflict-flag', message }
 }

@@ -1,58 +1,38 @@
-import {
-  findVersionedWrites,
-  formatTime,
-  getConflictMode,
-  getReplicaHistory,
-  type Mistake,
-  type ReplicaHistory,
-  type Run,
-  type VersionedWrite,
-} from '#checks'
-import { type EventOf, isClient, valueKey } from '#trace'
-import { versionText } from '../checks/version-words.ts'
+import { findTriggeringSender, formatTime, getStoreHistory, type Mistake, type Run } from '#checks'
+import { isClient } from '#trace'
+import { formatVersion, getWrites, isLwwMode } from '../checks/writes.ts'
 
 export const arrivalOrderWins: Mistake = {
   slug: 'arrival-order-wins',
-  title: 'Whatever comes last wins',
+  title: 'Last arrival wins',
   cause:
-    'In lww mode a node lets a version that arrives replace one that was written later. Often it looks at no clock, or at its own, and not at that of the node that took the write.',
-  fix: 'Keep with every version the clock and the node that took the write, send both along, and keep the later of the two.',
-  /** In lww mode messages of other nodes made nodes put one version in the place of another, and elsewhere the other way round. */
+    "In lww mode, an incoming version replaces a newer one. Usually the node ignores timestamps, or uses its own clock instead of the original node's.",
+  fix: 'Store the original timestamp and node ID with each version, send both, and keep the later version.',
+  /** Gossip replaced version A with B, and also B with A. */
   evidence(run) {
-    if (getConflictMode(run) === 'vv') return undefined
-    const replaced = replacementsIn(run)
-    for (const back of replaced) {
-      if (back.now.clock >= back.gone.clock) continue
-      const forth = replaced.find(
-        ({ gone, now }) => gone.label === back.now.label && now.label === back.gone.label,
-      )
-      if (forth === undefined) continue
-      const { event, src, gone, now } = back
-      return `At ${formatTime(event.at)} a message from ${src} made ${event.node} show ${versionText(now)} in the place of ${versionText(gone)}; at ${formatTime(forth.event.at)} one from ${forth.src} made ${forth.event.node} do the reverse. Whichever of the two is the later, one of these was a step back.`
+    if (!isLwwMode(run)) return undefined
+    const replacements = findGossipReplacements(run)
+    for (const { event, sender, removed, added } of replacements) {
+      if (added.clock >= removed.clock) continue
+      const reverse = replacements.find((other) => other.removed === added && other.added === removed)
+      if (reverse === undefined) continue
+      return `At ${formatTime(event.at)}, a message from ${sender} made ${event.node} replace ${formatVersion(removed)} with ${formatVersion(added)}. At ${formatTime(reverse.event.at)}, a message from ${reverse.sender} made ${reverse.event.node} do the reverse.`
     }
     return undefined
   },
 }
 
-type Replacement = { event: EventOf<'forget'>; src: string; gone: VersionedWrite; now: VersionedWrite }
-
-function replacementsIn(run: Run): Replacement[] {
-  const writes = new Map(findVersionedWrites(run).map((written) => [written.label, written]))
-  const knowing = getReplicaHistory(run)
-  return run.trace.events.flatMap((event): Replacement[] => {
+function findGossipReplacements(run: Run) {
+  const writes = new Map(getWrites(run).map((write) => [write.entryId, write]))
+  return run.trace.events.flatMap((event) => {
     if (event.kind !== 'forget') return []
-    const cause = run.trace.events[event.cause ?? -1]
-    const gone = writes.get(event.value as string)
-    if (gone === undefined || cause?.kind !== 'deliver' || isClient(cause.src)) return []
-    return knowing
-      .keysAt(event.node, event)
-      .flatMap((key) => writes.get(JSON.parse(key)) ?? [])
-      .filter(({ key, label }) => key === gone.key && cameWith(knowing, event, label))
-      .map((now) => ({ event, src: cause.src, gone, now }))
+    const sender = findTriggeringSender(run, event)
+    const removed = writes.get(String(event.value))
+    if (removed === undefined || sender === undefined || isClient(sender)) return []
+    return getStoreHistory(run)
+      .entriesAt(event.node, removed.key, event.id + 1)
+      .filter(({ from }) => from.cause === event.cause)
+      .flatMap(({ entryId }) => writes.get(entryId) ?? [])
+      .map((added) => ({ event, sender, removed, added }))
   })
-}
-
-/** Whether the node came to show a version in the very step in which it stopped showing another. */
-function cameWith(knowing: ReplicaHistory, { node, cause }: EventOf<'forget'>, text: string): boolean {
-  return knowing.spans(node, valueKey(text)).some(({ from }) => from.cause === cause)
 }

@@ -1,39 +1,33 @@
-import { dominates, formatTime, getConflictMode, type Mistake, sumVector, type VersionedValue } from '#checks'
-import { versionText } from '../checks/version-words.ts'
-import { type Birth, birthsIn } from '../checks/writes-read-back.ts'
+import { dominates, type Mistake, sumVector } from '#checks'
+import { findReadsAfterWrites } from '../checks/reads.ts'
+import { formatVersion, formatWrite, isLost, isLwwMode } from '../checks/writes.ts'
 
 export const comparesBySum: Mistake = {
   slug: 'compares-by-sum',
-  title: 'Vectors are compared by their sums',
+  title: 'Vectors compared by their sums',
   cause:
-    'The version whose entries add up to more is taken for the newer one. But {c1:3} does not cover {c2:1}: who wrote it had never seen that one.',
-  fix: 'One vector covers another if for each entry of the other its own is as large or larger, a missing one being 0. If neither covers the other, keep both.',
+    "The vector with the higher sum is treated as newer. But {c1:3} doesn't dominate {c2:1}: c1 never saw c2's write.",
+  fix: 'Compare entry by entry, treating a missing entry as 0. A vector dominates another if every entry is at least as high. If neither dominates, keep both.',
   supersedes: ['overwrites-siblings', 'drops-concurrent-on-exchange'],
-  /**
-   * Writes that their own node did not show when it was read next, each beside a version whose entries add up to more but
-   * which does not cover it; and another write was kept that covers as little, and adds up to as much or more.
-   */
+  /** Every lost write lost to a higher sum, while some concurrent write with an equal or higher sum survived. */
   evidence(run) {
-    if (getConflictMode(run) === 'lww') return undefined
-    const births = birthsIn(run)
-    const dropped = births.filter(({ written, shown }) => !shown.some(({ vc }) => dominates(vc, written.vc)))
-    const kept = births.some(
-      (birth) =>
-        !dropped.includes(birth) &&
-        birth.before.some(
-          ({ vc }) => !dominates(birth.written.vc, vc) && sumVector(vc) <= sumVector(birth.written.vc),
-        ),
+    if (isLwwMode(run)) return undefined
+    const pairs = findReadsAfterWrites(run)
+    const hasSurvivor = pairs.some(
+      ({ write, versions, previousWrites }) =>
+        !isLost(write, versions) &&
+        previousWrites.some(({ vc }) => !dominates(write.vc, vc) && sumVector(vc) <= sumVector(write.vc)),
     )
-    const [first] = dropped
-    const larger = first && largerIn(first)
-    if (first === undefined || larger === undefined || !kept) return undefined
-    if (!dropped.every((birth) => largerIn(birth) !== undefined)) return undefined
-    const { written, reading } = first
-    const { node, client } = written.operation
-    return `At ${formatTime(written.arrival.at)} ${node} took ${client}'s ${versionText(written)}. Read at ${formatTime(reading.arrival.at)}, it showed ${versionText(larger)} and not that: its entries add up to ${sumVector(larger.vc)} and not to ${sumVector(written.vc)}, but it does not cover it.`
+    const losses = pairs
+      .filter(({ write, versions }) => isLost(write, versions))
+      .map(({ write, versions }) => ({
+        write,
+        winner: versions.find(({ vc }) => sumVector(vc) > sumVector(write.vc)),
+      }))
+    const [first] = losses
+    if (first?.winner === undefined || !hasSurvivor || losses.some(({ winner }) => winner === undefined))
+      return undefined
+    const { write, winner } = first
+    return `${formatWrite(write)} The next read returned ${formatVersion(winner)} instead, which has a higher sum (${sumVector(winner.vc)} > ${sumVector(write.vc)}) but doesn't dominate it.`
   },
-}
-
-function largerIn({ written, shown }: Birth): VersionedValue | undefined {
-  return shown.find(({ vc }) => sumVector(vc) > sumVector(written.vc))
 }

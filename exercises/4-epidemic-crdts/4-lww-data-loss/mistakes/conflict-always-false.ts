@@ -1,18 +1,17 @@
-import { getConflictMode, type Mistake } from '#checks'
-import { readingsOf, readingText } from '../checks/version-reads.ts'
+import type { Mistake } from '#checks'
+import { formatRead, getReads } from '../checks/reads.ts'
+import { isLwwMode } from '../checks/writes.ts'
 
 export const conflictAlwaysFalse: Mistake = {
   slug: 'conflict-always-false',
-  title: 'A conflict is never told',
-  cause: 'conflict is false whatever there is.',
-  fix: 'In vv mode answer conflict: values.length > 1.',
-  /** In vv mode several versions were shown, more than once, and never a conflict. */
+  title: 'Conflicts are never reported',
+  cause: '"conflict" is false even when the key has siblings.',
+  fix: 'In vv mode, reply with conflict: values.length > 1.',
   evidence(run) {
-    const several = readingsOf(run).filter(({ shown = [] }) => shown.length > 1)
-    const [first] = several
-    const isNever = several.every(({ operation }) => operation.reply?.body.conflict === false)
-    if (getConflictMode(run) === 'lww' || first === undefined || several.length < 2 || !isNever)
-      return undefined
-    return `${readingText(first)}. Of ${several.length} answers with several values none said that there is a conflict.`
+    const reads = getReads(run).filter(({ versions = [] }) => versions.length > 1)
+    const [first] = reads
+    if (isLwwMode(run) || first === undefined || reads.length < 2) return undefined
+    if (reads.some(({ conflict }) => conflict !== false)) return undefined
+    return `${formatRead(first)} None of the ${reads.length} replies with siblings reported a conflict.`
   },
 }

@@ -1,41 +1,33 @@
-import {
-  formatTime,
-  formatValue,
-  formatVector,
-  getVectorEntry,
-  type Mistake,
-  type VersionedWrite,
-} from '#checks'
-import { consequencesOfWrongVectors, vectorsIn } from '../checks/wrong-vectors.ts'
+import { formatList, getVectorEntry, type Mistake } from '#checks'
+import { consequencesOfWrongVectors, getVvModeWrites } from '../checks/vectors.ts'
+import { formatWrite, type VersionedWrite } from '../checks/writes.ts'
 
 export const contextDropped: Mistake = {
   slug: 'context-dropped',
-  title: 'The context is not in the vector',
+  title: 'Vector omits the context',
   cause:
-    "The new vector holds its own client's entry alone. What the client had read is forgotten, so the write covers none of it, and a conflict can never be settled.",
-  fix: "Copy the context and raise the client's entry in the copy: { ...context, [src]: number }.",
+    "The new vector contains only the writing client's entry. It doesn't dominate the versions that the client read, so conflicts can never be resolved.",
+  fix: "Copy the context and update the client's entry: { ...context, [src]: counter }.",
   supersedes: consequencesOfWrongVectors,
-  /** What other clients' entries a context named is missing from every vector. */
   evidence(run) {
-    const built = vectorsIn(run).filter(
-      (written) => othersIn(written).length > 0 && written.reportedVc !== undefined,
+    const writes = getVvModeWrites(run).filter(
+      (write) => findOtherClients(write).length > 0 && write.reportedVc !== undefined,
     )
-    const [first] = built
-    if (first?.reportedVc === undefined || !built.every(lacksOthers)) return undefined
-    const { operation, arrival, value, context, reportedVc } = first
-    return `At ${formatTime(arrival.at)} ${operation.client} wrote ${formatValue(value)} at ${operation.node} with the context ${formatVector(context)}, and was answered ${formatVector(reportedVc)}. What the context says of ${othersIn(first).join(' and ')} is not in it; nor was it in any other answer to a write with such a context.`
+    const [first] = writes
+    if (first?.reportedVc === undefined || !writes.every(omitsContext)) return undefined
+    return `${formatWrite(first)} The vector omits the context for ${formatList(findOtherClients(first))}. No other write kept its context either.`
   },
 }
 
-function lacksOthers(written: VersionedWrite): boolean {
-  const { context, reportedVc = {} } = written
-  return othersIn(written).every(
+function omitsContext(write: VersionedWrite): boolean {
+  const { context, reportedVc = {} } = write
+  return findOtherClients(write).every(
     (client) => getVectorEntry(reportedVc, client) < getVectorEntry(context, client),
   )
 }
 
-/** The clients that a write builds on, but for its own. */
-function othersIn({ context, operation }: VersionedWrite): string[] {
+/** The clients in the write's context, apart from the writer. */
+function findOtherClients({ context, operation }: VersionedWrite): string[] {
   return Object.keys(context).filter(
     (client) => client !== operation.client && getVectorEntry(context, client) > 0,
   )

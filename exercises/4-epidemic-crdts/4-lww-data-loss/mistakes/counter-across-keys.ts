@@ -1,45 +1,39 @@
-import {
-  formatTime,
-  formatValue,
-  formatVector,
-  getVectorEntry,
-  type Mistake,
-  type VersionedWrite,
-} from '#checks'
-import { keyText } from '../checks/version-words.ts'
-import { consequencesOfWrongVectors, vectorsIn } from '../checks/wrong-vectors.ts'
+import { formatValue, getVectorEntry, type Mistake } from '#checks'
+import { consequencesOfWrongVectors, getVvModeWrites } from '../checks/vectors.ts'
+import { formatWrite, type VersionedWrite } from '../checks/writes.ts'
 
 export const counterAcrossKeys: Mistake = {
   slug: 'counter-across-keys',
-  title: 'One counter serves all keys',
-  cause: "A client's writes are numbered through all keys, so the first one of a key is not its first.",
-  fix: 'Keep the largest number for each key and client: a Map of vectors, by key.',
+  title: 'One counter shared by all keys',
+  cause: "Each client has a single counter, so its first write to a new key doesn't start at 1.",
+  fix: 'Keep a counter per key and client, for example in a Map from key to vector.',
   supersedes: consequencesOfWrongVectors,
-  /** Each first write of a key got the number after that of its client's last write, of another key. */
+  /** Every first write to a key continues the count from the client's previous write to another key. */
   evidence(run) {
-    const last = new Map<string, VersionedWrite>()
-    const firsts = vectorsIn(run).flatMap((written) => {
-      const { client } = written.operation
-      const before = last.get(client)
-      last.set(client, written)
+    const lastByClient = new Map<string, VersionedWrite>()
+    const firstWrites = getVvModeWrites(run).flatMap((write) => {
+      const { client } = write.operation
+      const previous = lastByClient.get(client)
+      lastByClient.set(client, write)
       const isFirst =
-        getVectorEntry(written.vc, client) === 1 && before !== undefined && before.key !== written.key
-      return isFirst ? [{ written, before }] : []
+        getVectorEntry(write.vc, client) === 1 && previous !== undefined && previous.key !== write.key
+      return isFirst ? [{ written: write, before: previous }] : []
     })
-    const goOn = firsts.every(({ written, before }) => entryIn(written) === entryIn(before) + 1)
-    const [first] = firsts
-    if (first === undefined || firsts.length < enough || !goOn) return undefined
-    const { before, written } = first
-    const { operation, arrival, key, value, reportedVc = {} } = written
-    const { client, node } = operation
-    return `At ${formatTime(arrival.at)} ${client} wrote ${keyText(key)} = ${formatValue(value)} at ${node}, its first write of this key, and was answered ${formatVector(reportedVc)}. Its last write had been of ${keyText(before.key)}, and had got ${client}:${entryIn(before)}.`
+    const continuesCount = firstWrites.every(
+      ({ written: write, before: previous }) =>
+        getReportedCounter(write) === getReportedCounter(previous) + 1,
+    )
+    const [first] = firstWrites
+    if (first === undefined || firstWrites.length < minOccurrences || !continuesCount) return undefined
+    const { before: previous, written: write } = first
+    const { client } = write.operation
+    return `${formatWrite(write)} That was its first write to this key. Its previous write, to ${formatValue(previous.key)}, got ${client}:${getReportedCounter(previous)}.`
   },
 }
 
-/** So often, at least; once it may be chance. */
-const enough = 2
+/** A single occurrence could be a coincidence. */
+const minOccurrences = 2
 
-/** The number that a client's write was given. */
-function entryIn({ reportedVc = {}, operation }: VersionedWrite): number {
+function getReportedCounter({ reportedVc = {}, operation }: VersionedWrite): number {
   return getVectorEntry(reportedVc, operation.client)
 }

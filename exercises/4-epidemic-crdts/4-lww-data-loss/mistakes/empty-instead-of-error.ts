@@ -1,17 +1,16 @@
-import type { Mistake } from '#checks'
-import { readingsOf, readingText } from '../checks/version-reads.ts'
+import { isKeyNotFound, type Mistake } from '#checks'
+import { formatRead, getReads } from '../checks/reads.ts'
 
 export const emptyInsteadOfError: Mistake = {
   slug: 'empty-instead-of-error',
-  title: 'A key that nobody wrote is answered as if it were empty',
-  cause: 'A read of an unknown key answers no values, and not an error.',
-  fix: "if (!store.has(key)) throw node.error(20, 'there is no such key')",
-  /** A key that nobody had written was answered with an empty list. */
+  title: 'Empty result for a missing key',
+  cause: 'Reading an unknown key returns an empty array instead of an error.',
+  fix: "if (!store.has(key)) throw node.error(20, 'key does not exist')",
   evidence(run) {
-    const reading = readingsOf(run).find(
-      ({ before, operation, shown }) =>
-        before.length === 0 && operation.reply?.body.type === 'vv_read_ok' && shown?.length === 0,
+    const read = getReads(run).find(
+      ({ earlierWrites, operation, versions }) =>
+        earlierWrites.length === 0 && versions?.length === 0 && !isKeyNotFound(operation),
     )
-    return reading && `${readingText(reading)}. Nobody had written that key.`
+    return read && `${formatRead(read)} That key was never written.`
   },
 }

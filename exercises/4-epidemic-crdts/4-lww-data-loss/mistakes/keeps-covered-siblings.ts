@@ -1,20 +1,20 @@
-import { dominates, type Mistake } from '#checks'
-import { readingsOf, readingText } from '../checks/version-reads.ts'
-import { versionText } from '../checks/version-words.ts'
+import type { Mistake } from '#checks'
+import { formatRead, getReads } from '../checks/reads.ts'
+import { findNewerVersion, formatVersion } from '../checks/writes.ts'
 
 export const keepsCoveredSiblings: Mistake = {
   slug: 'keeps-covered-siblings',
-  title: 'Versions stay that another one covers',
+  title: 'Dominated versions are kept',
   cause:
-    'When a version comes, from a client or from another node, those that it covers are not removed, or it is kept though one that is there covers it.',
-  fix: 'After every write and every exchange keep the maximal versions: those that no other one covers.',
-  /** A read shows a version beside one that covers it. */
+    "An incoming version doesn't remove the versions it dominates, or is added even though a stored version dominates it.",
+  fix: 'After every write and merge, keep only the versions that no other version dominates.',
   evidence(run) {
-    for (const reading of readingsOf(run)) {
-      for (const old of reading.shown ?? []) {
-        const newer = reading.shown?.find(({ vc }) => dominates(vc, old.vc) && !dominates(old.vc, vc))
+    for (const read of getReads(run)) {
+      const { versions = [] } = read
+      for (const version of versions) {
+        const newer = findNewerVersion(version, versions)
         if (newer !== undefined)
-          return `${readingText(reading)}. ${versionText(newer)} covers ${versionText(old)}, and both are there.`
+          return `${formatRead(read)} But ${formatVersion(newer)} dominates ${formatVersion(version)}.`
       }
     }
     return undefined

@@ -1,40 +1,35 @@
-import { dominates, findMaximalVersions, getConflictMode, type Mistake, type VersionedWrite } from '#checks'
-import { canonicalJson } from '#trace'
-import { type Reading, readingsOf, readingText, writeOf } from '../checks/version-reads.ts'
-import { versionText } from '../checks/version-words.ts'
+import { findMaximalVersions, type Mistake } from '#checks'
+import {
+  formatRead,
+  getLocalWrites,
+  getReads,
+  isAckedBefore,
+  returnsWrite,
+  type VersionedRead,
+} from '../checks/reads.ts'
+import { formatVersion, isLost, isLwwMode, type VersionedWrite } from '../checks/writes.ts'
 
 export const mergesEqualValues: Mistake = {
   slug: 'merges-equal-values',
-  title: 'Equal values are taken for one write',
-  cause:
-    'Versions are told apart by their values. Two clients wrote the same, and one of the writes is gone.',
-  fix: 'Tell versions apart by their vectors: equal vectors are the same write, equal values are not.',
-  /** Of two writes of equal values, neither covered, a node shows one. What it lacks of its own is always such a twin. */
+  title: 'Versions deduplicated by value',
+  cause: 'Versions are identified by value, so when two clients write the same value, one write is lost.',
+  fix: 'Identify versions by vector. Equal vectors mean the same write; equal values do not.',
+  /** The store does keep siblings, and every lost write has the same value as one that survived. */
   evidence(run) {
-    if (getConflictMode(run) === 'lww') return undefined
-    const readings = readingsOf(run)
-    const lacking = readings.flatMap((reading) => missingIn(reading).map((written) => ({ reading, written })))
-    const [first] = lacking
-    const keepsOthers = readings.some(({ shown = [] }) => shown.length > 1)
-    const areTwins = lacking.every(({ reading, written }) =>
-      (reading.shown ?? []).some(
-        (version) =>
-          // A write with a wrong vector is no other write.
-          writeOf(version, reading.before) !== undefined &&
-          canonicalJson(version.value) === canonicalJson(written.value),
-      ),
+    const reads = getReads(run)
+    if (isLwwMode(run) || !reads.some(({ versions = [] }) => versions.length > 1)) return undefined
+    const losses = reads.flatMap((read) => findLostLocalWrites(read).map((write) => ({ read, write })))
+    const allHaveEqualValue = losses.every(({ read, write }) =>
+      read.earlierWrites.some((other) => other.entryId === write.entryId && returnsWrite(read, other)),
     )
-    if (first === undefined || !keepsOthers || !areTwins) return undefined
-    const { reading, written } = first
-    return `${readingText(reading)}. ${reading.node} had taken ${versionText(written)} too: the same value, and a write of its own.`
+    const [first] = losses
+    if (first === undefined || !allHaveEqualValue) return undefined
+    return `${formatRead(first.read)} The node had also acknowledged ${formatVersion(first.write)}, a separate write of the same value.`
   },
 }
 
-/** What a node had acknowledged and neither shows nor has covered. */
-function missingIn({ before, node, shown = [], arrival }: Reading): VersionedWrite[] {
-  return findMaximalVersions(before.filter(({ operation }) => operation.node === node)).filter(
-    ({ operation, vc }) =>
-      (operation.reply?.at ?? arrival.at + 1) <= arrival.at &&
-      !shown.some((version) => dominates(version.vc, vc)),
+function findLostLocalWrites(read: VersionedRead): VersionedWrite[] {
+  return findMaximalVersions(getLocalWrites(read)).filter(
+    (write) => isAckedBefore(write, read) && isLost(write, read.versions ?? []),
   )
 }

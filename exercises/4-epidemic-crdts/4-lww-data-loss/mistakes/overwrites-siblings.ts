@@ -1,33 +1,24 @@
-import { dominates, formatTime, getConflictMode, type Mistake } from '#checks'
-import { writeOf } from '../checks/version-reads.ts'
-import { versionText } from '../checks/version-words.ts'
-import { birthsIn } from '../checks/writes-read-back.ts'
+import { dominates, type Mistake } from '#checks'
+import { findReadsAfterWrites, returnsWrite } from '../checks/reads.ts'
+import { formatVersion, formatWrite, isLwwMode } from '../checks/writes.ts'
 
 export const overwritesSiblings: Mistake = {
   slug: 'overwrites-siblings',
-  title: 'A write removes siblings that its client had not read',
-  cause: 'In vv mode a write replaces whatever the node holds, its context notwithstanding.',
-  fix: 'Put the new version beside the old ones, and remove those alone whose vectors it covers.',
-  /**
-   * A client's write made its node drop what that client had not read. It did so each time: after a write its node shows
-   * that write alone, whatever it had taken before.
-   */
+  title: 'Write overwrites concurrent siblings',
+  cause: 'In vv mode, a write replaces all stored versions, regardless of its context.',
+  fix: 'Add the new version to the stored ones, and remove only the versions it dominates.',
   evidence(run) {
-    if (getConflictMode(run) === 'lww') return undefined
-    const births = birthsIn(run).flatMap(({ written, before, reading, shown }) => {
-      const unread = before.find(({ vc }) => !dominates(written.vc, vc))
-      return unread === undefined ? [] : [{ written, unread, reading, shown }]
+    if (isLwwMode(run)) return undefined
+    const conflicts = findReadsAfterWrites(run).flatMap(({ write, previousWrites, read }) => {
+      const sibling = previousWrites.find(({ vc }) => !dominates(write.vc, vc))
+      return sibling === undefined ? [] : [{ write, sibling, read }]
     })
-    const [first] = births
-    const isAlone = births.every(
-      ({ written, shown }) => shown.length === 1 && shown.every((one) => writeOf(one, [written])),
+    const alwaysOverwrites = conflicts.every(
+      ({ write, read }) => read.versions?.length === 1 && returnsWrite(read, write),
     )
-    if (first === undefined || births.length < enough || !isAlone) return undefined
-    const { written, unread, reading } = first
-    const { client, node } = written.operation
-    return `At ${formatTime(written.arrival.at)} ${client} wrote ${versionText(written)} at ${node}. Read at ${formatTime(reading.arrival.at)}, ${node} showed that alone: ${versionText(unread)} was gone, which ${client} had not read. It was so after every such write.`
+    const [first] = conflicts
+    // A single overwrite could have another cause.
+    if (first === undefined || conflicts.length < 2 || !alwaysOverwrites) return undefined
+    return `${formatWrite(first.write)} The next read returned only that version, without the concurrent ${formatVersion(first.sibling)}. This happened after every concurrent write.`
   },
 }
-
-/** So often, at least; once may have another cause. */
-const enough = 2

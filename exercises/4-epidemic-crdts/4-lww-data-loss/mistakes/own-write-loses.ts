@@ -1,22 +1,20 @@
-import { formatTime, getConflictMode, type Mistake } from '#checks'
-import { unshownWrites } from '../checks/shown-writes.ts'
-import { versionText } from '../checks/version-words.ts'
+import { formatTime, type Mistake } from '#checks'
+import { findInvisibleWrites } from '../checks/visibility.ts'
+import { formatVersion, isLwwMode } from '../checks/writes.ts'
 
 export const ownWriteLoses: Mistake = {
   slug: 'own-write-loses',
-  title: 'A write loses at its own node, because of the clock',
+  title: 'Local write loses to a faster clock',
   cause:
-    'In lww mode a client’s write is compared by its clock with what the node holds, like what other nodes send. Where the node’s clock is behind, the write is gone before the client has its answer.',
-  fix: 'In lww mode let a write replace what its node holds, whatever the clocks say, and compare clocks only when another node’s versions are merged. Its vector is made and remembered as before.',
-  /** In lww mode a node goes on showing a version of a later clock when a client writes, and no other. */
+    "In lww mode, a client's write goes through the same timestamp comparison as gossip. If the node's clock is behind, the write is lost before it is even acknowledged.",
+  fix: "In lww mode, let a client's write always replace the stored version, and compare timestamps only when merging. Assign its vector as before.",
   evidence(run) {
-    if (getConflictMode(run) === 'vv') return undefined
-    const lost = unshownWrites(run).map(({ written, held }) => ({ written, kept: held[0] }))
-    const [first] = lost
-    if (first?.kept === undefined || !lost.every(({ written, kept }) => kept && kept.clock > written.clock))
+    if (!isLwwMode(run)) return undefined
+    const losses = findInvisibleWrites(run).map(({ write, stored }) => ({ write, kept: stored[0] }))
+    const [first] = losses
+    if (first?.kept === undefined || !losses.every(({ write, kept }) => kept && kept.clock > write.clock))
       return undefined
-    const { written, kept } = first
-    const { client, node } = written.operation
-    return `${client} wrote ${versionText(written)} at ${node}, whose clock stood at ${formatTime(written.clock)} then, and was told that it worked. ${node} never showed it but went on showing ${versionText(kept)}, which ${kept.operation.node} had taken when its own clock stood at ${formatTime(kept.clock)}.`
+    const { write, kept } = first
+    return `${write.node} acknowledged ${formatVersion(write)} at ${formatTime(write.clock)} on its own clock, but kept ${formatVersion(kept)}, written at ${formatTime(kept.clock)} on ${kept.node}'s clock.`
   },
 }

@@ -1,27 +1,24 @@
 import { formatTime, getVectorEntry, type Mistake } from '#checks'
-import { readingsOf, readingText } from '../checks/version-reads.ts'
-import { consequencesOfWrongVectors } from '../checks/wrong-vectors.ts'
+import { formatRead, getReads } from '../checks/reads.ts'
+import { consequencesOfWrongVectors } from '../checks/vectors.ts'
 
 export const replaysTheRequest: Mistake = {
   slug: 'replays-the-request',
-  title: 'Nodes send each other the request, and not the version',
+  title: 'Request forwarded instead of the version',
   cause:
-    "A node passes the client's vv_write on to the others. To them it comes from a node, so each makes a vector of its own for it, and one write becomes several versions.",
-  fix: 'Make the vector once, at the node that the client asked. Send the others the finished version, vector and all, in a message of your own type.',
+    "The node forwards the client's vv_write. Each peer treats the sender as a client and assigns a new vector, so one write becomes several versions.",
+  fix: 'Assign the vector once, on the node that receives the request. Send peers the complete version in a message type of your own.',
   supersedes: [...consequencesOfWrongVectors, 'keyed-by-node', 'reused-dot', 'arrival-order-wins'],
-  /** Nodes hand on the client's request, and who gets it numbers it as a write of the node that sent it. */
   evidence(run) {
-    const handed = run.index.serverMessages.find(
+    const forwarded = run.index.serverMessages.find(
       ({ event, deliveries }) => event.body.type === 'vv_write' && deliveries.length > 0,
     )
-    if (handed === undefined) return undefined
-    const { src, dest, at } = handed.event
-    const reading = readingsOf(run).find(
-      ({ node, shown = [] }) => node === dest && shown.some(({ vc }) => getVectorEntry(vc, src) > 0),
+    if (forwarded === undefined) return undefined
+    const { src, dest, at } = forwarded.event
+    const read = getReads(run).find(
+      ({ node, versions = [] }) => node === dest && versions.some(({ vc }) => getVectorEntry(vc, src) > 0),
     )
-    return (
-      reading &&
-      `At ${formatTime(at)} ${src} sent ${dest} a "vv_write" of its own. ${readingText(reading)}: there ${src} counts, as if it were a client.`
-    )
+    if (read === undefined) return undefined
+    return `At ${formatTime(at)}, ${src} sent a "vv_write" to ${dest}. ${formatRead(read)} The vector counts ${src} as a client.`
   },
 }

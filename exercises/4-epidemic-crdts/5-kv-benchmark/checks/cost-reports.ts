@@ -1,141 +1,161 @@
-import { type Finding, formatNumber, formatTime, formatValue, holds, pluralize, type Run } from '#checks'
 import {
-  findStoreWrites,
+  type Finding,
+  failRequest,
+  formatNumber,
+  formatTime,
+  formatValue,
+  getStoreHistory,
+  holds,
+  memoizePerRun,
+  pluralize,
+  type Run,
+  type Violation,
+} from '#checks'
+import {
+  type Body,
+  type EventOf,
   isForward,
   isToOtherNode,
-  type Json,
   type Operation,
-  type StoreRequestTypes,
+  type SentMessage,
   type TracePoint,
 } from '#trace'
-import { Holdings } from './holdings.ts'
+import { reportType } from '../bounds.ts'
+import { getWrites } from './writes.ts'
 
-/** A node's report of what its store cost, as it was answered, and what the trace counted on that node by then. */
+const counterDescriptions = {
+  total_writes: 'client writes it received',
+  total_gossip_msgs: 'messages it sent to other nodes, excluding replies',
+  keys_stored: 'keys it stores',
+}
+
+type Counter = keyof typeof counterDescriptions
+
+/** A node's reply to `bench_report`, with the true counts from the trace. */
 export type CostReport = {
   operation: Operation
   node: string
-  /** When it was asked, and when it was answered. */
-  asked: TracePoint
-  answered: TracePoint
-  said: { [field: string]: Json | undefined }
-  /** What was counted when it was asked, and when it was answered: the same, where it was answered at once. */
-  counted: { least: Counts; most: Counts }
+  received: TracePoint
+  replied: TracePoint
+  reported: Body
+  /** The counts when the request arrived and when the reply was sent. Any count in between is valid. */
+  min: Record<Counter, number>
+  max: Record<Counter, number>
 }
 
-export type Counts = { total_writes: number; total_gossip_msgs: number; keys_stored: number }
+/** Counts something on a node, up to the given event. */
+type RunningCount = (node: string, eventId: number) => number
 
-const counters = ['total_writes', 'total_gossip_msgs', 'keys_stored'] as const
+/** Rounding allowances for `msgs_per_write`. The larger one applies. */
+const relativeTolerance = 0.01
+const absoluteTolerance = 0.01
 
-/** How far the ratio may be off: this share of it, or so much where that is more. */
-const roundingShare = 0.01
-const roundingError = 0.01
-
-/** Every answered report of a run, in the order they were asked for. */
-export function costReports(run: Run, request: string, requests: StoreRequestTypes): CostReport[] {
-  const holdings = new Holdings(run)
-  const counting = new Counting(run, requests)
+export const getReports = memoizePerRun((run) => {
+  const history = getStoreHistory(run)
+  const countGossip = createSendCounter(run, isForward)
   return run.index.operations.flatMap((operation): CostReport[] => {
-    const { request: body, sent, reply, node } = operation
-    const [asked] = sent.deliveries
-    const answered = sent.reply?.event
-    if (body.type !== request || reply?.body.type !== `${request}_ok`) return []
-    if (asked === undefined || answered === undefined) return []
-    const counted = {
-      least: {
-        total_writes: counting.acknowledged(node, asked.id),
-        total_gossip_msgs: counting.sent(node, asked.id),
-        keys_stored: holdings.countAt(node, asked.id),
-      },
-      most: {
-        total_writes: counting.taken(node, answered.id),
-        total_gossip_msgs: counting.sent(node, answered.id),
-        keys_stored: holdings.countAt(node, answered.id),
-      },
-    }
-    return [{ operation, node, asked, answered, said: reply.body, counted }]
+    const { request, sent, reply, node } = operation
+    const [received] = sent.deliveries
+    const replied = sent.reply?.event
+    if (request.type !== reportType || reply?.body.type !== `${reportType}_ok`) return []
+    if (received === undefined || replied === undefined) return []
+    const writes = getWrites(run).filter((write) => write.node === node)
+    const countAt = ({ id }: TracePoint, stage: 'received' | 'acknowledged') => ({
+      total_writes: writes.filter((write) => write[stage] !== undefined && write[stage].id < id).length,
+      total_gossip_msgs: countGossip(node, id),
+      keys_stored: history.observedKeys.filter((key) => history.entryAt(node, key, id)).length,
+    })
+    const min = countAt(received, 'acknowledged')
+    const max = countAt(replied, 'received')
+    return [{ operation, node, received, replied, reported: reply.body, min, max }]
   })
-}
+})
 
-/** Every report tells what the trace counted: the counters exactly, the ratio but for rounding. */
-export function reportsAgree(run: Run, request: string, requests: StoreRequestTypes): Finding {
-  for (const { node, asked, said, counted } of costReports(run, request, requests)) {
-    for (const field of counters) {
-      const { [field]: least } = counted.least
-      const { [field]: most } = counted.most
-      const told = said[field]
-      if (Number.isInteger(told) && Number(told) >= least && Number(told) <= most) continue
-      return differs(
-        node,
-        asked.at,
-        request,
-        field,
-        `${pluralize(least, nouns[field])} ${meaning[field]}`,
-        told,
-      )
+/** Reported counters must match the trace exactly, and `msgs_per_write` must match up to rounding. */
+export function checkCostReports(run: Run): Finding {
+  for (const report of getReports(run)) {
+    const { reported, min, max } = report
+    for (const field of Object.keys(counterDescriptions) as Counter[]) {
+      const actual = reported[field]
+      if (Number.isInteger(actual) && Number(actual) >= min[field] && Number(actual) <= max[field]) continue
+      return failField(report, field, min[field], `the number of ${counterDescriptions[field]}`)
     }
-    const [writes, messages] = [Number(said.total_writes), Number(said.total_gossip_msgs)]
+    const writes = Number(reported.total_writes)
+    const messages = Number(reported.total_gossip_msgs)
     const ratio = writes === 0 ? 0 : messages / writes
-    const told = said.msgs_per_write
-    const tolerance = writes === 0 ? 0 : Math.max(roundingShare * ratio, roundingError)
-    if (typeof told === 'number' && Math.abs(told - ratio) <= tolerance) continue
-    const expected =
-      writes === 0
-        ? 'no writes, and so 0 messages for each'
-        : `${pluralize(messages, 'message')} for ${pluralize(writes, 'write')}, which is ${formatNumber(ratio)} for each`
-    return differs(node, asked.at, request, 'msgs_per_write', expected, told)
+    const tolerance = writes === 0 ? 0 : Math.max(relativeTolerance * ratio, absoluteTolerance)
+    const actual = reported.msgs_per_write
+    if (typeof actual === 'number' && Math.abs(actual - ratio) <= tolerance) continue
+    return failField(
+      report,
+      'msgs_per_write',
+      ratio,
+      `for ${pluralize(messages, 'message')} and ${pluralize(writes, 'write')}`,
+    )
   }
   return holds
 }
 
-function differs(
-  node: string,
-  at: number,
-  request: string,
-  field: string,
-  expected: string,
-  told?: Json,
-): Finding {
-  return {
-    kind: 'fails',
-    at,
-    message: `At ${formatTime(at)} ${node} was asked for its "${request}". By then the trace has ${expected}; its ${field} was ${formatValue(told)}.`,
-  }
+function failField(
+  { operation, node, reported }: CostReport,
+  field: Counter | 'msgs_per_write',
+  expected: number,
+  explanation: string,
+): Violation {
+  return failRequest(operation, {
+    reason: `wrong-${field.replaceAll('_', '-')}`,
+    message: `${node} reported ${field}: ${formatValue(reported[field])}. Expected ${formatNumber(expected)}, ${explanation}.`,
+    expected,
+    actual: reported[field],
+  })
 }
 
-const meaning: { [counter in (typeof counters)[number]]: string } = {
-  total_writes: 'that clients brought to it',
-  total_gossip_msgs: 'that it sent to other nodes, answers left out',
-  keys_stored: 'that it holds',
+/** Counts the matching messages that a node sent to other nodes. Calls `matches` once per message, in order. */
+export function createSendCounter({ index }: Run, matches: (message: SentMessage) => boolean): RunningCount {
+  const idsBySender = new Map<string, number[]>()
+  for (const { event } of index.serverMessages.filter(isToOtherNode).filter(matches)) {
+    const ids = idsBySender.get(event.src) ?? []
+    ids.push(event.id)
+    idsBySender.set(event.src, ids)
+  }
+  return (node, eventId) => (idsBySender.get(node) ?? []).findLastIndex((id) => id < eventId) + 1
 }
 
-const nouns = { total_writes: 'write', total_gossip_msgs: 'message', keys_stored: 'key' }
+/** Like `createSendCounter`, but skips replies and counts messages with the same key only once. */
+export function createDistinctSendCounter(
+  run: Run,
+  getKey: (event: EventOf<'send'>) => string,
+): RunningCount {
+  const seen = new Set<string>()
+  return createSendCounter(run, (message) => {
+    const key = `${message.event.src} ${getKey(message.event)}`
+    if (!isForward(message) || seen.has(key)) return false
+    seen.add(key)
+    return true
+  })
+}
 
-/** How much had happened at a node when an event came. */
-class Counting {
-  /** By node, the ids of its sends, in order. */
-  readonly #sent = new Map<string, number[]>()
-  readonly #writes: ReturnType<typeof findStoreWrites>
-
-  constructor({ index }: Run, requests: StoreRequestTypes) {
-    this.#writes = findStoreWrites(index, requests)
-    for (const one of index.serverMessages) {
-      if (!isForward(one) || !isToOtherNode(one)) continue
-      const { src, id } = one.event
-      const ofNode = this.#sent.get(src)
-      if (ofNode === undefined) this.#sent.set(src, [id])
-      else ofNode.push(id)
-    }
+/**
+ * Tests the hypothesis that the program computes `field` as `wrongCount`. If every report fits it and at least one is
+ * wrong, returns evidence that cites the report with the largest error.
+ */
+export function detectMiscount(
+  run: Run,
+  field: Counter,
+  wrongCount: RunningCount,
+  description: string,
+): string | undefined {
+  let evidence: string | undefined
+  let largestError = 0
+  for (const { node, received, replied, reported, min, max } of getReports(run)) {
+    const actual = reported[field]
+    if (typeof actual !== 'number') return undefined
+    if (actual < wrongCount(node, received.id) || actual > wrongCount(node, replied.id)) return undefined
+    const expected = actual < min[field] ? min[field] : Math.min(actual, max[field])
+    const error = Math.abs(actual - expected)
+    if (error <= largestError) continue
+    largestError = error
+    evidence = `At ${formatTime(received.at)}, ${node} reported ${field}: ${formatNumber(actual)} instead of ${formatNumber(expected)}. Every report ${description}.`
   }
-
-  sent(node: string, id: number): number {
-    return (this.#sent.get(node) ?? []).findLastIndex((sent) => sent < id) + 1
-  }
-
-  taken(node: string, id: number): number {
-    return this.#writes.filter((write) => write.node === node && write.received.id < id).length
-  }
-
-  acknowledged(node: string, id: number): number {
-    return this.#writes.filter((write) => write.node === node && (write.acknowledged?.id ?? id) < id).length
-  }
+  return evidence
 }

@@ -1,92 +1,95 @@
-import { type Finding, formatTime, holds, type Run, runEndTime } from '#checks'
-import { findStoreWrites, type StoreRequestTypes, type StoreWrite } from '#trace'
-import { Holdings, showHeld } from './holdings.ts'
-import { dueAt } from './replicas.ts'
+import {
+  describeStoreChange,
+  describeWrite,
+  explainMissingWrite,
+  type Finding,
+  fail,
+  formatKeyValue,
+  formatValue,
+  getStoreHistory,
+  holds,
+  type Run,
+  type Violation,
+} from '#checks'
+import { findDeadline } from './convergence.ts'
+import { findWrite, getWrites } from './writes.ts'
 
-/**
- * A node holds nothing but what a client wrote under that key, never goes back to what it has replaced, and ends with
- * no write that another one had replaced knowingly: taken by a node that held it.
- */
-export function newestKept(run: Run, requests: StoreRequestTypes, withinMs: number): Finding {
-  const writes = findStoreWrites(run.index, requests)
-  const holdings = new Holdings(run)
-  return (
-    neverWritten(run, writes) ?? wentBack(run, holdings) ?? replaced(run, writes, holdings, withinMs) ?? holds
-  )
+/** Replicas must store only written values, never revert to a value they replaced, and not end on an overwritten one. */
+export function checkNewestKept(run: Run, withinMs: number): Finding {
+  return findPhantom(run) ?? findRevert(run) ?? findLostWrite(run, withinMs) ?? holds
 }
 
-function neverWritten({ trace }: Run, writes: readonly StoreWrite[]): Finding | undefined {
-  const takenAt = new Map<string, number>()
-  for (const { text, received } of writes) if (!takenAt.has(text)) takenAt.set(text, received.id)
-  for (const event of trace.events) {
-    if (event.kind !== 'learn' || (takenAt.get(String(event.value)) ?? event.id) < event.id) continue
-    return {
-      kind: 'fails',
-      at: event.at,
-      message: `At ${formatTime(event.at)} ${event.node} held ${showHeld(String(event.value))}. By then no client had written that under this key, at any node.`,
-    }
+function findPhantom(run: Run): Violation | undefined {
+  const phantom = getStoreHistory(run).allSpans.find((span) => {
+    const write = findWrite(run, span)
+    return write === undefined || write.received.id > span.from.id
+  })
+  if (phantom === undefined) return undefined
+  return fail({
+    reason: 'phantom-value',
+    message: `${phantom.from.node} had ${formatKeyValue(phantom)}, which no client had written.`,
+    value: phantom.entryId,
+    actual: phantom.value,
+    steps: [describeStoreChange(run, phantom.from)],
+  })
+}
+
+function findRevert(run: Run): Violation | undefined {
+  const history = getStoreHistory(run)
+  for (const span of history.allSpans) {
+    const { node, id } = span.from
+    const [original] = history.spansOfEntry(node, span)
+    if (original === undefined || original === span) continue
+    const replacement = history.entryAt(node, span.key, id)
+    const removal = replacement?.from ?? original.to
+    return fail({
+      reason: 'value-reverted',
+      message: `${node} went from ${formatKeyValue(replacement)} back to ${formatKeyValue(span)}. A replaced value must never return.`,
+      value: span.entryId,
+      expected: replacement?.value,
+      actual: span.value,
+      steps: [original.from, removal, span.from].map(
+        (event) => event && event.kind !== 'crash' && describeStoreChange(run, event),
+      ),
+    })
   }
   return undefined
 }
 
-/** A node that holds something, then something else, then the first again. */
-type Return = { node: string; text: string; between: string; at: number; againAt: number }
-
-function returnsOf(run: Run, holdings: Holdings): Return[] {
-  return run.trace.plan.nodes.flatMap((node) =>
-    holdings.keys.flatMap((key) => {
-      const held = holdings.of(node, key)
-      return held.flatMap(({ text, from }, index) => {
-        const before = held.slice(0, index).findLast((one) => one.text === text)
-        const between = held[index - 1]
-        if (before === undefined || between === undefined) return []
-        return [{ node, text, between: between.text, at: between.from.at, againAt: from.at }]
-      })
-    }),
-  )
-}
-
-function wentBack(run: Run, holdings: Holdings): Finding | undefined {
-  const [first] = returnsOf(run, holdings).toSorted((a, b) => a.againAt - b.againAt)
-  if (first === undefined) return undefined
-  const { node, text, between, at, againAt } = first
-  const instead = between === text ? 'ceased to hold it' : `replaced it by ${showHeld(between)}`
-  return {
-    kind: 'fails',
-    at: againAt,
-    message: `${node} held ${showHeld(text)} and ${instead} at ${formatTime(at)}. At ${formatTime(againAt)} it went back to ${showHeld(text)}. What a replica has replaced never comes back.`,
-  }
-}
-
-function replaced(
-  run: Run,
-  writes: readonly StoreWrite[],
-  holdings: Holdings,
-  withinMs: number,
-): Finding | undefined {
-  const due = dueAt(run, writes, withinMs)
-  if (due === undefined || runEndTime(run) < due) return undefined
-  for (const write of writes) {
+function findLostWrite(run: Run, withinMs: number): Violation | undefined {
+  const deadline = findDeadline(run, withinMs)
+  if (deadline === undefined) return undefined
+  const history = getStoreHistory(run)
+  for (const write of getWrites(run)) {
     if (write.acknowledged === undefined) continue
-    const before = holdings.at(write.node, write.key, write.received.id)
-    const live = [...run.index.liveNodes]
-    // Where some hold something, those that hold nothing are told of where all should hold the same.
-    const isGone = live.every((node) => holdings.last(node, write.key) === undefined)
-    const loser = live.find((node) => {
-      const last = holdings.last(node, write.key)
-      return isGone || (last !== undefined && last === before && last !== write.text)
-    })
-    if (loser === undefined) continue
-    const { operation, node, text, received } = write
-    const wrote = `${operation.client} wrote ${showHeld(text)} at ${node} at ${formatTime(received.at)}`
-    return {
-      kind: 'fails',
-      at: due,
-      message:
-        before === undefined || isGone
-          ? `${wrote}, and had its acknowledgement. At the end, ${formatTime(runEndTime(run))}, no node holds anything under this key.`
-          : `${wrote}; ${node} held ${showHeld(before)} then, so the new write replaces it. At the end, ${formatTime(runEndTime(run))}, ${loser} holds ${showHeld(before)}.`,
+    const finalEntries = [...run.index.liveNodes].flatMap((node) => history.entryAt(node, write.key) ?? [])
+    // A key that is missing on only some nodes is left to the convergence check.
+    if (finalEntries.length === 0) {
+      return fail({
+        reason: 'key-lost',
+        message: `${write.node} acknowledged ${formatKeyValue(write)}, but no node had that key at the end of the run.`,
+        at: deadline,
+        value: write.entryId,
+        steps: [describeWrite(write), ...explainMissingWrite(run, write, write.node, deadline)],
+      })
     }
+    const previous = history.entryAt(write.node, write.key, write.received.id)
+    if (previous === undefined || previous.entryId === write.entryId) continue
+    const stale = finalEntries.find(({ entryId }) => entryId === previous.entryId)
+    if (stale === undefined) continue
+    return fail({
+      reason: 'overwritten-value-kept',
+      message: `${stale.from.node} ended the run with ${formatKeyValue(stale)}, although a client had overwritten that value with ${formatValue(write.value)} on ${write.node}.`,
+      at: deadline,
+      value: write.entryId,
+      expected: write.value,
+      actual: stale.value,
+      steps: [
+        describeStoreChange(run, previous.from),
+        describeWrite(write),
+        ...explainMissingWrite(run, write, stale.from.node, deadline),
+      ],
+    })
   }
   return undefined
 }

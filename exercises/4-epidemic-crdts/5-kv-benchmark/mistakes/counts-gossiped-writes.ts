@@ -1,60 +1,36 @@
-import { formatNumber, formatTime, type Mistake, pluralize, type Run } from '#checks'
-import { findStoreWrites, type StoreRequestTypes } from '#trace'
-import { report, requests } from '../bounds.ts'
-import { type CostReport, costReports } from '../checks/cost-reports.ts'
+import { formatNumber, formatTime, getStoreHistory, type Mistake, pluralize, type Run } from '#checks'
+import { getReports } from '../checks/cost-reports.ts'
+import { getWrites } from '../checks/writes.ts'
 
 export const countsGossipedWrites: Mistake = {
   slug: 'counts-gossiped-writes',
-  title: 'Writes that came from other nodes count as own',
+  title: 'Replicated writes counted as client writes',
   cause:
-    'total_writes goes up also when a write comes by gossip. Added up over the cluster each write is then counted once for every replica, or more often, and the cost of a write looks so much smaller.',
-  fix: 'Count in the handler of a client’s bench_write alone, and let nodes tell each other by a message of another type.',
-  /**
-   * A node's `total_writes` grew though no client wrote there, while writes of others came to be held there; and in no
-   * report was it less than the trace says.
-   */
+    'total_writes also increases when a write arrives by gossip. The cluster then counts each write at least once per replica, which understates the cost per write.',
+  fix: "Count only in the handler for a client's bench_write, and use a different message type between nodes.",
+  /** `total_writes` grew between two reports while the node received only replicated writes. */
   evidence(run) {
-    const reports = costReports(run, report, requests)
-    const isLess = ({ said, counted }: CostReport) => Number(said.total_writes) < counted.least.total_writes
-    const isKeys = ({ said, counted }: CostReport) => said.total_writes === counted.least.keys_stored
-    if (reports.some(isLess) || reports.every(isKeys)) return undefined
-    for (const [index, later] of reports.entries()) {
-      const { node, asked, said, counted } = later
-      const before = reports.slice(0, index).findLast((one) => one.node === node)
-      const [from, told] = [before?.answered.id ?? 0, Number(before?.said.total_writes ?? 0)]
-      const grown = Number(said.total_writes) - told
-      const taken = counted.most.total_writes - (before?.counted.least.total_writes ?? 0)
-      const learned = learnedBetween(run, requests, node, from, asked.id)
-      if (taken !== 0 || learned === 0 || grown < learned) continue
-      const since =
-        before === undefined
-          ? `By ${formatTime(asked.at)}`
-          : `From ${formatTime(before.asked.at)} to ${formatTime(asked.at)}`
-      return `${since} no client wrote at ${node}, and ${pluralize(learned, 'write')} of other nodes’ clients came to be held there. Its total_writes went from ${formatNumber(told)} to ${formatNumber(told + grown)}.`
+    const reports = getReports(run)
+    const undercounts = reports.some(({ reported, min }) => Number(reported.total_writes) < min.total_writes)
+    const countsKeys = reports.every(({ reported, min }) => reported.total_writes === min.keys_stored)
+    if (undercounts || countsKeys) return undefined
+    for (const [index, { node, received, reported, max }] of reports.entries()) {
+      const previous = reports.slice(0, index).findLast((report) => report.node === node)
+      if (max.total_writes !== (previous?.min.total_writes ?? 0)) continue
+      const before = Number(previous?.reported.total_writes ?? 0)
+      const after = Number(reported.total_writes)
+      const replicated = countReplicatedWrites(run, node, previous?.replied.id ?? 0, received.id)
+      if (replicated === 0 || after - before < replicated) continue
+      return `Between ${formatTime(previous?.received.at ?? 0)} and ${formatTime(received.at)}, ${node} received no client writes and stored ${pluralize(replicated, 'write')} from other nodes. Its total_writes went from ${formatNumber(before)} to ${formatNumber(after)}.`
     }
     return undefined
   },
 }
 
-/** Writes that clients made at other nodes, and that the node came to hold in this time. */
-function learnedBetween(
-  run: Run,
-  requests: StoreRequestTypes,
-  node: string,
-  from: number,
-  to: number,
-): number {
-  const others = new Set(
-    findStoreWrites(run.index, requests)
-      .filter((write) => write.node !== node)
-      .map(({ text }) => text),
-  )
-  return run.trace.events.filter(
-    (event) =>
-      event.kind === 'learn' &&
-      event.node === node &&
-      event.id > from &&
-      event.id < to &&
-      others.has(String(event.value)),
+function countReplicatedWrites(run: Run, node: string, fromId: number, toId: number): number {
+  const remoteWrites = getWrites(run).filter((write) => write.node !== node)
+  const remoteIds = new Set(remoteWrites.map(({ entryId }) => entryId))
+  return getStoreHistory(run).allSpans.filter(
+    ({ from, entryId }) => from.node === node && from.id > fromId && from.id < toId && remoteIds.has(entryId),
   ).length
 }

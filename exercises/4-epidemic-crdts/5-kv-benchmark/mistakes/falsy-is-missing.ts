@@ -1,32 +1,27 @@
-import { formatTime, formatType, formatValue, type Mistake } from '#checks'
-import { findStoreWrites } from '#trace'
-import { requests } from '../bounds.ts'
+import { formatKeyValue, formatTime, isKeyNotFound, type Mistake } from '#checks'
+import { requestTypes } from '../bounds.ts'
+import { getWrites } from '../checks/writes.ts'
 
 export const falsyIsMissing: Mistake = {
   slug: 'falsy-is-missing',
-  title: '0, "", false or null is taken for nothing',
+  title: 'Falsy value treated as missing',
   cause:
-    'The node tests the value that it finds, as in if (!value), to see whether there is one. 0, "", false and null are values as good as any.',
-  fix: 'Ask whether the key is there: store.has(key), or an entry that is not undefined.',
+    'The node tests for a key with something like if (!value). But 0, "", false and null are valid values.',
+  fix: 'Test for the key instead: use store.has(key), or compare the whole entry with undefined.',
   supersedes: ['own-keys-only'],
-  /** A client wrote 0, "", false or null, and the same node said soon after that it holds nothing under that key. */
   evidence(run) {
-    const writes = findStoreWrites(run.index, requests).filter(
-      ({ acknowledged }) => acknowledged !== undefined,
-    )
-    const reads = run.index.operations.filter(({ request }) => request.type === requests.read)
-    const misses = reads.flatMap(({ node, request, reply, sent }) => {
-      if (reply?.body.type !== 'error' || reply.body.code !== 20) return []
-      const id = sent.event.id
-      const before = writes.filter(
-        (write) => write.node === node && write.key === request.key && write.received.id < id,
+    const writes = getWrites(run).filter(({ acknowledged }) => acknowledged !== undefined)
+    const reads = run.index.operations.filter(({ request }) => request.type === requestTypes.read)
+    const misses = reads.filter(isKeyNotFound).flatMap((read) => {
+      const write = writes.findLast(
+        ({ node, key, received }) =>
+          node === read.node && key === read.request.key && received.id < read.sent.event.id,
       )
-      const last = before.at(-1)
-      return last === undefined ? [] : [{ node, at: sent.event.at, write: last }]
+      return write === undefined ? [] : [{ read, write }]
     })
     const [first] = misses
     if (first === undefined || misses.some(({ write }) => Boolean(write.value))) return undefined
-    const { node, at, write } = first
-    return `At ${formatTime(write.received.at)} ${write.operation.client} wrote ${formatValue(write.value)} under ${formatValue(write.key)} at ${node}, and had its acknowledgement. At ${formatTime(at)} ${node} answered ${formatType(requests.read)} of this key with error 20.`
+    const { read, write } = first
+    return `${write.node} acknowledged the write ${formatKeyValue(write)} from ${formatTime(write.received.at)}, but returned error 20 for that key at ${formatTime(read.invokedAt)}.`
   },
 }

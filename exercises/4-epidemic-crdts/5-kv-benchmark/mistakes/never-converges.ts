@@ -1,54 +1,32 @@
-import { formatTime, formatValue, type Mistake, type Run, runEndTime } from '#checks'
-import { findStoreWrites, type StoreWrite } from '#trace'
-import { requests } from '../bounds.ts'
-import { showHeld } from '../checks/holdings.ts'
-import { differenceAt } from '../checks/replicas.ts'
-import { arrivalOf, withoutQuotes } from '../checks/write-arrival.ts'
+import { describeWrite, findSearchToken, formatKeyValue, formatTime, type Mistake, runEndTime } from '#checks'
+import { findDivergence } from '../checks/convergence.ts'
+import { findWrite, wasDelivered } from '../checks/writes.ts'
 
 export const neverConverges: Mistake = {
   slug: 'never-converges',
-  title: 'What a node missed at first never comes',
+  title: 'No anti-entropy',
   cause:
-    'Each write is told once, or for a while, or to some nodes alone. What the network loses, or a partition drops, nobody sends again.',
-  fix: 'Let each node exchange what it holds with another one now and then, on a timer, whether or not it has news.',
-  /** The run ends with two nodes that differ, nothing has changed for long, and what the one holds never reached the other. */
+    'Each write is sent once, for a limited time or to only some nodes. Nothing repairs the gaps left by message loss or a partition.',
+  fix: 'Have each node periodically exchange its state with a peer, even when nothing has changed.',
   evidence(run) {
     const { end, events } = run.trace
     if (end.kind !== 'finished') return undefined
-    // A write that goes missing where nothing is lost was skipped, and that has many causes.
+    // Without any dropped messages, a missing write must have another cause.
     if (!events.some(({ kind }) => kind === 'drop')) return undefined
-    const changes = events.filter(({ kind }) => kind === 'learn' || kind === 'forget')
-    const difference = differenceAt(run, runEndTime(run))
-    const lastAt = changes.at(-1)?.at
-    if (difference === undefined || lastAt === undefined || lastAt > runEndTime(run) - stillMs)
+    const endAt = runEndTime(run)
+    const lastChange = events.findLast(({ kind }) => kind === 'learn' || kind === 'forget')
+    const divergence = findDivergence(run, endAt)
+    if (divergence === undefined || lastChange === undefined || lastChange.at > endAt - minIdleMs)
       return undefined
-    const { one, other } = difference
-    const write = findStoreWrites(run.index, requests).find(({ text }) => text === one.text)
-    if (write === undefined || !isTelling(write)) return undefined
-    // Who was told and does not hold it judges otherwise: then the telling is not what is wrong.
-    const others = [...run.index.liveNodes].filter((node) => !one.holders.includes(node))
-    if (others.some((node) => arrivalOf(run, write, node) !== undefined)) return undefined
-    const holding = other.text === undefined ? 'nothing under this key' : showHeld(other.text)
-    return `${write.operation.client} wrote ${showHeld(one.text)} at ${write.node} at ${formatTime(write.received.at)}. At the end, ${formatTime(runEndTime(run))}, ${one.node} holds it and ${other.node} holds ${holding}: no message with ${formatValue(write.value)} in it ever reached ${other.node}${dropped(run, write, other.node)}. Since ${formatTime(lastAt)} no node has come to hold anything new.`
+    const { newest, upToDateNodes, staleNode, staleEntry } = divergence
+    const write = findWrite(run, newest)
+    if (write === undefined || findSearchToken(write.value) !== write.value) return undefined
+    // If a node received the write and rejected it, the bug is in conflict resolution.
+    const staleNodes = [...run.index.liveNodes].filter((node) => !upToDateNodes.includes(node))
+    if (staleNodes.some((node) => wasDelivered(run, write, node))) return undefined
+    return `At ${formatTime(write.received.at)}, ${describeWrite(write).text} It never reached ${staleNode}, which had ${formatKeyValue(staleEntry)} when the run ended at ${formatTime(endAt)}. No replica changed after ${formatTime(lastChange.at)}.`
   },
 }
 
-/** For so long before the end nothing may have changed: who is only slow would still be changing. */
-const stillMs = 4500
-
-function dropped({ index }: Run, write: StoreWrite, node: string): string {
-  const lost = index.serverMessages.find(
-    ({ event, drops }) =>
-      event.dest === node && drops.length > 0 && JSON.stringify(event.body).includes(withoutQuotes(write)),
-  )
-  const drop = lost?.drops[0]
-  if (lost === undefined || drop === undefined) return ''
-  const { src, at } = lost.event
-  const by = drop.reason === 'cut' ? `the partition "${drop.by}" dropped it` : 'it was lost'
-  return ` (${src} sent one at ${formatTime(at)}, and ${by})`
-}
-
-/** A value that nothing else in a message looks like. */
-function isTelling({ value }: StoreWrite): boolean {
-  return typeof value === 'number' ? value >= 1000 : typeof value === 'string' && value.length >= 4
-}
+/** A cluster that is merely slow would still have changed this close to the end of the run. */
+const minIdleMs = 4500

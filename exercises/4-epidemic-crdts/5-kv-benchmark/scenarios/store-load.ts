@@ -1,6 +1,6 @@
 import { pickRandom, type Rng, randInt, randomDistinctValues, type TimedRequest } from '#scenarios'
 
-/** What the requests of a key-value store are called, and what is asked of it. */
+/** `write` and `read` are message types; `writes` and `reads` are request counts. */
 export type StoreLoad = {
   write: string
   read: string
@@ -12,41 +12,41 @@ export type StoreLoad = {
 }
 
 /**
- * Requests spread evenly over a time: writes at random nodes, every value another one, and reads at random nodes. One
- * node, drawn by lot, takes no writes: it knows only what it is told.
+ * Spreads reads and writes evenly over an interval, on random nodes. Every value is unique. One random node gets no
+ * writes, so it depends entirely on gossip.
  */
-export function storeLoad(random: Rng, nodes: readonly string[], load: StoreLoad): TimedRequest[] {
+export function buildStoreLoad(rng: Rng, nodes: readonly string[], load: StoreLoad): TimedRequest[] {
   const { keys, from, to } = load
-  const spared = pickRandom(random, nodes)
-  const takers = nodes.length === 1 ? nodes : nodes.filter((node) => node !== spared)
-  const spread = (amount: number, index: number) =>
-    from + Math.floor(((index + random()) * (to - from)) / amount)
-  const values = randomDistinctValues(random, load.writes)
+  const readOnlyNode = pickRandom(rng, nodes)
+  const writableNodes = nodes.length === 1 ? nodes : nodes.filter((node) => node !== readOnlyNode)
+  const pickTime = (count: number, index: number) =>
+    from + Math.floor(((index + rng()) * (to - from)) / count)
+  const values = randomDistinctValues(rng, load.writes)
   const writes = values.map((value, index): TimedRequest => {
-    // The first writes bring all keys, each once.
-    const key = keys[index] ?? pickRandom(random, keys)
+    // Write every key once before picking keys at random.
+    const key = keys[index] ?? pickRandom(rng, keys)
     return {
-      at: spread(load.writes, index),
-      node: pickRandom(random, takers),
+      at: pickTime(load.writes, index),
+      node: pickRandom(rng, writableNodes),
       body: { type: load.write, key, value },
     }
   })
   const reads = Array.from({ length: load.reads }, (_, index): TimedRequest => {
     return {
-      at: spread(load.reads, index),
-      node: pickRandom(random, nodes),
-      body: { type: load.read, key: pickRandom(random, keys) },
+      at: pickTime(load.reads, index),
+      node: pickRandom(rng, nodes),
+      body: { type: load.read, key: pickRandom(rng, keys) },
     }
   })
   return [...writes, ...reads].sort((a, b) => a.at - b.at)
 }
 
-/** The same request at every node once, each at a time of its own. */
-export function askedApart(
-  random: Rng,
+/** Sends the request to every node once, each at a random time in the interval. */
+export function requestFromEachNode(
+  rng: Rng,
   nodes: readonly string[],
   body: TimedRequest['body'],
   { from, to }: { from: number; to: number },
 ): TimedRequest[] {
-  return nodes.map((node) => ({ at: randInt(random, from, to - 1), node, body }))
+  return nodes.map((node) => ({ at: randInt(rng, from, to - 1), node, body }))
 }

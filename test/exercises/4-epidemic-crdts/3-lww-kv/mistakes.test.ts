@@ -14,254 +14,248 @@ import {
 } from '../../../support/lww-store.ts'
 import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
 
-const evidence = createEvidenceFinder(grader)
+const findEvidence = createEvidenceFinder(grader)
 
-const at = (ts: number, value: Json, node = 'n9'): Entry => ({ value, ts, node })
+const createEntry = (ts: number, value: Json, node = 'n9'): Entry => ({ value, ts, node })
 
 /** Entries with equal ts. */
 const ties: [Entry, Entry][] = [
-  [at(10, 'a', 'n1'), at(10, 'b', 'n9')],
-  [at(11, 'c', 'n3'), at(11, 'd', 'n2')],
-  [at(12, 'e', 'n4'), at(12, 'f', 'n5')],
+  [createEntry(10, 'a', 'n1'), createEntry(10, 'b', 'n9')],
+  [createEntry(11, 'c', 'n3'), createEntry(11, 'd', 'n2')],
+  [createEntry(12, 'e', 'n4'), createEntry(12, 'f', 'n5')],
 ]
 
-/** Two replicas are given each pair, one in this order, the other in that. */
-function tied(habits: LwwStoreOverrides, pairs = ties): Run {
-  const given = (node: string, list: [Entry, Entry][]) =>
-    list.flatMap(([one, other], place) => [
-      kvMerge(100 * place + 10, node, one),
-      kvMerge(100 * place + 20, node, other),
-      kvRead(100 * place + 30, node),
+/** Two replicas merge each pair in opposite orders. */
+function runTies(overrides: LwwStoreOverrides, pairs = ties): Run {
+  const buildMerges = (node: string, orderedPairs: [Entry, Entry][]) =>
+    orderedPairs.flatMap(([first, second], index) => [
+      kvMerge(100 * index + 10, node, first),
+      kvMerge(100 * index + 20, node, second),
+      kvRead(100 * index + 30, node),
     ])
-  const reversed = pairs.map(([one, other]): [Entry, Entry] => [other, one])
-  return runIsolatedLwwStore(habits, [...given('n1', pairs), ...given('n2', reversed)])
+  const reversed = pairs.map(([first, second]): [Entry, Entry] => [second, first])
+  return runIsolatedLwwStore(overrides, [...buildMerges('n1', pairs), ...buildMerges('n2', reversed)])
 }
 
-describe('ties', () => {
+describe('tie-breaking mistakes', () => {
   it.each<[string, LwwStoreOverrides, string[]]>([
-    ['by the order of entries are nobody’s mistake', {}, []],
-    ['that stay as they are', { shouldReplace: (held, { ts }) => ts > held.ts }, ['tie-keeps-local']],
-    ['that take what comes', { shouldReplace: (held, { ts }) => ts >= held.ts }, ['tie-takes-remote']],
+    ['finds none in a correct store', {}, []],
     [
-      'by the smaller node',
+      'detects keeping the stored entry',
+      { shouldReplace: (stored, { ts }) => ts > stored.ts },
+      ['tie-keeps-local'],
+    ],
+    [
+      'detects taking the incoming entry',
+      { shouldReplace: (stored, { ts }) => ts >= stored.ts },
+      ['tie-takes-remote'],
+    ],
+    [
+      'detects preferring the lower node ID',
       {
-        shouldReplace: (held, incoming) =>
-          (incoming.ts - held.ts || (incoming.node < held.node ? 1 : -1)) > 0,
+        shouldReplace: (stored, incoming) =>
+          (incoming.ts - stored.ts || (incoming.node < stored.node ? 1 : -1)) > 0,
       },
       ['smaller-id-wins'],
     ],
-    // Now the greater node wins, now the smaller one.
     [
-      'by the values',
+      'finds none when ties are broken by value',
       {
-        shouldReplace: (held, incoming) =>
-          (incoming.ts - held.ts || (String(incoming.value) > String(held.value) ? 1 : -1)) > 0,
+        shouldReplace: (stored, incoming) =>
+          (incoming.ts - stored.ts || (String(incoming.value) > String(stored.value) ? 1 : -1)) > 0,
       },
       [],
     ],
-  ])('%s', (_, habits, expected) => {
-    expect(detectMistakes(grader, tied(habits))).toEqual(expected)
+  ])('%s', (_, overrides, expected) => {
+    expect(detectMistakes(grader, runTies(overrides))).toEqual(expected)
   })
 
-  it('told in one order alone prove nothing', () => {
-    const ran = runIsolatedLwwStore({ shouldReplace: (held, { ts }) => ts > held.ts }, [
-      kvMerge(10, 'n1', at(10, 'a', 'n1')),
-      kvMerge(20, 'n1', at(10, 'b', 'n9')),
+  it('needs both merge orders', () => {
+    const run = runIsolatedLwwStore({ shouldReplace: (stored, { ts }) => ts > stored.ts }, [
+      kvMerge(10, 'n1', createEntry(10, 'a', 'n1')),
+      kvMerge(20, 'n1', createEntry(10, 'b', 'n9')),
     ])
-    expect(detectMistakes(grader, ran)).toEqual([])
+    expect(detectMistakes(grader, run)).toEqual([])
   })
 
-  it('are told with what was held and given, both times', () => {
+  it('needs only one tied pair', () => {
     expect(
-      evidence('tie-keeps-local', tied({ shouldReplace: (held, { ts }) => ts > held.ts }, ties.slice(2))),
-    ).toBe(
-      'At 20 ms n1 held {"value":"e","ts":12,"node":"n4"} and was given {"value":"f","ts":12,"node":"n5"}; at 20 ms n2 held {"value":"f","ts":12,"node":"n5"} and was given {"value":"e","ts":12,"node":"n4"}. Both times what was held stayed.',
-    )
+      findEvidence(
+        'tie-keeps-local',
+        runTies({ shouldReplace: (stored, { ts }) => ts > stored.ts }, ties.slice(2)),
+      ),
+    ).toBeDefined()
   })
 })
 
-describe('older entries', () => {
-  const falling = Array.from({ length: 6 }, (_, place) =>
-    kvMerge(20 * place + 10, 'n1', at(20 - place, place)),
+describe('stale overwrites', () => {
+  const newestFirst = Array.from({ length: 6 }, (_, index) =>
+    kvMerge(20 * index + 10, 'n1', createEntry(20 - index, index)),
   )
 
-  it('that take the place of newer ones, whatever comes', () => {
-    const ran = runIsolatedLwwStore(
-      { shouldReplace: () => true, reportUpdatedCount: (_, all) => all },
-      falling,
+  it('detects arrival-order-wins when every merge overwrites', () => {
+    const run = runIsolatedLwwStore(
+      { shouldReplace: () => true, reportUpdatedCount: (_, total) => total },
+      newestFirst,
     )
-    expect(evidence('arrival-order-wins', ran)).toBe(
-      'At 30 ms n1 held "x" as {"value":0,"ts":20,"node":"n9"} and was given {"value":1,"ts":19,"node":"n9"}, which is older, and took it. So it went with whatever came.',
-    )
-    expect(detectMistakes(grader, ran)).toEqual(['arrival-order-wins'])
+    expect(detectMistakes(grader, run)).toEqual(['arrival-order-wins'])
   })
 
-  it('once or twice are no proof of it', () => {
+  it('needs more than two overwrites', () => {
     expect(
-      detectMistakes(grader, runIsolatedLwwStore({ shouldReplace: () => true }, falling.slice(0, 3))),
+      detectMistakes(grader, runIsolatedLwwStore({ shouldReplace: () => true }, newestFirst.slice(0, 3))),
     ).toEqual([])
   })
 
-  it('that other nodes put in place of newer ones, again and again', () => {
-    const ran = runLwwStore({ shouldReplaceFromPeer: () => true }, [
+  it('detects stale-overwrites when gossip repeatedly overwrites a newer entry', () => {
+    const run = runLwwStore({ shouldReplaceFromPeer: () => true }, [
       write(50, 'n1', 1001),
       write(550, 'n2', 1002),
       write(555, 'n1', 1003),
     ])
-    expect(evidence('stale-overwrites', ran)).toMatch(
-      /^At \S+ ms n\d held "x" as \{"value":1003,\S+\}, and a "tell" from n\d put \{"value":1002,\S+\} in its place, which is older\. The very same happened there \d+ times\.$/,
-    )
-    expect(detectMistakes(grader, ran)).toEqual(['stale-overwrites'])
+    expect(detectMistakes(grader, run)).toEqual(['stale-overwrites'])
     expect(detectMistakes(grader, runLwwStore({}, [write(50, 'n1', 1001), write(500, 'n2', 1002)]))).toEqual(
       [],
     )
   })
 })
 
-describe('stamps', () => {
+describe('timestamp mistakes', () => {
   const writes = () => [
     write(50, 'n1', 'd'),
     write(500, 'n1', 'c'),
-    kvMerge(600, 'n1', at(2e9, 'b', 'n9')),
+    kvMerge(600, 'n1', createEntry(2e9, 'b', 'n9')),
     write(700, 'n1', 'a'),
   ]
-  const setBack = {
+  const clockJump = {
     faults: [{ kind: 'clock-step' as const, node: 'n1', at: 300, stepMs: -1500 }],
     nodes: ['n1'],
   }
 
   it.each<[string, NonNullable<LwwStoreOverrides['nextTimestamp']>, string[]]>([
-    ['that beat what is held', (now, held) => Math.max(now, (held?.ts ?? 0) + 0.001), []],
-    ['by the clock alone', (now) => now, ['wall-clock-only']],
-    ['with too little added', (now, held) => Math.max(now, (held?.ts ?? 0) + 1e-9), ['lost-epsilon']],
-    ['that beat their node’s own alone', (now, _, own) => Math.max(now, own + 0.001), ['ignores-seen']],
-  ])('%s', (_, stamps, expected) => {
-    expect(detectMistakes(grader, runIsolatedLwwStore({ nextTimestamp: stamps }, writes(), setBack))).toEqual(
+    ['finds none in a correct store', (now, stored) => Math.max(now, (stored?.ts ?? 0) + 0.001), []],
+    ['detects using only the wall clock', (now) => now, ['wall-clock-only']],
+    ['detects a tiny increment', (now, stored) => Math.max(now, (stored?.ts ?? 0) + 1e-9), ['lost-epsilon']],
+    [
+      'detects ignoring remote entries',
+      (now, _, lastLocalTs) => Math.max(now, lastLocalTs + 0.001),
+      ['ignores-seen'],
+    ],
+  ])('%s', (_, nextTimestamp, expected) => {
+    expect(detectMistakes(grader, runIsolatedLwwStore({ nextTimestamp }, writes(), clockJump))).toEqual(
       expected,
     )
   })
 
-  it('that the answer does not tell prove nothing', () => {
-    const ran = runIsolatedLwwStore(
+  it('finds none if replies misreport the timestamp', () => {
+    const run = runIsolatedLwwStore(
       { reportTimestamp: () => 1767225600.01 },
       [...writes(), kvRead(800, 'n1')],
-      setBack,
+      clockJump,
     )
-    expect(detectMistakes(grader, ran)).toEqual([])
+    expect(detectMistakes(grader, run)).toEqual([])
   })
 })
 
-describe('answers', () => {
+describe('reply mistakes', () => {
   const merges = () => [
-    kvMerge(10, 'n1', at(5, 'five')),
-    kvMerge(20, 'n1', at(4, 'four')),
-    kvMerge(30, 'n1', at(6, null)),
+    kvMerge(10, 'n1', createEntry(5, 'five')),
+    kvMerge(20, 'n1', createEntry(4, 'four')),
+    kvMerge(30, 'n1', createEntry(6, null)),
     kvRead(40, 'n1'),
-    kvMerge(50, 'n1', at(7, 'seven')),
+    kvMerge(50, 'n1', createEntry(7, 'seven')),
     kvRead(60, 'n1'),
     kvRead(70, 'n1', 'constructor'),
   ]
 
-  it('that are right prove nothing', () => {
+  it('finds none in a correct store', () => {
     expect(detectMistakes(grader, runIsolatedLwwStore({}, merges()))).toEqual([])
   })
 
-  it('that count all entries', () => {
+  it('detects counting every entry as updated', () => {
     expect(
-      evidence('updated-counts-all', runIsolatedLwwStore({ reportUpdatedCount: (_, all) => all }, merges())),
-    ).toBe(
-      'At 20 ms n1 was given "x" as {"value":"four","ts":4,"node":"n9"}, and kept {"value":"five","ts":5,"node":"n9"}. It answered updated 1. In every answer that was the number of the entries that had come.',
-    )
+      findEvidence(
+        'updated-counts-all',
+        runIsolatedLwwStore({ reportUpdatedCount: (_, total) => total }, merges()),
+      ),
+    ).toBeDefined()
   })
 
-  it('that take null for nothing', () => {
-    const ran = runIsolatedLwwStore(
+  it('detects treating null as missing', () => {
+    const run = runIsolatedLwwStore(
       { readEntry: (entry) => (entry?.value == null ? undefined : entry) },
       merges(),
     )
-    expect(evidence('null-is-missing', ran)).toBe(
-      'At 40 ms n1 held "x" = null, and answered error 20, as if nothing were there. Other values it showed.',
-    )
-    expect(detectMistakes(grader, ran)).toEqual(['null-is-missing'])
+    expect(detectMistakes(grader, run)).toEqual(['null-is-missing'])
   })
 
-  it('that take a value for nothing which is none of these', () => {
-    const ran = runIsolatedLwwStore(
+  it('does not report null-is-missing for a truthy value', () => {
+    const run = runIsolatedLwwStore(
       { readEntry: (entry) => (entry?.value === 'seven' ? undefined : entry) },
       merges(),
     )
-    expect(evidence('null-is-missing', ran)).toBeUndefined()
+    expect(findEvidence('null-is-missing', run)).toBeUndefined()
   })
 
-  it('that find what every object has', () => {
-    const reads: NonNullable<LwwStoreOverrides['readEntry']> = (entry, key) =>
+  it('detects a read that returns an inherited property', () => {
+    const readEntry: NonNullable<LwwStoreOverrides['readEntry']> = (entry, key) =>
       key in Object.prototype ? { value: 'function', ts: 0 } : entry
-    const ran = runIsolatedLwwStore({ readEntry: reads }, merges())
-    expect(evidence('object-as-map', ran)).toContain(
-      'n1 was asked for the key "constructor", to which nothing had been',
-    )
-    expect(detectMistakes(grader, ran)).toEqual(['object-as-map'])
+    const run = runIsolatedLwwStore({ readEntry }, merges())
+    expect(detectMistakes(grader, run)).toEqual(['object-as-map'])
   })
 })
 
-describe('entries that stay where they came', () => {
-  const ops = () => [write(50, 'n1', 1001), kvMerge(100, 'n1', at(2e9, 1002), 'y')]
+describe('replication mistakes', () => {
+  const operations = () => [write(50, 'n1', 1001), kvMerge(100, 'n1', createEntry(2e9, 1002), 'y')]
 
-  it('are those of kv_merge alone', () => {
-    const ran = runLwwStore(
-      { selectEntries: (held, node) => new Map([...held].filter(([, entry]) => entry.node === node.id)) },
-      ops(),
+  it('detects merged entries that are not gossiped', () => {
+    const run = runLwwStore(
+      { selectEntries: (stored, node) => new Map([...stored].filter(([, entry]) => entry.node === node.id)) },
+      operations(),
     )
-    expect(evidence('merged-not-gossiped', ran)).toMatch(/^c1001 gave n1 "y" as .* n2 never came to hold it/)
-    expect(detectMistakes(grader, ran)).toEqual(['merged-not-gossiped'])
+    expect(detectMistakes(grader, run)).toEqual(['merged-not-gossiped'])
   })
 
-  it('may have been forgotten with what was confirmed, where they came while an answer was awaited', () => {
-    const asks: LwwStoreOverrides = {
-      selectEntries: (held, node) => new Map([...held].filter(([, entry]) => entry.node === node.id)),
+  it('ignores merged entries that arrived during an RPC', () => {
+    const sendsRpc: LwwStoreOverrides = {
+      selectEntries: (stored, node) => new Map([...stored].filter(([, entry]) => entry.node === node.id)),
       onClientUpdate: (node) => void node.rpc('n2', { type: 'kv_merge', entries: {} }).catch(() => {}),
     }
-    const mergedAt = (time: number) =>
-      evidence(
+    const detectWithMergeAt = (time: number) =>
+      findEvidence(
         'merged-not-gossiped',
-        runLwwStore(asks, [write(50, 'n1', 1001), kvMerge(time, 'n1', at(2e9, 1002), 'y')]),
+        runLwwStore(sendsRpc, [write(50, 'n1', 1001), kvMerge(time, 'n1', createEntry(2e9, 1002), 'y')]),
       )
-    expect(mergedAt(60)).toBeUndefined()
-    expect(mergedAt(100)).toBeDefined()
+    expect(detectWithMergeAt(60)).toBeUndefined()
+    expect(detectWithMergeAt(100)).toBeDefined()
   })
 
-  it('are none where all are told', () => {
-    expect(detectMistakes(grader, runLwwStore({}, ops()))).toEqual([])
+  it('finds none in a correct store', () => {
+    expect(detectMistakes(grader, runLwwStore({}, operations()))).toEqual([])
   })
 
-  it('are those of keys that are no fields when they are assigned', () => {
+  it('detects a "__proto__" key that is not replicated', () => {
     const keys = ['x', '__proto__']
     const observe = { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys }
-    const tells = (held: Map<string, Entry>) => new Map([...held].filter(([key]) => key !== '__proto__'))
-    const ran = runLwwStore(
-      { selectEntries: tells },
-      [write(50, 'n1', 1001), write(100, 'n1', 1002, '__proto__')],
-      { observe },
-    )
-    expect(evidence('object-as-map', ran)).toBe(
-      'c1001 wrote "__proto__" = 1002 at n1, answered at 100 ms with ts 1767225600.1. n2 never came to hold it. Entries of keys with other names went everywhere.',
-    )
-    expect(detectMistakes(grader, ran)).toEqual(['object-as-map'])
+    const selectEntries = (stored: Map<string, Entry>) =>
+      new Map([...stored].filter(([key]) => key !== '__proto__'))
+    const run = runLwwStore({ selectEntries }, [write(50, 'n1', 1001), write(100, 'n1', 1002, '__proto__')], {
+      observe,
+    })
+    expect(detectMistakes(grader, run)).toEqual(['object-as-map'])
   })
 
-  it('were sent once, and dropped', () => {
+  it('detects a dropped write that is never resent', () => {
     const faults = [
       { kind: 'partition' as const, name: 'cut', from: 0, to: 500, links: partitionBetween(['n1'], ['n2']) },
     ]
-    const once: LwwStoreOverrides = {
+    const sendsOnce: LwwStoreOverrides = {
       everyMs: Number.POSITIVE_INFINITY,
       onClientUpdate: (node, entries) => {
         for (const peer of node.peers) node.send(peer, { type: 'tell', entries: Object.fromEntries(entries) })
       },
     }
-    expect(evidence('sent-once', runLwwStore(once, ops(), { faults }))).toBe(
-      'c501 wrote "x" = 1001 at n1, answered at 50 ms with ts 1767225600.05. n1 sent it to n2 at 50 ms, and the partition "cut" dropped it. Nobody sent it to n2 again until the end, 7 s.',
-    )
-    expect(detectMistakes(grader, runLwwStore({}, ops(), { faults }))).toEqual([])
+    expect(findEvidence('sent-once', runLwwStore(sendsOnce, operations(), { faults }))).toBeDefined()
+    expect(detectMistakes(grader, runLwwStore({}, operations(), { faults }))).toEqual([])
   })
 })

@@ -4,22 +4,22 @@ import { faults, sizes } from '../../../../exercises/4-epidemic-crdts/5-kv-bench
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
 import { measuredRuns } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/scenarios.ts'
 import { measureStore } from '../../../../lib/simulator/trace/store-metrics.ts'
-import lossy from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/never-converges.ts'
+import sendsOnce from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/never-converges.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/solution.ts'
 import { storeRequests } from '../../../support/kv-store.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks } from '../../../support/task-grading.ts'
 
-const plan = (name: string) => buildScenarioPlan(grader, name, 1001)
-const loads = measuredRuns.map(({ scenario }) => scenario)
+const buildPlan = (name: string) => buildScenarioPlan(grader, name, 1001)
+const scenarioNames = measuredRuns.map(({ scenario }) => scenario)
 
-describe('the load', () => {
-  it('is one for each size and fault', () => {
-    expect(new Set(loads).size).toBe(sizes.length * faults.length)
+describe('benchmark scenarios', () => {
+  it('cover every combination of size and fault', () => {
+    expect(new Set(scenarioNames).size).toBe(sizes.length * faults.length)
   })
 
-  it.each(loads)('has as many writes as the text says, and one node that takes none: %s', (name) => {
-    const { nodes, operations } = plan(name)
+  it.each(scenarioNames)('have the documented number of writes and a node without any: %s', (name) => {
+    const { nodes, operations } = buildPlan(name)
     const writes = operations.filter(({ body }) => body.type === storeRequests.write)
     expect(writes).toHaveLength({ 5: 15, 10: 20, 25: 35 }[nodes.length] ?? -1)
     expect(new Set(writes.map(({ node }) => node)).size).toBeLessThan(nodes.length)
@@ -29,40 +29,45 @@ describe('the load', () => {
     expect(Math.max(...writes.map(({ at }) => at))).toBeLessThan(2500)
   })
 
-  it('is cut in two for as long as the text says', () => {
-    const [cut] = plan('replicas-5-partition').faults
-    if (cut?.kind !== 'partition') throw new Error('no partition')
+  it('partition the network for as long as task.md says', () => {
+    const [partition] = buildPlan('replicas-5-partition').faults
+    if (partition?.kind !== 'partition') throw new Error('no partition')
     const text = readFileSync('exercises/4-epidemic-crdts/5-kv-benchmark/task.md', 'utf8')
-    expect(text.replace(/\s+/g, ' ')).toContain(`with a partition of ${(cut.to - cut.from) / 1000} s`)
+    expect(text.replace(/\s+/g, ' ')).toContain(
+      `with a partition of ${(partition.to - partition.from) / 1000} s`,
+    )
   })
 
-  it.each(loads)('asks every node four times for its report: %s', (name) => {
-    const { nodes, operations } = plan(name)
+  it.each(scenarioNames)('request four reports from every node: %s', (name) => {
+    const { nodes, operations } = buildPlan(name)
     const reports = operations.filter(({ body }) => body.type === 'bench_report')
-    for (const node of nodes) expect(reports.filter((one) => one.node === node)).toHaveLength(4)
+    for (const node of nodes) expect(reports.filter((report) => report.node === node)).toHaveLength(4)
   })
 })
 
 describe('a store', () => {
-  it('that tells each write once agrees where nothing is lost, and not where a partition stands', () => {
-    expect(findFailedChecks(grader, simulateProgram(lossy, plan('replicas-5')))).toEqual([])
-    expect(findFailedChecks(grader, simulateProgram(lossy, plan('replicas-5-partition')))).toContain(
+  it('without retries converges on a reliable network, but not after a partition', () => {
+    expect(findFailedChecks(grader, simulateProgram(sendsOnce, buildPlan('replicas-5')))).toEqual([])
+    expect(findFailedChecks(grader, simulateProgram(sendsOnce, buildPlan('replicas-5-partition')))).toContain(
       'converges',
     )
   })
 
-  it('that tells each write once costs one message for each other node, and takes one hop', () => {
+  it('without retries needs one message per peer and one hop', () => {
     for (const replicas of sizes) {
-      const measures = measureStore(simulateProgram(lossy, plan(`replicas-${replicas}`)).index, storeRequests)
-      expect(measures).toMatchObject({ msgsPerWrite: replicas - 1, unconverged: 0 })
-      expect(measures.convergenceMs?.max).toBeLessThanOrEqual(20)
+      const metrics = measureStore(
+        simulateProgram(sendsOnce, buildPlan(`replicas-${replicas}`)).index,
+        storeRequests,
+      )
+      expect(metrics).toMatchObject({ msgsPerWrite: replicas - 1, unconverged: 0 })
+      expect(metrics.convergenceMs?.max).toBeLessThanOrEqual(20)
     }
   })
 
-  it('that repairs what was lost converges everywhere, later where the network is worse', () => {
+  it('with anti-entropy always converges, but more slowly under faults', () => {
     const median = (fault: string) => {
       const { unconverged, convergenceMs } = measureStore(
-        simulateProgram(solution, plan(`replicas-25${fault}`)).index,
+        simulateProgram(solution, buildPlan(`replicas-25${fault}`)).index,
         storeRequests,
       )
       expect(unconverged).toBe(0)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { lagsAgree } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/lag-reports.ts'
+import { checkLagReports } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/lag-reports.ts'
 import { computePercentiles } from '../../../../lib/simulator/trace/store-metrics.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {
@@ -7,8 +7,6 @@ import {
   createKvStore,
   type KvStoreStats,
   reportRequest,
-  reportType,
-  storeRequests,
   write,
 } from '../../../support/kv-store.ts'
 import { simulateProgram } from '../../../support/run.ts'
@@ -26,44 +24,46 @@ const plan = buildStorePlan(
     latency: { kind: 'uniform', min: 5, max: 40 },
   },
 )
-const judged = (tells: (stats: KvStoreStats) => object) =>
-  lagsAgree(simulateProgram(createKvStore({ overrideReport: tells }), plan), reportType, storeRequests, 2)
-const lags = ({ lags }: KvStoreStats) => computePercentiles(lags)
+const check = (overrideReport: (stats: KvStoreStats) => object) =>
+  checkLagReports(simulateProgram(createKvStore({ overrideReport }), plan), 2)
+const summarize = ({ lags }: KvStoreStats) => computePercentiles(lags)
 
-describe('times of convergence', () => {
-  it('agree where they are those of writes that came from other nodes', () => {
-    expect(judged((stats) => ({ convergence_ms: lags(stats) }))).toEqual({ kind: 'holds' })
+describe('checkLagReports', () => {
+  it('accepts the true lag of writes from other nodes', () => {
+    expect(check((stats) => ({ convergence_ms: summarize(stats) }))).toEqual({ kind: 'holds' })
   })
 
-  it('may be off by 2 ms, and percentiles by one place', () => {
-    const next = ({ lags }: KvStoreStats) =>
+  it('allows an error of 2 ms, and of one rank for percentiles', () => {
+    const upperMedian = ({ lags }: KvStoreStats) =>
       lags.toSorted((a, b) => a - b)[Math.floor(0.5 * lags.length)] ?? 0
-    const near = (stats: KvStoreStats) => ({
-      ...lags(stats),
-      p50: next(stats),
-      max: Math.round(lags(stats).max),
+    const approximate = (stats: KvStoreStats) => ({
+      ...summarize(stats),
+      p50: upperMedian(stats),
+      max: Math.round(summarize(stats).max),
     })
-    expect(judged((stats) => ({ convergence_ms: near(stats) }))).toEqual({ kind: 'holds' })
+    expect(check((stats) => ({ convergence_ms: approximate(stats) }))).toEqual({ kind: 'holds' })
   })
 
-  it.each(['p50', 'p95', 'max'] as const)('are wrong with another %s', (field) => {
-    const wrong = (stats: KvStoreStats) => ({ ...lags(stats), [field]: stats.lags.length === 0 ? 0 : 300 })
-    const { message, at } = expectFailure(judged((stats) => ({ convergence_ms: wrong(stats) })))
-    expect(message).toContain(`its convergence_ms.${field} was 300.`)
-    expect(at).toBe(505)
+  it.each(['p50', 'p95', 'max'] as const)('rejects a wrong %s', (field) => {
+    const wrong = (stats: KvStoreStats) => ({
+      ...summarize(stats),
+      [field]: stats.lags.length === 0 ? 0 : 300,
+    })
+    const finding = check((stats) => ({ convergence_ms: wrong(stats) }))
+    expect(finding).toMatchObject({ reason: `wrong-lag-${field}`, at: 505, actual: 300 })
   })
 
-  it('are not 0 where writes came', () => {
-    const none = { p50: 0, p95: 0, max: 0 }
-    expect(expectFailure(judged(() => ({ convergence_ms: none }))).message).toContain(
-      '8 writes of other nodes',
-    )
+  it('rejects zero lag once writes have arrived', () => {
+    const zeros = { p50: 0, p95: 0, max: 0 }
+    const failure = expectFailure(check(() => ({ convergence_ms: zeros })))
+    expect(failure).toMatchObject({ reason: 'wrong-lag-p50', at: 505, actual: 0 })
+    expect(failure.expected).toBeGreaterThan(5)
   })
 
   it.each([{}, { convergence_ms: 3 }, { convergence_ms: [1, 2, 3] }, { convergence_ms: { p50: 0, p95: 0 } }])(
-    'are not told by %j',
+    'rejects the malformed report %j',
     (fields) => {
-      expect(judged(() => fields).kind).toBe('fails')
+      expect(check(() => fields).kind).toBe('fails')
     },
   )
 })

@@ -1,0 +1,88 @@
+import {
+  customEncodingNote,
+  explainMissingWrite,
+  explainStall,
+  type Finding,
+  fail,
+  findMessagesContaining,
+  findPartitions,
+  findSearchToken,
+  formatTime,
+  formatValue,
+  holds,
+  lastHealTime,
+  type Run,
+  type Step,
+  step,
+  usesCustomEncoding,
+} from '#checks'
+import { type ValueReplicas, valueKey } from '#trace'
+import { formatEntry } from './entry-order.ts'
+import { describeUpdate, findWinners, getUpdates, storedUpdateAt, type Update } from './updates.ts'
+
+/** Within `withinMs` of the last update or heal, every node must store the winning entry of each key, and keep it. */
+export function checkConvergence(run: Run, withinMs: number): Finding {
+  const { plan, events } = run.trace
+  const updates = getUpdates(run)
+  const updatedAt = Math.max(0, ...updates.map(({ acknowledged }) => acknowledged.at))
+  const healedAt = lastHealTime(findPartitions(run)) ?? 0
+  const deadline = Math.max(updatedAt, healedAt) + withinMs
+  if (plan.until < deadline)
+    return { kind: 'idle', why: 'Not checked: the run ends before the convergence deadline.' }
+  if (updates.length === 0)
+    return { kind: 'idle', why: 'Not checked: no "write" or "kv_merge" was acknowledged.' }
+
+  const deadlineId = events.find(({ at }) => at > deadline)?.id
+  for (const winner of findWinners(run)) {
+    for (const node of plan.nodes) {
+      const atDeadline = storedUpdateAt(run, node, winner.key, deadlineId)
+      const stored = atDeadline === winner ? storedUpdateAt(run, node, winner.key) : atDeadline
+      if (stored === winner) continue
+      return fail({
+        reason: 'not-converged',
+        message: `${formatTime(withinMs)} after the last ${healedAt > updatedAt ? 'partition healed' : 'update'}, every node should have the winning entry for ${formatValue(winner.key)}, ${formatEntry(winner.entry)}. ${node} had ${formatEntry(stored?.entry)}.`,
+        at: deadline,
+        value: winner.entryId,
+        expected: winner.entry,
+        actual: stored?.entry,
+        steps: [
+          stored && describeUpdate(stored),
+          describeUpdate(winner),
+          ...explainMissingWrite(run, winner, node, deadline),
+          ...explainWhyUnsent(run, winner, node, deadline),
+        ],
+      })
+    }
+  }
+  return holds
+}
+
+/** If the winner was never sent to `node`, looks for a pattern in the messages that were sent instead. */
+function explainWhyUnsent(run: Run, winner: Update, node: string, deadline: number): Step[] {
+  const token = findSearchToken(winner.value)
+  if (token === undefined || node === winner.node || findMessagesContaining(run, token, node).length > 0)
+    return []
+  const tokenRun = indexBySearchToken(run)
+  if (usesCustomEncoding(tokenRun)) return [step.note(deadline, customEncodingNote)]
+  // The patterns depend on recognizing every value in a message.
+  if (getUpdates(run).some(({ value }) => findSearchToken(value) === undefined)) return []
+  const steps = run.trace.plan.nodes
+    .filter((from) => from !== node && storedUpdateAt(run, from, winner.key) === winner)
+    .map((from) => explainStall({ run: tokenRun, value: token, from, to: node }))
+    .find(({ length }) => length > 0)
+  return (steps ?? []).map((stall) => ({
+    ...stall,
+    value: getUpdates(run).find(({ value }) => findSearchToken(value) === stall.value)?.entryId,
+  }))
+}
+
+/** Presents each replica as a set of search tokens, so that the broadcast diagnostics can match it against messages. */
+function indexBySearchToken(run: Run): Run {
+  const replicaState = new Map<string, ValueReplicas>()
+  for (const replicas of run.index.replicaState.values()) {
+    const token = findSearchToken(replicas.record?.value ?? null)
+    if (token !== undefined)
+      replicaState.set(valueKey(token), { ...replicas, value: token, record: undefined })
+  }
+  return { trace: run.trace, index: { ...run.index, replicaState } }
+}

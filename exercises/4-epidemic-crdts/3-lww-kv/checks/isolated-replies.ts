@@ -1,0 +1,138 @@
+import {
+  type Finding,
+  failRequest,
+  formatValue,
+  holds,
+  isKeyNotFound,
+  type Run,
+  type Violation,
+} from '#checks'
+import { canonicalJson, type Json, type Operation } from '#trace'
+import { compareEntries, type Entry, explainOrder, formatEntry } from './entry-order.ts'
+import { describeUpdate, getAckedEntries, getUpdates } from './updates.ts'
+
+// Until a node receives a message from a peer, its replies depend only on its clients' requests, so they can be
+// compared with a reference model.
+
+type MergeResult = { key: string; incoming: Entry; current: Entry | undefined; isApplied: boolean }
+
+/** The model's result for one request: the entry that a read should return, or the effects of an update. */
+type ModelResult = { operation: Operation; expected: Entry | undefined; merges: MergeResult[] }
+
+type Mismatch = Pick<Violation, 'reason' | 'message' | 'expected' | 'actual'>
+
+const maxMergesShown = 4
+const maxUpdatesShown = 3
+
+/** Each node's completed requests, up to its first peer message or concurrent request. */
+export function findIsolatedOperations({ trace, index }: Run): Map<string, Operation[]> {
+  const byMessage = new Map(index.operations.map((operation) => [operation.sent.event.message, operation]))
+  const byNode = new Map(trace.plan.nodes.map((node): [string, Operation[]] => [node, []]))
+  const isolated = new Set(trace.plan.nodes)
+  for (const event of trace.events) {
+    if (event.kind !== 'deliver' || !isolated.has(event.dest)) continue
+    const operation = byMessage.get(event.message)
+    const earlier = byNode.get(event.dest) ?? []
+    const isConcurrent = event.at < (earlier.at(-1)?.reply?.at ?? 0)
+    if (operation?.reply === undefined || isConcurrent) isolated.delete(event.dest)
+    else earlier.push(operation)
+  }
+  return byNode
+}
+
+export function runReferenceModel(run: Run): ModelResult[] {
+  return [...findIsolatedOperations(run).values()].flatMap((operations) => {
+    const store = new Map<string, Entry>()
+    return operations.map((operation) => {
+      const { node, request, reply } = operation
+      const merges = getAckedEntries(node, request, reply?.body).map(([key, incoming]) => {
+        const current = store.get(key)
+        const isApplied = current === undefined || compareEntries(incoming, current) > 0
+        if (isApplied) store.set(key, incoming)
+        return { key, incoming, current, isApplied }
+      })
+      const expected = request.type === 'kv_read' ? store.get(request.key as string) : undefined
+      return { operation, expected, merges }
+    })
+  })
+}
+
+export function checkIsolatedReplies(run: Run): Finding {
+  for (const result of runReferenceModel(run)) {
+    const { operation, merges } = result
+    const { request, sent } = operation
+    const mismatch = request.type === 'kv_read' ? findReadMismatch(result) : findUpdateMismatch(result)
+    if (mismatch === undefined) continue
+    const keys = [request.key, ...merges.map(({ key }) => key)]
+    const earlier = getUpdates(run).filter(
+      ({ node, key, received }) =>
+        node === operation.node && keys.includes(key) && received.id < sent.event.id,
+    )
+    return failRequest(operation, { ...mismatch, steps: earlier.slice(-maxUpdatesShown).map(describeUpdate) })
+  }
+  return holds
+}
+
+export function returnsEntry({ reply }: Operation, { value, ts }: Entry): boolean {
+  const body = reply?.body
+  return (
+    body?.type === 'kv_read_ok' &&
+    body.ts === ts &&
+    canonicalJson(body.value as Json) === canonicalJson(value)
+  )
+}
+
+function findReadMismatch({ operation, expected }: ModelResult): Mismatch | undefined {
+  const key = formatValue(operation.request.key)
+  const actual = operation.reply?.body
+  const mismatch = (reason: string, message: string) => ({ reason, message, expected, actual })
+  if (expected === undefined)
+    return isKeyNotFound(operation)
+      ? undefined
+      : mismatch('unwritten-key-found', `${key} was never written, so reading it should return error 20.`)
+  const expectation = `Reading ${key} should return ${formatEntry(expected)}`
+  if (isKeyNotFound(operation)) {
+    const hint = expected.value ? '' : ` ${formatValue(expected.value)} is a valid value.`
+    return mismatch('key-not-found', `${expectation}, not error 20.${hint}`)
+  }
+  if (actual?.type !== 'kv_read_ok') return mismatch('wrong-reply-type', `${expectation} in a "kv_read_ok".`)
+  if (actual.key !== operation.request.key)
+    return mismatch('wrong-key', `The reply should echo the key ${key}.`)
+  if (returnsEntry(operation, expected)) return undefined
+  return mismatch(
+    'wrong-entry',
+    `${expectation}, but returned ${formatValue(actual.value)} (ts ${formatValue(actual.ts)}). The higher ts wins, and the higher node ID breaks ties.`,
+  )
+}
+
+function findUpdateMismatch({
+  operation: { node, request, reply },
+  merges,
+}: ModelResult): Mismatch | undefined {
+  if (request.type === 'write') {
+    const [write] = merges
+    if (write === undefined || write.isApplied) return undefined
+    return {
+      reason: 'write-loses',
+      message: `A write must beat the stored entry, ${formatEntry(write.current)}, but ${node} assigned it ts ${write.incoming.ts}.`,
+      actual: write.incoming,
+    }
+  }
+  const expected = merges.filter(({ isApplied }) => isApplied).length
+  if (reply?.body.type !== 'kv_merge_ok' || reply.body.updated === expected) return undefined
+  const explanation =
+    merges.slice(0, maxMergesShown).map(explainMerge).join('; ') || 'the request had no entries'
+  return {
+    reason: 'wrong-updated-count',
+    message: `"updated" should be ${expected}, but was ${formatValue(reply.body.updated)}: ${explanation}.`,
+    expected,
+    actual: reply.body.updated,
+  }
+}
+
+function explainMerge({ key, incoming, current, isApplied }: MergeResult): string {
+  if (current === undefined) return `${formatValue(key)} is a new key`
+  return isApplied
+    ? `${formatValue(key)} takes the incoming entry (${explainOrder(incoming, current)})`
+    : `${formatValue(key)} keeps the stored entry (${explainOrder(current, incoming)})`
+}

@@ -1,0 +1,66 @@
+import {
+  describeStoreChange,
+  type Finding,
+  fail,
+  formatKeyValue,
+  formatValue,
+  getStoreHistory,
+  holds,
+  type Run,
+} from '#checks'
+import { type EventOf, formatStoreEntry } from '#trace'
+import { compareEntries, explainOrder } from './entry-order.ts'
+import { describeUpdate, findStoredUpdates, getMergeEntries, type Update } from './updates.ts'
+
+/** A node replaced `winner` with `loser`. */
+type Regression = { winner: Update; loser: Update; event: EventOf<'learn'> }
+
+export function findRegressions(run: Run): Regression[] {
+  const regressions: Regression[] = []
+  for (const node of run.trace.plan.nodes) {
+    for (const key of getStoreHistory(run).observedKeys) {
+      let previous: Update | undefined
+      for (const { update, event } of findStoredUpdates(run, node, key)) {
+        if (previous !== undefined && compareEntries(update.entry, previous.entry) < 0)
+          regressions.push({ winner: previous, loser: update, event })
+        previous = update
+      }
+    }
+  }
+  return regressions.sort((a, b) => a.event.id - b.event.id)
+}
+
+export function checkNoRegressions(run: Run): Finding {
+  const [first] = findRegressions(run)
+  if (first === undefined) return holds
+  const { winner, loser, event } = first
+  return fail({
+    reason: 'winner-overwritten',
+    message: `${event.node} replaced ${formatKeyValue(winner)} with ${formatValue(loser.value)}. It should have kept its entry, because ${explainOrder(winner.entry, loser.entry)}.`,
+    at: event.at,
+    value: winner.entryId,
+    expected: winner.entry,
+    actual: loser.entry,
+    steps: [describeUpdate(winner), describeUpdate(loser), describeStoreChange(run, event)],
+  })
+}
+
+/** Every stored value must come from a client request for that key, acknowledged or not. */
+export function checkNoPhantomEntries(run: Run): Finding {
+  const submitted = new Set(
+    run.index.operations.flatMap(({ request }) =>
+      request.type === 'write'
+        ? [formatStoreEntry(request.key as string, request.value ?? null)]
+        : getMergeEntries(request).map(([key, { value }]) => formatStoreEntry(key, value)),
+    ),
+  )
+  const phantom = getStoreHistory(run).allSpans.find(({ entryId }) => !submitted.has(entryId))
+  if (phantom === undefined) return holds
+  return fail({
+    reason: 'phantom-value',
+    message: `${phantom.from.node} has ${formatKeyValue(phantom)}, which no client wrote.`,
+    value: phantom.entryId,
+    actual: phantom.value,
+    steps: [describeStoreChange(run, phantom.from)],
+  })
+}

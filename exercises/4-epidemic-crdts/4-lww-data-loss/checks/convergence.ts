@@ -1,0 +1,84 @@
+import {
+  explainMissingWrite,
+  type Finding,
+  fail,
+  findMaximalVersions,
+  findPartitions,
+  formatTime,
+  formatValue,
+  holds,
+  isKeyNotFound,
+  type Run,
+} from '#checks'
+import { convergeWithinMs } from '../bounds.ts'
+import { describeRead, getReads, returnsWrite, type VersionedRead } from './reads.ts'
+import { describeWrites, formatVersions, isLwwMode, isSameVersion, type VersionedWrite } from './writes.ts'
+
+/** A read after the convergence deadline. `quietSince` is the time of the key's last write or the last heal. */
+export type FinalRead = { read: VersionedRead; expected: VersionedWrite[]; quietSince: number }
+
+export function findFinalReads(run: Run, withinMs = convergeWithinMs): FinalRead[] {
+  const findSurvivors = isLwwMode(run) ? findLastWrite : findMaximalVersions<VersionedWrite>
+  const partitions = findPartitions(run)
+  return getReads(run).flatMap((read) => {
+    const { received, earlierWrites } = read
+    const ackTimes = earlierWrites.map(({ operation }) => operation.reply?.at ?? Number.POSITIVE_INFINITY)
+    const healTimes = partitions.filter(({ from }) => from <= received.at).map(({ to }) => to)
+    const quietSince = Math.max(0, ...ackTimes, ...healTimes)
+    if (earlierWrites.length === 0 || received.at < quietSince + withinMs) return []
+    return [{ read, expected: findSurvivors(earlierWrites), quietSince }]
+  })
+}
+
+/** The write with the latest clock reading. The higher node ID breaks ties. */
+function findLastWrite(writes: VersionedWrite[]): VersionedWrite[] {
+  return writes.toSorted((a, b) => a.clock - b.clock || a.node.localeCompare(b.node)).slice(-1)
+}
+
+/**
+ * Reads after the deadline must return exactly the versions that survive conflict resolution. `survivors` limits the
+ * check to reads that should return that many.
+ */
+export function checkConvergence(run: Run, withinMs: number, survivors?: 'one' | 'several'): Finding {
+  const finalReads = findFinalReads(run, withinMs).filter(
+    ({ expected }) => survivors === undefined || survivors === (expected.length === 1 ? 'one' : 'several'),
+  )
+  if (finalReads.length === 0)
+    return { kind: 'idle', why: 'Not checked: no client read a key after the convergence deadline.' }
+  for (const { read, expected, quietSince } of finalReads) {
+    const { versions = [], node, key, received } = read
+    const missing = expected.find((write) => !returnsWrite(read, write))
+    const hasExtra = versions.some((version) => !expected.some((write) => isSameVersion(write, version)))
+    const isConflict = expected.length > 1
+    if (missing === undefined && !hasExtra && read.conflict === isConflict) continue
+    return fail({
+      reason: missing ? 'missing-version' : hasExtra ? 'extra-version' : 'wrong-conflict-flag',
+      message: `After ${formatTime(received.at - quietSince)} without writes to ${formatValue(key)} or partitions, ${node} should return ${formatVersions(expected)}, with conflict: ${isConflict}. ${explainSurvivors(run, expected, read)}`,
+      at: received.at,
+      value: missing?.entryId,
+      expected: expected.map(({ value, vc }) => ({ value, vc })),
+      actual: versions,
+      steps: [
+        ...describeWrites(run, key, received, missing),
+        ...(missing ? explainMissingWrite(run, missing, node, received.at) : []),
+        describeRead(read),
+      ],
+    })
+  }
+  return holds
+}
+
+function explainSurvivors(run: Run, survivors: VersionedWrite[], { earlierWrites }: VersionedRead): string {
+  const [winner] = survivors
+  if (winner === undefined || survivors.length > 1) return 'These versions are concurrent.'
+  if (!isLwwMode(run)) return 'Its vector dominates all others.'
+  const tied = earlierWrites.find((write) => write !== winner && write.clock === winner.clock)
+  return tied === undefined
+    ? `It has the latest timestamp, ${formatTime(winner.clock)} on ${winner.node}'s clock.`
+    : `It ties with ${tied.node}'s ${formatValue(tied.value)} at ${formatTime(winner.clock)}, and ${winner.node} is the higher node ID.`
+}
+
+/** Whether a node ends up with no version of a written key. Comparing versions incorrectly can't cause that. */
+export function losesWholeKeys(run: Run): boolean {
+  return findFinalReads(run).some(({ read }) => isKeyNotFound(read.operation))
+}

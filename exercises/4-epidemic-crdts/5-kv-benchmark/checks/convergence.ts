@@ -1,0 +1,77 @@
+import {
+  describeStoreChange,
+  describeWrite,
+  explainMissingWrite,
+  type Finding,
+  fail,
+  findPartitions,
+  formatKeyValue,
+  formatList,
+  formatTime,
+  getStoreHistory,
+  holds,
+  lastHealTime,
+  type Run,
+  runEndTime,
+} from '#checks'
+import { findWrite, getWrites } from './writes.ts'
+
+/** Within `withinMs` of the last write or heal, all replicas must be equal and stop changing. */
+export function checkConvergence(run: Run, withinMs: number): Finding {
+  const deadline = findDeadline(run, withinMs)
+  if (deadline === undefined)
+    return { kind: 'idle', why: 'There were no writes, or the run ended before the convergence deadline.' }
+  const rule = `Replicas should converge within ${formatTime(withinMs)} of the last write or heal`
+  const divergence = findDivergence(run, deadline)
+  if (divergence !== undefined) {
+    const { newest, upToDateNodes, staleNode, staleEntry } = divergence
+    const write = findWrite(run, newest)
+    const staleWrite = findWrite(run, staleEntry)
+    const steps = write
+      ? [describeWrite(write), ...explainMissingWrite(run, write, staleNode, deadline)]
+      : [describeStoreChange(run, newest.from)]
+    return fail({
+      reason: 'not-converged',
+      message: `${rule}. ${formatList(upToDateNodes)} had ${formatKeyValue(newest)}, but ${staleNode} had ${formatKeyValue(staleEntry)}.`,
+      at: deadline,
+      value: newest.entryId,
+      expected: newest.value,
+      actual: staleEntry?.value,
+      steps: [staleWrite && describeWrite(staleWrite), ...steps],
+    })
+  }
+  for (const event of run.trace.events) {
+    if (event.at <= deadline || (event.kind !== 'learn' && event.kind !== 'forget')) continue
+    return fail({
+      reason: 'changed-after-deadline',
+      message: `${rule}, which was by ${formatTime(deadline)}. ${event.node}'s store changed after that.`,
+      value: event.value,
+      steps: [describeStoreChange(run, event)],
+    })
+  }
+  return holds
+}
+
+/** Undefined if there were no writes, or if the run ended before the deadline. */
+export function findDeadline(run: Run, withinMs: number): number | undefined {
+  const lastWrite = getWrites(run).at(-1)
+  if (lastWrite === undefined) return undefined
+  const deadline = Math.max(lastWrite.received.at, lastHealTime(findPartitions(run)) ?? 0) + withinMs
+  return deadline <= runEndTime(run) ? deadline : undefined
+}
+
+/** The first key on which the live nodes disagree at a given time. `newest` is the value that was stored most recently. */
+export function findDivergence(run: Run, at: number) {
+  const history = getStoreHistory(run)
+  const nodes = [...run.index.liveNodes]
+  const eventId = run.trace.events.find((event) => event.at > at)?.id
+  for (const key of history.observedKeys) {
+    const getEntry = (node: string) => history.entryAt(node, key, eventId)
+    const entryIds = new Set(nodes.map((node) => getEntry(node)?.entryId))
+    const newest = history.allSpans.findLast(({ entryId }) => entryIds.has(entryId))
+    const upToDateNodes = nodes.filter((node) => getEntry(node)?.entryId === newest?.entryId)
+    const staleNode = nodes.find((node) => !upToDateNodes.includes(node))
+    if (newest && staleNode) return { newest, upToDateNodes, staleNode, staleEntry: getEntry(staleNode) }
+  }
+  return undefined
+}

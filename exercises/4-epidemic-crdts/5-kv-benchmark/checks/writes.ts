@@ -1,0 +1,80 @@
+import {
+  describeStoreChange,
+  describeWrite,
+  type Finding,
+  fail,
+  failRequest,
+  formatKeyValue,
+  formatValue,
+  getStoreHistory,
+  holds,
+  memoizePerRun,
+  type Run,
+  type StoreEntry,
+  step,
+  type Violation,
+} from '#checks'
+import { findStoreWrites, type StoreWrite } from '#trace'
+import { requestTypes } from '../bounds.ts'
+
+export const getWrites = memoizePerRun(({ index }) => findStoreWrites(index, requestTypes))
+
+export function findWrite(run: Run, entry: StoreEntry | undefined): StoreWrite | undefined {
+  return getWrites(run).find(({ entryId }) => entryId === entry?.entryId)
+}
+
+/** Whether any message delivered to the node contains the write's value, even as part of a longer string. */
+export function wasDelivered({ index }: Run, { value, received }: StoreWrite, node: string): boolean {
+  const text = typeof value === 'string' ? value : JSON.stringify(value)
+  return index.serverMessages.some(
+    ({ event, deliveries }) =>
+      event.dest === node &&
+      event.at >= received.at &&
+      deliveries.length > 0 &&
+      JSON.stringify(event.body).includes(text),
+  )
+}
+
+/** An acknowledged write must be visible on its node, and `write_id` must count that node's client writes. */
+export function checkWrites(run: Run): Finding {
+  const counts = new Map<string, number>()
+  for (const write of getWrites(run)) {
+    const count = (counts.get(write.node) ?? 0) + 1
+    counts.set(write.node, count)
+    const failure = findWrongId(write, count) ?? findInvisibleWrite(run, write)
+    if (failure !== undefined) return failure
+  }
+  return holds
+}
+
+function findWrongId({ operation, node, acknowledged }: StoreWrite, expected: number): Violation | undefined {
+  const actual = operation.reply?.body.write_id
+  if (acknowledged === undefined || actual === expected) return undefined
+  const message = `This was client write number ${expected} on ${node}, but its write_id was ${formatValue(actual)}.`
+  return failRequest(operation, { reason: 'wrong-write-id', message, expected, actual })
+}
+
+function findInvisibleWrite(run: Run, write: StoreWrite): Violation | undefined {
+  const { node, key, entryId, received, acknowledged } = write
+  const history = getStoreHistory(run)
+  if (acknowledged === undefined || !history.observedKeys.includes(key)) return undefined
+  const previous = history.entryAt(node, key, received.id)
+  const changes = history
+    .spans(node, key)
+    .filter(({ from }) => from.id > received.id && from.at <= acknowledged.at)
+  // If the reply was delayed, a newer write may have won in the meantime.
+  if (acknowledged.at > received.at && changes.length > 0) return undefined
+  if ([previous, ...changes].some((entry) => entry?.entryId === entryId)) return undefined
+  return fail({
+    reason: 'write-not-visible',
+    message: `${node} acknowledged ${formatKeyValue(write)} but still had ${formatKeyValue(previous)}. A write must be visible on its node once acknowledged.`,
+    value: entryId,
+    expected: write.value,
+    actual: previous?.value,
+    steps: [
+      previous && describeStoreChange(run, previous.from),
+      describeWrite(write),
+      step.replied(write.operation),
+    ],
+  })
+}

@@ -1,0 +1,82 @@
+import type { Json, Value } from '../../../simulator/protocol/message.ts'
+import type { EventOf } from '../../../simulator/trace/event.ts'
+import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import type { StoreWrite } from '../../../simulator/trace/writes.ts'
+import { formatType, formatValue } from '../format.ts'
+import type { Run } from '../run.ts'
+import { type Step, step } from '../steps.ts'
+import { getEventEntry, getStoreHistory, type StoreEntry } from './history.ts'
+
+/** `"x" = 3` */
+export function formatKeyValue(entry: Pick<StoreEntry, 'key' | 'value'> | undefined): string {
+  return entry === undefined ? 'no value' : `${formatValue(entry.key)} = ${formatValue(entry.value)}`
+}
+
+/** `detail` continues the sentence. */
+export function describeWrite(write: StoreWrite, detail = ''): Step {
+  const { client, sent } = write.operation
+  return step.event(
+    sent.event,
+    `${client} wrote ${formatKeyValue(write)} to ${write.node}${detail}.`,
+    write.entryId,
+  )
+}
+
+/** A node storing or discarding an entry, and the message or timer that triggered it. */
+export function describeStoreChange({ trace, index }: Run, event: EventOf<'learn' | 'forget'>): Step {
+  const trigger = trace.events[event.cause ?? -1]
+  let text = `${event.node} ${event.kind === 'learn' ? 'stored' : 'discarded'} ${formatKeyValue(getEventEntry(event))}`
+  if (trigger?.kind === 'timer') text += ' when a timer fired'
+  if (trigger?.kind === 'deliver')
+    text += ` after receiving ${formatType(index.sent[trigger.message]?.event.body.type)} from ${trigger.src}`
+  return step.event(event, `${text}.`)
+}
+
+/** A part of a value that is distinctive enough to search messages for. Small numbers could be counters, and short strings IDs. */
+export function findSearchToken(value: Json): Value | undefined {
+  if (typeof value === 'number') return Math.abs(value) >= 1000 ? value : undefined
+  if (typeof value === 'string') return value.length >= 4 ? value : undefined
+  if (typeof value !== 'object' || value === null) return undefined
+  return Object.values(value)
+    .map(findSearchToken)
+    .find((token) => token !== undefined)
+}
+
+export function findMessagesContaining({ index }: Run, token: Value, dest: string): SentMessage[] {
+  return index.serverMessages.filter(({ event }) => event.dest === dest && containsValue(event.body, token))
+}
+
+/** Explains why `node` lacks a write at the deadline: it was discarded, ignored, dropped or never sent. */
+export function explainMissingWrite(run: Run, write: StoreWrite, node: string, deadline: number): Step[] {
+  const label = formatKeyValue(write)
+  const value = write.entryId
+  const spans = getStoreHistory(run).spansOfEntry(node, write)
+  const span = spans.findLast(({ from }) => from.at <= deadline)
+  if (span !== undefined)
+    return span.to?.kind === 'forget' ? [step.cause(describeStoreChange(run, span.to))] : []
+
+  const notStored = step.missing(deadline, `${node} still hadn't stored ${label}.`, { node, value })
+  const token = findSearchToken(write.value)
+  if (token === undefined || node === write.node) return [notStored]
+
+  const messages = findMessagesContaining(run, token, node).filter(({ event }) => event.at <= deadline)
+  const delivered = messages.find(({ deliveries }) => deliveries.some(({ at }) => at <= deadline))
+  if (delivered !== undefined) {
+    const describe = delivered.drops.length > 0 ? step.sent : step.received
+    return [{ ...describe(delivered, token), value }, notStored]
+  }
+  const last = messages.at(-1)
+  if (last === undefined) {
+    const link = { from: write.node, to: node }
+    return [
+      step.missing(deadline, `No message to ${node} had contained ${formatValue(token)}.`, {
+        node: write.node,
+        link,
+        value,
+      }),
+    ]
+  }
+  const outcome =
+    last.drops.length === 0 ? 'The message was still in flight.' : `No node had resent it to ${node}.`
+  return [step.cause({ ...step.sent(last, token), value }), step.note(deadline, outcome)]
+}

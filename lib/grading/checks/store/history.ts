@@ -1,0 +1,84 @@
+import type { Json } from '../../../simulator/protocol/message.ts'
+import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
+import { memoizePerRun } from '../memoize-per-run.ts'
+import type { Run } from '../run.ts'
+
+/** A key with one of its values. `entryId` is the opaque ID that trace events use for the pair. */
+export type StoreEntry = { key: string; value: Json; entryId: string }
+
+/** An interval in which a node stored an entry. `to` is undefined if the entry lasted until the end of the run. */
+export type EntrySpan = StoreEntry & { from: EventOf<'learn'>; to: EventOf<'forget' | 'crash'> | undefined }
+
+/** The contents of every replica of a key-value store over time, as seen by the observer. */
+class StoreHistory {
+  /** Nothing is known about any other key. */
+  readonly observedKeys: readonly string[]
+  /** In order of their start. */
+  readonly allSpans: EntrySpan[] = []
+  readonly #byNodeAndKey = new Map<string, EntrySpan[]>()
+
+  constructor({ trace: { plan, events } }: Run) {
+    this.observedKeys = plan.observe !== undefined && 'keys' in plan.observe ? plan.observe.keys : []
+    for (const event of events) {
+      if (event.kind === 'learn') {
+        const span = { ...getEventEntry(event), from: event, to: undefined }
+        this.allSpans.push(span)
+        this.#byNodeAndKey.set(`${event.node} ${span.key}`, [...this.spans(event.node, span.key), span])
+      } else if (event.kind === 'forget') {
+        const span = this.spansOfEntry(event.node, getEventEntry(event)).at(-1)
+        if (span !== undefined) span.to ??= event
+      } else if (event.kind === 'crash') {
+        for (const span of this.allSpans) if (span.from.node === event.node) span.to ??= event
+      }
+    }
+  }
+
+  spans(node: string, key: string): readonly EntrySpan[] {
+    return this.#byNodeAndKey.get(`${node} ${key}`) ?? []
+  }
+
+  spansOfEntry(node: string, { key, entryId }: StoreEntry): EntrySpan[] {
+    return this.spans(node, key).filter((span) => span.entryId === entryId)
+  }
+
+  everStored(node: string, entry: StoreEntry): boolean {
+    return this.spansOfEntry(node, entry).length > 0
+  }
+
+  /** All entries for the key just before the given event, or by default at the end of the run. */
+  entriesAt(node: string, key: string, eventId = Number.POSITIVE_INFINITY): EntrySpan[] {
+    return this.spans(node, key).filter(
+      ({ from, to }) => from.id < eventId && (to === undefined || eventId <= to.id),
+    )
+  }
+
+  /** Like `entriesAt`, for stores with one value per key. */
+  entryAt(node: string, key: string, eventId?: number): EntrySpan | undefined {
+    return this.entriesAt(node, key, eventId).at(-1)
+  }
+}
+
+export const getStoreHistory = memoizePerRun((run) => new StoreHistory(run))
+
+export function getEventEntry(event: EventOf<'learn' | 'forget'>): StoreEntry {
+  const { key, value } = event.record as { key: string; value: Json }
+  return { key, value, entryId: String(event.value) }
+}
+
+/** Whether the live replicas end the run with different values for the key. */
+export function hasDiverged(run: Run, key: string): boolean {
+  const states = [...run.index.liveNodes].map((node) =>
+    getStoreHistory(run)
+      .entriesAt(node, key)
+      .map(({ entryId }) => entryId)
+      .sort()
+      .join(),
+  )
+  return new Set(states).size > 1
+}
+
+/** The sender of the message that triggered an event, if a message did. */
+export function findTriggeringSender({ trace }: Run, event: TraceEvent): string | undefined {
+  const trigger = trace.events[event.cause ?? -1]
+  return trigger?.kind === 'deliver' ? trigger.src : undefined
+}

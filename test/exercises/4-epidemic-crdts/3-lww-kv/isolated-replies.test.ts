@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest'
+import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/entry-order.ts'
+import {
+  checkIsolatedReplies,
+  findIsolatedOperations,
+} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/isolated-replies.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import {
+  createLwwStore,
+  kvMerge,
+  kvRead,
+  type LwwStoreOverrides,
+  runIsolatedLwwStore,
+  runLwwStore,
+  write,
+} from '../../../support/lww-store.ts'
+import { simulateProgram } from '../../../support/run.ts'
+
+const early: Entry = { value: 'early', ts: 5, node: 'n7' }
+const tied: Entry = { value: 'tied', ts: 5, node: 'n8' }
+
+const buildRequests = () => [
+  kvRead(10, 'n1'),
+  kvMerge(20, 'n1', early),
+  kvMerge(30, 'n1', tied),
+  kvMerge(40, 'n1', early),
+  kvRead(50, 'n1'),
+  write(60, 'n1', null),
+  write(60, 'n1', false),
+  kvRead(70, 'n1'),
+]
+
+function findFailure(overrides: LwwStoreOverrides, operations = buildRequests()) {
+  return expectFailure(checkIsolatedReplies(runIsolatedLwwStore(overrides, operations)))
+}
+
+describe('checkIsolatedReplies', () => {
+  it('accepts a correct store', () => {
+    expect(checkIsolatedReplies(runIsolatedLwwStore({}, buildRequests()))).toEqual({ kind: 'holds' })
+  })
+
+  it('rejects a read that returns the losing entry', () => {
+    const failure = findFailure({ shouldReplace: () => false, reportUpdatedCount: (_, total) => total }, [
+      kvMerge(20, 'n1', early),
+      kvMerge(30, 'n1', tied),
+      kvRead(40, 'n1'),
+    ])
+    expect(failure).toMatchObject({ reason: 'wrong-entry', expected: tied, actual: { value: 'early' } })
+    expect(failure.steps.map(({ at }) => at)).toEqual([20, 30, 40, 40])
+  })
+
+  it('rejects an updated count that includes unchanged keys', () => {
+    const failure = findFailure({ reportUpdatedCount: (_, total) => total })
+    expect(failure).toMatchObject({ reason: 'wrong-updated-count', at: 40, expected: 0, actual: 1 })
+  })
+
+  it('rejects a write that does not beat the previous one', () => {
+    const failure = findFailure({ nextTimestamp: (now) => now })
+    expect(failure).toMatchObject({ reason: 'write-loses', at: 60, actual: { value: false } })
+  })
+
+  it('rejects error 20 for a falsy value', () => {
+    const failure = findFailure({ readEntry: (entry) => (entry?.value ? entry : undefined) })
+    expect(failure).toMatchObject({ reason: 'key-not-found', expected: { value: false } })
+  })
+
+  it('rejects a value for a key that was never written', () => {
+    const failure = findFailure({ readEntry: (entry) => entry ?? { value: 1, ts: 1 } })
+    expect(failure).toMatchObject({ reason: 'unwritten-key-found', at: 10 })
+  })
+})
+
+describe('findIsolatedOperations', () => {
+  it('stops at the first message from a peer', () => {
+    // The first gossip arrives at 110 ms.
+    const operations = findIsolatedOperations(runLwwStore({}, [write(10, 'n1', 1), write(350, 'n2', 2)]))
+    expect(operations.get('n1')).toHaveLength(1)
+    expect(operations.get('n2')).toHaveLength(0)
+  })
+
+  it('stops at the first concurrent request', () => {
+    const run = simulateProgram(
+      (node) => {
+        createLwwStore({ everyMs: Number.POSITIVE_INFINITY })(node)
+        node.on('write', (_body, request) => {
+          node.after(100, () => node.reply(request, { type: 'write_ok', ts: 1 }))
+        })
+      },
+      { operations: [write(10, 'n1', 1), write(50, 'n1', 2)], contract: {}, until: 1000 },
+    )
+    expect(findIsolatedOperations(run).get('n1')).toHaveLength(1)
+  })
+})
