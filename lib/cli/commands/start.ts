@@ -28,7 +28,7 @@ export async function run({ options, context }: Invocation): Promise<number> {
     return 0
   }
   const [{ runApp }, { createServices }] = await Promise.all([
-    import('../../ui/terminal/app.ts'),
+    import('../../ui/terminal/run-app.ts'),
     import('../services.ts'),
   ])
   const { stdin, stdout, stderr } = process

@@ -39,11 +39,11 @@ export function position(
   scroll: number,
   height: number,
   count: number,
-  { symbols, spoken }: ScreenContext,
+  { symbols, isScreenReader }: ScreenContext,
 ): string {
   if (count <= height) return ''
   const text = `lines ${scroll + 1} to ${Math.min(count, scroll + height)} of ${count}`
-  if (spoken) return text
+  if (isScreenReader) return text
   const { up, down } = symbols.arrows
   return `${text} ${scroll > 0 ? up : ' '}${scroll + height < count ? down : ''}`
 }

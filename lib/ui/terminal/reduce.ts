@@ -18,8 +18,6 @@ export type AppAction =
   | { kind: 'resize'; size: TerminalSize }
   | { kind: 'notice'; text: string }
   | { kind: 'help'; open: boolean }
-  /** `limit` is the furthest that the text at hand can be scrolled. */
-  | { kind: 'scroll-to'; line: number; limit: number }
   | TrackAction
   | { kind: 'open'; task: TaskState }
   /** To the details of the task, or back to its overview. */
@@ -51,9 +49,7 @@ export function reduce(state: AppState, action: AppAction): AppState {
     case 'notice':
       return { ...state, notice: action.text }
     case 'help':
-      return { ...state, help: action.open ? 0 : undefined }
-    case 'scroll-to':
-      return scrollTo(state, action.line, action.limit)
+      return { ...state, isHelpOpen: action.open }
     case 'select':
     case 'select-task':
     case 'search':
@@ -156,20 +152,6 @@ export function reduce(state: AppState, action: AppAction): AppState {
 /** A task's last result stays for when it is opened again. */
 function runOf({ run }: AppState, { task }: TaskState): RunState | undefined {
   return run?.task === task.number ? run : undefined
-}
-
-function scrollTo(state: AppState, line: number, limit: number): AppState {
-  const scroll = Math.max(0, Math.min(line, limit))
-  if (state.help !== undefined) return { ...state, help: scroll }
-  if (state.screen === 'run') return { ...state, run: state.run && scrollRun(state.run, scroll) }
-  if (state.screen === 'study') return { ...state, study: state.study && { ...state.study, scroll } }
-  if (state.screen === 'lww') return { ...state, lww: state.lww && { ...state.lww, scroll } }
-  return { ...state, task: state.task && { ...state.task, scroll } }
-}
-
-function scrollRun(run: RunState, scroll: number): RunState {
-  if (run.pane !== 'messages' || run.exhibit === undefined) return { ...run, scroll }
-  return { ...run, exhibit: { ...run.exhibit, scroll } }
 }
 
 const nothingToOrder = 'In this run the nodes told each other too little to ask about.'

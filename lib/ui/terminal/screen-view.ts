@@ -10,7 +10,7 @@ export type ScreenView = {
   aside: string
   body: string[]
   /** What is read out instead of the body, where that differs. */
-  spoken?: string[]
+  isScreenReader?: string[]
   /** The line above the keys, when no notice is there. */
   info: string
 }
@@ -24,6 +24,6 @@ export type ScreenContext = {
   /** The folder that paths are shown relative to. */
   base: string
   /** Whether a screen reader reads the screens out: then nothing moves by itself. */
-  spoken: boolean
+  isScreenReader: boolean
   remember: Remember
 }

@@ -1,25 +1,22 @@
+import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import { pickNextHint } from '../../course/track/next-hint.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { Report } from '../../grading/grade/report.ts'
 import type { TrackEntry } from '../text/track-text.ts'
-import { scrollingOf } from './current-screen.ts'
 import { errorSentence } from './error-sentence.ts'
 import { keymapOf } from './keys/current-keymap.ts'
 import { bindingFor, type Intent, type KeyBinding, type KeyName, whyDisabled } from './keys/keymap.ts'
-import { layoutOf } from './layout.ts'
 import { createRacing } from './lww/racing.ts'
 import { type AppAction, reduce } from './reduce.ts'
 import { createGrading } from './run/grading.ts'
 import { isMoving, isShrinking } from './run/reduce.ts'
 import { nextPane } from './run/screen.ts'
 import { failedChecksOf } from './run/state.ts'
-import type { ScreenContext } from './screen-view.ts'
 import type { LastGradingResult, TuiServices } from './services.ts'
 import { type AppState, initialState, type TerminalSize } from './state.ts'
 import { distance, type Stride } from './stride.ts'
 import { createStudying } from './study/opening.ts'
-import { studyTextHeight } from './study/screen.ts'
 import { createFollowing } from './task/following.ts'
 import { lineToEdit } from './task/keys.ts'
 import { createWatching } from './task/watching.ts'
@@ -32,7 +29,8 @@ export type Leaving = { kind: 'quit'; exitCode: number } | { kind: 'edit'; file:
 /** One sitting at the screens: it holds their state, turns keys into changes, and asks the services for the rest. */
 export type TuiSession = {
   readonly state: AppState
-  readonly tools: ScreenContext
+  /** `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text. */
+  readonly events: EventEmitter<{ change: []; input: []; scroll: [Stride] }>
   readonly lastReport: Report | undefined
   press(key: KeyName): void
   /** Takes text where text is typed; nowhere does it stand for keys. */
@@ -40,8 +38,6 @@ export type TuiSession = {
   resize(size: TerminalSize): void
   /** Puts a sentence in the line above the keys. */
   say(text: string): void
-  /** Brings in the renderer of Markdown. */
-  bring(render: ScreenContext['render']): void
   /** Stops all that goes on; resolves when the grading has let go, or soon anyway. */
   close(): Promise<void>
 }
@@ -50,24 +46,28 @@ export function createSession(
   services: TuiServices,
   given: {
     size: TerminalSize
-    tools: ScreenContext
+    isScreenReader: boolean
     only?: LastGradingResult | undefined
-    onChange: () => void
     onLeave: (leaving: Leaving) => void
   },
 ): TuiSession {
-  const { onChange, onLeave } = given
-  let { tools } = given
+  const { onLeave } = given
+  const events: TuiSession['events'] = new EventEmitter()
   let state = initialState(
-    { size: given.size, noEditor: services.noEditor, spoken: tools.spoken },
+    {
+      size: given.size,
+      noEditor: services.noEditor,
+      isScreenReader: given.isScreenReader,
+      baseFolder: services.base,
+    },
     services.track.subtracks,
     [],
   )
   const ticker = createTicker(services.clock, (now) => dispatch({ kind: 'tick', now }))
   const dispatch = (...actions: AppAction[]) => {
     for (const action of actions) state = reduce(state, action)
-    ticker.keep((isMoving(state.run) || state.lww?.shownSince !== undefined) && !state.spoken)
-    onChange()
+    ticker.keep((isMoving(state.run) || state.lww?.shownSince !== undefined) && !state.isScreenReader)
+    events.emit('change')
     void racing.keepUp()
   }
   const say = (text: string) => dispatch({ kind: 'notice', text })
@@ -163,8 +163,6 @@ export function createSession(
     }
     if (state.screen === 'run')
       dispatch({ kind: 'pane', pane: state.run?.exhibit === undefined ? 'result' : 'hint' })
-    const { hintsAt, limit } = scrollingOf(state, tools)
-    dispatch({ kind: 'scroll-to', line: hintsAt[seen.indexOf(level)] ?? 0, limit })
   }
 
   function edit(): void {
@@ -181,17 +179,12 @@ export function createSession(
     )
   }
 
-  function scroll(by: Stride): void {
-    const { first, height, limit } = scrollingOf(state, tools)
-    dispatch({ kind: 'scroll-to', line: first + distance(by, height), limit })
-  }
-
   function act(intent: Intent) {
     switch (intent.kind) {
       case 'select':
-        return dispatch({ kind: 'select', by: distance(intent.by, layoutOf(state.size).body) })
+        return dispatch({ kind: 'select', by: distance(intent.by, pageRows) })
       case 'scroll':
-        return scroll(intent.by)
+        return void events.emit('scroll', intent.by)
       case 'open': {
         const entry = selectedEntry(state.track)
         return entry && open(entry.task)
@@ -199,7 +192,7 @@ export function createSession(
       case 'study-select':
         return dispatch({
           kind: 'study-select',
-          by: distance(intent.by, studyTextHeight(layoutOf(state.size))),
+          by: distance(intent.by, pageRows),
         })
       case 'lww-play':
         return dispatch({ kind: 'lww-play', now: services.clock.now() })
@@ -219,7 +212,7 @@ export function createSession(
       case 'study-task':
         return dispatch({ kind: 'study-task', task: state.track.selected })
       case 'pane':
-        return state.run && dispatch({ kind: 'pane', pane: nextPane(state.run, layoutOf(state.size)) })
+        return state.run && dispatch({ kind: 'pane', pane: nextPane(state.run, state.size) })
       case 'grade':
         return state.task && grading.start(state.task.task)
       case 'explore':
@@ -243,13 +236,12 @@ export function createSession(
     get state() {
       return state
     },
-    get tools() {
-      return tools
-    },
+    events,
     get lastReport() {
       return grading.lastReport && following.latest(grading.lastReport)
     },
     press(key) {
+      events.emit('input')
       if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: interrupted })
       if (isShrinking(state.run)) grading.hurry()
       const keymap = keymapOf(state)
@@ -263,16 +255,13 @@ export function createSession(
       if ([...character].length === 1 && keymap.typed !== undefined) act(keymap.typed(character))
     },
     paste(text) {
+      events.emit('input')
       const { typed } = keymapOf(state)
       if (typed === undefined) say(notTyped)
       else for (const character of text.replace(/\p{Cc}/gu, '')) act(typed(character))
     },
     resize: (size) => dispatch({ kind: 'resize', size }),
     say,
-    bring(render) {
-      tools = { ...tools, render }
-      onChange()
-    },
     async close() {
       watching.stop()
       following.stop()
@@ -288,6 +277,9 @@ function intentOf({ intent }: KeyBinding, key: KeyName): Intent {
 
 /** What a shell reports for a program that Ctrl-C ended. */
 export const interrupted = 130
+
+/** How far Page Up and Page Down move a list's selection. */
+const pageRows = 10
 
 const noNextTask = 'That was the last task.'
 const noRunYet = 'This asks about a run of yours, and there is none yet: grade a program first.'

@@ -12,8 +12,7 @@ import type { TrackState } from './track/state.ts'
 export type AppState = {
   size: TerminalSize
   screen: 'track' | 'task' | 'run' | 'fanout' | 'lww' | 'order' | 'study'
-  /** How far the list of keys is scrolled; undefined while it is closed. */
-  help: number | undefined
+  isHelpOpen: boolean
   /** A sentence about the last key, until the next one. */
   notice: string
   track: TrackState
@@ -32,14 +31,16 @@ export type AppState = {
   /** Why there is no editor to open, if so. */
   noEditor: string | undefined
   /** Whether a screen reader reads the screens out: then nothing moves by itself. */
-  spoken: boolean
+  isScreenReader: boolean
+  /** Paths are shown relative to this folder. */
+  baseFolder: string
 }
 
 export type TerminalSize = { columns: number; rows: number }
 
 /** The beginning: on the list, at the first task of the track that is still to be done. */
 export function initialState(
-  given: Pick<AppState, 'size' | 'noEditor' | 'spoken'>,
+  given: Pick<AppState, 'size' | 'noEditor' | 'isScreenReader' | 'baseFolder'>,
   subtracks: Subtrack[],
   entries: TrackEntry[],
 ): AppState {
@@ -48,7 +49,7 @@ export function initialState(
   return {
     ...given,
     screen: 'track',
-    help: undefined,
+    isHelpOpen: false,
     notice: '',
     track: { subtracks, entries, selected: first?.task.number ?? '', query: '', searching: false },
     task: undefined,

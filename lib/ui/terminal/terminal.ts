@@ -26,16 +26,20 @@ export function createTerminal(
   alternate: boolean,
 ): Terminal {
   let entered = false
+  // Terminals rewrap the old frame on a resize, so Ink can't tell how many rows to erase.
+  const clear = () => alternate && stdout.write(clearScreen)
   return {
     enter() {
       entered = true
       // Ink does so too, but only after its first frame: keys typed until then would show up in it.
       stdin.setRawMode?.(true)
-      stdout.write(bracketedPaste + (alternate ? alternateScreen + hideCursor : ''))
+      stdout.write(bracketedPaste + (alternate ? alternateScreen + clearScreen + hideCursor : ''))
+      stdout.on('resize', clear)
     },
     leave() {
       if (!entered) return
       entered = false
+      stdout.off('resize', clear)
       stdin.setRawMode?.(false)
       if (!stdout.destroyed)
         stdout.write(endOfUpdate + plainPaste + showCursor + (alternate ? normalScreen : ''))
@@ -54,14 +58,13 @@ export async function stopReading(stdin: NodeJS.ReadStream): Promise<void> {
   await nextTurn()
 }
 
-/**
- * The same stream, as tall as can be. Where a frame reaches the terminal's height, or did before the terminal became
- * lower, Ink 6.8 clears the scrollback with the screen. Frames are kept low enough elsewhere, so it need not know.
- */
-export function withoutHeight(stdout: NodeJS.WriteStream): NodeJS.WriteStream {
+/** When the window gets shorter than the last frame, Ink 6.8 clears the screen and also erases the user's scrollback. */
+export function preserveScrollback(stdout: NodeJS.WriteStream): NodeJS.WriteStream {
+  const write = (text: string, onWritten?: () => void) =>
+    stdout.write(text.replace(eraseScrollback, ''), onWritten)
   return new Proxy(stdout, {
     get(target, name) {
-      if (name === 'rows') return Number.MAX_SAFE_INTEGER
+      if (name === 'write') return write
       const value: unknown = Reflect.get(target, name, target)
       return typeof value === 'function' ? value.bind(target) : value
     },
@@ -74,9 +77,9 @@ const plainPaste = '\u001b[?2004l'
 const alternateScreen = '\u001b[?1049h'
 const normalScreen = '\u001b[?1049l'
 /** And the cursor to the first line. */
-export const clearScreen = '\u001b[2J\u001b[H'
+const clearScreen = '\u001b[2J\u001b[H'
+const eraseScrollback = '\u001b[3J'
 const hideCursor = '\u001b[?25l'
 const showCursor = '\u001b[?25h'
 /** A terminal shows what comes between these two all at once. */
-export const startOfUpdate = '\u001b[?2026h'
-export const endOfUpdate = '\u001b[?2026l'
+const endOfUpdate = '\u001b[?2026l'

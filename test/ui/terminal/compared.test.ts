@@ -33,7 +33,7 @@ function reportOf(checks: CheckResult[]): Report {
 async function gradedTwice(
   again: Trace,
   failed: CheckResult[],
-  { size = { columns: 80, rows: 24 }, spoken = false, seen = known } = {},
+  { size = { columns: 80, rows: 24 }, isScreenReader = false, seen = known } = {},
 ) {
   const first: GradeEvent[] = [{ kind: 'run', done: 1, runs: 1, trace: old, failed: [seen] }]
   const second: GradeEvent[] = [
@@ -56,8 +56,15 @@ async function gradedTwice(
       return report
     },
   })
-  const symbols = spoken ? screenReaderSymbols : unicodeSymbols
-  const tools = { paint: paintPlain, symbols, render: undefined, base: '/', spoken, remember: createCache() }
+  const symbols = isScreenReader ? screenReaderSymbols : unicodeSymbols
+  const tools = {
+    paint: paintPlain,
+    symbols,
+    render: undefined,
+    base: '/',
+    isScreenReader,
+    remember: createCache(),
+  }
   const session = createSession(services, { size, tools, onChange: () => {}, onLeave: () => {} })
   for (const key of ['enter', 'g', ...(seen.required ? [] : [']']), 'r']) {
     session.press(key)
@@ -65,7 +72,7 @@ async function gradedTwice(
   }
   return (...keys: string[]) => {
     for (const key of keys) session.press(key)
-    return (spoken ? spokenFrameOf : frameOf)(session.state, session.tools).join('\n')
+    return (isScreenReader ? spokenFrameOf : frameOf)(session.state, session.tools).join('\n')
   }
 }
 
@@ -105,7 +112,7 @@ describe('a run that was seen to fail, when the program is graded again', () => 
   it('stands below itself in a narrow window, and is read out one after the other', async () => {
     const narrow = await gradedTwice(mended, [], { size: { columns: 40, rows: 12 } })
     expect(narrow()).toMatch(/^Before.*\n◆n1╌+∅╌+⊘n2\n.*\nNow.*\n◆n1▸━+○n2$/m)
-    const heard = await gradedTwice(mended, [], { spoken: true })
+    const heard = await gradedTwice(mended, [], { isScreenReader: true })
     expect(heard()).toMatch(/Before, 1 of 2 know 42\nThis run holds now/)
   })
 

@@ -20,7 +20,7 @@ const tools: ScreenContext = {
   symbols: unicodeSymbols,
   render,
   base: '/home/ada',
-  spoken: false,
+  isScreenReader: false,
   remember: createCache(),
 }
 
@@ -114,7 +114,7 @@ describe('a frame', () => {
   it('for the ear is no higher either', () => {
     fc.assert(
       fc.property(steps, (given) => {
-        const { session, clock } = begin(medium, { spoken: true, symbols: screenReaderSymbols })
+        const { session, clock } = begin(medium, { isScreenReader: true, symbols: screenReaderSymbols })
         for (const step of given) {
           if (typeof step === 'string') session.press(step)
           else if (typeof step === 'number') clock.pass(step)
@@ -330,14 +330,14 @@ describe('the messages of a run', () => {
   })
 
   it('are read out as sentences, from the one that was stepped to', () => {
-    const { session } = begin(medium, { spoken: true, symbols: screenReaderSymbols })
-    const spoken = () => spokenFrameOf(session.state, session.tools).join('\n')
+    const { session } = begin(medium, { isScreenReader: true, symbols: screenReaderSymbols })
+    const isScreenReader = () => spokenFrameOf(session.state, session.tools).join('\n')
     for (const key of ['enter', 'g', 'm']) session.press(key)
-    expect(spoken()).toContain('Now, at 40 ms: FAILED from here on: The network falls silent.')
+    expect(isScreenReader()).toContain('Now, at 40 ms: FAILED from here on: The network falls silent.')
     session.press('right')
     session.press('right')
-    expect(spoken()).toMatch(/Now, at 110 ms, n1 to n2: broadcast 42; n2 learns 42\.$/m)
-    expect(spoken()).not.toContain('At 100 ms, c1')
+    expect(isScreenReader()).toMatch(/Now, at 110 ms, n1 to n2: broadcast 42; n2 learns 42\.$/m)
+    expect(isScreenReader()).not.toContain('At 100 ms, c1')
   })
 })
 

@@ -14,7 +14,7 @@ import { basicBroadcast, hints, text, track } from './track.ts'
 
 const entries = track.tasks.map((task) => ({ task, status: 'new' as const, stars: 0 }))
 const size = { columns: 80, rows: 24 }
-const start = initialState({ size, noEditor: undefined, spoken: false }, track.subtracks, entries)
+const start = initialState({ size, noEditor: undefined, isScreenReader: false }, track.subtracks, entries)
 const progress = { status: 'started' as const, stars: 0, attempts: 0, hints: [] }
 const opened = reduced(start, {
   kind: 'open',
@@ -49,7 +49,7 @@ describe('the list', () => {
       const met = entries.map((entry, index) =>
         index < passed ? { ...entry, status: 'passed' as const } : entry,
       )
-      return initialState({ size, noEditor: undefined, spoken: false }, [], met).track.selected
+      return initialState({ size, noEditor: undefined, isScreenReader: false }, [], met).track.selected
     }
     expect([0, 1, 18, 19].map(begun)).toEqual(['1.1', '1.2', '4.5', '1.1'])
   })

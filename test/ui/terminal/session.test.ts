@@ -20,7 +20,7 @@ const tools: ScreenContext = {
   symbols: unicodeSymbols,
   render,
   base: '/home/ada',
-  spoken: false,
+  isScreenReader: false,
   remember: createCache(),
 }
 
@@ -257,7 +257,7 @@ describe('grading', () => {
 
   it('moves nothing by itself for a screen reader', async () => {
     const clock = manualClock()
-    const { session, press } = begin({ clock }, { spoken: true })
+    const { session, press } = begin({ clock }, { isScreenReader: true })
     press('enter', 'g')
     await settled()
     expect(clock.running).toBe(0)

@@ -33,7 +33,13 @@ export function guessScreen(
   const room = Math.min(tallest, height - text.length)
   const picture = renderReachChart(curves, across, { ...tools, width, height: room })
   const verdict = chosen === curves.at(-1)?.minFanout ? 'right' : `not ${formatMetric(chosen)}`
-  return { ...view, aside: verdict, body: [...text, ...picture], spoken: [told], info: ruled ? '' : brief }
+  return {
+    ...view,
+    aside: verdict,
+    body: [...text, ...picture],
+    isScreenReader: [told],
+    info: ruled ? '' : brief,
+  }
 }
 
 /** Higher, and a curve looks like a wall. */

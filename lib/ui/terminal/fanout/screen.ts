@@ -24,7 +24,7 @@ export function fanoutScreen(fanout: FanoutState, layout: ScreenLayout, tools: S
     title: 'Fanout calculator',
     aside: method === 'exact' ? 'exact' : 'exact while few know, then by mean and variance',
     body,
-    spoken: [settingsInLine(fanout, tools), ...verdictText(fanout), sampleText(fanout)],
+    isScreenReader: [settingsInLine(fanout, tools), ...verdictText(fanout), sampleText(fanout)],
     info: sampleText(fanout),
   }
 }
@@ -38,12 +38,15 @@ function settingLines({ settings, field }: FanoutState, { symbols, paint }: Scre
   })
 }
 
-function settingsInLine({ settings, field }: FanoutState, { symbols, spoken }: ScreenContext): string {
+function settingsInLine(
+  { settings, field }: FanoutState,
+  { symbols, isScreenReader }: ScreenContext,
+): string {
   const parts = fields.map((each) => {
-    const chosen = each === field ? (spoken ? 'now turning ' : symbols.pointer) : ''
-    return `${chosen}${spoken ? labels[each] : short[each]} ${valueText(settings, each)}`
+    const chosen = each === field ? (isScreenReader ? 'now turning ' : symbols.pointer) : ''
+    return `${chosen}${isScreenReader ? labels[each] : short[each]} ${valueText(settings, each)}`
   })
-  return parts.join(spoken ? '; ' : '  ')
+  return parts.join(isScreenReader ? '; ' : '  ')
 }
 
 function valueText(settings: FanoutState['settings'], field: FanoutField): string {

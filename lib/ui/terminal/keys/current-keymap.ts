@@ -11,7 +11,7 @@ import type { Keymap } from './keymap.ts'
 
 /** The keys of whatever is on the screen. */
 export function keymapOf(state: AppState): Keymap {
-  return state.help === undefined ? keymapBelow(state) : helpKeys
+  return state.isHelpOpen ? helpKeys : keymapBelow(state)
 }
 
 /** The keys that the list of keys is about: those of the screen below it. */

@@ -1,4 +1,3 @@
-import stringWidth from 'string-width'
 import type { Symbols } from '../../text/symbols.ts'
 import type { AppAction } from '../reduce.ts'
 import type { AppState } from '../state.ts'
@@ -25,8 +24,8 @@ export type KeyBinding = {
   keys: KeyName[]
   /** A word or two for the footer; absent on a key that only the list of keys shows. */
   label?: string | ((state: AppState) => string)
-  /** How several keys are written in the footer; the first of them otherwise. */
-  written?: (state: AppState) => string
+  /** The keys to show in the footer. Defaults to the first of `keys`. */
+  footerKeys?: KeyName[]
   /** What it does, as a sentence without its full stop. */
   help: string
   /** Where several keys ask for different things, what each does. */
@@ -48,23 +47,17 @@ export function whyDisabled({ enabled }: KeyBinding, state: AppState): string | 
   return answer === true ? undefined : answer
 }
 
-/** The keys that have a label and work now, as many as fit; the way to all the others always, and last. */
-export function footer(keymap: Keymap, state: AppState, width: number, symbols: Symbols): string {
-  const entries = keymap.bindings
-    .filter((binding) => binding.label !== undefined && whyDisabled(binding, state) === undefined)
-    .map((binding) => {
+export type KeyHint = { keys: string; label: string }
+
+/** The labeled keys that work in this state, in keymap order, with the help key last. */
+export function listKeyHints({ bindings }: Keymap, state: AppState, symbols: Symbols): KeyHint[] {
+  return bindings
+    .toSorted((a, b) => Number(isHelp(a)) - Number(isHelp(b)))
+    .flatMap((binding) => {
       const label = typeof binding.label === 'function' ? binding.label(state) : binding.label
-      const keys = binding.written?.(state) ?? showKeys(binding.keys.slice(0, 1), symbols)
-      return { binding, text: `${keys} ${label}` }
+      if (!label || whyDisabled(binding, state) !== undefined) return []
+      return { keys: showKeys(binding.footerKeys ?? binding.keys.slice(0, 1), symbols), label }
     })
-  const last = entries.find(({ binding }) => isHelp(binding))
-  let room = width - (last === undefined ? 0 : stringWidth(last.text) + gap.length)
-  const shown = entries.filter(({ binding, text }) => {
-    if (binding === last?.binding || room < stringWidth(text)) return false
-    room -= stringWidth(text) + gap.length
-    return true
-  })
-  return [...shown, ...(last === undefined ? [] : [last])].map(({ text }) => text).join(gap)
 }
 
 function isHelp({ intent }: KeyBinding): boolean {
@@ -82,5 +75,3 @@ export function showKeys(keys: KeyName[], { arrows }: Symbols): string {
   }
   return keys.map((key) => (Object.hasOwn(names, key) ? names[key] : key)).join(' ')
 }
-
-const gap = '   '

@@ -15,7 +15,7 @@ export const interrupt: KeyBinding = {
 }
 export const help: KeyBinding = {
   keys: ['?'],
-  label: 'all keys',
+  label: 'help',
   help: 'Show what every key does',
   intent: { kind: 'help', open: true },
 }

@@ -21,7 +21,7 @@ export const lwwKeys: Keymap = {
       label: 'play',
       help: 'Play the steps one after the other, or stop it',
       intent: { kind: 'lww-play' },
-      enabled: ({ spoken }) => !spoken || stillWhileSpoken,
+      enabled: ({ isScreenReader }) => !isScreenReader || stillWhileSpoken,
     },
     {
       keys: ['+', '='],

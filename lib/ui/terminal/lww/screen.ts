@@ -20,7 +20,7 @@ export function lwwScreen(lww: LwwState, layout: ScreenLayout, tools: ScreenCont
     ...{ title, aside },
     body: [...top, ...lines.slice(scroll, scroll + height)],
     // However many lines a sentence takes for the ear, it can be scrolled to.
-    spoken: lines.slice(scroll),
+    isScreenReader: lines.slice(scroll),
     info: infoOf(lww, race, position(scroll, height, lines.length, tools), layout, tools),
   }
 }
@@ -32,7 +32,7 @@ export function lwwScrolling(
   tools: ScreenContext,
 ): { top: string[]; lines: string[]; height: number } {
   if (race === undefined) return { top: [], lines: [], height: layout.body }
-  if (tools.spoken) return { top: [], lines: spokenStep(race, at, tools), height: 1 }
+  if (tools.isScreenReader) return { top: [], lines: spokenStep(race, at, tools), height: 1 }
   const { look, tallest } = lookOf(race, layout, tools)
   const lines = linesOf(race, at, look, layout, tools)
   const isEnd = race.steps[at]?.kind === 'end'
@@ -125,7 +125,7 @@ function infoOf(
   { steps }: Race,
   where: string,
   { width }: ScreenLayout,
-  { symbols, spoken }: ScreenContext,
+  { symbols, isScreenReader }: ScreenContext,
 ): string {
   if (lww.problem !== undefined) return lww.problem
   const isPlaying = lww.shownSince !== undefined
@@ -135,7 +135,7 @@ function infoOf(
       ...(isPlaying ? [playing] : []),
       ...(isRaced(lww) ? [] : [running]),
     ].join(symbols.separator)
-  if (spoken) return say('')
+  if (isScreenReader) return say('')
   const whole = say(`${symbols.play} playing`)
   const fits = whole.length + 1 + where.length <= width
   return justify(fits ? whole : say(symbols.play), where, width, symbols.ellipsis)

@@ -23,7 +23,7 @@ export function orderScreen(
     title: orderPrompt,
     aside: isAnswered ? (answer === getCausalOrder(question) ? 'right' : `not ${answer}`) : '',
     body: [...picture, ...(isAnswered ? text : [])],
-    spoken: [...describeOrderDiagram(question), ...(isAnswered ? [told] : [])],
+    isScreenReader: [...describeOrderDiagram(question), ...(isAnswered ? [told] : [])],
     info:
       isAnswered && !ruled ? formatShortOrderAnswer(question, tools.symbols) : `${scenario}, seed ${seed}`,
   }

@@ -41,7 +41,7 @@ export function createGrading(
     }
     const hear = (event: GradeEvent) => {
       if (event.kind === 'done' && !signal.aborted) lastReport = event.report
-      tell({ kind: 'event', event, still: state().spoken })
+      tell({ kind: 'event', event, still: state().isScreenReader })
     }
     try {
       const report = await services.grade(task, hear, signal, enough, again)

@@ -127,7 +127,7 @@ const further: KeyBinding[] = [
     label: 'play',
     help: 'Play the run, or stop it',
     intent: { kind: 'play' },
-    enabled: (state) => (state.spoken ? stillWhileSpoken : hasRun(state)),
+    enabled: (state) => (state.isScreenReader ? stillWhileSpoken : hasRun(state)),
   },
   {
     keys: ['v'],

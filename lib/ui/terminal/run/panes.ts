@@ -117,14 +117,14 @@ export function messagesPane(
   const rows = playedRows(exhibit)
   const { first } = messagesInView(exhibit, height, tools)
   const given = { first, height, since: sinceOf(exhibit) }
-  if (tools.spoken) return describeDiagramViewport(rows, given)
+  if (tools.isScreenReader) return describeDiagramViewport(rows, given)
   return renderDiagramViewport(diagram, playing ? rows : diagram.rows, { ...tools, ...given, now: at, width })
 }
 
 export function messagesPosition(exhibit: RunViewerState, height: number, tools: ScreenContext): string {
   const { first, height: seen } = messagesInView(exhibit, height, tools)
   const { length } = playedRows(exhibit)
-  if (tools.spoken) return length === 0 ? '' : `from line ${first + 1} of ${length}`
+  if (tools.isScreenReader) return length === 0 ? '' : `from line ${first + 1} of ${length}`
   return position(first, seen, length, tools)
 }
 
@@ -132,15 +132,17 @@ export function messagesPosition(exhibit: RunViewerState, height: number, tools:
 export function messagesInView(
   exhibit: RunViewerState,
   height: number,
-  { spoken }: ScreenContext,
+  { isScreenReader }: ScreenContext,
 ): { first: number; height: number; limit: number } {
   const rows = playedRows(exhibit)
   // Of what is read out nobody knows how many lines it takes, so that any row may come first.
-  const seen = spoken ? 1 : Math.max(0, height - 1)
+  const seen = isScreenReader ? 1 : Math.max(0, height - 1)
   const limit = scrollLimit(rows.length, seen)
   const since = sinceOf(exhibit)
   const fresh = rows.findIndex(({ at }) => at > since)
-  const followed = spoken ? Math.max(0, fresh) : windowAround(rows.length, seen, rows.length - 1).first
+  const followed = isScreenReader
+    ? Math.max(0, fresh)
+    : windowAround(rows.length, seen, rows.length - 1).first
   return { first: Math.max(0, Math.min(exhibit.scroll ?? followed, limit)), height: seen, limit }
 }
 

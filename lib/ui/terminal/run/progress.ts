@@ -13,10 +13,10 @@ function progressLines(
   width: number,
   tools: ScreenContext,
 ): string[] {
-  const { symbols, paint, spoken } = tools
+  const { symbols, paint, isScreenReader } = tools
   const [latest, done] = [past.at(-1), past.length]
   // Progress that is read out would be read out again and again.
-  if (spoken) return [runs === 0 ? starting : `Grading in ${runs} runs`]
+  if (isScreenReader) return [runs === 0 ? starting : `Grading in ${runs} runs`]
   const running = outcome.kind === 'running'
   const turn = symbols.spinner[Math.floor((now - startedAt) / 120) % symbols.spinner.length] ?? ''
   const sign = running ? `${paint('accent', turn)} ` : ''

@@ -28,7 +28,7 @@ export function resultDocument(
 function searchLines(
   { search, task }: RunState,
   width: number,
-  { paint, symbols, spoken }: ScreenContext,
+  { paint, symbols, isScreenReader }: ScreenContext,
 ): string[] {
   const pen = { width, paint, symbols }
   switch (search?.kind) {
@@ -38,7 +38,7 @@ function searchLines(
       const { soFar } = search
       // Progress that is read out would be read out again and again.
       const progress =
-        soFar === undefined || spoken
+        soFar === undefined || isScreenReader
           ? []
           : [...wrap(formatSearchProgress(soFar), width), ...renderVerifiedSizes(soFar.finished, pen)]
       return [...wrap(paint('title', 'Trying every schedule'), width), ...progress, '']
@@ -111,11 +111,11 @@ function afterPass(report: Report, pen: RenderOptions): string[][] {
 /** The outcome in a few words, for the end of the title line. */
 export function outcomeWord(
   { outcome, past, runs }: RunState,
-  { paint, symbols, spoken }: ScreenContext,
+  { paint, symbols, isScreenReader }: ScreenContext,
 ): string {
   switch (outcome.kind) {
     case 'running':
-      return runs === 0 || spoken ? 'being graded' : `${past.length} of ${runs} runs`
+      return runs === 0 || isScreenReader ? 'being graded' : `${past.length} of ${runs} runs`
     case 'stopped':
       return 'stopped'
     case 'broke':

@@ -36,8 +36,8 @@ export function runScreen(state: AppState, layout: ScreenLayout, tools: ScreenCo
     return { title, aside, body: lines.slice(run.scroll, run.scroll + layout.body), info }
   }
   const given = { state, run, exhibit, layout, tools }
-  const spoken = tools.spoken ? { spoken: spokenLines(given) } : {}
-  return { title, aside, body: bodyOf(given), ...spoken, info: infoOf(given) }
+  const isScreenReader = tools.isScreenReader ? { isScreenReader: spokenLines(given) } : {}
+  return { title, aside, body: bodyOf(given), ...isScreenReader, info: infoOf(given) }
 }
 
 type Given = {
@@ -197,18 +197,18 @@ function runName({ network }: RunViewerState): string {
 
 function infoOf(given: Given): string {
   const { run, exhibit, layout, tools } = given
-  const { symbols, spoken } = tools
+  const { symbols, isScreenReader } = tools
   if (run.pane === 'hint' || run.pane === 'whole') {
     const { height, limit } = readingScroll(given)
     return position(run.scroll, height, limit + height, tools)
   }
   const motion = motionOf(exhibit, symbols)
-  const parts = [...smallerText(run, exhibit), ...(spoken ? [] : motion), ...mistakeOf(run)].join(
+  const parts = [...smallerText(run, exhibit), ...(isScreenReader ? [] : motion), ...mistakeOf(run)].join(
     symbols.separator,
   )
   if (run.pane !== 'messages') return parts
   const where = messagesPosition(exhibit, layout.body - 1, tools)
-  return spoken
+  return isScreenReader
     ? [runName(exhibit), where].join(symbols.separator)
     : justify(parts, where, layout.width, symbols.ellipsis)
 }

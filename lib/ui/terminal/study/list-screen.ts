@@ -10,7 +10,7 @@ export function studyListScreen(
   { width }: ScreenLayout,
   height: number,
   tools: ScreenContext,
-): Pick<ScreenView, 'body' | 'spoken' | 'info'> {
+): Pick<ScreenView, 'body' | 'isScreenReader' | 'info'> {
   const { paint, symbols } = tools
   const listed = listedTexts(study)
   const chosen = listed.findIndex(({ at }) => at === chosenText(study)?.at)
@@ -22,7 +22,7 @@ export function studyListScreen(
   })
   return {
     body: [queryLine(study, tools), ...(listed.length === 0 ? [nothingFound] : lines)],
-    spoken: [queryLine(study, tools), spokenText(listed, chosen)],
+    isScreenReader: [queryLine(study, tools), spokenText(listed, chosen)],
     info: position(first, room, listed.length, tools),
   }
 }
@@ -33,9 +33,10 @@ function spokenText(listed: readonly ListedText[], chosen: number): string {
   return text === undefined ? nothingFound : `${text.name}; ${chosen + 1} of ${listed.length}`
 }
 
-function queryLine({ list }: StudyState, { paint, spoken }: ScreenContext): string {
+function queryLine({ list }: StudyState, { paint, isScreenReader }: ScreenContext): string {
   const query = list?.query ?? ''
-  if (spoken) return query === '' ? 'Choose a text, or type words of its name' : `Looking for ${query}`
+  if (isScreenReader)
+    return query === '' ? 'Choose a text, or type words of its name' : `Looking for ${query}`
   if (query === '') return `${paint('accent', '/')} ${paint('selected', ' ')}${paint('quiet', typeToFind)}`
   return `${paint('accent', '/')} ${query}${paint('selected', ' ')}`
 }

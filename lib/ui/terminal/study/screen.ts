@@ -34,7 +34,7 @@ function textView(study: StudyState, layout: ScreenLayout, tools: ScreenContext)
   const count = shownOn(study, shelf).length
   const seen = lines.slice(scroll, scroll + height)
   const info = position(scroll, height, lines.length, tools)
-  return { place: `${Math.min(count, at[shelf] + 1)} of ${count}`, body: seen, spoken: seen, info }
+  return { place: `${Math.min(count, at[shelf] + 1)} of ${count}`, body: seen, isScreenReader: seen, info }
 }
 
 function listView(study: StudyState, layout: ScreenLayout, tools: ScreenContext): PartView {

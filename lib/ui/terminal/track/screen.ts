@@ -17,7 +17,7 @@ export function trackScreen({ track }: AppState, layout: ScreenLayout, tools: Sc
     title: 'Gossip Workbench',
     aside: progress(track.entries, layout, tools),
     body: [...search, ...listLines(track, layout, layout.body - search.length, tools)],
-    spoken: [...search, spokenEntry(track)],
+    isScreenReader: [...search, spokenEntry(track)],
     info: about(track, tools),
   }
 }
@@ -70,14 +70,14 @@ function spokenEntry(track: TrackState): string {
   return `${task.number} ${task.title}, ${status}${won}; ${where}`
 }
 
-function searchLines(track: TrackState, { paint, spoken }: ScreenContext): string[] {
+function searchLines(track: TrackState, { paint, isScreenReader }: ScreenContext): string[] {
   const { query, searching, entries } = track
   if (!searching && query === '') return []
   const visible = visibleEntries(track)
   const found = `${excludeOptionalTasks(visible).length} of ${excludeOptionalTasks(entries).length}`
   const optional = visible.filter(({ task }) => isOptional(task)).length
   const more = optional === 0 ? '' : `, and ${optional} optional`
-  if (spoken) return [`Searching for ${query === '' ? 'anything' : query}: ${found} tasks${more}`]
+  if (isScreenReader) return [`Searching for ${query === '' ? 'anything' : query}: ${found} tasks${more}`]
   const cursor = searching ? paint('selected', ' ') : ''
   return [`${paint('accent', '/')} ${query}${cursor}  ${paint('quiet', found + more)}`]
 }
@@ -85,9 +85,9 @@ function searchLines(track: TrackState, { paint, spoken }: ScreenContext): strin
 function progress(
   all: TrackEntry[],
   { width }: ScreenLayout,
-  { paint, symbols, spoken }: ScreenContext,
+  { paint, symbols, isScreenReader }: ScreenContext,
 ): string {
-  if (spoken) return formatTrackSummary(all)
+  if (isScreenReader) return formatTrackSummary(all)
   const entries = excludeOptionalTasks(all)
   const passed = entries.filter(({ status }) => status === 'passed').length
   const stars = entries.reduce((sum, entry) => sum + entry.stars, 0)

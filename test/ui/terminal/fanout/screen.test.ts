@@ -28,7 +28,7 @@ function turned(...actions: (FanoutAction | undefined)[]): FanoutState {
 }
 
 const tools = {
-  ...{ paint: paintPlain, symbols: unicodeSymbols, render: undefined, base: '/', spoken: false },
+  ...{ paint: paintPlain, symbols: unicodeSymbols, render: undefined, base: '/', isScreenReader: false },
   remember: createCache(),
 }
 

@@ -15,7 +15,7 @@ import { track } from '../track.ts'
 
 const entries = track.tasks.map((task) => ({ task, status: 'new' as const, stars: 0 }))
 const state = initialState(
-  { size: { columns: 80, rows: 24 }, noEditor: undefined, spoken: false },
+  { size: { columns: 80, rows: 24 }, noEditor: undefined, isScreenReader: false },
   track.subtracks,
   entries,
 )
@@ -91,7 +91,7 @@ describe('a key that does nothing now', () => {
   })
 
   it('space is out of place where a screen reader reads', () => {
-    expect(why('space', { ...state, screen: 'run', spoken: true })).toContain('arrows')
+    expect(why('space', { ...state, screen: 'run', isScreenReader: true })).toContain('arrows')
   })
 })
 

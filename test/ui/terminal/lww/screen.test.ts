@@ -22,7 +22,7 @@ const usualRace = runRaceInProcess()
 const times = <T>(count: number, action: T) => Array.from({ length: count }, () => action)
 
 const tools = (given: Partial<ScreenContext> = {}): ScreenContext => ({
-  ...{ paint: paintPlain, symbols: unicodeSymbols, render: undefined, base: '/', spoken: false },
+  ...{ paint: paintPlain, symbols: unicodeSymbols, render: undefined, base: '/', isScreenReader: false },
   remember: createCache(),
   ...given,
 })
@@ -139,16 +139,26 @@ describe('the screen of the lost write', () => {
 
   it('is read out as sentences and moves only when told to', async () => {
     const clock = manualClock()
-    const { session, press } = await opened(medium, { clock }, { spoken: true, symbols: screenReaderSymbols })
+    const { session, press } = await opened(
+      medium,
+      { clock },
+      { isScreenReader: true, symbols: screenReaderSymbols },
+    )
     press(...toTheLoss)
-    const spoken = () => spokenFrameOf(session.state, session.tools).join(' ')
-    expect(spoken()).toContain('Last writer wins: n1 holds b2 (2.700 s); n2 holds b2 (2.700 s). n1 drops a2')
-    expect(spoken()).toContain('Version vectors: n1 holds a2 {c1:2} and b2 {c2:2}; n2 holds b2 {c2:2}.')
+    const isScreenReader = () => spokenFrameOf(session.state, session.tools).join(' ')
+    expect(isScreenReader()).toContain(
+      'Last writer wins: n1 holds b2 (2.700 s); n2 holds b2 (2.700 s). n1 drops a2',
+    )
+    expect(isScreenReader()).toContain(
+      'Version vectors: n1 holds a2 {c1:2} and b2 {c2:2}; n2 holds b2 {c2:2}.',
+    )
     press('p')
     expect(session.state.notice).toContain('screen reader')
     expect(clock.running).toBe(0)
     press('end')
-    expect(spoken()).toContain('a2, by c1 at n1: last writer wins: LOST; version vectors: kept, beside b2.')
+    expect(isScreenReader()).toContain(
+      'a2, by c1 at n1: last writer wins: LOST; version vectors: kept, beside b2.',
+    )
   })
 })
 

@@ -10,7 +10,7 @@ import { broadcast, floodTrace, line } from '../../text/flood.ts'
 const run = floodTrace(line(4), [broadcast(100, 'n1', 42), broadcast(105, 'n4', 7), broadcast(112, 'n2', 9)])
 const asked = openOrder(run) as OrderState
 const tools = {
-  ...{ paint: paintPlain, symbols: unicodeSymbols, render: undefined, base: '/', spoken: false },
+  ...{ paint: paintPlain, symbols: unicodeSymbols, render: undefined, base: '/', isScreenReader: false },
   remember: createCache(),
 }
 

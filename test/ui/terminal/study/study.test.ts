@@ -21,7 +21,7 @@ import { studyTexts } from './texts.ts'
 
 const render = await loadMarkdownRenderer()
 const tools: ScreenContext = {
-  ...{ paint: paintPlain, symbols: unicodeSymbols, render, base: '/', spoken: false },
+  ...{ paint: paintPlain, symbols: unicodeSymbols, render, base: '/', isScreenReader: false },
   remember: createCache(),
 }
 const [next, before]: StudyAction[] = [
@@ -185,9 +185,13 @@ describe('the list of a shelf', () => {
   })
 
   it('is read out by the text at its cursor', () => {
-    const spoken = { ...tools, spoken: true }
-    const view = studyScreen(studied(list, find('why'), down), layoutOf({ columns: 80, rows: 24 }), spoken)
-    expect(view.spoken).toEqual(['Looking for why', 'Why gossip?; 2 of 3'])
+    const isScreenReader = { ...tools, isScreenReader: true }
+    const view = studyScreen(
+      studied(list, find('why'), down),
+      layoutOf({ columns: 80, rows: 24 }),
+      isScreenReader,
+    )
+    expect(view.isScreenReader).toEqual(['Looking for why', 'Why gossip?; 2 of 3'])
   })
 })
 

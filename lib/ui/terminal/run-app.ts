@@ -1,19 +1,15 @@
 import type { EventEmitter } from 'node:events'
-import { loadMarkdownRenderer } from '../text/markdown.ts'
+import { render } from 'ink'
+import { createElement } from 'react'
 import { paintAnsi, paintPlain, shouldUseColor } from '../text/paint.ts'
 import { renderOutdatedVerdict, renderReport } from '../text/report/report-text.ts'
 import { detectSymbols, screenReaderSymbols } from '../text/symbols.ts'
-import { createCache } from './cache.ts'
-import { startDrawing } from './drawing.ts'
+import { App } from './app.tsx'
 import { errorSentence } from './error-sentence.ts'
 import { createInbox } from './inbox.ts'
-import type { KeyName } from './keys/keymap.ts'
-import { createPace } from './pace.ts'
-import type { ScreenContext } from './screen-view.ts'
 import type { LastGradingResult, TuiServices } from './services.ts'
 import { createSession, interrupted, type Leaving, type TuiSession } from './session.ts'
-import { createTerminal, sizeOf, stopReading, type TerminalStreams } from './terminal.ts'
-import { tickMs } from './ticker.ts'
+import { createTerminal, preserveScrollback, sizeOf, stopReading, type TerminalStreams } from './terminal.ts'
 
 export type AppOptions = TerminalStreams & {
   /** Draws below the prompt instead of on the alternate screen. */
@@ -33,37 +29,47 @@ type Ending = Leaving | { kind: 'hung-up'; exitCode: number } | { kind: 'threw';
  * the exit code. The terminal is as it was before whatever happens; an error that is our own mistake is thrown after that.
  */
 export async function runApp(services: TuiServices, options: AppOptions): Promise<number> {
-  const { stdin, stdout } = options
-  const tools = toolsFor(services, options)
-  const alternate = !options.inline && !tools.spoken
-  const terminal = createTerminal(stdin, stdout, alternate)
+  const { stdin, stdout, stderr, env } = options
+  const isScreenReader = env.INK_SCREEN_READER === 'true'
+  const theme = {
+    paint: shouldUseColor(env) && !isScreenReader ? paintAnsi : paintPlain,
+    symbols: isScreenReader ? screenReaderSymbols : detectSymbols(env),
+  }
+  const terminal = createTerminal(stdin, stdout, !options.inline && !isScreenReader)
   const endings = createInbox<Ending>()
-  let redraw = () => {}
-  const pace = createPace(services.clock, tickMs, () => redraw())
+  // `offer` ignores keys that were typed after the one that quits.
   const session = createSession(services, {
-    ...{ size: sizeOf(stdout), tools, only: options.only },
-    // A key that was pressed with the one that leaves means nothing any more.
+    size: sizeOf(stdout),
+    isScreenReader,
+    only: options.only,
     onLeave: endings.offer,
-    onChange: pace.change,
   })
+  const onResize = () => session.resize(sizeOf(stdout))
+  stdout.on('resize', onResize)
   let editing = false
   const interrupt = () => {
     // An editor has its own idea of Ctrl-C.
     if (!editing) endings.put({ kind: 'quit', exitCode: interrupted })
   }
   const stopListening = listen(options, { interrupt, end: endings.put, restore: terminal.leave })
-  const input = { onKey: (key: KeyName) => pace.answer(() => session.press(key)), onPaste: session.paste }
   const onError = (error: unknown) => endings.put({ kind: 'threw', error })
   try {
     for (;;) {
       terminal.enter()
-      const drawing = startDrawing(session, options, { alternate, input, onError })
-      redraw = drawing.redraw
-      await drawing.ready
-      if (session.tools.render === undefined)
-        loadMarkdownRenderer().then(session.bring, (error: unknown) => session.say(errorSentence(error)))
+      const ink = render(createElement(App, { session, theme }), {
+        stdin,
+        stderr,
+        stdout: preserveScrollback(stdout),
+        exitOnCtrlC: false,
+        isScreenReaderEnabled: isScreenReader,
+        // useSessionState already limits the frame rate.
+        maxFps: 240,
+      })
+      ink.waitUntilExit().catch(onError)
       const ending = await endings.next()
-      drawing.end()
+      ink.unmount()
+      // In screen-reader mode, Ink leaves the cursor at the end of its last line.
+      if (isScreenReader) stdout.write('\n')
       terminal.leave()
       if (ending.kind === 'threw') throw ending.error
       if (ending.kind !== 'edit') return await finish(session, services, options, ending)
@@ -77,19 +83,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
     terminal.leave()
     await session.close()
     stopListening()
-  }
-}
-
-function toolsFor({ base }: TuiServices, { env }: AppOptions): ScreenContext {
-  const spoken = env.INK_SCREEN_READER === 'true'
-  const paint = shouldUseColor(env) && !spoken ? paintAnsi : paintPlain
-  return {
-    paint,
-    symbols: spoken ? screenReaderSymbols : detectSymbols(env),
-    render: undefined,
-    base,
-    spoken,
-    remember: createCache(),
+    stdout.off('resize', onResize)
   }
 }
 
@@ -110,8 +104,8 @@ async function edit(
 }
 
 async function finish(
-  { lastReport, tools }: TuiSession,
-  { isCurrent }: TuiServices,
+  { lastReport }: TuiSession,
+  { isCurrent, base }: TuiServices,
   { stdout, env }: AppOptions,
   ending: { kind: 'quit' | 'hung-up'; exitCode: number },
 ): Promise<number> {
@@ -120,7 +114,7 @@ async function finish(
     const paint = shouldUseColor(env) ? paintAnsi : paintPlain
     const pen = { width, paint, symbols: detectSymbols(env) }
     const lines = (await isCurrent(lastReport))
-      ? renderReport(lastReport, { ...pen, base: tools.base })
+      ? renderReport(lastReport, { ...pen, base })
       : renderOutdatedVerdict(lastReport, pen)
     await new Promise<void>((resolve) => stdout.write(`${lines.join('\n')}\n`, () => resolve()))
   }

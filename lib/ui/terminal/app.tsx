@@ -1,0 +1,61 @@
+import { Box, Text } from 'ink'
+import { Footer } from './components/footer.tsx'
+import { FanoutScreen } from './fanout/screen.tsx'
+import { HelpScreen } from './help/screen.tsx'
+import { useKeys } from './hooks/use-keys.ts'
+import { SessionContext, useSessionState } from './hooks/use-session.ts'
+import { type Theme, ThemeContext } from './hooks/use-theme.ts'
+import { useWindowSize } from './hooks/use-window-size.ts'
+import { keymapOf } from './keys/current-keymap.ts'
+import { listKeyHints } from './keys/keymap.ts'
+import { LwwScreen } from './lww/screen.tsx'
+import { OrderScreen } from './order/screen.tsx'
+import { RunScreen } from './run/screen.tsx'
+import type { TuiSession } from './session.ts'
+import type { AppState } from './state.ts'
+import { StudyScreen } from './study/screen.tsx'
+import { TaskScreen } from './task/screen.tsx'
+import { TrackScreen } from './track/screen.tsx'
+
+const screens = {
+  track: TrackScreen,
+  task: TaskScreen,
+  run: RunScreen,
+  fanout: FanoutScreen,
+  lww: LwwScreen,
+  order: OrderScreen,
+  study: StudyScreen,
+} satisfies Record<AppState['screen'], unknown>
+
+const minSize = { columns: 40, rows: 12 }
+
+export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
+  const state = useSessionState(session)
+  const { columns, rows } = useWindowSize()
+  useKeys(session.press, session.paste)
+  const CurrentScreen = state.isHelpOpen ? HelpScreen : screens[state.screen]
+  return (
+    <SessionContext value={session}>
+      <ThemeContext value={theme}>
+        {/* Ink clears the whole terminal for every frame that is as tall as the window. */}
+        <Box flexDirection="column" height={Math.max(1, rows - 1)}>
+          {columns < minSize.columns || rows < minSize.rows ? (
+            <Text>
+              This window is too small. The workbench needs {minSize.columns} columns and {minSize.rows} rows.
+            </Text>
+          ) : (
+            <>
+              <CurrentScreen state={state} />
+              {state.notice !== '' && (
+                <Box flexShrink={0} paddingX={1}>
+                  <Text>{theme.paint('warn', state.notice)}</Text>
+                </Box>
+              )}
+              <Footer hints={listKeyHints(keymapOf(state), state, theme.symbols)} />
+            </>
+          )}
+        </Box>
+      </ThemeContext>
+    </SessionContext>
+  )
+}

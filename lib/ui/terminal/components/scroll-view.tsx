@@ -1,0 +1,61 @@
+import { Box, Text } from 'ink'
+import { type ReactNode, useMemo } from 'react'
+import type { RenderOptions } from '../../text/render-options.ts'
+import { useBoxSize } from '../hooks/use-box-size.ts'
+import { type ScrollOptions, useScroll } from '../hooks/use-scroll.ts'
+import { useTheme } from '../hooks/use-theme.ts'
+import { Lines } from './lines.tsx'
+
+/** Fills the remaining space, and scrolls its children if they're taller. Change its `key` to return to the top. */
+export function ScrollView({ children, ...options }: ScrollOptions & { children: ReactNode }) {
+  const [ref, { height }] = useBoxSize()
+  const [contentRef, content] = useBoxSize()
+  const visibleRows = countVisibleRows(content.height, height)
+  const first = useScroll(content.height, visibleRows, options)
+  return (
+    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
+      <Box flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
+        <Box ref={contentRef} flexDirection="column" flexShrink={0} marginTop={-first}>
+          {children}
+        </Box>
+      </Box>
+      <OverflowMarker above={first} below={content.height - first - visibleRows} />
+    </Box>
+  )
+}
+
+/** A `ScrollView` for long text and lists, which lays out only the visible rows. Memoize `render` if it's slow. */
+export function ScrollText({
+  render,
+  ...options
+}: ScrollOptions & { render: (style: RenderOptions) => string[] }) {
+  const theme = useTheme()
+  const [ref, { width, height }] = useBoxSize()
+  const lines = useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])
+  const visibleRows = countVisibleRows(lines.length, height)
+  const first = useScroll(lines.length, visibleRows, options)
+  return (
+    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
+      <Lines lines={lines.slice(first, first + visibleRows)} />
+      <OverflowMarker above={first} below={lines.length - first - visibleRows} />
+    </Box>
+  )
+}
+
+function OverflowMarker({ above, below }: { above: number; below: number }) {
+  const { paint, symbols } = useTheme()
+  const parts = [
+    above > 0 && `${symbols.arrows.up} ${above} more`,
+    below > 0 && `${symbols.arrows.down} ${below} more`,
+  ].filter(Boolean)
+  if (parts.length === 0) return null
+  return (
+    <Box justifyContent="flex-end" flexShrink={0}>
+      <Text wrap="truncate">{paint('accent', parts.join('  '))}</Text>
+    </Box>
+  )
+}
+
+/** The overflow marker takes one row. */
+const countVisibleRows = (rowCount: number, height: number) =>
+  rowCount > height ? Math.max(1, height - 1) : height

@@ -1,0 +1,35 @@
+import { Box, Text } from 'ink'
+import { Pane } from '../components/pane.tsx'
+import { Screen } from '../components/screen.tsx'
+import { ScrollView } from '../components/scroll-view.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import { keymapBelow } from '../keys/current-keymap.ts'
+import { showKeys, whyDisabled } from '../keys/keymap.ts'
+import type { AppState } from '../state.ts'
+
+/** Every key of the current screen, with the reason if it's unavailable. */
+export function HelpScreen({ state }: { state: AppState }) {
+  const { paint, symbols } = useTheme()
+  const rows = keymapBelow(state).bindings.map((binding) => ({
+    keys: showKeys(binding.keys, symbols),
+    help: binding.help,
+    reason: whyDisabled(binding, state),
+  }))
+  const keysWidth = Math.max(...rows.map(({ keys }) => keys.length)) + 2
+  return (
+    <Screen title="Keys">
+      <Pane>
+        <ScrollView>
+          {rows.map(({ keys, help, reason }) => (
+            <Box key={keys}>
+              <Box width={keysWidth} flexShrink={0}>
+                <Text>{paint('accent', keys)}</Text>
+              </Box>
+              <Text>{reason === undefined ? help : paint('quiet', `${help}. ${reason}`)}</Text>
+            </Box>
+          ))}
+        </ScrollView>
+      </Pane>
+    </Screen>
+  )
+}

@@ -1,0 +1,34 @@
+import { useContext, useLayoutEffect, useState } from 'react'
+import { distance, type Stride } from '../stride.ts'
+import { SessionContext } from './use-session.ts'
+
+export type ScrollOptions = {
+  /** Whether the keymap's scroll keys move this view. Defaults to true. */
+  isActive?: boolean
+  /** A row to keep in view, such as a list's selection. When it changes, it overrides manual scrolling. */
+  focusRow?: number | undefined
+}
+
+/** The first visible row of `rowCount` rows in a view that is `height` rows tall. */
+export function useScroll(
+  rowCount: number,
+  height: number,
+  { isActive = true, focusRow }: ScrollOptions,
+): number {
+  const events = useContext(SessionContext)?.events
+  const [manual, setManual] = useState<number>()
+  const [lastFocusRow, setLastFocusRow] = useState(focusRow)
+  if (focusRow !== lastFocusRow) {
+    setLastFocusRow(focusRow)
+    setManual(undefined)
+  }
+  const clamp = (row: number) => Math.max(0, Math.min(row, rowCount - height))
+  const centered = (focusRow ?? 0) - Math.floor(height / 2)
+  useLayoutEffect(() => {
+    if (!isActive) return
+    const onScroll = (by: Stride) => setManual((row) => clamp(clamp(row ?? centered) + distance(by, height)))
+    events?.on('scroll', onScroll)
+    return () => void events?.off('scroll', onScroll)
+  })
+  return clamp(manual ?? centered)
+}

@@ -1,0 +1,48 @@
+import { stripVTControlCharacters } from 'node:util'
+import { Text } from 'ink'
+import { render } from 'ink-testing-library'
+import { act, type ReactElement } from 'react'
+import { onTestFinished } from 'vitest'
+import { App } from '../../../lib/ui/terminal/app.tsx'
+import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
+import { createSession } from '../../../lib/ui/terminal/session.ts'
+import { paintPlain } from '../../../lib/ui/text/paint.ts'
+import { unicodeSymbols } from '../../../lib/ui/text/symbols.ts'
+
+const defaultSize = { columns: 80, rows: 24 }
+
+/** Runs `action`, and waits until React has rendered its effects. */
+async function settle(action: () => void): Promise<void> {
+  Reflect.set(globalThis, 'IS_REACT_ACT_ENVIRONMENT', true)
+  await act(async () => {
+    action()
+    // Queued after the timer that batches key presses.
+    await new Promise((resolve) => setTimeout(resolve))
+  })
+  Reflect.set(globalThis, 'IS_REACT_ACT_ENVIRONMENT', false)
+}
+
+/** Renders with ink-testing-library, in a window of the given size. */
+export async function renderAt(element: ReactElement, { columns, rows } = defaultSize) {
+  const ink = render(<Text />)
+  Object.defineProperties(ink.stdout, { columns: { value: columns }, rows: { value: rows } })
+  onTestFinished(ink.unmount)
+  await settle(() => ink.rerender(element))
+  return { ...ink, text: () => stripVTControlCharacters(ink.lastFrame() ?? '') }
+}
+
+/** Renders the whole UI. `press` takes key names, and resolves to the frame that shows the latest state. */
+export async function renderApp(services: TuiServices, size = defaultSize) {
+  const session = createSession(services, { size, isScreenReader: false, onLeave() {} })
+  onTestFinished(session.close)
+  const ink = await renderAt(
+    <App session={session} theme={{ paint: paintPlain, symbols: unicodeSymbols }} />,
+    size,
+  )
+  const press = async (...keys: string[]) => {
+    for (const key of keys) await settle(() => session.press(key))
+    await settle(() => session.events.emit('input'))
+    return ink.text()
+  }
+  return { ...ink, session, press }
+}
