@@ -1,8 +1,9 @@
-import { type RunViewerState, sinceOf, toldOf } from '../terminal/run/exhibit.ts'
-import { headline, networkPane, nodePane, timelinePane } from '../terminal/run/panes.ts'
-import type { ScreenContext } from '../terminal/screen-view.ts'
 import { paintAnsi } from '../text/paint.ts'
 import { unicodeSymbols } from '../text/symbols.ts'
+import { truncate } from '../text/text.ts'
+import { renderTimeline } from '../text/timeline/render.ts'
+import { formatHeadline, renderRunPlot, renderSelectedNode } from '../viewer/render.ts'
+import { getHighlightStart, getStepIndex, type RunViewerState } from '../viewer/state.ts'
 import { ansiToHtml } from './ansi-to-html.ts'
 
 /** Prerendered frames of a run, so the page needs no rendering code. */
@@ -20,14 +21,7 @@ type Frame = { at: number; since: number; step: number | undefined; title: strin
 /** Widths in columns, for wide and narrow screens. */
 export const frameWidths = [76, 42] as const
 
-export const htmlRenderContext: ScreenContext = {
-  paint: paintAnsi,
-  symbols: unicodeSymbols,
-  render: undefined,
-  base: '',
-  spoken: false,
-  remember: (_, make) => make(),
-}
+export const htmlRenderContext = { paint: paintAnsi, symbols: unicodeSymbols }
 
 export function buildAnimation(viewer: RunViewerState): RunAnimation {
   const states = downsample(listStates(viewer))
@@ -41,44 +35,47 @@ export function buildAnimation(viewer: RunViewerState): RunAnimation {
   const heights = frameWidths.map((_, view) => Math.max(...rendered.map((views) => views[view]?.length ?? 0)))
   const frames = states.map((state, index) => ({
     at: state.at,
-    since: sinceOf(state),
-    step: toldOf(state).step,
-    title: headline(state, htmlRenderContext.symbols.separator),
+    since: getHighlightStart(state),
+    step: getStepIndex(state),
+    title: formatHeadline(state, htmlRenderContext.symbols.separator),
     // Pad all frames to the same height so the content below doesn't jump.
     views: (rendered[index] ?? []).map((lines, view) =>
       Array.from({ length: heights[view] ?? 0 }, (_, row) => internLine(ansiToHtml(lines[row] ?? ''))),
     ),
   }))
   const isInitial = (state: RunViewerState) =>
-    state.at === viewer.at && toldOf(state).step === toldOf(viewer).step
+    state.at === viewer.at && getStepIndex(state) === getStepIndex(viewer)
   const exactMatch = states.findIndex(isInitial)
   const first = exactMatch === -1 ? states.findLastIndex(({ at }) => at <= viewer.at) : exactMatch
   return { lines: [...lineIndexes.keys()], frames, first: Math.max(0, first) }
 }
 
 function renderFrame(state: RunViewerState, width: number): string[] {
-  const node = state.why?.steps[toldOf(state).step ?? -1]?.node ?? state.node
+  const node = state.explanation?.steps[getStepIndex(state) ?? -1]?.node ?? state.node
   const viewer = { ...state, node }
+  const style = { ...htmlRenderContext, width }
+  const { separator, ellipsis } = style.symbols
   return [
-    ...networkPane(viewer, { width, height: maxNetworkHeight }, htmlRenderContext),
+    style.paint('strong', truncate(formatHeadline(viewer, separator), width, ellipsis)),
+    ...renderRunPlot(viewer, { ...style, height: maxNetworkHeight }),
     '',
-    ...timelinePane(viewer, width, htmlRenderContext),
+    ...renderTimeline(viewer, style),
     '',
-    ...nodePane(viewer, width, htmlRenderContext),
+    ...renderSelectedNode(viewer, style),
   ]
 }
 
 /** One state per keyframe, or one per explanation step if several share a time. */
 function listStates(viewer: RunViewerState): RunViewerState[] {
-  const { timeline, why } = viewer
+  const { timeline, explanation } = viewer
   return timeline.flatMap(({ at }) => {
-    const stepIndexes = (why?.steps ?? []).flatMap((step, index) =>
-      step.at === at || (at === viewer.at && index === viewer.told) ? [index] : [],
+    const stepIndexes = (explanation?.steps ?? []).flatMap((step, index) =>
+      step.at === at || (at === viewer.at && index === viewer.step) ? [index] : [],
     )
     return (stepIndexes.length === 0 ? [undefined] : stepIndexes).map((step) => ({
       ...viewer,
       at,
-      told: step,
+      step,
     }))
   })
 }
@@ -87,9 +84,9 @@ function listStates(viewer: RunViewerState): RunViewerState[] {
 function downsample(states: RunViewerState[]): RunViewerState[] {
   const stride = Math.ceil(states.length / maxFrames)
   return states.filter(
-    (state, index) => index % stride === 0 || state.told !== undefined || index === states.length - 1,
+    (state, index) => index % stride === 0 || state.step !== undefined || index === states.length - 1,
   )
 }
 
 const maxFrames = 200
-const maxNetworkHeight = 22
+const maxNetworkHeight = 21

@@ -1,12 +1,12 @@
 import { formatStep } from '../../grading/grade/failure-details.ts'
 import type { CheckResult, Report } from '../../grading/grade/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { exhibitOf, type RunViewerState } from '../terminal/run/exhibit.ts'
-import { endingCheck } from '../terminal/run/state.ts'
 import { escapeMarkup } from '../text/markup.ts'
 import { failedChecks, renderCheckRule, renderReproduction } from '../text/report/check-text.ts'
 import { renderProblem, renderReportDetails, renderVerdict } from '../text/report/report-text.ts'
 import { renderDiagramViewport } from '../text/space-time/playback.ts'
+import { createCrashCheck } from '../viewer/crash-check.ts'
+import { createViewer, type RunViewerState } from '../viewer/state.ts'
 import { ansiToHtml, renderParagraphs } from './ansi-to-html.ts'
 import { buildAnimation, frameWidths, htmlRenderContext, type RunAnimation } from './frames.ts'
 
@@ -26,7 +26,7 @@ export function renderReportSection({
 }: ReportSectionInput): string {
   const style = { ...htmlRenderContext, width: Number.POSITIVE_INFINITY, fileArg }
   const [failed] = failedChecks(report)
-  const viewer = trace && exhibitOf(trace, failed ?? endingCheck(report, trace), true)
+  const viewer = trace && createViewer(trace, failed ?? createCrashCheck(report, trace))
   const explanation =
     failed === undefined ? renderParagraphs(renderProblem(report, style)) : renderFailedCheck(failed, style)
   // Don't repeat the featured failure in the details.

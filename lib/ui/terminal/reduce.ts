@@ -137,13 +137,13 @@ export function reduce(state: AppState, action: AppAction): AppState {
       const { result, at } = action
       const event: GradeEvent = { kind: 'done', ...result }
       const run = startRun(result.report.task, at)
-      return { ...state, run: reduceRun(run, { kind: 'event', event, still: true }) }
+      return { ...state, run: reduceRun(run, { kind: 'event', event, autoplay: false }) }
     }
     case 'watching':
       return { ...state, task: state.task && { ...state.task, watching: action.on } }
     case 'grade':
       if (state.task === undefined) return state
-      return { ...state, screen: 'run', run: startRun(state.task.task.number, action.at, state.run?.exhibit) }
+      return { ...state, screen: 'run', run: startRun(state.task.task.number, action.at, state.run?.viewer) }
     default:
       return { ...state, run: state.run && reduceRun(state.run, action) }
   }

@@ -9,10 +9,9 @@ import { keymapOf } from './keys/current-keymap.ts'
 import { bindingFor, type Intent, type KeyBinding, type KeyName, whyDisabled } from './keys/keymap.ts'
 import { createRacing } from './lww/racing.ts'
 import { type AppAction, reduce } from './reduce.ts'
+import { listFailedChecks } from './run/failures.ts'
 import { createGrading } from './run/grading.ts'
-import { isMoving, isShrinking } from './run/reduce.ts'
-import { nextPane } from './run/screen.ts'
-import { failedChecksOf } from './run/state.ts'
+import { isAnimating, isShrinking } from './run/reduce.ts'
 import type { LastGradingResult, TuiServices } from './services.ts'
 import { type AppState, initialState, type TerminalSize } from './state.ts'
 import { distance, type Stride } from './stride.ts'
@@ -66,12 +65,12 @@ export function createSession(
   const ticker = createTicker(services.clock, (now) => dispatch({ kind: 'tick', now }))
   const dispatch = (...actions: AppAction[]) => {
     for (const action of actions) state = reduce(state, action)
-    ticker.keep((isMoving(state.run) || state.lww?.shownSince !== undefined) && !state.isScreenReader)
+    ticker.keep((isAnimating(state.run) || state.lww?.shownSince !== undefined) && !state.isScreenReader)
     events.emit('change')
     void racing.keepUp()
   }
   const say = (text: string) => dispatch({ kind: 'notice', text })
-  const grading = createGrading(services, { dispatch, state: () => state, finished: refresh })
+  const grading = createGrading(services, { dispatch, state: () => state, onFinish: refresh })
   const racing = createRacing(services, { dispatch, state: () => state })
   const following = createFollowing(services, { dispatch, state: () => state, recorded: refresh })
   const studying = createStudying(services, { dispatch, state: () => state })
@@ -127,7 +126,7 @@ export function createSession(
 
   /** Which of two events came first, in the run that is looked at, or else in the last one. */
   function askOrder(): void {
-    const shown = state.run?.exhibit?.network.trace
+    const shown = state.run?.viewer?.network.trace
     attempt(() => {
       const trace = shown ?? services.lastRun()
       if (trace === undefined) say(noRunYet)
@@ -151,7 +150,7 @@ export function createSession(
   function showHint(): void {
     if (state.task === undefined) return
     const { task, progress, hints } = state.task
-    const level = pickNextHint(hints, progress.hints, failedChecksOf(state.run))?.level ?? 1
+    const level = pickNextHint(hints, progress.hints, listFailedChecks(state.run))?.level ?? 1
     const seen = [...new Set([...progress.hints, level])]
     if (seen.length > progress.hints.length) {
       attempt(() =>
@@ -161,8 +160,6 @@ export function createSession(
       )
       dispatch({ kind: 'progress', entries: state.track.entries, task: { ...progress, hints: seen } })
     }
-    if (state.screen === 'run')
-      dispatch({ kind: 'pane', pane: state.run?.exhibit === undefined ? 'result' : 'hint' })
   }
 
   function edit(): void {
@@ -205,18 +202,20 @@ export function createSession(
       case 'solution':
         return attempt(
           () =>
-            state.task && dispatch({ kind: 'show-solution', solution: services.solutionOf(state.task.task) }),
+            state.task &&
+            dispatch({
+              kind: 'run-overlay',
+              overlay: { kind: 'solution', sources: services.solutionOf(state.task.task) },
+            }),
         )
       case 'next-task':
         return nextTask()
       case 'study-task':
         return dispatch({ kind: 'study-task', task: state.track.selected })
-      case 'pane':
-        return state.run && dispatch({ kind: 'pane', pane: nextPane(state.run, state.size) })
       case 'grade':
         return state.task && grading.start(state.task.task)
       case 'explore':
-        return state.task && grading.explore(state.task.task)
+        return
       case 'hint':
         return showHint()
       case 'edit':
@@ -243,7 +242,7 @@ export function createSession(
     press(key) {
       events.emit('input')
       if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: interrupted })
-      if (isShrinking(state.run)) grading.hurry()
+      if (isShrinking(state.run)) grading.stopShrinking()
       const keymap = keymapOf(state)
       const binding = bindingFor(keymap, key)
       if (state.notice !== '') dispatch({ kind: 'notice', text: '' })

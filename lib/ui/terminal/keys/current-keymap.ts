@@ -2,7 +2,7 @@ import { fanoutKeys, guessKeys } from '../fanout/keys.ts'
 import { helpKeys } from '../help/keys.ts'
 import { lwwKeys } from '../lww/keys.ts'
 import { orderKeys } from '../order/keys.ts'
-import { readingKeys, runKeys, withoutTask } from '../run/keys.ts'
+import { getRunKeymap } from '../run/keys.ts'
 import type { AppState } from '../state.ts'
 import { studyKeys, studyListKeys } from '../study/keys.ts'
 import { taskKeys } from '../task/keys.ts'
@@ -15,17 +15,15 @@ export function keymapOf(state: AppState): Keymap {
 }
 
 /** The keys that the list of keys is about: those of the screen below it. */
-export function keymapBelow({ screen, track, study, run, fanout, task }: AppState): Keymap {
+export function keymapBelow(state: AppState): Keymap {
+  const { screen, track, study, fanout } = state
   switch (screen) {
     case 'track':
       return track.searching ? searchKeys : trackKeys
     case 'task':
       return taskKeys
-    case 'run': {
-      const keys =
-        run?.exhibit === undefined || (run.pane !== 'run' && run.pane !== 'node') ? readingKeys : runKeys
-      return task === undefined ? withoutTask(keys) : keys
-    }
+    case 'run':
+      return getRunKeymap(state)
     case 'fanout':
       return fanout?.guess === undefined ? fanoutKeys : guessKeys
     case 'lww':

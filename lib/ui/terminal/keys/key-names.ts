@@ -5,6 +5,7 @@ import type { KeyName } from './keymap.ts'
 export function keyNames(input: string, key: Key): KeyName[] {
   // Ink sets `meta` for Esc too, so Esc is asked for first.
   if (key.escape) return ['esc']
+  if (key.tab && key.shift) return ['shift-tab']
   const special = specialKeys.find(({ flag }) => key[flag])
   if (special !== undefined) return [special.name]
   if (key.ctrl) return input === 'c' ? ['ctrl-c'] : []

@@ -2,88 +2,59 @@ import type { Task } from '../../../course/track/task.ts'
 import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
 import type { Report } from '../../../grading/grade/report.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
-import type { Plan } from '../../../simulator/trace/plan.ts'
 import { errorSentence } from '../error-sentence.ts'
 import type { AppAction } from '../reduce.ts'
 import type { TuiServices } from '../services.ts'
 import type { AppState } from '../state.ts'
 
-/** At most one grading at a time. */
 export type GradingController = {
   readonly lastReport: Report | undefined
-  /** Begins a grading; one that is going on is given up for it. */
+  /** Cancels any grading in progress first. */
   start(task: Task): void
-  /** Begins a search of schedules in the place of a grading. */
-  explore(task: Task): void
-  /** Gives up what is going on; says whether that was a grading. */
+  /** Returns whether grading was in progress. */
   stop(): boolean
-  /** Makes the failing run no smaller, so that the result comes at once. */
-  hurry(): void
-  /** Stops for good; resolves when the grading has let go, or soon anyway. */
+  /** Reports the smallest counterexample found so far. */
+  stopShrinking(): void
+  /** Cancels grading and waits briefly for it to clean up. */
   close(): Promise<void>
 }
+
+const closeTimeoutMs = 1000
 
 export function createGrading(
   services: TuiServices,
   {
     dispatch,
     state,
-    finished,
-  }: { dispatch: (...actions: AppAction[]) => void; state: () => AppState; finished: () => void },
+    onFinish,
+  }: { dispatch: (action: AppAction) => void; state: () => AppState; onFinish: () => void },
 ): GradingController {
-  const { clock } = services
-  let current: { controller: AbortController; enough: AbortController; settled: Promise<void> } | undefined
+  let current: { grading: AbortController; shrinking: AbortController; settled: Promise<void> } | undefined
   let lastReport: Report | undefined
 
-  async function run(task: Task, signal: AbortSignal, enough: AbortSignal, again?: Plan): Promise<void> {
-    const tell = (action: AppAction) => {
+  async function grade(task: Task, signal: AbortSignal, shrinkSignal: AbortSignal): Promise<void> {
+    const send = (action: AppAction) => {
       if (!signal.aborted) dispatch(action)
     }
-    const hear = (event: GradeEvent) => {
+    const onEvent = (event: GradeEvent) => {
       if (event.kind === 'done' && !signal.aborted) lastReport = event.report
-      tell({ kind: 'event', event, still: state().isScreenReader })
+      send({ kind: 'event', event, autoplay: !state().isScreenReader })
     }
     try {
-      const report = await services.grade(task, hear, signal, enough, again)
-      tell({ kind: 'ended', outcome: { kind: 'graded', report } })
+      const rerunPlan = state().run?.previous?.network.trace.plan
+      const report = await services.grade(task, onEvent, signal, shrinkSignal, rerunPlan)
+      send({ kind: 'ended', outcome: { kind: 'graded', report } })
     } catch (error) {
-      const problem = errorSentence(error)
-      const ours = !(error instanceof UserError)
-      // A result that could not be recorded, say, is still a result.
-      if (state().run?.outcome.kind === 'graded') tell({ kind: 'notice', text: problem })
-      else tell({ kind: 'ended', outcome: { kind: 'broke', problem, ours } })
+      const message = errorSentence(error)
+      // Keep the report if only a later step failed, such as saving it.
+      if (state().run?.outcome.kind === 'graded') send({ kind: 'notice', text: message })
+      else
+        send({
+          kind: 'ended',
+          outcome: { kind: 'error', message, isInternal: !(error instanceof UserError) },
+        })
     }
-    if (!signal.aborted) finished()
-  }
-
-  async function search(task: Task, signal: AbortSignal): Promise<void> {
-    const tell = (...actions: AppAction[]) => {
-      if (!signal.aborted) dispatch(...actions)
-    }
-    const shown: AppAction = { kind: 'pane', pane: 'result' }
-    tell({ kind: 'schedules', search: { kind: 'searching' } }, shown)
-    try {
-      const { exploration, gradeResult } = await services.explore(
-        task,
-        (soFar) => tell({ kind: 'schedules', search: { kind: 'searching', soFar } }),
-        signal,
-      )
-      if (gradeResult !== undefined) tell({ kind: 'result', result: gradeResult, at: clock.now() }, shown)
-      tell({ kind: 'schedules', search: exploration && { kind: 'searched', explored: exploration } })
-    } catch (error) {
-      tell({ kind: 'schedules', search: undefined }, { kind: 'notice', text: errorSentence(error) })
-    }
-  }
-
-  function stop(): boolean {
-    if (state().run?.search?.kind === 'searching') {
-      current?.controller.abort()
-      dispatch({ kind: 'schedules', search: undefined })
-    }
-    if (current === undefined || state().run?.outcome.kind !== 'running') return false
-    current.controller.abort()
-    dispatch({ kind: 'ended', outcome: { kind: 'stopped' } })
-    return true
+    if (!signal.aborted) onFinish()
   }
 
   return {
@@ -91,31 +62,27 @@ export function createGrading(
       return lastReport
     },
     start(task) {
-      current?.controller.abort()
-      const [controller, enough] = [new AbortController(), new AbortController()]
-      // The failure that the learner was looking at comes first: he has just changed his program because of it.
-      const shown = state().run?.exhibit
-      const again = shown?.why && shown.network.trace.plan
-      dispatch({ kind: 'grade', at: clock.now() })
-      current = { controller, enough, settled: run(task, controller.signal, enough.signal, again) }
+      current?.grading.abort()
+      const grading = new AbortController()
+      const shrinking = new AbortController()
+      dispatch({ kind: 'grade', at: services.clock.now() })
+      current = { grading, shrinking, settled: grade(task, grading.signal, shrinking.signal) }
     },
-    explore(task) {
-      current?.controller.abort()
-      const controller = new AbortController()
-      current = { controller, enough: new AbortController(), settled: search(task, controller.signal) }
+    stop() {
+      if (current === undefined || state().run?.outcome.kind !== 'running') return false
+      current.grading.abort()
+      dispatch({ kind: 'ended', outcome: { kind: 'stopped' } })
+      return true
     },
-    stop,
-    hurry: () => current?.enough.abort(),
+    stopShrinking: () => current?.shrinking.abort(),
     async close() {
-      current?.controller.abort()
-      let giveUp = () => {}
-      const patience = new Promise<void>((resolve) => {
-        giveUp = clock.every(patienceMs, resolve)
+      current?.grading.abort()
+      let cancelTimeout = () => {}
+      const timeout = new Promise<void>((resolve) => {
+        cancelTimeout = services.clock.every(closeTimeoutMs, resolve)
       })
-      await Promise.race([current?.settled, patience])
-      giveUp()
+      await Promise.race([current?.settled, timeout])
+      cancelTimeout()
     },
   }
 }
-
-const patienceMs = 1000

@@ -1,248 +1,198 @@
-import type { KeyBinding, Keymap } from '../keys/keymap.ts'
+import type { Intent, KeyBinding, Keymap } from '../keys/keymap.ts'
 import { back, help, interrupt, quit, scrolling, stillWhileSpoken } from '../keys/shared-bindings.ts'
 import { askOrder } from '../order/keys.ts'
 import type { AppState } from '../state.ts'
 import { edit, grade, hint, reRun, watch } from '../task/keys.ts'
-import { findingsOf } from './state.ts'
+import { listFindings } from './failures.ts'
+import type { RunAction } from './reduce.ts'
+import { getActiveTab, getReport, type RunTab } from './state.ts'
 
-/** There has been a grading, so "again" is the word for both; the footer has no room to say it twice. */
-const { label: _, ...gradeAgain } = grade
+const nextTask: KeyBinding = {
+  keys: ['n'],
+  label: 'next task',
+  help: 'Open the next task',
+  intent: { kind: 'next-task' },
+  enabled: hasPassed,
+}
 
-/** Where to go on from a result without leaving the screens. */
-const goingOn: KeyBinding[] = [
-  {
-    keys: ['n'],
-    label: 'next task',
-    help: 'Open the next task',
-    intent: { kind: 'next-task' },
-    enabled: isPassed,
-  },
+const followUpKeys: KeyBinding[] = [
   {
     keys: ['s'],
     label: 'solution',
-    help: 'Compare your program with our solution',
+    help: 'Compare your program with the reference solution',
     intent: { kind: 'solution' },
-    enabled: (state) =>
-      isPassed(state) === true || 'Our solution is shown once you have passed; h gives a hint until then.',
+    enabled: hasPassed,
   },
   {
     keys: ['X'],
     label: 'explore',
-    help: 'Try every schedule of a small cluster, for ten seconds',
+    help: 'Explore every schedule of a small cluster',
     intent: { kind: 'explore' },
     enabled: (state) =>
-      state.run?.outcome.kind === 'graded' && state.run.outcome.report.explorable
-        ? true
-        : isPassed(state) === true
-          ? "This task's schedules can't be searched."
-          : 'Schedules are searched once you have passed.',
+      getReport(state.run)?.explorable ??
+      (hasPassed(state) === true ? "This task doesn't support exploration." : hasPassed(state)),
   },
   {
     keys: ['x'],
     label: 'mistake',
-    help: 'Read all about the mistake that was recognised',
+    help: 'Read about the likely cause',
     intent: { kind: 'read-about', shelf: 'mistakes' },
-    enabled: ({ run }) =>
-      (run?.outcome.kind === 'graded' && run.outcome.report.mistakes.length > 0) ||
-      'No mistake was recognised by name.',
+    enabled: ({ run }) => Boolean(getReport(run)?.mistakes.length) || 'No known mistake was detected.',
   },
+]
+
+const studyKeys: KeyBinding[] = [
   {
     keys: ['i'],
     label: 'question',
-    help: 'See if you can explain it: an interview question about this task',
+    help: 'Answer an interview question about this task',
     intent: { kind: 'read-about', shelf: 'interview' },
-    enabled: isOver,
+    enabled: isFinished,
   },
   {
     keys: ['c'],
-    help: 'Look up the terms of this task',
+    help: "Look up this task's concepts",
     intent: { kind: 'read-about', shelf: 'concepts' },
-    enabled: isOver,
+    enabled: isFinished,
   },
 ]
 
-const panes: KeyBinding = {
-  keys: ['tab'],
-  label: 'more',
-  help: 'Go on to what has no room beside the run: a node, the messages, the whole result',
-  intent: { kind: 'pane' },
-  enabled: hasRun,
+const switchTab = bindPair(['shift-tab', 'tab'], 'cycle-tab', 'Previous or next tab', {
+  label: 'next view',
+  footerKeys: ['tab'],
+})
+const stepClock = bindPair(['left', 'right'], 'step', 'Step backward or forward in time', { label: 'step' })
+const selectNode = bindPair(['up', 'down'], 'node', 'Previous or next node', { label: 'node' })
+const selectValue = bindPair(['V', 'v'], 'value', 'Previous or next value, or charted node', {
+  label: 'value',
+  footerKeys: ['v'],
+})
+const selectFailure = bindPair(['[', ']'], 'cycle-failure', 'Previous or next failure, or missed star', {
+  label: (state) => (hasPassed(state) === true ? 'missed star' : 'next failure'),
+  footerKeys: [']'],
+  enabled: hasOtherFindings,
+})
+
+const play: KeyBinding = {
+  keys: ['space'],
+  label: ({ run }) => (run?.viewer?.isPlaying ? 'pause' : 'play'),
+  help: 'Play or pause the run',
+  intent: { kind: 'play' },
+  enabled: (state) => (state.isScreenReader ? stillWhileSpoken : hasViewer(state)),
 }
-const messages: KeyBinding = {
-  keys: ['m'],
-  label: 'messages',
-  help: 'Show the messages alone, or the run again',
-  intent: { kind: 'messages' },
-  enabled: hasRun,
-}
-const whole: KeyBinding = {
+const openDetails: KeyBinding = {
   keys: ['enter'],
-  label: 'whole message',
-  help: 'Print the messages of this moment whole, or no longer',
-  intent: { kind: 'whole' },
-  enabled: hasRun,
+  label: 'details',
+  help: "Show the selected node's state and the full message bodies",
+  intent: { kind: 'run-overlay', overlay: { kind: 'details' } },
+  enabled: hasViewer,
 }
-const stepping: KeyBinding[] = [
+const closeOverlay: KeyBinding = {
+  keys: ['esc', 'enter'],
+  label: 'close',
+  help: 'Return to the run',
+  intent: { kind: 'run-overlay', overlay: undefined },
+}
+const toggleFilter: KeyBinding = {
+  keys: ['a'],
+  label: ({ run }) => (run?.viewer?.showsAllMessages ? 'filter' : 'all'),
+  help: 'Show all messages, or only those with the selected value',
+  intent: { kind: 'all-messages' },
+  enabled: ({ run }) => run?.viewer?.flow.value !== undefined || 'This run has no value to filter by.',
+}
+
+const navigationKeys: KeyBinding[] = [
   {
-    keys: ['right'],
-    label: 'step',
-    help: 'Go to the next moment that matters',
-    intent: { kind: 'step', by: 1 },
-    enabled: hasRun,
+    keys: [...'123456789'],
+    help: 'Go to a step of the explanation',
+    intent: (key) => ({ kind: 'go-to-step', step: Number(key) - 1 }),
+    enabled: showsFailure,
   },
-  { keys: ['left'], help: 'Go to the moment before', intent: { kind: 'step', by: -1 }, enabled: hasRun },
+  { keys: ['b'], help: 'Go to the violation', intent: { kind: 'go-to-violation' }, enabled: showsFailure },
+  { keys: ['m'], help: 'Open the Messages tab', intent: { kind: 'show-tab', tab: 'Messages' } },
+  bindPair(['{', '}'], 'cycle-run', 'Previous or next run'),
+  bindPair(['<', '>'], 'speed', 'Halve or double the playback speed'),
+  { ...askOrder, enabled: hasViewer },
 ]
 
-const choosing: KeyBinding[] = [
-  {
-    keys: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
-    label: 'why',
-    written: ({ run }) => {
-      const steps = Math.min(9, run?.exhibit?.why?.steps.length ?? 0)
-      return steps === 1 ? '1' : `1-${steps}`
-    },
-    help: 'Go to this step of why it fails',
-    intent: (key) => ({ kind: 'tell', step: Number(key) - 1 }),
-    enabled: ({ run }) =>
-      (run?.exhibit?.why?.steps.length ?? 0) > 0 || 'There are no steps of why this run fails.',
-  },
-  {
-    keys: [']'],
-    label: (state) => (isPassed(state) === true ? 'star' : 'next failure'),
-    help: 'Show the next failure: first each failed check, then all other runs that fail; after a pass, a missed star',
-    intent: { kind: 'failure', by: 1 },
-    enabled: hasFailures,
-  },
-  {
-    keys: ['['],
-    help: 'Show the failure before',
-    intent: { kind: 'failure', by: -1 },
-    enabled: hasFailures,
-  },
+const seekKeys: KeyBinding[] = [
+  { keys: ['home'], help: 'Go to the start of the run', intent: { kind: 'clock', to: 'first' } },
+  { keys: ['end'], help: 'Go to the end of the run', intent: { kind: 'clock', to: 'last' } },
 ]
 
-const further: KeyBinding[] = [
-  {
-    keys: ['space'],
-    label: 'play',
-    help: 'Play the run, or stop it',
-    intent: { kind: 'play' },
-    enabled: (state) => (state.isScreenReader ? stillWhileSpoken : hasRun(state)),
-  },
-  {
-    keys: ['v'],
-    label: 'value',
-    help: 'Follow the next value, or chart the next node',
-    intent: { kind: 'value', by: 1 },
-    enabled: hasRun,
-  },
-  { keys: ['V'], help: 'Follow the value before', intent: { kind: 'value', by: -1 }, enabled: hasRun },
-  {
-    keys: ['b'],
-    label: 'break',
-    help: 'Go to the moment from which it is wrong',
-    intent: { kind: 'break' },
-    enabled: hasFailure,
-  },
-  { keys: ['a'], help: 'Show all messages, or only those with the value', intent: { kind: 'all-messages' } },
-  { keys: ['}'], help: 'Show the next run of the grading', intent: { kind: 'past-run', by: 1 } },
-  { keys: ['{'], help: 'Show the run before', intent: { kind: 'past-run', by: -1 } },
-  { keys: ['>'], help: 'Play twice as fast', intent: { kind: 'speed', by: 1 } },
-  { keys: ['<'], help: 'Play half as fast', intent: { kind: 'speed', by: -1 } },
-]
-
-const backToTask: KeyBinding = { ...back, help: 'Go back to the task; while it is being graded, stop that' }
-
-/** In the order in which they get a place in the footer: first what leads on, then what moves the picture. */
-export const runKeys: Keymap = {
-  bindings: [
-    ...goingOn.slice(0, 3),
-    ...stepping,
-    panes,
-    ...choosing.slice(0, 1),
-    edit,
-    ...choosing.slice(1),
-    { ...reRun, label: 'again' },
-    hint,
-    ...goingOn.slice(3),
-    messages,
-    whole,
-    backToTask,
-    {
-      keys: ['down'],
-      label: 'node',
-      help: 'Look at the next node',
-      intent: { kind: 'node', by: 1 },
-      enabled: hasRun,
-    },
-    { keys: ['up'], help: 'Look at the node before', intent: { kind: 'node', by: -1 }, enabled: hasRun },
-    ...further,
-    gradeAgain,
-    quit,
-    { keys: ['home'], help: 'Go to the beginning', intent: { kind: 'clock', to: 'first' } },
-    { keys: ['end'], help: 'Go to the end', intent: { kind: 'clock', to: 'last' } },
-    watch,
-    { ...askOrder, help: 'Say of two events of this run which came first', enabled: hasRun },
-    help,
-    interrupt,
-  ],
+const tabKeys: Record<RunTab, KeyBinding[]> = {
+  Why: [stepClock, selectFailure, play, ...seekKeys],
+  Table: [play, selectNode, selectValue, ...seekKeys],
+  Network: [stepClock, play, selectNode, selectValue, ...seekKeys],
+  Messages: [stepClock, openDetails, toggleFilter],
+  Logs: [stepClock, play],
+  Checks: [selectFailure],
 }
 
-/** The same while there is something to scroll: the messages alone, or the whole result. */
-export const readingKeys: Keymap = {
-  bindings: [
-    ...goingOn.slice(0, 3),
-    panes,
-    { ...reRun, label: 'again' },
-    hint,
-    edit,
-    ...goingOn.slice(3),
-    ...stepping,
-    messages,
-    whole,
-    backToTask,
-    ...choosing,
-    ...further,
-    gradeAgain,
-    quit,
-    watch,
-    help,
-    ...scrolling,
-    interrupt,
-  ],
+/** Bindings are in footer order: the next step first, then the keys of the active tab. */
+export function getRunKeymap(state: AppState): Keymap {
+  const { run, task } = state
+  // A run from the learner's own test has no task.
+  const ifTask = (...bindings: KeyBinding[]) => (task ? bindings : [])
+  const bindings = run?.overlay
+    ? [closeOverlay, ...(run.overlay.kind === 'details' ? [stepClock] : []), ...ifTask(nextTask, edit, reRun)]
+    : [
+        ...(hasPassed(state) === true ? ifTask(nextTask, ...followUpKeys.slice(0, 1)) : ifTask(edit, hint)),
+        switchTab,
+        ...(run?.viewer ? tabKeys[getActiveTab(run)] : []),
+        ...ifTask(...followUpKeys, grade, edit, back),
+        selectFailure,
+        stepClock,
+        play,
+        openDetails,
+        selectValue,
+        ...navigationKeys,
+        ...ifTask(nextTask, hint, ...studyKeys, reRun, watch),
+      ]
+  return { bindings: removeShadowed([...bindings, ...scrolling, quit, help, interrupt]) }
 }
 
-/** The keys of a run that belongs to no task, such as a test's. */
-export function withoutTask({ bindings }: Keymap): Keymap {
-  const ofTasks = [...goingOn, edit, grade, reRun, hint, watch, back].map(({ intent }) => intent)
-  return { bindings: bindings.filter(({ intent }) => !ofTasks.includes(intent)) }
+/** Keeps only the first binding of each key. */
+function removeShadowed(bindings: KeyBinding[]): KeyBinding[] {
+  return bindings.filter(
+    ({ keys }, index) =>
+      bindings.findIndex((other) => other.keys.some((key) => keys.includes(key))) === index,
+  )
 }
 
-function hasRun({ run }: AppState): true | string {
-  if (run?.exhibit !== undefined) return true
-  return run?.outcome.kind === 'running' ? 'No run is over yet.' : 'This result has no run to show.'
+function bindPair(
+  keys: [backward: string, forward: string],
+  kind: Extract<RunAction, { by: number }>['kind'],
+  help: string,
+  options?: Partial<KeyBinding>,
+): KeyBinding {
+  const intent = (key: string): Intent => ({ kind, by: key === keys[0] ? -1 : 1 })
+  return { keys, footerKeys: keys, help, intent, enabled: hasViewer, ...options }
 }
 
-function hasFailure({ run }: AppState): true | string {
-  return run?.exhibit?.why !== undefined || 'Nothing is wrong in this run.'
+function hasViewer({ run }: AppState): true | string {
+  if (run?.viewer) return true
+  return run?.outcome.kind === 'running' ? 'No run has finished yet.' : 'This result has no run to show.'
 }
 
-function hasFailures({ run }: AppState): true | string {
-  const [first, second] = run === undefined ? [] : findingsOf(run)
-  if (first === undefined) return 'Nothing has failed.'
-  const { why, before } = run?.exhibit ?? {}
-  // Beside what it was before, a failure has no room for all of its explanation.
-  if (why === undefined || before !== undefined || second !== undefined) return true
-  return run?.runs === 0
-    ? 'Of an earlier grading only this run is kept; r shows them all.'
+function showsFailure({ run }: AppState): true | string {
+  return run?.viewer?.explanation !== undefined || 'Nothing failed in this run.'
+}
+
+function hasOtherFindings({ run }: AppState): true | string {
+  const findings = run ? listFindings(run) : []
+  if (findings.length === 0) return 'Nothing has failed.'
+  if (findings.length > 1 || !run?.viewer?.explanation || findings[0]?.trace !== run.viewer.network.trace)
+    return true
+  return run.plannedRuns === 0
+    ? 'Only this run was saved. Press g to grade again.'
     : 'Nothing else has failed.'
 }
 
-function isOver({ run }: AppState): true | string {
+function isFinished({ run }: AppState): true | string {
   return run?.outcome.kind !== 'running' || 'The program is still being graded.'
 }
 
-function isPassed({ run }: AppState): true | string {
-  const isSo = run?.outcome.kind === 'graded' && run.outcome.report.verdict === 'passed'
-  return isSo || 'This task is not passed yet; the list of tasks has all others.'
+function hasPassed({ run }: AppState): true | string {
+  return getReport(run)?.verdict === 'passed' || 'Pass this task first.'
 }

@@ -1,207 +1,167 @@
 import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { advancePlayback, cycle, type RunViewerAction, reduceViewer } from '../../viewer/reduce.ts'
+import { createRerunViewer, createViewer, type RunViewerState } from '../../viewer/state.ts'
+import { findRequired, isSameRun, listFailures, listFindings } from './failures.ts'
 import {
-  advance,
-  exhibitAgain,
-  exhibitOf,
-  type RunViewerAction,
-  type RunViewerState,
-  reduceExhibit,
-} from './exhibit.ts'
-import {
-  failuresOf,
-  findingsOf,
-  firstFailed,
-  type Pane,
-  type PastRun,
-  type RunScreenFailure,
+  getActiveTab,
+  type RunOverlay,
   type RunScreenOutcome,
   type RunState,
-  type SearchPaneState,
-  type SolutionSources,
+  type RunTab,
+  runTabs,
 } from './state.ts'
 
-/**
- * What happens to a grading and the run that is looked at. `still`: nothing is to move by itself, so that a run is shown
- * as it ended.
- */
 export type RunAction =
-  | { kind: 'event'; event: GradeEvent; still: boolean }
+  | { kind: 'event'; event: GradeEvent; autoplay: boolean }
   | { kind: 'ended'; outcome: Exclude<RunScreenOutcome, { kind: 'running' }> }
   | { kind: 'tick'; now: number }
-  | { kind: 'pane'; pane: Pane }
-  | { kind: 'schedules'; search: SearchPaneState | undefined }
-  | { kind: 'show-solution'; solution: SolutionSources }
-  | { kind: 'messages' | 'whole' }
-  | { kind: 'failure' | 'past-run'; by: 1 | -1 }
+  | { kind: 'show-tab'; tab: RunTab }
+  | { kind: 'run-overlay'; overlay: RunOverlay | undefined }
+  | { kind: 'table-mode' }
+  | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
   | RunViewerAction
 
-/** `shown`: the run that was looked at when it began. */
-export function startRun(task: string, now: number, shown?: RunViewerState): RunState {
+/** Keeps playback from jumping after a pause or a stall. */
+const maxTickMs = 100
+/** Indexing a longer trace during grading would delay key presses. */
+const maxLiveEvents = 20_000
+/** Limits retained traces to a few hundred megabytes. */
+const maxRetainedEvents = 600_000
+
+export function startRun(task: string, now: number, lastViewer?: RunViewerState): RunState {
   return {
     task,
-    ...{ startedAt: now, now, checks: [], runs: 0, past: [], smallest: undefined },
-    ...{ outcome: { kind: 'running' }, exhibit: undefined, isHeld: false, pane: 'run', scroll: 0 },
-    ...{ solution: undefined, before: shown?.why && shown },
+    now,
+    checks: [],
+    plannedRuns: 0,
+    completed: [],
+    smallest: undefined,
+    outcome: { kind: 'running' },
+    viewer: undefined,
+    previous: lastViewer?.explanation && lastViewer,
+    rerun: undefined,
+    isPinned: false,
+    tab: undefined,
+    tableMode: 'nodes',
+    overlay: undefined,
   }
 }
 
 export function reduceRun(run: RunState, action: RunAction): RunState {
+  const { viewer } = run
   switch (action.kind) {
     case 'event':
-      return hear(run, action.event, action.still)
+      return applyGradeEvent(run, action.event, action.autoplay)
     case 'ended':
       return run.outcome.kind === 'running' ? { ...run, outcome: action.outcome } : run
-    case 'tick':
-      return {
-        ...run,
-        now: action.now,
-        exhibit: run.exhibit && advance(run.exhibit, passed(run, action.now)),
-      }
-    case 'pane':
-      return { ...run, pane: action.pane, scroll: 0, solution: undefined }
-    case 'schedules':
-      return { ...run, search: action.search }
-    case 'show-solution':
-      return { ...run, pane: 'result', scroll: 0, solution: action.solution }
-    case 'messages':
-      return { ...run, pane: run.pane === 'messages' ? 'run' : 'messages', solution: undefined }
-    case 'whole':
-      return { ...run, pane: run.pane === 'whole' ? 'run' : 'whole', scroll: 0, solution: undefined }
-    case 'failure':
-      return showFailure(run, action.by)
-    case 'past-run':
-      return showPast(run, action.by)
-    default: {
-      const pane = run.pane === 'result' ? 'run' : run.pane
-      return {
-        ...run,
-        pane,
-        // Another moment has other messages.
-        scroll: pane === 'whole' ? 0 : run.scroll,
-        solution: undefined,
-        isHeld: true,
-        exhibit: run.exhibit && reduceExhibit(run.exhibit, action),
-      }
+    case 'tick': {
+      const elapsedMs = Math.min(action.now - run.now, maxTickMs)
+      return { ...run, now: action.now, viewer: viewer && advancePlayback(viewer, elapsedMs) }
     }
+    case 'show-tab':
+      return { ...run, tab: action.tab, overlay: undefined }
+    case 'cycle-tab':
+      return { ...run, tab: cycle(runTabs, getActiveTab(run), action.by), overlay: undefined }
+    case 'run-overlay':
+      return { ...run, overlay: action.overlay }
+    case 'table-mode':
+      return { ...run, tab: 'Table', tableMode: run.tableMode === 'nodes' ? 'rounds' : 'nodes' }
+    case 'cycle-failure': {
+      const findings = listFindings(run)
+      const shown = findings.find(
+        ({ check, trace }) => check.id === viewer?.explanation?.check.id && trace === viewer.network.trace,
+      )
+      const next = cycle(findings, shown, action.by)
+      return next ? { ...pinRun(run, next.trace, next.check), tab: 'Why' } : run
+    }
+    case 'cycle-run': {
+      const retained = run.completed.filter(({ trace }) => trace)
+      const shown = retained.find((other) => isSameRun(other, viewer?.network.trace.plan))
+      const next = cycle(retained, shown, action.by)
+      return next?.trace ? pinRun(run, next.trace, findRequired(next.failed)) : run
+    }
+    default:
+      return viewer ? { ...run, isPinned: true, viewer: reduceViewer(viewer, action) } : run
   }
 }
 
-/** Whether time has to pass on the screen by itself. */
-export function isMoving(run: RunState | undefined): boolean {
-  return run?.outcome.kind === 'running' || run?.exhibit?.playing === true
+export function isAnimating(run: RunState | undefined): boolean {
+  return run?.outcome.kind === 'running' || run?.viewer?.isPlaying === true
 }
 
-/** Whether all runs are over and the one that fails is being made smaller. */
 export function isShrinking(run: RunState | undefined): boolean {
   return run?.outcome.kind === 'running' && run.smallest !== undefined
 }
 
-function hear(run: RunState, event: GradeEvent, still: boolean): RunState {
+function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): RunState {
   switch (event.kind) {
     case 'planned':
-      return { ...run, runs: event.runs, checks: event.checks.map((check) => ({ ...check, failed: false })) }
+      return { ...run, plannedRuns: event.runs, checks: event.checks }
     case 'again': {
       const { trace, failed } = event
-      const { before } = run
-      // Whoever looked at a star that he missed wants to see whether he has it now.
-      const isAsked = ({ id }: CheckResult) => id === before?.why?.check.id
-      const check = failed.find(({ required }) => required) ?? failed.find(isAsked)
-      return {
-        ...run,
-        exhibit: before === undefined ? exhibitOf(trace, check, still) : exhibitAgain(trace, check, before),
-      }
+      const { previous } = run
+      if (previous === undefined) return run
+      // A gold check counts only if the learner was working on it.
+      const check = findRequired(failed) ?? failed.find(({ id }) => id === previous.explanation?.check.id)
+      const viewer = createRerunViewer(trace, check, previous)
+      const playback = autoplay && !check && { at: viewer.timeline[0]?.at ?? 0, isPlaying: true }
+      return { ...run, rerun: { trace, check }, viewer: { ...viewer, ...playback } }
     }
-    case 'run': {
-      const { runs, trace, failed } = event
-      const checks = run.checks.map((check) => ({
-        ...check,
-        failed: check.failed || failed.some(({ id }) => id === check.id),
-      }))
-      const past = [...run.past, pastRun(run.past, trace, failed)]
-      return showLatest({ ...run, runs, past, checks }, trace, failed, still)
-    }
+    case 'run':
+      return showLiveRun(recordRun(run, event), event.trace, findRequired(event.failed), autoplay)
     case 'shrinking':
       return { ...run, smallest: { trace: event.trace, check: event.failed } }
     case 'done':
-      return showResult(run, event.report, event.featuredRun, still)
+      return showReport(run, event.report, event.featuredRun, autoplay)
   }
 }
 
-function pastRun(past: PastRun[], trace: Trace, failed: CheckResult[]): PastRun {
+function recordRun(run: RunState, { trace, failed, runs }: GradeEvent & { kind: 'run' }): RunState {
   const { scenario, seed } = trace.plan
-  const ended = trace.end.kind !== 'finished'
-  const kept = past.reduce((sum, { trace }) => sum + (trace?.events.length ?? 0), trace.events.length)
-  const isKept = kept <= mostEvents || ended || failed.length > 0
-  return { scenario, seed, failed, ended, trace: isKept ? trace : undefined }
+  const crashed = trace.end.kind !== 'finished'
+  const eventCount = run.completed.reduce(
+    (sum, other) => sum + (other.trace?.events.length ?? 0),
+    trace.events.length,
+  )
+  const isRetained = eventCount <= maxRetainedEvents || crashed || failed.length > 0
+  const completed = { scenario, seed, failed, crashed, trace: isRetained ? trace : undefined }
+  return { ...run, plannedRuns: runs, completed: [...run.completed, completed] }
 }
 
-/** The first failure at once, and until there is one, every second, the run that is just over. */
-function showLatest(run: RunState, trace: Trace, failed: CheckResult[], still: boolean): RunState {
-  if (run.isHeld || run.exhibit?.why !== undefined || run.exhibit?.before !== undefined) return run
-  const check = failed.find(({ required }) => required)
-  const isDue = run.exhibit === undefined || !run.exhibit.playing
-  const isShort = trace.events.length <= mostLive
-  if (check === undefined && !(isDue && isShort)) return run
-  return { ...run, exhibit: exhibitOf(trace, check, still) }
+/** Shows the first failure immediately. Until then, plays the latest run whenever there's nothing else to watch. */
+function showLiveRun(
+  run: RunState,
+  trace: Trace,
+  check: CheckResult | undefined,
+  autoplay: boolean,
+): RunState {
+  const { viewer } = run
+  if (run.isPinned || viewer?.explanation) return run
+  const isIdle =
+    !viewer?.isPlaying || (viewer.network.trace.plan.nodes.length === 1 && trace.plan.nodes.length > 1)
+  const shouldPlay = isIdle && !viewer?.previous && trace.events.length <= maxLiveEvents
+  return check || shouldPlay ? { ...run, viewer: createViewer(trace, check, { autoplay }) } : run
 }
 
-function showResult(run: RunState, report: Report, trace: Trace | undefined, still: boolean): RunState {
-  const graded: RunState = { ...run, outcome: { kind: 'graded', report } }
-  const smallest = trace && { trace, check: run.smallest?.check }
-  const [first] = failuresOf({ ...graded, smallest })
-  const shown = first?.trace ?? trace
-  const isKept = run.exhibit?.before !== undefined || (run.isHeld && run.exhibit?.why !== undefined)
-  if (shown === undefined || isKept) return { ...graded, smallest }
-  return { ...graded, smallest, isHeld: false, exhibit: exhibitOf(shown, first?.check, still) }
+function showReport(
+  run: RunState,
+  report: Report,
+  featuredRun: Trace | undefined,
+  autoplay: boolean,
+): RunState {
+  const smallest = featuredRun && { trace: featuredRun, check: run.smallest?.check }
+  const graded: RunState = { ...run, smallest, outcome: { kind: 'graded', report } }
+  const [failure] = listFailures(graded)
+  const { explanation, previous } = run.viewer ?? {}
+  // A fixed run stays on display only if nothing else fails.
+  const keepsViewer = explanation ? run.isPinned || previous : previous && !failure
+  const trace = failure?.trace ?? featuredRun
+  if (keepsViewer || !trace) return graded
+  return { ...graded, isPinned: false, viewer: createViewer(trace, failure?.check, { autoplay }) }
 }
 
-function showFailure(run: RunState, by: 1 | -1): RunState {
-  const failures = findingsOf(run)
-  const { why, network } = run.exhibit ?? {}
-  const isShown = ({ check, trace }: RunScreenFailure) =>
-    check.id === why?.check.id && trace === network?.trace
-  const shown = failures.findIndex(isShown)
-  const next = shown === -1 ? 0 : (shown + by + failures.length) % failures.length
-  const failure = failures[next]
-  if (failure === undefined) return run
-  return {
-    ...run,
-    pane: 'run',
-    solution: undefined,
-    isHeld: true,
-    exhibit: exhibitOf(failure.trace, failure.check, true),
-  }
+function pinRun(run: RunState, trace: Trace, check: CheckResult | undefined): RunState {
+  return { ...run, isPinned: true, overlay: undefined, viewer: createViewer(trace, check) }
 }
-
-/** From run to run, also to those in which nothing is wrong. */
-function showPast(run: RunState, by: 1 | -1): RunState {
-  const kept = run.past.filter(({ trace }) => trace !== undefined)
-  const next = kept[(indexOfShown(run, kept) + by + kept.length) % kept.length]
-  if (next?.trace === undefined) return run
-  return {
-    ...run,
-    pane: 'run',
-    solution: undefined,
-    isHeld: true,
-    exhibit: exhibitOf(next.trace, firstFailed(next), true),
-  }
-}
-
-/** The place of the run that is looked at among these; of one that was made smaller, of the one it was before. */
-export function indexOfShown({ exhibit }: RunState, runs: PastRun[]): number {
-  const plan = exhibit?.network.trace.plan
-  return runs.findIndex(({ scenario, seed }) => scenario === plan?.scenario && seed === plan.seed)
-}
-
-/** Time in which nothing moved, and a machine that stood still, do not count. */
-function passed(run: RunState, now: number): number {
-  return Math.min(now - run.now, longestTick)
-}
-
-const longestTick = 100
-/** Of a longer run nothing is drawn while others go on: reading it would hold up the screen. */
-const mostLive = 20_000
-/** Events of which traces are kept: some hundred megabytes. */
-const mostEvents = 600_000

@@ -26,7 +26,7 @@ export const hint: KeyBinding = {
     if (task === undefined || task.hints.length === 0) return 'This task has no hints.'
     if (screen === 'run' && run?.outcome.kind === 'running') return 'Hints come after the result.'
     // They are shown beside the run, also when all of them have been seen.
-    if (screen === 'run' && run?.pane !== 'hint') return true
+    if (screen === 'run') return true
     const { hints } = task.progress
     return hints.length < task.hints.length || `All ${task.hints.length} hints are shown, below the text.`
   },

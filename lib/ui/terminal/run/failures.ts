@@ -1,0 +1,75 @@
+import type { CheckResult } from '../../../grading/grade/report.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { failedChecks } from '../../text/report/check-text.ts'
+import { createCrashCheck } from '../../viewer/crash-check.ts'
+import { type CompletedRun, getReport, type RunState } from './state.ts'
+
+type Failure = { check: CheckResult; trace: Trace }
+type RunIdentity = Pick<CheckResult, 'scenario' | 'seed'>
+
+/** One counterexample per failed check, then the crash if there was one, then the other failing runs. */
+export function listFailures(run: RunState): Failure[] {
+  const report = getReport(run)
+  const soFar = failedChecks({ checks: run.completed.flatMap(({ failed }) => failed) })
+  const checks = report
+    ? failedChecks(report)
+    : soFar.filter((check) => soFar.find(({ id }) => id === check.id) === check)
+  const featured = [...checks.flatMap((check) => findCounterexample(run, check) ?? []), ...listCrashes(run)]
+  const others = run.completed.flatMap(({ failed, trace }) => {
+    const check = findRequired(failed)
+    return check && trace && !featured.some((other) => isSameRun(other.check, trace.plan))
+      ? [{ check, trace }]
+      : []
+  })
+  return [...featured, ...others]
+}
+
+/** The failures or, after a pass, the missed gold checks. */
+export function listFindings(run: RunState): Failure[] {
+  const report = getReport(run)
+  if (report?.verdict !== 'passed') return listFailures(run)
+  return report.checks.flatMap((check) => {
+    const trace = run.completed.find((completed) => isSameRun(completed, check))?.trace
+    return check.status === 'failed' && trace ? [{ check, trace }] : []
+  })
+}
+
+/** Includes gold checks. The check on display comes first. */
+export function listFailedChecks(run: RunState | undefined): CheckResult[] {
+  const shown = run?.viewer?.explanation?.check
+  const failed = getReport(run)?.checks.filter(({ status }) => status === 'failed') ?? []
+  return shown ? [shown, ...failed] : failed
+}
+
+export function findRequired(checks: CheckResult[]): CheckResult | undefined {
+  return checks.find(({ required }) => required)
+}
+
+export function hasFailed({ crashed, failed }: CompletedRun): boolean {
+  return crashed || findRequired(failed) !== undefined
+}
+
+/** A shrunk run counts as the same run as its original. */
+export function isSameRun(a: RunIdentity, b: RunIdentity | undefined): boolean {
+  return a.scenario === b?.scenario && a.seed === b?.seed
+}
+
+function findCounterexample(
+  { completed, smallest, outcome }: RunState,
+  check: CheckResult,
+): Failure | undefined {
+  const original = completed.find((run) => isSameRun(run, check))?.trace
+  const shrunk = isSameRun(check, smallest?.trace.plan) ? smallest?.trace : undefined
+  const wasShrunk = check.shrunkFrom !== undefined || check.id === smallest?.check?.id
+  const trace = wasShrunk ? (shrunk ?? original) : (original ?? shrunk)
+  // Until the report arrives, `check` describes the original run.
+  const shrunkCheck = outcome.kind === 'running' && trace === shrunk ? smallest?.check : undefined
+  return trace && { check: shrunkCheck ?? check, trace }
+}
+
+function listCrashes(run: RunState): Failure[] {
+  const report = getReport(run)
+  const trace = run.completed.find(({ crashed }) => crashed)?.trace ?? run.smallest?.trace
+  const check = report && trace && createCrashCheck(report, trace)
+  return check && trace ? [{ check, trace }] : []
+}

@@ -1,0 +1,91 @@
+import { createRunChart } from '../text/chart/chart.ts'
+import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../text/timeline/timeline.ts'
+import { getStepIndex, type RunViewerState, rebuildDiagram, selectValue } from './state.ts'
+
+export type RunViewerAction =
+  | { kind: 'play' | 'go-to-violation' | 'all-messages' }
+  | { kind: 'step' | 'value' | 'node' | 'speed'; by: 1 | -1 }
+  | { kind: 'clock'; to: 'first' | 'last' }
+  | { kind: 'go-to-step'; step: number }
+
+export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): RunViewerState {
+  const { timeline, explanation, network, flow } = viewer
+  switch (action.kind) {
+    case 'play':
+      return togglePlayback(viewer)
+    case 'step':
+      return stepClock(viewer, action.by)
+    case 'clock':
+      return seek(viewer, timeline.at(action.to === 'first' ? 0 : -1)?.at ?? 0)
+    case 'go-to-violation': {
+      const violation = explanation?.violation
+      return violation ? seek(viewer, violation.at, violation.step, violation.node) : viewer
+    }
+    case 'go-to-step': {
+      const step = explanation?.steps[action.step]
+      return step ? seek(viewer, step.at, action.step, step.node) : viewer
+    }
+    case 'value':
+      return viewer.chart
+        ? cycleChartSubject(viewer, action.by)
+        : selectValue(viewer, cycle(network.propagation.values, flow.value, action.by))
+    case 'node':
+      return { ...viewer, node: cycle(network.propagation.nodes, viewer.node, action.by) ?? viewer.node }
+    case 'all-messages':
+      return rebuildDiagram({ ...viewer, showsAllMessages: !viewer.showsAllMessages })
+    case 'speed':
+      return { ...viewer, speed: Math.max(1 / 8, Math.min(8, viewer.speed * 2 ** action.by)) }
+  }
+}
+
+/** Advances by `elapsedMs` of real time. At normal speed, a run plays for 2 to 10 seconds. */
+export function advancePlayback(viewer: RunViewerState, elapsedMs: number): RunViewerState {
+  const { isPlaying, timeline, at, speed } = viewer
+  if (!isPlaying) return viewer
+  const durationMs = Math.max(2000, Math.min(10_000, timeline.length * 250))
+  const position = Math.min(1, timeToPosition(timeline, at) + (elapsedMs * speed) / durationMs)
+  return { ...viewer, at: positionToTime(timeline, position), isPlaying: position < 1 }
+}
+
+/** The item next to `current`, wrapping around. Returns the first item if `current` isn't in the array. */
+export function cycle<Item>(items: readonly Item[], current: Item | undefined, by: 1 | -1): Item | undefined {
+  const index = current === undefined ? -1 : items.indexOf(current)
+  return items.at(index === -1 ? 0 : (index + by) % items.length)
+}
+
+function seek(viewer: RunViewerState, at: number, step?: number, node = viewer.node): RunViewerState {
+  return { ...viewer, at, step, node, isPlaying: false }
+}
+
+/** Moves to the adjacent keyframe, stopping at each explanation step if several share a time. */
+function stepClock(viewer: RunViewerState, by: 1 | -1): RunViewerState {
+  const { explanation, timeline, at } = viewer
+  const times = explanation?.steps.map((step) => step.at) ?? []
+  const current = getStepIndex(viewer) ?? -1
+  if (times[current] === at && times[current + by] === at) return seek(viewer, at, current + by)
+  const next = findAdjacentKeyframe(timeline, at, by)
+  if (next === at) return seek(viewer, at, viewer.step)
+  const step = by === 1 ? times.indexOf(next) : times.lastIndexOf(next)
+  return seek(viewer, next, step === -1 ? undefined : step)
+}
+
+function cycleChartSubject(viewer: RunViewerState, by: 1 | -1): RunViewerState {
+  const subject = cycle(viewer.network.propagation.nodes, viewer.chart?.subject, by)
+  const setSubject = (state: RunViewerState) => ({
+    ...state,
+    chart: createRunChart(state.network, state.explanation, subject) ?? state.chart,
+  })
+  const next = selectValue(
+    { ...setSubject(viewer), previous: viewer.previous && setSubject(viewer.previous) },
+    undefined,
+  )
+  return seek(next, next.timeline.at(-1)?.at ?? 0)
+}
+
+/** Restarts from the beginning if the clock is at the end. */
+function togglePlayback(viewer: RunViewerState): RunViewerState {
+  const { isPlaying, timeline, at } = viewer
+  if (isPlaying) return { ...viewer, isPlaying: false }
+  const [first = 0, last = 0] = [timeline[0]?.at, timeline.at(-1)?.at]
+  return { ...viewer, isPlaying: true, step: undefined, at: at >= last ? first : at }
+}

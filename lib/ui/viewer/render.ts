@@ -1,0 +1,42 @@
+import { renderNetwork } from '../text/network/render.ts'
+import { renderNodeDetails } from '../text/node/render.ts'
+import { formatValueLabel, presenceAt } from '../text/propagation/propagation.ts'
+import type { Canvas, RenderOptions } from '../text/render-options.ts'
+import { formatExactTime } from '../text/space-time/row.ts'
+import { countInFlight } from '../text/timeline/render.ts'
+import { getHighlightStart, getStepIndex, type RunViewerState } from './state.ts'
+
+/** Draws the task's chart if it has one, and otherwise the network. */
+export function renderRunPlot(viewer: RunViewerState, canvas: Canvas): string[] {
+  const { network, flow, chart, explanation, node, at } = viewer
+  if (chart) return chart.render(at, node, canvas)
+  const focus = explanation?.steps[getStepIndex(viewer) ?? -1]?.focus
+  return renderNetwork(network, flow, { at, since: getHighlightStart(viewer), node, focus }, canvas)
+}
+
+export function renderSelectedNode(
+  { network, flow, chart, node, at }: RunViewerState,
+  style: RenderOptions,
+): string[] {
+  return renderNodeDetails(network, flow, { node, at, stateSummary: chart?.describeState?.(at, node) }, style)
+}
+
+/** For example, "at 120 ms · 3 of 5 know 42 · 2 in flight". */
+export function formatHeadline(
+  { network, flow, chart, node, at }: RunViewerState,
+  separator: string,
+): string {
+  const { nodes } = network.propagation
+  const { value } = flow
+  const holders = nodes.filter((holder) => value && presenceAt(value, holder, at))
+  const inFlight = chart ? 0 : countInFlight(flow, at)
+  const partitions = network.partitions.filter(({ from, to }) => from <= at && at < to)
+  const parts = [
+    `at ${formatExactTime(at)}`,
+    chart?.summary(at, node),
+    value && `${holders.length} of ${nodes.length} know ${formatValueLabel(value)}`,
+    inFlight > 0 && `${inFlight} in flight`,
+    ...partitions.map(({ name }) => `partition: ${name}`),
+  ]
+  return parts.filter(Boolean).join(separator)
+}

@@ -1,0 +1,193 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { CheckResult } from '../../grading/grade/report.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { createRunChart } from '../text/chart/chart.ts'
+import type { RunChart } from '../text/chart/run-chart.ts'
+import { buildExplanation, type FailureExplanation, findStepIndexAt } from '../text/explanation/steps.ts'
+import {
+  buildNetworkView,
+  buildValueFlow,
+  type NetworkView,
+  type ValueFlow,
+} from '../text/network/network.ts'
+import type { PropagatedValue } from '../text/propagation/propagation.ts'
+import { buildDiagramEvents, type DiagramEvent } from '../text/space-time/events.ts'
+import { buildDiagram, type SpaceTimeDiagram } from '../text/space-time/playback.ts'
+import { findKeyframes } from '../text/timeline/keyframes.ts'
+import {
+  buildTimeline,
+  findAdjacentKeyframe,
+  positionToTime,
+  type Timeline,
+  timeToPosition,
+} from '../text/timeline/timeline.ts'
+import { pickFeaturedValue } from './featured.ts'
+
+/** One run with a clock, a selected node and a selected value. The terminal UI and the HTML report both render it. */
+export type RunViewerState = {
+  network: NetworkView
+  events: DiagramEvent[]
+  /** Undefined if the run passed. */
+  explanation: FailureExplanation | undefined
+  /** The task's own chart, which follows a node instead of a value. */
+  chart: RunChart | undefined
+  flow: ValueFlow
+  diagram: SpaceTimeDiagram
+  timeline: Timeline
+  /** The clock, in simulated ms. */
+  at: number
+  isPlaying: boolean
+  speed: number
+  node: string
+  /** The selected explanation step. If undefined, the selection follows the clock. */
+  step: number | undefined
+  /** If false, the diagram is filtered to the selected value. */
+  showsAllMessages: boolean
+  /** The same run before the learner's last edit. */
+  previous: RunViewerState | undefined
+}
+
+/** A failing run is paused at the violation. A passing run is paused at its end, unless `autoplay` is set. */
+export function createViewer(
+  trace: Trace,
+  check: CheckResult | undefined,
+  { autoplay = false } = {},
+): RunViewerState {
+  const network = buildNetworkView(trace)
+  const explanation = check && buildExplanation(check, network)
+  const chart = createRunChart(network, explanation)
+  const value = chart
+    ? undefined
+    : (explanation?.value ?? pickFeaturedValue(network, explanation?.violation.at))
+  const viewer = selectValue(
+    {
+      network,
+      events: buildDiagramEvents(trace),
+      explanation,
+      chart,
+      at: 0,
+      isPlaying: autoplay && !explanation,
+      speed: 1,
+      node: explanation?.violation.node ?? findLastReceiver(value) ?? trace.plan.nodes[0] ?? '',
+      step: explanation?.violation.step,
+      showsAllMessages: (explanation ? explanation.value : value) === undefined,
+      previous: undefined,
+    },
+    value,
+  )
+  return { ...viewer, at: explanation?.violation.at ?? viewer.timeline.at(autoplay ? 0 : -1)?.at ?? 0 }
+}
+
+/** Pairs a rerun with the earlier failure, on one clock. Identical runs aren't paired. */
+export function createRerunViewer(
+  trace: Trace,
+  check: CheckResult | undefined,
+  previous: RunViewerState,
+): RunViewerState {
+  const viewer = createViewer(trace, check)
+  const { events, end } = previous.network.trace
+  if (isDeepStrictEqual([trace.end, trace.events], [end, events])) return viewer
+  const paired = { ...viewer, previous: { ...previous, previous: undefined } }
+  if (check) return selectValue(paired, viewer.flow.value)
+  const chart = createRunChart(viewer.network, undefined, previous.chart?.subject)
+  return selectValue(
+    { ...paired, chart, node: previous.node, at: previous.at },
+    findSameValue(viewer.network, previous.flow.value),
+  )
+}
+
+/** The run before the last edit, at the current time and node. */
+export function getPreviousViewer({
+  previous,
+  at,
+  node,
+  isPlaying,
+}: RunViewerState): RunViewerState | undefined {
+  return (
+    previous && { ...previous, at, node, isPlaying, step: at === previous.at ? previous.step : undefined }
+  )
+}
+
+/** Changes after this time are highlighted as new: those of the last keyframe, or of the last tenth of playback. */
+export function getHighlightStart({ timeline, at, isPlaying }: RunViewerState): number {
+  const start = isPlaying
+    ? positionToTime(timeline, timeToPosition(timeline, at) - 1 / 10)
+    : findAdjacentKeyframe(timeline, at, -1)
+  return start < at ? start : -1
+}
+
+export function getStepIndex({ explanation, step, at }: RunViewerState): number | undefined {
+  return explanation && (step ?? findStepIndexAt(explanation.steps, at))
+}
+
+export function selectValue(
+  viewer: Omit<RunViewerState, 'flow' | 'diagram' | 'timeline'>,
+  value: PropagatedValue | undefined,
+): RunViewerState {
+  const { network, chart, explanation } = viewer
+  const flow = buildValueFlow(network, value)
+  // A run that crashed early may not contain the value.
+  const previous =
+    viewer.previous &&
+    selectValue(viewer.previous, findSameValue(viewer.previous.network, value) ?? viewer.previous.flow.value)
+  const timeline = buildTimeline([
+    ...(chart?.keyframes ?? findKeyframes(network, flow, explanation)),
+    ...(explanation
+      ? [...explanation.steps, explanation.violation].map(({ at }) => at)
+      : sampleChangeTimes(network)),
+    ...(previous?.timeline.map(({ at }) => at) ?? []),
+  ])
+  return rebuildDiagram({ ...viewer, previous, flow, timeline })
+}
+
+export function rebuildDiagram(viewer: Omit<RunViewerState, 'diagram'>): RunViewerState {
+  const { network, explanation, showsAllMessages, flow, events, node } = viewer
+  const focus = explanation?.violation.focus
+  const failure = explanation && {
+    at: explanation.violation.at,
+    check: explanation.check.name,
+    isGold: !explanation.check.required,
+    ...(focus?.unsent && { unsent: focus }),
+  }
+  const messages =
+    showsAllMessages || !flow.messages
+      ? undefined
+      : new Set([...flow.messages, ...findCitedMessages(network, explanation?.check)])
+  return { ...viewer, diagram: buildDiagram(network.trace, failure, { messages, node, allEvents: events }) }
+}
+
+/** The messages that a failure's steps refer to, with both the request and the reply of client operations. */
+function findCitedMessages({ trace, index }: NetworkView, check: CheckResult | undefined): number[] {
+  const steps = check?.steps ?? []
+  const cited = steps.flatMap(({ eventId = -1 }) => {
+    const event = trace.events[eventId]
+    return event && 'message' in event ? [event.message] : []
+  })
+  const operations = index.operations.flatMap(({ sent, node, invokedAt, reply }) => {
+    const pair = sent.reply ? [sent.event.message, sent.reply.event.message] : [sent.event.message]
+    const overlapsStep = steps.some(
+      (step) => step.node === node && invokedAt <= step.at && step.at <= (reply?.at ?? invokedAt),
+    )
+    return overlapsStep || pair.some((message) => cited.includes(message)) ? pair : []
+  })
+  return [...cited, ...operations]
+}
+
+const maxSampledChanges = 24
+
+/** Extends playback beyond the selected value, so that the whole propagation table fills in. */
+function sampleChangeTimes({ propagation: { changeTimes } }: NetworkView): number[] {
+  const stride = Math.ceil(changeTimes.length / maxSampledChanges)
+  return changeTimes.filter((_, index) => index % stride === 0 || index === changeTimes.length - 1)
+}
+
+function findSameValue(
+  { propagation }: NetworkView,
+  value: PropagatedValue | undefined,
+): PropagatedValue | undefined {
+  return propagation.values.find((other) => other.value === value?.value)
+}
+
+function findLastReceiver(value: PropagatedValue | undefined): string | undefined {
+  return value && [...value.presence.keys()].at(-1)
+}
