@@ -19,6 +19,7 @@ const reportSchema = z.object({
         slug: z.string(),
         failed: z.literal(true),
         named: z.literal(true),
+        stepsValid: z.literal(true),
       }),
     )
     .min(1),

@@ -51,7 +51,7 @@ function isOk({ tasks, stubs, solutions, variants, mistakes, confusion }: Omit<D
     tasks.every(({ complete }) => complete) &&
     stubs.every(({ failed, asMeant }) => failed && asMeant) &&
     [...solutions, ...variants].every(({ passed }) => passed) &&
-    mistakes.every(({ failed, named }) => failed && named) &&
+    mistakes.every(({ failed, named, stepsValid }) => failed && named && stepsValid) &&
     confusion.every(({ clear }) => clear)
   )
 }

@@ -30,7 +30,7 @@ const eventBudget = 100_000
 const runOverhead = 500
 
 /**
- * Shrinks a failing run while it still fails the same check with the same diagnosis. Uses delta debugging (Zeller and
+ * Shrinks a failing run while it still fails the same check with the same reason and diagnosis. Uses delta debugging (Zeller and
  * Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002): remove halves, then quarters, and so on.
  */
 export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun> {
@@ -139,7 +139,8 @@ class Shrinker {
     const run = { trace, index: indexTrace(trace) }
     if (!canEvaluate(check, run)) return undefined
     const finding = check.evaluate(run)
-    if (finding.kind !== 'fails' || findMistakeSlug(grader, run) !== this.#mistake) return undefined
+    if (finding.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
+    if (findMistakeSlug(grader, run) !== this.#mistake) return undefined
     const [referenceTrace] = await runAll(sandbox, reference, [trace.plan])
     if (referenceTrace === undefined || referenceTrace.end.kind !== 'finished') return undefined
     const referencePasses =

@@ -4,9 +4,11 @@ import type { Task } from '../../course/track/task.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { buildConfusionMatrix, type ConfusionMatrix } from './confusion-matrix.ts'
 import { grade, gradeRuns } from './grade.ts'
+import type { GradeEvent } from './grade-event.ts'
 import { loadGrader } from './load-grader.ts'
 import { planRuns } from './planned-runs.ts'
 import type { Diagnosis, Report } from './report.ts'
+import { validateSteps } from './validate-steps.ts'
 
 export type VerifyOptions = {
   root: string
@@ -46,6 +48,8 @@ export type BuggyProgramResult = {
   failed: boolean
   /** Whether the primary diagnosis is `slug`. */
   named: boolean
+  /** Whether the steps of every failed check agree with the trace. */
+  stepsValid: boolean
   /** All diagnosed slugs, primary first. */
   named_as: string[]
   message: string
@@ -96,11 +100,23 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     const slug = path.parse(file).name
     const runs = planRuns(grader, 1)
     const shouldStop = (diagnoses: Diagnosis[]) => isQuick && diagnoses[0]?.slug === slug
-    const { report } = await gradeRuns(getGradeOptions(file, 1), runs, { shouldShrink: false, shouldStop })
+    const stepProblems = new Set<string>()
+    const onEvent = (event: GradeEvent) => {
+      if (event.kind !== 'run') return
+      for (const { id, reason, steps = [] } of event.failed) {
+        const problem = validateSteps(steps, event.trace)
+        if (problem !== undefined) stepProblems.add(`Invalid steps in ${id} (${reason}): ${problem}.`)
+      }
+    }
+    const { report } = await gradeRuns({ ...getGradeOptions(file, 1), onEvent }, runs, {
+      shouldShrink: false,
+      shouldStop,
+    })
     const [failed, named_as] = [report.verdict !== 'passed', getMistakeSlugs(report)]
     onProgram(`${task.number} ${slug}`)
-    const message = getFailureMessage(report)
-    return { task: task.number, slug, failed, named: named_as[0] === slug, named_as, message }
+    const stepsValid = stepProblems.size === 0
+    const message = stepsValid ? getFailureMessage(report) : [...stepProblems].join(' ')
+    return { task: task.number, slug, failed, named: named_as[0] === slug, stepsValid, named_as, message }
   }
 
   const stub = await verifyStub()
@@ -122,7 +138,15 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
         file === undefined
           ? `No program makes this mistake: write ${pathIn(solutionsFolder(task))}.`
           : `The grader does not know this mistake: define it in ${pathIn(task.folder)}, and list it in grader.ts.`
-      mistakes.push({ task: task.number, slug, failed: false, named: false, named_as: [], message })
+      mistakes.push({
+        task: task.number,
+        slug,
+        failed: false,
+        named: false,
+        stepsValid: true,
+        named_as: [],
+        message,
+      })
     }
   }
   const verified = mistakes.filter(({ slug }) => files.has(slug) && declared.includes(slug))

@@ -43,8 +43,8 @@ function listAssertions(report: DevCheckReport, root: string): Assertion[] {
       title: `${task}: ${relative(root, file)} passes with ${pluralize(seeds, 'seed')}`,
       detail: message,
     })),
-    ...mistakes.map(({ task, slug, failed, named, named_as, message }) => ({
-      ok: failed && named,
+    ...mistakes.map(({ task, slug, failed, named, stepsValid, named_as, message }) => ({
+      ok: failed && named && stepsValid,
       title: `${task}: ${slug} fails and is diagnosed`,
       detail: failed ? `diagnosis: ${named_as.join(', ') || 'none'}. ${message}` : message || 'it passed',
     })),
