@@ -4,8 +4,8 @@ import type { Contract, Json, PlanDraft, PlannedOperation } from '#trace'
 
 export const contract: Contract = { echo: { echo: 'any' } }
 
-/** Legal values that trip a program which tests them for truth, turns them into text, or looks inside. */
-export const awkwardValues: Json[] = [
+/** Valid values that break programs that test truthiness, stringify the value or inspect it. */
+export const edgeCaseValues: Json[] = [
   'hello',
   '',
   0,
@@ -24,53 +24,57 @@ export const awkwardValues: Json[] = [
   [[], [null], [1, '1', [true]]],
   [3, 1, 2],
   { type: 'echo_ok', msg_id: 7, in_reply_to: 7, echo: 'inner' },
-  // In brackets, so that it is a field and not the object's prototype.
+  // The computed key creates a property instead of setting the prototype.
   { ['__proto__']: 1, constructor: null, '': [{}] },
   ' two\nlines ',
   'ü — 語 — \u{1f5e3}',
   'x'.repeat(5000),
 ]
 
-/** The same requests again are answered again. */
-const again: Json[] = ['hello', 0, 'hello']
+/** A repeated request still needs a reply. */
+const repeatedValues: Json[] = ['hello', 0, 'hello']
 
-/** Longer than a client waits, so that a missing answer shows. */
-const patienceMs = 6000
+/** Longer than the client timeout, so a missing reply is detected. */
+const msPerRequest = 6000
 
-/** A client makes its requests one after the other, each when its time has come and the one before was answered. */
-function plan(nodes: string[], operations: PlannedOperation[]): PlanDraft {
+/** Each client sends its requests sequentially, so the run must allow for every one of them timing out. */
+function buildPlan(nodes: string[], operations: PlannedOperation[]): PlanDraft {
   const clients = new Set(operations.map(({ client }) => client)).size
   return {
     nodes,
     latency: { kind: 'constant', ms: 10 },
     faults: [],
     operations,
-    until: Math.ceil(operations.length / clients) * patienceMs,
+    until: Math.ceil(operations.length / clients) * msPerRequest,
     contract,
   }
 }
 
-function ask(at: number, client: number, node: string, echo: Json): PlannedOperation {
+function echoRequest(at: number, client: number, node: string, echo: Json): PlannedOperation {
   return { at, client: `c${client}`, node, body: { type: 'echo', echo } }
 }
 
-/** Clients that ask at the same moments, each of them in each round, at nodes drawn for each request. */
-function crowd(random: Rng, nodes: string[], clients: number, rounds: number): PlannedOperation[] {
+/** In each round, all clients send a request at the same time, each to a random node. */
+function buildConcurrentRequests(
+  rng: Rng,
+  nodes: string[],
+  clients: number,
+  rounds: number,
+): PlannedOperation[] {
   return Array.from({ length: clients * rounds }, (_, index): PlannedOperation => {
     const client = (index % clients) + 1
     const round = Math.floor(index / clients) + 1
-    return ask(50 * round, client, pickRandom(random, nodes), ownValue(random, client, round))
+    return echoRequest(50 * round, client, pickRandom(rng, nodes), createUniqueValue(rng, client, round))
   })
 }
 
-/** A value that tells whose it is, and of which request. */
-function ownValue(random: Rng, client: number, round: number): Json {
+function createUniqueValue(rng: Rng, client: number, round: number): Json {
   const text = `c${client}, ${round}`
-  return pickRandom(random, [text, [text], { client, round }, 100 * client + round])
+  return pickRandom(rng, [text, [text], { client, round }, 100 * client + round])
 }
 
-const together: CoverageGoal = {
-  name: 'requests of two clients reach a node at the same moment',
+const concurrencyGoal: CoverageGoal = {
+  name: 'requests from two clients reach a node at the same time',
   isMet: ({ index }: Run) => {
     const arrivals = index.operations.map(({ node, sent }) => `${node} ${sent.deliveries[0]?.at}`)
     return new Set(arrivals).size < arrivals.length
@@ -80,29 +84,29 @@ const together: CoverageGoal = {
 export const scenarios: Scenario[] = [
   {
     name: 'one-client',
-    title: 'One node, and one client that sends it all kinds of values.',
+    title: 'One node; one client sends values of every JSON type.',
     seeds: 1,
-    plan(random) {
-      const values = [...toShuffled(random, awkwardValues), ...again]
-      const operations = values.map((value) => ask(0, 1, 'n1', value))
-      return plan(['n1'], operations)
+    plan(rng) {
+      const values = [...toShuffled(rng, edgeCaseValues), ...repeatedValues]
+      const operations = values.map((value) => echoRequest(0, 1, 'n1', value))
+      return buildPlan(['n1'], operations)
     },
   },
   {
     name: 'crowd',
-    title: 'One node, and ten clients that ask it at the same moments.',
+    title: 'One node; 10 clients send concurrent requests.',
     seeds: 3,
-    plan: (random) => plan(['n1'], crowd(random, ['n1'], 10, 3)),
-    coverageGoals: [together],
+    plan: (rng) => buildPlan(['n1'], buildConcurrentRequests(rng, ['n1'], 10, 3)),
+    coverageGoals: [concurrencyGoal],
   },
   {
     name: 'five-nodes',
-    title: 'Five nodes, and fifteen clients that go from one to another.',
+    title: 'Five nodes; 15 clients send requests to random nodes.',
     seeds: 3,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(5)
-      return plan(nodes, crowd(random, nodes, 15, 4))
+      return buildPlan(nodes, buildConcurrentRequests(rng, nodes, 15, 4))
     },
-    coverageGoals: [together],
+    coverageGoals: [concurrencyGoal],
   },
 ]

@@ -1,6 +1,6 @@
 import type { Check, Grader, Mistake } from '#checks'
 import {
-  broadcastReplySchemas as answers,
+  broadcastReplySchemas,
   broadcastContract as contract,
   broadcastWorkload as workload,
 } from '#scenarios'
@@ -14,7 +14,7 @@ import {
   validReadsCheck,
 } from '../../shared-checks.ts'
 import { floodSchedules as schedules } from '../../shared-schedules.ts'
-import { neverBackToSender, withinFloodBudget } from './checks/forwards.ts'
+import { checkFloodBudget, checkNoEchoBudget } from './checks/forwards.ts'
 import { acksTheAck } from './mistakes/acks-the-ack.ts'
 import { forgetsValues } from './mistakes/forgets-values.ts'
 import { forwardsToAllNodes } from './mistakes/forwards-to-all-nodes.ts'
@@ -25,36 +25,35 @@ import { replyMissing } from './mistakes/reply-missing.ts'
 import { stringlyValues } from './mistakes/stringly-values.ts'
 import { scenarios, script } from './scenarios.ts'
 
-/** The slowest flood here takes 8 hops of 10 ms; what still moves two seconds later will never stop by itself. */
+/** Far longer than the slowest flood in these scenarios, which takes 8 hops of 10 ms. */
 const quietAfterMs = 2000
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'one-node')
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = allScenarios.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, broadcastReplySchemas),
   singleNodeValuesCheck(script),
-  validReadsCheck(everywhere, workload),
-  noLostValuesCheck(everywhere, workload),
-  noPhantomValuesCheck(everywhere, workload),
-  quiescenceCheck(everywhere, quietAfterMs),
-  neighborsOnlyCheck(clusters),
+  validReadsCheck(allScenarios, workload),
+  noLostValuesCheck(allScenarios, workload),
+  noPhantomValuesCheck(allScenarios, workload),
+  quiescenceCheck(allScenarios, quietAfterMs),
+  neighborsOnlyCheck(clusterScenarios),
   {
     id: 'forwards',
     name: 'At most 2E forwards for each value',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => withinFloodBudget(run, workload),
+    evaluate: (run) => checkFloodBudget(run, workload),
   },
   {
     id: 'no-echo',
     name: 'No value goes back to its sender',
     gold: true,
-    scenarios: clusters,
-    evaluate: (run) => neverBackToSender(run, workload),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkNoEchoBudget(run, workload),
   },
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   acksTheAck,
   forgetsValues,

@@ -1,6 +1,6 @@
 import { type Check, checkNoEchoes, type Grader, type Mistake } from '#checks'
 import {
-  broadcastReplySchemas as answers,
+  broadcastReplySchemas,
   broadcastContract as contract,
   broadcastWorkload as workload,
 } from '#scenarios'
@@ -14,8 +14,8 @@ import {
   singleNodeValuesCheck,
 } from '../../shared-checks.ts'
 import { floodSchedules as schedules } from '../../shared-schedules.ts'
-import { withinTwiceRadius } from './checks/hops-to-all.ts'
-import { oncePerTreeEdge, oneTreeForAll } from './checks/spanning-tree.ts'
+import { checkHopCount } from './checks/hop-count.ts'
+import { checkSingleTree, checkTreeBudget } from './checks/spanning-tree.ts'
 import { echoesToParent } from './mistakes/echoes-to-parent.ts'
 import { inconsistentTrees } from './mistakes/inconsistent-trees.ts'
 import { inventedEdges } from './mistakes/invented-edges.ts'
@@ -24,47 +24,46 @@ import { storedLate } from './mistakes/stored-late.ts'
 import { treePerOrigin } from './mistakes/tree-per-origin.ts'
 import { scenarios, script } from './scenarios.ts'
 
-/** The deepest tree here has 29 hops of 10 ms; what still moves two seconds later will never stop by itself. */
+/** Far longer than a broadcast over the deepest tree in these scenarios, which takes 29 hops of 10 ms. */
 const quietAfterMs = 2000
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'one-node')
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = allScenarios.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, broadcastReplySchemas),
   singleNodeValuesCheck(script),
-  readYourWritesCheck(everywhere, workload),
-  noLostValuesCheck(everywhere, workload),
-  noPhantomValuesCheck(everywhere, workload),
-  quiescenceCheck(everywhere, quietAfterMs),
-  neighborsOnlyCheck(clusters),
+  readYourWritesCheck(allScenarios, workload),
+  noLostValuesCheck(allScenarios, workload),
+  noPhantomValuesCheck(allScenarios, workload),
+  quiescenceCheck(allScenarios, quietAfterMs),
+  neighborsOnlyCheck(clusterScenarios),
   {
     id: 'forwards',
     name: 'n − 1 forwards for each value',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate(run) {
-      // A value that goes back is one forward too many, and the sentence about it says more.
-      const back = checkNoEchoes(run, workload)
-      return back.kind === 'fails' ? back : oncePerTreeEdge(run, workload)
+      // An echo also exceeds the budget, but its finding is more specific.
+      const echoFinding = checkNoEchoes(run, workload)
+      return echoFinding.kind === 'fails' ? echoFinding : checkTreeBudget(run, workload)
     },
   },
   {
     id: 'one-tree',
     name: 'All messages cross one tree',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => oneTreeForAll(run, workload),
+    evaluate: (run) => checkSingleTree(run, workload),
   },
   {
     id: 'hops',
     name: 'At most 2 × radius hops to anybody',
     gold: true,
-    scenarios: clusters,
-    evaluate: (run) => withinTwiceRadius(run, workload),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkHopCount(run, workload),
   },
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   plainFlooding,
   treePerOrigin,

@@ -15,12 +15,12 @@ import {
   singleNodeValuesCheck,
   validReadsCheck,
 } from '../../shared-checks.ts'
-import { acknowledgedSurvive } from './checks/acknowledged-survive.ts'
-import { batchesFit, learnedFromBatches, noEmptyBatch } from './checks/batches.ts'
-import { fewerThanFlooding } from './checks/fewer-than-flooding.ts'
-import { showsAtOnce } from './checks/shown-at-once.ts'
-import { reachesAllWithin } from './checks/spread-time.ts'
-import { fullLeavesAtOnce, leavesInTime } from './checks/time-in-buffer.ts'
+import { checkBatchContents, checkNoEmptyBatches, checkValuesUseBatches } from './checks/batches.ts'
+import { checkDurability } from './checks/durability.ts'
+import { checkImmediateVisibility } from './checks/immediate-visibility.ts'
+import { checkMessageSavings } from './checks/message-savings.ts'
+import { checkPropagationTime } from './checks/propagation-time.ts'
+import { checkFlushDelay, checkFlushWhenFull } from './checks/time-in-buffer.ts'
 import { clearedBeforeAllSent } from './mistakes/cleared-before-all-sent.ts'
 import { emptyFlushes } from './mistakes/empty-flushes.ts'
 import { lostWhileWaiting } from './mistakes/lost-while-waiting.ts'
@@ -32,100 +32,101 @@ import { timerKept } from './mistakes/timer-kept.ts'
 import { timerResetStarvation } from './mistakes/timer-reset-starvation.ts'
 import { contract, scenarios, script } from './scenarios.ts'
 
-const answers: ReplySchemas = { ...broadcastReplySchemas, configure: { type: 'configure_ok', fields: [] } }
+const replySchemas: ReplySchemas = {
+  ...broadcastReplySchemas,
+  configure: { type: 'configure_ok', fields: [] },
+}
 
-/** With the usual limits; the slowest way over four hops, one neighbour told after the other, takes half of it. */
-const everywhereWithinMs = 1000
+/** Twice the worst case with the default limits: four hops, sending to neighbors sequentially. */
+const maxPropagationMs = 1000
 /**
- * Values come to a node for little more than the second in which clients bring them, with the last hops 1.1 s. A node
- * that gathers for 50 ms sends each neighbour at most 22 batches in that time, and one more for every ten of the 200
- * values: where everybody tells everybody, 5 × 4 × (22 + 20) = 840 forwards. A third of flooding's 3,200 is 1,066.
+ * Values reach a node for about 1.1 s. With a 50 ms delay, it sends each neighbor at most 22 timed batches, plus 20 full
+ * ones for the 200 values. On the full mesh, that's 5 × 4 × (22 + 20) = 840 forwards, under the limit of 3,200 / 3 = 1,066.
  */
-const timesFewer = 3
+const savingsFactor = 3
 /**
- * Where nobody passes on what all have heard already, a node sends only its clients' values: at most 21 batches in the
- * second, 5 × 4 × 21 = 420 forwards, and 4 more for every ten values that meet at one node within 50 ms. Ten come in
- * all in that time, and the chance that nine follow the first to its node is (1/5)⁹ < 10⁻⁶; it would have to happen ten
- * times in a run to pass a seventh, 457.
+ * A node that skips redundant relays sends only its clients' values, in at most 21 timed batches: 5 × 4 × 21 = 420
+ * forwards. A full batch adds 4, but needs ten consecutive values at one node, with probability (1/5)⁹ < 10⁻⁶.
+ * Exceeding the limit of 3,200 / 7 = 457 would take ten of those in one run.
  */
-const timesFewerForGold = 7
+const goldSavingsFactor = 7
 
-const crashes = ['crash-after-ack', 'crash-in-stream']
-const bursts = ['burst-of-9', 'burst-of-10', 'burst-of-11']
-const faultless = scenarios.map(({ name }) => name).filter((name) => !crashes.includes(name))
-const clusters = faultless.filter((name) => name !== 'one-node')
+const crashScenarios = ['crash-after-ack', 'crash-in-stream']
+const burstScenarios = ['burst-of-9', 'burst-of-10', 'burst-of-11']
+const faultFreeScenarios = scenarios.map(({ name }) => name).filter((name) => !crashScenarios.includes(name))
+const clusterScenarios = faultFreeScenarios.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  repliesCheck(faultless, answers),
+  repliesCheck(faultFreeScenarios, replySchemas),
   singleNodeValuesCheck(script),
   {
-    ...validReadsCheck(faultless, workload),
+    ...validReadsCheck(faultFreeScenarios, workload),
     evaluate(run) {
-      const shown = checkReads(run, workload)
-      return shown.kind === 'fails' ? shown : showsAtOnce(run, workload)
+      const finding = checkReads(run, workload)
+      return finding.kind === 'fails' ? finding : checkImmediateVisibility(run, workload)
     },
   },
   {
-    ...noLostValuesCheck(faultless, workload),
+    ...noLostValuesCheck(faultFreeScenarios, workload),
     evaluate(run) {
-      const lost = checkNoLostValues(run, workload)
-      // Other limits may be long ones, and then a value takes its time.
+      const finding = checkNoLostValues(run, workload)
+      // The deadline assumes the default limits.
       const isConfigured = run.index.operations.some(({ request }) => request.type === 'configure')
-      return lost.kind === 'fails' || isConfigured ? lost : reachesAllWithin(run, everywhereWithinMs)
+      return finding.kind === 'fails' || isConfigured ? finding : checkPropagationTime(run, maxPropagationMs)
     },
   },
-  noPhantomValuesCheck(faultless, workload),
+  noPhantomValuesCheck(faultFreeScenarios, workload),
   {
     id: 'batches',
     name: '1 to max_batch values in a batch',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate(run) {
-      for (const finding of [batchesFit(run), noEmptyBatch(run)]) if (finding.kind === 'fails') return finding
-      return learnedFromBatches(run)
+      for (const finding of [checkBatchContents(run), checkNoEmptyBatches(run)])
+        if (finding.kind === 'fails') return finding
+      return checkValuesUseBatches(run)
     },
   },
   {
     id: 'full-at-once',
     name: 'A full buffer leaves at once',
     needsExactTiming: true,
-    scenarios: [...bursts, 'configured'],
-    evaluate: fullLeavesAtOnce,
+    scenarios: [...burstScenarios, 'configured'],
+    evaluate: checkFlushWhenFull,
   },
   {
     id: 'in-time',
     name: 'No value waits over max_delay_ms',
     needsExactTiming: true,
-    scenarios: clusters.filter((name) => name !== 'same-value-twice'),
-    evaluate: leavesInTime,
+    scenarios: clusterScenarios.filter((name) => name !== 'same-value-twice'),
+    evaluate: checkFlushDelay,
   },
-  neighborsOnlyCheck(clusters),
+  neighborsOnlyCheck(clusterScenarios),
   {
     id: 'forwards',
-    name: `${timesFewer} times fewer forwards than a flood`,
+    name: `${savingsFactor} times fewer forwards than a flood`,
     scenarios: ['complete-5'],
-    // A flood makes the machine late by itself. Nodes that are too slow to fill batches also miss the deadline for values.
+    // In real-time runs, flooding itself causes lag. Nodes too slow to fill batches also fail the deadline check.
     slackMs: 250,
     acceptsPartialRuns: true,
-    evaluate: (run) => fewerThanFlooding(run, workload, timesFewer),
+    evaluate: (run) => checkMessageSavings(run, workload, savingsFactor),
   },
   {
     id: 'few-forwards',
-    name: `${timesFewerForGold} times fewer forwards than a flood`,
+    name: `${goldSavingsFactor} times fewer forwards than a flood`,
     gold: true,
     scenarios: ['complete-5'],
-    evaluate: (run) => fewerThanFlooding(run, workload, timesFewerForGold),
+    evaluate: (run) => checkMessageSavings(run, workload, goldSavingsFactor),
   },
   {
     id: 'survives-crash',
     name: 'Acknowledged values survive a crash',
     gold: true,
-    scenarios: crashes,
-    evaluate: (run) => acknowledgedSurvive(run, workload),
+    scenarios: crashScenarios,
+    evaluate: (run) => checkDurability(run, workload),
   },
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   clearedBeforeAllSent,
   timerKept,

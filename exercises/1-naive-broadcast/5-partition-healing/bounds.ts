@@ -1,18 +1,17 @@
-import type { CutLimits } from './checks/sends-into-cuts.ts'
+import type { RetryLimits } from './checks/retry-rate.ts'
 
-// The numbers that the task text promises.
+// Keep these limits in sync with task.md.
 
-/** A request made while a partition stands is answered within this time. */
-export const answerWithinMs = 1000
+/** The deadline for replying to a client during a partition. */
+export const replyWithinMs = 1000
 
-/** After the last heal, or after its acknowledgement if that is later, a value is everywhere within this time. */
+/** The convergence deadline, measured from the last heal or the value's ack, whichever is later. */
 export const healWithinMs = 5000
 
-/** Forwards a second over each directed link that is cut. */
-export const intoCut: CutLimits = { naming: 3, bare: 10 }
+export const retryLimits: RetryLimits = { perValue: 3, withoutValue: 10 }
 
-/** Gold: messages a second from each node during a cut, once nothing new has come in for so long. */
-export const calm = { limit: 10, settleMs: 2000 }
+/** Gold check: messages per node per second during a partition, starting `settleMs` after the last write. */
+export const partitionTraffic = { limit: 10, settleMs: 2000 }
 
-/** Gold: bytes a second after the heal, as a share of the busiest second. */
-export const settled = { afterMs: healWithinMs, share: 0.05 }
+/** Gold check: bytes per second after healing, as a fraction of the peak. */
+export const healedTraffic = { afterMs: healWithinMs, maxFraction: 0.05 }

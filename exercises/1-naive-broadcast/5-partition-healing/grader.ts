@@ -1,6 +1,6 @@
 import { type Check, checkConvergenceAfterHeal, type Grader, type Mistake } from '#checks'
 import {
-  broadcastReplySchemas as answers,
+  broadcastReplySchemas,
   broadcastContract as contract,
   broadcastWorkload as workload,
 } from '#scenarios'
@@ -12,10 +12,10 @@ import {
   validReadsCheck,
 } from '../../shared-checks.ts'
 import { scheduleSearchCheck } from '../../shared-schedules.ts'
-import { answerWithinMs, calm, healWithinMs, intoCut, settled } from './bounds.ts'
-import { boundedIntoCuts } from './checks/sends-into-cuts.ts'
-import { settlesAfterHeal } from './checks/traffic-after-heal.ts'
-import { calmWhileCut } from './checks/traffic-while-cut.ts'
+import { healedTraffic, healWithinMs, partitionTraffic, replyWithinMs, retryLimits } from './bounds.ts'
+import { checkPartitionTraffic } from './checks/partition-traffic.ts'
+import { checkRetryRate } from './checks/retry-rate.ts'
+import { checkTrafficAfterHeal } from './checks/traffic-after-heal.ts'
 import { blocksUntilAcked } from './mistakes/blocks-until-acked.ts'
 import { fireAndForget } from './mistakes/fire-and-forget.ts'
 import { givesUpRetrying } from './mistakes/gives-up-retrying.ts'
@@ -24,46 +24,45 @@ import { retryStorm } from './mistakes/retry-storm.ts'
 import { schedules } from './scenarios/schedules.ts'
 import { scenarios, script } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'one-node')
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = allScenarios.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  availabilityCheck(clusters, answers, answerWithinMs),
-  repliesCheck(everywhere, answers),
+  availabilityCheck(clusterScenarios, broadcastReplySchemas, replyWithinMs),
+  repliesCheck(allScenarios, broadcastReplySchemas),
   singleNodeValuesCheck(script),
-  validReadsCheck(everywhere, workload),
+  validReadsCheck(allScenarios, workload),
   {
     id: 'healed',
     name: '5 s after the heal all know all',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: (run) => checkConvergenceAfterHeal(run, workload, healWithinMs),
   },
-  noPhantomValuesCheck(everywhere, workload),
+  noPhantomValuesCheck(allScenarios, workload),
   {
     id: 'into-the-cut',
     name: 'At most 3 tries a second into a cut',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => boundedIntoCuts(run, workload, intoCut),
+    evaluate: (run) => checkRetryRate(run, workload, retryLimits),
   },
   {
     id: 'calm',
     name: 'Few messages while a cut stands',
     gold: true,
-    scenarios: clusters,
-    evaluate: (run) => calmWhileCut(run, workload, calm),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkPartitionTraffic(run, workload, partitionTraffic),
   },
   {
     id: 'settled',
     name: 'Few bytes once it has healed',
     gold: true,
     scenarios: ['long-values'],
-    evaluate: (run) => settlesAfterHeal(run, settled),
+    evaluate: (run) => checkTrafficAfterHeal(run, healedTraffic),
   },
   scheduleSearchCheck,
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [blocksUntilAcked, retryStorm, pushOnlyToOneSide, givesUpRetrying, fireAndForget]
 
 const grader: Grader = {

@@ -16,92 +16,100 @@ import {
 import type { Fault } from '#trace'
 import { singleNodeScenario } from '../../shared-scenarios.ts'
 import { searchScenario } from '../../shared-schedules.ts'
+import { allNodesWriteGoal, divergenceGoal, mutualDivergenceGoal } from './scenarios/coverage-goals.ts'
+import {
+  buildPartitionPlan,
+  evenPartition,
+  longStrings,
+  mixedTypeValues,
+  splitAt,
+  twoWayPartition,
+} from './scenarios/partition-plan.ts'
 import { schedules } from './scenarios/schedules.ts'
-import { bothDiverged, diverged, everyNodeWrites } from './scenarios/sometimes.ts'
-import { healingPlan, inHalves, inTwo, longTexts, numbersAndATwin, twoWay } from './scenarios/story.ts'
 
 export const script = buildStorageScript(1)
 
-/** The usual cut lasts ten seconds. It begins at any moment, so that no timer of a program meets its end by luck. */
-function usual(random: Rng): [from: number, to: number] {
-  const from = randInt(random, 1000, 2999)
+/** A 10 s interval. The random start keeps a program's timers from lining up with the heal. */
+function pickInterval(rng: Rng): [from: number, to: number] {
+  const from = randInt(rng, 1000, 2999)
   return [from, from + 10_000]
 }
 
 /**
- * A fifth of all messages between nodes is lost until `to`.
+ * Drops 20% of node-to-node messages until `to`.
  *
- * The bound of five seconds asks for no luck. Let a program send again whatever is unconfirmed at least once a second,
- * so that without loss a value takes 1.01 s for a hop at the worst, even if nothing is passed on at once.
- * - Complete graph: the loss ends 1 s after the heal. What is not known yet needs one hop from where it was broadcast,
- *   so it is everywhere 2.01 s after the heal.
- * - Grid: the loss ends 3.5 s before the heal, as the last value comes in. From corner to corner there are 8 hops,
- *   8.08 s, which is 4.58 s after the heal. A way that reaches the cut too early and has to wait has, counted from the
- *   heal, at most 3 hops left (the cut runs between two rows).
- * Such a program is refused with probability zero. Had the loss no end, then four tries over each of the two links to
- * a corner would all fail with probability 0.2^8 = 2.6e-6, and one grading has many values and more than one corner.
+ * The loss ends early enough that a correct program always meets the 5 s deadline. If it retries once a second, a hop
+ * without loss takes at most 1.01 s.
+ * - Full mesh: the loss ends 1 s after the heal. One hop remains, so the nodes converge 2.01 s after the heal.
+ * - Grid: the loss ends with the last write, 3.5 s before the heal. The longest path is 8 hops (8.08 s) and ends 4.58 s
+ *   after the heal. A value that waits at the partition, which runs between two rows, has at most 3 hops left.
+ *
+ * With continuous loss, four attempts on both links to a corner would all fail with probability 0.2^8 = 2.6e-6.
+ * That's too high, given the number of values and corners.
  */
-function fifthLost(to: number): Fault {
+function messageLossUntil(to: number): Fault {
   return { kind: 'loss', from: 0, to, probability: 0.2 }
 }
 
-const five = Object.keys(lineTopology(5))
-const twentyFive = Object.keys(gridTopology(5))
+const fiveNodes = Object.keys(lineTopology(5))
+const gridNodes = Object.keys(gridTopology(5))
 
 export const scenarios: Scenario[] = [
   singleNodeScenario(script, contract),
   {
     name: 'line-in-two',
-    title: 'Five nodes in a line, cut in two for ten seconds; both sides take writes.',
+    title: 'Five nodes in a line, partitioned for 10 s; both sides accept writes.',
     seeds: 2,
-    coverageGoals: [bothDiverged],
-    plan: (random) =>
-      healingPlan(random, {
+    coverageGoals: [mutualDivergenceGoal],
+    plan: (rng) =>
+      buildPartitionPlan(rng, {
         topology: lineTopology(5),
-        acts: [twoWay('halves', ...usual(random), inTwo(five, randInt(random, 2, 3)))],
+        partitions: [twoWayPartition('halves', ...pickInterval(rng), splitAt(fiveNodes, randInt(rng, 2, 3)))],
         writes: 24,
         writesAroundHeal: true,
-        values: numbersAndATwin,
+        values: mixedTypeValues,
       }),
   },
   {
     name: 'complete-in-two',
-    title: 'Five nodes, all of them neighbours, cut in two for ten seconds.',
+    title: 'A full mesh of five nodes, partitioned for 10 s.',
     seeds: 2,
-    coverageGoals: [bothDiverged],
-    plan: (random) =>
-      healingPlan(random, {
+    coverageGoals: [mutualDivergenceGoal],
+    plan: (rng) =>
+      buildPartitionPlan(rng, {
         topology: fullMeshTopology(5),
-        acts: [inHalves('halves', ...usual(random), toShuffled(random, five))],
-        // So many wait on each side that no list of a few dozen holds them.
+        partitions: [evenPartition('halves', ...pickInterval(rng), toShuffled(rng, fiveNodes))],
+        // Enough to overflow a small fixed-size retry queue on each side.
         writes: 60,
         writesAroundHeal: true,
       }),
   },
   {
     name: 'grid-in-two',
-    title: 'Twenty-five nodes in a square grid, cut in two for ten seconds.',
+    title: 'A 5 × 5 grid, partitioned for 10 s.',
     seeds: 2,
-    coverageGoals: [bothDiverged],
-    plan: (random) =>
-      healingPlan(random, {
+    coverageGoals: [mutualDivergenceGoal],
+    plan: (rng) =>
+      buildPartitionPlan(rng, {
         topology: gridTopology(5),
-        acts: [twoWay('halves', ...usual(random), inTwo(twentyFive, randInt(random, 10, 15)))],
+        partitions: [
+          twoWayPartition('halves', ...pickInterval(rng), splitAt(gridNodes, randInt(rng, 10, 15))),
+        ],
         writes: 24,
       }),
   },
   {
     name: 'one-alone',
-    title: 'Five nodes, all of them neighbours; one of them is alone for ten seconds.',
+    title: 'A full mesh of five nodes; one is isolated for 10 s.',
     seeds: 2,
-    coverageGoals: [bothDiverged],
-    plan(random) {
-      const [alone = '', ...others] = toShuffled(random, five)
-      const [from, to] = usual(random)
-      const links = isolateNode(five, alone)
-      return healingPlan(random, {
+    coverageGoals: [mutualDivergenceGoal],
+    plan(rng) {
+      const [isolated = '', ...others] = toShuffled(rng, fiveNodes)
+      const [from, to] = pickInterval(rng)
+      const links = isolateNode(fiveNodes, isolated)
+      return buildPartitionPlan(rng, {
         topology: fullMeshTopology(5),
-        acts: [{ name: 'isolated', from, to, links, sides: [[alone], others] }],
+        partitions: [{ name: 'isolated', from, to, links, sides: [[isolated], others] }],
         writes: 20,
         writesAroundHeal: true,
       })
@@ -109,16 +117,16 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'one-way',
-    title: 'Five nodes in a line; for ten seconds nothing passes the cut in one direction.',
+    title: 'Five nodes in a line, with a one-way partition for 10 s.',
     seeds: 2,
-    coverageGoals: [diverged],
-    plan(random) {
-      const sides = inTwo(five, randInt(random, 2, 3))
-      const [source, target] = random() < 0.5 ? sides : [sides[1], sides[0]]
-      const [from, to] = usual(random)
-      return healingPlan(random, {
+    coverageGoals: [divergenceGoal],
+    plan(rng) {
+      const sides = splitAt(fiveNodes, randInt(rng, 2, 3))
+      const [source, target] = rng() < 0.5 ? sides : [sides[1], sides[0]]
+      const [from, to] = pickInterval(rng)
+      return buildPartitionPlan(rng, {
         topology: lineTopology(5),
-        acts: [{ name: 'one-way', from, to, links: partitionOneWay(source, target), sides }],
+        partitions: [{ name: 'one-way', from, to, links: partitionOneWay(source, target), sides }],
         writes: 20,
         writesAroundHeal: true,
       })
@@ -126,19 +134,18 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'three-cuts',
-    title:
-      'Five nodes in a line; three cuts of three seconds in different places, the last when all has long been quiet.',
+    title: 'Five nodes in a line; three different 3 s partitions, the last after a long idle period.',
     seeds: 2,
-    coverageGoals: [bothDiverged],
-    plan(random) {
-      const places = toShuffled(random, [1, 2, 3, 4])
-      const first = randInt(random, 1000, 2999)
-      // Who has taken the second heal for the last one, or works by a timetable, has gone home by the third.
-      const begins = [first, first + 4000, first + randInt(random, 20_000, 29_999)]
-      return healingPlan(random, {
+    coverageGoals: [mutualDivergenceGoal],
+    plan(rng) {
+      const splitPoints = toShuffled(rng, [1, 2, 3, 4])
+      const first = randInt(rng, 1000, 2999)
+      // The late third partition catches programs that stop repairing after a heal or a fixed time.
+      const startTimes = [first, first + 4000, first + randInt(rng, 20_000, 29_999)]
+      return buildPartitionPlan(rng, {
         topology: lineTopology(5),
-        acts: begins.map((from, act) =>
-          twoWay(`cut ${act + 1}`, from, from + 3000, inTwo(five, places[act] ?? 2)),
+        partitions: startTimes.map((from, index) =>
+          twoWayPartition(`cut ${index + 1}`, from, from + 3000, splitAt(fiveNodes, splitPoints[index] ?? 2)),
         ),
         writes: 8,
         writesAroundHeal: true,
@@ -147,74 +154,74 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'majorities-ring',
-    title:
-      'Five nodes, all of them neighbours; for ten seconds each sees a majority, and no two the same one.',
+    title: 'A full mesh of five nodes; for 10 s, each can reach a different majority.',
     seeds: 2,
-    coverageGoals: [everyNodeWrites],
-    plan(random) {
-      const circle = toShuffled(random, five)
-      const [from, to] = usual(random)
-      return healingPlan(random, {
+    coverageGoals: [allNodesWriteGoal],
+    plan(rng) {
+      const ring = toShuffled(rng, fiveNodes)
+      const [from, to] = pickInterval(rng)
+      return buildPartitionPlan(rng, {
         topology: fullMeshTopology(5),
-        acts: [{ name: 'majorities', from, to, links: majoritiesRing(circle), sides: inTwo(circle, 2) }],
+        partitions: [{ name: 'majorities', from, to, links: majoritiesRing(ring), sides: splitAt(ring, 2) }],
         writes: 20,
       })
     },
   },
   {
     name: 'cut-from-the-start',
-    title: 'Five nodes in a line that are cut in two before anybody has said a word, for two to six seconds.',
+    title: 'Five nodes in a line, partitioned from startup for 2 to 6 s.',
     seeds: 2,
-    coverageGoals: [bothDiverged],
-    plan: (random) =>
-      healingPlan(random, {
+    coverageGoals: [mutualDivergenceGoal],
+    plan: (rng) =>
+      buildPartitionPlan(rng, {
         topology: lineTopology(5),
-        acts: [twoWay('halves', 0, randInt(random, 2000, 5999), inTwo(five, randInt(random, 1, 4)))],
+        partitions: [
+          twoWayPartition('halves', 0, randInt(rng, 2000, 5999), splitAt(fiveNodes, randInt(rng, 1, 4))),
+        ],
         writes: 20,
       }),
   },
   {
     name: 'lossy-complete',
-    title: 'Five nodes, all of them neighbours, cut in two; and a fifth of all messages is lost besides.',
+    title: 'A partitioned full mesh of five nodes, with 20% message loss.',
     seeds: 2,
-    coverageGoals: [bothDiverged],
-    plan(random) {
-      const [from, to] = usual(random)
-      return healingPlan(random, {
+    coverageGoals: [mutualDivergenceGoal],
+    plan(rng) {
+      const [from, to] = pickInterval(rng)
+      return buildPartitionPlan(rng, {
         topology: fullMeshTopology(5),
-        acts: [inHalves('halves', from, to, toShuffled(random, five))],
+        partitions: [evenPartition('halves', from, to, toShuffled(rng, fiveNodes))],
         writes: 20,
-        faults: [fifthLost(to + 1000)],
+        faults: [messageLossUntil(to + 1000)],
       })
     },
   },
   {
     name: 'lossy-grid',
-    title:
-      'Twenty-five nodes in a square grid, cut in two; while clients write, a fifth of all messages is lost.',
+    title: 'A partitioned 5 × 5 grid, with 20% message loss while clients write.',
     seeds: 1,
-    coverageGoals: [bothDiverged],
-    plan(random) {
-      const [from, to] = usual(random)
-      return healingPlan(random, {
+    coverageGoals: [mutualDivergenceGoal],
+    plan(rng) {
+      const [from, to] = pickInterval(rng)
+      return buildPartitionPlan(rng, {
         topology: gridTopology(5),
-        acts: [twoWay('halves', from, to, inTwo(twentyFive, pickRandom(random, [10, 15])))],
+        partitions: [twoWayPartition('halves', from, to, splitAt(gridNodes, pickRandom(rng, [10, 15])))],
         writes: 16,
-        faults: [fifthLost(to - 3500)],
+        faults: [messageLossUntil(to - 3500)],
       })
     },
   },
   {
     name: 'long-values',
-    title: 'Five nodes in a line, cut in two for ten seconds; each value is a text of a thousand characters.',
+    title: 'Five nodes in a line, partitioned for 10 s; each value is a 1,000-character string.',
     seeds: 1,
-    coverageGoals: [bothDiverged],
-    plan: (random) =>
-      healingPlan(random, {
+    coverageGoals: [mutualDivergenceGoal],
+    plan: (rng) =>
+      buildPartitionPlan(rng, {
         topology: lineTopology(5),
-        acts: [twoWay('halves', ...usual(random), inTwo(five, randInt(random, 2, 3)))],
+        partitions: [twoWayPartition('halves', ...pickInterval(rng), splitAt(fiveNodes, randInt(rng, 2, 3)))],
         writes: 24,
-        values: longTexts,
+        values: longStrings,
         lingerMs: 6000,
       }),
   },

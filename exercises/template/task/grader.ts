@@ -1,10 +1,10 @@
 import type { Grader } from '#checks'
 import { repliesCheck } from '../../shared-checks.ts'
-import { namesItself } from './checks/names-itself.ts'
+import { checkOwnId } from './checks/names-itself.ts'
 import { alwaysFirstNode } from './mistakes/always-first-node.ts'
 import { contract, scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
+const allScenarios = scenarios.map(({ name }) => name)
 
 const grader: Grader = {
   contract,
@@ -12,15 +12,14 @@ const grader: Grader = {
   writeType: 'hello',
   scenarios,
   checks: [
-    repliesCheck(everywhere, { hello: { type: 'hello_ok', fields: ['node'] } }),
+    repliesCheck(allScenarios, { hello: { type: 'hello_ok', fields: ['node'] } }),
     {
       id: 'names-itself',
       name: 'A node answers with its own name',
-      scenarios: everywhere,
-      evaluate: namesItself,
+      scenarios: allScenarios,
+      evaluate: checkOwnId,
     },
   ],
-  // In the order in which they are tried.
   mistakes: [alwaysFirstNode],
 }
 

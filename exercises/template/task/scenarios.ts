@@ -1,22 +1,22 @@
 import type { Scenario } from '#checks'
 import type { Contract } from '#trace'
 
-/** What clients may send. */
+/** The request types that clients may send, and their fields. */
 export const contract: Contract = { hello: {} }
 
 export const scenarios: Scenario[] = [
   {
     name: 'two-nodes',
-    title: 'Two nodes, and a client that greets one after the other.',
+    title: 'Two nodes; one client sends "hello" to each.',
     seeds: 1,
     plan: () => ({
       nodes: ['n1', 'n2'],
       latency: { kind: 'constant', ms: 10 },
-      // Such as { kind: 'partition', name: 'cut', from: 1000, to: 3000, links: halves(nodes) }, with the `halves` of
-      // lib/grading/scenarios/partitions.ts. All kinds are in lib/simulator/trace/plan.ts.
+      // For example, { kind: 'partition', name: 'halves', from: 1000, to: 3000, links: partitionInHalf(nodes) }.
+      // `partitionInHalf` comes from '#scenarios'. See `Fault` in '#trace' for the other kinds.
       faults: [],
       operations: ['n1', 'n2'].map((node) => ({ at: 100, client: 'c1', node, body: { type: 'hello' } })),
-      // A client waits 5 s for each answer: a run must go on for longer, or a missing one doesn't show.
+      // Each request times out after 5 s. The run must outlast the timeouts to detect a missing reply.
       until: 12_000,
       contract,
     }),

@@ -39,7 +39,7 @@ export {
   lastHealTime,
   type PartitionInterval,
 } from './network/partitions.ts'
-export { checkQuiescence } from './network/quiescence.ts'
+export { checkQuiescence, describeBusiestLink } from './network/quiescence.ts'
 export {
   checkAcyclic,
   checkBalancedTree,
@@ -97,7 +97,7 @@ export {
 export { findValueForwards, getWrittenValues, type ValueForward } from './values/forwarded-values.ts'
 export { checkMergeLaws, type MergeLawsSpec } from './values/merge-laws.ts'
 export { checkNewCount, findMerges, type MergeRequest, parseValueKeys } from './values/merges.ts'
-export { describeDeliveryOutcome, explainMissingValue } from './values/missing-values.ts'
+export { describeDeliveryOutcome, describeOtherValues, explainMissingValue } from './values/missing-values.ts'
 export { checkReadYourWrites } from './values/read-your-writes.ts'
 export { checkReads } from './values/reads.ts'
 export { getReplicaHistory, ReplicaHistory } from './values/replica-history.ts'

@@ -1,21 +1,17 @@
 import { formatList, type Mistake } from '#checks'
-import { type Echoed, echoedIn } from '../checks/echo-answers.ts'
-import { answeredIn, toldOf } from '../checks/echo-values.ts'
+import { describeEcho, findCompletedEchoes, findEchoes } from '../checks/echo-replies.ts'
 
 export const emptyValues: Mistake = {
   slug: 'empty-values',
-  title: 'Values that count as false are lost',
-  cause:
-    'The value is tested for truth, as in "if (echo)" or "echo || …", and 0, "", false and null count as false.',
-  fix: 'Do not look at the value at all: a request without one is answered with an error before it reaches you.',
-  /** 0, "", false and null were not echoed, or their requests not answered at all, and all other values were. */
+  title: 'Falsy values are lost',
+  cause: 'A truthiness test, such as "if (echo)" or "echo || …", rejects 0, "", false and null.',
+  fix: "Don't test the value. A request without one is rejected before it reaches your handler.",
   evidence(run) {
-    const judged = run.trace.end.kind === 'finished' ? echoedIn(run) : answeredIn(run)
-    const [first, ...others] = judged.filter(({ isSame }) => !isSame)
-    const isEmpty = ({ value }: Echoed) => !value
-    if (first === undefined || !judged.every((echoed) => isEmpty(echoed) !== echoed.isSame)) return undefined
-    const kinds = new Set([first, ...others].map(({ value }) => JSON.stringify(value)))
-    if (kinds.size < 2) return undefined
-    return `${toldOf(first)}. In a test for truth ${formatList([...kinds])} count as false, and these are the values that did not come back; all others did.`
+    const echoes = run.trace.end.kind === 'finished' ? findEchoes(run) : findCompletedEchoes(run)
+    if (!echoes.every(({ value, isCorrect }) => isCorrect === Boolean(value))) return undefined
+    const failed = echoes.filter(({ isCorrect }) => !isCorrect)
+    const lostValues = new Set(failed.map(({ value }) => JSON.stringify(value)))
+    if (failed[0] === undefined || lostValues.size < 2) return undefined
+    return `${describeEcho(failed[0])}. Only the falsy values were lost: ${formatList([...lostValues])}.`
   },
 }

@@ -1,38 +1,36 @@
 import { formatTime, type Mistake } from '#checks'
-import { type Echoed, echoedIn, sameJson } from '../checks/echo-answers.ts'
-import { toldOf } from '../checks/echo-values.ts'
+import { describeEcho, type Echo, findEchoes, isJsonEqual } from '../checks/echo-replies.ts'
 
 export const lastRequest: Mistake = {
   slug: 'last-request',
-  title: 'One variable for all requests',
+  title: 'Requests share one variable',
   cause:
-    'The value waits in a variable of the node until it is answered, and the next request puts its own in there.',
-  fix: 'Keep what belongs to a request in the handler, as a parameter or a const, and answer from there.',
-  /** A client got the value that another had sent to the same node after it, and before it was answered. */
+    'The value is kept in a node-level variable, and the next request overwrites it before the reply is sent.',
+  fix: 'Keep per-request state inside the handler, in a parameter or a const.',
   evidence(run) {
-    const echoed = echoedIn(run)
-    for (const one of echoed) {
-      const { operation, answer, isSame } = one
-      if (isSame || answer?.back === undefined) continue
-      const own = arrivalOf(one)
-      const taken = echoed.find((other) => {
-        const arrival = arrivalOf(other)
+    const echoes = findEchoes(run)
+    for (const echo of echoes) {
+      const { operation, returned, isCorrect } = echo
+      if (isCorrect || returned === undefined) continue
+      const ownArrival = getArrival(echo)
+      const laterEcho = echoes.find((other) => {
+        const arrival = getArrival(other)
         return (
           other.operation.node === operation.node &&
           other.operation.client !== operation.client &&
-          arrival.id > own.id &&
+          arrival.id > ownArrival.id &&
           arrival.at <= (operation.reply?.at ?? 0) &&
-          sameJson(other.value, answer.back)
+          isJsonEqual(other.value, returned)
         )
       })
-      if (taken !== undefined)
-        return `${toldOf(one)}, which had come to ${operation.node} from ${taken.operation.client} at ${formatTime(arrivalOf(taken).at)}, before ${operation.client} was answered.`
+      if (laterEcho !== undefined)
+        return `${describeEcho(echo)}. That value arrived from ${laterEcho.operation.client} at ${formatTime(getArrival(laterEcho).at)}, before ${operation.node} replied.`
     }
     return undefined
   },
 }
 
-/** What has not arrived came after everything else. */
-function arrivalOf({ operation: { sent } }: Echoed): { id: number; at: number } {
+/** An undelivered request sorts last. */
+function getArrival({ operation: { sent } }: Echo): { id: number; at: number } {
   return sent.deliveries[0] ?? { id: Number.POSITIVE_INFINITY, at: Number.POSITIVE_INFINITY }
 }

@@ -1,16 +1,15 @@
-import { formatTime, formatType, type Mistake } from '#checks'
-import { echoedIn } from '../checks/echo-answers.ts'
+import { formatTime, type Mistake } from '#checks'
+import { findEchoes } from '../checks/echo-replies.ts'
 
 export const sameType: Mistake = {
   slug: 'same-type',
-  title: 'The answer has the type of the request',
-  cause: 'The body is sent back as it came, its type included, and "echo" is a request.',
-  fix: 'Give the answer the type that is documented: "echo_ok".',
-  /** An answer has the type of the request. */
+  title: "The reply reuses the request's type",
+  cause: 'The handler returns the request body unchanged, so its type is still "echo".',
+  fix: 'Set the type of the reply to "echo_ok".',
   evidence(run) {
-    const found = echoedIn(run).find(({ operation, answer }) => answer?.body.type === operation.request.type)
-    if (found === undefined) return undefined
-    const { client, node, invokedAt, request } = found.operation
-    return `${client} sent ${node} ${formatType(request.type)} at ${formatTime(invokedAt)}. The answer was ${formatType(request.type)} too.`
+    const echo = findEchoes(run).find(({ operation }) => operation.reply?.body.type === 'echo')
+    if (echo === undefined) return undefined
+    const { client, node, invokedAt } = echo.operation
+    return `${client} sent ${node} an "echo" at ${formatTime(invokedAt)}, and the reply also had the type "echo".`
   },
 }

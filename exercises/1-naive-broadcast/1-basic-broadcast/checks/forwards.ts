@@ -2,115 +2,100 @@ import {
   countEdges,
   describeMessageTypes,
   type Finding,
+  fail,
   formatNumber,
-  formatOccurrences,
-  formatTime,
   formatValue,
-  getWritesByValue,
+  getWrittenValues,
   holds,
   pluralize,
   type Run,
   type SetWorkload,
+  type Step,
+  step,
 } from '#checks'
-import { containsValue, isClient, isForward, type SentMessage } from '#trace'
+import { containsValue, isClient, isForward, type SentMessage, type Value, valueKey } from '#trace'
 
-/** Flooding's ceiling: each value crosses each edge at most once in each direction, 2E forwards. */
-export function withinFloodBudget(run: Run, workload: SetWorkload): Finding {
+/** A value may cross each of the E edges once in each direction, for at most 2E forwards. */
+export function checkFloodBudget(run: Run, workload: SetWorkload): Finding {
   const edges = countEdges(run.trace.plan)
-  return withinBudget(
-    run,
-    workload,
-    () => 2 * edges,
-    `2E for the ${pluralize(edges, 'edge')} of this network`,
-  )
+  return checkBudget(run, workload, () => 2 * edges, `2E for ${pluralize(edges, 'edge')}`)
 }
 
-/**
- * Flooding without echo: a node passes a value to every neighbour but the one it first came from, which makes
- * 2E − (n − k) forwards, where k nodes (mostly one) had it from a client.
- */
-export function neverBackToSender(run: Run, workload: SetWorkload): Finding {
+/** If nodes skip the sender, flooding takes 2E − (n − k) forwards, where k nodes got the value from a client. */
+export function checkNoEchoBudget(run: Run, workload: SetWorkload): Finding {
   const edges = countEdges(run.trace.plan)
   const { length: nodes } = run.trace.plan.nodes
-  const budget = (key: string) => 2 * edges - (nodes - originsOf(run, key))
-  return withinBudget(
-    run,
-    workload,
-    budget,
-    `2E − (n − 1) for ${pluralize(edges, 'edge')} and ${pluralize(nodes, 'node')}`,
-  )
+  const budget = (value: Value) => 2 * edges - (nodes - countOrigins(run, value))
+  const formula = `2E − (n − 1) for ${pluralize(edges, 'edge')} and ${pluralize(nodes, 'node')}`
+  return checkBudget(run, workload, budget, formula)
 }
 
-/**
- * Holds each value to its budget where every forward names exactly one value, and otherwise all of them to the sum:
- * a message with several values, or with a number in it that happens to be one, cannot be put to one account.
- */
-function withinBudget(
+/** Applies the budget per value if every forward carries exactly one value, and to the total otherwise. */
+function checkBudget(
   run: Run,
   workload: SetWorkload,
-  budget: (key: string) => number,
+  budget: (value: Value) => number,
   formula: string,
 ): Finding {
-  const values = [...getWritesByValue(run, workload)].map(([key, [operation]]) => ({
-    key,
-    value: operation?.request[workload.field],
-  }))
+  const values = [...getWrittenValues(run, workload)]
   if (values.length === 0) return holds
-  const forwards = run.index.serverMessages.filter(isForward)
-  if (forwards.length === 0) return { kind: 'idle', why: noneSent }
-  const named = forwards.map((forward) =>
-    values.filter(({ value }) => containsValue(forward.event.body, value as never)),
-  )
-  if (named.every(({ length }) => length === 1)) {
-    for (const { key, value } of values) {
-      const its = forwards.filter((_, index) => named[index]?.[0]?.key === key)
-      if (its.length <= budget(key)) continue
-      return {
-        kind: 'fails',
-        at: its[budget(key)]?.event.at ?? 0,
-        message: `${formatValue(value)} was forwarded ${formatOccurrences(its.length)}. At most ${formatNumber(budget(key))} are needed: ${formula}.`,
-        chain: [...describeMessageTypes(its), ...waste(its)],
-      }
-    }
-    return holds
+  const allForwards = run.index.serverMessages.filter(isForward)
+  if (allForwards.length === 0) return { kind: 'idle', why: 'Not checked: the nodes exchanged no messages.' }
+  const payloads = allForwards.map(({ event }) => values.filter((value) => containsValue(event.body, value)))
+  const totalBudget = values.reduce((sum: number, value) => sum + budget(value), 0)
+  const groups = payloads.every(({ length }) => length === 1)
+    ? values.map((value) => ({
+        value,
+        forwards: allForwards.filter((_, index) => payloads[index]?.[0] === value),
+      }))
+    : [{ value: undefined, forwards: allForwards }]
+  for (const { value, forwards } of groups) {
+    const limit = value === undefined ? totalBudget : budget(value)
+    const excess = forwards[limit]
+    if (excess === undefined) continue
+    const subject = value === undefined ? pluralize(values.length, 'value') : `Value ${formatValue(value)}`
+    return fail({
+      reason: 'too-many-forwards',
+      message: `${subject} took ${pluralize(forwards.length, 'forward')}, but the limit is ${formatNumber(limit)} (per value, ${formula}).`,
+      at: excess.event.at,
+      value,
+      expected: limit,
+      actual: forwards.length,
+      steps: [
+        ...(explainRedundantForward(forwards, value) ?? [step.sent(excess, value)]),
+        ...describeMessageTypes(forwards),
+      ],
+    })
   }
-  const limit = values.reduce((sum, { key }) => sum + budget(key), 0)
-  if (forwards.length <= limit) return holds
-  return {
-    kind: 'fails',
-    at: forwards[limit]?.event.at ?? 0,
-    message: `${pluralize(values.length, 'value')} took ${pluralize(forwards.length, 'forward')}. At most ${formatNumber(limit)} are needed: ${formula}, for each value.`,
-    chain: [...describeMessageTypes(forwards), ...waste(forwards)],
-  }
+  return holds
 }
 
-const noneSent = 'Not judged: no message went between nodes.'
-
-/** The first forward that was for nothing, and why. */
-function waste(forwards: SentMessage[]): string[] {
-  const crossed = new Map<string, SentMessage>()
+/** Describes the first forward that repeats an earlier one or goes straight back to its sender. */
+function explainRedundantForward(forwards: SentMessage[], value: Value | undefined): Step[] | undefined {
+  const seen = new Map<string, SentMessage>()
   for (const forward of forwards) {
-    const { src, dest, at, body, cause } = forward.event
-    // Two requests that say the same have numbers of their own.
-    const said = JSON.stringify({ ...body, msg_id: undefined })
-    const before = crossed.get(`${src}>${dest} ${said}`)
-    if (before !== undefined)
+    const { src, dest, body, cause } = forward.event
+    const payload = JSON.stringify({ ...body, msg_id: undefined })
+    const previous = seen.get(`${src}>${dest} ${payload}`)
+    if (previous !== undefined)
       return [
-        `${src} sent ${dest} the same "${body.type}" at ${formatTime(before.event.at)} and again at ${formatTime(at)}.`,
+        step.sent(previous, value),
+        step.event(forward.event, `${src} sent it to ${dest} again.`, value),
       ]
-    const back = crossed.get(`${dest}>${src} ${said}`)
-    const cameFrom = back?.deliveries[0]
-    if (cameFrom !== undefined && cause === cameFrom.id) {
-      return [`${src} got it from ${dest} at ${cameFrom.at} ms and sent it straight back.`]
-    }
-    crossed.set(`${src}>${dest} ${said}`, forward)
+    const incoming = seen.get(`${dest}>${src} ${payload}`)
+    if (incoming?.deliveries[0] && incoming.deliveries[0].id === cause)
+      return [
+        step.received(incoming, value),
+        step.event(forward.event, `${src} sent it back to ${dest}.`, value),
+      ]
+    seen.set(`${src}>${dest} ${payload}`, forward)
   }
-  return []
+  return undefined
 }
 
-/** How many nodes learned a value from a client rather than from another node. */
-function originsOf({ trace, index }: Run, key: string): number {
-  const learned = index.replicaState.get(key)?.learned ?? new Map()
+/** Counts the nodes that learned a value directly from a client. */
+function countOrigins({ trace, index }: Run, value: Value): number {
+  const learned = index.replicaState.get(valueKey(value))?.learned ?? new Map()
   let origins = 0
   for (const { cause } of learned.values()) {
     const event = trace.events[cause ?? -1]

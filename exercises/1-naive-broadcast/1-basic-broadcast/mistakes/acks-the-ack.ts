@@ -1,31 +1,28 @@
-import { formatOccurrences, formatTime, getWritesByValue, type Mistake } from '#checks'
+import { formatOccurrences, formatTime, getWrittenValues, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { containsValue, type Value } from '#trace'
+import { containsValue, type EventOf } from '#trace'
 
 export const acksTheAck: Mistake = {
   slug: 'acks-the-ack',
-  title: 'Acknowledgements are acknowledged',
-  cause:
-    'A message that only says "got it" makes the receiver say "got it" as well, and so back and forth for ever.',
-  fix: 'Let nothing start from an acknowledgement. Reply to requests by returning the answer from the handler, and do not handle "broadcast_ok" at all.',
-  /** Two nodes keep answering each other's acknowledgements: messages without a value, each caused by the last. */
+  title: 'Acks are acknowledged',
+  cause: 'Each ack makes its receiver send another ack, so two nodes exchange them forever.',
+  fix: 'Never send a message in response to an ack. Reply by returning from the handler, and remove any "broadcast_ok" handler.',
+  /** Looks for a ping-pong of same-type messages that carry no value. */
   evidence(run) {
-    const values = [...getWritesByValue(run, workload).values()].map(
-      ([operation]) => operation?.request[workload.field] as Value,
-    )
-    const rounds = new Map<string, { times: number; last: number }>()
+    const values = [...getWrittenValues(run, workload)]
+    const exchanges = new Map<string, { count: number; last: EventOf<'send'> }>()
     for (const { event } of run.index.serverMessages) {
       const trigger = run.trace.events[event.cause ?? -1]
       if (trigger?.kind !== 'deliver' || trigger.src !== event.dest) continue
-      const triggering = run.index.sent[trigger.message]?.event.body
-      if (triggering?.type !== event.body.type || values.some((value) => containsValue(event.body, value)))
+      const triggerBody = run.index.sent[trigger.message]?.event.body
+      if (triggerBody?.type !== event.body.type || values.some((value) => containsValue(event.body, value)))
         continue
-      const pair = `${[event.src, event.dest].sort().join(' and ')} sent each other "${event.body.type}"`
-      rounds.set(pair, { times: (rounds.get(pair)?.times ?? 0) + 1, last: event.at })
+      const key = `${[event.src, event.dest].sort()} ${event.body.type}`
+      exchanges.set(key, { count: (exchanges.get(key)?.count ?? 0) + 1, last: event })
     }
-    const [most] = [...rounds].sort(([, a], [, b]) => b.times - a.times)
-    if (most === undefined || most[1].times < 3) return undefined
-    const [pair, { times, last }] = most
-    return `${pair} ${formatOccurrences(times)}, the last at ${formatTime(last)}, each one only because of the one before.`
+    const [longest] = [...exchanges.values()].sort((a, b) => b.count - a.count)
+    if (longest === undefined || longest.count < 3) return undefined
+    const { src, dest, body, at } = longest.last
+    return `By ${formatTime(at)}, ${src} and ${dest} had exchanged "${body.type}" ${formatOccurrences(longest.count)}, each in response to the previous one.`
   },
 }

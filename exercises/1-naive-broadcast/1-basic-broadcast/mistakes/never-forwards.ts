@@ -4,9 +4,9 @@ import { broadcastWorkload as workload } from '#scenarios'
 
 export const neverForwards: Mistake = {
   slug: 'never-forwards',
-  title: 'Values stay where they were broadcast',
-  cause: 'The node stores and acknowledges a value but tells no other node about it.',
-  fix: 'When a value is new, send it to each of the neighbours that "topology" named for this node.',
+  title: 'Values are never forwarded',
+  cause: 'The node stores and acknowledges a value but never sends it to another node.',
+  fix: 'Send each new value to every neighbor listed in the "topology" request.',
   evidence: (run) => detectNoForwarding(run, workload),
   isRefutedBy: hasServerMessages,
 }

@@ -4,9 +4,9 @@ import { broadcastWorkload as workload } from '#scenarios'
 
 export const noDedup: Mistake = {
   slug: 'no-dedup',
-  title: 'Every receipt is passed on',
+  title: 'Missing deduplication',
   cause:
-    'The node passes a value on each time it arrives, known or not. Wherever the network has a cycle the value comes back and sets off again.',
-  fix: 'Keep what was seen in a Set, put a value in it before anything that waits, and pass it on only when it was new.',
+    'The node forwards a value every time it arrives, so the value loops forever around any cycle in the network.',
+  fix: 'Track seen values in a Set. Add each value before any await, and forward it only if it was new.',
   evidence: (run) => detectMissingDeduplication(run, workload),
 }

@@ -3,17 +3,20 @@ import { broadcastWorkload as workload } from '#scenarios'
 
 export const readDropsOwnWrites: Mistake = {
   slug: 'read-drops-own-writes',
-  title: 'The first node forgets its own value',
-  cause: 'Values are stored when they come from another node, but a value from a client is only passed on.',
-  fix: 'Store a value wherever it comes from, before passing it on.',
-  /** A node acknowledged and spread a value, others show it, and the node itself does not. */
+  title: "Values from clients aren't stored",
+  cause: 'The node stores values from other nodes but only forwards values from clients.',
+  fix: 'Store every value before forwarding it, whatever its source.',
   evidence(run) {
     for (const [key, operations] of getWritesByValue(run, workload)) {
       for (const { node, request, reply } of operations) {
-        const known = run.index.replicaState.get(key)
-        if (reply?.body.type !== `${workload.write}_ok` || known === undefined || known.learned.has(node))
+        const replicas = run.index.replicaState.get(key)
+        if (
+          reply?.body.type !== `${workload.write}_ok` ||
+          replicas === undefined ||
+          replicas.learned.has(node)
+        )
           continue
-        return `${node} acknowledged ${formatValue(request[workload.field])} and passed it on; ${pluralize(known.holders.size, 'other node')} came to show it, ${node} itself never did.`
+        return `${node} acknowledged and forwarded ${formatValue(request[workload.field])}. ${pluralize(replicas.holders.size, 'other node')} stored it, but ${node} never did.`
       }
     }
     return undefined

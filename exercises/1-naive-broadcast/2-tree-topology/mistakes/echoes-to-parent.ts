@@ -4,9 +4,8 @@ import { broadcastWorkload as workload } from '#scenarios'
 
 export const echoesToParent: Mistake = {
   slug: 'echoes-to-parent',
-  title: 'Values go back where they came from',
-  cause:
-    'A node passes a value to all its neighbours in the tree, and so also to the one that had just sent it.',
-  fix: "Leave out the sender: it is src, on the handler's second parameter.",
+  title: 'Values are echoed to the sender',
+  cause: 'The node forwards a value to all its tree neighbors, including the one that sent it.',
+  fix: "Skip the sender, which is src in the handler's second parameter.",
   evidence: (run) => detectEchoToSender(run, workload),
 }

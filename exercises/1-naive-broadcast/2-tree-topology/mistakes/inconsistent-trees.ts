@@ -13,36 +13,34 @@ export const inconsistentTrees: Mistake = {
   slug: 'inconsistent-trees',
   title: 'Nodes disagree about the tree',
   cause:
-    'The two ends of an edge disagree on whether it is in the tree. Each node may root the tree at itself or roll dice, or an edge is noted at one end only. So values stop short or arrive twice.',
-  fix: 'Let the tree depend on the topology alone: a root that all nodes choose alike (not node.id), and ties between nodes broken by their names. Note each edge at both ends: a node sends to its parent and its children.',
+    'Only one endpoint of an edge treats it as part of the tree, so values miss nodes or arrive twice. Nodes may be rooting the tree at themselves, choosing edges randomly or recording each edge in one direction.',
+  fix: 'Derive the tree from the topology alone: use the same root on every node (not node.id) and break ties by node ID. Record each edge in both directions, so a node sends to its parent and its children.',
   /**
-   * In a network with cycles one node takes another for its neighbour in the tree and sends to it, and that one does not:
-   * it had a value from a third node and in the whole run sent the first one nothing. (One that never passes on what
-   * other nodes tell it, or never what clients do, proves less.)
+   * Looks for an edge used in one direction: A sends to B, but B never sends to A, even with a value from a third node.
+   * B must relay to some other node, or the bug could be that it never forwards at all.
    */
   evidence(run) {
     const { plan } = run.trace
     if (countEdges(plan) < plan.nodes.length) return undefined
-    const all = findValueForwards(run, workload)
+    const forwards = findValueForwards(run, workload)
     const links = new Map<string, ValueForward>()
-    for (const carriage of all) {
-      const { src, dest } = carriage.forward.event
-      if (!links.has(`${src} ${dest}`)) links.set(`${src} ${dest}`, carriage)
+    for (const entry of forwards) {
+      const { src, dest } = entry.forward.event
+      if (!links.has(`${src} ${dest}`)) links.set(`${src} ${dest}`, entry)
     }
-    const fromNodes = new Map<string, { from: string; value: Value; at: number }[]>()
-    for (const { forward, values } of all) {
+    const arrivalsByNode = new Map<string, { from: string; value: Value; at: number }[]>()
+    for (const { forward, values } of forwards) {
       const [delivery] = forward.deliveries
       const { src, dest } = forward.event
       for (const value of values) {
         const learned = run.index.replicaState.get(valueKey(value))?.learned.get(dest)
         if (delivery === undefined || learned === undefined || learned.cause !== delivery.id) continue
-        const had = fromNodes.get(dest) ?? []
-        fromNodes.set(dest, [...had, { from: src, value, at: delivery.at }])
+        arrivalsByNode.set(dest, [...(arrivalsByNode.get(dest) ?? []), { from: src, value, at: delivery.at }])
       }
     }
     const relays = new Set(
-      all.flatMap(({ forward: { event }, values }) =>
-        values.some((value) => fromNodes.get(event.src)?.some((had) => had.value === value))
+      forwards.flatMap(({ forward: { event }, values }) =>
+        values.some((value) => arrivalsByNode.get(event.src)?.some((arrival) => arrival.value === value))
           ? [event.src]
           : [],
       ),
@@ -50,9 +48,9 @@ export const inconsistentTrees: Mistake = {
     for (const { forward, values } of links.values()) {
       const { src: a, dest: b, at } = forward.event
       if (links.has(`${b} ${a}`) || values.length === 0) continue
-      const other = fromNodes.get(b)?.find(({ from }) => from !== a)
-      if (other === undefined || !relays.has(b)) continue
-      return `${a} sends to ${b} (${formatValue(values[0])} at ${formatTime(at)}), and ${b} never to ${a}: it had ${formatValue(other.value)} from ${other.from} at ${formatTime(other.at)} and kept it from ${a}. For ${a} the edge between them is in the tree, for ${b} it is not.`
+      const arrival = arrivalsByNode.get(b)?.find(({ from }) => from !== a)
+      if (arrival === undefined || !relays.has(b)) continue
+      return `${a} sent ${formatValue(values[0])} to ${b} at ${formatTime(at)}. ${b} never sent to ${a}, even after receiving ${formatValue(arrival.value)} from ${arrival.from} at ${formatTime(arrival.at)}. Only ${a} treats their edge as part of the tree.`
     }
     return undefined
   },

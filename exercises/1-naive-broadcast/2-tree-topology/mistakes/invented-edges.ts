@@ -3,27 +3,26 @@ import { broadcastWorkload as workload } from '#scenarios'
 
 export const inventedEdges: Mistake = {
   slug: 'invented-edges',
-  title: 'The tree has edges that the network has not',
+  title: 'The tree uses edges outside the topology',
   cause:
-    "The tree is made from the order of the nodes (each node's children are the next two, say) and not from the topology's edges.",
-  fix: 'Grow the tree along the edges: from the root to its neighbours in the topology, from them to theirs that are not in the tree yet, and so on.',
-  /** Values cross a tree, and it has edges that the topology has not. */
+    "The tree is built from the order of the nodes (for example, each node's children are the next two) instead of the topology's edges.",
+  fix: "Traverse the topology from the root, adding each neighbor that isn't in the tree yet.",
   evidence(run) {
     const { topology = {} } = run.trace.plan
     const forest = new Forest()
     const edges = new Set<string>()
-    const invented = new Map<string, { src: string; dest: string; at: number }>()
+    const invalidEdges = new Map<string, { src: string; dest: string; at: number }>()
     for (const { forward } of findValueForwards(run, workload)) {
       const { src, dest } = forward.event
       if (forest.add(src, dest) !== undefined) return undefined
       const edge = [src, dest].sort().join(' ')
       edges.add(edge)
-      const isGiven = topology[src]?.includes(dest) || topology[dest]?.includes(src)
-      if (!isGiven && !invented.has(edge)) invented.set(edge, forward.event)
+      const isInTopology = topology[src]?.includes(dest) || topology[dest]?.includes(src)
+      if (!isInTopology && !invalidEdges.has(edge)) invalidEdges.set(edge, forward.event)
     }
-    const [first] = invented.values()
+    const [first] = invalidEdges.values()
     if (first === undefined) return undefined
     const { src, dest, at } = first
-    return `The values cross a tree of ${pluralize(edges.size, 'edge')}, and ${invented.size} of them ${invented.size === 1 ? 'is' : 'are'} not in the topology: the first is ${src}–${dest}, used at ${formatTime(at)}.`
+    return `The topology lacks ${invalidEdges.size} of the tree's ${pluralize(edges.size, 'edge')}. The first is ${src}–${dest}, used at ${formatTime(at)}.`
   },
 }

@@ -11,18 +11,15 @@ import type { Value } from '#trace'
 
 export const storedLate: Mistake = {
   slug: 'stored-late',
-  title: 'A value is stored only after it has been sent on',
+  title: 'Values are stored after forwarding',
   cause:
-    'A node stores a value when the others have answered. Until then it takes the value for new, and when a client broadcasts it once more, it goes through the tree once more.',
-  fix: 'Store the value the moment it comes, before the first await, and answer when you like.',
-  /**
-   * A value that clients broadcast twice was sent on again wherever the node did not show it yet, and nowhere else: so
-   * it is by what it shows that a node tells a new value.
-   */
+    'The node stores a value only after its neighbors reply. If a client repeats the broadcast before then, the value looks new and is forwarded again.',
+  fix: 'Store the value as soon as it arrives, before the first await. The reply can come later.',
+  /** Repeated broadcasts were forwarded if, and only if, the node hadn't stored the value yet. */
   evidence(run) {
-    const all = findValueForwards(run, workload)
-    let sentence: string | undefined
-    let isKnownKept = false
+    const forwards = findValueForwards(run, workload)
+    let description: string | undefined
+    let hasDeduplicated = false
     for (const [key, [first, ...repeats]] of getWritesByValue(run, workload)) {
       if (first === undefined) continue
       const value = first.request[workload.field] as Value
@@ -31,30 +28,30 @@ export const storedLate: Mistake = {
         const [arrival] = repeat.sent.deliveries
         const learned = run.index.replicaState.get(key)?.learned.get(node)
         if (arrival === undefined || learned === undefined) return undefined
-        const again = all.find(
+        const resend = forwards.find(
           ({ forward, values }) => values.includes(value) && forward.event.cause === arrival.id,
         )
-        const isShown = learned.id < arrival.id
-        if (isShown === (again !== undefined)) return undefined
-        if (isShown) isKnownKept = true
-        else sentence ??= sentTwice(all, value, again, `${formatTime(learned.at)}`)
+        const isStored = learned.id < arrival.id
+        if (isStored === (resend !== undefined)) return undefined
+        if (isStored) hasDeduplicated = true
+        else description ??= describeResend(forwards, value, resend, learned.at)
       }
     }
-    return isKnownKept ? sentence : undefined
+    return hasDeduplicated ? description : undefined
   },
 }
 
-function sentTwice(
-  all: ValueForward[],
+function describeResend(
+  forwards: ValueForward[],
   value: Value,
-  again: ValueForward | undefined,
-  shownAt: string,
+  resend: ValueForward | undefined,
+  storedAt: number,
 ): string | undefined {
-  if (again === undefined) return undefined
-  const { src, dest, at } = again.forward.event
-  const before = all.find(
+  if (resend === undefined) return undefined
+  const { src, dest, at } = resend.forward.event
+  const original = forwards.find(
     ({ forward: { event }, values }) => event.src === src && event.dest === dest && values.includes(value),
   )
-  if (before === undefined || before === again) return undefined
-  return `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(before.forward.event.at)}, and again at ${formatTime(at)}, when a client broadcast it once more. It did not show the value before ${shownAt}; values that it showed it did not send again.`
+  if (original === undefined || original === resend) return undefined
+  return `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(original.forward.event.at)}, and again at ${formatTime(at)} when a client repeated the broadcast. It stored the value only at ${formatTime(storedAt)}, and never resent a stored value.`
 }

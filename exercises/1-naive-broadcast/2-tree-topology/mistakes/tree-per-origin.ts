@@ -4,10 +4,9 @@ import { broadcastWorkload as workload } from '#scenarios'
 
 export const treePerOrigin: Mistake = {
   slug: 'tree-per-origin',
-  title: 'Each origin has a tree of its own',
-  cause:
-    'The tree is rooted at the node where a value starts, so values from different nodes cross different trees.',
-  fix: 'Choose the root from the topology alone, once, and use the same tree for every value. One that starts in the middle must go up as well as down: pass it to all neighbours in the tree, parent and children, but the one it came from.',
+  title: 'A separate tree per origin',
+  cause: "The tree is rooted at each value's origin, so values from different nodes use different trees.",
+  fix: 'Choose one root from the topology and use that tree for every value. Values must travel up as well as down, so forward to the parent and the children, skipping the sender.',
   supersedes: ['inconsistent-trees'],
   evidence: (run) => detectTreePerOrigin(run, workload),
 }

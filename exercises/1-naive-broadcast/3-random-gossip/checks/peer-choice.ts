@@ -1,184 +1,156 @@
 import {
   type Finding,
+  fail,
   findGossipRounds,
   formatList,
   formatNumber,
   formatOccurrences,
-  formatTime,
   type GossipRound,
   getSelectedPeers,
   holds,
   pluralize,
   type Run,
+  step,
 } from '#checks'
 import { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare } from '#statistics'
 
-/** Nothing is concluded from a row of choices that holds fewer for each of its cells. */
-const leastExpected = 2
+/** Histograms with a lower expected count per bin are too sparse for a χ² test. */
+const minExpectedCount = 2
 
-/** Choices that should have been even: of one node among its neighbours, or of all nodes in the same round. */
-export type Row = { who: string; cells: string[]; times: number[]; total: number }
+/** How often each position in the neighbor list was selected, and the rounds that were counted. */
+export type Histogram = { counts: number[]; total: number; rounds: GossipRound[] }
 
-export type Evenness = { statistic: number; freedom: number; p: number; rows: Row[] }
+/** A half-open interval, in simulated ms. */
+export type TimeWindow = { from: number; to: number }
 
-/** The time in which rounds are looked at, half-open: while the load is steady, and all neighbours lack something. */
-export type Window = { from: number; to: number }
+/** One histogram per node. */
+export function countBySender(run: Run, window: TimeWindow): Histogram[] {
+  const byNode = new Map<string, GossipRound[]>(run.trace.plan.nodes.map((node) => [node, []]))
+  for (const round of findGossipRounds(run)) if (isWithin(round, window)) byNode.get(round.node)?.push(round)
+  return [...byNode.values()].map((rounds) => buildHistogram(run, rounds))
+}
 
-/** A row a node: how often it drew each of its neighbours. */
-export function choicesBySender(run: Run, window: Window): Row[] {
-  const { topology = {}, nodes } = run.trace.plan
-  const drawn = new Map<string, number>()
+/** One histogram for all nodes' first rounds, one for their second, and so on. Counts only nodes of maximum degree. */
+export function countByRound(run: Run, window: TimeWindow): Histogram[] {
+  const maxDegree = Math.max(0, ...run.trace.plan.nodes.map((node) => getNeighbors(run, node).length))
+  const roundCounts = new Map<string, number>()
+  const groups: GossipRound[][] = []
   for (const round of findGossipRounds(run)) {
+    if (getNeighbors(run, round.node).length < maxDegree) continue
+    const index = roundCounts.get(round.node) ?? 0
+    roundCounts.set(round.node, index + 1)
     if (!isWithin(round, window)) continue
-    for (const peer of getSelectedPeers(round)) {
-      const link = `${round.node}>${peer}`
-      drawn.set(link, (drawn.get(link) ?? 0) + 1)
-    }
+    groups[index] ??= []
+    groups[index].push(round)
   }
-  return nodes.map((node) => {
-    const cells = topology[node] ?? []
-    return row(
-      node,
-      cells,
-      cells.map((neighbour) => drawn.get(`${node}>${neighbour}`) ?? 0),
-    )
+  // Rounds outside the window leave holes in the array, which flatMap skips.
+  return groups.flatMap((rounds) => buildHistogram(run, rounds))
+}
+
+/** Pools all rounds, which reveals a shared bias that is too small to detect in any one node. */
+export function countPooled(run: Run, window: TimeWindow): Histogram {
+  const rounds = countByRound(run, window).flatMap(({ rounds }) => rounds)
+  return buildHistogram(run, rounds)
+}
+
+/**
+ * Pearson's χ² test against a uniform distribution, summed over the histograms. It's one-sided, because being more
+ * uniform than random (dealing from a shuffled deck, say) is fine.
+ *
+ * The p-value is conservative. With an expected count m of 2 to 4 per bin, the far tail is about five times heavier than
+ * χ²'s (the third cumulant is 8 + 22/m instead of 8). But sampling k of d peers without replacement scales the mean by
+ * (d − k)/(d − 1), which more than compensates: for d = 49 and 2,400 degrees of freedom, it drops by 0.7 (k = 2) or
+ * 1.4 (k = 3) standard deviations. peer-choice.test.ts measures the false positive rate.
+ */
+export function testUniformity(histograms: Histogram[]) {
+  const tested = histograms.filter(
+    ({ counts, total }) => counts.length > 1 && total >= minExpectedCount * counts.length,
+  )
+  const statistic = sum(tested.map(chiSquare))
+  const degreesOfFreedom = sum(tested.map(({ counts }) => counts.length - 1))
+  const p = degreesOfFreedom === 0 ? 1 : chiSquareTail(statistic, degreesOfFreedom)
+  return { statistic, degreesOfFreedom, p, tested }
+}
+
+export function checkUniformPeers(run: Run, window: TimeWindow, alpha: number): Finding {
+  return checkUniformity(countBySender(run, window), alpha, {
+    reason: 'biased-peers',
+    summary: "Nodes don't select their neighbors uniformly.",
+    describe: (histogram, node) => `${node} ${describeCounts(histogram, getNeighbors(run, node))}`,
   })
 }
 
-/**
- * A row a round: how often the nodes, each in its first round, then each in its second, drew the neighbour that stands
- * first in their list, second, and so on. Of nodes with the most common number of neighbours.
- */
-export function choicesByRound(run: Run, window: Window): Row[] {
-  const { topology = {}, nodes } = run.trace.plan
-  const most = Math.max(0, ...nodes.map((node) => topology[node]?.length ?? 0))
-  const made = new Map<string, number>()
-  const rows: { times: number[]; at: number }[] = []
-  for (const round of findGossipRounds(run)) {
-    const neighbours = topology[round.node] ?? []
-    if (neighbours.length < most) continue
-    const index = made.get(round.node) ?? 0
-    made.set(round.node, index + 1)
-    if (!isWithin(round, window)) continue
-    rows[index] ??= { times: new Array<number>(most).fill(0), at: round.at }
-    const { times } = rows[index]
+export function checkUniformPositions(run: Run, window: TimeWindow, alpha: number): Finding {
+  return checkUniformity([countPooled(run, window)], alpha, {
+    reason: 'biased-positions',
+    summary: 'Nodes favor some positions in their neighbor lists.',
+    describe: (histogram) => `Together, the nodes ${describeCounts(histogram)}`,
+  })
+}
+
+/** Catches round-robin selection and RNGs that have the same seed on every node. */
+export function checkIndependentPeers(run: Run, window: TimeWindow, alpha: number): Finding {
+  return checkUniformity(countByRound(run, window), alpha, {
+    reason: 'correlated-peers',
+    summary: 'Nodes should select peers independently, but they pick the same list positions in each round.',
+    describe: (histogram) => `In this round, the nodes ${describeCounts(histogram)}`,
+  })
+}
+
+type FailureFormat = { reason: string; summary: string; describe(worst: Histogram, node: string): string }
+
+function checkUniformity(histograms: Histogram[], alpha: number, format: FailureFormat): Finding {
+  const { statistic, degreesOfFreedom, p, tested } = testUniformity(histograms)
+  if (p > alpha) return holds
+  const [worst] = tested.toSorted((a, b) => chiSquare(b) - chiSquare(a))
+  const round = worst?.rounds.at(-1)
+  if (worst === undefined || round === undefined) return holds
+  const forwards = sum(tested.map(({ total }) => total))
+  const criticalValue = Math.round(chiSquareCriticalValue(degreesOfFreedom, alpha))
+  return fail({
+    reason: format.reason,
+    message: `${format.summary} Over ${pluralize(forwards, 'forward')}, χ² is ${formatNumber(Math.round(statistic))}; uniform selection exceeds ${formatNumber(criticalValue)} less than once in ${formatNumber(Math.round(1 / alpha))} runs.`,
+    expected: { criticalValue },
+    actual: { statistic, counts: worst.counts },
+    steps: [step.note(round.at, format.describe(worst, round.node), { node: round.node })],
+  })
+}
+
+function describeCounts(
+  { counts, total }: Histogram,
+  labels = counts.map((_, index) => `position ${index + 1}`),
+): string {
+  const [highest, lowest] = [Math.max(...counts), Math.min(...counts)].map(
+    (count) =>
+      `${formatList(labels.filter((_, index) => counts[index] === count))} ${formatOccurrences(count)}`,
+  )
+  return `selected ${highest}, but ${lowest}. The expected count is ${formatNumber(total / counts.length)} each.`
+}
+
+function buildHistogram(run: Run, rounds: GossipRound[]): Histogram {
+  const counts = rounds[0] ? getNeighbors(run, rounds[0].node).map(() => 0) : []
+  for (const round of rounds) {
     for (const peer of getSelectedPeers(round)) {
-      const position = neighbours.indexOf(peer)
-      if (position >= 0) times[position] = (times[position] ?? 0) + 1
+      const position = getNeighbors(run, round.node).indexOf(peer)
+      if (position >= 0) counts[position] = (counts[position] ?? 0) + 1
     }
   }
-  const cells = Array.from({ length: most }, (_, position) => `place ${position + 1}`)
-  // Rounds outside the window left holes, which flatMap skips.
-  return rows.flatMap(({ times, at }, index) => row(roundName(index, at), cells, times))
+  return { counts, total: sum(counts), rounds }
 }
 
-/** One row of all rounds together: a small leaning that all nodes share shows in their sum long before it does in each. */
-export function choicesByPlace(run: Run, window: Window): Row[] {
-  const [first, ...others] = choicesByRound(run, window)
-  if (first === undefined) return []
-  const times = first.times.map((amount, place) =>
-    others.reduce((sum, { times: more }) => sum + (more[place] ?? 0), amount),
-  )
-  return [row('all nodes', first.cells, times)]
+function getNeighbors({ trace }: Run, node: string): string[] {
+  return trace.plan.topology?.[node] ?? []
 }
 
-/**
- * Pearson's χ² over all cells, each row against an even spread of its total. One-sided: only what is less even than
- * chance counts, for to be more even (a deck that is shuffled, dealt and shuffled again) is no fault.
- *
- * Why this refuses no right program. Draws with replacement would make the statistic χ² distributed with
- * Σ (cells − 1) degrees of freedom. Of k peers drawn at once none repeats, which takes the factor (d − k) ÷ (d − 1) off
- * the variance of every cell (sampling without replacement), so off the mean of the statistic too: for k = 2 or 3 of
- * d = 49 it is 2 or 4 % below the degrees of freedom, for 2,400 of these 0.7 or 1.4 times its spread. With few choices a
- * cell the tail of Pearson's statistic is fatter than that of χ² (the third cumulant of a cell that expects m is
- * 8 + 22 ÷ m and not 8: so far out, for m from 2 to 4, some five times the 10⁻⁶), and the lower mean gives back more:
- * the chance is below 10⁻⁷. The tests measure it.
- */
-export function evennessOf(all: Row[]): Evenness {
-  const rows = all.filter(({ cells, total }) => cells.length > 1 && total >= leastExpected * cells.length)
-  const statistic = rows.reduce((sum, each) => sum + unevenness(each), 0)
-  const freedom = rows.reduce((sum, { cells }) => sum + cells.length - 1, 0)
-  return { statistic, freedom, p: freedom === 0 ? 1 : chiSquareTail(statistic, freedom), rows }
-}
-
-/** All nodes together draw all places of their lists about equally often. */
-export function drawsPlacesEvenly(run: Run, window: Window, falseAlarm: number): Finding {
-  const evenness = evennessOf(choicesByPlace(run, window))
-  if (evenness.p > falseAlarm) return holds
-  const { cells, times, total } = worstOf(evenness)
-  const [least, most] = [Math.min(...times), Math.max(...times)]
-  return {
-    kind: 'fails',
-    message: `The places of the list of neighbours are not drawn evenly. ${sentence(evenness, falseAlarm)}`,
-    chain: [
-      `Drawing evenly, all nodes together would draw each place about ${formatNumber(Math.round(total / cells.length))} times. For ${cells[times.indexOf(most)]} it was ${formatOccurrences(most)}, for ${cells[times.indexOf(least)]} only ${formatOccurrences(least)}.`,
-    ],
-  }
-}
-
-/** Every node draws all of its neighbours about equally often. */
-export function drawsEvenly(run: Run, window: Window, falseAlarm: number): Finding {
-  const evenness = evennessOf(choicesBySender(run, window))
-  if (evenness.p > falseAlarm) return holds
-  const { cells, times, total, who } = worstOf(evenness)
-  const never = cells.filter((_, index) => times[index] === 0)
-  const most = Math.max(...times)
-  const favourites = cells.filter((_, index) => times[index] === most)
-  const omitted = never.length === 0 ? '' : ` and none to ${formatList(never)}`
-  return {
-    kind: 'fails',
-    message: `The peers are not drawn evenly. ${sentence(evenness, falseAlarm)}`,
-    chain: [
-      `${who} sent ${pluralize(total, 'forward')}, about ${formatNumber(total / cells.length)} for each neighbour if it drew evenly. It sent ${formatNumber(most)} to ${formatList(favourites)}${omitted}.`,
-    ],
-  }
-}
-
-/** The nodes do not all draw the same places of their lists in the same round, as they would by rote. */
-export function drawsIndependently(run: Run, window: Window, falseAlarm: number): Finding {
-  const evenness = evennessOf(choicesByRound(run, window))
-  if (evenness.p > falseAlarm) return holds
-  const { cells, times, total, who } = worstOf(evenness)
-  const most = Math.max(...times)
-  const favourites = cells.filter((_, index) => times[index] === most)
-  return {
-    kind: 'fails',
-    message: `The nodes do not draw at random, each for itself: in the same round they draw the same places of their lists. ${sentence(evenness, falseAlarm)}`,
-    chain: [
-      `In ${who}, the nodes sent ${pluralize(total, 'forward')}: ${formatNumber(most)} ${favourites.length === 1 ? 'of them' : 'each'} to ${formatList(favourites)} of their lists.`,
-    ],
-  }
-}
-
-/** Rounds are numbered for each node from its own first one on. */
-function roundName(index: number, at: number): string {
-  return `each node's round ${index + 1}, at about ${formatTime(at)}`
-}
-
-function isWithin({ at }: GossipRound, { from, to }: Window): boolean {
+function isWithin({ at }: GossipRound, { from, to }: TimeWindow): boolean {
   return at >= from && at < to
 }
 
-function row(who: string, cells: string[], times: number[]): Row {
-  return { who, cells, times, total: times.reduce((sum, amount) => sum + amount, 0) }
+function chiSquare({ counts, total }: Histogram): number {
+  const expected = counts.map(() => total / counts.length)
+  return pearsonChiSquare(counts, expected)
 }
 
-function unevenness({ times, total }: Row): number {
-  return pearsonChiSquare(
-    times,
-    times.map(() => total / times.length),
-  )
-}
-
-/** The row that chance explains least. */
-function worstOf({ rows }: Evenness): Row {
-  const [worst] = rows.toSorted((a, b) => unevenness(b) - unevenness(a))
-  if (worst === undefined) throw new Error('An uneven choice has no row')
-  return worst
-}
-
-function sentence({ rows, statistic, freedom }: Evenness, falseAlarm: number): string {
-  const total = rows.reduce((sum, each) => sum + each.total, 0)
-  const bound = chiSquareCriticalValue(freedom, falseAlarm)
-  return `Over ${pluralize(total, 'forward')} χ² is ${formatNumber(Math.round(statistic))}; where all neighbours are equally likely, it exceeds ${formatNumber(Math.round(bound))} less than once in ${formatNumber(Math.round(1 / falseAlarm))} times.`
+function sum(numbers: number[]): number {
+  return numbers.reduce((total, number) => total + number, 0)
 }

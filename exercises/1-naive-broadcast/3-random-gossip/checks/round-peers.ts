@@ -1,8 +1,8 @@
 import {
   type Finding,
+  fail,
   findGossipRounds,
   formatList,
-  formatTime,
   formatValue,
   type GossipRound,
   getReplicaHistory,
@@ -11,118 +11,127 @@ import {
   pluralize,
   type ReplicaHistory,
   type Run,
+  type Step,
+  step,
 } from '#checks'
-import type { Json } from '#trace'
+import type { SentMessage, Value } from '#trace'
 
-/** No round sends the same to the same node twice: its peers are drawn without replacement. */
-export function withoutReplacement(run: Run): Finding {
+/** Fails if a round sends the same message to one peer twice. */
+export function checkDistinctPeers(run: Run): Finding {
   for (const round of findGossipRounds(run)) {
-    const twice = sentTwice(round)
-    if (twice === undefined) continue
-    const { node, at, sends } = round
-    return {
-      kind: 'fails',
-      at,
-      message: `At ${formatTime(at)} ${node} sent the same message to ${twice} twice. The peers of a round are different neighbours, one message each.`,
-      chain: [
-        `The round went to ${sends.map(({ event }) => event.dest).join(', ')}.`,
-        `Its message: ${formatValue(sends.find(({ event }) => event.dest === twice)?.event.body)}`,
+    const duplicate = findDuplicateSend(round)
+    if (duplicate === undefined) continue
+    const { src, dest, body } = duplicate.event
+    return fail({
+      reason: 'duplicate-peer',
+      message: `${src} selected ${dest} twice in one round. A round should go to distinct neighbors, one message each.`,
+      steps: [
+        describeRound(round),
+        step.event(duplicate.event, `${src} sent ${dest} a second copy of ${formatValue(body)}.`),
       ],
-    }
+    })
   }
   return holds
 }
 
-/** The node that got one and the same message twice in a round. Requests that say the same have numbers of their own. */
-export function sentTwice({ sends, peers, triggeredBy }: GossipRound): string | undefined {
+export function findDuplicateSend({ sends, peers, triggeredBy }: GossipRound): SentMessage | undefined {
   if (sends.length === peers.length) return undefined
-  const said = new Set<string>()
-  for (const { event } of sends) {
-    if (event.dest === triggeredBy) continue
-    const text = `${event.dest} ${JSON.stringify({ ...event.body, msg_id: undefined })}`
-    if (said.has(text)) return event.dest
-    said.add(text)
+  const seen = new Set<string>()
+  for (const sent of sends) {
+    if (sent.event.dest === triggeredBy) continue
+    const key = `${sent.event.dest} ${serializePayload(sent)}`
+    if (seen.has(key)) return sent
+    seen.add(key)
   }
   return undefined
 }
 
 /**
- * Every round goes to `least` to `most` neighbours. It may go to fewer where no other neighbour can lack what it says:
- * none lacks in truth a value that the round carries (or, if it carries none, one that the node knows). That is more
- * than a program can find out, so no program is refused for leaving out whom it knows to be up to date. The node whose
- * message is being handled may be counted or not, told or not.
+ * Requires `min` to `max` peers per round, with or without the node whose message triggered it.
+ * Fewer are allowed if every skipped neighbor is already up to date.
  */
-export function roundsOfSize(run: Run, least: number, most: number): Finding {
-  let knowing: ReplicaHistory | undefined
-  for (const round of findGossipRounds(run)) {
-    const drawn = getSelectedPeers(round)
-    const fits = (size: number) => size >= least && size <= most
-    if (fits(drawn.length) || fits(round.peers.length)) continue
+export function checkFanout(run: Run, min: number, max: number): Finding {
+  const rounds = findGossipRounds(run)
+  const isInRange = (size: number) => size >= min && size <= max
+  const rule = `A round should go to ${min} or ${max} distinct neighbors at once (or all, if there are fewer).`
+  let history: ReplicaHistory | undefined
+  for (const round of rounds) {
+    const fanout = getSelectedPeers(round).length
+    if (isInRange(fanout) || isInRange(round.peers.length)) continue
     const { node, at } = round
-    if (drawn.length > most) {
-      return {
-        kind: 'fails',
-        at,
-        message: `At ${formatTime(at)} ${node} sent to ${pluralize(drawn.length, 'neighbour')} at once: ${formatList(drawn)}. A round goes to ${range(least, most)}.`,
-        chain: different(round),
-      }
+    const message = `${node} gossiped to ${pluralize(fanout, 'neighbor')}. ${rule}`
+    if (fanout > max) {
+      const steps = [describeRound(round), ...describeMixedPayloads(round)]
+      return fail({ reason: 'fanout-too-high', message, expected: max, actual: fanout, steps })
     }
-    knowing ??= getReplicaHistory(run)
-    const lacking = leftOut(run, knowing, round)
-    if (lacking === undefined) continue
-    return {
-      kind: 'fails',
+    history ??= getReplicaHistory(run)
+    const skipped = findSkippedPeer(run, history, round)
+    if (skipped === undefined) continue
+    const { peer, value } = skipped
+    // The program may have spread one round over several instants.
+    const nearby = rounds.filter(
+      (other) => other.node === node && other.at !== at && Math.abs(other.at - at) < 100,
+    )
+    return fail({
+      reason: 'fanout-too-low',
+      message,
       at,
-      message: `At ${formatTime(at)} ${node} sent to ${formatList(drawn)} alone, though ${lacking.peer}, another neighbour, did not know ${formatValue(lacking.value)} either. A round goes to ${range(least, most)}, at one instant.`,
-      chain: ways(run, round),
-    }
+      value,
+      expected: min,
+      actual: fanout,
+      steps: [
+        describeRound(round),
+        step.missing(at, `${node} skipped ${peer}, which lacked ${formatValue(value)}.`, {
+          node,
+          link: { from: node, to: peer },
+          value,
+        }),
+        ...nearby.slice(0, 3).map(describeRound),
+      ],
+    })
   }
   return holds
 }
 
-/** That what went out in one go was not one message, but several with peers of their own. */
-function different({ node, sends }: GossipRound): string[] {
-  const said = new Set(sends.map(({ event }) => JSON.stringify({ ...event.body, msg_id: undefined })))
-  if (said.size === 1) return []
-  const [first, second] = [...said]
+function describeRound({ node, sends }: GossipRound): Step | undefined {
+  const dests = sends.map(({ event }) => event.dest)
+  return sends[0] && step.event(sends[0].event, `${node} gossiped to ${formatList(dests)}.`)
+}
+
+/** Different payloads suggest that the program selects peers per message instead of per round. */
+function describeMixedPayloads({ at, sends }: GossipRound): Step[] {
+  const [first, second] = new Map(sends.map((sent) => [serializePayload(sent), sent])).values()
+  if (first === undefined || second === undefined) return []
   return [
-    `${node} sent ${pluralize(sends.length, 'message')} in this one go, and not all the same, such as ${formatValue(JSON.parse(first ?? ''))} and ${formatValue(JSON.parse(second ?? ''))}. All that it sends in one go is one round.`,
+    step.sent(first),
+    step.sent(second),
+    step.note(at, 'Messages sent together count as one round, even if they differ.'),
   ]
 }
 
-/** A neighbour that a round did not go to, and a value that it lacked. */
-function leftOut(
+function serializePayload({ event }: SentMessage): string {
+  return JSON.stringify({ ...event.body, msg_id: undefined })
+}
+
+/** Finds a skipped neighbor that lacks one of the round's values (for an empty round, one of the sender's). */
+function findSkippedPeer(
   { trace, index }: Run,
-  knowing: ReplicaHistory,
+  history: ReplicaHistory,
   round: GossipRound,
-): { peer: string; value: Json } | undefined {
+): { peer: string; value: Value | undefined } | undefined {
   const { node, peers, triggeredBy, sends } = round
   const [first] = sends
   if (first === undefined) return undefined
-  const carried = new Set(sends.flatMap(({ event }) => [...knowing.keysInMessage(event.body)]))
-  const keys = carried.size > 0 ? carried : knowing.keysAt(node, first.event)
+  const carried = new Set(sends.flatMap(({ event }) => [...history.keysInMessage(event.body)]))
+  const keys = carried.size > 0 ? carried : history.keysAt(node, first.event)
   for (const peer of trace.plan.topology?.[node] ?? []) {
     if (peer === node || peer === triggeredBy || peers.includes(peer) || !index.liveNodes.has(peer)) continue
     for (const key of keys) {
-      // What it knew in an earlier life, others may rightly believe that it knows.
-      const spans = knowing.spans(peer, key)
+      // A value lost in a crash still counts, because the sender may not know about the crash.
+      const spans = history.spans(peer, key)
       if (spans.some(({ from: { id } }) => id <= first.event.id)) continue
-      return { peer, value: knowing.values.get(key) ?? null }
+      return { peer, value: history.values.get(key) }
     }
   }
   return undefined
-}
-
-/** What the same node sent shortly before and after: the rest of the round, perhaps, at other instants. */
-function ways(run: Run, round: GossipRound): string[] {
-  const near = findGossipRounds(run).filter(
-    ({ node, at }) => node === round.node && at !== round.at && Math.abs(at - round.at) < 100,
-  )
-  return near
-    .map(({ at, peers }) => `${round.node} sent to ${formatList(peers)} at ${formatTime(at)}.`)
-    .slice(0, 3)
-}
-
-function range(least: number, most: number): string {
-  return `${least} or ${most} different neighbours (to all, if there are fewer)`
 }

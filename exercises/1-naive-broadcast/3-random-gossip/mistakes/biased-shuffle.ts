@@ -6,33 +6,27 @@ import {
   pearsonChiSquare,
   significanceLevel,
 } from '#statistics'
-import { choicesByPlace, choicesByRound } from '../checks/peer-choice.ts'
-import { loadOf } from '../scenarios/load.ts'
+import { countByRound, countPooled, type Histogram } from '../checks/peer-choice.ts'
+import { getLoadWindow } from '../scenarios/load.ts'
 
 export const biasedShuffle: Mistake = {
   ...biasedShuffleMistake,
-  /** Some places are favoured, and so in every round alike: where the rounds differ, the nodes share their dice or draw by rote. */
+  /** The bias must be the same in every round. If it varies, the cause is a shared seed or round-robin selection. */
   evidence(run) {
-    const window = loadOf(run)
-    const [sum] = choicesByPlace(run, window)
-    if (sum === undefined) return undefined
-    const seen = detectPositionBias(sum.times)
-    if (seen === undefined) return undefined
-    const rounds = choicesByRound(run, window)
-    const unlike = rounds.reduce((all, round) => all + deviation(round, sum), 0)
-    return chiSquareTail(unlike, rounds.length * (sum.cells.length - 1)) < significanceLevel
-      ? undefined
-      : seen
+    const window = getLoadWindow(run)
+    const pooled = countPooled(run, window)
+    if (pooled.rounds.length === 0) return undefined
+    const bias = detectPositionBias(pooled.counts)
+    if (bias === undefined) return undefined
+    const rounds = countByRound(run, window)
+    const statistic = rounds.reduce((sum, round) => sum + chiSquareAgainstPool(round, pooled), 0)
+    const p = chiSquareTail(statistic, rounds.length * (pooled.counts.length - 1))
+    return p < significanceLevel ? undefined : bias
   },
 }
 
-type Drawn = { times: number[]; total: number }
-
-/** How much one round is unlike all of them together. */
-function deviation(round: Drawn, { times, total }: Drawn): number {
+function chiSquareAgainstPool(round: Histogram, pooled: Histogram): number {
   if (round.total === 0) return 0
-  return pearsonChiSquare(
-    round.times,
-    times.map((amount) => (round.total * amount) / total),
-  )
+  const expected = pooled.counts.map((count) => (round.total * count) / pooled.total)
+  return pearsonChiSquare(round.counts, expected)
 }

@@ -1,45 +1,46 @@
-import { findGossipRounds, formatList, getSelectedPeers, type Mistake, pluralize } from '#checks'
+import { findGossipRounds, formatList, getSelectedPeers, type Mistake } from '#checks'
 
-export const fixedNeighbours: Mistake = {
+export const fixedNeighbors: Mistake = {
   slug: 'fixed-neighbours',
-  title: 'Always the same neighbours are told',
+  title: 'The same peers in every round',
   cause:
-    'The peers are chosen once and not drawn again for every round, or they are the first few of the list, or the draw cannot reach the whole list. Whoever is in nobody’s choice hears nothing, however long it waits.',
-  fix: 'Draw new peers at random in every round, inside the timer’s function, and from the whole list: Math.floor(node.random() * list.length) reaches its last place, with length - 1 it does not.',
-  /**
-   * A node made round after round to the same peers, all of them up, and never sent anything to another neighbour. A
-   * program that leaves out who is known to be up to date may be left with a few that are down, but not with these.
-   */
+    'Peers are selected only once, taken from the start of the list or sampled from only part of it. A node that is never selected never receives a value.',
+  fix: 'Select new random peers in the timer callback, from the whole list. Use Math.floor(node.random() * list.length); with length - 1, the last neighbor is never selected.',
+  /** The repeated peers must be live: a correct program that skips up-to-date peers may keep retrying crashed ones. */
   evidence(run) {
     const { topology = {}, nodes } = run.trace.plan
     const rounds = findGossipRounds(run)
     const { liveNodes } = run.index
     for (const node of nodes) {
-      const drawn = rounds.filter((round) => round.node === node).map(getSelectedPeers)
-      const [first] = drawn
-      const neighbours = topology[node] ?? []
-      if (first === undefined || first.length < 2 || first.length >= neighbours.length) continue
+      const selections = rounds.filter((round) => round.node === node).map(getSelectedPeers)
+      const [first] = selections
+      const neighbors = topology[node] ?? []
+      if (first === undefined || first.length < 2 || first.length >= neighbors.length) continue
       if (!first.every((peer) => liveNodes.has(peer))) continue
       if (
-        !drawn.every((peers) => peers.length === first.length && peers.every((peer) => first.includes(peer)))
+        !selections.every(
+          (peers) => peers.length === first.length && peers.every((peer) => first.includes(peer)),
+        )
       )
         continue
-      // Each round after the first meets the same peers by chance once in (d over k) times.
-      if (nodes.length * ways(neighbours.length, first.length) ** (1 - drawn.length) > byChance) continue
-      const left = neighbours.filter((peer) => !first.includes(peer) && liveNodes.has(peer))
-      if (left.length === 0) continue
-      const others = left.length === 1 ? 'also a neighbour' : 'also neighbours'
-      return `${node} made ${pluralize(drawn.length, 'round')}, every one to ${formatList(first)}; to ${formatList(left)}, ${others}, it never sent anything.`
+      // Selecting k of d neighbors at random repeats the first round with probability 1 / C(d, k).
+      if (
+        nodes.length * countCombinations(neighbors.length, first.length) ** (1 - selections.length) >
+        maxFalsePositiveRate
+      )
+        continue
+      const skipped = neighbors.filter((peer) => !first.includes(peer) && liveNodes.has(peer))
+      if (skipped.length === 0) continue
+      return `${node} sent all ${selections.length} rounds to ${formatList(first)}, and never selected ${formatList(skipped)}.`
     }
     return undefined
   },
 }
 
-/** So unlikely must it be that dice show what was seen: over all nodes of a run together. */
-const byChance = 1e-6
+/** Per run, across all nodes. */
+const maxFalsePositiveRate = 1e-6
 
-/** How many sets of k there are in n. */
-function ways(n: number, k: number): number {
+function countCombinations(n: number, k: number): number {
   let product = 1
   for (let i = 1; i <= k; i++) product *= (n - k + i) / i
   return product

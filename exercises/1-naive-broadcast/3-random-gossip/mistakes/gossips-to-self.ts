@@ -4,8 +4,7 @@ import { detectMessageToSelf } from '#mistakes'
 export const gossipsToSelf: Mistake = {
   slug: 'gossips-to-self',
   title: 'A node gossips to itself',
-  cause:
-    'The node is in the list that it draws its peers from, so a part of its messages is spent on telling itself what it knows.',
-  fix: "Draw from topology[node.id], which does not hold the node's own id, or leave node.id out of the list you draw from.",
+  cause: 'The node samples peers from a list that includes itself, which wastes some of its messages.',
+  fix: 'Sample from topology[node.id], which excludes the node, or filter node.id out of your list.',
   evidence: detectMessageToSelf,
 }

@@ -10,72 +10,70 @@ import { isForward, valueKey } from '#trace'
 
 export const newestOnly: Mistake = {
   slug: 'newest-only',
-  title: 'Only the newest value is told',
+  title: 'Only the newest value is gossiped',
   cause:
-    'A round carries just the value that was learned last. As soon as the next one comes, nobody repeats the one before, and who missed it has missed it.',
-  fix: 'Send all the values that you know, as a list, or all that this neighbour may lack.',
-  /** Nodes that knew several values sent only the one they had learned last, over and over, in the whole run. */
+    'Each round carries only the latest value. Older values are never resent, so a node that missed one never gets it.',
+  fix: 'Send an array of all known values, or of all values that the neighbor may lack.',
   evidence(run) {
     const { index, trace } = run
-    const knowing = getReplicaHistory(run)
+    const history = getReplicaHistory(run)
     const newest = new Map<string, string>()
     const sends = new Map(index.serverMessages.filter(isForward).map((sent) => [sent.event.id, sent]))
-    const missed = new Set([...knowing.values.keys()].filter((key) => isMissed(run, key)))
-    const repeated = new Map<string, Repeated>()
-    let judged = 0
+    const missed = new Set([...history.values.keys()].filter((key) => isMissingOnLiveNode(run, key)))
+    const repeated = new Map<string, RepeatedSends>()
+    let sampleSize = 0
     for (const event of trace.events) {
       if (event.kind === 'learn') newest.set(event.node, valueKey(event.value))
       const sent = sends.get(event.id)
       if (sent === undefined) continue
       const { src, body } = sent.event
-      const known = knowing.keysAt(src, event)
-      const carried = [...knowing.keysInMessage(body)]
-      const [only] = carried
-      if (only === undefined || known.length < 2) continue
-      // What a node learns in a step it may send in the same step, before the observer looks.
-      if (carried.length > 1 || (only !== newest.get(src) && known.includes(only))) return undefined
-      judged++
-      const older = known.find((key) => key !== only && missed.has(key))
+      const known = history.keysAt(src, event)
+      const carried = [...history.keysInMessage(body)]
+      const [sentKey] = carried
+      if (sentKey === undefined || known.length < 2) continue
+      // State is observed after the handler returns, so a send can precede the value's learn event.
+      if (carried.length > 1 || (sentKey !== newest.get(src) && known.includes(sentKey))) return undefined
+      sampleSize++
+      const older = known.find((key) => key !== sentKey && missed.has(key))
       if (older === undefined) continue
-      const entry = repeated.get(`${src} ${only}`) ?? {
+      const entry = repeated.get(`${src} ${sentKey}`) ?? {
         node: src,
-        newest: only,
+        newest: sentKey,
         older,
         from: event.at,
-        times: 0,
-        instants: new Set<number>(),
+        count: 0,
+        sendTimes: new Set<number>(),
       }
-      repeated.set(`${src} ${only}`, entry)
-      entry.times++
-      entry.instants.add(event.at)
+      repeated.set(`${src} ${sentKey}`, entry)
+      entry.count++
+      entry.sendTimes.add(event.at)
     }
-    const [clearest] = [...repeated.values()]
-      .filter(({ instants }) => instants.size >= leastRepeats)
-      .sort((a, b) => b.times - a.times)
-    if (clearest === undefined || judged < leastForwards) return undefined
-    const { node, from, times } = clearest
-    const value = (key: string) => formatValue(knowing.values.get(key))
-    return `From ${formatTime(from)} on ${node} knew ${value(clearest.older)} and ${value(clearest.newest)}. It sent ${value(clearest.newest)} ${formatOccurrences(times)} and ${value(clearest.older)} not once more, though a node still lacks that one.`
+    const [example] = [...repeated.values()]
+      .filter(({ sendTimes }) => sendTimes.size >= minRepeats)
+      .sort((a, b) => b.count - a.count)
+    if (example === undefined || sampleSize < minForwards) return undefined
+    const { node, from, count } = example
+    const formatKey = (key: string) => formatValue(history.values.get(key))
+    return `From ${formatTime(from)}, ${node} sent ${formatKey(example.newest)} ${formatOccurrences(count)} but never resent ${formatKey(example.older)}, which another node still lacks.`
   },
 }
 
-/** With fewer forwards than this from nodes that knew several values, nothing is concluded. */
-const leastForwards = 10
+/** The minimum sample size, counting only forwards from nodes that had several values. */
+const minForwards = 10
 
-/** A value told at fewer moments than this was not repeated, but only told. */
-const leastRepeats = 3
+const minRepeats = 3
 
-/** What a node sent while it knew an older value too, one that does not reach everybody. */
-type Repeated = {
+/** A node's repeated sends of its newest value while an older one was missing elsewhere. */
+type RepeatedSends = {
   node: string
   newest: string
   older: string
   from: number
-  times: number
-  instants: Set<number>
+  count: number
+  sendTimes: Set<number>
 }
 
-function isMissed({ index }: Run, key: string): boolean {
+function isMissingOnLiveNode({ index }: Run, key: string): boolean {
   const holders = index.replicaState.get(key)?.holders
   return holders !== undefined && [...index.liveNodes].some((node) => !holders.has(node))
 }

@@ -3,9 +3,9 @@ import { detectNoRetransmission } from '#mistakes'
 
 export const oneShot: Mistake = {
   slug: 'one-shot',
-  title: 'Each value is told once',
+  title: 'Each value is gossiped only once',
   cause:
-    'A node passes a value on when it learns it and never again. One lost message, or one unlucky draw, and a node goes without it for good.',
-  fix: 'Gossip on a timer: every 200 ms send what you know to newly drawn neighbours, whether or not something new has come.',
+    'A node forwards a value only when it first learns it. After one lost message or unlucky peer selection, another node can miss it permanently.',
+  fix: 'Gossip on a timer: every 200 ms, send the known values to newly selected neighbors, even if nothing is new.',
   evidence: detectNoRetransmission,
 }

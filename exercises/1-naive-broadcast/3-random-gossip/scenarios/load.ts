@@ -1,11 +1,11 @@
 import type { Run } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import type { Window } from '../checks/peer-choice.ts'
+import type { TimeWindow } from '../checks/peer-choice.ts'
 
-/** When clients were bringing in values. */
-export function loadOf({ index }: Run): Window {
+/** The interval from the first broadcast to the last. */
+export function getLoadWindow({ index }: Run): TimeWindow {
   const times = index.operations
     .filter(({ request }) => request.type === workload.write)
-    .map((o) => o.invokedAt)
+    .map(({ invokedAt }) => invokedAt)
   return { from: Math.min(...times), to: Math.max(...times) }
 }

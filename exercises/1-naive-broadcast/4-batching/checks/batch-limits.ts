@@ -1,22 +1,22 @@
 import type { Run } from '#checks'
 
-/** How many values a node may send in one batch, and how many milliseconds one may wait for others. */
-export type Limits = { maxBatch: number; maxDelayMs: number }
+export type BatchLimits = { maxBatch: number; maxDelayMs: number }
 
-/** What holds on a node until it is told otherwise. */
-export const defaultLimits: Limits = { maxBatch: 10, maxDelayMs: 50 }
+/** These apply until a node receives a `configure` request. */
+export const defaultLimits: BatchLimits = { maxBatch: 10, maxDelayMs: 50 }
 
-/** How late a node may be without being called late: the shortest time that a timer can be set to. */
+/** The tolerance on deadlines, equal to the shortest possible timer delay. */
 export const slackMs = 1
 
-/** The limits in force on a node at an event: those of the last `configure` request that had reached it. */
-export function limitsIn({ index }: Run): (node: string, event: number) => Limits {
-  const told = new Map<string, { from: number; limits: Limits }[]>()
+/** Returns a lookup for the limits that applied to a node at a given trace event. */
+export function indexLimits({ index }: Run): (node: string, eventId: number) => BatchLimits {
+  const changes = new Map<string, { from: number; limits: BatchLimits }[]>()
   for (const { request, node, sent } of index.operations) {
     const [arrival] = sent.deliveries
     if (request.type !== 'configure' || arrival === undefined) continue
     const limits = { maxBatch: request.max_batch as number, maxDelayMs: request.max_delay_ms as number }
-    told.set(node, [...(told.get(node) ?? []), { from: arrival.id, limits }])
+    changes.set(node, [...(changes.get(node) ?? []), { from: arrival.id, limits }])
   }
-  return (node, event) => told.get(node)?.findLast(({ from }) => from <= event)?.limits ?? defaultLimits
+  return (node, eventId) =>
+    changes.get(node)?.findLast(({ from }) => from <= eventId)?.limits ?? defaultLimits
 }

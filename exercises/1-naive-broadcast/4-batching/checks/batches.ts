@@ -1,99 +1,90 @@
-import { type Finding, formatTime, formatType, formatValue, holds, pluralize, type Run } from '#checks'
+import { type Finding, fail, formatType, formatValue, holds, pluralize, type Run, step } from '#checks'
 import { type Body, containsValue, isClient, type Json, type SentMessage, type Value, valueKey } from '#trace'
-import { limitsIn } from './batch-limits.ts'
+import { indexLimits } from './batch-limits.ts'
 
-/** A `batch` that one node sent another, and the values in it; undefined where it holds no list of values. */
+/** `values` is undefined if the `messages` field isn't an array of values. */
 export type Batch = { sent: SentMessage; values: Value[] | undefined }
 
-export function batchesOf({ index }: Run): Batch[] {
+export function findBatches({ index }: Run): Batch[] {
   return index.serverMessages
     .filter(({ event }) => event.body.type === 'batch')
-    .map((sent) => ({ sent, values: valuesIn(sent.event.body.messages) }))
+    .map((sent) => ({ sent, values: parseValues(sent.event.body.messages) }))
 }
 
-/** Every batch is a list of values, no longer than its sender's `max_batch`, with no value twice in it. */
-export function batchesFit(run: Run): Finding {
-  const limitsAt = limitsIn(run)
-  for (const { sent, values } of batchesOf(run)) {
-    const { id, at, src, dest, body } = sent.event
-    const what = `At ${formatTime(at)} ${src} sent ${dest} a batch`
+/** Requires each batch to be an array of distinct values, no longer than its sender's `max_batch`. */
+export function checkBatchContents(run: Run): Finding {
+  const limitsAt = indexLimits(run)
+  for (const { sent, values } of findBatches(run)) {
+    const { id, src } = sent.event
     if (values === undefined) {
-      return {
-        kind: 'fails',
-        at,
-        message: `${what} without a list of values in its field "messages": ${formatValue(body)}.`,
-      }
+      const message = `${src} sent a batch whose "messages" field isn't an array of numbers or strings.`
+      return fail({ reason: 'malformed-batch', message, steps: [step.sent(sent)] })
     }
     const { maxBatch } = limitsAt(src, id)
     if (values.length > maxBatch) {
-      return {
-        kind: 'fails',
-        at,
-        message: `${what} of ${pluralize(values.length, 'value')}. The max_batch of ${src} was ${maxBatch} then.`,
-      }
+      return fail({
+        reason: 'batch-too-large',
+        message: `${src} sent a batch of ${values.length} values, but its max_batch was ${maxBatch}.`,
+        expected: maxBatch,
+        actual: values.length,
+        steps: [step.sent(sent)],
+      })
     }
-    const twice = values.find((value, index) => values.indexOf(value) !== index)
-    if (twice !== undefined) {
-      return {
-        kind: 'fails',
-        at,
-        message: `${what} with ${formatValue(twice)} in it more than once: ${formatValue(body)}.`,
-      }
+    const duplicate = values.find((value, index) => values.indexOf(value) !== index)
+    if (duplicate !== undefined) {
+      const message = `${src} put ${formatValue(duplicate)} in a batch more than once. A batch's values should be distinct.`
+      return fail({ reason: 'duplicate-in-batch', message, value: duplicate, steps: [step.sent(sent)] })
     }
   }
   return holds
 }
 
-/** No batch is sent for nothing. */
-export function noEmptyBatch(run: Run): Finding {
-  const empty = batchesOf(run).filter(({ values }) => values?.length === 0)
+export function checkNoEmptyBatches(run: Run): Finding {
+  const empty = findBatches(run).filter(({ values }) => values?.length === 0)
   const [first] = empty
   if (first === undefined) return holds
-  const { at, src, dest } = first.sent.event
-  const others =
-    empty.length === 1
-      ? ''
-      : ` It was the first of ${pluralize(empty.length, 'empty batch', 'empty batches')} in this run.`
-  return {
-    kind: 'fails',
-    at,
-    message: `At ${formatTime(at)} ${src} sent ${dest} a batch with nothing in it. Where nothing waits, nothing is to be sent.${others}`,
-  }
+  return fail({
+    reason: 'empty-batch',
+    message: `The nodes sent ${pluralize(empty.length, 'empty batch', 'empty batches')}. Every batch should contain at least one value.`,
+    actual: empty.length,
+    steps: [step.sent(first.sent)],
+  })
 }
 
-/** What a node knows, a client told it or another node's batch, and nothing else did. */
-export function learnedFromBatches(run: Run): Finding {
+/** Fails if a node learns a value from a message other than a `broadcast` or a `batch`. */
+export function checkValuesUseBatches(run: Run): Finding {
   const { trace, index } = run
-  const arrived = firstArrivals(run)
+  const arrivalIds = indexArrivals(run)
   for (const [key, { value, learned }] of index.replicaState) {
     for (const [node, { id, at, cause }] of learned) {
-      if ((arrived.get(`${node} ${key}`) ?? id) < id) continue
+      if ((arrivalIds.get(`${node} ${key}`) ?? id) < id) continue
       const delivery = trace.events[cause ?? -1]
-      // What nobody told it at all is a phantom, and told as such.
+      // The phantom check reports values that no message delivered.
       if (delivery?.kind !== 'deliver' || isClient(delivery.src)) continue
-      const body = index.sent[delivery.message]?.event.body
-      return {
-        kind: 'fails',
+      const sent = index.sent[delivery.message]
+      const body = sent?.event.body
+      const field = Object.keys(body ?? {}).find((name) => containsValue(body?.[name], value))
+      const source =
+        field === undefined ? formatValue(body) : `the "${field}" field of ${formatType(body?.type)}`
+      return fail({
+        reason: 'value-outside-batch',
+        message: `${node} learned ${formatValue(value)} from ${source}. Nodes should exchange values only in the "messages" array of a "batch".`,
         at,
-        message: `At ${formatTime(at)} ${node} learned ${formatValue(value)} from ${formatType(body?.type)} of ${delivery.src}${whereIn(body, value)}. Between nodes values travel in the list "messages" of a "batch".`,
-      }
+        value,
+        actual: body,
+        steps: [sent && step.sent(sent, value)],
+      })
     }
   }
   return holds
 }
 
-/** The field of a message in which a value stands; the message itself where it stands in none. */
-function whereIn(body: Body | undefined, value: Value): string {
-  const field = Object.keys(body ?? {}).find((name) => containsValue(body?.[name] ?? null, value))
-  return field === undefined ? `: ${formatValue(body)}` : `, in its field "${field}"`
-}
-
-/** By node and value, the event that first brought the value there, by a client's `broadcast` or a batch. */
-function firstArrivals(run: Run): Map<string, number> {
+/** The event ID of the first delivery in a `broadcast` or `batch`, keyed by node and value. */
+function indexArrivals(run: Run): Map<string, number> {
   const first = new Map<string, number>()
   for (const { event, deliveries } of run.index.sent) {
     for (const { id } of deliveries) {
-      for (const value of broughtBy(event.body)) {
+      for (const value of getCarriedValues(event.body)) {
         const key = `${event.dest} ${valueKey(value)}`
         first.set(key, Math.min(id, first.get(key) ?? id))
       }
@@ -102,16 +93,15 @@ function firstArrivals(run: Run): Map<string, number> {
   return first
 }
 
-/** The values in a client's `broadcast` or a node's `batch`; none in any other message. */
-export function broughtBy({ type, message, messages }: Body): Value[] {
-  if (type === 'broadcast') return valuesIn([message ?? null]) ?? []
-  return type === 'batch' ? (valuesIn(messages) ?? []) : []
+export function getCarriedValues({ type, message, messages }: Body): Value[] {
+  if (type === 'broadcast') return parseValues([message ?? null]) ?? []
+  return type === 'batch' ? (parseValues(messages) ?? []) : []
 }
 
-/** By sender and value, the first batch in which the value left that node. */
-export function departures(run: Run): (node: string, value: Value) => SentMessage | undefined {
+/** Returns a lookup for the first batch in which a node sent a value. */
+export function indexFirstBatches(run: Run): (node: string, value: Value) => SentMessage | undefined {
   const first = new Map<string, SentMessage>()
-  for (const { sent, values = [] } of batchesOf(run)) {
+  for (const { sent, values = [] } of findBatches(run)) {
     for (const value of values) {
       const key = `${sent.event.src} ${valueKey(value)}`
       if (!first.has(key)) first.set(key, sent)
@@ -120,7 +110,7 @@ export function departures(run: Run): (node: string, value: Value) => SentMessag
   return (node, value) => first.get(`${node} ${valueKey(value)}`)
 }
 
-function valuesIn(messages: Json | undefined): Value[] | undefined {
+function parseValues(messages: Json | undefined): Value[] | undefined {
   if (!Array.isArray(messages)) return undefined
   const isValue = (item: Json) => typeof item === 'number' || typeof item === 'string'
   return messages.every(isValue) ? (messages as Value[]) : undefined

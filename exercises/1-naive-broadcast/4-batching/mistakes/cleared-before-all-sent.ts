@@ -1,45 +1,47 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
-import { type Batch, batchesOf } from '../checks/batches.ts'
-import { staysOf } from '../checks/time-in-buffer.ts'
+import { type Batch, findBatches } from '../checks/batches.ts'
+import { findBufferEntries } from '../checks/time-in-buffer.ts'
 
 export const clearedBeforeAllSent: Mistake = {
   slug: 'cleared-before-all-sent',
-  title: 'The buffer is cleared before all of it was sent',
+  title: 'The buffer is cleared inside the send loop',
   cause:
-    'The buffer is emptied, or its values are marked as sent, inside the loop over the neighbours, so that the first neighbour gets them and the others find nothing.',
-  fix: 'Take the values out of the buffer once, before the loop, and send that same list to every neighbour.',
+    'The loop over the neighbors empties the buffer or marks its values as sent, so only the first neighbor gets them.',
+  fix: 'Drain the buffer once, before the loop, and send that array to every neighbor.',
   /**
-   * Whatever a node sent one neighbour it never sent another; and in one step it gave a client's value to one of them,
-   * and next an empty batch to one that lacked the value to the end. (That a node told only one neighbour proves less: in
-   * a tree it may have no other.)
+   * No node sent a value to more than one neighbor. That can be correct in a tree, so this also requires an empty batch,
+   * in the same flush, to a neighbor that never got the value.
    */
   evidence(run) {
-    const batches = batchesOf(run)
-    const told = new Map<string, string>()
+    const batches = findBatches(run)
+    const recipients = new Map<string, string>()
     for (const { sent, values = [] } of batches) {
       const { src, dest } = sent.event
       for (const value of values) {
         const key = `${src} ${JSON.stringify(value)}`
-        if ((told.get(key) ?? dest) !== dest) return undefined
-        told.set(key, dest)
+        if ((recipients.get(key) ?? dest) !== dest) return undefined
+        recipients.set(key, dest)
       }
     }
-    const { at: endAt } = run.trace.end
-    const holders = new Map([...run.index.replicaState.values()].map((known) => [known.value, known.holders]))
-    for (const { node, value, left, isOwn } of staysOf(run)) {
-      if (!isOwn || left === undefined) continue
+    const holders = new Map(
+      [...run.index.replicaState.values()].map((replicas) => [replicas.value, replicas.holders]),
+    )
+    for (const { node, value, flush, isFromClient } of findBufferEntries(run)) {
+      if (!isFromClient || flush === undefined) continue
       const empty = batches.find(
         ({ sent, values }) =>
-          values?.length === 0 && isNextInStep(left, sent) && !holders.get(value)?.has(sent.event.dest),
+          values?.length === 0 &&
+          isLaterInSameHandler(flush, sent) &&
+          !holders.get(value)?.has(sent.event.dest),
       )
       if (empty === undefined) continue
       const { dest } = empty.sent.event
-      return `At ${formatTime(left.event.at)} ${node} sent ${formatValue(value)} to ${left.event.dest}, and next an empty batch to ${dest}, which lacked ${formatValue(value)} to the end at ${formatTime(endAt)}.`
+      return `At ${formatTime(flush.event.at)}, ${node} sent ${formatValue(value)} to ${flush.event.dest} and then an empty batch to ${dest}, which never got the value.`
     }
     return undefined
   },
 }
 
-function isNextInStep({ event: one }: Batch['sent'], { event: next }: Batch['sent']): boolean {
-  return next.src === one.src && next.cause === one.cause && next.at === one.at && next.id > one.id
+function isLaterInSameHandler({ event: first }: Batch['sent'], { event: next }: Batch['sent']): boolean {
+  return next.src === first.src && next.cause === first.cause && next.at === first.at && next.id > first.id
 }

@@ -1,26 +1,25 @@
 import { formatNumber, formatTime, type Mistake, pluralize } from '#checks'
-import { batchesOf } from '../checks/batches.ts'
+import { findBatches } from '../checks/batches.ts'
 
 export const emptyFlushes: Mistake = {
   slug: 'empty-flushes',
-  title: 'Batches are sent with nothing in them',
+  title: 'Empty batches',
   cause:
-    'A batch is sent without a look at what is in it. The buffer may be empty when the timer fires, or nothing is left of it for a neighbour once the values that came from there are taken out.',
-  fix: 'Look at the very list that is to go to a neighbour, and send it only if something is in it.',
+    "The node sends batches without checking their size. The buffer may be empty when the timer fires, or after filtering out a neighbor's own values.",
+  fix: "Check each neighbor's batch after filtering, and skip it if it's empty.",
   needsExactTiming: true,
-  /** A node sent batches with nothing in them at moments when it sent nothing to anybody. */
   evidence(run) {
-    const batches = batchesOf(run)
-    const filled = new Set(
+    const batches = findBatches(run)
+    const nonemptyFlushes = new Set(
       batches
         .filter(({ values }) => values?.length !== 0)
         .map(({ sent: { event } }) => `${event.src} ${event.at}`),
     )
     const empty = batches.filter(({ values }) => values?.length === 0)
-    // Beside a filled one, an empty batch may come of a buffer that was emptied on the way from neighbour to neighbour.
-    const idle = empty.find(({ sent: { event } }) => !filled.has(`${event.src} ${event.at}`))
-    if (idle === undefined) return undefined
-    const { src, dest, at } = idle.sent.event
-    return `At ${formatTime(at)} ${src} had nothing to send to ${dest} and sent it; ${formatNumber(empty.length)} of the ${pluralize(batches.length, 'batch', 'batches')} in this run were empty.`
+    // An empty batch sent along with a nonempty one suggests `cleared-before-all-sent` instead.
+    const example = empty.find(({ sent: { event } }) => !nonemptyFlushes.has(`${event.src} ${event.at}`))
+    if (example === undefined) return undefined
+    const { src, dest, at } = example.sent.event
+    return `${src} sent ${dest} an empty batch at ${formatTime(at)}. ${formatNumber(empty.length)} of the run's ${pluralize(batches.length, 'batch', 'batches')} were empty.`
   },
 }

@@ -1,46 +1,44 @@
 import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
-import { batchesOf } from '../checks/batches.ts'
-import { type Stay, staysOf } from '../checks/time-in-buffer.ts'
+import { findBatches } from '../checks/batches.ts'
+import { type BufferEntry, findBufferEntries } from '../checks/time-in-buffer.ts'
 
 export const lostWhileWaiting: Mistake = {
   slug: 'lost-while-waiting',
-  title: 'What comes while a node waits for answers is lost',
+  title: 'Values that arrive during an await are lost',
   cause:
-    'Values that come between a batch and its answers are never sent: they are thrown away when the buffer is cleared after the await, or not put into it at all.',
-  fix: 'Take the values out of the buffer before the first await (buffer.splice(0, maxBatch)), and let new ones enter it, and leave it, meanwhile: a batch need not wait for the answers to the one before.',
-  /**
-   * Values that clients brought while their node waited for the answer to a batch never left it, though later ones did;
-   * and all others left.
-   */
+    'Values that arrive between sending a batch and getting its acks are never sent. Either the buffer is cleared after the await, or they never enter it.',
+  fix: "Drain the buffer before the first await, with buffer.splice(0, maxBatch). Keep buffering and flushing meanwhile: a batch needn't wait for the previous batch's acks.",
+  /** Every unsent value arrived while a batch awaited its ack, and the node went on to send later values. */
   evidence(run) {
-    const waits = waitsOf(run)
+    const waits = findAckWaits(run)
     if (waits.length === 0) return undefined
-    const own = staysOf(run).filter(({ isOwn }) => isOwn)
-    const lost: { stay: Stay; wait: Wait }[] = []
-    for (const stay of own.filter(({ left }) => left === undefined)) {
-      const { node, learned } = stay
+    const entries = findBufferEntries(run).filter(({ isFromClient }) => isFromClient)
+    const lost: { entry: BufferEntry; wait: AckWait }[] = []
+    for (const entry of entries.filter(({ flush }) => flush === undefined)) {
+      const { node, learned } = entry
       const wait = waits.find(
-        ({ node: by, from, to }) => by === node && from <= learned.at && learned.at <= to,
+        ({ node: sender, from, to }) => sender === node && from <= learned.at && learned.at <= to,
       )
-      const isPassed = own.some((other) => other.node === node && other.left && other.learned.at > learned.at)
+      const hasLaterFlush = entries.some(
+        (other) => other.node === node && other.flush && other.learned.at > learned.at,
+      )
       if (wait === undefined) return undefined
-      if (isPassed) lost.push({ stay, wait })
+      if (hasLaterFlush) lost.push({ entry, wait })
     }
     const [first] = lost
-    if (first === undefined || lost.length < enough) return undefined
-    const { node, value, learned } = first.stay
-    return `${formatValue(value)} came to ${node} at ${formatTime(learned.at)}, while ${node} waited from ${formatTime(first.wait.from)} to ${formatTime(first.wait.to)} for answers to a batch, and never left it. So it went with ${pluralize(lost.length, 'value')}, all of which came during such a wait; what came at other times left.`
+    if (first === undefined || lost.length < minLostValues) return undefined
+    const { node, value, learned } = first.entry
+    return `${node} never sent ${formatValue(value)}, which arrived at ${formatTime(learned.at)} while it awaited an ack (${formatTime(first.wait.from)} to ${formatTime(first.wait.to)}). ${pluralize(lost.length, 'value')} were lost this way; values that arrived at other times were sent.`
   },
 }
 
-type Wait = { node: string; from: number; to: number }
+type AckWait = { node: string; from: number; to: number }
 
-/** So many values must be lost: one or two can have come at such a time by chance. */
-const enough = 3
+/** One or two lost values could have arrived during a wait by coincidence. */
+const minLostValues = 3
 
-/** From each batch that asks for an answer to that answer. */
-function waitsOf(run: Run): Wait[] {
-  return batchesOf(run).flatMap(({ sent: { event, reply } }) => {
+function findAckWaits(run: Run): AckWait[] {
+  return findBatches(run).flatMap(({ sent: { event, reply } }) => {
     const [arrival] = reply?.deliveries ?? []
     return arrival === undefined ? [] : [{ node: event.src, from: event.at, to: arrival.at }]
   })

@@ -1,57 +1,56 @@
 import { formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { type Value, valueKey } from '#trace'
-import { type Batch, batchesOf } from '../checks/batches.ts'
+import { type Batch, findBatches } from '../checks/batches.ts'
 
 export const sendersLeftOut: Mistake = {
   slug: 'senders-left-out',
-  title: 'Who sent one value of a batch gets none of it',
+  title: "One value's sender misses the whole batch",
   cause:
-    'The sender is left out of the whole batch, not of its own values only, and so never hears of the others in it.',
-  fix: 'Keep with each value in the buffer whom it came from, and leave out for each neighbour only what that neighbour sent. If nothing is left, send it nothing.',
-  /**
-   * Every batch goes to all that its node ever sends any, but to the one that sent the last of the values in it: not even
-   * where that one lacks others of them to the end.
-   */
+    "A neighbor that sent one of the values is skipped entirely, so it never gets the batch's other values.",
+  fix: "Record each buffered value's sender. For each neighbor, filter out only the values that it sent, and skip it if none remain.",
+  /** Every flush skipped exactly the sender of its last value, even when that node lacked the other values. */
   evidence(run) {
-    const steps = new Map<string, Batch[]>()
+    const flushes = new Map<string, Batch[]>()
     const dests = new Map<string, Set<string>>()
-    for (const batch of batchesOf(run)) {
+    for (const batch of findBatches(run)) {
       const { src, dest, at } = batch.sent.event
       const key = `${src} ${at} ${JSON.stringify(batch.values)}`
-      steps.set(key, [...(steps.get(key) ?? []), batch])
+      flushes.set(key, [...(flushes.get(key) ?? []), batch])
       dests.set(src, (dests.get(src) ?? new Set()).add(dest))
     }
-    const missed: string[] = []
-    for (const step of steps.values()) {
-      const [{ sent, values = [] } = { sent: undefined }] = step
+    const examples: string[] = []
+    for (const flush of flushes.values()) {
+      const [{ sent, values = [] } = { sent: undefined }] = flush
       const last = values.at(-1)
       if (sent === undefined || last === undefined) continue
       const { src, at } = sent.event
-      const from = sourceOf(run, src, last)
-      const told = new Set(step.map(({ sent: { event } }) => event.dest))
-      const others = [...(dests.get(src) ?? [])]
-      if (others.some((other) => told.has(other) === (other === from))) return undefined
-      if (from === undefined || told.size === others.length) continue
-      const lacks = values.find((value) => sourceOf(run, src, value) !== from && !holds(run, from, value))
-      if (lacks === undefined) continue
-      missed.push(
-        `At ${formatTime(at)} ${src} sent a batch with ${formatValue(lacks)} and ${formatValue(last)}, and none to ${from}, from which it had ${formatValue(last)}. It had ${formatValue(lacks)} from elsewhere, and ${from} lacked it to the end at ${formatTime(run.trace.end.at)}.`,
+      const from = findSource(run, src, last)
+      const recipients = new Set(flush.map(({ sent: { event } }) => event.dest))
+      const peers = [...(dests.get(src) ?? [])]
+      if (peers.some((peer) => recipients.has(peer) === (peer === from))) return undefined
+      if (from === undefined || recipients.size === peers.length) continue
+      const missedValue = values.find(
+        (value) => findSource(run, src, value) !== from && !hasValue(run, from, value),
+      )
+      if (missedValue === undefined) continue
+      examples.push(
+        `At ${formatTime(at)}, ${src} flushed ${formatValue(missedValue)} and ${formatValue(last)} but skipped ${from}, the sender of ${formatValue(last)}. ${from} never got ${formatValue(missedValue)}.`,
       )
     }
-    return missed.length < enough ? undefined : missed[0]
+    return examples.length < minExamples ? undefined : examples[0]
   },
 }
 
-/** So many times a neighbour must have been left out: once can have other reasons. */
-const enough = 3
+/** An isolated skip could have another cause. */
+const minExamples = 3
 
 /** The client or node from which a node learned a value. */
-function sourceOf({ trace, index }: Run, node: string, value: Value): string | undefined {
+function findSource({ trace, index }: Run, node: string, value: Value): string | undefined {
   const cause = index.replicaState.get(valueKey(value))?.learned.get(node)?.cause
   const event = trace.events[cause ?? -1]
   return event?.kind === 'deliver' ? event.src : undefined
 }
 
-function holds({ index }: Run, node: string, value: Value): boolean {
+function hasValue({ index }: Run, node: string, value: Value): boolean {
   return index.replicaState.get(valueKey(value))?.holders.has(node) ?? false
 }

@@ -1,48 +1,45 @@
 import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { containsValue } from '#trace'
-import { limitsIn } from '../checks/batch-limits.ts'
-import { type Batch, batchesOf } from '../checks/batches.ts'
-import { type Stay, staysOf } from '../checks/time-in-buffer.ts'
+import { indexLimits } from '../checks/batch-limits.ts'
+import { type Batch, findBatches } from '../checks/batches.ts'
+import { type BufferEntry, findBufferEntries } from '../checks/time-in-buffer.ts'
 
 export const sizeOnlyFlush: Mistake = {
   slug: 'size-only-flush',
-  title: 'Only a full buffer is sent',
+  title: 'No flush timer',
   cause:
-    'The buffer is looked at when a value comes and sent when it is full. If nothing more comes, nothing looks at it again, and the last values wait for ever.',
-  fix: 'When the first value enters an empty buffer, start a timer of max_delay_ms that sends whatever is there.',
-  /**
-   * Full batches left and no others, no timer sent any; a node's very first batch came long after the first value for it;
-   * and a value that never found enough company never left, in no message of whatever kind.
-   */
+    'The buffer is flushed only when a new value fills it. If no more values arrive, the remaining ones wait forever.',
+  fix: 'When a value enters an empty buffer, start a timer that flushes after max_delay_ms.',
+  /** Every batch was full, none was sent by a timer, and a leftover value was never sent in any message. */
   evidence(run) {
-    const limitsAt = limitsIn(run)
-    const batches = batchesOf(run)
-    const isFull = batches.every(
+    const limitsAt = indexLimits(run)
+    const batches = findBatches(run)
+    const areAllFull = batches.every(
       ({ sent: { event }, values = [] }) => values.length === limitsAt(event.src, event.id).maxBatch,
     )
-    const isTimed = batches.some(({ sent }) => run.trace.events[sent.event.cause ?? -1]?.kind === 'timer')
-    if (batches.length === 0 || !isFull || isTimed) return undefined
+    const usesTimer = batches.some(({ sent }) => run.trace.events[sent.event.cause ?? -1]?.kind === 'timer')
+    if (batches.length === 0 || !areAllFull || usesTimer) return undefined
     const { at: endAt } = run.trace.end
-    const stays = staysOf(run)
-    const stuck = stays.filter(
-      ({ node, value, isOwn, left, learned, limits }) =>
-        isOwn &&
-        left === undefined &&
+    const entries = findBufferEntries(run)
+    const stuck = entries.filter(
+      ({ node, value, isFromClient, flush, learned, limits }) =>
+        isFromClient &&
+        flush === undefined &&
         endAt > learned.at + 10 * limits.maxDelayMs &&
         !run.index.serverMessages.some(({ event }) => event.src === node && containsValue(event.body, value)),
     )
-    // Where the first batch was in time there may be a timer, if one that has stopped since.
-    if (!batches.some((batch) => isFirstAndLate(batches, stays, batch))) return undefined
+    // If the first batches were on time, the program may have a timer that stopped later.
+    if (!batches.some((batch) => isFirstAndLate(batches, entries, batch))) return undefined
     const [first] = stuck
     if (first === undefined) return undefined
-    return `${first.node} learned ${formatValue(first.value)} at ${formatTime(first.learned.at)} and still had it in its buffer at the end, ${formatTime(endAt)}. All ${pluralize(batches.length, 'batch', 'batches')} of this run left full, with ${first.limits.maxBatch} values; ${pluralize(stuck.length, 'value')} never found enough company.`
+    return `${first.node} buffered ${formatValue(first.value)} from ${formatTime(first.learned.at)} until the run ended at ${formatTime(endAt)}. The nodes sent only full batches (${batches.length} of size ${first.limits.maxBatch}), leaving ${pluralize(stuck.length, 'value')} unsent.`
   },
 }
 
-/** Whether no batch left this node before, and the first of its own values in this one waited well beyond the delay. */
-function isFirstAndLate(batches: Batch[], stays: Stay[], { sent }: Batch): boolean {
+/** Whether this is the node's first batch, and its first client value waited more than twice `max_delay_ms`. */
+function isFirstAndLate(batches: Batch[], entries: BufferEntry[], { sent }: Batch): boolean {
   const { src, at } = sent.event
   if (batches.some(({ sent: { event } }) => event.src === src && event.at < at)) return false
-  const first = stays.find(({ node, isOwn }) => node === src && isOwn)
+  const first = entries.find(({ node, isFromClient }) => node === src && isFromClient)
   return first !== undefined && at > first.learned.at + 2 * first.limits.maxDelayMs
 }

@@ -1,50 +1,46 @@
 import { formatTime, formatValue, type Mistake, type Run } from '#checks'
-import { type Batch, batchesOf } from '../checks/batches.ts'
-import { staysOf } from '../checks/time-in-buffer.ts'
+import { type Batch, findBatches } from '../checks/batches.ts'
+import { findBufferEntries } from '../checks/time-in-buffer.ts'
 
 export const timerKept: Mistake = {
   slug: 'timer-kept',
-  title: 'The timer is started once and never again',
+  title: 'The flush timer is never restarted',
   cause:
-    'After the first batch no timer is started any more. Most often the variable still holds the old timer, which has fired or been cancelled, so that it seems to be running for ever. What comes later waits until it fills a batch.',
-  fix: 'Forget the timer whenever it fires or you cancel it (timer = undefined), and start one when a value enters an empty buffer.',
-  /**
-   * Timers sent batches, but none over a link that had been used before; and after its first batch clients' values waited
-   * in vain, far longer than the delay.
-   */
+    'No timer starts after the first batch, so later values wait until the buffer fills. Usually a variable still holds the fired or canceled timer, which makes it look active.',
+  fix: 'Set timer = undefined when it fires or you cancel it, and start a new one when a value enters an empty buffer.',
+  /** Timers sent only the first batch on each link, and later values waited more than twice `max_delay_ms`. */
   evidence(run) {
-    const firsts = new Map<string, Batch>()
-    for (const batch of batchesOf(run)) {
+    const firstByLink = new Map<string, Batch>()
+    for (const batch of findBatches(run)) {
       const { src, dest, at } = batch.sent.event
-      const first = firsts.get(`${src} ${dest}`)
-      if (first === undefined) firsts.set(`${src} ${dest}`, batch)
-      else if (byTimer(run, batch) && at > first.sent.event.at) return undefined
+      const first = firstByLink.get(`${src} ${dest}`)
+      if (first === undefined) firstByLink.set(`${src} ${dest}`, batch)
+      else if (isSentByTimer(run, batch) && at > first.sent.event.at) return undefined
     }
-    const flushed = new Map<string, number>()
-    for (const batch of firsts.values()) {
+    const timerFlushTimes = new Map<string, number>()
+    for (const batch of firstByLink.values()) {
       const { src, at } = batch.sent.event
-      if (byTimer(run, batch)) flushed.set(src, Math.max(at, flushed.get(src) ?? at))
+      if (isSentByTimer(run, batch)) timerFlushTimes.set(src, Math.max(at, timerFlushTimes.get(src) ?? at))
     }
     const { at: endAt } = run.trace.end
-    const stuck = staysOf(run).filter(({ node, learned, left, isOwn, limits }) => {
-      const from = flushed.get(node)
-      const waited = (left?.event.at ?? endAt) - learned.at
-      return isOwn && from !== undefined && learned.at > from && waited > 2 * limits.maxDelayMs
+    const stuck = findBufferEntries(run).filter(({ node, learned, flush, isFromClient, limits }) => {
+      const flushedAt = timerFlushTimes.get(node)
+      const waitMs = (flush?.event.at ?? endAt) - learned.at
+      return (
+        isFromClient && flushedAt !== undefined && learned.at > flushedAt && waitMs > 2 * limits.maxDelayMs
+      )
     })
     const [first] = stuck
-    if (first === undefined || stuck.length < enough) return undefined
-    const { node, value, learned, left } = first
-    const end =
-      left === undefined
-        ? `was still there at the end, ${formatTime(endAt)}`
-        : `left at ${formatTime(left.event.at)}`
-    return `A timer of ${node} sent what waited at ${formatTime(flushed.get(node) ?? 0)}. ${formatValue(value)} came after that, at ${formatTime(learned.at)}, and ${end}: no timer sent anything from ${node} to the same neighbour again.`
+    if (first === undefined || stuck.length < minStuckValues) return undefined
+    const { node, value, learned, flush } = first
+    const outcome = flush === undefined ? 'was never sent' : `waited until ${formatTime(flush.event.at)}`
+    return `${node}'s timer flushed at ${formatTime(timerFlushTimes.get(node) ?? 0)} and never again. ${formatValue(value)} arrived at ${formatTime(learned.at)} and ${outcome}.`
   },
 }
 
-/** So many values must have waited in vain: one alone can have been lost in other ways. */
-const enough = 3
+/** A single stuck value could have another cause. */
+const minStuckValues = 3
 
-function byTimer(run: Run, { sent }: Batch): boolean {
+function isSentByTimer(run: Run, { sent }: Batch): boolean {
   return run.trace.events[sent.event.cause ?? -1]?.kind === 'timer'
 }

@@ -1,54 +1,53 @@
 import { formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
 import { slackMs } from '../checks/batch-limits.ts'
-import { type Stay, staysOf } from '../checks/time-in-buffer.ts'
+import { type BufferEntry, findBufferEntries } from '../checks/time-in-buffer.ts'
 
 export const timerResetStarvation: Mistake = {
   slug: 'timer-reset-starvation',
-  title: 'Every arrival starts the delay again',
+  title: 'Every value resets the flush timer',
   cause:
-    'The timer is cancelled and set anew whenever a value comes. As long as values keep coming it never fires, and the first of them waits far longer than max_delay_ms.',
-  fix: 'Set the timer only when none is running: the delay belongs to the value that has waited longest.',
+    'Each new value cancels and restarts the timer. Under steady traffic it never fires, so the oldest value waits far longer than max_delay_ms.',
+  fix: "Start the timer only if it isn't already running. The delay applies to the oldest buffered value.",
   /**
-   * Every value that a timer sent late left exactly one delay after the last new value had come to its node, with no gap
-   * of a delay before that; and one at least waited through several. A timer that is merely too long may end there by
-   * chance, and one that had to be started by a later arrival counts from the first of them, not from the last.
+   * Every late flush came exactly `max_delay_ms` after the latest arrival. One value must have waited through several
+   * arrivals, to rule out a timer that is just too long or that started late.
    */
   evidence(run) {
-    const stays = staysOf(run)
-    const late = stays.filter(
-      ({ learned, left, limits }) =>
-        left !== undefined &&
-        left.event.at > learned.at + limits.maxDelayMs + slackMs &&
-        run.trace.events[left.event.cause ?? -1]?.kind === 'timer',
+    const entries = findBufferEntries(run)
+    const late = entries.filter(
+      ({ learned, flush, limits }) =>
+        flush !== undefined &&
+        flush.event.at > learned.at + limits.maxDelayMs + slackMs &&
+        run.trace.events[flush.event.cause ?? -1]?.kind === 'timer',
     )
-    const restarts = late.map((stay) => restartOf(stays, stay))
+    const restarts = late.map((entry) => findLastRestart(entries, entry))
     if (restarts.includes(undefined)) return undefined
     const first = restarts.find((restart) => restart !== undefined && restart.arrivals > 1)
     if (first === undefined) return undefined
-    const { stay, leftAt, restartAt, arrivals } = first
-    const { node, value, learned, limits } = stay
-    return `${formatValue(value)} waited on ${node} from ${formatTime(learned.at)} to ${formatTime(leftAt)}, while something new came ${formatOccurrences(arrivals)} more: it left ${limits.maxDelayMs} ms after the one at ${formatTime(restartAt)}, the last of them, not after its own.`
+    const { entry, flushedAt, restartAt, arrivals } = first
+    const { node, value, learned, limits } = entry
+    return `${node} buffered ${formatValue(value)} from ${formatTime(learned.at)} to ${formatTime(flushedAt)}. New values arrived ${formatOccurrences(arrivals)} meanwhile, and it flushed ${limits.maxDelayMs} ms after the last one, which arrived at ${formatTime(restartAt)}.`
   },
 }
 
-/** Simulated times are exact to the microsecond, and differences of them as good as that. */
-const exactMs = 0.002
+/** Simulated times are rounded to the microsecond. */
+const toleranceMs = 0.002
 
-type Restart = { stay: Stay; leftAt: number; restartAt: number; arrivals: number }
+type Restart = { entry: BufferEntry; flushedAt: number; restartAt: number; arrivals: number }
 
-/** The arrival that a value's departure must have been counted from. */
-function restartOf(stays: Stay[], stay: Stay): Restart | undefined {
-  const { node, learned, left, limits } = stay
-  const leftAt = left?.event.at ?? learned.at
-  const times = stays
-    .filter((other) => other.node === node && other.learned.at > learned.at && other.learned.at < leftAt)
+/** Finds the arrival that last restarted the timer, if restarts explain when the value was flushed. */
+function findLastRestart(entries: BufferEntry[], entry: BufferEntry): Restart | undefined {
+  const { node, learned, flush, limits } = entry
+  const flushedAt = flush?.event.at ?? learned.at
+  const times = entries
+    .filter((other) => other.node === node && other.learned.at > learned.at && other.learned.at < flushedAt)
     .map((other) => other.learned.at)
-  const moments = [...new Set(times)]
-  const isKeptRunning = moments.every(
-    (at, index) => at - (moments[index - 1] ?? learned.at) <= limits.maxDelayMs,
+  const arrivalTimes = [...new Set(times)]
+  const areGapsWithinDelay = arrivalTimes.every(
+    (at, index) => at - (arrivalTimes[index - 1] ?? learned.at) <= limits.maxDelayMs,
   )
-  const restartAt = moments.at(-1)
-  if (restartAt === undefined || !isKeptRunning) return undefined
-  if (Math.abs(leftAt - restartAt - limits.maxDelayMs) >= exactMs) return undefined
-  return { stay, leftAt, restartAt, arrivals: moments.length }
+  const restartAt = arrivalTimes.at(-1)
+  if (restartAt === undefined || !areGapsWithinDelay) return undefined
+  if (Math.abs(flushedAt - restartAt - limits.maxDelayMs) >= toleranceMs) return undefined
+  return { entry, flushedAt, restartAt, arrivals: arrivalTimes.length }
 }

@@ -1,11 +1,9 @@
-/** Something that happened at a time and counts for so much. */
-export type Counted = { at: number; amount: number }
+type Sample = { at: number; amount: number }
 
-/** The half-open window in which most happened, of equal ones the first. It begins with an item. */
-export type Window = { from: number; total: number; items: number }
+type Window = { from: number; total: number; items: number }
 
-/** Looks at every window of this width. `items` come in order of time. */
-export function busiestWindow(items: readonly Counted[], widthMs: number): Window {
+/** Finds the earliest window [from, from + `widthMs`) with the highest total. `items` must be sorted by time. */
+export function findBusiestWindow(items: readonly Sample[], widthMs: number): Window {
   let best: Window = { from: 0, total: 0, items: 0 }
   let end = 0
   let total = 0

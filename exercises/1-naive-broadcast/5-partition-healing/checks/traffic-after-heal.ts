@@ -1,52 +1,57 @@
 import {
   type Finding,
+  fail,
   findPartitions,
   formatNumber,
   formatTime,
+  formatType,
   holds,
   lastHealTime,
   pluralize,
   type Run,
+  step,
 } from '#checks'
 import { envelopeBytes } from '#trace'
-import { busiestWindow } from './busiest-window.ts'
+import { findBusiestWindow } from './busiest-window.ts'
 
-const second = 1000
+const secondMs = 1000
 
-/**
- * From `afterMs` after the last heal on, every second carries less than `share` of the bytes of the busiest second of
- * the run: what everybody has is not told again and again.
- */
-export function settlesAfterHeal(run: Run, { afterMs, share }: { afterMs: number; share: number }): Finding {
+/** From `afterMs` after the last heal, requires bytes per second to stay below `maxFraction` of the run's peak. */
+export function checkTrafficAfterHeal(
+  run: Run,
+  { afterMs, maxFraction }: { afterMs: number; maxFraction: number },
+): Finding {
   const healedAt = lastHealTime(findPartitions(run))
   if (healedAt === undefined) return holds
-  const traffic = run.index.serverMessages.map(({ event: { at, src, dest, body } }) => ({
-    at,
-    amount: envelopeBytes(src, dest, body),
+  const traffic = run.index.serverMessages.map(({ event }) => ({
+    event,
+    at: event.at,
+    amount: envelopeBytes(event.src, event.dest, event.body),
   }))
-  const peak = busiestWindow(traffic, second)
+  const peak = findBusiestWindow(traffic, secondMs)
   const from = healedAt + afterMs
-  const after = busiestWindow(
+  const latePeak = findBusiestWindow(
     traffic.filter(({ at }) => at >= from),
-    second,
+    secondMs,
   )
-  if (after.total === 0 || after.total < share * peak.total) return holds
-  return {
-    kind: 'fails',
-    at: after.from,
-    message: `The last partition healed at ${formatTime(healedAt)}. From ${formatTime(from)} on every second should carry less than ${formatNumber(share * 100)} % of the ${formatNumber(peak.total)} bytes of the busiest one, at ${formatTime(peak.from)}; the second from ${formatTime(after.from)} on still carried ${formatNumber(after.total)} bytes, ${formatNumber((100 * after.total) / peak.total)} %.`,
-    chain: [largest(run, after.from)],
-  }
-}
-
-/** The largest message of that second, as a place to start looking. */
-function largest(run: Run, from: number): string {
-  const within = run.index.serverMessages
-    .filter(({ event }) => event.at >= from && event.at < from + second)
-    .map(({ event }) => ({ event, bytes: envelopeBytes(event.src, event.dest, event.body) }))
-    .sort((a, b) => b.bytes - a.bytes)
-  const [most] = within
-  if (most === undefined) return ''
-  const { src, dest, body, at } = most.event
-  return `The largest of ${pluralize(within.length, 'message')} in it: ${src} → ${dest} "${body.type}" at ${formatTime(at)}, ${formatNumber(most.bytes)} bytes.`
+  if (latePeak.total === 0 || latePeak.total < maxFraction * peak.total) return holds
+  const inWindow = traffic.filter(({ at }) => at >= latePeak.from && at < latePeak.from + secondMs)
+  const { event, amount } = inWindow.reduce((largest, next) =>
+    next.amount > largest.amount ? next : largest,
+  )
+  return fail({
+    reason: 'traffic-after-heal',
+    message: `Traffic should fall below ${formatNumber(maxFraction * 100)}% of its peak within ${formatTime(afterMs)} of healing, but it was still ${formatNumber(latePeak.total)} bytes/s (${formatNumber((100 * latePeak.total) / peak.total)}%).`,
+    at: latePeak.from,
+    expected: maxFraction * peak.total,
+    actual: latePeak.total,
+    steps: [
+      step.note(peak.from, `Traffic peaked at ${formatNumber(peak.total)} bytes/s.`),
+      step.note(healedAt, 'The last partition healed.'),
+      step.event(
+        event,
+        `${event.src} sent ${event.dest} ${formatType(event.body.type)} of ${formatNumber(amount)} bytes, the largest of ${pluralize(latePeak.items, 'message')} in that second.`,
+      ),
+    ],
+  })
 }

@@ -12,42 +12,38 @@ import { containsValue, type Operation } from '#trace'
 
 export const blocksUntilAcked: Mistake = {
   slug: 'blocks-until-acked',
-  title: 'The client waits for the other side',
-  cause:
-    'The handler of "broadcast" waits until every neighbour has confirmed the value, and during a partition some cannot.',
-  fix: 'Answer the client as soon as the value is stored here. Spreading it goes on in the background: do not await it in the handler.',
-  /**
-   * While a partition stood a node sent a client's value into it and did not answer the client until later or at all,
-   * though it does answer such requests where nothing is cut off.
-   */
+  title: 'The reply waits for unreachable neighbors',
+  cause: 'The "broadcast" handler waits for every neighbor to ack the value, which a partition prevents.',
+  fix: "Reply as soon as the value is stored locally. Replicate in the background, and don't await it in the handler.",
+  /** A missing reply counts only if other writes got prompt replies; otherwise the handler may never reply at all. */
   evidence(run) {
-    const cuts = findPartitions(run)
+    const partitions = findPartitions(run)
     const writes = run.index.operations.filter(({ request }) => request.type === workload.write)
     for (const write of writes) {
       const { node, client, request, invokedAt } = write
-      if (activePartitionAt(cuts, invokedAt) === undefined || isPrompt(write)) continue
+      if (activePartitionAt(partitions, invokedAt) === undefined || hasPromptReply(write)) continue
       const value = request[workload.field] ?? null
-      const cutOff = run.index.serverMessages.filter(
+      const dropped = run.index.serverMessages.filter(
         ({ event, drops }) =>
           event.src === node &&
           event.at >= invokedAt &&
           containsValue(event.body, value as number | string) &&
           drops.some(({ reason }) => reason === 'cut'),
       )
-      if (cutOff.length === 0) continue
-      const answer = findEventualReply(write)
-      if (answer === undefined && !writes.some(isPrompt)) continue
-      const when = answer === undefined ? 'never' : `only at ${formatTime(answer.at)}`
-      const unheard = formatList([...new Set(cutOff.map(({ event }) => event.dest))])
-      return `${client} sent ${node} ${formatValue(value)} at ${formatTime(invokedAt)}; ${node} passed it on to ${unheard}, behind the partition, and answered ${client} ${when}.`
+      if (dropped.length === 0) continue
+      const reply = findEventualReply(write)
+      if (reply === undefined && !writes.some(hasPromptReply)) continue
+      const outcome = reply === undefined ? 'never replied' : `didn't reply until ${formatTime(reply.at)}`
+      const unreachable = formatList([...new Set(dropped.map(({ event }) => event.dest))])
+      return `${client} broadcast ${formatValue(value)} at ${formatTime(invokedAt)}. ${node} forwarded it across the partition to ${unreachable} and ${outcome}.`
     }
     return undefined
   },
 }
 
-/** Slower than any node that answers before it has heard from others, with time to spare for timers of its own. */
-const promptMs = 500
+/** Ample for a node that doesn't wait for its peers, even if it replies from a timer. */
+const promptReplyMs = 500
 
-function isPrompt({ reply, invokedAt }: Operation): boolean {
-  return reply !== undefined && reply.body.type !== 'error' && reply.at - invokedAt <= promptMs
+function hasPromptReply({ reply, invokedAt }: Operation): boolean {
+  return reply !== undefined && reply.body.type !== 'error' && reply.at - invokedAt <= promptReplyMs
 }

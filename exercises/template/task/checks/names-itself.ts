@@ -1,13 +1,15 @@
-import { type Finding, formatTime, formatValue, holds, type Run } from '#checks'
+import { type Finding, fail, formatValue, holds, type Run, step } from '#checks'
 
-/** Whether it answers at all is for another check to say. */
-export function namesItself({ index }: Run): Finding {
-  const wrong = index.operations.find(({ node, reply }) => reply && reply.body.node !== node)
-  if (wrong === undefined) return holds
-  const { client, node, invokedAt, reply } = wrong
-  return {
-    kind: 'fails',
-    at: reply?.at ?? invokedAt,
-    message: `${client} greeted ${node} at ${formatTime(invokedAt)} and was answered by ${formatValue(reply?.body.node)}.`,
-  }
+/** Ignores missing replies, which `repliesCheck` reports. */
+export function checkOwnId({ index }: Run): Finding {
+  const operation = index.operations.find(({ node, reply }) => reply && reply.body.node !== node)
+  if (operation === undefined) return holds
+  const { node, reply } = operation
+  return fail({
+    reason: 'wrong-node-id',
+    message: `${node} should reply with its own ID, but it sent ${formatValue(reply?.body.node)}.`,
+    expected: node,
+    actual: reply?.body.node,
+    steps: [step.requested(operation), step.replied(operation)],
+  })
 }

@@ -2,14 +2,14 @@ import { formatTime, type Mistake } from '#checks'
 
 export const alwaysFirstNode: Mistake = {
   slug: 'always-first-node',
-  title: 'Every node answers as the first one',
+  title: "Every node uses the first node's ID",
   evidence({ trace, index }) {
     const [first] = trace.plan.nodes
-    const found = index.operations.find(({ node, reply }) => node !== first && reply?.body.node === first)
+    const operation = index.operations.find(({ node, reply }) => node !== first && reply?.body.node === first)
     return (
-      found && `At ${formatTime(found.invokedAt)} ${found.node} was greeted, and it answered as ${first}.`
+      operation && `At ${formatTime(operation.invokedAt)}, ${operation.node} identified itself as ${first}.`
     )
   },
-  cause: 'The program takes the first name in node.nodeIds, which lists all nodes and is the same on each.',
-  fix: "Answer with node.id, which is this node's own name.",
+  cause: 'The program uses node.nodeIds[0], which is the same on every node.',
+  fix: "Reply with node.id, which is this node's own ID.",
 }

@@ -31,7 +31,7 @@ export function checkQuiescence({ trace: { end }, index }: Run, quietAfterMs: nu
   })
 }
 
-function describeBusiestLink(messages: SentMessage[]): Step | undefined {
+export function describeBusiestLink(messages: SentMessage[]): Step | undefined {
   const counts = new Map<string, { last: SentMessage; count: number }>()
   // Replies are only a consequence of the requests.
   for (const last of messages.some(isForward) ? messages.filter(isForward) : messages) {

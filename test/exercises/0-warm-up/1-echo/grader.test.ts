@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { getJsonType } from '../../../../exercises/0-warm-up/1-echo/checks/echo-replies.ts'
 import grader from '../../../../exercises/0-warm-up/1-echo/grader.ts'
-import { awkwardValues } from '../../../../exercises/0-warm-up/1-echo/scenarios.ts'
+import { edgeCaseValues } from '../../../../exercises/0-warm-up/1-echo/scenarios.ts'
 import solution from '../../../../solutions/0-warm-up/1-echo/solution.ts'
-import byHand from '../../../../solutions/0-warm-up/1-echo/variants/by-hand.ts'
-import plain from '../../../../solutions/0-warm-up/1-echo/variants/plain.js'
+import manualReplyProgram from '../../../../solutions/0-warm-up/1-echo/variants/by-hand.ts'
+import plainProgram from '../../../../solutions/0-warm-up/1-echo/variants/plain.js'
 import { simulateProgram } from '../../../support/run.ts'
 import {
   buildScenarioPlan,
@@ -15,22 +16,20 @@ import {
 
 testScenarios(grader, {
   'the solution': solution,
-  'an answer sent by hand': byHand,
-  'a body that goes back whole': plain,
+  'a program that replies manually': manualReplyProgram,
+  'a program that copies the request body': plainProgram,
 })
 
-describe('the values', () => {
-  it('are of every kind that JSON knows, and each is sent', () => {
-    const kinds = awkwardValues.map((value) =>
-      Array.isArray(value) ? 'list' : value === null ? 'null' : typeof value,
-    )
-    expect(new Set(kinds)).toEqual(new Set(['string', 'number', 'boolean', 'null', 'list', 'object']))
-    const ran = simulateProgram(solution, buildScenarioPlan(grader, 'one-client'))
-    const sent = ran.index.operations.map(({ request }) => JSON.stringify(request.echo))
-    expect(sent).toEqual(expect.arrayContaining(awkwardValues.map((value) => JSON.stringify(value))))
+describe('the one-client scenario', () => {
+  it('sends values of every JSON type', () => {
+    const types = new Set(edgeCaseValues.map(getJsonType))
+    expect(types).toEqual(new Set(['string', 'number', 'boolean', 'null', 'array', 'object']))
+    const run = simulateProgram(solution, buildScenarioPlan(grader, 'one-client'))
+    const sent = run.index.operations.map(({ request }) => JSON.stringify(request.echo))
+    expect(sent).toEqual(expect.arrayContaining(edgeCaseValues.map((value) => JSON.stringify(value))))
   })
 
-  it('are as many as the text says', () => {
+  it('has the number of requests stated in task.md', () => {
     const text = readFileSync(
       new URL('../../../../exercises/0-warm-up/1-echo/task.md', import.meta.url),
       'utf8',
@@ -40,16 +39,15 @@ describe('the values', () => {
   })
 })
 
-describe('a mistake', async () => {
-  const wrong = await loadBuggyPrograms('0-warm-up/1-echo')
+describe('diagnosis', async () => {
+  const buggyProgram = await loadBuggyPrograms('0-warm-up/1-echo')
+  const scenarios = grader.scenarios.map(({ name }) => name)
 
-  it.each(grader.mistakes.map(({ slug }) => slug))('is named: %s', (slug) => {
-    const scenarios = grader.scenarios.map(({ name }) => name)
-    expect(diagnoseProgram(grader, scenarios, wrong(slug))).toEqual([slug])
+  it.each(grader.mistakes.map(({ slug }) => slug))('detects %s', (slug) => {
+    expect(diagnoseProgram(grader, scenarios, buggyProgram(slug))).toEqual([slug])
   })
 
-  it('is proved by no run of the solution', () => {
-    const scenarios = grader.scenarios.map(({ name }) => name)
+  it('finds no mistakes in the solution', () => {
     expect(diagnoseProgram(grader, scenarios, solution)).toEqual([])
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
-  oncePerTreeEdge,
-  oneTreeForAll,
+  checkSingleTree,
+  checkTreeBudget,
 } from '../../../../exercises/1-naive-broadcast/2-tree-topology/checks/spanning-tree.ts'
 import {
   fullMeshTopology,
@@ -13,70 +13,73 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { PlannedOperation, Topology } from '../../../../lib/simulator/trace/plan.ts'
 import treePerOrigin from '../../../../solutions/1-naive-broadcast/2-tree-topology/mistakes/tree-per-origin.ts'
 import solution from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
-import batching from '../../../../solutions/1-naive-broadcast/2-tree-topology/variants/kruskal-batches.ts'
-import { expectFailure } from '../../../support/finding.ts'
+import batchingProgram from '../../../../solutions/1-naive-broadcast/2-tree-topology/variants/kruskal-batches.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
 
-const one = [broadcast(100, 'n1', 4242)]
-const fromEach = (topology: Topology): PlannedOperation[] =>
+const oneBroadcast = [broadcast(100, 'n1', 4242)]
+const broadcastFromEach = (topology: Topology): PlannedOperation[] =>
   Object.keys(topology).map((node, index) => broadcast(100 + 7 * index, node, 1000 + index, `c${index + 1}`))
 
-const spread = (main: ProgramMain, topology: Topology, operations = fromEach(topology)) =>
+const simulate = (main: ProgramMain, topology: Topology, operations = broadcastFromEach(topology)) =>
   simulateProgram(main, { topology, operations, until: 3000 })
 
 const flood = createForwardingProgram(allNeighbors)
 
 describe.each<[string, Topology, number]>([
-  ['a grid of 5 × 5', gridTopology(5), 24],
-  ['25 nodes that are all neighbours', fullMeshTopology(25), 24],
+  ['a 5 × 5 grid', gridTopology(5), 24],
+  ['a full mesh of 25', fullMeshTopology(25), 24],
   ['a line of 4', lineTopology(4), 3],
-  ['a node alone', lineTopology(1), 0],
+  ['a single node', lineTopology(1), 0],
 ])('on %s', (_, topology, forwards) => {
   const values = Object.keys(topology).length
 
-  it('a right program forwards each value n − 1 times, and over one tree', () => {
-    const ran = spread(solution, topology)
-    expect(ran.index.serverMessages).toHaveLength(forwards * values)
-    expect([oncePerTreeEdge(ran, workload), oneTreeForAll(ran, workload)]).toEqual([
+  it('the solution forwards each value n − 1 times over one tree', () => {
+    const run = simulate(solution, topology)
+    expect(run.index.serverMessages).toHaveLength(forwards * values)
+    expect([checkTreeBudget(run, workload), checkSingleTree(run, workload)]).toEqual([
       { kind: 'holds' },
       { kind: 'holds' },
     ])
   })
 
-  it('so does one that puts several values in a message', () => {
-    const ran = spread(batching, topology)
-    expect([oncePerTreeEdge(ran, workload), oneTreeForAll(ran, workload)]).toEqual([
+  it('a batching program passes both checks', () => {
+    const run = simulate(batchingProgram, topology)
+    expect([checkTreeBudget(run, workload), checkSingleTree(run, workload)]).toEqual([
       { kind: 'holds' },
       { kind: 'holds' },
     ])
   })
 })
 
-describe('more than n − 1 forwards are found', () => {
-  it('where a node is told by two, and the first needless message is named', () => {
-    expect(expectFailure(oncePerTreeEdge(spread(flood, fullMeshTopology(3), one), workload))).toEqual({
-      kind: 'fails',
+describe('checkTreeBudget', () => {
+  it('rejects copies from two senders and points to the second', () => {
+    expect(checkTreeBudget(simulate(flood, fullMeshTopology(3), oneBroadcast), workload)).toMatchObject({
+      reason: 'too-many-forwards',
       at: 110,
-      message:
-        '4242 was forwarded 4 times. Exactly 2 are needed: n − 1 for 3 nodes, one for each edge of a spanning tree.',
-      chain: ['n1 sent 4242 to n3 at 100 ms; n2 sent it there too, at 110 ms.'],
+      value: 4242,
+      expected: 2,
+      actual: 4,
+      steps: [
+        { at: 100, link: { from: 'n1', to: 'n3' } },
+        { at: 110, link: { from: 'n2', to: 'n3' } },
+      ],
     })
   })
 
-  it('where one node tells another twice', () => {
-    const twice = createForwardingProgram(allNeighbors, (node, to, message) => {
+  it('rejects two copies from one sender', () => {
+    const main = createForwardingProgram(allNeighbors, (node, to, message) => {
       for (let copy = 0; copy < 2; copy++) node.send(to, { type: 'broadcast', message })
     })
-    expect(expectFailure(oncePerTreeEdge(spread(twice, lineTopology(2), one), workload))).toMatchObject({
-      message: expect.stringContaining('Exactly 1 is needed'),
-      chain: ['n1 sent 4242 to n2 at 100 ms, and again at 100 ms.'],
+    expect(checkTreeBudget(simulate(main, lineTopology(2), oneBroadcast), workload)).toMatchObject({
+      expected: 1,
+      steps: [{ link: { from: 'n1', to: 'n2' } }, { link: { from: 'n1', to: 'n2' } }],
     })
   })
 
-  it('where receipts are one-way, which are counted apart', () => {
-    const receipts = (node: Node) => {
+  it("counts acks that aren't sent as replies", () => {
+    const main = (node: Node) => {
       solution(node)
       node.on('got', () => {})
       node.filter(({ src, body }) => {
@@ -85,80 +88,77 @@ describe('more than n − 1 forwards are found', () => {
         return true
       })
     }
-    expect(expectFailure(oncePerTreeEdge(spread(receipts, lineTopology(3), one), workload)).chain).toEqual([
-      'They were 2 × "broadcast" and 2 × "got". Every message that is not an answer counts as a forward.',
-      'A client, c1, had broadcast 4242 at n1 at 100 ms; n2 sent it there too, at 110 ms, in a "got".',
-    ])
+    expect(checkTreeBudget(simulate(main, lineTopology(3), oneBroadcast), workload)).toMatchObject({
+      actual: 4,
+      steps: [{ at: 100, node: 'n1' }, { at: 110, link: { from: 'n2', to: 'n1' } }, { kind: 'note' }],
+    })
   })
 
-  it('where a client’s repeated request sends the value round again', () => {
-    const forgetful = (node: Node) => {
+  it('points to a repeated client request that caused a resend', () => {
+    const main = (node: Node) => {
       flood(node)
       node.on('broadcast', ({ message }, { src }) => {
         if (src !== 'n1' && node.id === 'n1') node.send('n2', { type: 'broadcast', message })
         return { type: 'broadcast_ok' }
       })
     }
-    const again = [broadcast(100, 'n1', 4242), broadcast(500, 'n1', 4242, 'c2')]
-    expect(expectFailure(oncePerTreeEdge(spread(forgetful, lineTopology(2), again), workload)).chain).toEqual(
-      [
-        'n1 sent 4242 to n2 at 100 ms, and again at 500 ms.',
-        'c2 had broadcast the same value once more, at n1.',
-      ],
-    )
+    const operations = [broadcast(100, 'n1', 4242), broadcast(500, 'n1', 4242, 'c2')]
+    expect(checkTreeBudget(simulate(main, lineTopology(2), operations), workload)).toMatchObject({
+      steps: [{ at: 100 }, { at: 500, kind: 'deliver' }, { at: 500, link: { from: 'n1', to: 'n2' } }],
+    })
   })
 
-  it('where messages carry no value at all', () => {
-    const greeting = (node: Node) => {
+  it('counts messages that carry no value', () => {
+    const main = (node: Node) => {
       solution(node)
       node.after(10, () => node.send(node.id === 'n1' ? 'n2' : 'n1', { type: 'hello' }))
     }
-    expect(expectFailure(oncePerTreeEdge(spread(greeting, lineTopology(2), one), workload))).toMatchObject({
-      message: '1 value took 3 forwards. Exactly 1 is needed: n − 1 for each value, with 2 nodes.',
-      chain: [
-        '2 forwards carried no value, the first a "hello" from n1 to n2 at 10 ms.',
-        'Every message between nodes that is no answer to a request counts.',
+    expect(checkTreeBudget(simulate(main, lineTopology(2), oneBroadcast), workload)).toMatchObject({
+      reason: 'forwards-without-values',
+      expected: 1,
+      actual: 3,
+      steps: [{ at: 10, link: { from: 'n1', to: 'n2' } }],
+    })
+  })
+
+  it('counts messages with encoded values', () => {
+    const main = (node: Node) => {
+      flood(node)
+      const send = node.send
+      node.send = (to, { message }) => send(to, { type: 'hidden', text: `<${message}>` })
+      node.on('hidden', ({ text }, { src }) => {
+        if (src === 'n1') send(node.id === 'n2' ? 'n3' : 'n2', { type: 'hidden', text })
+      })
+    }
+    const finding = checkTreeBudget(simulate(main, fullMeshTopology(3), oneBroadcast), workload)
+    expect(finding).toMatchObject({ expected: 2, actual: 4 })
+  })
+})
+
+describe('checkSingleTree', () => {
+  it('rejects a cycle formed by different values', () => {
+    const operations = [broadcast(100, 'n1', 1001, 'c1'), broadcast(200, 'n2', 1002, 'c2')]
+    const run = simulate(treePerOrigin, fullMeshTopology(3), operations)
+    expect(checkTreeBudget(run, workload)).toEqual({ kind: 'holds' })
+    expect(checkSingleTree(run, workload)).toMatchObject({
+      reason: 'edges-form-cycle',
+      at: 200,
+      steps: [
+        { value: 1001, link: { from: 'n1', to: 'n2' } },
+        { value: 1001, link: { from: 'n1', to: 'n3' } },
+        { value: 1002, link: { from: 'n2', to: 'n3' }, isCause: true },
       ],
     })
   })
 
-  it('where the value cannot be seen in the messages', () => {
-    const hidden = (node: Node) => {
-      flood(node)
-      const pass = node.send
-      node.send = (to, { message }) => pass(to, { type: 'hidden', text: `<${message}>` })
-      node.on('hidden', ({ text }, { src }) => {
-        if (src === 'n1') pass(node.id === 'n2' ? 'n3' : 'n2', { type: 'hidden', text })
-      })
-    }
-    expect(
-      expectFailure(oncePerTreeEdge(spread(hidden, fullMeshTopology(3), one), workload)).message,
-    ).toContain('1 value took 4 forwards.')
-  })
-})
-
-describe('more than one tree is found', () => {
-  it('where the edges that values cross close a cycle', () => {
-    const operations = [broadcast(100, 'n1', 1001, 'c1'), broadcast(200, 'n2', 1002, 'c2')]
-    const ran = spread(treePerOrigin, fullMeshTopology(3), operations)
-    expect(oncePerTreeEdge(ran, workload)).toEqual({ kind: 'holds' })
-    expect(expectFailure(oneTreeForAll(ran, workload))).toEqual({
-      kind: 'fails',
-      at: 200,
-      message:
-        'All messages between nodes should cross the same 2 edges, those of one spanning tree. At 200 ms n2 sent 1002 to n3, though the edges in use joined the two already, as n2–n1–n3: the edge n2–n3 closes a cycle, and a tree has none.',
-      chain: ['n1 sent 1001 to n2 at 100 ms.', 'n1 sent 1001 to n3 at 100 ms.'],
-    })
-  })
-
-  it('where one value alone goes round', () => {
-    expect(oneTreeForAll(spread(flood, ringTopology(6), one), workload)).toMatchObject({
-      kind: 'fails',
+  it('rejects a cycle formed by one value', () => {
+    expect(checkSingleTree(simulate(flood, ringTopology(6), oneBroadcast), workload)).toMatchObject({
+      reason: 'edges-form-cycle',
       at: 120,
     })
   })
 
-  it('not where the network is a tree as it is', () => {
-    expect(oneTreeForAll(spread(flood, lineTopology(5)), workload)).toEqual({ kind: 'holds' })
+  it('accepts flooding if the topology is already a tree', () => {
+    expect(checkSingleTree(simulate(flood, lineTopology(5)), workload)).toEqual({ kind: 'holds' })
   })
 })

@@ -1,152 +1,163 @@
 import { describe, expect, it } from 'vitest'
-import { withoutReplacement } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/round-peers.ts'
+import { checkDistinctPeers } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/round-peers.ts'
 import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader.ts'
-import { withinMs } from '../../../../exercises/1-naive-broadcast/3-random-gossip/scenarios.ts'
+import { convergenceMs } from '../../../../exercises/1-naive-broadcast/3-random-gossip/scenarios.ts'
 import { checkConvergenceDeadline } from '../../../../lib/grading/checks/values/convergence-deadline.ts'
 import { randInt } from '../../../../lib/grading/scenarios/sampling.ts'
 import { fullMeshTopology, gridTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import type { Topology } from '../../../../lib/simulator/trace/plan.ts'
-import fixedNeighbours from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/fixed-neighbours.ts'
+import fixedNeighbors from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/fixed-neighbours.ts'
 import oneShot from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/one-shot.ts'
 import withReplacement from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/with-replacement.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram, workload } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 
-// The slowest programs that the task allows: rounds every 200 ms, two peers each, and all nodes in step, so that a value
-// makes one hop a round. The first round comes up to 200 ms after the value, the last one that counts leaves early enough
-// for three messages of 20 ms before the five seconds are over: 24 rounds.
+// Models the slowest programs allowed: synchronized rounds every 200 ms with two peers, so a value moves one hop per
+// round. After an initial wait of up to 200 ms and a final exchange of three 20 ms messages, 24 rounds fit in 5 s.
 const rounds = 24
 const loss = 0.2
 
-/** How a value gets over an edge, and with which chance: as it is, by question and answer, or by digest, question, answer. */
-const styles = {
-  push: { asks: false, arrives: 1 - loss },
-  pull: { asks: true, arrives: (1 - loss) ** 2 },
-  digest: { asks: false, arrives: (1 - loss) ** 3 },
+/** A transfer needs one, two or three messages to arrive, depending on the protocol. */
+const protocols = {
+  push: { isPull: false, successRate: 1 - loss },
+  pull: { isPull: true, successRate: (1 - loss) ** 2 },
+  digest: { isPull: false, successRate: (1 - loss) ** 3 },
 }
-type Style = keyof typeof styles
+type Protocol = keyof typeof protocols
 
 /**
- * P(somebody is still without the value) after each number of rounds, by splitting (Kahn and Harris, 1951): of many
- * copies those that are done are dropped and replaced by copies of those that are not, round by round, and the shares
- * left over multiplied. It sees chances far below one over the number of copies, and its mean is exact.
+ * Estimates P(not converged) after each round by multilevel splitting (Kahn and Harris, 1951): converged samples are
+ * replaced with copies of the others, and the surviving fractions are multiplied. The estimate is unbiased and resolves
+ * probabilities far below 1 / samples.
  */
-function missed(topology: Topology, origins: string[], style: Style, most: number, random: Rng): number[] {
+function estimateMissRates(
+  topology: Topology,
+  origins: string[],
+  protocol: Protocol,
+  maxRounds: number,
+  rng: Rng,
+): number[] {
   const nodes = Object.keys(topology)
-  const copies = 600
-  let states = new Array<Set<string>>(copies).fill(new Set(origins))
-  const chances = [1]
-  for (let round = 0; round < most; round++) {
-    const open = states
-      .map((informed) => afterRound(topology, informed, style, random))
+  const samples = 600
+  let states = new Array<Set<string>>(samples).fill(new Set(origins))
+  const probabilities = [1]
+  for (let round = 0; round < maxRounds; round++) {
+    const unconverged = states
+      .map((informed) => simulateRound(topology, informed, protocol, rng))
       .filter(({ size }) => size < nodes.length)
-    chances.push((chances.at(-1) ?? 1) * (open.length / copies))
-    if (open.length === 0) break
-    states = states.map(() => open[Math.floor(random() * open.length)] as Set<string>)
+    probabilities.push((probabilities.at(-1) ?? 1) * (unconverged.length / samples))
+    if (unconverged.length === 0) break
+    states = states.map(() => unconverged[Math.floor(rng() * unconverged.length)] as Set<string>)
   }
-  return Array.from({ length: most + 1 }, (_, round) => chances[round] ?? 0)
+  return Array.from({ length: maxRounds + 1 }, (_, round) => probabilities[round] ?? 0)
 }
 
-/** Everybody who knows tells two, or everybody who does not asks two. */
-function afterRound(topology: Topology, informed: Set<string>, style: Style, random: Rng): Set<string> {
-  const { asks, arrives } = styles[style]
+/** Each informed node pushes to two peers, or each uninformed node pulls from two. */
+function simulateRound(topology: Topology, informed: Set<string>, protocol: Protocol, rng: Rng): Set<string> {
+  const { isPull, successRate } = protocols[protocol]
   const after = new Set(informed)
-  for (const node of asks ? Object.keys(topology) : informed) {
-    if (asks && informed.has(node)) continue
-    for (const peer of two(random, topology[node] ?? [])) {
-      if (asks && !informed.has(peer)) continue
-      if (random() < arrives) after.add(asks ? node : peer)
+  for (const node of isPull ? Object.keys(topology) : informed) {
+    if (isPull && informed.has(node)) continue
+    for (const peer of pickTwo(rng, topology[node] ?? [])) {
+      if (isPull && !informed.has(peer)) continue
+      if (rng() < successRate) after.add(isPull ? node : peer)
     }
   }
   return after
 }
 
-/** As a shuffle would begin, in less time. */
-function two(random: Rng, list: string[]): string[] {
+/** Samples without replacement, faster than a full shuffle. */
+function pickTwo(rng: Rng, list: string[]): string[] {
   if (list.length <= 2) return list
-  const [first, second] = [randInt(random, 0, list.length - 1), randInt(random, 0, list.length - 2)]
+  const [first, second] = [randInt(rng, 0, list.length - 1), randInt(rng, 0, list.length - 2)]
   return [first, second < first ? second : second + 1].map((index) => list[index] as string)
 }
 
 const corners = ['n1', 'n5', 'n21', 'n25']
 
 /**
- * P(a grading refuses a right program of this style for a late value), at most: the sum over all values. The last two of
- * a run travel together; of those before them the next is at least 102 ms older, and each further one 200 ms more.
+ * A union bound, per scenario, on the probability that a correct program misses the deadline. A run's last two values
+ * travel together. The previous one is at least 102 ms older, and each earlier one another 200 ms.
  */
-function refused(style: Style): { [scenario: string]: number } {
-  const curve = (name: string, topology: Topology, origins: string[], most: number) =>
-    missed(topology, origins, style, most, createRng(1, `${name} ${style}`))
-  const inARow = (name: string, topology: Topology, values: number) => {
-    const chances = curve(name, topology, ['n1'], rounds + values)
+function estimateRejectionRates(protocol: Protocol): { [scenario: string]: number } {
+  const estimate = (name: string, topology: Topology, origins: string[], maxRounds: number) =>
+    estimateMissRates(topology, origins, protocol, maxRounds, createRng(1, `${name} ${protocol}`))
+  const sumOverValues = (name: string, topology: Topology, values: number) => {
+    const probabilities = estimate(name, topology, ['n1'], rounds + values)
     const ages = [0, ...Array.from({ length: values - 2 }, (_, index) => index)]
-    return ages.reduce((sum, age) => sum + (chances[rounds + age] ?? 0), 0)
+    return ages.reduce((sum, age) => sum + (probabilities[rounds + age] ?? 0), 0)
   }
-  const lastOfGrid = curve('corners', gridTopology(5), corners, rounds)[rounds] ?? 0
-  const othersOfGrid = 5 * (curve('corner', gridTopology(5), ['n1'], rounds + 14)[rounds + 14] ?? 0)
+  const lastGridValue = estimate('corners', gridTopology(5), corners, rounds)[rounds] ?? 0
+  const earlierGridValues = 5 * (estimate('corner', gridTopology(5), ['n1'], rounds + 14)[rounds + 14] ?? 0)
   return {
-    pair: runsOf('pair') * inARow('pair', fullMeshTopology(2), 12),
-    'complete-5': runsOf('complete-5') * inARow('complete-5', fullMeshTopology(5), 2),
-    'complete-25': runsOf('complete-25') * inARow('complete-25', fullMeshTopology(25), 7),
-    'grid-5x5': runsOf('grid-5x5') * (lastOfGrid + othersOfGrid),
+    pair: countRuns('pair') * sumOverValues('pair', fullMeshTopology(2), 12),
+    'complete-5': countRuns('complete-5') * sumOverValues('complete-5', fullMeshTopology(5), 2),
+    'complete-25': countRuns('complete-25') * sumOverValues('complete-25', fullMeshTopology(25), 7),
+    'grid-5x5': countRuns('grid-5x5') * (lastGridValue + earlierGridValues),
   }
 }
 
-function runsOf(scenario: string): number {
+function countRuns(scenario: string): number {
   return grader.scenarios.find(({ name }) => name === scenario)?.seeds ?? 0
 }
 
-describe('five seconds are enough for the slowest right program', () => {
-  it.each<[Style, number]>([
+describe('the 5 s deadline', () => {
+  it.each<[Protocol, number]>([
     ['push', 1e-9],
     ['pull', 1e-8],
     ['digest', 1e-6],
-  ])('by %s: less than once in %f gradings it is refused', (style, bound) => {
-    const chances = refused(style)
-    expect(Object.values(chances).reduce((sum, chance) => sum + chance)).toBeLessThan(bound)
+  ])('rejects the slowest correct %s program with probability below %f', (protocol, bound) => {
+    const probabilities = estimateRejectionRates(protocol)
+    expect(Object.values(probabilities).reduce((sum, probability) => sum + probability)).toBeLessThan(bound)
   })
 
-  it('would not be on a grid for values from one node: hence the four corners', () => {
-    const chances = missed(gridTopology(5), ['n13'], 'digest', rounds, createRng(1, 'middle'))
-    expect(chances[rounds]).toBeGreaterThan(1e-6)
+  it('would be too tight on the grid with a single origin', () => {
+    const probabilities = estimateMissRates(
+      gridTopology(5),
+      ['n13'],
+      'digest',
+      rounds,
+      createRng(1, 'middle'),
+    )
+    expect(probabilities[rounds]).toBeGreaterThan(1e-6)
   })
 })
 
-describe('the power, over seeds that are not graded', () => {
+describe("detection rates on seeds that grading doesn't use", () => {
   const seeds = Array.from({ length: 20 }, (_, index) => 7001 + index)
-  const few = seeds.slice(0, 4)
-  const late = (main: ProgramMain, name: string, from: number[]) =>
-    from.filter(
+  const fewSeeds = seeds.slice(0, 4)
+  const findFailingSeeds = (main: ProgramMain, name: string, candidates: number[]) =>
+    candidates.filter(
       (seed) =>
         checkConvergenceDeadline(
           simulateProgram(main, buildScenarioPlan(grader, name, seed)),
           workload,
-          withinMs,
+          convergenceMs,
         ).kind === 'fails',
     )
 
-  // In a round of three among four neighbours all differ with chance ⁴⁄₄ · ³⁄₄ · ²⁄₄, and there are over a hundred.
-  it('finds a draw with replacement in every single run of five nodes', () => {
-    const found = few.filter(
+  // Three samples from four neighbors are distinct with probability 3/8, and a run has over 100 rounds.
+  it('catches with-replacement in every 5-node run', () => {
+    const failingSeeds = fewSeeds.filter(
       (seed) =>
-        withoutReplacement(simulateProgram(withReplacement, buildScenarioPlan(grader, 'complete-5', seed)))
+        checkDistinctPeers(simulateProgram(withReplacement, buildScenarioPlan(grader, 'complete-5', seed)))
           .kind === 'fails',
     )
-    expect(found).toEqual(few)
+    expect(failingSeeds).toEqual(fewSeeds)
   })
 
-  it('finds fixed neighbours in every single run among 25', () => {
-    expect(late(fixedNeighbours, 'complete-25', few)).toEqual(few)
+  it('catches fixed-neighbours in every 25-node run', () => {
+    expect(findFailingSeeds(fixedNeighbors, 'complete-25', fewSeeds)).toEqual(fewSeeds)
   })
 
-  // A grading has two such runs, three on the grid, and two among 25, of which each lets it through less often.
-  it('finds what is told only once in most runs of two nodes', () => {
-    expect(late(oneShot, 'pair', seeds).length).toBeGreaterThan(seeds.length * 0.8)
+  // Grading uses two of these runs, plus five larger ones with higher detection rates.
+  it('catches one-shot in most 2-node runs', () => {
+    expect(findFailingSeeds(oneShot, 'pair', seeds).length).toBeGreaterThan(seeds.length * 0.8)
   })
 
-  it('finds what is told only once in every single run among 25', () => {
-    expect(late(oneShot, 'complete-25', few)).toEqual(few)
+  it('catches one-shot in every 25-node run', () => {
+    expect(findFailingSeeds(oneShot, 'complete-25', fewSeeds)).toEqual(fewSeeds)
   })
 })

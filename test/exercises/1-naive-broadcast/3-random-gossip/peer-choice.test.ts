@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import {
-  choicesByRound,
-  choicesBySender,
-  drawsEvenly,
-  drawsIndependently,
-  drawsPlacesEvenly,
-  evennessOf,
-  type Row,
+  checkIndependentPeers,
+  checkUniformPeers,
+  checkUniformPositions,
+  countByRound,
+  countBySender,
+  type Histogram,
+  testUniformity,
 } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/peer-choice.ts'
 import { biasedShuffle } from '../../../../exercises/1-naive-broadcast/3-random-gossip/mistakes/biased-shuffle.ts'
 import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
@@ -14,34 +14,33 @@ import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
 import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
-import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
 
-const falseAlarm = 1e-7
+const alpha = 1e-7
 const window = { from: 0, to: 10_000 }
 const plan = { topology: fullMeshTopology(25), until: 10_001 }
 
-/** Gossips every 200 ms to the three that `draw` chooses. */
-const gossiping = (draw: (node: Node, neighbours: string[], round: number) => string[]) => (node: Node) => {
+/** Gossips every 200 ms to the peers that `select` returns. */
+const gossipWith = (select: (node: Node, neighbors: string[], round: number) => string[]) => (node: Node) => {
   let round = 0
-  let neighbours: string[] = []
+  let neighbors: string[] = []
   installBroadcastHandlers(node)
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id]
+    neighbors = topology[node.id]
     return { type: 'topology_ok' }
   })
   node.on('gossip', () => {})
   node.every(200, () => {
-    for (const peer of draw(node, neighbours, round++)) node.send(peer, { type: 'gossip' })
+    for (const peer of select(node, neighbors, round++)) node.send(peer, { type: 'gossip' })
   })
 }
 
-const byShuffle = gossiping((node, neighbours) => toShuffled(() => node.random(), neighbours).slice(0, 3))
-const firstThree = gossiping((_node, neighbours) => neighbours.slice(0, 3))
-const bySorting = gossiping((node, list) => [...list].sort(() => node.random() - 0.5).slice(0, 3))
-const byNaiveSwaps = gossiping((node, list) => {
+const byShuffle = gossipWith((node, neighbors) => toShuffled(() => node.random(), neighbors).slice(0, 3))
+const firstThree = gossipWith((_node, neighbors) => neighbors.slice(0, 3))
+const bySorting = gossipWith((node, list) => [...list].sort(() => node.random() - 0.5).slice(0, 3))
+const byNaiveSwaps = gossipWith((node, list) => {
   const copy = [...list]
   for (let i = 0; i < copy.length; i++) {
     const j = Math.floor(node.random() * copy.length)
@@ -49,212 +48,198 @@ const byNaiveSwaps = gossiping((node, list) => {
   }
   return copy.slice(0, 3)
 })
-const inTurn = gossiping((_node, list, round) =>
+const roundRobin = gossipWith((_node, list, round) =>
   [0, 1, 2].map((i) => list[(3 * round + i) % list.length] as string),
 )
-const sameDice = gossiping((_node, list, round) => toShuffled(createRng(round, 'same'), list).slice(0, 3))
+const sharedSeed = gossipWith((_node, list, round) => toShuffled(createRng(round, 'same'), list).slice(0, 3))
 
-describe('peers drawn at random', () => {
-  const ran = simulateProgram(byShuffle, plan)
+describe('uniform peer selection', () => {
+  const run = simulateProgram(byShuffle, plan)
 
-  it('are even by sender, by place and by round', () => {
-    expect(drawsEvenly(ran, window, falseAlarm)).toEqual({ kind: 'holds' })
-    expect(drawsPlacesEvenly(ran, window, falseAlarm)).toEqual({ kind: 'holds' })
-    expect(drawsIndependently(ran, window, falseAlarm)).toEqual({ kind: 'holds' })
+  it('passes all three checks', () => {
+    expect(checkUniformPeers(run, window, alpha)).toEqual({ kind: 'holds' })
+    expect(checkUniformPositions(run, window, alpha)).toEqual({ kind: 'holds' })
+    expect(checkIndependentPeers(run, window, alpha)).toEqual({ kind: 'holds' })
   })
 
-  it('are all counted, both ways', () => {
-    const total = (rows: Row[]) => rows.reduce((sum, { total }) => sum + total, 0)
-    expect(total(choicesBySender(ran, window))).toBe(
-      ran.index.serverMessages.filter(({ event }) => event.at < 10_000).length,
+  it('has the same total by sender and by round', () => {
+    const total = (rows: Histogram[]) => rows.reduce((sum, { total }) => sum + total, 0)
+    expect(total(countBySender(run, window))).toBe(
+      run.index.serverMessages.filter(({ event }) => event.at < 10_000).length,
     )
-    expect(total(choicesByRound(ran, window))).toBe(total(choicesBySender(ran, window)))
+    expect(total(countByRound(run, window))).toBe(total(countBySender(run, window)))
   })
 
-  it('are counted within the window only', () => {
-    const early = choicesBySender(ran, { from: 400, to: 600 })
+  it('is counted only within the window', () => {
+    const early = countBySender(run, { from: 400, to: 600 })
     expect(early.map(({ total }) => total)).toEqual(new Array(25).fill(3))
-    expect(choicesByRound(ran, { from: 400, to: 600 })).toMatchObject([
-      { who: "each node's round 2, at about 400 ms", total: 75 },
-    ])
+    const byRound = countByRound(run, { from: 400, to: 600 })
+    expect(byRound.map(({ rounds, total }) => [rounds[0]?.at, total])).toEqual([[400, 75]])
   })
 
-  it('say nothing where there are too few', () => {
-    expect(evennessOf(choicesBySender(ran, { from: 0, to: 1000 }))).toMatchObject({ p: 1, rows: [] })
+  it('is not tested if the sample is too small', () => {
+    expect(testUniformity(countBySender(run, { from: 0, to: 1000 }))).toMatchObject({ p: 1, tested: [] })
   })
 })
 
-describe('peers that are not', () => {
-  it('are found out where they are always the first three', () => {
-    const { message, chain } = expectFailure(
-      drawsEvenly(simulateProgram(firstThree, plan), window, falseAlarm),
-    )
-    expect(message).toMatch(
-      /^The peers are not drawn evenly\. Over 3,6\d\d forwards χ² is 25,\d\d\d; where all neighbours are equally likely, it exceeds 769 less than once in 10,000,000 times\.$/,
-    )
-    expect(chain).toEqual([
-      expect.stringMatching(
-        /^n1 sent 1\d\d forwards, about 6\.\d+ for each neighbour if it drew evenly\. It sent \d\d to n2, n3 and n4 and none to n5, n6, n7 and 18 others\.$/,
-      ),
-    ])
+describe('biased peer selection', () => {
+  it('fails if nodes always pick the first three neighbors', () => {
+    expect(checkUniformPeers(simulateProgram(firstThree, plan), window, alpha)).toMatchObject({
+      reason: 'biased-peers',
+      expected: { criticalValue: 769 },
+      actual: { statistic: expect.closeTo(25_725), counts: [49, 49, 49, ...new Array(21).fill(0)] },
+      steps: [{ node: 'n1' }],
+    })
   })
 
-  it('are found out where a list is sorted by dice', () => {
-    // Ten seconds are enough with three peers a round; the sort prefers some places more than twice.
-    expect(drawsEvenly(simulateProgram(bySorting, plan), window, falseAlarm).kind).toBe('fails')
+  it('fails if nodes shuffle with a random comparator', () => {
+    // The sort more than doubles the probability of some positions, so 10 s of rounds is enough.
+    expect(checkUniformPeers(simulateProgram(bySorting, plan), window, alpha).kind).toBe('fails')
   })
 
-  it('are found out by place where each node leans only a little, but all the same way', () => {
-    const ran = simulateProgram(byNaiveSwaps, plan)
-    expect(evennessOf(choicesBySender(ran, window)).p).toBeGreaterThan(falseAlarm)
-    const { message, chain } = expectFailure(drawsPlacesEvenly(ran, window, falseAlarm))
-    expect(message).toMatch(
-      /^The places of the list of neighbours are not drawn evenly\. Over 3,6\d\d forwards χ² is/,
-    )
-    expect(chain).toEqual([
-      expect.stringMatching(
-        /^Drawing evenly, all nodes together would draw each place about 15\d times\. For place \d+ it was \d+ times, for place \d+ only \d+ times\.$/,
-      ),
-    ])
+  it('fails the pooled test if all nodes share a small bias', () => {
+    const run = simulateProgram(byNaiveSwaps, plan)
+    expect(testUniformity(countBySender(run, window)).p).toBeGreaterThan(alpha)
+    expect(checkUniformPositions(run, window, alpha)).toMatchObject({ reason: 'biased-positions' })
   })
 
-  it('have favoured places where dice are loaded, not where they are even, shared, or thrown for three places only', () => {
+  it('is diagnosed as biased-shuffle only if the shuffle is the cause', () => {
     const operations = [broadcast(window.from, 'n1', 1), broadcast(window.to, 'n1', 2)]
-    const told = (main: ProgramMain) => biasedShuffle.evidence(simulateProgram(main, { ...plan, operations }))
-    const seen =
-      /^Of 3,\d\d\d forwards each of the 24 places of the list would have about 15\d\. All nodes together drew place \d+ for \d+ of them, and place \d+ for \d+\.$/
-    expect(told(bySorting)).toMatch(seen)
-    expect(told(byNaiveSwaps)).toMatch(seen)
-    for (const main of [byShuffle, firstThree, inTurn, sameDice]) expect(told(main)).toBeUndefined()
+    const detect = (main: ProgramMain) =>
+      biasedShuffle.evidence(simulateProgram(main, { ...plan, operations }))
+    for (const main of [bySorting, byNaiveSwaps]) expect(detect(main)).toBeDefined()
+    for (const main of [byShuffle, firstThree, roundRobin, sharedSeed]) expect(detect(main)).toBeUndefined()
   })
 
   it.each([
-    ['go through the list in turn', inTurn],
-    ['come from dice that are the same on every node', sameDice],
-  ])('are found out where they %s', (_, main) => {
-    const ran = simulateProgram(main, plan)
-    expect(expectFailure(drawsIndependently(ran, window, falseAlarm)).chain?.[0]).toMatch(
-      /^In each node's round \d+, at about [\d.]+ m?s, the nodes sent 75 forwards: 25 each to place \d+, place \d+ and place \d+ of their lists\.$/,
-    )
+    ['round-robin selection', roundRobin],
+    ['a shared RNG seed', sharedSeed],
+  ])('fails the independence test for %s', (_, main) => {
+    const run = simulateProgram(main, plan)
+    expect(checkIndependentPeers(run, window, alpha)).toMatchObject({
+      reason: 'correlated-peers',
+      actual: { counts: expect.arrayContaining([25, 0]) },
+    })
   })
 })
 
-// What the bounds promise, measured without the simulator: the choices of 50 nodes that each make `rounds` rounds to
-// k of 49 neighbours. The least that a right program may do under the load is 59 rounds of two.
-const least = { nodes: 50, neighbours: 49, rounds: 59, k: 2 }
+// The remaining tests measure error rates without the simulator. This is the smallest sample that a correct program
+// can produce in the steady-load scenario, with k peers per round.
+const minSample = { nodes: 50, neighbors: 49, rounds: 59, k: 2 }
 
-function statistics(random: Rng, { nodes, neighbours, rounds, k }: typeof least) {
-  const bySender = Array.from({ length: nodes }, () => new Array<number>(neighbours).fill(0))
-  const byRound = Array.from({ length: rounds }, () => new Array<number>(neighbours).fill(0))
-  const urn = Array.from({ length: neighbours }, (_, index) => index)
+function sampleStatistics(rng: Rng, { nodes, neighbors, rounds, k }: typeof minSample) {
+  const bySender = Array.from({ length: nodes }, () => new Array<number>(neighbors).fill(0))
+  const byRound = Array.from({ length: rounds }, () => new Array<number>(neighbors).fill(0))
+  const pool = Array.from({ length: neighbors }, (_, index) => index)
   for (let node = 0; node < nodes; node++) {
     for (let round = 0; round < rounds; round++) {
       for (let draw = 0; draw < k; draw++) {
-        const other = draw + Math.floor(random() * (neighbours - draw))
-        ;[urn[draw], urn[other]] = [urn[other] as number, urn[draw] as number]
-        const peer = urn[draw] as number
+        const other = draw + Math.floor(rng() * (neighbors - draw))
+        ;[pool[draw], pool[other]] = [pool[other] as number, pool[draw] as number]
+        const peer = pool[draw] as number
         for (const row of [bySender[node], byRound[round]])
           if (row !== undefined) row[peer] = (row[peer] ?? 0) + 1
       }
     }
   }
-  return [bySender, byRound].map((table) => evennessOf(table.map(asRow)))
+  return [bySender, byRound].map((table) => testUniformity(table.map(toHistogram)))
 }
 
-function asRow(times: number[]): Row {
-  return { who: '', cells: times.map(String), times, total: times.reduce((sum, amount) => sum + amount, 0) }
+function toHistogram(counts: number[]): Histogram {
+  return { counts, total: counts.reduce((sum, count) => sum + count, 0), rounds: [] }
 }
 
-describe.each([2, 3])('the chance to refuse a program that draws %i at random', (k) => {
-  const random = createRng(1, `even choice of ${k}`)
-  const loads = Array.from({ length: 1500 }, () => statistics(random, { ...least, k }))
+describe.each([2, 3])('the false positive rate with %i random peers', (k) => {
+  const rng = createRng(1, `even choice of ${k}`)
+  const trials = Array.from({ length: 1500 }, () => sampleStatistics(rng, { ...minSample, k }))
 
   it.each([
     ['by sender', 0],
     ['by round', 1],
   ] as const)('is far below 10⁻⁶, %s', (_, table) => {
-    const values = loads.map((both) => both[table]?.statistic ?? 0)
-    const freedom = loads[0]?.[table]?.freedom ?? 0
-    expect(freedom).toBeGreaterThan(0)
+    const values = trials.map((trial) => trial[table]?.statistic ?? 0)
+    const degreesOfFreedom = trials[0]?.[table]?.degreesOfFreedom ?? 0
+    expect(degreesOfFreedom).toBeGreaterThan(0)
     const mean = values.reduce((sum, value) => sum + value, 0) / values.length
-    const spread = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length)
-    // The factor that drawing without replacement takes off the mean.
-    expect(mean / freedom).toBeCloseTo((least.neighbours - k) / (least.neighbours - 1), 2)
-    // A normal variable is more than 5.4 spreads above its mean once in 30 million times. The statistic's tail is
-    // fatter, by a factor of about five so far out.
-    expect((chiSquareCriticalValue(freedom, falseAlarm) - mean) / spread).toBeGreaterThan(5.4)
-    expect(Math.max(...values)).toBeLessThan(chiSquareCriticalValue(freedom, 1e-3))
+    const standardDeviation = Math.sqrt(
+      values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length,
+    )
+    // Sampling without replacement lowers the mean by this factor.
+    expect(mean / degreesOfFreedom).toBeCloseTo((minSample.neighbors - k) / (minSample.neighbors - 1), 2)
+    // A normal variable exceeds 5.4 standard deviations once in 30 million. This tail is about five times heavier.
+    expect((chiSquareCriticalValue(degreesOfFreedom, alpha) - mean) / standardDeviation).toBeGreaterThan(5.4)
+    expect(Math.max(...values)).toBeLessThan(chiSquareCriticalValue(degreesOfFreedom, 1e-3))
   })
 })
 
-/** χ² of one row: `draws` rounds of `k` of the neighbours, against an even spread. */
-function rowStatistic(random: Rng, draws: number, k: number): number {
-  const { neighbours } = least
-  const times = new Array<number>(neighbours).fill(0)
-  const urn = times.map((_, index) => index)
+/** χ² for one histogram of `draws` rounds with `k` peers each. */
+function sampleChiSquare(rng: Rng, draws: number, k: number): number {
+  const { neighbors } = minSample
+  const counts = new Array<number>(neighbors).fill(0)
+  const pool = counts.map((_, index) => index)
   for (let round = 0; round < draws; round++) {
     for (let draw = 0; draw < k; draw++) {
-      const other = draw + Math.floor(random() * (neighbours - draw))
-      ;[urn[draw], urn[other]] = [urn[other] as number, urn[draw] as number]
-      const peer = urn[draw] as number
-      times[peer] = (times[peer] ?? 0) + 1
+      const other = draw + Math.floor(rng() * (neighbors - draw))
+      ;[pool[draw], pool[other]] = [pool[other] as number, pool[draw] as number]
+      const peer = pool[draw] as number
+      counts[peer] = (counts[peer] ?? 0) + 1
     }
   }
-  return evennessOf([asRow(times)]).statistic
+  return testUniformity([toHistogram(counts)]).statistic
 }
 
-/** E e^(t s) over these values of s, and their mean when each weighs e^(t s). */
-function tilted(values: number[], t: number): { moment: number; mean: number } {
+/** Exponential tilting: returns E[e^(t·s)] over the samples s, and their mean weighted by e^(t·s). */
+function tilt(values: number[], t: number): { moment: number; mean: number } {
   const weights = values.map((value) => Math.exp(t * value))
   const total = weights.reduce((sum, weight) => sum + weight)
   const mean = values.reduce((sum, value, index) => sum + value * (weights[index] ?? 0), 0) / total
   return { moment: total / values.length, mean }
 }
 
-// Rows are independent, so that P(Σ > b) ≤ e^(−t b) · E[e^(t s)]^rows for every t > 0 (Chernoff); the best t makes the
-// weighted mean of the sum the bound itself. With what the rows really are, not what χ² says they are.
+// The rows are independent, so Chernoff's bound gives P(Σ > b) ≤ e^(−t·b) · E[e^(t·s)]^rows for all t > 0. It's tightest
+// when the tilted mean of the sum equals b. This uses the sampled distribution instead of the χ² approximation.
 it.each([
-  ['by sender', 2, least.nodes, least.rounds],
-  ['by sender', 3, least.nodes, least.rounds],
-  ['by round', 2, least.rounds, least.nodes],
-  ['by round', 3, least.rounds, least.nodes],
+  ['by sender', 2, minSample.nodes, minSample.rounds],
+  ['by sender', 3, minSample.nodes, minSample.rounds],
+  ['by round', 2, minSample.rounds, minSample.nodes],
+  ['by round', 3, minSample.rounds, minSample.nodes],
 ] as const)(
-  '%s, fair draws of %i pass the bound so seldom that six weighings refuse one in 10⁶',
+  '%s with %i peers, six tests have a combined false positive rate below 10⁻⁶',
   (name, k, rows, draws) => {
-    const random = createRng(1, `tail ${name} ${k}`)
-    const values = Array.from({ length: 12_000 }, () => rowStatistic(random, draws, k))
-    const bound = chiSquareCriticalValue(rows * (least.neighbours - 1), falseAlarm)
-    let [t, above] = [0, 0.5]
-    for (let halving = 0; halving < 20; halving++) {
-      const middle = (t + above) / 2
-      if (rows * tilted(values, middle).mean < bound) t = middle
-      else above = middle
+    const rng = createRng(1, `tail ${name} ${k}`)
+    const values = Array.from({ length: 12_000 }, () => sampleChiSquare(rng, draws, k))
+    const bound = chiSquareCriticalValue(rows * (minSample.neighbors - 1), alpha)
+    let [t, upper] = [0, 0.5]
+    for (let iteration = 0; iteration < 20; iteration++) {
+      const middle = (t + upper) / 2
+      if (rows * tilt(values, middle).mean < bound) t = middle
+      else upper = middle
     }
-    expect(tilted(values, t).moment ** rows * Math.exp(-t * bound)).toBeLessThan(1e-6 / 6)
+    expect(tilt(values, t).moment ** rows * Math.exp(-t * bound)).toBeLessThan(1e-6 / 6)
   },
 )
 
-describe('the power', () => {
-  it('against neighbours that are fixed leaves no doubt: χ² is tens of thousands', () => {
-    const { nodes, neighbours, rounds, k } = least
-    const fixed = asRow(Array.from({ length: neighbours }, (_, peer) => (peer < k ? rounds : 0)))
-    const { statistic, freedom } = evennessOf(new Array<Row>(nodes).fill(fixed))
-    expect(statistic).toBeGreaterThan(30 * chiSquareCriticalValue(freedom, falseAlarm))
+describe('statistical power', () => {
+  it('puts χ² far above the critical value for fixed peers', () => {
+    const { nodes, neighbors, rounds, k } = minSample
+    const fixed = toHistogram(Array.from({ length: neighbors }, (_, peer) => (peer < k ? rounds : 0)))
+    const { statistic, degreesOfFreedom } = testUniformity(new Array<Histogram>(nodes).fill(fixed))
+    expect(statistic).toBeGreaterThan(30 * chiSquareCriticalValue(degreesOfFreedom, alpha))
   })
 
-  it('against peers drawn once at random is the same', () => {
-    const random = createRng(1, 'drawn once')
-    const rows = Array.from({ length: least.nodes }, () => {
-      const drawn = new Set(
+  it('gives p = 0 for peers that are sampled only once', () => {
+    const rng = createRng(1, 'drawn once')
+    const rows = Array.from({ length: minSample.nodes }, () => {
+      const selected = new Set(
         toShuffled(
-          random,
-          Array.from({ length: least.neighbours }, (_, i) => i),
-        ).slice(0, least.k),
+          rng,
+          Array.from({ length: minSample.neighbors }, (_, i) => i),
+        ).slice(0, minSample.k),
       )
-      return asRow(
-        Array.from({ length: least.neighbours }, (_, peer) => (drawn.has(peer) ? least.rounds : 0)),
+      return toHistogram(
+        Array.from({ length: minSample.neighbors }, (_, peer) => (selected.has(peer) ? minSample.rounds : 0)),
       )
     })
-    expect(evennessOf(rows).p).toBe(0)
+    expect(testUniformity(rows).p).toBe(0)
   })
 })

@@ -8,15 +8,12 @@ import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 
-/**
- * The slowest right program that the derivation beside the loss speaks of: nothing is passed on at once; once a second
- * each node sends each neighbour all it knows. Without loss a value takes up to 1.01 s for a hop.
- */
-const slowest: ProgramMain = (node: Node) => {
-  let neighbours: string[] = []
+/** The slowest correct program (see `messageLossUntil` in scenarios.ts): it sends its state only once a second. */
+const slowestProgram: ProgramMain = (node: Node) => {
+  let neighbors: string[] = []
   const seen = installBroadcastHandlers(node)
   node.on('topology', ({ topology }) => {
-    neighbours = topology[node.id]
+    neighbors = topology[node.id]
     return { type: 'topology_ok' }
   })
   node.on('all', ({ messages }: { messages: Value[] }) => {
@@ -24,30 +21,30 @@ const slowest: ProgramMain = (node: Node) => {
   })
   node.after(1000 * node.random(), () => {
     node.every(1000, () => {
-      for (const neighbour of neighbours) node.send(neighbour, { type: 'all', messages: [...seen] })
+      for (const neighbor of neighbors) node.send(neighbor, { type: 'all', messages: [...seen] })
     })
   })
 }
 
 const seeds = [1, 2]
-const clusters = grader.scenarios.filter(({ name, seeds }) => name !== 'one-node' && seeds > 0)
+const clusterScenarios = grader.scenarios.filter(({ name, seeds }) => name !== 'one-node' && seeds > 0)
 
 testScenarios(
   grader,
-  { 'a program that needs a second for every hop': slowest },
-  { scenarios: clusters, seeds },
+  { 'a program that takes one second per hop': slowestProgram },
+  { scenarios: clusterScenarios, seeds },
 )
 
-it.each(clusters)('$name is the same plan for the same seed, and another for another', ({ name }) => {
-  const draft = (seed: number) => ({ ...buildScenarioPlan(grader, name, seed), seed: 0 })
-  expect(draft(7)).toEqual(draft(7))
-  expect(draft(7)).not.toEqual(draft(8))
+it.each(clusterScenarios)('$name derives its plan from the seed', ({ name }) => {
+  const buildPlan = (seed: number) => ({ ...buildScenarioPlan(grader, name, seed), seed: 0 })
+  expect(buildPlan(7)).toEqual(buildPlan(7))
+  expect(buildPlan(7)).not.toEqual(buildPlan(8))
 })
 
-// In the majorities ring a flood finds its way round every cut.
-const splitting = clusters.filter(({ name }) => name !== 'majorities-ring')
+// The majorities ring stays connected, so flooding succeeds without retries.
+const disconnectedScenarios = clusterScenarios.filter(({ name }) => name !== 'majorities-ring')
 
-it.each(splitting)('$name never lets a program pass that sends everything once', ({ name }) => {
+it.each(disconnectedScenarios)('$name fails a program that never retries', ({ name }) => {
   for (const seed of seeds)
     expect(
       findFailedChecks(grader, simulateProgram(fireAndForget, buildScenarioPlan(grader, name, seed))),

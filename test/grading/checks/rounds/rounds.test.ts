@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
-  roundsOfSize,
-  withoutReplacement,
+  checkDistinctPeers,
+  checkFanout,
 } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/round-peers.ts'
 import { findGossipRounds } from '../../../../lib/grading/checks/rounds/rounds.ts'
 import { fullMeshTopology, lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
@@ -30,7 +30,7 @@ const basePlan = { topology: fullMeshTopology(5), operations: [broadcast(100, 'n
 const getRoundPeers = (main: (node: Node) => void, plan = basePlan) =>
   findGossipRounds(simulateProgram(main, plan)).map(({ peers }) => peers)
 const checkFanoutOf = (main: (node: Node) => void, plan = basePlan) =>
-  roundsOfSize(simulateProgram(main, plan), 2, 3)
+  checkFanout(simulateProgram(main, plan), 2, 3)
 
 describe('findGossipRounds', () => {
   it('groups the messages sent by one handler', () => {
@@ -67,19 +67,19 @@ describe('findGossipRounds', () => {
 
 describe('the check for sampling without replacement', () => {
   it('accepts one message per peer', () => {
-    expect(withoutReplacement(simulateProgram(gossipTo(['n2', 'n3', 'n4']), basePlan))).toEqual({
+    expect(checkDistinctPeers(simulateProgram(gossipTo(['n2', 'n3', 'n4']), basePlan))).toEqual({
       kind: 'holds',
     })
   })
 
   it('rejects the same message sent to a peer twice', () => {
-    const finding = withoutReplacement(simulateProgram(gossipTo(['n2', 'n3', 'n2']), basePlan))
+    const finding = checkDistinctPeers(simulateProgram(gossipTo(['n2', 'n3', 'n2']), basePlan))
     expect(finding).toMatchObject({ kind: 'fails', at: 500 })
   })
 
   it('accepts two different messages to one peer', () => {
     const main = gossipTo(['n2', 'n3', 'n2'], (index) => ({ index }))
-    expect(withoutReplacement(simulateProgram(main, basePlan))).toEqual({ kind: 'holds' })
+    expect(checkDistinctPeers(simulateProgram(main, basePlan))).toEqual({ kind: 'holds' })
   })
 })
 

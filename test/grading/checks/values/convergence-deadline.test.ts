@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { onlyToNeighbours } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/only-to-neighbours.ts'
+import { checkRecipients } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/recipients.ts'
 import { checkConvergenceDeadline } from '../../../../lib/grading/checks/values/convergence-deadline.ts'
 import { lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
@@ -102,7 +102,7 @@ describe('the neighbors-only check of task 1.3', () => {
     if (node.id === 'n1') node.send(dest, { type: 'gossip' })
   }
   const checkSendTo = (dest: string) =>
-    onlyToNeighbours(simulateProgram(sendTo(dest), { topology: lineTopology(3) }))
+    checkRecipients(simulateProgram(sendTo(dest), { topology: lineTopology(3) }))
 
   it('accepts a message to a neighbor', () => {
     expect(checkSendTo('n2')).toEqual({ kind: 'holds' })

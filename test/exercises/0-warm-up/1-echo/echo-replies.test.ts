@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest'
+import {
+  checkEchoedValues,
+  checkOnlyReplies,
+  isJsonEqual,
+} from '../../../../exercises/0-warm-up/1-echo/checks/echo-replies.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Json } from '../../../../lib/simulator/protocol/message.ts'
+import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
+
+const echoRequest = (echo: Json, client = 'c1', at = 100): PlannedOperation => ({
+  at,
+  client,
+  node: 'n1',
+  body: { type: 'echo', echo },
+})
+
+function simulate(main: ProgramMain, ...operations: PlannedOperation[]): Run {
+  return simulateProgram(main, { operations, contract: { echo: { echo: 'any' } } })
+}
+
+const replyWith =
+  (transform: (echo: Json) => unknown): ProgramMain =>
+  (node) => {
+    node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo: transform(echo) }))
+  }
+
+describe('checkEchoedValues', () => {
+  it('ignores the order of object keys', () => {
+    const reversesKeys = replyWith((echo) =>
+      Object.fromEntries(Object.entries(echo as { [name: string]: Json }).reverse()),
+    )
+    expect(checkEchoedValues(simulate(reversesKeys, echoRequest({ a: 1, b: [{ c: null }] })))).toEqual({
+      kind: 'holds',
+    })
+  })
+
+  it('is idle if no value is returned', () => {
+    expect(checkEchoedValues(simulate(() => {}, echoRequest(1))).kind).toBe('idle')
+  })
+
+  it.each<[string, (echo: Json) => unknown, Json, string]>([
+    ['a stringified number', String, 1, 'type-changed'],
+    ['null instead of false', () => null, false, 'type-changed'],
+    ['a reordered array', (echo) => (echo as Json[]).toReversed(), [1, 2], 'value-changed'],
+    ['a truncated string', (echo) => String(echo).slice(0, 2), 'abc', 'value-changed'],
+  ])('rejects %s', (_, transform, value, reason) => {
+    const finding = checkEchoedValues(simulate(replyWith(transform), echoRequest(value)))
+    expect(finding).toMatchObject({ reason, at: 100, expected: value, actual: transform(value) })
+  })
+
+  it("rejects another client's value and points to its request", () => {
+    let last: Json
+    const main: ProgramMain = (node) => {
+      node.on('echo', ({ echo }, message) => {
+        last = echo
+        node.after(5, () => node.reply(message, { type: 'echo_ok', echo: last }))
+      })
+    }
+    expect(checkEchoedValues(simulate(main, echoRequest('a'), echoRequest('b', 'c2', 101)))).toMatchObject({
+      reason: 'value-from-other-request',
+      expected: 'a',
+      actual: 'b',
+      steps: [{ at: 100 }, { at: 101 }, { at: 105, isCause: true }],
+    })
+  })
+
+  it('recognizes a value from an earlier request with the same msg_id', () => {
+    const cache = new Map<number, Json>()
+    const cachesByMsgId: ProgramMain = (node) => {
+      node.on('echo', ({ echo, msg_id }) => {
+        if (!cache.has(msg_id)) cache.set(msg_id, echo)
+        return { type: 'echo_ok', echo: cache.get(msg_id) }
+      })
+    }
+    const finding = checkEchoedValues(simulate(cachesByMsgId, echoRequest('a'), echoRequest('b', 'c2', 101)))
+    expect(finding).toMatchObject({ reason: 'msg-id-collision', expected: 'b', actual: 'a' })
+  })
+})
+
+describe('checkOnlyReplies', () => {
+  it('accepts one reply per request', () => {
+    const main = replyWith((echo) => echo)
+    expect(checkOnlyReplies(simulate(main, echoRequest(1), echoRequest(1)))).toEqual({ kind: 'holds' })
+  })
+
+  it.each<[string, ProgramMain, string]>([
+    [
+      'a message to another node',
+      (node) => node.on('echo', (body) => node.send('n2', { type: 'copy', echo: body.echo })),
+      'not-a-reply',
+    ],
+    [
+      'a message to a client without in_reply_to',
+      (node) => node.on('echo', ({ echo }, { src }) => node.send(src, { type: 'echo_ok', echo })),
+      'not-a-reply',
+    ],
+    [
+      'a second reply',
+      (node) =>
+        node.on('echo', ({ echo, msg_id }, { src }) => {
+          for (let copy = 0; copy < 2; copy++) node.send(src, { type: 'echo_ok', in_reply_to: msg_id, echo })
+        }),
+      'unmatched-reply',
+    ],
+  ])('rejects %s', (_, main, reason) => {
+    expect(checkOnlyReplies(simulate(main, echoRequest(1)))).toMatchObject({
+      reason,
+      steps: [{ at: 100, node: 'n1' }],
+    })
+  })
+})
+
+describe('isJsonEqual', () => {
+  it('ignores key order, but not array order or types', () => {
+    expect(isJsonEqual({ a: 1, b: 2 }, { b: 2, a: 1 })).toBe(true)
+    expect(isJsonEqual([1, 2], [2, 1])).toBe(false)
+    expect(isJsonEqual(1, '1')).toBe(false)
+    expect(isJsonEqual(null, undefined)).toBe(false)
+  })
+})

@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest'
+import { checkForwardRate } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/forward-rate.ts'
+import { checkIdleTraffic } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/idle-traffic.ts'
+import { checkRoundInterval } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/round-interval.ts'
+import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
+
+/** n1 sends its values to `to` at each of `times`. The other nodes only store them. */
+const gossipAt =
+  (times: number[], to = ['n2', 'n3']) =>
+  (node: Node) => {
+    const seen = installBroadcastHandlers(node)
+    node.on('gossip', ({ messages }) => {
+      for (const message of messages) seen.add(message)
+    })
+    if (node.id !== 'n1') return
+    for (const at of times) {
+      node.after(at, () => {
+        for (const dest of to) node.send(dest, { type: 'gossip', messages: [...seen] })
+      })
+    }
+  }
+
+const plan: Partial<Plan> = {
+  topology: fullMeshTopology(3),
+  operations: [broadcast(100, 'n1', 42)],
+  until: 2000,
+}
+const range = (from: number, to: number, step: number) =>
+  Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, index) => from + index * step)
+
+describe('checkRoundInterval', () => {
+  const check = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
+    checkRoundInterval(simulateProgram(main, { ...plan, ...overrides }), 200)
+
+  it('accepts a 200 ms timer when messages are lost', () => {
+    expect(check(gossipAt(range(200, 2000, 200)), { loss: 1 })).toEqual({ kind: 'holds' })
+  })
+
+  it('requires no rounds once the neighbors are up to date', () => {
+    expect(check(gossipAt([200]))).toEqual({ kind: 'holds' })
+  })
+
+  it('rejects a 250 ms timer when messages are lost', () => {
+    expect(check(gossipAt(range(250, 2000, 250)), { loss: 1 })).toMatchObject({
+      reason: 'round-overdue',
+      at: 450,
+      value: 42,
+      actual: 250,
+      steps: [{ at: 100 }, { at: 250 }, { kind: 'missing', link: { from: 'n1', to: 'n2' } }],
+    })
+  })
+
+  it('rejects a node that never gossips', () => {
+    expect(check(gossipAt([]))).toMatchObject({
+      at: 300,
+      steps: [{ kind: 'learn' }, { kind: 'missing', node: 'n1' }],
+    })
+  })
+
+  it('measures to the planned end if the run goes idle early', () => {
+    expect(check(gossipAt([200], ['n2']))).toMatchObject({ at: 400, actual: 1800 })
+  })
+
+  it('ignores a neighbor that crashed', () => {
+    const faults = [{ kind: 'crash' as const, node: 'n3', at: 50, restartAt: 500 }]
+    expect(check(gossipAt([200], ['n2']), { faults })).toEqual({ kind: 'holds' })
+  })
+})
+
+describe('checkForwardRate', () => {
+  const check = (main: ProgramMain) => checkForwardRate(simulateProgram(main, plan), 18, 1000)
+  const threePeers = ['n2', 'n3', 'n2']
+
+  it('accepts six rounds of three in one second', () => {
+    expect(check(gossipAt(range(200, 1199, 199), threePeers))).toEqual({ kind: 'holds' })
+  })
+
+  it('accepts a seventh round exactly one second after the first', () => {
+    expect(check(gossipAt([200, 300, 400, 500, 600, 700, 1200], threePeers))).toEqual({ kind: 'holds' })
+  })
+
+  it('rejects seven rounds in any sliding window', () => {
+    expect(check(gossipAt([350, 450, 550, 650, 750, 850, 1349], threePeers))).toMatchObject({
+      reason: 'forward-rate-exceeded',
+      at: 1349,
+      expected: 18,
+      actual: 21,
+      steps: [{ at: 350 }, { node: 'n1' }],
+    })
+  })
+
+  it('ignores replies', () => {
+    const main = (node: Node) => {
+      node.on('ask', () => ({ type: 'ask_ok' }))
+      if (node.id !== 'n1') return
+      for (let count = 0; count < 18; count++) void node.rpc('n2', { type: 'ask' })
+    }
+    expect(check(main)).toEqual({ kind: 'holds' })
+  })
+})
+
+describe('checkIdleTraffic', () => {
+  const chatty = gossipAt(range(100, 1900, 100), ['n2'])
+
+  it('accepts an average below one message per node per second', () => {
+    expect(checkIdleTraffic(simulateProgram(gossipAt([1000, 1500], ['n2']), plan), 1000, 2000, 1)).toEqual({
+      kind: 'holds',
+    })
+  })
+
+  it('rejects 10 messages per second among three nodes', () => {
+    expect(checkIdleTraffic(simulateProgram(chatty, plan), 1000, 2000, 1)).toMatchObject({
+      reason: 'idle-traffic',
+      actual: 10 / 3,
+      steps: [{ at: 1000 }, { at: 1900, link: { from: 'n1', to: 'n2' } }],
+    })
+  })
+
+  it('ignores messages before the window', () => {
+    expect(checkIdleTraffic(simulateProgram(chatty, plan), 1901, 2000, 1)).toEqual({ kind: 'holds' })
+  })
+})

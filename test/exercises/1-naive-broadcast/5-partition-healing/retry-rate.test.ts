@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest'
+import { checkRetryRate } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks/retry-rate.ts'
+import { partitionOneWay } from '../../../../lib/grading/scenarios/partitions.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { createRetryingProgram, runPartitioned, twoNodePartition } from '../../../support/partitioned.ts'
+import { storeOnlyProgram } from '../../../support/programs.ts'
+import { broadcast, workload } from '../../../support/run.ts'
+
+const check = (main: ProgramMain, plan: Parameters<typeof runPartitioned>[1] = {}) =>
+  checkRetryRate(runPartitioned(main, plan), workload, { perValue: 3, withoutValue: 10 })
+
+/** n1 periodically sends n2 a message that carries no value. */
+const pingEvery = (everyMs: number) => (node: Node) => {
+  storeOnlyProgram(node)
+  if (node.id === 'n1') node.every(everyMs, () => node.send('n2', { type: 'ping', hops: 3, sequence: 12 }))
+}
+
+describe('checkRetryRate accepts', () => {
+  it('three sends of a value per second', () => {
+    expect(check(createRetryingProgram(334))).toEqual({ kind: 'holds' })
+  })
+
+  it('10 messages without a value per second', () => {
+    expect(check(pingEvery(100))).toEqual({ kind: 'holds' })
+  })
+
+  it('many values that each stay within the limit', () => {
+    const operations = Array.from({ length: 20 }, (_, i) => broadcast(2000 + i, 'n1', 9000 + i, `c${i + 1}`))
+    expect(check(createRetryingProgram(500), { operations })).toEqual({ kind: 'holds' })
+  })
+
+  it('any rate in the unblocked direction or after the heal', () => {
+    const oneWayPartition: Fault = { ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) } as Fault
+    expect(check(createRetryingProgram(50), { faults: [oneWayPartition] })).toEqual({ kind: 'holds' })
+    expect(check(createRetryingProgram(50), { operations: [broadcast(6000, 'n1', 1)] })).toEqual({
+      kind: 'holds',
+    })
+  })
+
+  it('any number of replies', () => {
+    const oneWayPartition: Fault = { ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) } as Fault
+    const main = (node: Node) => {
+      storeOnlyProgram(node)
+      node.on('what', () => ({ type: 'this', messages: [4711] }))
+      if (node.id === 'n1') node.every(50, () => void node.rpc('n2', { type: 'what' }).catch(() => {}))
+    }
+    expect(check(main, { faults: [oneWayPartition] })).toEqual({ kind: 'holds' })
+  })
+})
+
+describe('checkRetryRate rejects', () => {
+  it('four sends of a value in one second', () => {
+    expect(check(createRetryingProgram(333))).toMatchObject({
+      reason: 'retry-rate-exceeded',
+      at: 2999,
+      value: 4711,
+      expected: 3,
+      actual: 4,
+      steps: [2000, 2333, 2666, 2999].map((at) => ({ at, link: { from: 'n1', to: 'n2' } })),
+    })
+  })
+
+  it('four sends of a value inside an array', () => {
+    const main = (node: Node) => {
+      storeOnlyProgram(node)
+      if (node.id === 'n1') node.every(250, () => node.send('n2', { type: 'all', messages: [1, 4711] }))
+    }
+    expect(check(main)).toMatchObject({ value: 4711, actual: 4 })
+  })
+
+  it('more than 10 messages without a value in one second', () => {
+    expect(check(pingEvery(90))).toMatchObject({ reason: 'probe-rate-exceeded', expected: 10, actual: 12 })
+  })
+})
