@@ -122,9 +122,9 @@ function describeCounts(
 ): string {
   const [highest, lowest] = [Math.max(...counts), Math.min(...counts)].map(
     (count) =>
-      `${formatList(labels.filter((_, index) => counts[index] === count))} ${formatOccurrences(count)}`,
+      `${formatList(labels.filter((_, index) => counts[index] === count))} (${formatOccurrences(count)})`,
   )
-  return `selected ${highest}, but ${lowest}. The expected count is ${formatNumber(total / counts.length)} each.`
+  return `favored ${highest} over ${lowest}. The expected count is ${formatNumber(total / counts.length)} each.`
 }
 
 function buildHistogram(run: Run, rounds: GossipRound[]): Histogram {
