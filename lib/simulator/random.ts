@@ -1,20 +1,20 @@
 import { uniformFloat64 } from 'pure-rand/distribution/uniformFloat64'
 import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus'
 
-/** Dice: each call gives a number from 0 up to, not including, 1. */
+/** Returns a uniform random number in [0, 1). */
 export type Rng = () => number
 
 /**
- * An independent stream for each (seed, name). The name keeps streams apart, so that what one node or link draws
- * never changes another's luck: a scenario made smaller keeps the dice of what is left.
+ * Creates an independent stream for each seed and name. Every node and link has its own stream, so removing
+ * one during shrinking doesn't affect the others.
  */
 export function createRng(seed: number, name: string): Rng {
-  const generator = xoroshiro128plusFromState(stateFrom(`${seed}/${name}`))
+  const generator = xoroshiro128plusFromState(hashToState(`${seed}/${name}`))
   return () => uniformFloat64(generator)
 }
 
-/** Four well-mixed 32-bit words from a text: two multiplicative hashes (64 bits, so that streams never meet), finalised. */
-function stateFrom(text: string): number[] {
+/** Derives four 32-bit state words from two multiplicative hashes. Using 64 bits makes collisions unlikely. */
+function hashToState(text: string): number[] {
   let low = 0x811c9dc5
   let high = 0x1b873593
   for (let index = 0; index < text.length; index++) {
@@ -25,7 +25,7 @@ function stateFrom(text: string): number[] {
   return [mix(low), mix(high), mix(low + 0x9e3779b9), mix(high + 0x9e3779b9)]
 }
 
-/** The finaliser of MurmurHash3 (Appleby), which spreads every input bit over the whole word. */
+/** The MurmurHash3 finalizer. */
 function mix(word: number): number {
   let mixed = word
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0x85ebca6b)

@@ -1,8 +1,8 @@
-/** The event behind what a program does now. */
+/** The event that a node is currently handling. */
 export type EventCause = {
-  /** That event's id. Asking for it may put the event into the trace. */
+  /** Returns the event's ID, recording the event first if necessary. */
   resolveId(): number | undefined
-  /** The same as far as the trace knows it: where the event is not in it, the last one before that is. */
+  /** The ID of the event or, if it isn't recorded yet, of its nearest recorded ancestor. */
   readonly recordedId: number | undefined
 }
 
@@ -11,8 +11,8 @@ export function createRecordedCause(id: number): EventCause {
 }
 
 /**
- * A timer's tick. Idle ticks would drown a trace, so a tick is recorded when it first makes something happen, and
- * setting the next timer is nothing yet. `setBy` is the event that set this one.
+ * Records a timer event lazily, so that idle ticks don't flood the trace. A tick that only sets another timer
+ * counts as idle. `setBy` is the ID of the event that set the timer.
  */
 export class TimerCause implements EventCause {
   recordedId: number | undefined
@@ -30,7 +30,6 @@ export class TimerCause implements EventCause {
   }
 }
 
-/** For an event's record, which names its cause only where there is one. */
 export function toCauseField(cause: number | undefined): { cause?: number } {
   return cause === undefined ? {} : { cause }
 }

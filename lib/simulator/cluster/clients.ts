@@ -4,20 +4,15 @@ import { type Micros, toMicros } from './event-queue.ts'
 
 const clientTimeoutMs = 5000
 
-/** What the clients ask of the simulation. */
 export type ClientHost = {
   now(): Micros
-  /** Puts a client's request on its way; returns the trace's number for the message. */
+  /** Sends a request and returns its message ID in the trace. */
   send(message: Message): number
-  /** Does something at that time. */
-  scheduleAt(at: Micros, act: () => void): void
+  scheduleAt(at: Micros, action: () => void): void
   onTimeout(message: number, src: string, dest: string): void
 }
 
-/**
- * One client: it works through its operations in order with one request outstanding, as Maelstrom's clients do. An
- * answer after the time-out is ignored.
- */
+/** Runs its operations in order, one at a time, like a Maelstrom client. Late replies are ignored. */
 export class SimClient {
   readonly id: string
   readonly #host: ClientHost
@@ -25,7 +20,7 @@ export class SimClient {
   #position = 0
   #msgId = 0
   #outstanding: { msgId: number; message: number; node: string } | undefined
-  #lastAnswer: Body | undefined
+  #lastReply: Body | undefined
 
   constructor(id: string, operations: PlannedOperation[], host: ClientHost) {
     this.id = id
@@ -33,7 +28,7 @@ export class SimClient {
     this.#host = host
   }
 
-  /** Starts the next operation now, or asks to be woken when it is due. */
+  /** Sends the next request, or schedules it if it isn't due yet. */
   sendNext(): void {
     let operation = this.#operations[this.#position]
     while (operation?.notAfter !== undefined && toMicros(operation.notAfter) < this.#host.now())
@@ -46,7 +41,7 @@ export class SimClient {
     }
     this.#position++
     const msgId = ++this.#msgId
-    const body: Body = { ...operation.body, ...this.#copied(operation), msg_id: msgId }
+    const body: Body = { ...operation.body, ...this.#copyReplyFields(operation), msg_id: msgId }
     this.#outstanding = { msgId, message: -1, node: operation.node }
     const message = this.#host.send({ src: this.id, dest: operation.node, body })
     this.#outstanding.message = message
@@ -55,18 +50,18 @@ export class SimClient {
   }
 
   receive(message: Message): void {
-    const asked = this.#outstanding
-    if (message.body.in_reply_to !== asked?.msgId || message.src !== asked?.node) return
+    const request = this.#outstanding
+    if (message.body.in_reply_to !== request?.msgId || message.src !== request?.node) return
     this.#outstanding = undefined
-    this.#lastAnswer = message.body
+    this.#lastReply = message.body
     this.sendNext()
   }
 
-  #copied({ copies = {} }: PlannedOperation): { [field: string]: Json } {
+  #copyReplyFields({ copies = {} }: PlannedOperation): { [field: string]: Json } {
     const copied: { [field: string]: Json } = {}
     for (const field in copies) {
-      const given = this.#lastAnswer?.[copies[field] as string]
-      if (given !== undefined) copied[field] = given
+      const value = this.#lastReply?.[copies[field] as string]
+      if (value !== undefined) copied[field] = value
     }
     return copied
   }
@@ -79,7 +74,6 @@ export class SimClient {
   }
 }
 
-/** One client for each name in the plan. */
 export function createClients(operations: PlannedOperation[], host: ClientHost): Map<string, SimClient> {
   const byClient = new Map<string, PlannedOperation[]>()
   for (const operation of operations) {

@@ -1,41 +1,41 @@
 import type { Message } from '../protocol/message.ts'
 
-/** A message that a program has handed over, and the numbers that the trace gave it and its sending. */
+/** `causeId` is the ID of the message's send event. */
 export type InFlightMessage = { message: Message; messageId: number; causeId: number }
 
-/** How an event ends for a node: what leaves it, what is lost, and which message was its last, if one was. */
+/** `last` is the node's final message. It is set only if the node must now crash. */
 type FlushResult = { sent: InFlightMessage[]; lost: InFlightMessage[]; last: InFlightMessage | undefined }
 
 /**
- * Nodes that the next message of some type will be the last of. What such a node sends is held back until its event
- * is over: only then is it known what went out beside that message, before it or after it.
+ * Implements the `crash-after-sending` fault. An armed node's messages are buffered until it finishes handling
+ * the current event, because the crash also drops messages sent earlier in that event.
  */
 export class CrashAfterSend {
-  /** By node, the type of message that it will not survive. */
+  /** Maps a node to the message type that triggers its crash. */
   readonly #armed = new Map<string, string>()
-  #held: InFlightMessage[] = []
+  #buffer: InFlightMessage[] = []
 
   arm(node: string, type: string): void {
     this.#armed.set(node, type)
   }
 
-  /** Whether the message has to wait for the end of its sender's event. */
-  intercept(departure: InFlightMessage): boolean {
-    if (!this.#armed.has(departure.message.src)) return false
-    this.#held.push(departure)
+  /** Buffers the message and returns true if its sender is armed. */
+  intercept(inFlight: InFlightMessage): boolean {
+    if (!this.#armed.has(inFlight.message.src)) return false
+    this.#buffer.push(inFlight)
     return true
   }
 
-  /** Ends a node's event; undefined when it held nothing back. */
+  /** Flushes the buffer. Returns undefined if it was empty. */
   endEvent(node: string): FlushResult | undefined {
-    const held = this.#held
-    if (held.length === 0) return undefined
-    this.#held = []
+    const buffered = this.#buffer
+    if (buffered.length === 0) return undefined
+    this.#buffer = []
     const type = this.#armed.get(node)
-    const leaving = held.filter(({ message }) => message.body.type === type)
-    const last = leaving.at(-1)
-    if (last === undefined) return { sent: held, lost: [], last }
+    const sent = buffered.filter(({ message }) => message.body.type === type)
+    const last = sent.at(-1)
+    if (last === undefined) return { sent: buffered, lost: [], last }
     this.#armed.delete(node)
-    return { sent: leaving, lost: held.filter((departure) => !leaving.includes(departure)), last }
+    return { sent, lost: buffered.filter((inFlight) => !sent.includes(inFlight)), last }
   }
 }

@@ -1,22 +1,21 @@
 import TinyQueue from 'tinyqueue'
 
-/** Simulated time in whole microseconds since the run began: integers, so that sums are exact on every platform. */
+/** Microseconds since the run started. An integer, so that arithmetic is exact. */
 export type Micros = number
 
-/** Something that will happen. Equal times happen in the order they were scheduled. */
-export type QueueEntry<T> = { at: Micros; seq: number; item: T }
+type QueueEntry<T> = { at: Micros; seq: number; item: T }
 
-/** The simulation's only clock: time moves when the earliest entry is taken. */
+/** The simulation's virtual clock: a priority queue ordered by time, with ties in insertion order. */
 export class EventQueue<T> {
   now: Micros = 0
   #seq = 0
   #heap = new TinyQueue<QueueEntry<T>>([], (a, b) => a.at - b.at || a.seq - b.seq)
 
-  schedule(at: Micros, what: T): void {
-    this.#heap.push({ at, seq: this.#seq++, item: what })
+  schedule(at: Micros, item: T): void {
+    this.#heap.push({ at, seq: this.#seq++, item })
   }
 
-  /** Takes the earliest entry and moves the clock to it; undefined when nothing is left. */
+  /** Removes the earliest entry and advances the clock to its time. */
   next(): T | undefined {
     const entry = this.#heap.pop()
     if (entry === undefined) return undefined
@@ -24,7 +23,6 @@ export class EventQueue<T> {
     return entry.item
   }
 
-  /** When the next entry is due; undefined when nothing is left. */
   get nextDueAt(): Micros | undefined {
     return this.#heap.peek()?.at
   }

@@ -5,8 +5,8 @@ import type { InFlightMessage } from './crash-after-send.ts'
 import type { Observation } from './observer.ts'
 import type { NewEvent } from './recorder.ts'
 
-// The events that a run makes by the thousand. Each is one literal: in V8, spreading an optional field into an object
-// costs more than delivering a message.
+// Constructors for the most frequent trace events. They use plain literals because, in V8, spreading an
+// optional field costs more than delivering a message.
 
 type Cause = number | undefined
 
@@ -43,10 +43,15 @@ export function createTimerEvent(node: string, cause: Cause, at: number): NewEve
   return cause === undefined ? { kind: 'timer', node, at } : { kind: 'timer', node, cause, at }
 }
 
-export function createObservationEvent(sight: Observation, node: string, cause: Cause, at: number): NewEvent {
-  return sight.kind === 'unreadable' || cause === undefined
-    ? { ...sight, node, ...toCauseField(cause), at }
-    : sight.record !== undefined
-      ? { kind: sight.kind, value: sight.value, record: sight.record, node, cause, at }
-      : { kind: sight.kind, value: sight.value, node, cause, at }
+export function createObservationEvent(
+  observation: Observation,
+  node: string,
+  cause: Cause,
+  at: number,
+): NewEvent {
+  return observation.kind === 'unreadable' || cause === undefined
+    ? { ...observation, node, ...toCauseField(cause), at }
+    : observation.record !== undefined
+      ? { kind: observation.kind, value: observation.value, record: observation.record, node, cause, at }
+      : { kind: observation.kind, value: observation.value, node, cause, at }
 }

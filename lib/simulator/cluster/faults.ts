@@ -4,25 +4,24 @@ import type { SimNetwork } from './network.ts'
 import type { SimNode } from './node.ts'
 import type { UntimedEvent } from './recorder.ts'
 
-/** What a fault may do to the simulation. */
 export type FaultContext = {
   network: SimNetwork
   crashAfterSend: CrashAfterSend
   node(id: string): SimNode
-  scheduleAt(ms: number, act: () => void): void
+  scheduleAt(ms: number, action: () => void): void
   record(event: UntimedEvent): void
   restart(node: SimNode): void
 }
 
-/** Puts a plan's faults on the schedule, before anything else happens. Windows are half-open: what ends at 2,000 no longer holds at 2,000. */
-export function scheduleFaults(plan: Plan, world: FaultContext): void {
-  for (const fault of plan.faults) scheduleFault(fault, world)
+/** Call this before scheduling anything else, so that faults precede other events with the same timestamp. */
+export function scheduleFaults(plan: Plan, context: FaultContext): void {
+  for (const fault of plan.faults) scheduleFault(fault, context)
 }
 
-function scheduleFault(fault: Fault, world: FaultContext): void {
-  const { scheduleAt, network, record } = world
-  // A network that is broken from the beginning is so before the first program starts.
-  const begin = (ms: number, act: () => void) => (ms <= 0 ? act() : scheduleAt(ms, act))
+function scheduleFault(fault: Fault, context: FaultContext): void {
+  const { scheduleAt, network, record } = context
+  // Faults at time 0 apply immediately, so they also affect messages sent during startup.
+  const begin = (ms: number, action: () => void) => (ms <= 0 ? action() : scheduleAt(ms, action))
   switch (fault.kind) {
     case 'partition':
       begin(fault.from, () => {
@@ -41,27 +40,27 @@ function scheduleFault(fault: Fault, world: FaultContext): void {
     case 'crash':
       scheduleAt(fault.at, () => {
         record({ kind: 'crash', node: fault.node })
-        world.node(fault.node).crash()
+        context.node(fault.node).crash()
       })
       if (fault.restartAt !== undefined)
-        scheduleAt(fault.restartAt, () => world.restart(world.node(fault.node)))
+        scheduleAt(fault.restartAt, () => context.restart(context.node(fault.node)))
       return
     case 'crash-after-sending':
-      begin(fault.from, () => world.crashAfterSend.arm(fault.node, fault.type))
+      begin(fault.from, () => context.crashAfterSend.arm(fault.node, fault.type))
       return
     case 'pause':
       scheduleAt(fault.from, () => {
-        world.node(fault.node).pause()
+        context.node(fault.node).pause()
         record({ kind: 'pause', node: fault.node })
       })
       scheduleAt(fault.to, () => {
         record({ kind: 'resume', node: fault.node })
-        world.node(fault.node).resume()
+        context.node(fault.node).resume()
       })
       return
     case 'clock-step':
       scheduleAt(fault.at, () => {
-        world.node(fault.node).stepClock(fault.stepMs)
+        context.node(fault.node).stepClock(fault.stepMs)
         record({ kind: 'clock', node: fault.node, stepMs: fault.stepMs })
       })
       return

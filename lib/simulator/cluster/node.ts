@@ -8,44 +8,44 @@ import { type Micros, toMicros, toMs } from './event-queue.ts'
 import { StateObserver } from './observer.ts'
 import type { NodeHost, NodeProgram, ProgramInstance, UncaughtError } from './program.ts'
 
-/** What a node needs from the simulation around it. */
+/** The interface through which a node reaches the simulator or the model checker. */
 export type SimContext = {
   plan: Plan
   program: NodeProgram
   now(): Micros
   maxMessageBytes: number
-  /** Called for a message that leaves the node; `size` is about its bytes. */
+  /** `size` is the approximate size of the body in bytes. */
   onSend(node: SimNode, dest: string, body: Body, size: number): void
   onOversizedMessage(node: SimNode): void
-  onTimerSet(node: SimNode, timer: number, life: number, at: Micros): void
+  onTimerSet(node: SimNode, timer: number, incarnation: number, at: Micros): void
   onLog(node: SimNode, text: string): void
   onError(node: SimNode, failure: UncaughtError): void
   onDrop(reason: 'filter' | 'unhandled'): void
   onInvalidProgram(problem: string): void
 }
 
-/** A node's place in the cluster. It may crash and come back: each life is a new start of the program. */
+/** A simulated node. Each restart creates a new incarnation with a fresh program instance. */
 export class SimNode {
   readonly id: string
-  readonly #world: SimContext
+  readonly #context: SimContext
   #instance: ProgramInstance | undefined
   #observer: StateObserver | undefined
-  #life = 0
+  #incarnation = 0
   #clockOffset: number
-  /** Live timers of this life, with what set each. */
+  /** Maps each pending timer to the event that set it. */
   readonly #timers = new Map<number, EventCause | undefined>()
-  /** What the program did while it was only being asked. */
-  #deed: string | undefined
+  /** The first side effect that the program attempted during an observation. */
+  #sideEffect: string | undefined
   #observing = false
-  /** While paused, what waits for the resume. */
-  #held: { act: () => void; lose: () => void }[] | undefined
-  /** The event that is being processed: the cause of whatever the program does now. */
+  /** Work to run on resume. Undefined unless the node is paused. */
+  #deferred: { run: () => void; onCrash: () => void }[] | undefined
+  /** The event being handled. */
   cause: EventCause | undefined
 
-  constructor(id: string, world: SimContext) {
+  constructor(id: string, context: SimContext) {
     this.id = id
-    this.#world = world
-    this.#clockOffset = world.plan.skew?.[id] ?? 0
+    this.#context = context
+    this.#clockOffset = context.plan.skew?.[id] ?? 0
   }
 
   get isUp(): boolean {
@@ -53,7 +53,7 @@ export class SimNode {
   }
 
   get incarnation(): number {
-    return this.#life
+    return this.#incarnation
   }
 
   get pendingTimers(): number {
@@ -61,43 +61,43 @@ export class SimNode {
   }
 
   start(): void {
-    this.#life++
-    const { observe, seed } = this.#world.plan
+    this.#incarnation++
+    const { observe, seed } = this.#context.plan
     this.#observer = observe === undefined ? undefined : new StateObserver(observe)
-    const random = createRng(seed, `node ${this.id} life ${this.#life}`)
-    this.#instance = this.#world.program.create(this.#host(random))
+    const random = createRng(seed, `node ${this.id} life ${this.#incarnation}`)
+    this.#instance = this.#context.program.create(this.#createHost(random))
     const problem = this.#instance.start()
-    if (problem !== undefined) this.#world.onInvalidProgram(problem)
+    if (problem !== undefined) this.#context.onInvalidProgram(problem)
   }
 
   crash(): void {
     this.#instance?.applyFault?.('crash')
     this.#instance = undefined
     this.#timers.clear()
-    const held = this.#held ?? []
-    this.#held = undefined
-    for (const { lose } of held) lose()
+    const deferred = this.#deferred ?? []
+    this.#deferred = undefined
+    for (const { onCrash } of deferred) onCrash()
   }
 
   get isPaused(): boolean {
-    return this.#held !== undefined
+    return this.#deferred !== undefined
   }
 
   pause(): void {
     this.#instance?.applyFault?.('pause')
-    this.#held ??= []
+    this.#deferred ??= []
   }
 
   resume(): void {
     this.#instance?.applyFault?.('resume')
-    const held = this.#held ?? []
-    this.#held = undefined
-    for (const { act } of held) act()
+    const deferred = this.#deferred ?? []
+    this.#deferred = undefined
+    for (const { run } of deferred) run()
   }
 
-  /** Puts `act` off until a paused node's resume; if it crashes before, there is only `lose`. */
-  deferUntilResume(act: () => void, lose: () => void = () => {}): void {
-    this.#held?.push({ act, lose })
+  /** Calls `run` when the node resumes, or `onCrash` if it crashes first. */
+  deferUntilResume(run: () => void, onCrash: () => void = () => {}): void {
+    this.#deferred?.push({ run, onCrash })
   }
 
   stepClock(ms: number): void {
@@ -106,11 +106,11 @@ export class SimNode {
 
   receive(message: Message): void {
     const isRequest = message.body.msg_id !== undefined && isClient(message.src)
-    const problem = isRequest ? findContractViolation(this.#world.plan.contract, message.body) : undefined
+    const problem = isRequest ? findContractViolation(this.#context.plan.contract, message.body) : undefined
     this.#instance?.receive(message, problem)
   }
 
-  /** The event that set a timer, if the timer still stands. */
+  /** Returns undefined if the timer is no longer pending. */
   findTimerCause(timer: number): { event: number | undefined } | undefined {
     return this.#timers.has(timer) ? { event: this.#timers.get(timer)?.recordedId } : undefined
   }
@@ -131,55 +131,55 @@ export class SimNode {
   observe(): ReturnType<StateObserver['observe']> {
     if (this.#instance === undefined || this.#observer === undefined) return []
     this.#observing = true
-    this.#deed = undefined
-    const sights = this.#observer.observe(this.#instance, () => this.#deed)
+    this.#sideEffect = undefined
+    const observations = this.#observer.observe(this.#instance, () => this.#sideEffect)
     this.#observing = false
-    return sights
+    return observations
   }
 
-  #host(random: () => number): NodeHost {
-    const world = this.#world
-    const life = this.#life
-    const startedAt = world.now()
-    const clock = () => Math.floor(epochMs + toMs(world.now()) + this.#clockOffset)
+  #createHost(random: () => number): NodeHost {
+    const context = this.#context
+    const incarnation = this.#incarnation
+    const startedAt = context.now()
+    const clock = () => Math.floor(epochMs + toMs(context.now()) + this.#clockOffset)
     return {
       id: this.id,
-      nodeIds: world.plan.nodes,
-      maxMessageBytes: world.maxMessageBytes,
+      nodeIds: context.plan.nodes,
+      maxMessageBytes: context.maxMessageBytes,
       send: (dest, body, size, msgId, inReplyTo) => {
-        if (this.#observing) this.#deed ??= 'sent a message'
-        else if (this.#life === life) {
-          if (typeof dest !== 'string') throw new Error(badDestination(dest))
+        if (this.#observing) this.#sideEffect ??= 'sent a message'
+        else if (this.#incarnation === incarnation) {
+          if (typeof dest !== 'string') throw new Error(describeInvalidDestination(dest))
           if (msgId !== undefined) body.msg_id = msgId
           else if (body.msg_id !== undefined) delete body.msg_id
           if (inReplyTo !== undefined) body.in_reply_to = inReplyTo
-          world.onSend(this, dest, body, size)
+          context.onSend(this, dest, body, size)
         }
       },
-      reportOversizedMessage: () => world.onOversizedMessage(this),
+      reportOversizedMessage: () => context.onOversizedMessage(this),
       setTimer: (timer, ms) => {
         if (this.#observing) {
-          this.#deed ??= 'set a timer'
+          this.#sideEffect ??= 'set a timer'
           return
         }
         this.#timers.set(timer, this.cause)
-        world.onTimerSet(this, timer, life, world.now() + Math.max(1, toMicros(ms)))
+        context.onTimerSet(this, timer, incarnation, context.now() + Math.max(1, toMicros(ms)))
       },
       clearTimer: (timer) => {
         this.#timers.delete(timer)
       },
       now: clock,
-      uptime: () => toMs(world.now() - startedAt),
+      uptime: () => toMs(context.now() - startedAt),
       random,
       log: (text) => {
-        if (!this.#observing) world.onLog(this, text)
+        if (!this.#observing) context.onLog(this, text)
       },
-      fail: (failure) => world.onError(this, failure),
-      dropMessage: (reason) => world.onDrop(reason),
+      fail: (failure) => context.onError(this, failure),
+      dropMessage: (reason) => context.onDrop(reason),
     }
   }
 }
 
-function badDestination(dest: unknown): string {
-  return `a message needs the name of the node it is for, such as "n2", and got ${dest === null ? 'null' : typeof dest}`
+function describeInvalidDestination(dest: unknown): string {
+  return `the destination must be a node ID such as "n2", but got ${dest === null ? 'null' : typeof dest}`
 }

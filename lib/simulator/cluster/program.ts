@@ -1,22 +1,22 @@
 import type { Body, Message } from '../protocol/message.ts'
 
-/** What a simulated node may ask of the simulator. Times are milliseconds. */
+/** The services that the simulator provides to a program. Times are in milliseconds. */
 export type NodeHost = {
   id: string
   nodeIds: string[]
-  /** How large a message may be, in about its bytes; see `copyBody`. */
+  /** Compared with the size estimate from `copyBody`. */
   maxMessageBytes: number
   /**
-   * Puts a body on the network that is a copy nobody else has, and sets its two ids. Throws an Error with a sentence
-   * when it cannot be sent, and RunAborted when the run is over, which the caller lets through.
+   * Takes ownership of `body`, sets its IDs and sends it. Throws if `dest` isn't a string. Throws `RunAborted`
+   * if the run has ended, which the caller must propagate.
    */
   send(dest: string, body: Body, size: number, msgId: number | undefined, inReplyTo: number | undefined): void
-  /** To be called for a body that is larger than that. Throws RunAborted. */
+  /** Reports a body larger than `maxMessageBytes`. Throws `RunAborted`. */
   reportOversizedMessage(): void
   setTimer(timer: number, ms: number): void
   clearTimer(timer: number): void
   now(): number
-  /** Milliseconds since the node started, never set back. */
+  /** Monotonic time since the node started. */
   uptime(): number
   random(): number
   log(text: string): void
@@ -24,30 +24,30 @@ export type NodeHost = {
   dropMessage(reason: 'filter' | 'unhandled'): void
 }
 
-/** An error that nothing in the program caught: what it said, and where in the program. */
+/** `during` names the handler or timer that was running. */
 export type UncaughtError = { during: string; error: string; stack: string }
 
-/** One life of the program on one node. */
+/** A program running on one node, from startup until the node crashes. */
 export type ProgramInstance = {
-  /** Evaluates the program and calls what it exports; returns what is wrong when that is not a function. */
+  /** Evaluates the program and calls its export. Returns an error message if the export isn't a function. */
   start(): string | undefined
-  receive(message: Message, malformed: string | undefined): void
+  receive(message: Message, contractViolation: string | undefined): void
   fireTimer(timer: number): void
   /**
-   * Puts requests to their handlers outside the network. `answer` gets a copy of each reply, and the same again while
-   * that has not changed; or what is wrong with it. Undefined says that the node cannot be asked yet.
+   * Calls handlers directly, bypassing the network. `onReply` receives a copy of each reply (the same object as
+   * last time if it is unchanged), an error message if the reply is invalid, or undefined if the node isn't
+   * ready.
    */
-  query(requests: readonly Body[], answer: (index: number, reply: Body | string | undefined) => void): void
-  /** Runs every promise callback that is due. */
+  query(requests: readonly Body[], onReply: (index: number, reply: Body | string | undefined) => void): void
   drainMicrotasks(): void
-  /** Does to a process of its own what the plan does to its node. */
-  applyFault?(what: 'crash' | 'pause' | 'resume'): void
-  /** The program's own stack at this moment, for naming the line that went too far. */
+  /** Applies a fault to the OS process, for programs that run in one. */
+  applyFault?(fault: 'crash' | 'pause' | 'resume'): void
+  /** Used to locate the line that exceeded a resource cap. */
   captureStack(): string
 }
 
-/** A program that can live on any number of nodes, which share nothing. */
+/** Creates isolated instances of a program. */
 export type NodeProgram = { create(host: NodeHost): ProgramInstance }
 
-/** Thrown through the program's own frames to leave it when a cap has ended the run. */
+/** Unwinds the program's stack after a resource cap ends the run. */
 export class RunAborted extends Error {}

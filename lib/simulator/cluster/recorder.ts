@@ -1,24 +1,21 @@
 import type { RunEnd, TraceEvent } from '../trace/event.ts'
 
-type Without<E, Field extends string> = E extends unknown ? Omit<E, Field> : never
+type DistributiveOmit<E, Field extends string> = E extends unknown ? Omit<E, Field> : never
 
-/** An event as the simulator hands it over: the recorder numbers it. */
-export type NewEvent = Without<TraceEvent, 'id'>
+export type NewEvent = DistributiveOmit<TraceEvent, 'id'>
 
-/** An event before the simulation has put its time on it. */
-export type UntimedEvent = Without<TraceEvent, 'id' | 'at'>
+export type UntimedEvent = DistributiveOmit<TraceEvent, 'id' | 'at'>
 
-/** Where a run's events go as they happen. */
+/** Receives a run's events as they happen. */
 export type Recorder = {
-  /** Returns the event's id, for later events to name as their cause. */
+  /** Assigns the event an ID and returns it. */
   record(event: NewEvent): number
-  /** Called exactly once, the moment the run's end is certain. */
+  /** Called exactly once per run. */
   end(end: RunEnd): void
-  /** Called before each step, so that a program that never comes back can be told from one that is slow. */
+  /** Called before each step, so that a watchdog can distinguish a hung program from a slow one. */
   heartbeat(node: string, during: string, at: number): void
 }
 
-/** Keeps everything in memory. */
 export function createMemoryRecorder(): Recorder & { events: TraceEvent[]; runEnd: RunEnd | undefined } {
   const events: TraceEvent[] = []
   return {
@@ -26,9 +23,9 @@ export function createMemoryRecorder(): Recorder & { events: TraceEvent[]; runEn
     runEnd: undefined,
     record(event) {
       const id = events.length
-      const numbered = event as TraceEvent
-      numbered.id = id
-      events.push(numbered)
+      const recorded = event as TraceEvent
+      recorded.id = id
+      events.push(recorded)
       return id
     },
     end(end) {

@@ -3,86 +3,89 @@ import { type Body, isService, type Json, type Message } from '../protocol/messa
 import { createRng, type Rng } from '../random.ts'
 import type { Plan } from '../trace/plan.ts'
 
-const stores = ['lin-kv', 'seq-kv', 'lww-kv']
+const storeIds = ['lin-kv', 'seq-kv', 'lww-kv']
 
-/** How many updates a read of `seq-kv` can be behind, as in Maelstrom. */
-const mostBehind = 31
+/** The maximum number of updates that a `seq-kv` read can lag behind, as in Maelstrom. */
+const maxLag = 31
 
 /**
- * Three key-value stores, and a source of timestamps. A read of `seq-kv` sees any state from the last one that its node has
- * seen on. All else is linearizable, which is more than `lww-kv` promises.
+ * Maelstrom's three key-value stores and its timestamp oracle. Reads from `seq-kv` may be stale, but are
+ * monotonic for each node. Everything else is linearizable, which is stronger than `lww-kv` requires.
  */
 export class MaelstromServices {
-  readonly #stores = new Map<string, Map<string, Json>>(stores.map((name) => [name, new Map()]))
-  readonly #areThere: boolean
+  readonly #stores = new Map<string, Map<string, Json>>(storeIds.map((name) => [name, new Map()]))
+  readonly #isEnabled: boolean
   readonly #random: Rng
-  /** The updates of `seq-kv` in order, each with what it replaced, and how many of them each node has seen. */
+  /** The undo log of `seq-kv`, oldest first. */
   readonly #updates: { name: string; before: Json | undefined }[] = []
+  /** The number of those updates that each node has seen. */
   readonly #seen = new Map<string, number>()
   #time = 0
 
   constructor({ seed, services = false }: Pick<Plan, 'seed' | 'services'>) {
     this.#random = createRng(seed, 'services')
-    this.#areThere = services
+    this.#isEnabled = services
   }
 
   has(id: string): boolean {
-    return this.#areThere && isService(id)
+    return this.#isEnabled && isService(id)
   }
 
   handleRequest({ src, dest, body }: Message): Body {
-    const answer = dest === 'seq-kv' ? this.#sequential(src, body) : this.#answer(dest, body)
-    return { ...answer, in_reply_to: body.msg_id ?? 0 }
+    const reply = dest === 'seq-kv' ? this.#handleSequential(src, body) : this.#handleLinearizable(dest, body)
+    return { ...reply, in_reply_to: body.msg_id ?? 0 }
   }
 
-  #sequential(node: string, body: Body): Body {
+  #handleSequential(node: string, body: Body): Body {
     const { key = null } = body
     const name = canonicalJson(key)
     const before = this.#stores.get('seq-kv')?.get(name)
-    const answer = this.#answer('seq-kv', body)
-    if (answer.type === 'write_ok' || answer.type === 'cas_ok') this.#updates.push({ name, before })
-    const all = this.#updates.length
-    const least = body.type === 'read' ? Math.max(this.#seen.get(node) ?? 0, all - mostBehind) : all
-    const seen = least + Math.floor(this.#random() * (all - least + 1))
+    const reply = this.#handleLinearizable('seq-kv', body)
+    if (reply.type === 'write_ok' || reply.type === 'cas_ok') this.#updates.push({ name, before })
+    const latest = this.#updates.length
+    const oldest = body.type === 'read' ? Math.max(this.#seen.get(node) ?? 0, latest - maxLag) : latest
+    const seen = oldest + Math.floor(this.#random() * (latest - oldest + 1))
     this.#seen.set(node, seen)
     const unseen = this.#updates.slice(seen).find((update) => update.name === name)
-    if (unseen === undefined) return answer
-    return unseen.before === undefined ? missing(key) : { type: 'read_ok', value: unseen.before }
+    if (unseen === undefined) return reply
+    return unseen.before === undefined
+      ? createMissingKeyError(key)
+      : { type: 'read_ok', value: unseen.before }
   }
 
-  #answer(service: string, body: Body): Body {
+  #handleLinearizable(service: string, body: Body): Body {
     const store = this.#stores.get(service)
     if (store === undefined)
-      return body.type === 'ts' ? { type: 'ts_ok', ts: this.#time++ } : unknown(service, body)
+      return body.type === 'ts' ? { type: 'ts_ok', ts: this.#time++ } : createUnsupportedError(service, body)
     const { key = null, value = null, from = null, to = null } = body
     const name = canonicalJson(key)
-    const held = store.get(name)
+    const current = store.get(name)
     switch (body.type) {
       case 'read':
-        return held === undefined ? missing(key) : { type: 'read_ok', value: held }
+        return current === undefined ? createMissingKeyError(key) : { type: 'read_ok', value: current }
       case 'write':
         store.set(name, value)
         return { type: 'write_ok' }
       case 'cas':
-        if (held === undefined && body.create_if_not_exists !== true) return missing(key)
-        if (held !== undefined && canonicalJson(held) !== canonicalJson(from))
+        if (current === undefined && body.create_if_not_exists !== true) return createMissingKeyError(key)
+        if (current !== undefined && canonicalJson(current) !== canonicalJson(from))
           return {
             type: 'error',
             code: 22,
-            text: `expected ${canonicalJson(from)}, but had ${canonicalJson(held)}`,
+            text: `expected ${canonicalJson(from)}, but had ${canonicalJson(current)}`,
           }
         store.set(name, to)
         return { type: 'cas_ok' }
       default:
-        return unknown(service, body)
+        return createUnsupportedError(service, body)
     }
   }
 }
 
-function missing(key: Json): Body {
+function createMissingKeyError(key: Json): Body {
   return { type: 'error', code: 20, text: `there is nothing under ${canonicalJson(key)}` }
 }
 
-function unknown(service: string, { type }: Body): Body {
+function createUnsupportedError(service: string, { type }: Body): Body {
   return { type: 'error', code: 10, text: `${service} does not know "${type}"` }
 }

@@ -1,7 +1,6 @@
 import { type Body, isClient, type Message } from '../protocol/message.ts'
 import { type DropReason, getHandlerLabel, type RunEnd, startupLabel, timerLabel } from '../trace/event.ts'
 import type { Plan } from '../trace/plan.ts'
-import type { SimAction } from './action.ts'
 import { type ExceededCap, ResourceBudget } from './budget.ts'
 import { createRecordedCause, type EventCause, TimerCause, toCauseField } from './cause.ts'
 import { createClients, type SimClient } from './clients.ts'
@@ -16,7 +15,9 @@ import { type NodeProgram, RunAborted, type UncaughtError } from './program.ts'
 import type { Recorder, UntimedEvent } from './recorder.ts'
 import { MaelstromServices } from './services.ts'
 
-/** Runs a program through a plan, telling the recorder all that happens. Nothing but the arguments has a say in it. */
+type SimAction = { kind: 'deliver'; inFlight: InFlightMessage } | { kind: 'do'; run: () => void }
+
+/** Runs a program against a plan and records every event. Deterministic. */
 export function simulate(plan: Plan, program: NodeProgram, recorder: Recorder): RunEnd {
   return new Simulation(plan, program, recorder).run()
 }
@@ -31,13 +32,13 @@ export class Simulation implements SimContext {
   readonly #nodes: Map<string, SimNode>
   readonly #clients: Map<string, SimClient>
   readonly #budget: ResourceBudget
-  readonly #lastWords = new CrashAfterSend()
+  readonly #crashAfterSend = new CrashAfterSend()
   readonly #services: MaelstromServices
-  #messages = 0
-  #asked = 0
+  #nextMessageId = 0
+  #lastHarnessMsgId = 0
   #end: RunEnd | undefined
-  #during = startupLabel
-  /** The message in hand, with its delivery as the cause of whatever becomes of it. */
+  #activity = startupLabel
+  /** The message being handled. Its `causeId` is the deliver event. */
   #receiving: InFlightMessage | undefined
 
   constructor(plan: Plan, program: NodeProgram, recorder: Recorder) {
@@ -52,7 +53,7 @@ export class Simulation implements SimContext {
     this.#clients = createClients(plan.operations, {
       now: () => this.#queue.now,
       send: (message) => this.#dispatch(message, undefined),
-      scheduleAt: (at, act) => this.#queue.schedule(at, { kind: 'do', run: act }),
+      scheduleAt: (at, run) => this.#queue.schedule(at, { kind: 'do', run }),
       onTimeout: (message, src, dest) => this.#record({ kind: 'give-up', message, src, dest }),
     })
   }
@@ -62,93 +63,98 @@ export class Simulation implements SimContext {
     const until = toMicros(this.plan.until)
     while (this.#end === undefined) {
       const due = this.#queue.nextDueAt
-      if (due === undefined) return this.#close({ kind: 'finished', at: this.#ms })
-      if (due >= until) return this.#close({ kind: 'finished', at: toMs(until) })
-      this.#happen(this.#queue.next() as SimAction)
+      if (due === undefined) return this.#finish({ kind: 'finished', at: this.#nowMs })
+      if (due >= until) return this.#finish({ kind: 'finished', at: toMs(until) })
+      this.#execute(this.#queue.next() as SimAction)
     }
     return this.#end
   }
 
-  /** For real time: does what is due by now, but hands deliveries to `gate`. Says when the next thing is due. */
+  /** Drives a real-time run: executes due actions, passes deliveries to `gate`, and returns the next due time. */
   advance(now: Micros, gate: (message: Message, deliver: () => void) => void): Micros | undefined {
     while ((this.#queue.nextDueAt ?? now + 1) <= now && this.#end === undefined) {
       const next = this.#queue.next() as SimAction
-      if (next.kind === 'deliver') gate(next.inFlight.message, () => this.#happen(next))
-      else this.#happen(next)
+      if (next.kind === 'deliver') gate(next.inFlight.message, () => this.#execute(next))
+      else this.#execute(next)
     }
     this.#queue.now = now
     return this.#queue.nextDueAt
   }
 
   start(): void {
-    const at = (ms: number, act: () => void) => this.#queue.schedule(toMicros(ms), { kind: 'do', run: act })
+    const scheduleAt = (ms: number, run: () => void) =>
+      this.#queue.schedule(toMicros(ms), { kind: 'do', run })
     scheduleFaults(this.plan, {
       network: this.#network,
-      crashAfterSend: this.#lastWords,
-      node: (id) => this.#nodeNamed(id),
-      scheduleAt: at,
+      crashAfterSend: this.#crashAfterSend,
+      node: (id) => this.#getNode(id),
+      scheduleAt,
       record: (event) => this.#record(event),
-      restart: (node) => this.#start(node, true),
+      restart: (node) => this.#startNode(node, true),
     })
-    for (const node of this.#nodes.values()) this.#start(node, false)
-    at(0, () => {
-      for (const node of this.#nodes.values()) this.#tellTopology(node)
+    for (const node of this.#nodes.values()) this.#startNode(node, false)
+    scheduleAt(0, () => {
+      for (const node of this.#nodes.values()) this.#sendTopology(node)
     })
-    for (const client of this.#clients.values()) at(0, () => client.sendNext())
-    schedulePolls(this.plan, at, (id, body) => this.#nodeNamed(id).isUp && this.#ask(id, body))
+    for (const client of this.#clients.values()) scheduleAt(0, () => client.sendNext())
+    schedulePolls(
+      this.plan,
+      scheduleAt,
+      (id, body) => this.#getNode(id).isUp && this.#sendHarnessRequest(id, body),
+    )
   }
 
-  #happen(happening: SimAction): void {
-    if (happening.kind === 'deliver') this.#deliver(happening.inFlight)
-    else happening.run()
-    const excess = this.#budget.countEvent()
-    if (excess !== undefined) this.#capped(excess, undefined)
+  #execute(action: SimAction): void {
+    if (action.kind === 'deliver') this.#deliver(action.inFlight)
+    else action.run()
+    const exceeded = this.#budget.countEvent()
+    if (exceeded !== undefined) this.#abortAtCap(exceeded, undefined)
   }
 
-  // What happens to nodes
+  // Node inputs
 
-  #start(node: SimNode, again: boolean): void {
-    const id = this.#record({ kind: 'start', node: node.id, again })
+  #startNode(node: SimNode, isRestart: boolean): void {
+    const id = this.#record({ kind: 'start', node: node.id, again: isRestart })
     this.#step(node, createRecordedCause(id), startupLabel, () => node.start())
-    if (again) this.#tellTopology(node)
+    if (isRestart) this.#sendTopology(node)
   }
 
-  #tellTopology(node: SimNode): void {
+  #sendTopology(node: SimNode): void {
     const { topology } = this.plan
-    if (topology !== undefined) this.#ask(node.id, { type: 'topology', topology })
+    if (topology !== undefined) this.#sendHarnessRequest(node.id, { type: 'topology', topology })
   }
 
-  /** The harness's own request; nobody waits for the answer. */
-  #ask(dest: string, body: Body): void {
-    this.#dispatch({ src: 'c0', dest, body: { ...body, msg_id: ++this.#asked } }, undefined)
+  /** Sends a request from the harness (client c0) without waiting for the reply. */
+  #sendHarnessRequest(dest: string, body: Body): void {
+    this.#dispatch({ src: 'c0', dest, body: { ...body, msg_id: ++this.#lastHarnessMsgId } }, undefined)
   }
 
-  #deliver(departure: InFlightMessage): void {
-    const { message } = departure
+  #deliver(inFlight: InFlightMessage): void {
+    const { message } = inFlight
     const { src, dest } = message
     if (isClient(dest)) {
-      this.#recorder.record(events.createDeliverEvent(departure, this.#ms))
+      this.#recorder.record(events.createDeliverEvent(inFlight, this.#nowMs))
       this.#clients.get(dest)?.receive(message)
       return
     }
     if (this.#services.has(dest)) {
-      const cause = this.#recorder.record(events.createDeliverEvent(departure, this.#ms))
+      const cause = this.#recorder.record(events.createDeliverEvent(inFlight, this.#nowMs))
       this.#dispatch({ src: dest, dest: src, body: this.#services.handleRequest(message) }, cause)
       return
     }
-    const node = this.#nodeNamed(dest)
-    const by = isClient(src) ? undefined : this.#network.findPartition(src, dest)
-    if (by !== undefined) this.#drop(departure, 'cut', by)
-    else if (!node.isUp) this.#drop(departure, 'crashed')
+    const node = this.#getNode(dest)
+    const partition = isClient(src) ? undefined : this.#network.findPartition(src, dest)
+    if (partition !== undefined) this.#drop(inFlight, 'cut', partition)
+    else if (!node.isUp) this.#drop(inFlight, 'crashed')
     else if (node.isPaused) {
-      const arrive = () => this.#arrive(node, departure)
-      node.deferUntilResume(arrive, () => this.#drop(departure, 'crashed'))
-    } else this.#arrive(node, departure)
+      const arrive = () => this.#arrive(node, inFlight)
+      node.deferUntilResume(arrive, () => this.#drop(inFlight, 'crashed'))
+    } else this.#arrive(node, inFlight)
   }
 
-  #arrive(node: SimNode, departure: InFlightMessage): void {
-    const { message, messageId } = departure
-    const delivered = this.#recorder.record(events.createDeliverEvent(departure, this.#ms))
+  #arrive(node: SimNode, inFlight: InFlightMessage): void {
+    const { message, messageId } = inFlight
+    const delivered = this.#recorder.record(events.createDeliverEvent(inFlight, this.#nowMs))
     this.#receiving = { message, messageId, causeId: delivered }
     this.#step(node, createRecordedCause(delivered), getHandlerLabel(message.body.type), () =>
       node.receive(message),
@@ -156,37 +162,39 @@ export class Simulation implements SimContext {
     this.#receiving = undefined
   }
 
-  #fire(node: SimNode, life: number, timer: number): void {
-    const setBy = node.incarnation === life ? node.findTimerCause(timer) : undefined
+  #fireTimer(node: SimNode, incarnation: number, timer: number): void {
+    const setBy = node.incarnation === incarnation ? node.findTimerCause(timer) : undefined
     if (setBy === undefined) return
     if (node.isPaused) {
-      node.deferUntilResume(() => this.#fire(node, life, timer))
+      node.deferUntilResume(() => this.#fireTimer(node, incarnation, timer))
       return
     }
     const { event } = setBy
-    const record = () => this.#recorder.record(events.createTimerEvent(node.id, event, this.#ms))
+    const record = () => this.#recorder.record(events.createTimerEvent(node.id, event, this.#nowMs))
     this.#step(node, new TimerCause(event, record), timerLabel, () => node.fireTimer(timer))
   }
 
-  /** Lets the program act, runs its promises, and looks at what it knows now. */
-  #step(node: SimNode, cause: EventCause, during: string, act: () => void): void {
+  /** Runs program code, drains its microtasks, and records any change in the node's state. */
+  #step(node: SimNode, cause: EventCause, during: string, run: () => void): void {
     if (this.#end !== undefined) return
-    this.#during = during
-    this.#recorder.heartbeat(node.id, during, this.#ms)
+    this.#activity = during
+    this.#recorder.heartbeat(node.id, during, this.#nowMs)
     node.cause = cause
     try {
-      act()
+      run()
       node.drainMicrotasks()
       if (this.#end !== undefined) return
-      for (const sight of node.observe())
-        this.#recorder.record(events.createObservationEvent(sight, node.id, cause.resolveId(), this.#ms))
-      this.#letGo(node)
+      for (const observation of node.observe())
+        this.#recorder.record(
+          events.createObservationEvent(observation, node.id, cause.resolveId(), this.#nowMs),
+        )
+      this.#flushBufferedSends(node)
     } catch (error) {
       if (!(error instanceof RunAborted)) throw error
     }
   }
 
-  // What nodes do
+  // SimContext implementation
 
   now(): Micros {
     return this.#queue.now
@@ -195,47 +203,47 @@ export class Simulation implements SimContext {
   onSend(node: SimNode, dest: string, body: Body, size: number): void {
     if (this.#end !== undefined) throw new RunAborted()
     this.#dispatch({ src: node.id, dest, body }, node.cause?.resolveId())
-    const excess = this.#budget.countMessage(size)
-    if (excess !== undefined) this.#capped(excess, node)
+    const exceeded = this.#budget.countMessage(size)
+    if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 
   onOversizedMessage(node: SimNode): void {
-    this.#capped({ cap: 'message-bytes', limit: this.maxMessageBytes }, node)
+    this.#abortAtCap({ cap: 'message-bytes', limit: this.maxMessageBytes }, node)
   }
 
-  onTimerSet(node: SimNode, timer: number, life: number, at: Micros): void {
-    this.#queue.schedule(at, { kind: 'do', run: () => this.#fire(node, life, timer) })
-    const excess = this.#budget.checkTimers(node.pendingTimers)
-    if (excess !== undefined) this.#capped(excess, node)
+  onTimerSet(node: SimNode, timer: number, incarnation: number, at: Micros): void {
+    this.#queue.schedule(at, { kind: 'do', run: () => this.#fireTimer(node, incarnation, timer) })
+    const exceeded = this.#budget.checkTimers(node.pendingTimers)
+    if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 
   onLog(node: SimNode, text: string): void {
     const { kept, exceeded } = this.#budget.countLogLine()
     if (kept) this.#record({ kind: 'log', node: node.id, text, ...toCauseField(node.cause?.resolveId()) })
-    if (exceeded !== undefined) this.#capped(exceeded, node)
+    if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 
   onError(node: SimNode, { during, error, stack }: UncaughtError): void {
-    this.#close({ kind: 'threw', at: this.#ms, node: node.id, while: during, error, stack })
+    this.#finish({ kind: 'threw', at: this.#nowMs, node: node.id, while: during, error, stack })
   }
 
   onInvalidProgram(detail: string): void {
-    this.#close({ kind: 'no-program', at: 0, detail })
+    this.#finish({ kind: 'no-program', at: 0, detail })
   }
 
   onDrop(reason: 'filter' | 'unhandled'): void {
     if (this.#receiving !== undefined) this.#drop(this.#receiving, reason)
   }
 
-  /** Ends a runaway; when it is in the middle of a node's step, leaves the program's frames by a throw. */
-  #capped({ cap, limit }: ExceededCap, node: SimNode | undefined): void {
-    const at = this.#ms
+  /** Ends the run. If `node` is executing, throws to unwind its stack. */
+  #abortAtCap({ cap, limit }: ExceededCap, node: SimNode | undefined): void {
+    const at = this.#nowMs
     const stack = node?.captureStack() ?? ''
-    this.#close({ kind: 'capped', at, cap, limit, node: node?.id ?? '', while: this.#during, stack })
+    this.#finish({ kind: 'capped', at, cap, limit, node: node?.id ?? '', while: this.#activity, stack })
     if (node !== undefined) throw new RunAborted()
   }
 
-  #close(end: RunEnd): RunEnd {
+  #finish(end: RunEnd): RunEnd {
     if (this.#end === undefined) {
       this.#end = end
       this.#recorder.end(end)
@@ -245,56 +253,56 @@ export class Simulation implements SimContext {
 
   // Messages
 
-  /** Records a send and decides its fate. A client's messages take no time and are never lost. */
+  /** Records and sends a message, and returns its ID. */
   #dispatch(message: Message, cause: number | undefined): number {
-    const number = this.#messages++
-    const sentBy = this.#recorder.record(events.createSendEvent(number, message, cause, this.#ms))
-    const departure = { message, messageId: number, causeId: sentBy }
-    if (!this.#lastWords.intercept(departure)) this.#depart(departure)
-    return number
+    const messageId = this.#nextMessageId++
+    const causeId = this.#recorder.record(events.createSendEvent(messageId, message, cause, this.#nowMs))
+    const inFlight = { message, messageId, causeId }
+    if (!this.#crashAfterSend.intercept(inFlight)) this.#route(inFlight)
+    return messageId
   }
 
-  #depart(departure: InFlightMessage): void {
-    const { src, dest } = departure.message
-    const arrival: SimAction = { kind: 'deliver', inFlight: departure }
+  /** Messages to and from clients bypass the network, so they have no latency or loss. */
+  #route(inFlight: InFlightMessage): void {
+    const { src, dest } = inFlight.message
+    const arrival: SimAction = { kind: 'deliver', inFlight }
     const { now } = this.#queue
     if (isClient(dest)) this.#queue.schedule(now, arrival)
-    else if (!this.#nodes.has(dest) && !this.#services.has(dest)) this.#drop(departure, 'no-such-node')
+    else if (!this.#nodes.has(dest) && !this.#services.has(dest)) this.#drop(inFlight, 'no-such-node')
     else if (isClient(src)) this.#queue.schedule(now, arrival)
     else {
-      const fate = this.#network.decideDelivery(src, dest)
-      if (fate.kind === 'dropped') this.#drop(departure, fate.reason, fate.by)
-      else for (const delay of fate.delays) this.#queue.schedule(now + delay, arrival)
+      const outcome = this.#network.decideDelivery(src, dest)
+      if (outcome.kind === 'dropped') this.#drop(inFlight, outcome.reason, outcome.by)
+      else for (const delay of outcome.delays) this.#queue.schedule(now + delay, arrival)
     }
   }
 
-  /** Sends on what was held back; if the node's last message is among it, that one leaves alone, and the node is down. */
-  #letGo(node: SimNode): void {
-    const outcome = this.#lastWords.endEvent(node.id)
+  /** Flushes the messages buffered by a `crash-after-sending` fault, and crashes the node if it triggered. */
+  #flushBufferedSends(node: SimNode): void {
+    const outcome = this.#crashAfterSend.endEvent(node.id)
     if (outcome === undefined) return
-    for (const departure of outcome.sent) this.#depart(departure)
-    for (const departure of outcome.lost) this.#drop(departure, 'sender-crashed')
+    for (const inFlight of outcome.sent) this.#route(inFlight)
+    for (const inFlight of outcome.lost) this.#drop(inFlight, 'sender-crashed')
     if (outcome.last === undefined) return
     this.#record({ kind: 'crash', node: node.id, cause: outcome.last.causeId })
     node.crash()
   }
 
-  #drop(departure: InFlightMessage, reason: DropReason, by?: string): void {
-    this.#recorder.record(events.createDropEvent(departure, reason, by, this.#ms))
+  #drop(inFlight: InFlightMessage, reason: DropReason, partition?: string): void {
+    this.#recorder.record(events.createDropEvent(inFlight, reason, partition, this.#nowMs))
   }
 
   #record(event: UntimedEvent): number {
-    return this.#recorder.record({ ...event, at: this.#ms })
+    return this.#recorder.record({ ...event, at: this.#nowMs })
   }
 
-  get #ms(): number {
+  get #nowMs(): number {
     return toMs(this.#queue.now)
   }
 
-  #nodeNamed(id: string): SimNode {
+  #getNode(id: string): SimNode {
     const node = this.#nodes.get(id)
-    if (node === undefined)
-      throw new Error(`The plan of ${this.plan.scenario} names ${id}, which is no node of it`)
+    if (node === undefined) throw new Error(`Scenario ${this.plan.scenario} refers to unknown node ${id}`)
     return node
   }
 }

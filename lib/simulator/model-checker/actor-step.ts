@@ -1,22 +1,21 @@
 import type { Micros } from '../cluster/event-queue.ts'
 import type { Message } from '../protocol/message.ts'
 
-/** Something that happens to one node. */
 export type ActorInput =
   | { kind: 'start' }
   | { kind: 'message'; message: Message }
   | { kind: 'timer'; timer: number }
 
-/** What a node did about it, in order, and what it shows since. */
+/** The result of one node handling one input. */
 export type ActorEffects = {
   sent: Message[]
-  /** Timers that it set and did not clear at once, with the time until they are due. */
+  /** Excludes timers that were cleared in the same step. */
   timersSet: { timer: number; delay: Micros }[]
   timersCleared: number[]
-  /** What an onlooker noticed, as texts: changes in what the node shows, and its own error. */
+  /** State changes and failures, as opaque strings that are only compared for equality. */
   observations: string[]
-  /** The values that it shows now, as one text in which their order does not matter. */
+  /** An order-independent fingerprint of the node's observed values. */
   visibleState: string
-  /** True when an error that nothing caught ended the program. */
+  /** True if the program threw or exceeded a resource cap. */
   hasFailed: boolean
 }

@@ -4,109 +4,109 @@ import { type NodeHost, type NodeProgram, RunAborted } from '../cluster/program.
 import { defaultCaps as caps, type Plan } from '../trace/plan.ts'
 import type { ActorEffects, ActorInput } from './actor-step.ts'
 
-/** One life of the program on one node, without a network: whoever holds it says what happens when. */
+/** Runs a program on a single node with no network. The caller supplies every input and its time. */
 export class Actor {
   readonly #node: SimNode
-  readonly #shown = new Set<string>()
-  #shownText = ''
+  readonly #values = new Set<string>()
+  #visibleState = ''
   #now: Micros = 0
-  #outcome: ActorEffects = nothing()
-  /** Whether the program asked for the time in the last step. Then its answer may depend on it. */
+  #effects: ActorEffects = createEmptyEffects()
+  /** True if the last step read the clock, so that its effects may depend on the time. */
   didReadClock = false
 
   constructor(id: string, plan: Plan, program: NodeProgram) {
-    const end = (why: string) => {
-      this.#outcome.hasFailed = true
-      this.#outcome.observations.push(why)
+    const fail = (reason: string) => {
+      this.#effects.hasFailed = true
+      this.#effects.observations.push(reason)
     }
-    /** A step that goes on for ever ends where a run's whole allowance is used up. */
-    const add = <Deed>(list: Deed[], deed: Deed, most: number, what: string) => {
-      if (list.push(deed) <= most) return
-      end(what)
+    // Applying the per-run cap to a single step stops infinite loops.
+    const pushCapped = <Item>(list: Item[], item: Item, limit: number, reason: string) => {
+      if (list.push(item) <= limit) return
+      fail(reason)
       throw new RunAborted()
     }
-    const world: SimContext = {
+    const context: SimContext = {
       plan,
-      program: { create: (host) => program.create(this.#watched(host)) },
+      program: { create: (host) => program.create(this.#instrumentHost(host)) },
       maxMessageBytes: caps.messageBytes,
       now: () => this.#now,
       onSend: ({ id: src }, dest, body) =>
-        add(this.#outcome.sent, { src, dest, body }, caps.messages, 'sent without an end'),
-      onOversizedMessage: () => end('sent too large a message'),
-      onTimerSet: (_node, timer, _life, at) =>
-        add(
-          this.#outcome.timersSet,
+        pushCapped(this.#effects.sent, { src, dest, body }, caps.messages, 'message cap exceeded'),
+      onOversizedMessage: () => fail('message size cap exceeded'),
+      onTimerSet: (_node, timer, _incarnation, at) =>
+        pushCapped(
+          this.#effects.timersSet,
           { timer, delay: at - this.#now },
           caps.timers,
-          'set timers without an end',
+          'timer cap exceeded',
         ),
       onLog() {},
       onDrop() {},
-      onError: (_node, { during, error }) => end(`threw in ${during}: ${error}`),
-      onInvalidProgram: end,
+      onError: (_node, { during, error }) => fail(`threw in ${during}: ${error}`),
+      onInvalidProgram: fail,
     }
-    this.#node = new SimNode(id, world)
+    this.#node = new SimNode(id, context)
   }
 
-  /** Lets something happen at a time that is not before the last one. */
-  step(happening: ActorInput, now: Micros): ActorEffects {
-    this.replay(happening, now)
-    const outcome = this.#outcome
+  /** Handles one input. `now` must not decrease between calls. */
+  step(input: ActorInput, now: Micros): ActorEffects {
+    this.replay(input, now)
+    const effects = this.#effects
     const { didReadClock } = this
-    for (const sight of this.#node.observe()) {
-      const told = JSON.stringify('value' in sight ? sight.value : sight.problem)
-      outcome.observations.push(`${sight.kind} ${told}`)
-      if (sight.kind === 'learn') this.#shown.add(told)
-      if (sight.kind === 'forget') this.#shown.delete(told)
+    for (const observation of this.#node.observe()) {
+      const key = JSON.stringify('value' in observation ? observation.value : observation.problem)
+      effects.observations.push(`${observation.kind} ${key}`)
+      if (observation.kind === 'learn') this.#values.add(key)
+      if (observation.kind === 'forget') this.#values.delete(key)
     }
     this.didReadClock = didReadClock
-    if (outcome.observations.length > 0) this.#shownText = [...this.#shown].sort().join()
-    outcome.visibleState = this.#shownText
-    outcome.timersSet = outcome.timersSet.filter(
+    if (effects.observations.length > 0) this.#visibleState = [...this.#values].sort().join()
+    effects.visibleState = this.#visibleState
+    effects.timersSet = effects.timersSet.filter(
       ({ timer }) => this.#node.findTimerCause(timer) !== undefined,
     )
-    return outcome
+    return effects
   }
 
-  /** A step whose outcome is known already. It saves asking the node what it shows, which changes nothing. */
-  replay(happening: ActorInput, now: Micros): void {
+  /** Like `step`, but skips the observation. Use it when the effects are already known. */
+  replay(input: ActorInput, now: Micros): void {
     this.#now = now
     this.didReadClock = false
-    this.#outcome = nothing()
-    this.#act(happening)
+    this.#effects = createEmptyEffects()
+    this.#dispatch(input)
     this.#node.drainMicrotasks()
   }
 
-  #act(happening: ActorInput): void {
-    switch (happening.kind) {
+  #dispatch(input: ActorInput): void {
+    switch (input.kind) {
       case 'start':
         this.#node.start()
         return
       case 'message':
-        this.#node.receive(happening.message)
+        this.#node.receive(input.message)
         return
       case 'timer':
-        this.#node.fireTimer(happening.timer)
+        this.#node.fireTimer(input.timer)
         return
     }
   }
 
-  #watched(host: NodeHost): NodeHost {
-    const reading = (read: () => number) => () => {
+  #instrumentHost(host: NodeHost): NodeHost {
+    const trackClockRead = (read: () => number) => () => {
       this.didReadClock = true
       return read()
     }
     const { clearTimer } = host
-    host.now = reading(host.now)
-    host.uptime = reading(host.uptime)
+    host.now = trackClockRead(host.now)
+    host.uptime = trackClockRead(host.uptime)
     host.clearTimer = (timer) => {
-      this.#outcome.timersCleared.push(timer)
+      this.#effects.timersCleared.push(timer)
       clearTimer(timer)
     }
     return host
   }
 }
 
-function nothing(): ActorEffects {
+function createEmptyEffects(): ActorEffects {
   return { sent: [], timersSet: [], timersCleared: [], observations: [], visibleState: '', hasFailed: false }
 }

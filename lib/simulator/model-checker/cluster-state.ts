@@ -3,102 +3,85 @@ import type { Message } from '../protocol/message.ts'
 import type { PartitionLinks } from '../trace/event.ts'
 import type { NodeHistory } from './history-cache.ts'
 
-/** A message on its way. */
+/** A message in flight. */
 export type Envelope = {
   kind: 'message'
-  /** When it arrives if nothing is done to it, and when it has to at the latest. */
+  /** The arrival time without faults. */
   at: Micros
+  /** The latest arrival time if the message is delayed. */
   deadline: Micros
   to: number
-  /** Equal messages have equal numbers. */
+  /** Identical messages share an ID. */
   id: number
   message: Message
   sentAt: Micros
-  /** Its number among the messages from its sender to this node, from 1. */
+  /** The 1-based sequence number on the link. */
   linkSeq: number
-  /** Of a letter that is held back: the last history of the node that it is for, by its id, when it should have come. */
+  /** The ID of the receiver's history at the time the message was delayed. */
   delayedAtHistoryId: number | undefined
 }
 
-/** A timer that a node has set. */
 export type PendingTimer = { kind: 'timer'; at: Micros; to: number; timer: number }
 
-/** A choice that led to a cluster, and those before it. */
+/** A linked list of the choices that led to a state, newest first. */
 export type ScheduleChoice = { previous: ScheduleChoice | undefined } & (
-  | { kind: 'asked'; request: number; at: number }
-  /** A message, or a copy of it, arrived. */
-  | { kind: 'arrived'; envelope: Envelope; at: number }
-  | { kind: 'lost'; envelope: Envelope }
-  | { kind: 'cut'; from: number; to: number; links: PartitionLinks }
+  | { kind: 'request'; request: number; at: number }
+  | { kind: 'deliver'; envelope: Envelope; at: number }
+  | { kind: 'drop'; envelope: Envelope }
+  | { kind: 'partition'; from: number; to: number; links: PartitionLinks }
 )
 
-/** All nodes at one moment, and what is on its way between them: plain data, and not changed once it is made. */
+/** A snapshot of all nodes and in-flight messages. Immutable once a transition has returned it. */
 export type ClusterState = {
   now: Micros
   histories: readonly NodeHistory[]
-  /** What is to come, in the order of time; at one time in the order in which it was sent or set. */
+  /** Sorted by time, with ties in insertion order. */
   pending: readonly (Envelope | PendingTimer)[]
-  /** Letters that are late, and come when it is chosen. */
+  /** Delayed messages. The search chooses when to deliver them. */
   delayed: readonly Envelope[]
-  /** When each request was made, and which were answered at all, and too late, as bits. */
   requestTimes: readonly (Micros | undefined)[]
+  /** Bit `i` is set if request `i` got a reply. */
   repliedMask: number
+  /** Bit `i` is set if that reply was late. */
   slowReplyMask: number
-  /** How many messages were sent into a cut. */
   partitionDrops: number
   partition: { index: number; until: Micros } | undefined
-  /** How many more things may go wrong. */
   faultsLeft: number
-  /** By link, from the first node to the second and so on: how many messages were sent on it. */
+  /** Message counts, indexed by `sender * nodeCount + receiver`. */
   sentPerLink: readonly number[]
-  /** How many timers have gone off in a row without making a difference. */
+  /** The number of consecutive timer ticks that had no effect. */
   idleTicks: number
   lastChoice: ScheduleChoice | undefined
 }
 
-/** Written out, for it is done at every turn, and much faster than what is general. */
-export function cloneState(cluster: ClusterState): ClusterState {
-  const {
-    now,
-    histories,
-    pending,
-    delayed,
-    requestTimes,
-    repliedMask,
-    slowReplyMask,
-    partitionDrops,
-    partition,
-    faultsLeft,
-    sentPerLink,
-    idleTicks,
-    lastChoice,
-  } = cluster
+/** Lists every field because this runs on each transition, and a spread is much slower. */
+export function cloneState(state: ClusterState): ClusterState {
   return {
-    now,
-    histories,
-    pending,
-    delayed,
-    requestTimes,
-    repliedMask,
-    slowReplyMask,
-    partitionDrops,
-    partition,
-    faultsLeft,
-    sentPerLink,
-    idleTicks,
-    lastChoice,
+    now: state.now,
+    histories: state.histories,
+    pending: state.pending,
+    delayed: state.delayed,
+    requestTimes: state.requestTimes,
+    repliedMask: state.repliedMask,
+    slowReplyMask: state.slowReplyMask,
+    partitionDrops: state.partitionDrops,
+    partition: state.partition,
+    faultsLeft: state.faultsLeft,
+    sentPerLink: state.sentPerLink,
+    idleTicks: state.idleTicks,
+    lastChoice: state.lastChoice,
   }
 }
 
 /**
- * What happens in one millisecond happens at one moment; microseconds only keep it in order. Everything that is decided
- * by the time is decided by the moment, for clusters that differ in less are taken for one.
+ * Events in the same millisecond count as simultaneous; microseconds only order them. Fingerprints ignore
+ * microseconds, so decisions in the search must ignore them too.
  */
 export function floorToMs(time: Micros): number {
   return Math.floor(time / 1000)
 }
 
-/** Whether anything has happened since a letter was held back: before that it would not be late. */
+/** A delay has no effect until time has passed or the receiver has handled another input. */
 export function canDeliverDelayed(
   { at, to, delayedAtHistoryId }: Envelope,
   { now, histories }: ClusterState,
@@ -106,8 +89,8 @@ export function canDeliverDelayed(
   return floorToMs(now) > floorToMs(at) || histories[to]?.id !== delayedAtHistoryId
 }
 
-/** One text for clusters that have the same future: what differs is how they came to be, or less than a millisecond. */
-export function fingerprintState(cluster: ClusterState): string {
+/** A deduplication key. States with the same fingerprint have the same possible futures. */
+export function fingerprintState(state: ClusterState): string {
   const {
     now,
     histories,
@@ -119,17 +102,17 @@ export function fingerprintState(cluster: ClusterState): string {
     partition,
     faultsLeft,
     idleTicks,
-  } = cluster
+  } = state
   let key = `${floorToMs(now)} ${faultsLeft} ${slowReplyMask} ${idleTicks} ${partition?.index}:${floorToMs(partition?.until ?? 0)}`
   for (const [request, at] of requestTimes.entries())
     key += at === undefined ? ' ?' : repliedMask & (1 << request) ? ' !' : ` ${floorToMs(at)}`
   for (const { id } of histories) key += `,${id}`
-  for (const one of pending)
+  for (const event of pending)
     key +=
-      one.kind === 'message'
-        ? `;${floorToMs(one.at)}m${one.id}`
-        : `;${floorToMs(one.at)}t${one.to}.${one.timer}`
-  for (const letter of delayed)
-    key += `;${canDeliverDelayed(letter, cluster)}m${letter.id}.${floorToMs(letter.at)}`
+      event.kind === 'message'
+        ? `;${floorToMs(event.at)}m${event.id}`
+        : `;${floorToMs(event.at)}t${event.to}.${event.timer}`
+  for (const envelope of delayed)
+    key += `;${canDeliverDelayed(envelope, state)}m${envelope.id}.${floorToMs(envelope.at)}`
   return key
 }

@@ -6,8 +6,8 @@ import { Actor } from './actor.ts'
 import type { ActorEffects, ActorInput } from './actor-step.ts'
 
 /**
- * All that has happened to one node, as the last thing and what was before it. What a node does depends on its own
- * history alone, so two clusters whose nodes have the same histories are one.
+ * The sequence of inputs that one node has handled, as a path in a trie. Nodes are deterministic, so a history
+ * fully identifies a node's state.
  */
 export type NodeHistory = {
   id: number
@@ -16,150 +16,156 @@ export type NodeHistory = {
   input: ActorInput
   at: Micros
   effects: ActorEffects
-  /** The numbers of the messages that it sent, in order. */
+  /** The interned IDs of `effects.sent`. */
   sentIds: number[]
-  /** Equal where an onlooker noticed the same from the beginning on: what the node showed and told clients, in order. */
+  /** Equal for histories with the same sequence of observations and client replies. */
   observationId: number
-  /** Tells its last happening from all others that could have come instead. */
+  /** Distinguishes `input` from sibling inputs of the same kind. */
   key: number
-  /** If the program read its clock in the last step, this history holds for that millisecond only. */
+  /** If true, the cached step is valid only for the same millisecond. */
   didReadClock: boolean
-  /** The histories that go on from here, as a linked list: most have just one. */
+  /** Children form a linked list through `sibling`, because most histories have only one. */
   child: NodeHistory | undefined
   sibling: NodeHistory | undefined
 }
 
-/** A life that can go on from where a history ends. */
-type Live = { history: NodeHistory; actor: Actor }
+/** A running actor and the history that it has reached. */
+type LiveActor = { history: NodeHistory; actor: Actor }
 
-/** How far the clock of a program tells two times apart. */
-const clockTick: Micros = 1000
+const clockResolution: Micros = 1000
 
-/** About 100 MB. Beyond that the histories are forgotten, and run again when they're needed. */
-const mostKept = 100_000
+/** About 100 MB. At this size the cache is cleared, and histories are recomputed on demand. */
+const maxCachedHistories = 100_000
 
-/** How lives of the program end, and the effort of starting one, counted in calls of the program. */
+/** `onEnd` is called when an actor is discarded. `startCost` is the cost of creating one, in program calls. */
 export type IncarnationOptions = { onEnd(node: string): void; startCost: number }
 
 /**
- * Runs each history of a node once. A program cannot be copied as it stands, so one that is to go on from an earlier
- * point begins a new life and is told again what had happened until then.
+ * Memoizes node steps. A running program can't be cloned, so branching from an earlier state starts a new
+ * actor and replays the inputs up to that point.
  */
 export class HistoryCache {
   readonly #plan: Plan
   readonly #program: NodeProgram
-  readonly #live: (Live | undefined)[] = []
-  readonly #numbers = new Map<string, number>()
-  readonly #lives: IncarnationOptions
+  readonly #live: (LiveActor | undefined)[] = []
+  readonly #internedIds = new Map<string, number>()
+  readonly #options: IncarnationOptions
   readonly #roots = new Map<number, NodeHistory>()
-  #kept: NodeHistory[] = []
-  /** How many were run. */
+  #cached: NodeHistory[] = []
+  /** The number of histories computed. */
   count = 0
-  /** How often the program was called, replays and new lives included. */
+  /** The number of program calls, including replays and startup costs. */
   calls = 0
 
-  constructor(plan: Plan, program: NodeProgram, lives: IncarnationOptions = { onEnd() {}, startCost: 0 }) {
+  constructor(plan: Plan, program: NodeProgram, options: IncarnationOptions = { onEnd() {}, startCost: 0 }) {
     this.#plan = plan
     this.#program = program
-    this.#lives = lives
+    this.#options = options
   }
 
   getRoot(node: number): NodeHistory {
     const root =
-      this.#roots.get(node) ?? this.#run(this.#newActor(node), node, undefined, 0, { kind: 'start' }, 0)
+      this.#roots.get(node) ?? this.#run(this.#createActor(node), node, undefined, 0, { kind: 'start' }, 0)
     this.#roots.set(node, root)
     return root
   }
 
-  /** The history with one more thing at its end; `key` tells it from all others of its kind. */
-  extend(history: NodeHistory, key: number, happening: ActorInput, now: Micros): NodeHistory {
-    for (let known = history.child; known !== undefined; known = known.sibling) {
-      if (known.key !== key || known.input.kind !== happening.kind) continue
-      if (!known.didReadClock || Math.floor(known.at / clockTick) === Math.floor(now / clockTick))
-        return known
+  /** Returns the history that results from handling `input`, running the program only on a cache miss. */
+  extend(history: NodeHistory, key: number, input: ActorInput, now: Micros): NodeHistory {
+    for (let cached = history.child; cached !== undefined; cached = cached.sibling) {
+      if (cached.key !== key || cached.input.kind !== input.kind) continue
+      if (
+        !cached.didReadClock ||
+        Math.floor(cached.at / clockResolution) === Math.floor(now / clockResolution)
+      )
+        return cached
     }
-    if (this.#kept.length >= mostKept) this.#forget()
-    const next = this.#run(this.#relive(history), history.node, history, key, happening, now)
+    if (this.#cached.length >= maxCachedHistories) this.#evictAll()
+    const next = this.#run(this.#restoreActor(history), history.node, history, key, input, now)
     history.child = next
-    this.#kept.push(next)
+    this.#cached.push(next)
     return next
   }
 
-  #forget(): void {
-    for (const history of this.#kept) {
+  #evictAll(): void {
+    for (const history of this.#cached) {
       history.sibling = undefined
       if (history.parent !== undefined) history.parent.child = undefined
     }
-    this.#kept = []
+    this.#cached = []
   }
 
-  #account(before: NodeHistory | undefined, news: string[]): number {
-    return this.#number(`${before?.observationId ?? 0} ${news.join('\n')}`)
+  #internObservations(parent: NodeHistory | undefined, observations: string[]): number {
+    return this.#intern(`${parent?.observationId ?? 0} ${observations.join('\n')}`)
   }
 
-  /** Equal texts have equal numbers, from 1 on. */
-  #number(text: string): number {
-    const known = this.#numbers.get(text)
-    if (known !== undefined) return known
-    this.#numbers.set(text, this.#numbers.size + 1)
-    return this.#numbers.size
+  /** Maps equal strings to the same ID, starting at 1. */
+  #intern(text: string): number {
+    const cached = this.#internedIds.get(text)
+    if (cached !== undefined) return cached
+    this.#internedIds.set(text, this.#internedIds.size + 1)
+    return this.#internedIds.size
   }
 
-  #relive(history: NodeHistory): Actor {
+  #restoreActor(history: NodeHistory): Actor {
     const live = this.#live[history.node]
     if (live?.history === history) return live.actor
     const past: NodeHistory[] = []
-    let from = history.parent
-    for (; from !== undefined && from !== live?.history; from = from.parent) past.push(from)
-    // A life that is on the way to this history only has to catch up.
-    const actor = from !== undefined && live !== undefined ? live.actor : this.#newActor(history.node)
+    let ancestor = history.parent
+    for (; ancestor !== undefined && ancestor !== live?.history; ancestor = ancestor.parent)
+      past.push(ancestor)
+    // Reuse the running actor if it is at an ancestor of this history.
+    const actor = ancestor !== undefined && live !== undefined ? live.actor : this.#createActor(history.node)
     for (const { input, at } of past.reverse()) actor.replay(input, at)
     actor.step(history.input, history.at)
     this.calls += past.length + 1
     return actor
   }
 
-  #newActor(node: number): Actor {
-    if (this.#live[node] !== undefined) this.#lives.onEnd(this.#nameOf(node))
-    this.calls += this.#lives.startCost
-    return new Actor(this.#nameOf(node), this.#plan, this.#program)
+  #createActor(node: number): Actor {
+    if (this.#live[node] !== undefined) this.#options.onEnd(this.#getNodeId(node))
+    this.calls += this.#options.startCost
+    return new Actor(this.#getNodeId(node), this.#plan, this.#program)
   }
 
-  #nameOf(node: number): string {
+  #getNodeId(node: number): string {
     return this.#plan.nodes[node] as string
   }
 
   #run(
     actor: Actor,
     node: number,
-    before: NodeHistory | undefined,
+    parent: NodeHistory | undefined,
     key: number,
-    happening: ActorInput,
+    input: ActorInput,
     at: Micros,
   ): NodeHistory {
     this.calls++
-    const outcome = actor.step(happening, at)
-    const news = outcome.observations.slice()
-    const sent: number[] = []
-    for (const { dest, body } of outcome.sent) {
+    const effects = actor.step(input, at)
+    const observations = effects.observations.slice()
+    const sentIds: number[] = []
+    for (const { dest, body } of effects.sent) {
       const text = `${node} ${dest} ${JSON.stringify(body)}`
-      if (isClient(dest) && dest !== 'c0') news.push(text)
-      sent.push(this.#number(text))
+      if (isClient(dest) && dest !== 'c0') observations.push(text)
+      sentIds.push(this.#intern(text))
     }
-    const account = news.length === 0 ? (before?.observationId ?? 0) : this.#account(before, news)
+    const observationId =
+      observations.length === 0
+        ? (parent?.observationId ?? 0)
+        : this.#internObservations(parent, observations)
     const history: NodeHistory = {
       id: this.count++,
       node,
-      parent: before,
-      input: happening,
+      parent,
+      input,
       at,
-      effects: outcome,
-      sentIds: sent,
-      observationId: account,
+      effects,
+      sentIds,
+      observationId,
       key,
       didReadClock: actor.didReadClock,
       child: undefined,
-      sibling: before?.child,
+      sibling: parent?.child,
     }
     this.#live[node] = { history, actor }
     return history

@@ -1,19 +1,19 @@
 import type { PartitionLinks } from '../trace/event.ts'
 import type { NetworkModel } from './schedule.ts'
 
-/** Every way in which one node can be cut off from all others; with two nodes it is the same for both. */
+/** Lists every partition that isolates a single node, skipping the duplicates in a two-node cluster. */
 export function enumeratePartitions(nodes: readonly string[], { cut }: NetworkModel): PartitionLinks[] {
   if (cut === undefined || nodes.length < 2) return []
-  return nodes.flatMap((alone, place): PartitionLinks[] => {
-    const others = nodes.filter((node) => node !== alone)
-    const [out, back] = [
-      { from: [alone], to: others },
-      { from: others, to: [alone] },
+  return nodes.flatMap((isolated, index): PartitionLinks[] => {
+    const others = nodes.filter((node) => node !== isolated)
+    const [outbound, inbound] = [
+      { from: [isolated], to: others },
+      { from: others, to: [isolated] },
     ]
-    const isNew = nodes.length > 2 || place === 0
+    const isNew = nodes.length > 2 || index === 0
     return [
-      ...(isNew ? [[out, back]] : []),
-      ...(cut.oneWay ? [[out], ...(nodes.length > 2 ? [[back]] : [])] : []),
+      ...(isNew ? [[outbound, inbound]] : []),
+      ...(cut.oneWay ? [[outbound], ...(nodes.length > 2 ? [[inbound]] : [])] : []),
     ]
   })
 }

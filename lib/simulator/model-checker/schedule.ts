@@ -2,66 +2,63 @@ import type { PartitionLinks } from '../trace/event.ts'
 import type { Plan } from '../trace/plan.ts'
 import type { Envelope, ScheduleChoice } from './cluster-state.ts'
 
-/** What a network may do to messages between nodes, as far as its task promises it. Times are milliseconds. */
+/** The faults that a task allows between nodes. Times are in milliseconds. */
 export type NetworkModel = {
-  /** How long a message takes that nothing is done to. */
   latencyMs: number
-  /** Single messages may vanish, or come twice. */
+  /** Messages may be lost. */
   loses?: true
+  /** Messages may be duplicated. */
   doubles?: true
-  /** A message, or its copy, may come so much later. */
+  /** The maximum extra delay of a message or its duplicate. */
   lateMs?: number
-  /** A node may be cut off from all others for so long; `oneWay` says that it may still hear them, or they it. */
+  /** A partition may isolate one node for `ms`. `oneWay` also allows asymmetric partitions. */
   cut?: {
     ms: number
     oneWay?: true
-    /** The task limits how much is sent into a cut. */
+    /** Set if the task limits retries across a partition. */
     countsTries?: true
   }
 }
 
-/**
- * What the simulator needs to know to have everything reach every node in a certain order: when clients ask, what
- * becomes of which message, and who is cut off. Times are milliseconds.
- */
+/** The timings, in milliseconds, that make the simulator reproduce one path of the search. */
 export type Schedule = {
-  /** By request. */
+  /** Indexed by request. */
   requestTimes: number[]
   deliveryDelays: NonNullable<Plan['fates']>
   partitions: { from: number; to: number; links: PartitionLinks }[]
-  /** From here on nothing goes wrong any more. */
+  /** The time after which no more faults occur. */
   faultFreeAt: number
 }
 
-/** Choices are in microseconds. What takes as long as it usually does is not told. */
+/** Converts choices (in microseconds) to a schedule, omitting deliveries that have the default latency. */
 export function buildSchedule(
   last: ScheduleChoice | undefined,
-  calmAt: number,
+  faultFreeAt: number,
   { latencyMs }: NetworkModel,
 ): Schedule {
   const schedule: Schedule = {
     requestTimes: [],
     deliveryDelays: {},
     partitions: [],
-    faultFreeAt: calmAt / 1000,
+    faultFreeAt: faultFreeAt / 1000,
   }
-  const delaysOf = ({ message: { src, dest }, linkSeq }: Envelope) => {
+  const getOrCreateDelays = ({ message: { src, dest }, linkSeq }: Envelope) => {
     const name = `${src}>${dest}#${linkSeq}`
     schedule.deliveryDelays[name] ??= []
     return schedule.deliveryDelays[name]
   }
   for (let choice = last; choice !== undefined; choice = choice.previous) {
     switch (choice.kind) {
-      case 'asked':
+      case 'request':
         schedule.requestTimes[choice.request] = choice.at / 1000
         break
-      case 'arrived':
-        delaysOf(choice.envelope).unshift((choice.at - choice.envelope.sentAt) / 1000)
+      case 'deliver':
+        getOrCreateDelays(choice.envelope).unshift((choice.at - choice.envelope.sentAt) / 1000)
         break
-      case 'lost':
-        delaysOf(choice.envelope)
+      case 'drop':
+        getOrCreateDelays(choice.envelope)
         break
-      case 'cut':
+      case 'partition':
         schedule.partitions.unshift({ from: choice.from / 1000, to: choice.to / 1000, links: choice.links })
         break
     }

@@ -3,126 +3,120 @@ import type { HistoryCache } from './history-cache.ts'
 import { buildSchedule, type Schedule } from './schedule.ts'
 import { type SearchConfig, StateSpace } from './state-space.ts'
 
-/** A schedule that ends otherwise than all before it: other answers to clients, or other things shown by some node. */
+/** A schedule whose observable outcome differs from that of every earlier candidate. */
 export type CandidateSchedule = {
-  /** By request, the node that got it. */
+  /** The node that received each request. */
   requestNodes: string[]
   schedule: Schedule
 }
 
 export type SearchStats = {
-  /** How many schedules there are, that is, different sequences of choices. */
+  /** The number of distinct sequences of choices. */
   schedules: number
-  /** So many of them had to be run to their end; all others are like one of these from some moment on. */
+  /** The number of schedules run to completion. The rest reached an already visited state. */
   runs: number
-  /** How many different things the program's nodes went through. */
+  /** The number of node histories computed. */
   histories: number
   cost: number
-  /** False when the effort was used up before the last schedule. */
+  /** False if the budget ran out first. */
   isExhaustive: boolean
 }
 
-/** A call of the program costs several times as much as a step of the search. */
-const effortOfCall = 5
+/** The cost of a program call, relative to one transition. */
+const programCallCost = 5
 
-/** Whoever follows a search. */
 export type SearchListener = {
-  /** Hears of each schedule that ends in a way of its own. */
-  onCandidate(ending: CandidateSchedule): void
-  /** Called again and again while it goes on. */
-  onProgress(soFar: { runs: number; histories: number }): void
+  onCandidate(candidate: CandidateSchedule): void
+  onProgress(progress: { runs: number; histories: number }): void
 }
 
-/** About 50 MB. A cluster that was forgotten is searched again, with the same result. */
-const mostKnown = 100_000
+/** About 50 MB. Evicted states are explored again, with the same result. */
+const maxVisitedStates = 100_000
 
-class Spent extends Error {}
+class BudgetExhausted extends Error {}
 
-/** Goes through all schedules of a setting. */
+/** Explores every schedule within the configured bounds, depth first. */
 export class ModelChecker {
-  readonly #setting: SearchConfig
-  readonly #most: number
+  readonly #config: SearchConfig
+  readonly #budget: number
   readonly #histories: HistoryCache
   readonly #listener: SearchListener
-  readonly #endings = new Set<string>()
-  #known = new Map<string, number>()
-  #steps = 0
+  readonly #seenOutcomes = new Set<string>()
+  #visited = new Map<string, number>()
+  #transitions = 0
   #runs = 0
 
-  /**
-   * `most` is how much effort it may take, in steps and calls and not in seconds, so that the result is the same
-   * everywhere.
-   */
-  constructor(setting: SearchConfig, most: number, histories: HistoryCache, listener: SearchListener) {
-    this.#setting = setting
-    this.#most = most
+  /** `budget` is measured in transitions and program calls, so the result doesn't depend on machine speed. */
+  constructor(config: SearchConfig, budget: number, histories: HistoryCache, listener: SearchListener) {
+    this.#config = config
+    this.#budget = budget
     this.#histories = histories
     this.#listener = listener
   }
 
   run(): SearchStats {
-    const { plan, requests } = this.#setting
+    const { plan, requests } = this.#config
     let schedules = 0
-    let isWhole = true
+    let isExhaustive = true
     try {
-      for (const at of placings(requests.length, plan.nodes.length)) {
-        const choices = new StateSpace(this.#setting, this.#histories, at)
-        this.#known = new Map()
-        schedules += this.#from(choices.createInitialState(), choices, at)
-        this.#steps += choices.transitionCount
+      for (const assignment of listAssignments(requests.length, plan.nodes.length)) {
+        const space = new StateSpace(this.#config, this.#histories, assignment)
+        this.#visited = new Map()
+        schedules += this.#explore(space.createInitialState(), space, assignment)
+        this.#transitions += space.transitionCount
       }
     } catch (error) {
-      if (!(error instanceof Spent)) throw error
-      isWhole = false
+      if (!(error instanceof BudgetExhausted)) throw error
+      isExhaustive = false
     }
     return {
       schedules,
       runs: this.#runs,
       histories: this.#histories.count,
-      cost: this.#effort,
-      isExhaustive: isWhole,
+      cost: this.#cost,
+      isExhaustive,
     }
   }
 
-  get #effort(): number {
-    return this.#steps + effortOfCall * this.#histories.calls
+  get #cost(): number {
+    return this.#transitions + programCallCost * this.#histories.calls
   }
 
-  /** How many schedules begin with what has led to this cluster. */
-  #from(start: ClusterState, choices: StateSpace, at: number[]): number {
-    if (this.#effort + choices.transitionCount > this.#most) throw new Spent()
+  /** Returns the number of schedules that continue from `start`. */
+  #explore(start: ClusterState, space: StateSpace, assignment: number[]): number {
+    if (this.#cost + space.transitionCount > this.#budget) throw new BudgetExhausted()
     this.#listener.onProgress({ runs: this.#runs, histories: this.#histories.count })
     const key = fingerprintState(start)
-    const known = this.#known.get(key)
-    if (known !== undefined) return known
-    let cluster = start
-    let options = [start]
-    // A loop while there's no choice: a fast timer would overflow the stack.
-    while (options.length === 1) {
-      cluster = options[0] as ClusterState
-      options = choices.isTerminal(cluster) ? [] : [...choices.successors(cluster)]
+    const cachedCount = this.#visited.get(key)
+    if (cachedCount !== undefined) return cachedCount
+    let state = start
+    let successors = [start]
+    // Iterate while there is only one successor. With recursion, a fast timer would overflow the stack.
+    while (successors.length === 1) {
+      state = successors[0] as ClusterState
+      successors = space.isTerminal(state) ? [] : [...space.successors(state)]
     }
-    let schedules = options.length === 0 ? 1 : 0
-    if (options.length === 0) this.#end(cluster, choices, at)
-    for (const next of options) schedules += this.#from(next, choices, at)
-    if (this.#known.size >= mostKnown) this.#known.clear()
-    this.#known.set(key, schedules)
+    let schedules = successors.length === 0 ? 1 : 0
+    if (successors.length === 0) this.#completeRun(state, space, assignment)
+    for (const next of successors) schedules += this.#explore(next, space, assignment)
+    if (this.#visited.size >= maxVisitedStates) this.#visited.clear()
+    this.#visited.set(key, schedules)
     return schedules
   }
 
-  #end(cluster: ClusterState, choices: StateSpace, at: number[]): void {
+  #completeRun(state: ClusterState, space: StateSpace, assignment: number[]): void {
     this.#runs++
-    const { last, faultFreeAt } = choices.runToCompletion(cluster)
-    const accounts = last.histories.map(({ observationId }) => observationId)
-    const { plan, network, countsMessages } = this.#setting
-    // Checks ask for quick answers, and for few tries, only while a cut stands.
-    const inCut = network.cut?.countsTries
+    const { last, faultFreeAt } = space.runToCompletion(state)
+    const observationIds = last.histories.map(({ observationId }) => observationId)
+    const { plan, network, countsMessages } = this.#config
+    // Checks limit reply latency and retries only during a partition.
+    const partitionKey = network.cut?.countsTries
       ? last.partitionDrops
       : last.slowReplyMask !== 0 && last.partitionDrops > 0
-    const told = `${at} ${last.repliedMask} ${last.slowReplyMask} ${accounts} ${inCut} ${countsMessages && last.sentPerLink}`
-    if (this.#endings.has(told)) return
-    this.#endings.add(told)
-    const nodes = at.map((node) => plan.nodes[node] as string)
+    const outcomeKey = `${assignment} ${last.repliedMask} ${last.slowReplyMask} ${observationIds} ${partitionKey} ${countsMessages && last.sentPerLink}`
+    if (this.#seenOutcomes.has(outcomeKey)) return
+    this.#seenOutcomes.add(outcomeKey)
+    const nodes = assignment.map((node) => plan.nodes[node] as string)
     this.#listener.onCandidate({
       requestNodes: nodes,
       schedule: buildSchedule(last.lastChoice, faultFreeAt, network),
@@ -130,10 +124,10 @@ export class ModelChecker {
   }
 }
 
-/** Every way to hand so many requests to so many nodes. */
-function placings(requests: number, nodes: number): number[][] {
+/** Lists every assignment of requests to nodes. */
+function listAssignments(requests: number, nodes: number): number[][] {
   if (requests === 0) return [[]]
-  return placings(requests - 1, nodes).flatMap((before) =>
-    Array.from({ length: nodes }, (_, node) => [...before, node]),
+  return listAssignments(requests - 1, nodes).flatMap((prefix) =>
+    Array.from({ length: nodes }, (_, node) => [...prefix, node]),
   )
 }

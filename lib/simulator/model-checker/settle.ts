@@ -2,32 +2,32 @@ import type { Micros } from '../cluster/event-queue.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Transitions } from './transitions.ts'
 
-/** So long nobody needs to say anything more for it to be seen that all is well. */
-const quiet: Micros = 1_000_000
-/** Whoever sends more than this in a calm network does not come to rest; the simulator tells why. */
-const mostEvents = 20_000
-const mostDue = 500
+/** A cluster that stays converged for this long counts as settled. */
+const settlePeriod: Micros = 1_000_000
+/** Limits for programs that never settle. Replaying the schedule in the simulator reports the cause. */
+const maxEvents = 20_000
+const maxPending = 500
 
 /**
- * Lets a cluster go on by itself until the time is up or all is well: everybody was answered and shows the same, and after
- * every node has said one thing more, or all have kept silent, it is still so. What it is like then is for others to judge.
+ * Runs without new faults until `end`, or until the cluster has converged and stayed converged for either
+ * `settlePeriod` or one more message on every active link.
  */
-export function runUntilSettled(from: ClusterState, moves: Transitions, end: Micros): ClusterState {
-  let cluster = from
-  let equal: { since: Micros; sent: readonly number[] } | undefined
-  for (let events = 0; events < mostEvents && cluster.pending.length < mostDue; events++) {
-    const next = moves.peekNext(cluster)
-    if (next === undefined || next.at >= end || cluster.histories.some(({ effects }) => effects.hasFailed))
+export function runUntilSettled(start: ClusterState, transitions: Transitions, end: Micros): ClusterState {
+  let state = start
+  let convergence: { since: Micros; sent: readonly number[] } | undefined
+  for (let events = 0; events < maxEvents && state.pending.length < maxPending; events++) {
+    const next = transitions.peekNext(state)
+    if (next === undefined || next.at >= end || state.histories.some(({ effects }) => effects.hasFailed))
       break
-    cluster = moves.advance(cluster, next)
-    if (!isEqual(cluster)) equal = undefined
-    else if (equal === undefined) equal = { since: cluster.now, sent: cluster.sentPerLink }
-    else if (isStill(cluster, equal)) break
+    state = transitions.advance(state, next)
+    if (!hasConverged(state)) convergence = undefined
+    else if (convergence === undefined) convergence = { since: state.now, sent: state.sentPerLink }
+    else if (hasSettled(state, convergence)) break
   }
-  return cluster
+  return state
 }
 
-function isEqual({ histories, requestTimes, repliedMask, partition, now }: ClusterState): boolean {
+function hasConverged({ histories, requestTimes, repliedMask, partition, now }: ClusterState): boolean {
   const [first] = histories
   return (
     repliedMask === (1 << requestTimes.length) - 1 &&
@@ -36,13 +36,13 @@ function isEqual({ histories, requestTimes, repliedMask, partition, now }: Clust
   )
 }
 
-function isStill(
+function hasSettled(
   { now, sentPerLink, pending }: ClusterState,
   { since, sent: before }: { since: Micros; sent: readonly number[] },
 ): boolean {
   if (pending.some(({ kind }) => kind === 'message')) return false
   return (
-    now > since + quiet ||
+    now > since + settlePeriod ||
     sentPerLink.every((count, link) => count > (before[link] ?? 0) || before[link] === 0)
   )
 }

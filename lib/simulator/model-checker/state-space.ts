@@ -14,56 +14,59 @@ import type { NetworkModel } from './schedule.ts'
 import { runUntilSettled } from './settle.ts'
 import { Transitions } from './transitions.ts'
 
-/** What is searched: every schedule of a cluster of this size. */
 export type SearchConfig = {
-  /** Nodes, topology, and how to see what a node knows. What happens in the run is for the search to choose. */
+  /** Supplies the nodes, topology and observer. The search chooses operations and faults. */
   plan: Plan
   network: NetworkModel
-  /** What clients ask, each at any node and at any time. */
+  /** Client requests. Each may be sent to any node at any time. */
   requests: Body[]
-  /** Whether they're made in the order of the list. */
+  /** Whether requests must be sent in array order. */
   inOrder?: boolean
   /** Whether schedules that differ only in how many messages cross each link are judged separately. */
   countsMessages?: boolean
-  /** How many things may go wrong. */
   maxFaults: number
-  /** Faults hit only the first so many messages on a link. Once a link has carried more, no cut or request is placed. */
+  /**
+   * Faults affect only this many messages per link. Beyond it, the search stops placing partitions and requests.
+   */
   maxMessagesPerLink: number
-  /** So long after the last choice all is to be well. */
+  /** The time allowed for convergence after the last choice. */
   settleMs: number
-  /** A later answer is told from one in time. */
+  /** Replies that take longer count as slow. */
   replyWithinMs: number
 }
 
-/** After so many ticks in a row that changed nothing it makes no difference whether something comes now or later. */
-const idleTicks = 2
+/** After this many idle ticks, sending a request even later is assumed to make no difference. */
+const maxIdleTicksPerNode = 2
 
-/** Less than a moment, and enough for all requests, one after the other. */
-const justBefore: Micros = 800
+/** Under a millisecond, but long enough to fit every request before the next event. */
+const requestLeadTime: Micros = 800
 
-/** What there is to choose at each moment of a cluster. `at` says, by request, which node gets it. */
+/**
+ * Generates the successors of each state. `requestNodes` holds the index of the node that receives each
+ * request.
+ */
 export class StateSpace {
-  readonly #setting: SearchConfig
-  readonly #moves: Transitions
-  readonly #at: readonly number[]
+  readonly #config: SearchConfig
+  readonly #transitions: Transitions
+  readonly #requestNodes: readonly number[]
 
-  constructor(setting: SearchConfig, histories: HistoryCache, at: readonly number[]) {
-    this.#setting = setting
-    this.#moves = new Transitions(setting.plan.nodes, histories, setting.network, setting.replyWithinMs)
-    this.#at = at
+  constructor(config: SearchConfig, histories: HistoryCache, requestNodes: readonly number[]) {
+    this.#config = config
+    this.#transitions = new Transitions(config.plan.nodes, histories, config.network, config.replyWithinMs)
+    this.#requestNodes = requestNodes
   }
 
   get transitionCount(): number {
-    return this.#moves.count
+    return this.#transitions.count
   }
 
   createInitialState(): ClusterState {
-    const { maxFaults, requests, plan } = this.#setting
+    const { maxFaults, requests, plan } = this.#config
     const topology = plan.topology && { type: 'topology', topology: plan.topology }
-    return this.#moves.createInitialState(maxFaults, requests.length, topology)
+    return this.#transitions.createInitialState(maxFaults, requests.length, topology)
   }
 
-  /** Whether there is nothing left to choose. */
+  /** True if no choices remain. */
   isTerminal({
     faultsLeft,
     delayed,
@@ -73,124 +76,128 @@ export class StateSpace {
     histories,
     now,
   }: ClusterState): boolean {
-    const { maxMessagesPerLink, settleMs, network } = this.#setting
+    const { maxMessagesPerLink, settleMs, network } = this.#config
     if (histories.some(({ effects }) => effects.hasFailed)) return true
-    // Past the bound, only the fates of earlier messages are still open.
+    // Past the bound, the only remaining choices concern messages that were sent within it.
     if (sentPerLink.some((count) => count > maxMessagesPerLink))
       return (
         delayed.length === 0 &&
         (faultsLeft === 0 ||
-          !pending.some((one) => one.kind === 'message' && one.linkSeq <= maxMessagesPerLink))
+          !pending.some((event) => event.kind === 'message' && event.linkSeq <= maxMessagesPerLink))
       )
-    const isAsked = requestTimes.every((at) => at !== undefined)
+    const allRequestsSent = requestTimes.every((at) => at !== undefined)
     const hasRaces = network.lateMs === undefined && histories.length > 2
-    if (isAsked && delayed.length === 0 && ((faultsLeft === 0 && !hasRaces) || pending.length === 0))
+    if (allRequestsSent && delayed.length === 0 && ((faultsLeft === 0 && !hasRaces) || pending.length === 0))
       return true
     return floorToMs(now) > floorToMs(Math.max(0, ...requestTimes.map((at) => at ?? 0))) + settleMs
   }
 
-  /** What the cluster may be after the next thing that happens. */
-  *successors(cluster: ClusterState): Generator<ClusterState> {
-    const moves = this.#moves
-    const next = moves.peekNext(cluster)
-    const isQuiet = isLater(next, cluster.now)
-    /** What happens to two nodes at one moment is the same in either order, so only one of them is tried. */
-    const isTurnOf = (node: number) => isQuiet || (next?.kind === 'message' && next.to === node)
-    const overdue = isQuiet ? cluster.delayed.find(({ deadline }) => isLater(next, deadline)) : undefined
-    const isOpen = cluster.sentPerLink.every((count) => count <= this.#setting.maxMessagesPerLink)
-    if (isOpen && cluster.idleTicks <= idleTicks * cluster.histories.length)
-      yield* this.#asks(cluster, next, isTurnOf)
-    if (overdue !== undefined) yield moves.deliverDelayed(cluster, overdue)
-    else if (next !== undefined) yield* this.#fatesOf(next, cluster)
-    for (const [place, letter] of cluster.delayed.entries()) {
-      const isFirst = cluster.delayed.findIndex(({ id }) => id === letter.id) === place
-      if (letter !== overdue && isFirst && canDeliverDelayed(letter, cluster) && isTurnOf(letter.to))
-        yield moves.deliverDelayed(cluster, letter)
+  *successors(state: ClusterState): Generator<ClusterState> {
+    const transitions = this.#transitions
+    const next = transitions.peekNext(state)
+    const isIdle = isLater(next, state.now)
+    // Partial-order reduction: simultaneous events on different nodes commute, so only one order is tried.
+    const canRunNext = (node: number) => isIdle || (next?.kind === 'message' && next.to === node)
+    const overdue = isIdle ? state.delayed.find(({ deadline }) => isLater(next, deadline)) : undefined
+    const isWithinBound = state.sentPerLink.every((count) => count <= this.#config.maxMessagesPerLink)
+    if (isWithinBound && state.idleTicks <= maxIdleTicksPerNode * state.histories.length)
+      yield* this.#requestSuccessors(state, next, canRunNext)
+    if (overdue !== undefined) yield transitions.deliverDelayed(state, overdue)
+    else if (next !== undefined) yield* this.#eventSuccessors(next, state)
+    for (const [index, envelope] of state.delayed.entries()) {
+      const isFirst = state.delayed.findIndex(({ id }) => id === envelope.id) === index
+      if (envelope !== overdue && isFirst && canDeliverDelayed(envelope, state) && canRunNext(envelope.to))
+        yield transitions.deliverDelayed(state, envelope)
     }
     if (
-      isOpen &&
-      isQuiet &&
-      cluster.faultsLeft > 0 &&
-      cluster.partition === undefined &&
-      cluster.idleTicks === 0
+      isWithinBound &&
+      isIdle &&
+      state.faultsLeft > 0 &&
+      state.partition === undefined &&
+      state.idleTicks === 0
     )
-      for (const which of moves.partitions.keys()) yield moves.startPartition(worse(cluster), which)
+      for (const index of transitions.partitions.keys())
+        yield transitions.startPartition(spendFault(state), index)
   }
 
-  /**
-   * Nothing goes wrong any more, clients ask at once what they have not asked yet, and time goes on until all is well or
-   * should be.
-   */
-  runToCompletion(cluster: ClusterState): { last: ClusterState; faultFreeAt: Micros } {
-    let calm = cluster
+  /** Sends the remaining requests, delivers delayed messages, and lets the cluster settle without new faults. */
+  runToCompletion(state: ClusterState): { last: ClusterState; faultFreeAt: Micros } {
+    let current = state
     for (
-      let next = this.#moves.peekNext(calm);
-      next !== undefined && !isLater(next, cluster.now);
-      next = this.#moves.peekNext(calm)
+      let next = this.#transitions.peekNext(current);
+      next !== undefined && !isLater(next, state.now);
+      next = this.#transitions.peekNext(current)
     )
-      calm = this.#moves.advance(calm, next)
-    for (const [request, body] of this.#setting.requests.entries())
-      if (calm.requestTimes[request] === undefined) calm = this.#ask(calm, request, body, calm.now + 1)
-    while (calm.delayed[0] !== undefined) calm = this.#moves.deliverDelayed(calm, calm.delayed[0])
-    const calmAt = Math.max(calm.now, calm.partition?.until ?? 0)
+      current = this.#transitions.advance(current, next)
+    for (const [request, body] of this.#config.requests.entries())
+      if (current.requestTimes[request] === undefined)
+        current = this.#sendRequest(current, request, body, current.now + 1)
+    while (current.delayed[0] !== undefined)
+      current = this.#transitions.deliverDelayed(current, current.delayed[0])
+    const faultFreeAt = Math.max(current.now, current.partition?.until ?? 0)
     return {
-      last: runUntilSettled(calm, this.#moves, calmAt + toMicros(this.#setting.settleMs)),
-      faultFreeAt: calmAt,
+      last: runUntilSettled(current, this.#transitions, faultFreeAt + toMicros(this.#config.settleMs)),
+      faultFreeAt,
     }
   }
 
-  *#fatesOf(next: Envelope | PendingTimer, cluster: ClusterState): Generator<ClusterState> {
-    const moves = this.#moves
-    yield moves.advance(cluster, next)
+  *#eventSuccessors(next: Envelope | PendingTimer, state: ClusterState): Generator<ClusterState> {
+    const transitions = this.#transitions
+    yield transitions.advance(state, next)
     if (next.kind !== 'message') return
-    const { loses, doubles, lateMs } = this.#setting.network
-    // Where messages can be late, that fault covers these orders.
-    if (lateMs === undefined) for (const rival of rivalsOf(next, cluster)) yield moves.advance(cluster, rival)
-    if (cluster.faultsLeft === 0 || next.linkSeq > this.#setting.maxMessagesPerLink) return
-    if (loses) yield moves.drop(worse(cluster), next)
-    if (lateMs !== undefined) yield moves.delay(worse(cluster), next)
-    if (doubles) yield moves.advance(worse(cluster), next, { doubled: true })
+    const { loses, doubles, lateMs } = this.#config.network
+    // If messages can be delayed, that fault already covers these orderings.
+    if (lateMs === undefined)
+      for (const racing of findRacingMessages(next, state)) yield transitions.advance(state, racing)
+    if (state.faultsLeft === 0 || next.linkSeq > this.#config.maxMessagesPerLink) return
+    if (loses) yield transitions.drop(spendFault(state), next)
+    if (lateMs !== undefined) yield transitions.delay(spendFault(state), next)
+    if (doubles) yield transitions.advance(spendFault(state), next, { duplicate: true })
   }
 
-  /** A client asks at once, or just before the next thing, so that what is sent then is on its way meanwhile. */
-  *#asks(
-    cluster: ClusterState,
+  /** Sends a request either now or just before the next event, so that the resulting messages race with it. */
+  *#requestSuccessors(
+    state: ClusterState,
     next: Envelope | PendingTimer | undefined,
-    isTurnOf: (node: number) => boolean,
+    canRunNext: (node: number) => boolean,
   ): Generator<ClusterState> {
-    const { latencyMs } = this.#setting.network
-    const isFar = next !== undefined && floorToMs(next.at) - floorToMs(cluster.now) > latencyMs
-    for (const [request, body] of this.#setting.requests.entries()) {
-      if (cluster.requestTimes[request] !== undefined) continue
-      if (isTurnOf(this.#at[request] as number)) yield this.#ask(cluster, request, body, cluster.now + 1)
-      if (isFar) yield this.#ask(cluster, request, body, next.at - justBefore)
-      if (this.#setting.inOrder) return
+    const { latencyMs } = this.#config.network
+    const hasLongGap = next !== undefined && floorToMs(next.at) - floorToMs(state.now) > latencyMs
+    for (const [request, body] of this.#config.requests.entries()) {
+      if (state.requestTimes[request] !== undefined) continue
+      if (canRunNext(this.#requestNodes[request] as number))
+        yield this.#sendRequest(state, request, body, state.now + 1)
+      if (hasLongGap) yield this.#sendRequest(state, request, body, next.at - requestLeadTime)
+      if (this.#config.inOrder) return
     }
   }
 
-  #ask(cluster: ClusterState, request: number, body: Body, at: Micros): ClusterState {
-    return this.#moves.sendRequest(cluster, request, this.#at[request] as number, body, at)
+  #sendRequest(state: ClusterState, request: number, body: Body, at: Micros): ClusterState {
+    return this.#transitions.sendRequest(state, request, this.#requestNodes[request] as number, body, at)
   }
 }
 
-/** From each other sender, the first message that reaches the same node at the same moment, before any timer. */
-function rivalsOf(first: Envelope, { pending, now }: ClusterState): Envelope[] {
+/**
+ * Finds each other sender's first message that reaches the same node in the same millisecond, before any
+ * timer.
+ */
+function findRacingMessages(first: Envelope, { pending, now }: ClusterState): Envelope[] {
   const timerAt = pending.find(({ kind }) => kind === 'timer')?.at ?? Number.POSITIVE_INFINITY
-  const letters = [first]
-  for (const one of pending) {
-    if (isLater(one, first.at) || Math.max(one.at, now + 1) >= timerAt) break
-    if (one.kind !== 'message' || one.to !== first.to) continue
-    if (letters.every(({ message }) => message.src !== one.message.src)) letters.push(one)
+  const envelopes = [first]
+  for (const event of pending) {
+    if (isLater(event, first.at) || Math.max(event.at, now + 1) >= timerAt) break
+    if (event.kind !== 'message' || event.to !== first.to) continue
+    if (envelopes.every(({ message }) => message.src !== event.message.src)) envelopes.push(event)
   }
-  return letters.slice(1)
+  return envelopes.slice(1)
 }
 
 function isLater(next: { at: Micros } | undefined, time: Micros): boolean {
   return next === undefined || floorToMs(next.at) > floorToMs(time)
 }
 
-function worse(cluster: ClusterState): ClusterState {
-  const next = cloneState(cluster)
+function spendFault(state: ClusterState): ClusterState {
+  const next = cloneState(state)
   next.faultsLeft--
   return next
 }

@@ -8,147 +8,152 @@ import { enumeratePartitions, isLinkPartitioned } from './partitions.ts'
 import type { NetworkModel } from './schedule.ts'
 
 /**
- * Everything that can happen to a cluster. Each move makes a new one, and does what the simulator does: a message takes
- * the usual time and so many microseconds more as it needs for a turn of its own, and a timer keeps its time.
+ * The model's state transitions. Each returns a new state and mirrors the simulator: timers fire exactly on
+ * time, and messages take the default latency, plus a few microseconds if needed to break a tie.
  */
 export class Transitions {
   readonly partitions: PartitionLinks[]
-  /** How many things have happened to nodes, in all clusters together. */
+  /** The total number of inputs that nodes have handled. */
   count = 0
   readonly #nodes: readonly string[]
   readonly #histories: HistoryCache
   readonly #latency: Micros
-  readonly #lateness: Micros
-  readonly #cutFor: Micros
-  readonly #answerWithin: Micros
+  readonly #maxDelay: Micros
+  readonly #partitionDuration: Micros
+  readonly #replyWithin: Micros
 
   constructor(
     nodes: readonly string[],
     histories: HistoryCache,
     network: NetworkModel,
-    answerWithinMs: number,
+    replyWithinMs: number,
   ) {
     this.#nodes = nodes
     this.#histories = histories
     this.#latency = toMicros(network.latencyMs)
-    this.#lateness = toMicros(network.lateMs ?? 0)
-    this.#cutFor = toMicros(network.cut?.ms ?? 0)
-    this.#answerWithin = toMicros(answerWithinMs)
+    this.#maxDelay = toMicros(network.lateMs ?? 0)
+    this.#partitionDuration = toMicros(network.cut?.ms ?? 0)
+    this.#replyWithin = toMicros(replyWithinMs)
     this.partitions = enumeratePartitions(nodes, network)
   }
 
-  /** All nodes have started, and know their neighbours if they are to. */
+  /** Starts every node and sends it the topology, if there is one. */
   createInitialState(faults: number, requests: number, topology: Body | undefined): ClusterState {
     const histories = this.#nodes.map((_, node) => this.#histories.getRoot(node))
-    const cluster: ClusterState = {
-      ...{ now: 0, histories, pending: [], delayed: [] },
+    const state: ClusterState = {
+      now: 0,
+      histories,
+      pending: [],
+      delayed: [],
       requestTimes: Array.from({ length: requests }, () => undefined),
-      ...{ repliedMask: 0, slowReplyMask: 0, partitionDrops: 0, partition: undefined, faultsLeft: faults },
+      repliedMask: 0,
+      slowReplyMask: 0,
+      partitionDrops: 0,
+      partition: undefined,
+      faultsLeft: faults,
       sentPerLink: this.#nodes.flatMap(() => this.#nodes.map(() => 0)),
-      ...{ idleTicks: 0, lastChoice: undefined },
+      idleTicks: 0,
+      lastChoice: undefined,
     }
-    for (const history of histories) this.#took(cluster, history, 0)
+    for (const history of histories) this.#applyEffects(state, history, 0)
     for (const [node, dest] of topology === undefined ? [] : this.#nodes.entries()) {
       const message = { src: 'c0', dest, body: { ...topology, msg_id: node + 1 } as Body }
-      this.#happens(cluster, node, 0, { kind: 'message', message }, 0)
+      this.#applyInput(state, node, 0, { kind: 'message', message }, 0)
     }
-    // Where there is time, the first request comes at 1 ms and not at 0.001.
-    const [first] = cluster.pending
-    if (first === undefined || first.at > 2 * firstAsk) cluster.now = firstAsk - 1
-    return cloneState(cluster)
+    // If possible, send the first request at 1 ms, which is easier to read than 0.001 ms.
+    const [first] = state.pending
+    if (first === undefined || first.at > 2 * firstRequestAt) state.now = firstRequestAt - 1
+    return cloneState(state)
   }
 
-  sendRequest(cluster: ClusterState, request: number, node: number, body: Body, at: Micros): ClusterState {
-    const next = cloneState(cluster)
-    next.requestTimes = cluster.requestTimes.with(request, at)
-    next.lastChoice = { kind: 'asked', request, at, previous: cluster.lastChoice }
+  sendRequest(state: ClusterState, request: number, node: number, body: Body, at: Micros): ClusterState {
+    const next = cloneState(state)
+    next.requestTimes = state.requestTimes.with(request, at)
+    next.lastChoice = { kind: 'request', request, at, previous: state.lastChoice }
     const dest = this.#nodes[node] as string
     const message = { src: `c${request + 1}`, dest, body: { ...body, msg_id: 1 } }
-    this.#happens(next, node, -1 - request, { kind: 'message', message }, at)
+    this.#applyInput(next, node, -1 - request, { kind: 'message', message }, at)
     return next
   }
 
-  /** What comes next if nothing is done about it. Timers keep their time, so a message may have to let them go first. */
+  /** Returns the next event if no fault occurs. Timers can't be postponed, so they win ties with messages. */
   peekNext({ pending, now }: ClusterState): Envelope | PendingTimer | undefined {
     const [first] = pending
     if (first === undefined || first.kind === 'timer') return first
-    const arrival = arrivalOf(first, now)
-    return pending.find((one) => one.kind === 'timer' && one.at <= arrival) ?? first
+    const arrival = getArrivalTime(first, now)
+    return pending.find((event) => event.kind === 'timer' && event.at <= arrival) ?? first
   }
 
-  /** Lets it happen. Of a letter that is `doubled` a copy is still to come. */
-  advance(cluster: ClusterState, what: Envelope | PendingTimer, { doubled = false } = {}): ClusterState {
-    const next = cloneState(cluster)
-    next.pending = without(cluster.pending, what)
-    if (what.kind === 'timer') {
-      const { at, to, timer } = what
-      this.#happens(next, to, timer, what, at)
+  /** Fires a timer or delivers a message. With `duplicate`, a copy of the message is kept for later delivery. */
+  advance(state: ClusterState, event: Envelope | PendingTimer, { duplicate = false } = {}): ClusterState {
+    const next = cloneState(state)
+    next.pending = without(state.pending, event)
+    if (event.kind === 'timer') {
+      const { at, to, timer } = event
+      this.#applyInput(next, to, timer, event, at)
       return next
     }
-    const at = arrivalOf(what, cluster.now)
-    this.#deliver(next, what, at)
-    if (doubled) next.delayed = [...cluster.delayed, heldBack(what, next)]
+    const at = getArrivalTime(event, state.now)
+    this.#deliver(next, event, at)
+    if (duplicate) next.delayed = [...state.delayed, markDelayed(event, next)]
     return next
   }
 
-  drop(cluster: ClusterState, letter: Envelope): ClusterState {
-    const next = cloneState(cluster)
-    next.pending = without(cluster.pending, letter)
-    next.lastChoice = { kind: 'lost', envelope: letter, previous: cluster.lastChoice }
+  drop(state: ClusterState, envelope: Envelope): ClusterState {
+    const next = cloneState(state)
+    next.pending = without(state.pending, envelope)
+    next.lastChoice = { kind: 'drop', envelope, previous: state.lastChoice }
     return next
   }
 
-  /** Keeps a letter back, to be delivered when it is chosen. */
-  delay(cluster: ClusterState, letter: Envelope): ClusterState {
-    const next = cloneState(cluster)
-    next.now = arrivalOf(letter, cluster.now)
-    next.pending = without(cluster.pending, letter)
-    next.delayed = [...cluster.delayed, heldBack(letter, next)]
+  delay(state: ClusterState, envelope: Envelope): ClusterState {
+    const next = cloneState(state)
+    next.now = getArrivalTime(envelope, state.now)
+    next.pending = without(state.pending, envelope)
+    next.delayed = [...state.delayed, markDelayed(envelope, next)]
     return next
   }
 
-  deliverDelayed(cluster: ClusterState, letter: Envelope): ClusterState {
-    const next = cloneState(cluster)
-    next.delayed = without(cluster.delayed, letter)
-    this.#deliver(next, letter, cluster.now + 1)
+  deliverDelayed(state: ClusterState, envelope: Envelope): ClusterState {
+    const next = cloneState(state)
+    next.delayed = without(state.delayed, envelope)
+    this.#deliver(next, envelope, state.now + 1)
     return next
   }
 
-  /** Begins one of the possible cuts. */
-  startPartition(cluster: ClusterState, which: number): ClusterState {
-    const next = cloneState(cluster)
-    const from = cluster.now + 1
-    const to = from + this.#cutFor
+  startPartition(state: ClusterState, index: number): ClusterState {
+    const next = cloneState(state)
+    const from = state.now + 1
+    const to = from + this.#partitionDuration
     next.now = from
-    next.partition = { index: which, until: to }
+    next.partition = { index, until: to }
     next.lastChoice = {
-      kind: 'cut',
+      kind: 'partition',
       from,
       to,
-      links: this.partitions[which] as PartitionLinks,
-      previous: cluster.lastChoice,
+      links: this.partitions[index] as PartitionLinks,
+      previous: state.lastChoice,
     }
     return next
   }
 
-  // These change a cluster that is being made.
+  // The methods below mutate `next`, the state under construction.
 
-  #deliver(next: ClusterState, letter: Envelope, at: Micros): void {
-    const { message, to, id } = letter
-    next.lastChoice = { kind: 'arrived', envelope: letter, at, previous: next.lastChoice }
-    if (this.#isCut(next, message, at)) next.now = at
-    else this.#happens(next, to, id, letter, at)
+  #deliver(next: ClusterState, envelope: Envelope, at: Micros): void {
+    const { message, to, id } = envelope
+    next.lastChoice = { kind: 'deliver', envelope, at, previous: next.lastChoice }
+    if (this.#isPartitioned(next, message, at)) next.now = at
+    else this.#applyInput(next, to, id, envelope, at)
   }
 
-  #happens(next: ClusterState, node: number, key: number, happening: ActorInput, at: Micros): void {
+  #applyInput(next: ClusterState, node: number, key: number, input: ActorInput, at: Micros): void {
     this.count++
-    const history = this.#histories.extend(next.histories[node] as NodeHistory, key, happening, at)
+    const history = this.#histories.extend(next.histories[node] as NodeHistory, key, input, at)
     next.histories = next.histories.with(node, history)
-    this.#took(next, history, at)
+    this.#applyEffects(next, history, at)
   }
 
-  /** Puts what a node did at last into the whole. */
-  #took(next: ClusterState, { node, input, effects, sentIds: ids }: NodeHistory, at: Micros): void {
+  #applyEffects(next: ClusterState, { node, input, effects, sentIds }: NodeHistory, at: Micros): void {
     const { sent, timersSet, timersCleared, observations } = effects
     const isIdle = input.kind === 'timer' && sent.length === 0 && observations.length === 0
     next.idleTicks = isIdle ? next.idleTicks + 1 : 0
@@ -156,18 +161,20 @@ export class Transitions {
     if (next.partition !== undefined && next.partition.until <= at) next.partition = undefined
     if (timersCleared.length > 0)
       next.pending = next.pending.filter(
-        (one) => one.kind !== 'timer' || one.to !== node || !timersCleared.includes(one.timer),
+        (event) => event.kind !== 'timer' || event.to !== node || !timersCleared.includes(event.timer),
       )
     if (sent.length + timersSet.length === 0) return
-    const due = [...next.pending]
-    for (const [place, message] of sent.entries()) this.#send(next, due, node, message, ids[place] as number)
-    for (const { timer, delay } of timersSet) put(due, { kind: 'timer', at: at + delay, to: node, timer })
-    next.pending = due
+    const pending = [...next.pending]
+    for (const [index, message] of sent.entries())
+      this.#send(next, pending, node, message, sentIds[index] as number)
+    for (const { timer, delay } of timersSet)
+      insertByTime(pending, { kind: 'timer', at: at + delay, to: node, timer })
+    next.pending = pending
   }
 
   #send(
     next: ClusterState,
-    due: (Envelope | PendingTimer)[],
+    pending: (Envelope | PendingTimer)[],
     from: number,
     message: Message,
     id: number,
@@ -175,36 +182,36 @@ export class Transitions {
     const { now: sentAt } = next
     if (isClient(message.dest)) {
       const request = Number(message.dest.slice(1)) - 1
-      const askedAt = next.requestTimes[request]
-      if (askedAt === undefined || (next.repliedMask & (1 << request)) !== 0) return
+      const requestedAt = next.requestTimes[request]
+      if (requestedAt === undefined || (next.repliedMask & (1 << request)) !== 0) return
       next.repliedMask |= 1 << request
-      if (sentAt > askedAt + this.#answerWithin) next.slowReplyMask |= 1 << request
+      if (sentAt > requestedAt + this.#replyWithin) next.slowReplyMask |= 1 << request
       return
     }
     const to = this.#nodes.indexOf(message.dest)
     if (to < 0) return
     const link = from * this.#nodes.length + to
-    const place = (next.sentPerLink[link] as number) + 1
-    next.sentPerLink = next.sentPerLink.with(link, place)
-    if (this.#isCut(next, message, sentAt)) {
+    const linkSeq = (next.sentPerLink[link] as number) + 1
+    next.sentPerLink = next.sentPerLink.with(link, linkSeq)
+    if (this.#isPartitioned(next, message, sentAt)) {
       next.partitionDrops++
       return
     }
     const at = sentAt + this.#latency
-    put(due, {
+    insertByTime(pending, {
       kind: 'message',
       at,
-      deadline: at + this.#lateness,
+      deadline: at + this.#maxDelay,
       to,
       id,
       message,
       sentAt,
-      linkSeq: place,
+      linkSeq,
       delayedAtHistoryId: undefined,
     })
   }
 
-  #isCut({ partition }: ClusterState, { src, dest }: Message, at: Micros): boolean {
+  #isPartitioned({ partition }: ClusterState, { src, dest }: Message, at: Micros): boolean {
     return (
       partition !== undefined &&
       at < partition.until &&
@@ -213,28 +220,28 @@ export class Transitions {
   }
 }
 
-const firstAsk: Micros = 1000
+const firstRequestAt: Micros = 1000
 
-/** No two messages arrive at one time: which comes first would be left to the simulator. */
-function arrivalOf({ at }: Envelope, now: Micros): Micros {
+/** Gives each message a unique arrival time, so that the simulator replays them in the same order. */
+function getArrivalTime({ at }: Envelope, now: Micros): Micros {
   return Math.max(at, now + 1)
 }
 
-function heldBack(letter: Envelope, { now, histories }: ClusterState): Envelope {
-  const { kind, deadline, to, id, message, sentAt, linkSeq } = letter
+function markDelayed(envelope: Envelope, { now, histories }: ClusterState): Envelope {
+  const { kind, deadline, to, id, message, sentAt, linkSeq } = envelope
   return { kind, at: now, deadline, to, id, message, sentAt, linkSeq, delayedAtHistoryId: histories[to]?.id }
 }
 
 function without<Item>(list: readonly Item[], item: Item): Item[] {
   const rest: Item[] = []
-  for (const one of list) if (one !== item) rest.push(one)
+  for (const other of list) if (other !== item) rest.push(other)
   return rest
 }
 
-/** Behind all that is due at the same time. */
-function put(due: (Envelope | PendingTimer)[], one: Envelope | PendingTimer): void {
-  let place = due.push(one) - 1
-  for (; place > 0 && (due[place - 1] as Envelope | PendingTimer).at > one.at; place--)
-    due[place] = due[place - 1] as Envelope | PendingTimer
-  due[place] = one
+/** Inserts the event after any others that have the same time. */
+function insertByTime(pending: (Envelope | PendingTimer)[], event: Envelope | PendingTimer): void {
+  let index = pending.push(event) - 1
+  for (; index > 0 && (pending[index - 1] as Envelope | PendingTimer).at > event.at; index--)
+    pending[index] = pending[index - 1] as Envelope | PendingTimer
+  pending[index] = event
 }

@@ -1,9 +1,9 @@
 /**
- * # The node you program
+ * One node in the cluster.
  *
- * Your file exports one function. The workbench calls it once on every node of the cluster (and again when a
- * crashed node comes back, with nothing remembered) and hands it that node. In it you say what the node does
- * when a message arrives or time passes; then you return, and the messages start.
+ * Your file's default export is a setup function that registers message handlers and timers. The workbench
+ * calls it once per node, and starts delivering messages when it returns. A node that crashes loses all its
+ * state, and the function runs again when the node restarts.
  *
  * ```ts
  * import type { Node } from 'gossip-workbench'
@@ -13,117 +13,134 @@
  * }
  * ```
  *
- * Nodes share nothing: not module variables, not `globalThis`, not the objects they send. Everything one node
- * knows of another came in a message, and messages may be late, lost, doubled or out of order.
+ * Nodes share no memory: each has its own module variables and `globalThis`, and messages are copied. They
+ * communicate only through messages, which the network may delay, drop, duplicate or reorder.
  *
- * Time is simulated. `setTimeout`, `setInterval`, `Date`, `performance.now`, `Math.random`, `crypto.randomUUID`,
- * `queueMicrotask` and promises all work and follow the simulation's clock and dice, so a run with the same seed
- * is the same run. There is no file system and no network but `send` and `rpc`.
+ * Time is simulated and randomness is seeded, so the same seed always produces the same run. You can use
+ * `setTimeout`, `setInterval`, `Date`, `performance.now`, `Math.random`, `crypto.randomUUID`, `queueMicrotask`
+ * and promises as usual. There is no file system, and no network access except `send` and `rpc`.
  */
 export interface Node {
-  /** This node's name, such as `"n1"`. */
+  /** This node's ID, such as `"n1"`. */
   readonly id: string
 
-  /** The names of all nodes in the cluster, this one included, in the same order on every node. */
+  /** The IDs of all nodes, including this one. The order is the same on every node. */
   readonly nodeIds: readonly string[]
 
-  /** All other nodes, whatever the topology says about who is whose neighbour. */
+  /** The IDs of all other nodes, whether or not they are neighbors in the topology. */
   readonly peers: readonly string[]
 
   /**
-   * Says what to do when a message of this type arrives. The handler gets the message's fields, and the whole
-   * message, which says who sent it: `({ text }, { src }) => …`. What it returns, or what its promise resolves to, is
-   * sent back as the answer; return nothing to send none. A message that was sent with `send` expects no answer, so
-   * what you return for it goes nowhere. Throw `node.error(code, text)` to answer with an error; one that an `rpc` of
-   * yours rejected with is passed on in the same way. Any other throw is a bug in your program and ends the run.
+   * Registers the handler for a message type, replacing any previous one. The handler may be async. It
+   * receives the body and the full message, whose `src` is the sender.
    *
-   * A second `on` for the same type replaces the first. A request of a type nobody handles is answered with
-   * error 10 for you, and a client's request with a missing or mistyped field with error 12.
+   * ```ts
+   * node.on('greet', ({ text }, { src }) => ({ type: 'greet_ok', text: `${text}, ${src}` }))
+   * ```
+   *
+   * - Return a body to reply, or nothing to send no reply. Messages sent with `send` don't expect a reply, so
+   *   the return value is ignored for them.
+   * - Throw `node.error(code, text)` to reply with an error. If an awaited `rpc` fails and you don't catch the
+   *   error, it becomes the reply too. Any other exception ends the run.
+   *
+   * The workbench replies with error 10 if a request has no handler, and with error 12 if a client's request
+   * has a missing field or a field of the wrong type.
    */
-  // biome-ignore lint/suspicious/noExplicitAny: a learner destructures fields whose types only the task text knows
+  // biome-ignore lint/suspicious/noExplicitAny: body fields depend on the task
   on(type: string, handler: (body: any, message: Message) => Reply | Promise<Reply>): void
 
   /**
-   * Answers a message now, before its handler has returned: useful when the work behind it takes a while. The
-   * message is the second thing that a handler gets: `node.on('read', (body, message) => …)`. Only the first
-   * answer to a message is sent.
+   * Replies to a request explicitly, for example before starting slow work or later from a timer. `message` is
+   * the handler's second argument. Only the first reply to a request is sent.
+   *
+   * ```ts
+   * node.on('ping', (body, message) => node.reply(message, { type: 'ping_ok' }))
+   * ```
    */
   reply(message: Message, body: Body): void
 
   /**
-   * Sends a message and forgets it. It may never arrive and you will not be told; that is what the network is
-   * like. The body is copied as you call, so you may change yours afterwards. It must be JSON: numbers that are
-   * finite, strings, booleans, null, lists and plain objects. An `in_reply_to` in it would make it an answer, which
-   * goes to whoever awaits it with `rpc`, and to no handler.
+   * Sends a fire-and-forget message. You aren't notified if it is lost; use `rpc` if you need a reply.
+   *
+   * The body must be JSON: finite numbers, strings, booleans, null, arrays and plain objects. It is copied
+   * immediately, so you can modify it afterward. A body that has `in_reply_to` counts as a reply: it goes to the
+   * matching `rpc` call and never to a handler.
    */
   send(dest: string, body: Body): void
 
   /**
-   * Sends a request and waits for the answer. Rejects with an error of code 0 when none came within `timeoutMs`
-   * (1,000 unless given), which does not mean that the other node did nothing: perhaps only the answer was
-   * lost. Rejects with the other node's error when it answered with one. A later answer is ignored.
+   * Sends a request and resolves with the body of the reply. It doesn't retry.
+   *
+   * Rejects with a {@link NodeError} if the reply is an error, or with code 0 if no reply arrives within
+   * `timeoutMs` (default: 1,000). Late replies are ignored. After a timeout, the request may still have taken
+   * effect, because the network may have lost only the reply.
+   *
+   * ```ts
+   * const { text } = await node.rpc('n2', { type: 'ping', text: 'hi' }, { timeoutMs: 200 })
+   * ```
    */
-  // biome-ignore lint/suspicious/noExplicitAny: only the task text knows the fields of a body
+  // biome-ignore lint/suspicious/noExplicitAny: body fields depend on the task
   rpc(dest: string, body: Body, options?: { timeoutMs?: number }): Promise<any>
 
-  /** Calls `task` every `ms` milliseconds (at least 1), first after one such wait, until cancelled. */
+  /** Calls `task` every `ms` milliseconds (minimum 1) until canceled. The first call is after one interval. */
   every(ms: number, task: () => unknown): Timer
 
-  /** Calls `task` once, `ms` milliseconds from now, unless cancelled before. */
+  /** Calls `task` once after `ms` milliseconds (minimum 1), unless canceled first. */
   after(ms: number, task: () => unknown): Timer
 
   /**
-   * Decides which arriving messages exist. Where `accept` returns false the message is dropped before anything
-   * sees it, answers to your own requests included. A second `filter` replaces the first.
+   * Drops every incoming message for which `accept` returns false, including replies to your own `rpc` calls.
+   * Replaces any previous filter.
    */
   filter(accept: (message: Message) => boolean): void
 
   /**
-   * This node's own clock: milliseconds since the Unix epoch. A simulation starts at 2026-01-01T00:00:00Z. Clocks
-   * of different nodes may disagree, and one may be set back.
+   * Returns this node's wall-clock time in milliseconds since the Unix epoch. Simulations start at
+   * 2026-01-01T00:00:00Z. Clocks may be skewed between nodes and may jump backward.
    */
   now(): number
 
-  /** A number from 0 up to, not including, 1, from this node's own seeded dice. `Math.random` is the same. */
+  /** Returns a number in [0, 1) from this node's seeded random number generator. Same as `Math.random`. */
   random(): number
 
-  /** Writes a line to this node's log, which the report shows. `console.log` does the same. */
+  /** Writes a line to this node's log, which appears in the report. Same as `console.log`. */
   log(...parts: unknown[]): void
 
   /**
-   * Makes an error to throw from a handler. The codes are Maelstrom's, among them 10 not-supported,
+   * Creates an error that a handler can throw to send an error reply. Maelstrom's codes include 10 not-supported,
    * 11 temporarily-unavailable, 12 malformed-request, 20 key-does-not-exist, 22 precondition-failed.
    */
   error(code: number, text?: string): NodeError
 }
 
-/** What a message says: its `type`, and whatever else belongs to that type. */
+/** A message's payload. `type` selects the handler, and the other fields depend on the type. */
 export interface Body {
   type: string
   [field: string]: unknown
 }
 
-/** What a handler may return: the answer, or nothing. */
-// biome-ignore lint/suspicious/noConfusingVoidType: handlers without an answer simply do not return
+/** A handler's return value: the reply body, or nothing to send no reply. */
+// biome-ignore lint/suspicious/noConfusingVoidType: allows handlers with no return statement
 export type Reply = Body | undefined | null | void
 
-/** A message as it arrived. */
+/** An incoming message. */
 export interface Message {
-  /** Who sent it: a node such as `"n2"`, or a client such as `"c1"`. */
+  /** The sender: a node such as `"n2"`, or a client such as `"c1"`. */
   readonly src: string
-  /** Who it is for: this node. */
+  /** The recipient, which is this node. */
   readonly dest: string
-  // biome-ignore lint/suspicious/noExplicitAny: only the task text knows the fields of a body
+  // biome-ignore lint/suspicious/noExplicitAny: body fields depend on the task
   readonly body: any
 }
 
-/** A timer that can be stopped. Stopping it twice does no harm. */
+/** A handle returned by `node.every` and `node.after`. */
 export interface Timer {
+  /** Stops the timer. Safe to call more than once. */
   cancel(): void
 }
 
-/** An error with a protocol code: what `rpc` rejects with, and what `node.error` makes. */
+/** An error with a protocol code. `node.error` creates one, and `node.rpc` rejects with one. */
 export interface NodeError extends Error {
-  /** Maelstrom's error code; 0 when no answer came in time. */
+  /** The Maelstrom error code. 0 means that the request timed out. */
   readonly code: number
 }

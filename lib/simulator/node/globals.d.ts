@@ -1,8 +1,8 @@
-/** What a program finds around it besides the language: the simulator's clock, dice and log, for each node its own. */
+/** The globals available in addition to JavaScript's built-ins. Each node has its own clock, RNG and log. */
 export {}
 
 declare global {
-  /** Calls `task` once, `ms` simulated milliseconds from now (at least 1). Returns the timer's number, for `clearTimeout`. */
+  /** Calls `task` once after `ms` simulated milliseconds (minimum 1). Returns an ID for `clearTimeout`. */
   function setTimeout<Args extends unknown[]>(
     task: (...args: Args) => unknown,
     ms?: number,
@@ -10,7 +10,7 @@ declare global {
   ): number
   function clearTimeout(timer: number | undefined): void
 
-  /** Calls `task` every `ms` simulated milliseconds (at least 1). Returns the timer's number, for `clearInterval`. */
+  /** Calls `task` every `ms` simulated milliseconds (minimum 1). Returns an ID for `clearInterval`. */
   function setInterval<Args extends unknown[]>(
     task: (...args: Args) => unknown,
     ms?: number,
@@ -18,13 +18,13 @@ declare global {
   ): number
   function clearInterval(timer: number | undefined): void
 
-  /** Calls `task` when the code that is running now has finished, before anything else happens on this node. */
+  /** Calls `task` after the current code finishes, before this node handles another message or timer. */
   function queueMicrotask(task: () => void): void
 
-  /** A deep copy that shares nothing with the original. */
+  /** Returns a deep copy of `value`. */
   function structuredClone<T>(value: T): T
 
-  /** Each writes a line to this node's log, as `node.log` does. */
+  /** Every method writes a line to this node's log, like `node.log`. */
   var console: {
     log(...parts: unknown[]): void
     info(...parts: unknown[]): void
@@ -35,22 +35,22 @@ declare global {
   }
 
   var performance: {
-    /** Simulated milliseconds since this node started. */
+    /** Returns the simulated milliseconds since this node started. Unlike `Date.now`, it never goes backward. */
     now(): number
   }
 
   var crypto: {
-    /** A version 4 UUID from this node's seeded dice. */
+    /** Returns a version 4 UUID from this node's seeded random number generator. */
     randomUUID(): `${string}-${string}-${string}-${string}-${string}`
   }
 
-  /** Text to UTF-8 bytes. */
+  /** Encodes strings as UTF-8. */
   class TextEncoder {
     readonly encoding: 'utf-8'
     encode(text?: string): Uint8Array
   }
 
-  /** UTF-8 bytes to text. */
+  /** Decodes UTF-8 into strings. */
   class TextDecoder {
     readonly encoding: 'utf-8'
     decode(bytes?: Uint8Array): string

@@ -1,26 +1,20 @@
-/**
- * What a node needs from whoever runs it, be it the simulator or a real process. Times are milliseconds. None of
- * these throws an error of its own.
- */
+/** Connects the node runtime to its host: the simulator or a real process. Times are in milliseconds. */
 export type NodePort = {
-  /** True where errors needn't say where they were made: finding out costs more than sending a message. */
+  /** Capturing a stack trace costs more than sending a message. Set this if error locations aren't needed. */
   skipStackTraces?: boolean
   id: string
   nodeIds: string[]
-  /**
-   * Puts a copy of `body`, with `msg_id` and `in_reply_to` as given here, on the network. Throws a TypeError
-   * naming the place where the body is not JSON.
-   */
+  /** Sends a copy of `body` with the given IDs. Throws a TypeError with the path of any non-JSON value. */
   send(dest: string, body: object, msgId: number | undefined, inReplyTo: number | undefined): void
-  /** Asks for one `runtime.fire(timer)`, `ms` from now. */
+  /** Schedules one call to `NodeRuntime.fireTimer`. */
   setTimer(timer: number, ms: number): void
   clearTimer(timer: number): void
-  /** The node's own clock, since the Unix epoch. */
+  /** The node's wall-clock time since the Unix epoch. */
   now(): number
   random(): number
   log(text: string): void
-  /** Reports an error that nothing in the program caught. `where` was made where its handler was set up. */
-  fail(error: unknown, during: string, where?: Error): void
-  /** Reports that the message at hand came to nothing: the program's `filter` refused it, or no handler is for its type. */
+  /** Reports an uncaught error. The stack of `registeredAt` shows where the handler was registered. */
+  fail(error: unknown, during: string, registeredAt?: Error): void
+  /** Reports that the current message was rejected by `node.filter` or has no handler. */
   dropMessage(reason: 'filter' | 'unhandled'): void
 }

@@ -1,24 +1,24 @@
-class Given {
+class ReturnOverride {
   constructor(object: object) {
-    // biome-ignore lint/correctness/noConstructorReturn: the field below becomes the returned object's own
+    // biome-ignore lint/correctness/noConstructorReturn: lets a subclass add a private field to any object
     return object
   }
 }
 
-/** One class for all nodes: with one each, V8 would see as many shapes of a message as there are nodes. */
-class Marked extends Given {
-  readonly #mark = true
+/** Shared by all nodes, so that V8 doesn't create a separate message shape for each node. */
+class ReplyFlag extends ReturnOverride {
+  readonly #replied = true
   static has(object: object): boolean {
-    return #mark in object
+    return #replied in object
   }
 }
 
 /**
- * Marks a request by a private field, which nobody can see, copy or take away, frozen or not. A WeakSet would say the
- * same, at ten times the price and with work for every garbage collection.
+ * Flags a request with a private field, which the program can't see, copy or remove, and which works on frozen
+ * objects. A WeakSet would be ten times slower and add garbage collection work.
  */
 export function markReplied(request: object): void {
-  new Marked(request)
+  new ReplyFlag(request)
 }
 
-export const hasReplied = Marked.has
+export const hasReplied = ReplyFlag.has

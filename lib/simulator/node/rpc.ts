@@ -9,41 +9,41 @@ const defaultTimeoutMs = 1000
 // Captured before the learner's code can replace it.
 const PromiseConstructor = Promise
 
-type Pending = {
+type PendingRequest = {
   dest: string
   resolve: (body: Body) => void
   reject: (error: unknown) => void
   timer: number
 }
 
-/** The requests a node has sent and not yet heard back about. */
+/** Sends requests and matches replies to them. */
 export type RpcClient = { call: Node['rpc']; handleReply(message: Message): void }
 
 export function createRpcClient(port: NodePort, timers: TimerRegistry): RpcClient {
-  const pending: { [msgId: number]: Pending } = Object.create(null)
-  let last = 0
+  const pending: { [msgId: number]: PendingRequest } = Object.create(null)
+  let lastMsgId = 0
 
   return {
     call(dest, body, options) {
       const timeoutMs = options?.timeoutMs ?? defaultTimeoutMs
-      const msgId = ++last
-      const text = timedOut(body, dest, timeoutMs)
-      // Only an error that is made now knows the line of the call.
-      const expired = port.skipStackTraces ? undefined : createNodeError(0, text)
+      const msgId = ++lastMsgId
+      const text = `no answer to "${body?.type}" from ${dest} within ${timeoutMs} ms`
+      // Create the error now, so that its stack trace points at the caller.
+      const timeoutError = port.skipStackTraces ? undefined : createNodeError(0, text)
       port.send(dest, body, msgId, undefined)
       return new PromiseConstructor((resolve, reject) => {
         const expire = () => {
           delete pending[msgId]
-          reject(expired ?? createNodeError(0, text, true))
+          reject(timeoutError ?? createNodeError(0, text, true))
         }
-        const timer = timers.set(timeoutMs, expire, false, 'the time-out of an rpc')
+        const timer = timers.set(timeoutMs, expire, false, 'an RPC timeout')
         pending[msgId] = { dest, resolve, reject, timer }
       })
     },
     handleReply(message) {
       const msgId = message.body.in_reply_to as number
       const request = pending[msgId]
-      // Late, or from someone who was not asked: nobody waits for it.
+      // Ignore late replies and replies from the wrong node.
       if (request === undefined || request.dest !== message.src) return
       delete pending[msgId]
       timers.clear(request.timer)
@@ -51,8 +51,4 @@ export function createRpcClient(port: NodePort, timers: TimerRegistry): RpcClien
       else request.resolve(message.body)
     },
   }
-}
-
-function timedOut(body: { type: string }, dest: string, timeoutMs: number): string {
-  return `no answer to "${body?.type}" from ${dest} within ${timeoutMs} ms`
 }

@@ -8,104 +8,111 @@ import { hasReplied, markReplied } from './reply-flag.ts'
 import { createRpcClient } from './rpc.ts'
 import { createTimers, isThenable } from './timers.ts'
 
-/** The runner's handle on a node: everything that can happen to it. */
+/** The host's interface for driving a node. */
 export type NodeRuntime = {
   node: Api.Node
-  /** `malformed` says what is wrong with a request that breaks its task's contract; it is answered with error 12. */
-  receive(message: Message, malformed?: string): void
+  /** If `contractViolation` is set, replies with error 12 instead of calling the handler. */
+  receive(message: Message, contractViolation?: string): void
   fireTimer(timer: number): void
   /**
-   * Puts requests to their handlers outside the network; `answer` gets each reply when it comes, with the number of its
-   * request. Replies that come after the next call are nobody's. The requests become the program's own.
+   * Calls handlers directly, bypassing the network, and takes ownership of `requests`. `onReply` receives each
+   * reply with its request's index. Replies that arrive after the next query are ignored.
    */
-  query(requests: readonly Body[], answer: (index: number, body: object) => void): void
-  setTimer(ms: number, run: () => unknown, every: boolean, during: string): number
+  query(requests: readonly Body[], onReply: (index: number, body: object) => void): void
+  setTimer(ms: number, run: () => unknown, repeat: boolean, during: string): number
   clearTimer(timer: number): void
 }
 
-type Handler = { run: (body: unknown, message: Message) => unknown; during: string; where: Error | undefined }
+type Handler = {
+  run: (body: unknown, message: Message) => unknown
+  during: string
+  registeredAt: Error | undefined
+}
 
 /**
- * The learner's API over a port. It runs inside the learner's own realm, beside code that may have replaced any
- * built-in, so it is written in syntax and null-prototype records and calls no method of Map, Array or Promise.
+ * Implements the `Node` API on top of a port. This runs in the learner's realm, where any built-in may have
+ * been replaced, so it avoids Map, Array and Promise methods.
  */
 export function createRuntime(port: NodePort): NodeRuntime {
   const handlers: { [type: string]: Handler } = Object.create(null)
   const timers = createTimers(port)
-  const requests = createRpcClient(port, timers)
+  const rpcClient = createRpcClient(port, timers)
   let accept: ((message: Message) => boolean) | undefined
-  // Questions out of band have numbers below 0, which no request on the network has.
-  let asked = 0
-  let firstAsked = 0
-  let answerAsked: ((index: number, body: object) => void) | undefined
+  // Queries use negative message IDs, which can't collide with requests from the network.
+  let lastQueryId = 0
+  let firstQueryId = 0
+  let onQueryReply: ((index: number, body: object) => void) | undefined
 
   function reply(message: Message, body: unknown): void {
-    const msg_id = idIn(message.body, 'msg_id')
+    const msg_id = getOwnId(message.body, 'msg_id')
     if (msg_id === undefined || hasReplied(message)) return
-    // Bodies that arrived are the program's to change.
-    if (typeof msg_id !== 'number' || msg_id - msg_id !== 0) throw new TypeError(unanswerable(msg_id))
-    if (typeof body !== 'object' || body === null) throw new TypeError(notAnAnswer(body))
+    // The program may have modified the request. `x - x` is 0 only for finite numbers.
+    if (typeof msg_id !== 'number' || msg_id - msg_id !== 0) throw new TypeError(describeInvalidMsgId(msg_id))
+    if (typeof body !== 'object' || body === null)
+      throw new TypeError(
+        `a reply must be an object with a type, but got ${typeof body}: ${formatValue(body)}`,
+      )
     markReplied(message)
     if (!(msg_id < 0)) port.send(message.src, body, undefined, msg_id)
-    else if (msg_id <= firstAsked) answerAsked?.(firstAsked - msg_id, body)
+    else if (msg_id <= firstQueryId) onQueryReply?.(firstQueryId - msg_id, body)
   }
 
-  function failed(message: Message, handler: Handler, error: unknown): void {
+  function handleError(message: Message, handler: Handler, error: unknown): void {
     let uncaught = error
     try {
       if (isNodeError(error)) {
-        answerError(message, error)
+        replyWithError(message, error)
         return
       }
-    } catch (unsendable) {
-      uncaught = unsendable
+    } catch (sendError) {
+      uncaught = sendError
     }
-    port.fail(uncaught, handler.during, handler.where)
+    port.fail(uncaught, handler.during, handler.registeredAt)
   }
 
-  function answerError(message: Message, error: Api.NodeError): void {
+  function replyWithError(message: Message, error: Api.NodeError): void {
     reply(message, { type: 'error', code: error.code, text: error.message })
   }
 
-  function finish(message: Message, handler: Handler, result: unknown): void {
+  function replyWithResult(message: Message, handler: Handler, result: unknown): void {
     try {
       if (result !== undefined && result !== null) reply(message, result)
     } catch (error) {
-      port.fail(error, handler.during, handler.where)
+      port.fail(error, handler.during, handler.registeredAt)
     }
   }
 
-  async function finishLater(message: Message, handler: Handler, pending: unknown): Promise<void> {
+  async function replyWhenSettled(message: Message, handler: Handler, pending: unknown): Promise<void> {
     let result: unknown
     try {
       result = await pending
     } catch (error) {
-      failed(message, handler, error)
+      handleError(message, handler, error)
       return
     }
-    finish(message, handler, result)
+    replyWithResult(message, handler, result)
   }
 
   function handle(message: Message): void {
     const { body } = message
     const handler = handlers[body.type]
     if (handler === undefined) {
-      if (idIn(body, 'msg_id') === undefined) port.dropMessage('unhandled')
-      else answerError(message, createNodeError(10, notSupported(port.id, body.type)))
+      if (getOwnId(body, 'msg_id') === undefined) port.dropMessage('unhandled')
+      else replyWithError(message, createNodeError(10, `${port.id} has no handler for "${body.type}"`))
       return
     }
     let result: unknown
-    let isPromised: boolean
+    let isAsync: boolean
     try {
       const { run } = handler
       result = run(body, message)
-      isPromised = isThenable(result)
+      isAsync = isThenable(result)
     } catch (error) {
-      failed(message, handler, error)
+      handleError(message, handler, error)
       return
     }
-    if (isPromised) void finishLater(message, handler, result)
-    else finish(message, handler, result)
+    if (isAsync) void replyWhenSettled(message, handler, result)
+    else replyWithResult(message, handler, result)
   }
 
   function isAccepted(message: Message): boolean {
@@ -124,22 +131,25 @@ export function createRuntime(port: NodePort): NodeRuntime {
     nodeIds: port.nodeIds,
     peers: without(port.nodeIds, port.id),
     on(type, run) {
-      if (typeof run !== 'function') throw new TypeError(needsFunction(`node.on("${type}", …)`))
-      const where = port.skipStackTraces ? undefined : new ErrorConstructor()
-      handlers[type] = { run, during: getHandlerLabel(type), where }
+      if (typeof run !== 'function') throw new TypeError(`node.on("${type}", …) needs a function`)
+      const registeredAt = port.skipStackTraces ? undefined : new ErrorConstructor()
+      handlers[type] = { run, during: getHandlerLabel(type), registeredAt }
     },
     reply(message, body) {
-      if (!isMessage(message)) throw new TypeError(notAMessage)
+      if (!isMessage(message))
+        throw new TypeError(
+          'node.reply(message, body) needs the request message. Pass the second argument of the handler: (body, message) => …',
+        )
       reply(message, body)
     },
     send(dest, body) {
       port.send(dest, body, undefined, undefined)
     },
-    rpc: requests.call,
+    rpc: rpcClient.call,
     every: (ms, task) => timers.createHandle(timers.set(ms, task, true, `node.every(${ms}, …)`)),
     after: (ms, task) => timers.createHandle(timers.set(ms, task, false, `node.after(${ms}, …)`)),
     filter(predicate) {
-      if (typeof predicate !== 'function') throw new TypeError(needsFunction('node.filter(…)'))
+      if (typeof predicate !== 'function') throw new TypeError('node.filter(…) needs a function')
       accept = predicate
     },
     now: port.now,
@@ -147,7 +157,7 @@ export function createRuntime(port: NodePort): NodeRuntime {
     log(...parts) {
       let text = ''
       for (let index = 0; index < parts.length; index++)
-        text += (index === 0 ? '' : ' ') + asText(parts[index])
+        text += (index === 0 ? '' : ' ') + formatValue(parts[index])
       port.log(text)
     },
     error: (code, text) => createNodeError(code, text ?? `error ${code}`, port.skipStackTraces),
@@ -155,21 +165,21 @@ export function createRuntime(port: NodePort): NodeRuntime {
 
   return {
     node,
-    receive(message, malformed) {
+    receive(message, contractViolation) {
       if (!isAccepted(message)) return
-      if (malformed !== undefined) answerError(message, createNodeError(12, malformed))
-      else if (idIn(message.body, 'in_reply_to') !== undefined) requests.handleReply(message)
+      if (contractViolation !== undefined) replyWithError(message, createNodeError(12, contractViolation))
+      else if (getOwnId(message.body, 'in_reply_to') !== undefined) rpcClient.handleReply(message)
       else handle(message)
     },
     fireTimer: timers.fire,
-    query(questions, answer) {
-      answerAsked = answer
-      firstAsked = asked - 1
-      for (let index = 0; index < questions.length; index++) {
-        const body = questions[index] as Body
-        // In place: this is done after every event, and a spread costs more than most handlers.
-        if ('msg_id' in body) defineOwnProperty(body, 'msg_id', --asked)
-        else body.msg_id = --asked
+    query(requests, onReply) {
+      onQueryReply = onReply
+      firstQueryId = lastQueryId - 1
+      for (let index = 0; index < requests.length; index++) {
+        const body = requests[index] as Body
+        // Mutate in place: this runs after every event, and a spread costs more than most handlers.
+        if ('msg_id' in body) defineOwnProperty(body, 'msg_id', --lastQueryId)
+        else body.msg_id = --lastQueryId
         handle({ src: 'c0', dest: port.id, body })
       }
     },
@@ -192,43 +202,28 @@ const stringify = JSON.stringify
 const ErrorConstructor = Error
 const { hasOwn } = Object
 
-/** Not what a program has given all objects by accident, with a key such as "__proto__". */
-function idIn(body: Body, field: 'msg_id' | 'in_reply_to'): number | undefined {
+/** Ignores inherited IDs, in case the program has polluted `Object.prototype`. */
+function getOwnId(body: Body, field: 'msg_id' | 'in_reply_to'): number | undefined {
   return hasOwn(body, field) ? body[field] : undefined
 }
 
-/** One part of a log line. Whatever a program logs must not be able to hurt it. */
-function asText(part: unknown): string {
-  if (typeof part === 'string') return part
+/** Never throws, so that logging can't crash the program. */
+function formatValue(value: unknown): string {
+  if (typeof value === 'string') return value
   try {
-    if (part instanceof Error) return `${part.name}: ${part.message}`
-    return stringify(part) ?? `${part as string}`
+    if (value instanceof Error) return `${value.name}: ${value.message}`
+    return stringify(value) ?? `${value as string}`
   } catch {
     return '(something that cannot be printed)'
   }
 }
 
-function notAnAnswer(given: unknown): string {
-  return `an answer must be an object with a type, or nothing at all; this is ${typeof given}: ${asText(given)}`
+function describeInvalidMsgId(msgId: unknown): string {
+  return `cannot reply: the request's msg_id must be a finite number, but the program changed it to ${typeof msgId === 'number' ? msgId : `a ${typeof msgId}`}`
 }
 
-function unanswerable(msgId: unknown): string {
-  return `a message is answered by the number in its msg_id, and the program has changed that to ${typeof msgId === 'number' ? msgId : `a ${typeof msgId}`}`
-}
-
-function isMessage(given: unknown): given is Message {
-  if (typeof given !== 'object' || given === null) return false
-  const { body } = given as Partial<Message>
+function isMessage(value: unknown): value is Message {
+  if (typeof value !== 'object' || value === null) return false
+  const { body } = value as Partial<Message>
   return typeof body === 'object' && body !== null
-}
-
-const notAMessage =
-  'node.reply(message, body) needs the message that it answers. A handler gets it after the body: (body, message) => …'
-
-function needsFunction(call: string): string {
-  return `${call} needs a function`
-}
-
-function notSupported(id: string, type: string): string {
-  return `${id} has no handler for "${type}"`
 }

@@ -12,51 +12,53 @@ import type { NodePort } from './port.ts'
 // Captured before the program can replace it.
 const { stringify } = JSON
 
-/** Who asks out of band, for `init` and for whoever watches: no request of the plan has numbers so high. */
-const asker = 'c0'
-const firstNumber = 1_000_000_000
+/** `init` and observer queries come from this client, with message IDs above any that a plan uses. */
+const harnessClient = 'c0'
+const baseMsgId = 1_000_000_000
 
-/** How long a node may take to answer `init`, once there are messages for it. */
-const patienceMs = 5000
+/** Measured from the first message that has to wait for `init_ok`. */
+const initTimeoutMs = 5000
 
-/** Just short of the time after which a client gives up. */
-const stalledMs = 4900
-/** Our timers count against the program's limit. */
-const mostAwaited = 100
+/** Just under the client timeout. */
+const stallTimeoutMs = 4900
+/** Stall timers count toward the program's timer cap. */
+const maxStallTimers = 100
 
-/** What carries a body that has no type, as the protocol allows between nodes, where every body has one. */
+/**
+ * Maelstrom allows bodies without a type between nodes. The simulator doesn't, so they are wrapped in this
+ * type.
+ */
 const untyped = 'untyped'
 
 type LinePort = Pick<NodePort, 'id' | 'nodeIds' | 'send' | 'fail'>
 
-/** A program behind its standard input and output. */
 export type StdioProgram = {
-  /** Hands it a line, which is a message of this type. */
+  /** Writes a serialized message of the given type to standard input. */
   writeLine(line: string, type: string): void
   after(ms: number, task: () => void): void
-  /** What it has done in place of an answer, as the end of a sentence. */
+  /** Returns a hint to append to the `init` timeout error, or an empty string. */
   describeSilence(): string
-  /** Told when a client has waited for long, in case it can find out why. */
+  /** Called when a client request is about to time out, so that the runtime can log diagnostics. */
   onStall?(): void
 }
 
 /**
- * A node whose program gets messages as lines and gives them as lines (Maelstrom, doc/protocol.md). Until it has
- * answered `init` it gets nothing else, except answers from services: it may need them for that.
+ * Adapts a program that exchanges JSON lines over standard input and output (Maelstrom, doc/protocol.md).
+ * Messages are queued until it replies to `init`, except for replies from services, which it may need to
+ * initialize.
  */
 export class StdioNode {
   readonly #port: LinePort
   readonly #program: StdioProgram
-  /** Clients' requests that it has answered. */
-  readonly #done = new Set<string>()
-  #held: Message[] = []
+  readonly #repliedRequests = new Set<string>()
+  #queued: Message[] = []
   #isReady = false
-  #number = firstNumber
-  #awaited = 0
-  #firstAsked = 0
-  readonly #news = new ChangeTracker()
-  #lastAnswers: object[] = []
-  #answer: (index: number, body: object) => void = () => {}
+  #lastMsgId = baseMsgId
+  #stallTimers = 0
+  #firstQueryId = 0
+  readonly #changes = new ChangeTracker()
+  #cachedReplies: object[] = []
+  #onQueryReply: (index: number, body: object) => void = () => {}
 
   constructor(port: LinePort, program: StdioProgram) {
     this.#port = port
@@ -69,101 +71,106 @@ export class StdioNode {
 
   start(): void {
     const { id, nodeIds } = this.#port
-    this.#putQuestion({ type: 'init', node_id: id, node_ids: nodeIds })
+    this.#sendHarnessRequest({ type: 'init', node_id: id, node_ids: nodeIds })
   }
 
-  receive(message: Message, malformed: string | undefined): void {
+  receive(message: Message, contractViolation: string | undefined): void {
     const { src, dest, body } = message
-    if (malformed !== undefined) {
-      this.#port.send(src, { type: 'error', code: 12, text: malformed }, undefined, body.msg_id)
+    if (contractViolation !== undefined) {
+      this.#port.send(src, { type: 'error', code: 12, text: contractViolation }, undefined, body.msg_id)
       return
     }
-    this.#news.recordMessage(body)
-    // A wrong program may list a value again that a client repeats, or drop what it has shown.
-    if (isClient(src)) this.#news.invalidate()
+    this.#changes.recordMessage(body)
+    // Any client request could make a buggy program duplicate or drop a value.
+    if (isClient(src)) this.#changes.invalidate()
     if (this.#isReady || isService(src)) {
-      const given = body.type === untyped ? body.body : body
-      this.#program.writeLine(unquoteBigIntegers(stringify({ src, dest, body: given })), body.type)
-      if (isClient(src)) this.#awaitAnswer(`${src} ${body.msg_id}`)
-    } else if (this.#held.push(message) === 1) this.#program.after(patienceMs, () => this.#expectReady())
+      const payload = body.type === untyped ? body.body : body
+      this.#program.writeLine(unquoteBigIntegers(stringify({ src, dest, body: payload })), body.type)
+      if (isClient(src)) this.#watchForStall(`${src} ${body.msg_id}`)
+    } else if (this.#queued.push(message) === 1)
+      this.#program.after(initTimeoutMs, () => this.#failUnlessReady())
   }
 
-  query(requests: readonly Body[], answer: (index: number, body: object | undefined) => void): void {
+  query(requests: readonly Body[], onReply: (index: number, body: object | undefined) => void): void {
     if (!this.#isReady) {
-      for (let index = 0; index < requests.length; index++) answer(index, undefined)
+      for (let index = 0; index < requests.length; index++) onReply(index, undefined)
       return
     }
-    if (this.#lastAnswers.length === requests.length && !this.#news.mayHaveChanged) {
-      for (let index = 0; index < requests.length; index++) answer(index, this.#lastAnswers[index])
+    if (this.#cachedReplies.length === requests.length && !this.#changes.mayHaveChanged) {
+      for (let index = 0; index < requests.length; index++) onReply(index, this.#cachedReplies[index])
       return
     }
-    this.queryUncached(requests, answer)
+    this.queryUncached(requests, onReply)
   }
 
-  /** Puts the requests to the program even if nothing can be new. */
-  queryUncached(requests: readonly Body[], answer: (index: number, body: object) => void): void {
-    this.#lastAnswers = []
-    this.#answer = (index, body) => {
-      this.#lastAnswers[index] = body
-      this.#news.recordRead(body as Body)
-      answer(index, body)
+  queryUncached(requests: readonly Body[], onReply: (index: number, body: object) => void): void {
+    this.#cachedReplies = []
+    this.#onQueryReply = (index, body) => {
+      this.#cachedReplies[index] = body
+      this.#changes.recordRead(body as Body)
+      onReply(index, body)
     }
-    this.#firstAsked = this.#number + 1
-    for (const request of requests) this.#putQuestion(request)
+    this.#firstQueryId = this.#lastMsgId + 1
+    for (const request of requests) this.#sendHarnessRequest(request)
   }
 
-  /** Takes a line that the program wrote. */
+  /** Handles a line from the program's standard output. */
   handleLine(line: string): void {
     if (line.trim() === '') return
-    const read = parseMessageLine(line, this.#port.id)
-    const problem = typeof read === 'string' ? read : this.#problemOf(read)
+    const parsed = parseMessageLine(line, this.#port.id)
+    const problem = typeof parsed === 'string' ? parsed : this.#validate(parsed)
     if (problem !== undefined)
       this.#fail(`${this.#port.id} wrote ${truncateLine(line)} to standard output, ${problem}`)
-    else this.#send(read as OutgoingMessage)
+    else this.#send(parsed as OutgoingMessage)
   }
 
-  #awaitAnswer(request: string): void {
+  #watchForStall(request: string): void {
     const { onStall } = this.#program
-    if (onStall === undefined || this.#done.has(request) || this.#awaited === mostAwaited) return
-    this.#awaited++
-    this.#program.after(stalledMs, () => {
-      this.#awaited--
-      if (!this.#done.has(request)) onStall()
+    if (onStall === undefined || this.#repliedRequests.has(request) || this.#stallTimers === maxStallTimers)
+      return
+    this.#stallTimers++
+    this.#program.after(stallTimeoutMs, () => {
+      this.#stallTimers--
+      if (!this.#repliedRequests.has(request)) onStall()
     })
   }
 
   #send({ dest, body }: OutgoingMessage): void {
     const { msg_id, in_reply_to } = body
-    // Go writes a slice that was never added to as null, and Maelstrom takes that for an empty list.
+    // Go encodes a nil slice as null, which Maelstrom treats as an empty array.
     if (body.type === 'read_ok' && isClient(dest))
-      for (const list of ['messages', 'elements']) if (body[list] === null) body[list] = []
-    if (dest === asker && (in_reply_to ?? 0) >= firstNumber) {
-      this.#answered(body)
+      for (const field of ['messages', 'elements']) if (body[field] === null) body[field] = []
+    if (dest === harnessClient && (in_reply_to ?? 0) >= baseMsgId) {
+      this.#handleHarnessReply(body)
       return
     }
     const sent = typeof body.type === 'string' ? body : { type: untyped, body }
     this.#port.send(dest, sent, msg_id ?? undefined, in_reply_to ?? undefined)
   }
 
-  /** What is wrong with a message that is well formed. */
-  #problemOf({ dest, body }: OutgoingMessage): string | undefined {
+  /** Returns an error for an unknown destination or a duplicate reply to a client. */
+  #validate({ dest, body }: OutgoingMessage): string | undefined {
     if (!isClient(dest))
-      return this.#port.nodeIds.includes(dest) || isService(dest) ? undefined : noSuchNode(dest)
+      return this.#port.nodeIds.includes(dest) || isService(dest)
+        ? undefined
+        : `but there is no node "${dest}"`
     const { in_reply_to } = body
     const request = `${dest} ${in_reply_to}`
-    if (this.#done.has(request)) return twice(dest, in_reply_to as number)
-    if ((in_reply_to ?? undefined) !== undefined) this.#done.add(request)
+    if (this.#repliedRequests.has(request))
+      return `but it had already replied to request ${in_reply_to} from ${dest}`
+    if ((in_reply_to ?? undefined) !== undefined) this.#repliedRequests.add(request)
     return undefined
   }
 
-  #putQuestion(body: Body): void {
-    const message = { src: asker, dest: this.#port.id, body: { ...body, msg_id: ++this.#number } }
+  #sendHarnessRequest(body: Body): void {
+    const message = { src: harnessClient, dest: this.#port.id, body: { ...body, msg_id: ++this.#lastMsgId } }
     this.#program.writeLine(stringify(message), body.type)
   }
 
-  #answered({ msg_id: _id, in_reply_to: number = 0, ...body }: Body): void {
-    if (number >= this.#firstAsked && this.#isReady) this.#answer(number - this.#firstAsked, body)
-    if (this.#isReady || number !== firstNumber + 1) return
+  #handleHarnessReply({ msg_id: _id, in_reply_to: requestId = 0, ...body }: Body): void {
+    if (requestId >= this.#firstQueryId && this.#isReady)
+      this.#onQueryReply(requestId - this.#firstQueryId, body)
+    if (this.#isReady || requestId !== baseMsgId + 1) return
     if (body.type !== 'init_ok') {
       this.#fail(
         `${this.#port.id} answered "init" with ${truncateLine(stringify(body))} instead of "init_ok"`,
@@ -171,26 +178,25 @@ export class StdioNode {
       return
     }
     this.#isReady = true
-    // The program is in the middle of something, and a message comes when it is done.
-    if (this.#held.length > 0) this.#program.after(1, () => this.#release())
+    // The program is still executing, so deliver the queued messages from a timer.
+    if (this.#queued.length > 0) this.#program.after(1, () => this.#flushQueue())
   }
 
-  #release(): void {
-    const held = this.#held
-    this.#held = []
-    for (const message of held) this.receive(message, undefined)
+  #flushQueue(): void {
+    const queued = this.#queued
+    this.#queued = []
+    for (const message of queued) this.receive(message, undefined)
   }
 
-  #expectReady(): void {
-    if (!this.#isReady) this.#fail(`${this.#port.id} ${neverReady}${this.#program.describeSilence()}`)
+  #failUnlessReady(): void {
+    if (this.#isReady) return
+    const hint = this.#program.describeSilence()
+    this.#fail(
+      `${this.#port.id} did not reply to "init" with "init_ok" within ${initTimeoutMs / 1000} s${hint}`,
+    )
   }
 
   #fail(message: string): void {
     this.#port.fail({ message, stack: new Error().stack }, protocolViolation)
   }
 }
-
-const noSuchNode = (dest: string) => `and there is no node "${dest}"`
-const twice = (client: string, request: number) =>
-  `and that is the second answer to request ${request} of ${client}`
-const neverReady = 'was sent "init" and did not answer it with "init_ok" within 5 s'

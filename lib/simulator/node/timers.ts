@@ -3,9 +3,9 @@ import type { NodePort } from './port.ts'
 
 type Task = { run: () => unknown; everyMs: number | undefined; during: string }
 
-/** A node's timers: the port keeps the time, this keeps what to do when it comes. */
+/** Holds a node's timer callbacks. The port decides when they fire. */
 export type TimerRegistry = {
-  set(ms: number, run: () => unknown, every: boolean, during: string): number
+  set(ms: number, run: () => unknown, repeat: boolean, during: string): number
   clear(timer: number): void
   fire(timer: number): void
   createHandle(timer: number): Timer
@@ -13,11 +13,11 @@ export type TimerRegistry = {
 
 // Captured before the learner's code can replace it.
 const { min } = Math
-const longest = 2_147_483_647
+const maxDelayMs = 2_147_483_647
 
 export function createTimers(port: NodePort): TimerRegistry {
   const tasks: { [timer: number]: Task } = Object.create(null)
-  let last = 0
+  let lastTimerId = 0
 
   function clear(timer: number): void {
     if (tasks[timer] === undefined) return
@@ -25,7 +25,7 @@ export function createTimers(port: NodePort): TimerRegistry {
     port.clearTimer(timer)
   }
 
-  async function catchLater(result: PromiseLike<unknown>, during: string): Promise<void> {
+  async function reportRejection(result: PromiseLike<unknown>, during: string): Promise<void> {
     try {
       await result
     } catch (error) {
@@ -34,25 +34,26 @@ export function createTimers(port: NodePort): TimerRegistry {
   }
 
   return {
-    set(ms, run, every, during) {
-      if (typeof run !== 'function') throw new TypeError(notAFunction(during, run))
-      const wait = atLeastOne(ms)
-      const timer = ++last
-      tasks[timer] = { run, everyMs: every ? wait : undefined, during }
-      port.setTimer(timer, wait)
+    set(ms, run, repeat, during) {
+      if (typeof run !== 'function')
+        throw new TypeError(`${during} needs a function to call, not ${run === null ? 'null' : typeof run}`)
+      const delay = clampDelay(ms)
+      const timer = ++lastTimerId
+      tasks[timer] = { run, everyMs: repeat ? delay : undefined, during }
+      port.setTimer(timer, delay)
       return timer
     },
     clear,
     fire(timer) {
       const task = tasks[timer]
       if (task === undefined) return
-      // Set again before running, so that the rhythm does not depend on what the task does and it may cancel itself.
+      // Reschedule first, so that the interval survives a throw and the task can cancel itself.
       if (task.everyMs === undefined) delete tasks[timer]
       else port.setTimer(timer, task.everyMs)
       try {
         const { run } = task
         const result = run()
-        if (isThenable(result)) void catchLater(result, task.during)
+        if (isThenable(result)) void reportRejection(result, task.during)
       } catch (error) {
         port.fail(error, task.during)
       }
@@ -67,12 +68,8 @@ export function isThenable(result: unknown): result is PromiseLike<unknown> {
   )
 }
 
-/** Waits as Node's own timers read them: anything but a number of at least 1 is 1. */
-function atLeastOne(ms: unknown): number {
-  const wait = typeof ms === 'number' ? ms : typeof ms === 'string' ? +ms : 1
-  return wait >= 1 ? min(wait, longest) : 1
-}
-
-function notAFunction(during: string, given: unknown): string {
-  return `${during} needs a function to call, not ${given === null ? 'null' : typeof given}`
+/** As in Node.js, an invalid delay or one below 1 ms becomes 1 ms. */
+function clampDelay(ms: unknown): number {
+  const delay = typeof ms === 'number' ? ms : typeof ms === 'string' ? +ms : 1
+  return delay >= 1 ? min(delay, maxDelayMs) : 1
 }

@@ -1,6 +1,6 @@
 import type { Json } from './message.ts'
 
-/** JSON text with every object's keys in code-unit order: equal values have equal texts, however they were built. */
+/** Serializes with sorted object keys, so that equal values produce equal strings. */
 export function canonicalJson(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)

@@ -1,9 +1,8 @@
 import type { Body, Json } from './message.ts'
 
 /**
- * The shapes a task's clients may send, by message type. The runtime answers a request that breaks
- * its shape with error 12, so a learner's handler only ever sees well-typed fields.
- * A name ending in `?` may be missing.
+ * The schema of a task's client requests, by message type. The runtime rejects invalid requests with error 12,
+ * so handlers only see valid fields. A field name ending in `?` is optional.
  */
 export type Contract = { [type: string]: { [field: string]: FieldKind } }
 
@@ -20,74 +19,74 @@ export type FieldKind =
   | 'object'
   | 'values|null'
 
-/** What is wrong with a request, as a sentence part; undefined when nothing is. */
+/** Describes the first invalid field, or returns undefined if the request is valid. */
 export function findContractViolation(contract: Contract, body: Body): string | undefined {
-  const shape = Object.hasOwn(contract, body.type) ? contract[body.type] : undefined
-  if (shape === undefined) return undefined
-  for (const declared in shape) {
+  const schema = Object.hasOwn(contract, body.type) ? contract[body.type] : undefined
+  if (schema === undefined) return undefined
+  for (const declared in schema) {
     const optional = declared[declared.length - 1] === '?'
     const field = optional ? declared.slice(0, -1) : declared
-    const kind = shape[declared] as FieldKind
-    const given = Object.hasOwn(body, field) ? body[field] : undefined
-    if (given === undefined) {
-      if (!optional) return `${body.type} needs the field "${field}" (${describe[kind]})`
-    } else if (!fits(kind, given)) {
-      return `${body.type}.${field} must be ${describe[kind]}`
+    const kind = schema[declared] as FieldKind
+    const value = Object.hasOwn(body, field) ? body[field] : undefined
+    if (value === undefined) {
+      if (!optional) return `${body.type} needs the field "${field}" (${kindDescriptions[kind]})`
+    } else if (!matchesKind(kind, value)) {
+      return `${body.type}.${field} must be ${kindDescriptions[kind]}`
     }
   }
   return undefined
 }
 
-function fits(kind: FieldKind, given: Json): boolean {
+function matchesKind(kind: FieldKind, value: Json): boolean {
   switch (kind) {
     case 'any':
       return true
     case 'boolean':
-      return typeof given === 'boolean'
+      return typeof value === 'boolean'
     case 'integer':
-      return Number.isInteger(given)
+      return Number.isInteger(value)
     case 'number':
-      return typeof given === 'number'
+      return typeof value === 'number'
     case 'string':
-      return typeof given === 'string'
+      return typeof value === 'string'
     case 'strings':
-      return isListOf(given, 'string')
+      return isArrayOf(value, 'string')
     case 'value':
-      return isValue(given)
+      return isValue(value)
     case 'values':
-      return isListOf(given, 'value')
+      return isArrayOf(value, 'value')
     case 'values|null':
-      return given === null || isListOf(given, 'value')
+      return value === null || isArrayOf(value, 'value')
     case 'object':
-      return isRecord(given)
+      return isRecord(value)
     case 'topology':
-      return isRecord(given) && everyEntry(given, (neighbours) => isListOf(neighbours, 'string'))
+      return isRecord(value) && everyEntry(value, (neighbors) => isArrayOf(neighbors, 'string'))
   }
 }
 
-function isValue(given: Json): boolean {
-  return typeof given === 'string' || typeof given === 'number'
+function isValue(value: Json): boolean {
+  return typeof value === 'string' || typeof value === 'number'
 }
 
-function isListOf(given: Json, kind: 'string' | 'value'): boolean {
-  if (!Array.isArray(given)) return false
-  for (let index = 0; index < given.length; index++) {
-    const item = given[index] as Json
+function isArrayOf(value: Json, kind: 'string' | 'value'): boolean {
+  if (!Array.isArray(value)) return false
+  for (let index = 0; index < value.length; index++) {
+    const item = value[index] as Json
     if (kind === 'string' ? typeof item !== 'string' : !isValue(item)) return false
   }
   return true
 }
 
-function isRecord(given: Json): given is { [key: string]: Json } {
-  return typeof given === 'object' && given !== null && !Array.isArray(given)
+function isRecord(value: Json): value is { [key: string]: Json } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function everyEntry(record: { [key: string]: Json }, holds: (entry: Json) => boolean): boolean {
-  for (const key in record) if (!holds(record[key] as Json)) return false
+function everyEntry(record: { [key: string]: Json }, predicate: (entry: Json) => boolean): boolean {
+  for (const key in record) if (!predicate(record[key] as Json)) return false
   return true
 }
 
-const describe: { [kind in FieldKind]: string } = {
+const kindDescriptions: { [kind in FieldKind]: string } = {
   any: 'any JSON value',
   boolean: 'true or false',
   integer: 'a whole number',

@@ -1,4 +1,4 @@
-/** The harness could not do its own work: no verdict on the learner's program may come of it. */
+/** A failure in the harness itself. It must never count against the learner's program. */
 export class HarnessFailure extends Error {
   override readonly name = 'HarnessFailure'
 }

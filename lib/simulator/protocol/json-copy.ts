@@ -1,54 +1,55 @@
 import type { Body, Json } from './message.ts'
 
-/** A copied body, about as many bytes as `size`; or what is wrong with what was given. */
+/** `size` is the approximate size of the serialized body in bytes. */
 export type CopyResult =
   | { kind: 'copied'; body: Body; size: number }
   | { kind: 'refused'; problem: string }
   | { kind: 'too-large' }
 
-/** Makes the objects that a copy consists of, which may be those of another realm. */
+/** Allocates the copy's objects and arrays, possibly in another realm. */
 export type JsonFactory = { createObject(): { [key: string]: Json }; createArray(): Json[] }
 
 export const defaultJsonFactory: JsonFactory = { createObject: () => ({}), createArray: () => [] }
 
-const deepest = 100
+const maxDepth = 100
 
-// This runs beside a learner's code, which may replace any built-in, so they are taken now, and lists are read by index.
+// Learner code may replace any built-in, so this module captures them early and avoids array iterators.
 const { keys, getPrototypeOf, defineProperty, prototype: objectPrototype } = Object
 const { isArray } = Array
-const beginning = Function.prototype.call.bind(String.prototype.slice) as (
+const sliceString = Function.prototype.call.bind(String.prototype.slice) as (
   text: string,
   from: number,
   to: number,
 ) => string
 
 /**
- * Copies a body strictly: only finite numbers, strings, booleans, null, lists and plain objects pass, and a field
- * that is undefined is left out, as JSON.stringify would. Throws only what getters of the body throw. Much faster than
- * a trip through JSON text or structuredClone, and it refuses what those would silently turn into something else.
- * What a list begins with is taken from the copy that was made `before`, where that holds the same.
+ * Deep-copies a body and rejects values that JSON can't represent. Undefined fields are omitted, as in
+ * JSON.stringify. This is much faster than a JSON round trip or structuredClone, and throws only if a getter
+ * does. Unchanged array prefixes are sliced from `previous`, an earlier copy.
  */
 export function copyBody(
-  given: unknown,
+  value: unknown,
   sizeLimit: number,
-  maker: JsonFactory = defaultJsonFactory,
-  before?: Copy,
+  factory: JsonFactory = defaultJsonFactory,
+  previous?: CopiedObject,
 ): CopyResult {
-  const copier: Copier = { maker, size: 0, sizeLimit }
+  const context: CopyContext = { factory, size: 0, sizeLimit }
   try {
-    if (typeof given !== 'object' || given === null || isArray(given)) throw new Refusal(notABody(given))
-    const body = copyObject(given as Record<string, unknown>, copier, '', 0, before) as Body
-    if (typeof body.type !== 'string') throw new Refusal(badType(body.type))
-    return { kind: 'copied', body, size: copier.size }
+    if (typeof value !== 'object' || value === null || isArray(value))
+      throw new CopyFailure(`a message body must be an object with a type, but got ${describeType(value)}`)
+    const body = copyObject(value as Record<string, unknown>, context, '', 0, previous) as Body
+    if (typeof body.type !== 'string')
+      throw new CopyFailure(`type must be a string, but got ${describeType(body.type)}`)
+    return { kind: 'copied', body, size: context.size }
   } catch (error) {
     if (error === tooLarge) return { kind: 'too-large' }
-    if (error instanceof Refusal) return { kind: 'refused', problem: error.problem }
+    if (error instanceof CopyFailure) return { kind: 'refused', problem: error.problem }
     throw error
   }
 }
 
-/** No Error, for a program may say of those what is an instance of them. */
-class Refusal {
+/** Doesn't extend Error, because a program could override `Error[Symbol.hasInstance]`. */
+class CopyFailure {
   readonly problem: string
 
   constructor(problem: string) {
@@ -56,85 +57,91 @@ class Refusal {
   }
 }
 
-const tooLarge = new Refusal('')
+const tooLarge = new CopyFailure('')
 
-type Copy = { readonly [field: string]: Json | undefined }
+type CopiedObject = { readonly [field: string]: Json | undefined }
 
-type Copier = { maker: JsonFactory; size: number; sizeLimit: number }
+type CopyContext = { factory: JsonFactory; size: number; sizeLimit: number }
 
-/** Copies what is neither text nor a finite number. */
-function copyValue(value: unknown, copier: Copier, path: string, depth: number, before?: Json): Json {
+/** Handles the values that `copyScalar` doesn't, so any number here is non-finite. */
+function copyValue(value: unknown, context: CopyContext, path: string, depth: number, previous?: Json): Json {
   switch (typeof value) {
     case 'number':
-      throw new Refusal(notJson(path, `${value}`))
+      throw new CopyFailure(describeNonJson(path, `${value}`))
     case 'boolean':
-      grow(copier, 5)
+      addSize(context, 5)
       return value
     case 'object':
       if (value === null) {
-        grow(copier, 5)
+        addSize(context, 5)
         return null
       }
       return isArray(value)
-        ? copyList(value, copier, path, depth, before)
-        : copyObject(value as Record<string, unknown>, copier, path, depth)
+        ? copyArray(value, context, path, depth, previous)
+        : copyObject(value as Record<string, unknown>, context, path, depth)
     default:
-      throw new Refusal(notJson(path, named(value)))
+      throw new CopyFailure(describeNonJson(path, describeType(value)))
   }
 }
 
-function copyList(list: unknown[], copier: Copier, path: string, depth: number, before?: Json): Json[] {
-  if (depth > deepest) throw new Refusal(notJson(path, tooDeep))
-  // Even an empty one counts, or a few of them, each holding the next one twice, would unfold without end.
-  grow(copier, 3)
-  const { length } = list
-  // As long as the list goes as the one before did, there is nothing to write.
-  let copy = isArray(before) ? undefined : copier.maker.createArray()
+function copyArray(
+  array: unknown[],
+  context: CopyContext,
+  path: string,
+  depth: number,
+  previous?: Json,
+): Json[] {
+  if (depth > maxDepth) throw new CopyFailure(describeNonJson(path, tooDeep))
+  // Count empty arrays too, or shared references could expand exponentially without reaching the limit.
+  addSize(context, 3)
+  const { length } = array
+  // Defer allocation while the array matches the previous copy.
+  let copy = isArray(previous) ? undefined : context.factory.createArray()
   for (let index = 0; index < length; index++) {
-    const item = list[index]
+    const item = array[index]
     if (copy === undefined) {
-      const known = before as Json[]
-      if (item === known[index] && simple(item, copier) !== undefined) continue
-      copy = known.slice(0, index)
+      const previousItems = previous as Json[]
+      if (item === previousItems[index] && copyScalar(item, context) !== undefined) continue
+      copy = previousItems.slice(0, index)
     }
-    // `push`, for a runner's prototypes are frozen, and there it's eight times as fast as writing past the end.
-    // The path is only worth building for a nested value or a failure.
-    copy.push(simple(item, copier) ?? copyValue(item, copier, `${path}[${index}]`, depth + 1))
+    // With the sandbox's frozen prototypes, `push` is eight times faster than assigning past the end. The path is
+    // built only on the slow branch.
+    copy.push(copyScalar(item, context) ?? copyValue(item, context, `${path}[${index}]`, depth + 1))
   }
-  return copy ?? (before as Json[]).slice(0, length)
+  return copy ?? (previous as Json[]).slice(0, length)
 }
 
 function copyObject(
   source: Record<string, unknown>,
-  copier: Copier,
+  context: CopyContext,
   path: string,
   depth: number,
-  before?: Copy,
+  previous?: CopiedObject,
 ): { [key: string]: Json } {
-  if (depth > deepest) throw new Refusal(notJson(path, tooDeep))
+  if (depth > maxDepth) throw new CopyFailure(describeNonJson(path, tooDeep))
   const prototype = getPrototypeOf(source)
   if (prototype !== objectPrototype && prototype !== null) {
-    throw new Refusal(notJson(path, instanceName(source)))
+    throw new CopyFailure(describeNonJson(path, describeInstance(source)))
   }
-  grow(copier, 3)
-  const copy = copier.maker.createObject()
+  addSize(context, 3)
+  const copy = context.factory.createObject()
   const names = keys(source)
   for (let index = 0; index < names.length; index++) {
     const key = names[index] as string
     const item = source[key]
     if (item === undefined) continue
-    grow(copier, key.length + 3)
+    addSize(context, key.length + 3)
     const copied =
-      simple(item, copier) ??
-      copyValue(item, copier, path === '' ? key : `${path}.${key}`, depth + 1, before?.[key])
-    // What all objects have may be read-only, or a setter as "__proto__" is.
+      copyScalar(item, context) ??
+      copyValue(item, context, path === '' ? key : `${path}.${key}`, depth + 1, previous?.[key])
+    // An inherited property may be read-only, or a setter like `__proto__`.
     if (key in copy) defineOwnProperty(copy, key, copied)
     else copy[key] = copied
   }
   return copy
 }
 
-/** Whether a value still is what a copy was made of, as far as can be told without making another. */
+/** Checks whether `value` still equals an earlier copy, without copying it again. */
 export function matchesCopy(value: unknown, copy: unknown): boolean {
   if (value === copy) return true
   if (typeof value !== 'object' || value === null || typeof copy !== 'object' || copy === null) return false
@@ -157,24 +164,24 @@ export function matchesCopy(value: unknown, copy: unknown): boolean {
   return true
 }
 
-/** The copy of a text or a number, which most things are; undefined for anything else. */
-function simple(value: unknown, copier: Copier): string | number | undefined {
-  if (typeof value === 'string') copier.size += value.length + 3
-  else if (typeof value === 'number' && value - value === 0) copier.size += 4
+/** Fast path for strings and finite numbers. Returns undefined for anything else. */
+function copyScalar(value: unknown, context: CopyContext): string | number | undefined {
+  if (typeof value === 'string') context.size += value.length + 3
+  else if (typeof value === 'number' && value - value === 0) context.size += 4
   else return undefined
-  if (copier.size > copier.sizeLimit) throw tooLarge
-  // JSON has no minus zero.
+  if (context.size > context.sizeLimit) throw tooLarge
+  // Normalize -0, as JSON.stringify does.
   return value === 0 ? 0 : value
 }
 
-function grow(copier: Copier, by: number): void {
-  copier.size += by
-  if (copier.size > copier.sizeLimit) throw tooLarge
+function addSize(context: CopyContext, bytes: number): void {
+  context.size += bytes
+  if (context.size > context.sizeLimit) throw tooLarge
 }
 
-/** Plain assignment to `__proto__` would change what the object is instead of what it holds. */
+/** Unlike assignment, this bypasses inherited setters such as `__proto__`. */
 export function defineOwnProperty(target: object, key: string, value: Json): void {
-  // Without a prototype, for what a program puts on that of all objects would be read as part of this one.
+  // The null prototype keeps a polluted `Object.prototype` from affecting the descriptor.
   defineProperty(target, key, {
     __proto__: null,
     value,
@@ -184,8 +191,8 @@ export function defineOwnProperty(target: object, key: string, value: Json): voi
   } as PropertyDescriptor)
 }
 
-function instanceName(value: object): string {
-  // The name is only for the message, so whatever the learner's object does when asked must not matter.
+function describeInstance(value: object): string {
+  // `constructor` or `name` may be a getter that throws.
   try {
     const name = (value.constructor as { name?: unknown } | undefined)?.name
     if (name === 'Object') return modifiedPrototypeMessage
@@ -195,10 +202,11 @@ function instanceName(value: object): string {
   }
 }
 
-/** What `entries[key] = value` makes of a plain object when the key is "__proto__". */
-export const modifiedPrototypeMessage = 'an object whose prototype was set, as the key "__proto__" does'
+/** Describes an object after `object["__proto__"] = value`. Mistake detectors look for this constant. */
+export const modifiedPrototypeMessage =
+  'an object with a modified prototype (for example, from assigning to the key "__proto__")'
 
-function named(value: unknown): string {
+function describeType(value: unknown): string {
   switch (typeof value) {
     case 'undefined':
       return 'undefined'
@@ -209,24 +217,15 @@ function named(value: unknown): string {
     case 'function':
       return 'a function'
     case 'object':
-      return value === null ? 'null' : isArray(value) ? 'a list' : 'an object'
+      return value === null ? 'null' : isArray(value) ? 'an array' : 'an object'
     default:
       return `a ${typeof value}`
   }
 }
 
-/** What keeps a value from being sent: where in the message it is, and why. */
-function notJson(path: string, what: string): string {
-  const place = path === '' ? 'it' : path.length > 40 ? `${beginning(path, 0, 40)}…` : path
-  return `${place} is ${what}, which JSON cannot carry`
+function describeNonJson(path: string, description: string): string {
+  const subject = path === '' ? 'it' : path.length > 40 ? `${sliceString(path, 0, 40)}…` : path
+  return `${subject} is ${description}, which JSON cannot carry`
 }
 
-function notABody(given: unknown): string {
-  return `a message is an object with a type, and this is ${named(given)}`
-}
-
-function badType(type: unknown): string {
-  return `type is ${named(type)} and must be a string`
-}
-
-const tooDeep = `more than ${deepest} levels deep (or contains itself)`
+const tooDeep = `more than ${maxDepth} levels deep (or contains itself)`

@@ -1,13 +1,9 @@
-/** Anything JSON can carry. What a node sends is copied on the way, so nothing else fits. */
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 
-/** What a broadcast carries and a set holds: a JSON number or string. `1` and `"1"` differ. */
+/** A broadcast value or set element. `1` and `"1"` are different values. */
 export type Value = number | string
 
-/**
- * The inside of a message. `type` says what it is; a request carries `msg_id`,
- * its answer carries the same number as `in_reply_to` (Maelstrom protocol, "Message bodies").
- */
+/** A reply's `in_reply_to` matches its request's `msg_id` (Maelstrom protocol, "Message bodies"). */
 export type Body = {
   type: string
   msg_id?: number
@@ -15,12 +11,11 @@ export type Body = {
   [field: string]: Json | undefined
 }
 
-/** The envelope: who sent it, who gets it, what it says. Nodes are n1…nN, clients c1…. */
 export type Message = { src: string; dest: string; body: Body }
 
-/** Clients are named c0, c1, …; everything else is a node. */
+/** Client IDs are c0, c1, and so on. */
 export function isClient(id: string): boolean {
-  // Asked of every message twice, so no regular expression; a node's name mostly ends it at the first letter.
+  // Equivalent to /^c\d+$/, but faster. This runs several times per message.
   if (id.charCodeAt(0) !== 99 || id.length < 2) return false
   for (let index = 1; index < id.length; index++) {
     const digit = id.charCodeAt(index)
@@ -36,18 +31,17 @@ export function isService(id: string): boolean {
   return serviceIds.includes(id)
 }
 
-/** Whether a field is the protocol's own, `type` or an id, and no part of what the message says. */
+/** True for protocol fields, as opposed to payload fields. */
 export function isHeader(field: string): boolean {
   return field === 'type' || field === 'msg_id' || field === 'in_reply_to'
 }
 
-/** The body as its sender wrote it: the ids are the protocol's. */
 export function withoutIds({ msg_id: _id, in_reply_to: _to, ...body }: Body): Body {
   return body as Body
 }
 
-/** One text per value, so that 1 and "1", or "" and 0, never meet in a Map or Set. */
+/** Returns a string key that keeps values of different types, such as 1 and "1", distinct. */
 export function valueKey(value: Json): string {
-  // The same text, which V8 keeps at hand for numbers.
+  // Same result as JSON.stringify, but V8 caches number-to-string conversions.
   return Number.isFinite(value) ? `${value}` : JSON.stringify(value)
 }

@@ -1,40 +1,37 @@
 import { quoteBigIntegers } from './big-integers.ts'
 import type { Body, Json } from './message.ts'
 
-/** What a program was doing that wrote what is no message where only messages may stand, or ended itself. */
-export const protocolViolation = 'something that the protocol has no room for'
+/** The `while` label for a program that wrote invalid output or exited. */
+export const protocolViolation = 'a protocol violation'
 
-// Captured before a program beside it can replace them.
+// Captured before the learner's code can replace them.
 const { parse, stringify } = JSON
 
-/** A message as a node wrote it; who it is from goes without saying. */
 export type OutgoingMessage = { dest: string; body: Body }
 
-/** The message in a line that a node wrote, or what is wrong with it. */
-export function parseMessageLine(line: string, id: string): OutgoingMessage | string {
-  let given: unknown
+/** Parses a line of a node's standard output. On failure, returns a clause to follow "n1 wrote …,". */
+export function parseMessageLine(line: string, nodeId: string): OutgoingMessage | string {
+  let value: unknown
   try {
-    given = parse(quoteBigIntegers(line))
+    value = parse(quoteBigIntegers(line))
   } catch {
-    return line.trim().startsWith('{') ? notJson : notAMessage
+    return line.trim().startsWith('{') ? 'which is not valid JSON' : notAMessage
   }
-  if (!isRecord(given)) return notAMessage
-  const { src, dest, body } = given
-  if (src !== id) return src === undefined ? lacks('src') : otherSource(src, id)
-  if (typeof dest !== 'string') return lacks('dest')
-  return isRecord(body) ? { dest, body: body as Body } : lacks('body')
+  if (!isRecord(value)) return notAMessage
+  const { src, dest, body } = value
+  if (src === undefined) return describeMissingField('src')
+  if (src !== nodeId) return `but "src" must be "${nodeId}", not ${stringify(src)}`
+  if (typeof dest !== 'string') return describeMissingField('dest')
+  return isRecord(body) ? { dest, body: body as Body } : describeMissingField('body')
 }
 
-function isRecord(given: unknown): given is { [field: string]: Json | undefined } {
-  return typeof given === 'object' && given !== null && !Array.isArray(given)
+function isRecord(value: unknown): value is { [field: string]: Json | undefined } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-const longest = 120
-export const truncateLine = (text: string) => (text.length > longest ? `${text.slice(0, longest)}…` : text)
+const maxLineLength = 120
+export const truncateLine = (text: string) =>
+  text.length > maxLineLength ? `${text.slice(0, maxLineLength)}…` : text
 
-const notAMessage =
-  'where only messages may stand, a JSON object a line. What is meant for people goes to standard error'
-const notJson = 'which is no JSON'
-const lacks = (field: string) => `a message without "${field}"`
-const otherSource = (src: Json, id: string) =>
-  `a message from ${stringify(src)}; a node sends as itself, and this is "${id}"`
+const notAMessage = 'which is reserved for messages (one JSON object per line). Write logs to standard error'
+const describeMissingField = (field: string) => `but the message has no "${field}"`

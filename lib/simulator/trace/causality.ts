@@ -1,48 +1,47 @@
 import { type Body, isClient } from '../protocol/message.ts'
 import type { EventOf, TraceEvent } from './event.ts'
 
-/** A message that leaves or arrives: an event of whoever sends or gets it. */
+/** A send or delivery, and the node or client where it happened. */
 export type MessageStep = { event: EventOf<'send'> | EventOf<'deliver'>; participant: string; body: Body }
 
-/** How an event stands to another: neither comes first where neither can have had to do with the other. */
+/** The happens-before relation (Lamport, 1978). `neither` means that the events are concurrent. */
 export type CausalOrder = 'before' | 'after' | 'neither'
 
-/** Two events in a short part of a run that holds all that decides which came first (Lamport, 1978). */
+/** A quiz question about the causal order of two events. */
 export type OrderQuestion = {
-  /** What nodes heard from clients, and every message between nodes that left and arrived in this part of the run. */
+  /** Client requests and node-to-node messages from a window of the run, sufficient to answer the question. */
   excerpt: MessageStep[]
-  /** Where in it the two events are. */
+  /** Indexes of the two events in `excerpt`. */
   a: number
   b: number
-  /** The places in it by which the earlier event leads to the later one, both included, if it does. */
+  /** Indexes of the causal chain between the events, inclusive. Undefined if they are concurrent. */
   causalPath: number[] | undefined
 }
 
-/** More have no room on a small screen, neither below nor beside each other. */
-const mostEvents = 7
-const mostNodes = 4
-/** Events in a part of a run, with those that are not shown. */
-const longest = 40
-/** Parts looked at: by then a run has shown what it has. */
-const mostParts = 200
+/** Limits that let an excerpt fit on a small screen. */
+const maxEvents = 7
+const maxNodes = 4
+/** Includes events that the excerpt omits. */
+const maxWindowSize = 40
+const maxAttempts = 200
 
 /**
- * Asks about two events of different nodes, chosen by dice: as often two of which one comes first as two of which
- * neither does, where the run has both. Undefined for a run in which nodes hardly talk.
+ * Picks two events on different nodes. Ordered and concurrent pairs are equally likely if the run has both.
+ * Returns undefined if the nodes exchange too few messages.
  */
 export function pickOrderQuestion(events: TraceEvent[], random: () => number): OrderQuestion | undefined {
-  const all = happeningsOf(events)
+  const steps = listMessageSteps(events)
   const pick = <T>(list: readonly T[]): T | undefined => list[Math.floor(random() * list.length)]
   const isOrdered = random() < 0.5
-  let other: OrderQuestion | undefined
-  for (let tried = 0; tried < mostParts; tried++) {
-    const questions = questionsIn(all, Math.floor(random() * all.length))
+  let fallback: OrderQuestion | undefined
+  for (let attempt = 0; attempt < maxAttempts; attempt++) {
+    const questions = listQuestions(steps, Math.floor(random() * steps.length))
     const question = pick(questions.filter(({ causalPath }) => (causalPath !== undefined) === isOrdered))
     if (question !== undefined)
       return random() < 0.5 ? question : { ...question, a: question.b, b: question.a }
-    other ??= pick(questions)
+    fallback ??= pick(questions)
   }
-  return other
+  return fallback
 }
 
 export function getCausalOrder({ causalPath, a, b }: OrderQuestion): CausalOrder {
@@ -50,82 +49,86 @@ export function getCausalOrder({ causalPath, a, b }: OrderQuestion): CausalOrder
   return a < b ? 'before' : 'after'
 }
 
-/** All that can be asked about the longest part that begins there and is short enough. */
-function questionsIn(all: (MessageStep | typeof crash)[], first: number): OrderQuestion[] {
-  const end = all.indexOf(crash, first)
-  const whole = all.slice(first, Math.min(first + longest, end === -1 ? all.length : end)) as MessageStep[]
-  for (let size = whole.length; size > 2; size--) {
-    const stretch = whole.slice(0, size)
-    const part = thatMatter(stretch)
-    const nodes = new Set(part.map(({ participant }) => participant))
-    if (part.length <= mostEvents && nodes.size <= mostNodes) return pairsOf(part, stretch)
+/** Lists the questions for the longest window starting at `first` that fits the display limits. */
+function listQuestions(steps: (MessageStep | typeof crash)[], first: number): OrderQuestion[] {
+  const end = steps.indexOf(crash, first)
+  const maxWindow = steps.slice(
+    first,
+    Math.min(first + maxWindowSize, end === -1 ? steps.length : end),
+  ) as MessageStep[]
+  for (let size = maxWindow.length; size > 2; size--) {
+    const window = maxWindow.slice(0, size)
+    const excerpt = selectExcerpt(window)
+    const nodes = new Set(excerpt.map(({ participant }) => participant))
+    if (excerpt.length <= maxEvents && nodes.size <= maxNodes) return listPairs(excerpt, window)
   }
   return []
 }
 
-function pairsOf(part: MessageStep[], stretch: MessageStep[]): OrderQuestion[] {
-  if (!part.some(({ event }) => event.kind === 'send')) return []
-  return part.flatMap((one, a) =>
-    part.flatMap((two, b) => {
-      if (b <= a || one.participant === two.participant) return []
-      const way = wayThrough(part.slice(a, b + 1))?.map((index) => index + a)
-      // That a message arrives after it was sent is no question.
-      if (way?.length === 2) return []
-      // Where a client heard of the one before it caused the other, the messages between nodes are not all.
-      const between = stretch.slice(stretch.indexOf(one), stretch.indexOf(two) + 1)
-      return way === undefined && wayThrough(between) !== undefined
+function listPairs(excerpt: MessageStep[], window: MessageStep[]): OrderQuestion[] {
+  if (!excerpt.some(({ event }) => event.kind === 'send')) return []
+  return excerpt.flatMap((first, a) =>
+    excerpt.flatMap((second, b) => {
+      if (b <= a || first.participant === second.participant) return []
+      const path = findCausalPath(excerpt.slice(a, b + 1))?.map((index) => index + a)
+      // Skip the trivial pair of a send and its delivery.
+      if (path?.length === 2) return []
+      // Skip pairs that look concurrent in the excerpt but are ordered through a client.
+      const between = window.slice(window.indexOf(first), window.indexOf(second) + 1)
+      return path === undefined && findCausalPath(between) !== undefined
         ? []
-        : [{ excerpt: part, a, b, causalPath: way }]
+        : [{ excerpt, a, b, causalPath: path }]
     }),
   )
 }
 
-/** Stands where a node forgets all, and so nothing leads on by itself. */
+/** A crash erases a node's state and breaks causal chains, so no window may span one. */
 const crash = 'crash'
 
-/** What the harness itself sends (as client c0) has no part in it. */
-function happeningsOf(events: TraceEvent[]): (MessageStep | typeof crash)[] {
+/** Excludes the harness's own traffic (client c0). */
+function listMessageSteps(events: TraceEvent[]): (MessageStep | typeof crash)[] {
   const bodies = new Map<number, Body>()
   return events.flatMap((event): (MessageStep | typeof crash)[] => {
     if (event.kind === 'crash') return [crash]
     if (event.kind === 'send') bodies.set(event.message, event.body)
     if ((event.kind !== 'send' && event.kind !== 'deliver') || event.src === 'c0' || event.dest === 'c0')
       return []
-    const who = event.kind === 'send' ? event.src : event.dest
-    return [{ event, participant: who, body: bodies.get(event.message) ?? { type: '' } }]
+    const participant = event.kind === 'send' ? event.src : event.dest
+    return [{ event, participant, body: bodies.get(event.message) ?? { type: '' } }]
   })
 }
 
-/** What clients told nodes, and both ends of the messages between nodes that left and arrived meanwhile. */
-function thatMatter(stretch: MessageStep[]): MessageStep[] {
-  const left = new Set<number>()
-  const arrived = new Set<number>()
-  for (const { event } of stretch) {
-    if (event.kind === 'send') left.add(event.message)
-    else if (left.has(event.message)) arrived.add(event.message)
+/** Keeps the deliveries of client requests, and node-to-node messages both sent and delivered in the window. */
+function selectExcerpt(window: MessageStep[]): MessageStep[] {
+  const sent = new Set<number>()
+  const delivered = new Set<number>()
+  for (const { event } of window) {
+    if (event.kind === 'send') sent.add(event.message)
+    else if (sent.has(event.message)) delivered.add(event.message)
   }
-  return stretch.filter(({ event, participant }) => {
+  return window.filter(({ event, participant }) => {
     if (isClient(participant) || isClient(event.dest)) return false
-    return isClient(event.src) || (left.has(event.message) && arrived.has(event.message))
+    return isClient(event.src) || (sent.has(event.message) && delivered.has(event.message))
   })
 }
 
-/** The shortest way from the first event to the last, along what one participant does and along messages. */
-function wayThrough(between: MessageStep[]): number[] | undefined {
-  const ways: (number[] | undefined)[] = [[0]]
-  for (const [index, here] of between.entries()) {
+/** Finds the shortest causal chain from the first step to the last. */
+function findCausalPath(between: MessageStep[]): number[] | undefined {
+  const paths: (number[] | undefined)[] = [[0]]
+  for (const [index, current] of between.entries()) {
     if (index === 0) continue
-    const found = between.slice(0, index).flatMap((earlier, from) => {
-      const way = ways[from]
-      return way !== undefined && (earlier.participant === here.participant || isSameMessage(earlier, here))
-        ? [[...way, index]]
+    const candidates = between.slice(0, index).flatMap((earlier, from) => {
+      const path = paths[from]
+      return path !== undefined &&
+        (earlier.participant === current.participant || isSameMessage(earlier, current))
+        ? [[...path, index]]
         : []
     })
-    ways.push(found.sort((one, two) => one.length - two.length)[0])
+    paths.push(candidates.sort((first, second) => first.length - second.length)[0])
   }
-  return ways.at(-1)
+  return paths.at(-1)
 }
 
-function isSameMessage({ event: left }: MessageStep, { event: arrived }: MessageStep): boolean {
-  return left.kind === 'send' && arrived.kind === 'deliver' && left.message === arrived.message
+function isSameMessage({ event: sent }: MessageStep, { event: delivered }: MessageStep): boolean {
+  return sent.kind === 'send' && delivered.kind === 'deliver' && sent.message === delivered.message
 }

@@ -1,10 +1,8 @@
 import type { Body, Json, Value } from '../protocol/message.ts'
 
 /**
- * One thing that happened in a run. Times are simulated milliseconds since the run began, exact to
- * the microsecond. `cause` is the id of the event that made this one happen; following causes
- * backwards is how a value's path, or the reason it was lost, is found. Ids count up from 0
- * and are the event's index in `Trace.events`.
+ * An event in a run. `id` is its index in `Trace.events`, and `at` is simulated milliseconds with microsecond
+ * precision. `cause` is the ID of the event that triggered it.
  */
 export type TraceEvent = { id: number; at: number; cause?: number } & (
   | { kind: 'start'; node: string; again: boolean }
@@ -14,20 +12,20 @@ export type TraceEvent = { id: number; at: number; cause?: number } & (
   | { kind: 'clock'; node: string; stepMs: number }
   | { kind: 'cut'; name: string; links: PartitionLinks }
   | { kind: 'heal'; name: string }
-  /** A message leaves `src`. `message` numbers it; a duplicated message is delivered twice under one number. */
+  /** `message` is the message's ID. Both deliveries of a duplicated message have the same ID. */
   | { kind: 'send'; message: number; src: string; dest: string; body: Body }
   | { kind: 'deliver'; message: number; src: string; dest: string }
   | { kind: 'drop'; message: number; src: string; dest: string; reason: DropReason; by?: string }
   | { kind: 'timer'; node: string }
-  /** The observer saw a value appear in, or vanish from, the node's answer. */
+  /** A value appeared in or disappeared from the node's observed state. */
   | { kind: 'learn'; node: string; value: Value; record?: ReplicaRecord }
   | { kind: 'forget'; node: string; value: Value; record?: ReplicaRecord }
-  /** The observer saw a value more than once in one answer. */
+  /** A value appeared more than once in a single read. */
   | { kind: 'repeat'; node: string; value: Value; record?: ReplicaRecord }
-  /** The observer could not use the node's answer, or asking it changed something. */
-  | { kind: 'unreadable'; node: string; problem: string }
+  /** The observer couldn't read the node's state. Older saved traces have no `reason`. */
+  | { kind: 'unreadable'; node: string; reason?: UnreadableReason; problem: string }
   | { kind: 'log'; node: string; text: string }
-  /** A client gave up waiting for the answer to message `message`. */
+  /** A client's request timed out. */
   | { kind: 'give-up'; message: number; src: string; dest: string }
 )
 
@@ -40,9 +38,19 @@ export type ReplicaRecord = { [field: string]: Json }
 export type TraceEventKind = TraceEvent['kind']
 export type EventOf<K extends TraceEventKind> = Extract<TraceEvent, { kind: K }>
 
+export type UnreadableReason =
+  | 'side-effect'
+  | 'no-reply'
+  | 'not-json'
+  | 'error-reply'
+  | 'wrong-type'
+  | 'missing-field'
+  | 'missing-array'
+  | 'invalid-value'
+
 /**
- * `loss`: the network's dice; `cut`: a partition, named in `by`; `crashed`: nobody was there; `sender-crashed`: its
- * sender went down before it left; `filter`: the program's own node.filter.
+ * `loss` is random loss, `cut` is the partition named in the event's `by`, `crashed` means that the receiver was
+ * down, and `filter` means that `node.filter` rejected the message.
  */
 export type DropReason =
   | 'loss'
@@ -53,14 +61,13 @@ export type DropReason =
   | 'unhandled'
   | 'no-such-node'
 
-/** Directed links that a partition cuts: from each node of `from` to each of `to`. */
+/** The directed links that a partition blocks: from every node in `from` to every node in `to`. */
 export type PartitionLinks = { from: string[]; to: string[] }[]
 
-/** How a run ended. `failure` is present when the program, not the clock, ended it. */
 export type RunEnd =
-  /** Simulated time was up, or nothing was left to happen. */
+  /** The run reached its time limit or ran out of events. */
   | { kind: 'finished'; at: number }
-  /** A cap on messages, events, timers or bytes ended a runaway. */
+  /** The program exceeded a resource cap. */
   | ({ kind: 'capped'; cap: CapName; limit: number } & AbnormalExit)
   /** The file exports no function to run. */
   | { kind: 'no-program'; at: number; detail: string }
@@ -78,7 +85,7 @@ export const startupLabel = 'starting'
 export const timerLabel = 'a timer'
 export const getHandlerLabel = (messageType: string) => `the handler of "${messageType}"`
 
-/** Where a rejection comes from that nobody handled; it is noticed only once the run is over. */
+/** Unhandled rejections are detected only after the run ends, so they can't be attributed to a handler. */
 export const unhandledRejectionLabel = 'a promise that nothing waited for'
 
 export type CapName = 'messages' | 'repeats' | 'events' | 'timers' | 'bytes' | 'message-bytes' | 'log-lines'

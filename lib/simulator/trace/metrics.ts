@@ -1,30 +1,29 @@
 import type { Body } from '../protocol/message.ts'
 import type { TraceIndex } from './trace-index.ts'
 
-/** What a run cost and how fast it was. Times are simulated milliseconds; bytes are those of the JSON envelopes. */
+/** A run's cost and latency. Times are simulated milliseconds, and byte counts include the JSON envelope. */
 export type Metrics = {
   operations: number
-  /** Requests that brought a new value in. */
   writes: number
   serverMessages: number
   serverBytes: number
-  /** Server messages for each client operation, reads included (Maelstrom's definition). */
+  /** Server messages per client operation, including reads (Maelstrom's definition). */
   msgsPerOp: number
   msgsPerWrite: number
-  /** From a value's first node until its last live node knew it. */
+  /** The time between the first node and the last live node learning a value. */
   medianPropagationMs: number
   maxPropagationMs: number
 }
 
-/** `write` is the type of the request that brings a new value in, such as "broadcast", where there is one. */
-export function computeMetrics(facts: TraceIndex, write: string | undefined): Metrics {
-  const operations = facts.operations.filter(({ client }) => client !== 'c0')
-  const writes = operations.filter(({ request }) => request.type === write)
-  // What an observer sees of a node is no news for the others where clients bring none.
-  const spreads = write === undefined ? [] : propagationTimes(facts)
-  const { length: serverMessages } = facts.serverMessages
+/** `writeType` is the request type that adds a value, such as "broadcast". */
+export function computeMetrics(index: TraceIndex, writeType: string | undefined): Metrics {
+  const operations = index.operations.filter(({ client }) => client !== 'c0')
+  const writes = operations.filter(({ request }) => request.type === writeType)
+  // Without client writes, there are no values whose propagation could be measured.
+  const times = writeType === undefined ? [] : listPropagationTimes(index)
+  const { length: serverMessages } = index.serverMessages
   let serverBytes = 0
-  for (const { event } of facts.serverMessages)
+  for (const { event } of index.serverMessages)
     serverBytes += envelopeBytes(event.src, event.dest, event.body)
   return {
     operations: operations.length,
@@ -33,8 +32,8 @@ export function computeMetrics(facts: TraceIndex, write: string | undefined): Me
     serverBytes,
     msgsPerOp: ratio(serverMessages, operations.length),
     msgsPerWrite: ratio(serverMessages, writes.length),
-    medianPropagationMs: spreads[Math.floor(spreads.length / 2)] ?? 0,
-    maxPropagationMs: spreads.at(-1) ?? 0,
+    medianPropagationMs: times[Math.floor(times.length / 2)] ?? 0,
+    maxPropagationMs: times.at(-1) ?? 0,
   }
 }
 
@@ -43,8 +42,8 @@ export function envelopeBytes(src: string, dest: string, body: Body): number {
   return Buffer.byteLength(JSON.stringify({ src, dest, body }))
 }
 
-/** For each value that every live node learned: milliseconds from the first node of all to the last live one, in order. */
-function propagationTimes({ replicaState, liveNodes }: TraceIndex): number[] {
+/** Returns the sorted propagation times of the values that reached every live node. */
+function listPropagationTimes({ replicaState, liveNodes }: TraceIndex): number[] {
   const times: number[] = []
   for (const { learned } of replicaState.values()) {
     const [first] = learned.values()
@@ -54,6 +53,6 @@ function propagationTimes({ replicaState, liveNodes }: TraceIndex): number[] {
   return times.sort((a, b) => a - b)
 }
 
-function ratio(count: number, of: number): number {
-  return of === 0 ? 0 : count / of
+function ratio(count: number, total: number): number {
+  return total === 0 ? 0 : count / total
 }

@@ -4,12 +4,12 @@ import { formatStoreEntry, type StoreRequestTypes, type StoreWrite } from './wri
 
 const keyDoesNotExist = 20
 
-/** A client's read that was answered, with a value or with the word that there is none. */
+/** A completed read. `entryId` comes from `formatStoreEntry`, and is undefined if the key was absent. */
 export type StoreRead = { operation: Operation; entryId: string | undefined }
 
-/** All answered reads in the order they were made. */
-export function findStoreReads(facts: TraceIndex, { read }: StoreRequestTypes): StoreRead[] {
-  return facts.operations.flatMap((operation): StoreRead[] => {
+/** Returns completed reads in invocation order. */
+export function findStoreReads(index: TraceIndex, { read }: StoreRequestTypes): StoreRead[] {
+  return index.operations.flatMap((operation): StoreRead[] => {
     const { request, reply } = operation
     if (request.type !== read || reply === undefined) return []
     const { type, code, value } = reply.body
@@ -20,21 +20,21 @@ export function findStoreReads(facts: TraceIndex, { read }: StoreRequestTypes): 
 }
 
 /**
- * The reads that returned an older value than the newest that was acknowledged before they were invoked, or none though
- * there was one. Of two acknowledged in the same instant neither is the older.
+ * A read is stale if it returns no value, or an older one, after a write to its key was acknowledged. Writes
+ * acknowledged at the same time count as equally recent.
  */
 export function findStaleReads(reads: readonly StoreRead[], writes: readonly StoreWrite[]): StoreRead[] {
   return reads.filter(({ operation, entryId }) => {
     const { key } = operation.request
-    const before = writes.filter(
+    const priorWrites = writes.filter(
       (write) =>
         write.key === key && (write.acknowledged?.id ?? Number.POSITIVE_INFINITY) < operation.sent.event.id,
     )
-    const newest = Math.max(...before.map(({ acknowledged }) => acknowledged?.at ?? 0))
-    if (before.length === 0) return false
+    const newest = Math.max(...priorWrites.map(({ acknowledged }) => acknowledged?.at ?? 0))
+    if (priorWrites.length === 0) return false
     return (
       entryId === undefined ||
-      before.some((write) => write.entryId === entryId && (write.acknowledged?.at ?? 0) < newest)
+      priorWrites.some((write) => write.entryId === entryId && (write.acknowledged?.at ?? 0) < newest)
     )
   })
 }

@@ -1,11 +1,11 @@
 import type { RunEnd, TraceEvent } from './event.ts'
 import type { Plan } from './plan.ts'
 
-/** A run, whole: what was planned, what happened, how it ended. Everything shown or judged is computed from this. */
+/** The complete record of a run. All checks and views are computed from it. */
 export type Trace = { version: 1; plan: Plan; events: TraceEvent[]; end: RunEnd }
 
 /**
- * A run in real time. `p99` is how many milliseconds late the workbench did things, at the 99th percentile; `max` is
- * the longest that it or a node was kept waiting.
+ * A real-time run and its scheduling lag. `p99` is the workbench's 99th-percentile lag, and `max` is the
+ * longest stall of either the workbench or a node.
  */
 export type TimedTrace = { trace: Trace; lateMs: { p99: number; max: number } }

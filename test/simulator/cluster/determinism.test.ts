@@ -4,7 +4,7 @@ import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { installBroadcastHandlers } from '../../support/programs.ts'
 import { broadcast, eventsOfKind, simulateProgram } from '../../support/run.ts'
 
-/** Tells random nodes what it knows, again and again: every die there is gets thrown. */
+/** Gossips to random peers, to exercise the node RNGs as well as the link RNGs. */
 function gossip(node: Node): void {
   const seen = installBroadcastHandlers(node)
   node.every(50, () => {
@@ -13,7 +13,7 @@ function gossip(node: Node): void {
   })
 }
 
-const rough: Partial<Plan> = {
+const faultyPlan: Partial<Plan> = {
   nodes: ['n1', 'n2', 'n3', 'n4', 'n5'],
   latency: { kind: 'exponential', mean: 20 },
   loss: 0.1,
@@ -21,7 +21,7 @@ const rough: Partial<Plan> = {
   reorder: 0.1,
   reorderMs: 30,
   faults: [
-    { kind: 'partition', name: 'wall', from: 200, to: 600, links: [{ from: ['n1'], to: ['n2', 'n3'] }] },
+    { kind: 'partition', name: 'split', from: 200, to: 600, links: [{ from: ['n1'], to: ['n2', 'n3'] }] },
     { kind: 'crash', node: 'n4', at: 300, restartAt: 700 },
     { kind: 'pause', node: 'n5', from: 100, to: 400 },
     { kind: 'loss', from: 500, to: 800, probability: 0.5 },
@@ -31,39 +31,40 @@ const rough: Partial<Plan> = {
   until: 1000,
 }
 
-const bytes = (seed: number) => JSON.stringify(simulateProgram(gossip, { ...rough, seed }).trace)
+const serializeTrace = (seed: number) =>
+  JSON.stringify(simulateProgram(gossip, { ...faultyPlan, seed }).trace)
 
-it('the same program, plan and seed give the same bytes of trace', () => {
-  expect(bytes(1)).toBe(bytes(1))
+it('the same program, plan and seed produce an identical trace', () => {
+  expect(serializeTrace(1)).toBe(serializeTrace(1))
 })
 
-it('another seed gives another trace', () => {
-  expect(bytes(1)).not.toBe(bytes(2))
+it('a different seed produces a different trace', () => {
+  expect(serializeTrace(1)).not.toBe(serializeTrace(2))
 })
 
-it('a node’s dice do not depend on the other nodes', () => {
-  const rolls = (nodes: string[]) => {
-    const ran = simulateProgram((node) => node.log(node.random(), node.random()), { nodes })
-    return eventsOfKind(ran, 'log').filter(({ node }) => node === 'n1')[0]?.text
+it('a node’s RNG is independent of other nodes', () => {
+  const sampleRng = (nodes: string[]) => {
+    const run = simulateProgram((node) => node.log(node.random(), node.random()), { nodes })
+    return eventsOfKind(run, 'log').filter(({ node }) => node === 'n1')[0]?.text
   }
-  expect(rolls(['n1', 'n2', 'n3'])).toBe(rolls(['n1']))
+  expect(sampleRng(['n1', 'n2', 'n3'])).toBe(sampleRng(['n1']))
 })
 
-it('a node that comes back throws other dice than in its first life', () => {
-  const ran = simulateProgram((node) => node.log(node.random()), {
+it('a restarted node gets a new RNG stream', () => {
+  const run = simulateProgram((node) => node.log(node.random()), {
     nodes: ['n1'],
     faults: [{ kind: 'crash', node: 'n1', at: 100, restartAt: 200 }],
   })
-  expect(new Set(eventsOfKind(ran, 'log').map(({ text }) => text)).size).toBe(2)
+  expect(new Set(eventsOfKind(run, 'log').map(({ text }) => text)).size).toBe(2)
 })
 
-it('what is cut off does not change the latencies of what is left', () => {
+it('a partition does not change latencies on other links', () => {
   const main = (node: Node) => {
     node.every(10, () => {
       for (const peer of node.peers) node.send(peer, { type: 'note' })
     })
   }
-  const times = (faults: Plan['faults']) => {
+  const listDeliveries = (faults: Plan['faults']) => {
     const plan: Partial<Plan> = { nodes: ['n1', 'n2', 'n3'], latency: { kind: 'uniform', min: 1, max: 9 } }
     return eventsOfKind(simulateProgram(main, { ...plan, faults, until: 300 }), 'deliver')
       .filter(({ src, dest }) => src !== 'n3' && dest !== 'n3')
@@ -73,6 +74,6 @@ it('what is cut off does not change the latencies of what is left', () => {
     { from: ['n3'], to: ['n1', 'n2'] },
     { from: ['n1', 'n2'], to: ['n3'] },
   ]
-  const without = times([{ kind: 'partition', name: 'alone', from: 0, to: 300, links }])
-  expect(without).toEqual(times([]))
+  const partitioned = listDeliveries([{ kind: 'partition', name: 'alone', from: 0, to: 300, links }])
+  expect(partitioned).toEqual(listDeliveries([]))
 })

@@ -3,28 +3,28 @@ import { describe, expect, it } from 'vitest'
 import { EventQueue, toMicros, toMs } from '../../../lib/simulator/cluster/event-queue.ts'
 
 describe('the event queue', () => {
-  it('gives everything by time, and equal times in the order they were scheduled', () => {
+  it('orders entries by time, then by insertion', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(20)), (times) => {
         const queue = new EventQueue<{ at: number; order: number }>()
-        const all = times.map((at, order) => ({ at, order }))
-        for (const one of all) queue.schedule(one.at, one)
-        const expected = all.toSorted((a, b) => a.at - b.at || a.order - b.order)
-        expect(all.map(() => queue.next())).toEqual(expected)
+        const entries = times.map((at, order) => ({ at, order }))
+        for (const entry of entries) queue.schedule(entry.at, entry)
+        const expected = entries.toSorted((a, b) => a.at - b.at || a.order - b.order)
+        expect(entries.map(() => queue.next())).toEqual(expected)
       }),
       { seed: 1, numRuns: 200 },
     )
   })
 
-  it('moves its clock to what it gives', () => {
+  it('advances the clock to each dequeued entry', () => {
     const queue = new EventQueue<string>()
     queue.schedule(30, 'later')
     queue.schedule(10, 'sooner')
-    const moments = [queue.now, queue.next(), queue.now, queue.next(), queue.now]
-    expect(moments).toEqual([0, 'sooner', 10, 'later', 30])
+    const results = [queue.now, queue.next(), queue.now, queue.next(), queue.now]
+    expect(results).toEqual([0, 'sooner', 10, 'later', 30])
   })
 
-  it('says when the next is due without taking it', () => {
+  it('peeks at the next due time', () => {
     const queue = new EventQueue<string>()
     queue.schedule(5, 'one')
     expect([queue.nextDueAt, queue.nextDueAt, queue.next(), queue.nextDueAt]).toEqual([
@@ -35,11 +35,11 @@ describe('the event queue', () => {
     ])
   })
 
-  it('gives nothing when nothing is left', () => {
+  it('returns undefined when empty', () => {
     expect(new EventQueue().next()).toBeUndefined()
   })
 })
 
-it('milliseconds are exact to the microsecond', () => {
+it('time conversions round to the microsecond', () => {
   expect([toMicros(0.1 + 0.2), toMs(toMicros(1.2345678))]).toEqual([300, 1.235])
 })

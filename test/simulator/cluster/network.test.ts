@@ -9,192 +9,198 @@ const count = 20_000
 
 describe('latency', () => {
   it('may be constant', () => {
-    expect(new Set(delays({ kind: 'constant', ms: 12.5 }))).toEqual(new Set([12.5]))
+    expect(new Set(sampleDelays({ kind: 'constant', ms: 12.5 }))).toEqual(new Set([12.5]))
   })
 
-  it('may be uniform: never outside its range, with its middle as its mean', () => {
-    const all = delays({ kind: 'uniform', min: 5, max: 20 })
-    expect(all.every((ms) => ms >= 5 && ms <= 20)).toBe(true)
-    expect(Math.abs(meanOf(all) - 12.5)).toBeLessThan(hoeffdingBound(count, 15))
+  it('stays in range and averages the midpoint when uniform', () => {
+    const samples = sampleDelays({ kind: 'uniform', min: 5, max: 20 })
+    expect(samples.every((ms) => ms >= 5 && ms <= 20)).toBe(true)
+    expect(Math.abs(mean(samples) - 12.5)).toBeLessThan(hoeffdingBound(count, 15))
   })
 
-  it('may be exponential, with the mean asked for', () => {
-    const all = delays({ kind: 'exponential', mean: 100 })
-    // Chernoff's bound for a sum of exponentials: a mean of `count` draws strays by a share d with a chance of at most
-    // exp(−count·(d − ln(1 + d))) above and exp(−count·(−d − ln(1 − d))) below. At d = 0.05 both are under the limit.
+  it('has the configured mean when exponential', () => {
+    const samples = sampleDelays({ kind: 'exponential', mean: 100 })
+    // Chernoff bound: the sample mean has a relative error above d with probability at most
+    // exp(−count·(d − ln(1 + d))) + exp(−count·(−d − ln(1 − d))).
     const d = 0.05
-    const strays = Math.exp(-count * (d - Math.log(1 + d))) + Math.exp(-count * (-d - Math.log(1 - d)))
-    expect(strays).toBeLessThan(falsePositiveRate)
-    expect(all.every((ms) => ms >= 0)).toBe(true)
-    expect(Math.abs(meanOf(all) / 100 - 1)).toBeLessThan(d)
+    const tailProbability =
+      Math.exp(-count * (d - Math.log(1 + d))) + Math.exp(-count * (-d - Math.log(1 - d)))
+    expect(tailProbability).toBeLessThan(falsePositiveRate)
+    expect(samples.every((ms) => ms >= 0)).toBe(true)
+    expect(Math.abs(mean(samples) / 100 - 1)).toBeLessThan(d)
   })
 
-  it('may be exponential, with its shape: a share of 1/e above the mean', () => {
-    const above = delays({ kind: 'exponential', mean: 100 }).filter((ms) => ms > 100).length / count
+  it('exceeds the mean with probability 1/e when exponential', () => {
+    const above = sampleDelays({ kind: 'exponential', mean: 100 }).filter((ms) => ms > 100).length / count
     expect(Math.abs(above - Math.exp(-1))).toBeLessThan(hoeffdingBound(count, 1))
   })
 
-  it('may be another one on a single link, in that direction', () => {
-    const network = networkOf({ links: { 'n1>n2': { kind: 'constant', ms: 500 } } })
+  it('can be overridden for one directed link', () => {
+    const network = createNetwork({ links: { 'n1>n2': { kind: 'constant', ms: 500 } } })
     expect([network.decideDelivery('n1', 'n2'), network.decideDelivery('n2', 'n1')]).toEqual([
       delivered(500),
       delivered(10),
     ])
   })
 
-  it('grows by up to reorderMs for the share of messages that are held back', () => {
-    const all = delays({ kind: 'constant', ms: 10 }, { reorder: 0.25, reorderMs: 40 })
-    const held = all.filter((ms) => ms > 10).length / count
-    expect(Math.max(...all)).toBeLessThanOrEqual(50)
-    expect(Math.abs(held - 0.25)).toBeLessThan(hoeffdingBound(count, 1))
+  it('grows by up to reorderMs for reordered messages', () => {
+    const samples = sampleDelays({ kind: 'constant', ms: 10 }, { reorder: 0.25, reorderMs: 40 })
+    const reorderRate = samples.filter((ms) => ms > 10).length / count
+    expect(Math.max(...samples)).toBeLessThanOrEqual(50)
+    expect(Math.abs(reorderRate - 0.25)).toBeLessThan(hoeffdingBound(count, 1))
   })
 })
 
 describe('loss', () => {
-  it('takes its share of the messages', () => {
-    const network = networkOf({ loss: 0.3 })
-    expect(Math.abs(shareLost(network) - 0.3)).toBeLessThan(hoeffdingBound(count, 1))
+  it('drops the configured fraction of messages', () => {
+    const network = createNetwork({ loss: 0.3 })
+    expect(Math.abs(measureLossRate(network) - 0.3)).toBeLessThan(hoeffdingBound(count, 1))
   })
 
-  it('comes on top of the plan’s own while a fault adds some, and no longer', () => {
-    const network = networkOf({ loss: 0.2 })
+  it('increases only while a loss fault is active', () => {
+    const network = createNetwork({ loss: 0.2 })
     network.addLoss(0.5)
-    const during = shareLost(network)
+    const during = measureLossRate(network)
     network.removeLoss(0.5)
     expect(Math.abs(during - (1 - 0.8 * 0.5))).toBeLessThan(hoeffdingBound(count, 1))
-    expect(Math.abs(shareLost(network) - 0.2)).toBeLessThan(hoeffdingBound(count, 1))
+    expect(Math.abs(measureLossRate(network) - 0.2)).toBeLessThan(hoeffdingBound(count, 1))
   })
 
-  it('of 1 takes everything', () => {
-    expect(shareLost(networkOf({ loss: 1 }))).toBe(1)
+  it('drops every message at probability 1', () => {
+    expect(measureLossRate(createNetwork({ loss: 1 }))).toBe(1)
   })
 })
 
 describe('duplication', () => {
-  it('delivers its share of the messages twice', () => {
-    const network = networkOf({ duplicate: 0.1 })
-    const twice = fates(network).filter((fate) => fate.kind === 'delivered' && fate.delays.length === 2)
-    expect(Math.abs(twice.length / count - 0.1)).toBeLessThan(hoeffdingBound(count, 1))
+  it('delivers the configured fraction of messages twice', () => {
+    const network = createNetwork({ duplicate: 0.1 })
+    const duplicated = sampleOutcomes(network).filter(
+      (outcome) => outcome.kind === 'delivered' && outcome.delays.length === 2,
+    )
+    expect(Math.abs(duplicated.length / count - 0.1)).toBeLessThan(hoeffdingBound(count, 1))
   })
 
-  it('gives each copy a latency of its own', () => {
-    const network = networkOf({ duplicate: 1, latency: { kind: 'uniform', min: 0, max: 100 } })
-    const fate = network.decideDelivery('n1', 'n2')
-    expect(new Set(fate.kind === 'delivered' ? fate.delays : []).size).toBe(2)
+  it('samples a separate latency for each copy', () => {
+    const network = createNetwork({ duplicate: 1, latency: { kind: 'uniform', min: 0, max: 100 } })
+    const outcome = network.decideDelivery('n1', 'n2')
+    expect(new Set(outcome.kind === 'delivered' ? outcome.delays : []).size).toBe(2)
   })
 })
 
-describe('what a plan says of a single message', () => {
+describe('a per-message delivery override', () => {
   const plan: Partial<Plan> = { loss: 1, fates: { 'n1>n2#1': [30], 'n1>n2#3': [5, 200], 'n2>n1#2': [] } }
 
-  it('holds whatever the dice say, and for no other message', () => {
-    const network = networkOf(plan)
-    const there = Array.from({ length: 4 }, () => network.decideDelivery('n1', 'n2'))
+  it('takes precedence over random loss for that message only', () => {
+    const network = createNetwork(plan)
+    const outcomes = Array.from({ length: 4 }, () => network.decideDelivery('n1', 'n2'))
     const lost = { kind: 'dropped', reason: 'loss' }
-    expect(there).toEqual([delivered(30), lost, { kind: 'delivered', delays: [5000, 200_000] }, lost])
-    expect(networkOf({ fates: { 'n2>n1#1': [] } }).decideDelivery('n2', 'n1')).toEqual(lost)
+    expect(outcomes).toEqual([delivered(30), lost, { kind: 'delivered', delays: [5000, 200_000] }, lost])
+    expect(createNetwork({ fates: { 'n2>n1#1': [] } }).decideDelivery('n2', 'n1')).toEqual(lost)
   })
 
-  it('counts messages that a cut has dropped', () => {
-    const network = networkOf(plan)
-    network.partition('wall', [{ from: ['n1'], to: ['n2'] }])
+  it('counts messages dropped by a partition in its sequence number', () => {
+    const network = createNetwork(plan)
+    network.partition('split', [{ from: ['n1'], to: ['n2'] }])
     network.decideDelivery('n1', 'n2')
     network.decideDelivery('n1', 'n2')
-    network.heal('wall', [{ from: ['n1'], to: ['n2'] }])
+    network.heal('split', [{ from: ['n1'], to: ['n2'] }])
     expect(network.decideDelivery('n1', 'n2')).toEqual({ kind: 'delivered', delays: [5000, 200_000] })
   })
 })
 
-describe('the dice of a link', () => {
-  it('are its own: other links, and the way back, fall differently', () => {
-    const network = networkOf({ latency: { kind: 'uniform', min: 0, max: 100 } })
-    const firsts = ['n1>n2', 'n1>n3', 'n2>n1'].map((link) => {
+describe('a link’s RNG', () => {
+  it('differs from that of other links, including the reverse link', () => {
+    const network = createNetwork({ latency: { kind: 'uniform', min: 0, max: 100 } })
+    const outcomes = ['n1>n2', 'n1>n3', 'n2>n1'].map((link) => {
       const [src = '', dest = ''] = link.split('>')
       return JSON.stringify(network.decideDelivery(src, dest))
     })
-    expect(new Set(firsts).size).toBe(3)
+    expect(new Set(outcomes).size).toBe(3)
   })
 
-  it('do not depend on what goes over other links', () => {
+  it('is independent of traffic on other links', () => {
     const plan: Partial<Plan> = { latency: { kind: 'uniform', min: 0, max: 100 }, loss: 0.2, duplicate: 0.2 }
-    const alone = networkOf(plan)
-    const busy = networkOf(plan)
-    const among = Array.from({ length: 50 }, () => {
+    const idle = createNetwork(plan)
+    const busy = createNetwork(plan)
+    const outcomes = Array.from({ length: 50 }, () => {
       busy.decideDelivery('n1', 'n3')
       busy.decideDelivery('n2', 'n1')
       return busy.decideDelivery('n1', 'n2')
     })
-    expect(among).toEqual(Array.from({ length: 50 }, () => alone.decideDelivery('n1', 'n2')))
+    expect(outcomes).toEqual(Array.from({ length: 50 }, () => idle.decideDelivery('n1', 'n2')))
   })
 
-  it('do not fall while the link is cut', () => {
+  it('does not advance during a partition', () => {
     const plan: Partial<Plan> = { latency: { kind: 'uniform', min: 0, max: 100 } }
-    const cut = networkOf(plan)
-    cut.partition('wall', [{ from: ['n1'], to: ['n2'] }])
-    cut.decideDelivery('n1', 'n2')
-    cut.heal('wall', [{ from: ['n1'], to: ['n2'] }])
-    expect(cut.decideDelivery('n1', 'n2')).toEqual(networkOf(plan).decideDelivery('n1', 'n2'))
+    const network = createNetwork(plan)
+    network.partition('split', [{ from: ['n1'], to: ['n2'] }])
+    network.decideDelivery('n1', 'n2')
+    network.heal('split', [{ from: ['n1'], to: ['n2'] }])
+    expect(network.decideDelivery('n1', 'n2')).toEqual(createNetwork(plan).decideDelivery('n1', 'n2'))
   })
 })
 
-describe('a cut', () => {
+describe('a partition', () => {
   const oneWay = [{ from: ['n1'], to: ['n2', 'n3'] }]
 
-  it('drops what goes one way, by name, and lets the other way be', () => {
-    const network = networkOf({})
-    network.partition('wall', oneWay)
+  it('blocks only the given direction and is named in the outcome', () => {
+    const network = createNetwork({})
+    network.partition('split', oneWay)
     expect([network.decideDelivery('n1', 'n3'), network.decideDelivery('n3', 'n1')]).toEqual([
-      { kind: 'dropped', reason: 'cut', by: 'wall' },
+      { kind: 'dropped', reason: 'cut', by: 'split' },
       delivered(10),
     ])
   })
 
-  it('that overlaps another holds until both are healed', () => {
-    const network = networkOf({})
+  it('blocks a link until every overlapping partition heals', () => {
+    const network = createNetwork({})
     const seen: (string | undefined)[] = []
-    const look = () => seen.push(network.findPartition('n1', 'n2'))
+    const recordPartition = () => seen.push(network.findPartition('n1', 'n2'))
     network.partition('first', oneWay)
     network.partition('second', [{ from: ['n1'], to: ['n2'] }])
-    look()
+    recordPartition()
     network.heal('first', oneWay)
-    look()
+    recordPartition()
     network.heal('second', [{ from: ['n1'], to: ['n2'] }])
-    look()
+    recordPartition()
     expect(seen).toEqual(['first', 'second', undefined])
   })
 
-  it('between groups that share a node does not cut the node off from itself', () => {
-    const network = networkOf({})
-    network.partition('wall', [{ from: ['n1', 'n2'], to: ['n1', 'n2'] }])
+  it('never blocks a node’s link to itself', () => {
+    const network = createNetwork({})
+    network.partition('split', [{ from: ['n1', 'n2'], to: ['n1', 'n2'] }])
     expect([network.findPartition('n1', 'n1'), network.findPartition('n1', 'n2')]).toEqual([
       undefined,
-      'wall',
+      'split',
     ])
   })
 })
 
-function networkOf(plan: Partial<Plan>): SimNetwork {
+function createNetwork(plan: Partial<Plan>): SimNetwork {
   return new SimNetwork(createPlan(plan))
 }
 
-function fates(network: SimNetwork): DeliveryOutcome[] {
+function sampleOutcomes(network: SimNetwork): DeliveryOutcome[] {
   return Array.from({ length: count }, () => network.decideDelivery('n1', 'n2'))
 }
 
-function delays(latency: Latency, plan: Partial<Plan> = {}): number[] {
-  return fates(networkOf({ ...plan, latency })).map((fate) =>
-    fate.kind === 'delivered' ? toMs(fate.delays[0] as number) : Number.NaN,
+function sampleDelays(latency: Latency, plan: Partial<Plan> = {}): number[] {
+  return sampleOutcomes(createNetwork({ ...plan, latency })).map((outcome) =>
+    outcome.kind === 'delivered' ? toMs(outcome.delays[0] as number) : Number.NaN,
   )
 }
 
-function shareLost(network: SimNetwork): number {
-  return fates(network).filter((fate) => fate.kind === 'dropped' && fate.reason === 'loss').length / count
+function measureLossRate(network: SimNetwork): number {
+  return (
+    sampleOutcomes(network).filter((outcome) => outcome.kind === 'dropped' && outcome.reason === 'loss')
+      .length / count
+  )
 }
 
 function delivered(ms: number): DeliveryOutcome {
   return { kind: 'delivered', delays: [ms * 1000] }
 }
 
-function meanOf(all: number[]): number {
-  return all.reduce((sum, one) => sum + one, 0) / all.length
+function mean(samples: number[]): number {
+  return samples.reduce((sum, sample) => sum + sample, 0) / samples.length
 }

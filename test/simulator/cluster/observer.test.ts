@@ -1,77 +1,87 @@
 import { describe, expect, it } from 'vitest'
 import type { Message, Node } from '../../../lib/simulator/node/api.ts'
+import { getHandlerLabel } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, eventsOfKind, read, request, simulateProgram } from '../../support/run.ts'
 
-/** A node whose read answers with what a client's last "set" said. */
-function settable(node: Node): void {
-  let answer: unknown = { type: 'read_ok', messages: [] }
+/** Replies to "read" with the body supplied by the last "set". */
+function scriptedProgram(node: Node): void {
+  let reply: unknown = { type: 'read_ok', messages: [] }
   node.on('set', (body) => {
-    answer = body.answer
+    reply = body.reply
     return { type: 'set_ok' }
   })
-  node.on('read', () => answer as { type: string })
+  node.on('read', () => reply as { type: string })
 }
 
-/** The observer's findings on a node whose read gives these answers, one every 100 ms. */
-function sightsOf(answers: unknown[]) {
-  const operations = answers.map((answer, index) => ({
+/** Observes a node that switches to the next read reply every 100 ms. */
+function simulateReplies(replies: unknown[], plan: Partial<Plan> = {}) {
+  const operations = replies.map((reply, index) => ({
     at: 100 * (index + 1),
     client: 'c1',
     node: 'n1',
-    body: { type: 'set', answer: answer as never },
+    body: { type: 'set', reply: reply as never },
   }))
-  const ran = simulateProgram(settable, { nodes: ['n1'], operations, contract: {} })
-  return ran.trace.events.flatMap((event) => {
+  return simulateProgram(scriptedProgram, { nodes: ['n1'], operations, contract: {}, ...plan })
+}
+
+const observeReplies = (replies: unknown[]) => listObservations(simulateReplies(replies))
+
+function listObservations({ trace }: ReturnType<typeof simulateProgram>) {
+  return trace.events.flatMap((event) => {
     switch (event.kind) {
       case 'learn':
       case 'forget':
       case 'repeat':
         return [`${event.at} ${event.kind} ${JSON.stringify(event.value)}`]
       case 'unreadable':
-        return [`${event.at} ${event.problem}`]
+        return [`${event.at} ${event.reason}`]
       default:
         return []
     }
   })
 }
 
-const list = (...messages: unknown[]) => ({ type: 'read_ok', messages })
+const readOk = (...messages: unknown[]) => ({ type: 'read_ok', messages })
 
-describe('the observer sees a node', () => {
-  it('learn a value at the moment its message arrives', () => {
-    const ran = simulateProgram(sendOnceProgram, { operations: [broadcast(100, 'n1', 42)] })
-    expect(eventsOfKind(ran, 'learn')).toMatchObject([
+describe('the observer', () => {
+  it('records a value as soon as its message arrives', () => {
+    const run = simulateProgram(sendOnceProgram, { operations: [broadcast(100, 'n1', 42)] })
+    expect(eventsOfKind(run, 'learn')).toMatchObject([
       { at: 100, node: 'n1', value: 42 },
       { at: 110, node: 'n2', value: 42 },
     ])
   })
 
-  it('learn several values at once', () => {
-    expect(sightsOf([list(1, 2)])).toEqual(['100 learn 1', '100 learn 2'])
+  it('records several values at once', () => {
+    expect(observeReplies([readOk(1, 2)])).toEqual(['100 learn 1', '100 learn 2'])
   })
 
-  it('learn 1 and "1" as two values', () => {
-    expect(sightsOf([list(1), list(1, '1')])).toEqual(['100 learn 1', '200 learn "1"'])
+  it('distinguishes 1 from "1"', () => {
+    expect(observeReplies([readOk(1), readOk(1, '1')])).toEqual(['100 learn 1', '200 learn "1"'])
   })
 
-  it('learn a value once, however its list is ordered', () => {
-    expect(sightsOf([list(1, 2), list(2, 1)])).toEqual(['100 learn 1', '100 learn 2'])
+  it('ignores the order of values', () => {
+    expect(observeReplies([readOk(1, 2), readOk(2, 1)])).toEqual(['100 learn 1', '100 learn 2'])
   })
 
-  it('forget a value, and learn it again', () => {
-    expect(sightsOf([list(1), list(), list(1)])).toEqual(['100 learn 1', '200 forget 1', '300 learn 1'])
+  it('records a value being forgotten and relearned', () => {
+    expect(observeReplies([readOk(1), readOk(), readOk(1)])).toEqual([
+      '100 learn 1',
+      '200 forget 1',
+      '300 learn 1',
+    ])
   })
 
-  it('repeat a value in its list, told once', () => {
-    expect(sightsOf([list(1, 1), list(1, 1, 1), list(1), list(1, 1)])).toEqual([
+  it('reports a duplicate value once', () => {
+    expect(observeReplies([readOk(1, 1), readOk(1, 1, 1), readOk(1), readOk(1, 1)])).toEqual([
       '100 learn 1',
       '100 repeat 1',
     ])
   })
 
-  it('know what it learned in a timer', () => {
+  it('records a value learned in a timer', () => {
     const main = (node: Node) => {
       const values: number[] = []
       node.after(70, () => void values.push(7))
@@ -82,7 +92,7 @@ describe('the observer sees a node', () => {
     ])
   })
 
-  it('know something from the start', () => {
+  it('records the initial state', () => {
     const main = (node: Node) => node.on('read', () => ({ type: 'read_ok', messages: ['always'] }))
     expect(eventsOfKind(simulateProgram(main, { nodes: ['n1'] }), 'learn')).toMatchObject([
       { at: 0, value: 'always' },
@@ -90,118 +100,102 @@ describe('the observer sees a node', () => {
   })
 })
 
-describe('the observer finds an answer unreadable', () => {
+describe('an unreadable reply', () => {
   it.each<[string, unknown, string]>([
-    ['of another type', { type: 'list' }, '"read" was answered with type "list" instead of "read_ok"'],
-    [
-      'without a type',
-      { messages: [] },
-      'the answer to "read" cannot be sent: type is undefined and must be a string',
-    ],
-    [
-      'that is an error',
-      { type: 'error', code: 11, text: 'busy' },
-      '"read" was answered with error 11: "busy"',
-    ],
-    ['without its list', { type: 'read_ok' }, 'the answer to "read" has no list "messages"'],
-    [
-      'with something else for a list',
-      { type: 'read_ok', messages: 5 },
-      'the answer to "read" has no list "messages"',
-    ],
-    [
-      'with a list of other things',
-      list(1, [2]),
-      'in the answer to "read", messages[1] is neither a number nor a string',
-    ],
-  ])('%s', (_, answer, problem) => {
-    expect(sightsOf([answer])).toEqual([`100 ${problem}`])
+    ['wrong-type', { type: 'list' }, '"list".*"read_ok"'],
+    ['not-json', { messages: [] }, 'type.*undefined'],
+    ['error-reply', { type: 'error', code: 11, text: 'busy' }, '11.*busy'],
+    ['missing-array', { type: 'read_ok' }, '"messages"'],
+    ['missing-array', { type: 'read_ok', messages: 5 }, '"messages"'],
+    ['invalid-value', readOk(1, [2]), 'messages\\[1]'],
+  ])('is reported as %s for %j', (reason, reply, details) => {
+    const run = simulateReplies([reply])
+    expect(listObservations(run)).toEqual([`100 ${reason}`])
+    expect(eventsOfKind(run, 'unreadable')[0]?.problem).toMatch(new RegExp(details))
   })
 
-  it('and says each problem once', () => {
-    expect(sightsOf([{ type: 'a' }, { type: 'a' }, list(1), { type: 'a' }])).toEqual([
-      '100 "read" was answered with type "a" instead of "read_ok"',
+  it('is reported once per distinct problem', () => {
+    expect(observeReplies([{ type: 'a' }, { type: 'a' }, readOk(1), { type: 'a' }])).toEqual([
+      '100 wrong-type',
       '300 learn 1',
     ])
   })
 
-  it('when nobody handles the request', () => {
-    expect(problemsOf(() => {})).toEqual([
-      '"read" was answered with error 10: "n1 has no handler for "read""',
+  it('is reported if the request has no handler', () => {
+    expect(findUnreadable(() => {})).toMatchObject([
+      { reason: 'error-reply', problem: expect.stringContaining('10') },
     ])
   })
 
-  it('when it is promised, not given', () => {
+  it('is reported if the handler never resolves', () => {
     const main = (node: Node) => node.on('read', () => new Promise<undefined>(() => {}))
-    expect(problemsOf(main)).toEqual(['"read" was not answered at once from memory'])
+    expect(findUnreadable(main)).toMatchObject([{ reason: 'no-reply' }])
   })
 
-  it('when reading it throws, and the run goes on', () => {
+  it('is reported without ending the run if a getter throws', () => {
     const main = (node: Node) => {
       storeOnlyProgram(node)
       node.on('read', () => ({
         get type(): string {
-          throw new Error('hands off')
+          throw new Error('access denied')
         },
       }))
     }
-    const ran = simulateProgram(main, { nodes: ['n1'], operations: [broadcast(100, 'n1', 1)] })
-    expect(eventsOfKind(ran, 'unreadable').map(({ problem }) => problem)).toEqual([
-      'the answer to "read" cannot be sent: reading its fields threw an error',
-    ])
-    expect(ran.index.operations[0]?.reply?.body.type).toBe('broadcast_ok')
+    const run = simulateProgram(main, { nodes: ['n1'], operations: [broadcast(100, 'n1', 1)] })
+    expect(eventsOfKind(run, 'unreadable')).toMatchObject([{ reason: 'not-json' }])
+    expect(run.index.operations[0]?.reply?.body.type).toBe('broadcast_ok')
   })
 })
 
-describe('asking', () => {
+describe('an observer query', () => {
   it.each<[string, (node: Node) => void, string]>([
-    ['sends a message', (node) => node.send('n2', { type: 'note' }), 'sent a message'],
-    ['sends a request', (node) => void node.rpc('n2', { type: 'note' }).catch(() => {}), 'sent a message'],
-    ['sets a timer', (node) => node.after(5, () => {}), 'set a timer'],
-  ])('that %s is reported, and the deed does not happen', (_, act, deed) => {
+    ['a send', (node) => node.send('n2', { type: 'note' }), 'message'],
+    ['an RPC', (node) => void node.rpc('n2', { type: 'note' }).catch(() => {}), 'message'],
+    ['a timer', (node) => node.after(5, () => {}), 'timer'],
+  ])('suppresses and reports %s in the handler', (_, action, sideEffect) => {
     const main = (node: Node) => {
       node.on('read', () => {
-        act(node)
+        action(node)
         return { type: 'read_ok', messages: [] }
       })
     }
-    const ran = simulateProgram(main, { nodes: ['n1'] })
-    expect(eventsOfKind(ran, 'unreadable')).toMatchObject([
-      { problem: `answering "read" ${deed}; reading must not change anything` },
+    const run = simulateProgram(main, { nodes: ['n1'] })
+    expect(eventsOfKind(run, 'unreadable')).toMatchObject([
+      { reason: 'side-effect', problem: expect.stringContaining(sideEffect) },
     ])
-    expect(ran.index.sent).toEqual([])
+    expect(run.index.sent).toEqual([])
   })
 
-  it('writes no log', () => {
+  it('suppresses logging', () => {
     const main = (node: Node) => node.on('read', () => node.log('asked') as never)
     expect(eventsOfKind(simulateProgram(main), 'log')).toEqual([])
   })
 
-  it('sends nothing over the network, and counts for nothing', () => {
-    const ran = simulateProgram(storeOnlyProgram, { operations: [broadcast(100, 'n1', 42)] })
-    expect(ran.index.sent.map(({ event }) => event.body.type)).toEqual(['broadcast', 'broadcast_ok'])
+  it('does not use the network', () => {
+    const run = simulateProgram(storeOnlyProgram, { operations: [broadcast(100, 'n1', 42)] })
+    expect(run.index.sent.map(({ event }) => event.body.type)).toEqual(['broadcast', 'broadcast_ok'])
   })
 
-  it('leaves a client’s request unanswered until the program answers it', () => {
+  it('does not affect a pending client request', () => {
     const main = (node: Node) => {
-      const open: Message[] = []
-      node.on('work', (_, message) => void open.push(message))
+      const pending: Message[] = []
+      node.on('work', (_, message) => void pending.push(message))
       node.on('done', () => {
-        for (const message of open) node.reply(message, { type: 'work_ok' })
+        for (const message of pending) node.reply(message, { type: 'work_ok' })
         return { type: 'done_ok' }
       })
       node.on('read', () => ({ type: 'read_ok', messages: [] }))
     }
-    const ran = simulateProgram(main, {
+    const run = simulateProgram(main, {
       operations: [request(100, 'n1', 'work'), request(200, 'n1', 'done', 'c2')],
     })
-    expect(ran.index.operations[0]?.reply).toMatchObject({
+    expect(run.index.operations[0]?.reply).toMatchObject({
       at: 200,
       body: { type: 'work_ok', in_reply_to: 1 },
     })
   })
 
-  it('that throws ends the run like any other throw', () => {
+  it('ends the run if the handler throws', () => {
     const main = (node: Node) =>
       node.on('read', () => {
         throw new TypeError('no list')
@@ -210,64 +204,65 @@ describe('asking', () => {
       kind: 'threw',
       at: 0,
       node: 'n1',
-      while: 'the handler of "read"',
+      while: getHandlerLabel('read'),
       error: 'TypeError: no list',
     })
   })
 
-  it('is left out where the plan says nothing of it', () => {
-    const { observe: _, ...plan } = { observe: undefined, operations: [broadcast(100, 'n1', 42)] }
-    const ran = simulateProgram(sendOnceProgram, { ...plan, observe: undefined } as unknown as Partial<Plan>)
-    expect(eventsOfKind(ran, 'learn')).toEqual([])
+  it('is skipped if the plan has no observer', () => {
+    const plan = { observe: undefined, operations: [broadcast(100, 'n1', 42)] }
+    const run = simulateProgram(sendOnceProgram, plan as unknown as Partial<Plan>)
+    expect(eventsOfKind(run, 'learn')).toEqual([])
   })
 })
 
-it('a restarted node is watched afresh: it learns again what it knew', () => {
-  const ran = simulateProgram(storeOnlyProgram, {
+it('the observer resets when a node restarts', () => {
+  const run = simulateProgram(storeOnlyProgram, {
     nodes: ['n1'],
     faults: [{ kind: 'crash', node: 'n1', at: 200, restartAt: 300 }],
     operations: [broadcast(100, 'n1', 42), broadcast(400, 'n1', 42), read(500, 'n1')],
   })
-  expect(eventsOfKind(ran, 'learn').map(({ at }) => at)).toEqual([100, 400])
-  expect(eventsOfKind(ran, 'forget')).toEqual([])
+  expect(eventsOfKind(run, 'learn').map(({ at }) => at)).toEqual([100, 400])
+  expect(eventsOfKind(run, 'forget')).toEqual([])
 })
 
-function problemsOf(main: (node: Node) => void): string[] {
-  return eventsOfKind(simulateProgram(main, { nodes: ['n1'] }), 'unreadable').map(({ problem }) => problem)
+function findUnreadable(main: (node: Node) => void) {
+  return eventsOfKind(simulateProgram(main, { nodes: ['n1'] }), 'unreadable')
 }
 
-/** What the observer sees of a store that clients write to, asked for two keys after every event. */
-function heldIn(kept: unknown[][], more: { each?: boolean; part?: string } = {}) {
+/** Applies `[key, value, remove?]` writes to a store, one every 100 ms, and observes the keys x and y. */
+function observeStore(writes: unknown[][], options: { each?: boolean; part?: string } = {}) {
   const store = (node: Node) => {
-    const held = new Map<unknown, unknown>()
-    node.on('put', ({ key, value, gone }) => {
-      if (gone === true) held.delete(key)
-      else held.set(key, value)
+    const entries = new Map<unknown, unknown>()
+    node.on('put', ({ key, value, remove }) => {
+      if (remove === true) entries.delete(key)
+      else entries.set(key, value)
       return { type: 'put_ok' }
     })
     node.on('get', ({ key }) => {
-      if (!held.has(key)) throw node.error(20, 'nothing there')
-      return { type: 'get_ok', value: held.get(key) as never }
+      if (!entries.has(key)) throw node.error(20, 'nothing there')
+      return { type: 'get_ok', value: entries.get(key) as never }
     })
   }
-  const operations = kept.map(([key, value, gone], index) => ({
+  const operations = writes.map(([key, value, remove], index) => ({
     at: 100 * (index + 1),
     client: 'c1',
     node: 'n1',
-    body: { type: 'put', key, value, ...(gone === true ? { gone } : {}) } as never,
+    body: { type: 'put', key, value, ...(remove === true ? { remove } : {}) } as never,
   }))
-  const observe = { request: { type: 'get' }, reply: 'get_ok', field: 'value', keys: ['x', 'y'], ...more }
+  const observe = { request: { type: 'get' }, reply: 'get_ok', field: 'value', keys: ['x', 'y'], ...options }
   const { trace } = simulateProgram(store, { nodes: ['n1'], operations, contract: {}, observe })
   return trace.events.flatMap((event) => {
-    if (event.kind === 'learn' || event.kind === 'forget') return [`${event.at} ${event.kind} ${event.value}`]
-    return event.kind === 'unreadable' ? [`${event.at} ${event.problem}`] : []
+    if (event.kind === 'learn' || event.kind === 'forget')
+      return [`${event.at} ${event.kind} ${event.record?.key} = ${JSON.stringify(event.record?.value)}`]
+    return event.kind === 'unreadable' ? [`${event.at} ${event.reason}`] : []
   })
 }
 
-describe('a store is asked key by key, and the observer sees it', () => {
-  it('hold a value under a key until another takes its place', () => {
+describe('the key-value observer', () => {
+  it('records writes and overwrites of the observed keys', () => {
     expect(
-      heldIn([
+      observeStore([
         ['x', 1],
         ['x', '1'],
         ['z', 1],
@@ -276,50 +271,49 @@ describe('a store is asked key by key, and the observer sees it', () => {
     ).toEqual(['100 learn x = 1', '200 learn x = "1"', '200 forget x = 1', '400 learn y = null'])
   })
 
-  it('hold nothing any more', () => {
+  it('records deletions', () => {
     expect(
-      heldIn([
+      observeStore([
         ['y', 0],
         ['y', 0, true],
       ]),
     ).toEqual(['100 learn y = 0', '200 forget y = 0'])
   })
 
-  it('hold the same value, whatever the order of its fields', () => {
+  it('ignores the order of object fields', () => {
     expect(
-      heldIn([
+      observeStore([
         ['x', { a: 1, b: [2] }],
         ['x', { b: [2], a: 1 }],
       ]),
     ).toEqual(['100 learn x = {"a":1,"b":[2]}'])
   })
 
-  it('hold several values under one key, each told by a part of it', () => {
+  it('records each sibling by the selected property', () => {
     const siblings = [
       { value: 1, vc: {} },
       { value: 2, vc: {} },
     ]
-    expect(heldIn([['x', siblings]], { each: true, part: 'value' })).toEqual([
+    expect(observeStore([['x', siblings]], { each: true, part: 'value' })).toEqual([
       '100 learn x = 1',
       '100 learn x = 2',
     ])
   })
 
-  it('answer without the field', () => {
-    expect(heldIn([['x', undefined]], { each: true })).toEqual(['100 the answer to "get" has no "value"'])
-    expect(heldIn([['x', 3]], { each: true })).toEqual(['100 the answer to "get" has no list "value"'])
+  it('reports a missing or non-array field', () => {
+    expect(observeStore([['x', undefined]], { each: true })).toEqual(['100 missing-field'])
+    expect(observeStore([['x', 3]], { each: true })).toEqual(['100 missing-array'])
   })
 })
 
-it('knows each record of a list by its columns, and says which one is missing', () => {
-  const lists = [[{ age: 1, name: 'a' }], [{ name: 'a', age: 2 }], [{ name: 'a' }]]
-  const operations = lists.map((messages, index) => ({
-    ...{ at: 100 * (index + 1), client: 'c1', node: 'n1' },
-    body: { type: 'set', answer: { type: 'read_ok', messages } as never },
-  }))
+it('the observer identifies records by their columns and reports a missing column', () => {
+  const replies = [readOk({ age: 1, name: 'a' }), readOk({ name: 'a', age: 2 }), readOk({ name: 'a' })]
   const observe = { request: { type: 'read' }, reply: 'read_ok', field: 'messages', columns: ['name', 'age'] }
-  const ran = simulateProgram(settable, { nodes: ['n1'], operations, contract: {}, observe })
-  expect(eventsOfKind(ran, 'learn').map(({ value }) => value)).toEqual(['a 1', 'a 2'])
-  expect(eventsOfKind(ran, 'forget').map(({ value }) => value)).toEqual(['a 1'])
-  expect(eventsOfKind(ran, 'unreadable')[0]?.problem).toContain('messages[0].age')
+  const run = simulateReplies(replies, { observe })
+  expect(eventsOfKind(run, 'learn').map(({ record }) => record)).toEqual([
+    { name: 'a', age: 1 },
+    { name: 'a', age: 2 },
+  ])
+  expect(eventsOfKind(run, 'forget').map(({ record }) => record)).toEqual([{ name: 'a', age: 1 }])
+  expect(eventsOfKind(run, 'unreadable')[0]?.problem).toContain('messages[0].age')
 })

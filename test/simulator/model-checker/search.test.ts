@@ -10,31 +10,31 @@ import type { SearchConfig } from '../../../lib/simulator/model-checker/state-sp
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { createInProcessProgram, type ProgramMain } from '../../support/in-process-program.ts'
 import { createPlan, simulateProgram } from '../../support/run.ts'
-import { confirmsAnything, gossiper } from './gossipers.ts'
+import { fullStateProgram, unnumberedAckProgram } from './programs.ts'
 
-const roughNetwork = { latencyMs: 10, loses: true, doubles: true, lateMs: 200, cut: { ms: 1000 } } as const
+const faultyNetwork = { latencyMs: 10, loses: true, doubles: true, lateMs: 200, cut: { ms: 1000 } } as const
 
-describe('a search of all schedules', () => {
-  it('ends when its effort is used up, and says so', () => {
-    const { figures } = search(gossiper, settingOf({ nodes: 2, values: 2, faults: 1 }), 1000)
-    expect(figures.isExhaustive).toBe(false)
+describe('ModelChecker', () => {
+  it('reports an incomplete search when the budget runs out', () => {
+    const config = createConfig({ nodes: 2, values: 2, faults: 1 })
+    expect(search(fullStateProgram, config, 1000).isExhaustive).toBe(false)
   })
 
-  it('copes with a timer that ticks every millisecond', () => {
-    const ticking: ProgramMain = (node) => void node.every(1, () => {})
-    const setting = {
-      ...settingOf({ nodes: 2, values: 0, faults: 1 }),
+  it('handles a timer that fires every millisecond', () => {
+    const main: ProgramMain = (node) => void node.every(1, () => {})
+    const config = {
+      ...createConfig({ nodes: 2, values: 0, faults: 1 }),
       network: { latencyMs: 10, loses: true as const },
     }
-    expect(search(ticking, setting).figures).toMatchObject({ isExhaustive: true, schedules: 1 })
+    expect(search(main, config)).toMatchObject({ isExhaustive: true, schedules: 1 })
   })
 
-  it('finds the two faults by which a confirmation without a number loses a value', () => {
-    const setting = settingOf({ nodes: 2, values: 2, faults: 2 })
-    const isLost = ({ requestNodes, schedule }: CandidateSchedule) =>
-      !isEverywhere(confirmsAnything, scheduled(requestNodes, schedule, 2))
-    const { deliveryDelays } = firstEnding(confirmsAnything, setting, isLost).schedule
-    // One confirmation comes twice, and the message that the second is taken to confirm is lost.
+  it('finds the two faults that lose a value when acks have no sequence number', () => {
+    const config = createConfig({ nodes: 2, values: 2, faults: 2 })
+    const losesValue = ({ requestNodes, schedule }: CandidateSchedule) =>
+      !converges(unnumberedAckProgram, toPlan(requestNodes, schedule, 2))
+    const { deliveryDelays } = findCandidate(unnumberedAckProgram, config, losesValue).schedule
+    // The first ack is duplicated, and the duplicate appears to acknowledge the lost second batch.
     expect(Object.entries(deliveryDelays).map(([name, delays]) => [name, delays.length])).toEqual([
       ['n2>n1#1', 2],
       ['n1>n2#2', 0],
@@ -44,63 +44,63 @@ describe('a search of all schedules', () => {
 
 type Size = { nodes: number; values: number; faults: number }
 
-function settingOf({ nodes, values, faults }: Size): SearchConfig {
+function createConfig({ nodes, values, faults }: Size): SearchConfig {
   return {
-    plan: createPlan({ nodes: named(nodes) }),
-    ...{ network: roughNetwork, requests: requests.slice(0, values), maxFaults: faults },
-    ...{ maxMessagesPerLink: 2, settleMs: 5000, replyWithinMs: 100 },
+    plan: createPlan({ nodes: listNodeIds(nodes) }),
+    network: faultyNetwork,
+    requests: requests.slice(0, values),
+    maxFaults: faults,
+    maxMessagesPerLink: 2,
+    settleMs: 5000,
+    replyWithinMs: 100,
   }
 }
 
 const requests = ['a', 'b', 'c'].map((message) => ({ type: 'broadcast', message }))
-const named = (nodes: number) => ['n1', 'n2', 'n3'].slice(0, nodes)
+const listNodeIds = (nodes: number) => ['n1', 'n2', 'n3'].slice(0, nodes)
 
-function search(
-  main: ProgramMain,
-  setting: SearchConfig,
-  most = 1e9,
-): { figures: SearchStats; endings: CandidateSchedule[] } {
-  const endings: CandidateSchedule[] = []
-  const listener = { onCandidate: (ending: CandidateSchedule) => void endings.push(ending), onProgress() {} }
-  const histories = new HistoryCache(setting.plan, createInProcessProgram(main))
-  return { figures: new ModelChecker(setting, most, histories, listener).run(), endings }
+function search(main: ProgramMain, config: SearchConfig, budget = 1e9): SearchStats {
+  const histories = new HistoryCache(config.plan, createInProcessProgram(main))
+  return new ModelChecker(config, budget, histories, { onCandidate() {}, onProgress() {} }).run()
 }
 
-/** Ends the search there. */
-function firstEnding(
+/** Stops the search at the first matching candidate by throwing it. */
+function findCandidate(
   main: ProgramMain,
-  setting: SearchConfig,
-  isMeant: (ending: CandidateSchedule) => boolean,
+  config: SearchConfig,
+  matches: (candidate: CandidateSchedule) => boolean,
 ): CandidateSchedule {
-  const histories = new HistoryCache(setting.plan, createInProcessProgram(main))
-  const ended = (ending: CandidateSchedule) => {
-    if (isMeant(ending)) throw ending
+  const histories = new HistoryCache(config.plan, createInProcessProgram(main))
+  const onCandidate = (candidate: CandidateSchedule) => {
+    if (matches(candidate)) throw candidate
   }
   try {
-    new ModelChecker(setting, 1e9, histories, { onCandidate: ended, onProgress() {} }).run()
+    new ModelChecker(config, 1e9, histories, { onCandidate, onProgress() {} }).run()
   } catch (found) {
     return found as CandidateSchedule
   }
-  throw new Error('no schedule ends so')
+  throw new Error('No candidate matched')
 }
 
-function scheduled(
-  at: string[],
+function toPlan(
+  requestNodes: string[],
   { requestTimes, deliveryDelays, partitions }: Schedule,
   nodes: number,
 ): Partial<Plan> {
   return {
-    nodes: named(nodes),
+    nodes: listNodeIds(nodes),
     fates: deliveryDelays,
-    faults: partitions.map((cut) => ({ kind: 'partition', name: 'cut', ...cut })),
-    operations: at.map((node, request) => ({
-      ...{ at: requestTimes[request] as number, client: `c${request + 1}`, node },
+    faults: partitions.map((partition) => ({ kind: 'partition', name: 'cut', ...partition })),
+    operations: requestNodes.map((node, request) => ({
+      at: requestTimes[request] as number,
+      client: `c${request + 1}`,
+      node,
       body: requests[request] as (typeof requests)[number],
     })),
   }
 }
 
-function isEverywhere(main: ProgramMain, plan: Partial<Plan>): boolean {
+function converges(main: ProgramMain, plan: Partial<Plan>): boolean {
   const { replicaState, liveNodes } = simulateProgram(main, plan).index
   return [...replicaState.values()].every(({ holders }) => holders.size === liveNodes.size)
 }

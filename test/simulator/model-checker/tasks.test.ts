@@ -22,97 +22,99 @@ import { createRng } from '../../../lib/simulator/random.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { eventsOfKind } from '../../support/run.ts'
 
-const draws = Number(process.env.SCHEDULES ?? 15)
-const served = ['1.1', '1.2', '1.5', '4.1', '4.2', '4.4']
-const tasks = loadTrack(findPackageRoot()).tasks.filter(({ number }) => served.includes(number))
+const sampleCount = Number(process.env.SCHEDULES ?? 15)
+const taskNumbers = ['1.1', '1.2', '1.5', '4.1', '4.2', '4.4']
+const tasks = loadTrack(findPackageRoot()).tasks.filter(({ number }) => taskNumbers.includes(number))
 const realms = new RealmPool()
 
 describe.each(tasks)('the schedules of $number', async (task) => {
   const grader: ExplorableGrader = (await import(join(task.folder, 'grader.ts'))).default
   const { schedules } = grader
-  const programs = await Promise.all([solutionFile(task), ...listPrograms(task, 'variants')].map(programOf))
+  const programs = await Promise.all([solutionFile(task), ...listPrograms(task, 'variants')].map(loadProgram))
   const sizes = listSearchSizes(schedules)
 
-  it.each(sizes.slice(0, draws < 1000 ? 2 : 6))(
-    'are as many as plain enumeration counts: $nodes nodes, $values values, $faults faults',
+  it.each(sizes.slice(0, sampleCount < 1000 ? 2 : 6))(
+    'match a brute-force count: $nodes nodes, $values values, $faults faults',
     (size) => {
-      const setting = buildSearchConfig(schedules, size)
+      const config = buildSearchConfig(schedules, size)
       const program = programs[0] as RealmProgram
-      const histories = new HistoryCache(setting.plan, program)
-      const from = (cluster: ClusterState, choices: StateSpace): number =>
-        choices.isTerminal(cluster)
+      const histories = new HistoryCache(config.plan, program)
+      const countSchedules = (state: ClusterState, space: StateSpace): number =>
+        space.isTerminal(state)
           ? 1
-          : [...choices.successors(cluster)].reduce((sum, next) => sum + from(next, choices), 0)
+          : [...space.successors(state)].reduce((sum, next) => sum + countSchedules(next, space), 0)
       const { schedules: searched } = program.withPromiseTracking(() =>
-        new ModelChecker(setting, 1e9, histories, { onCandidate() {}, onProgress() {} }).run(),
+        new ModelChecker(config, 1e9, histories, { onCandidate() {}, onProgress() {} }).run(),
       )
       let count = 0
-      for (let placing = 0; placing < size.nodes ** size.values; placing++) {
-        const at = setting.requests.map((_, value) => Math.floor(placing / size.nodes ** value) % size.nodes)
-        const choices = new StateSpace(setting, new HistoryCache(setting.plan, program), at)
-        count += from(choices.createInitialState(), choices)
+      for (let assignmentIndex = 0; assignmentIndex < size.nodes ** size.values; assignmentIndex++) {
+        const assignment = config.requests.map(
+          (_, value) => Math.floor(assignmentIndex / size.nodes ** value) % size.nodes,
+        )
+        const space = new StateSpace(config, new HistoryCache(config.plan, program), assignment)
+        count += countSchedules(space.createInitialState(), space)
       }
       program.release({ reusable: true })
       expect(searched).toBe(count)
     },
   )
 
-  it('replay in the simulator with the same messages in the same order, and right programs pass them', () => {
+  it('replay in the simulator with the same delivery order, and correct programs pass', () => {
     const random = createRng(1, 'schedules')
-    for (let drawn = 0; drawn < draws; drawn++) {
+    for (let sample = 0; sample < sampleCount; sample++) {
       const [size, program] = [pickRandom(random, sizes), pickRandom(random, programs)]
-      const setting = buildSearchConfig(schedules, size)
-      const at = setting.requests.map(() => randInt(random, 0, size.nodes - 1))
-      const choices = new StateSpace(setting, new HistoryCache(setting.plan, program), at)
+      const config = buildSearchConfig(schedules, size)
+      const assignment = config.requests.map(() => randInt(random, 0, size.nodes - 1))
+      const space = new StateSpace(config, new HistoryCache(config.plan, program), assignment)
       const { last, faultFreeAt } = program.withPromiseTracking(() => {
-        let cluster = choices.createInitialState()
-        while (!choices.isTerminal(cluster)) cluster = pickRandom(random, [...choices.successors(cluster)])
-        return choices.runToCompletion(cluster)
+        let state = space.createInitialState()
+        while (!space.isTerminal(state)) state = pickRandom(random, [...space.successors(state)])
+        return space.runToCompletion(state)
       })
-      const schedule = buildSchedule(last.lastChoice, faultFreeAt, setting.network)
+      const schedule = buildSchedule(last.lastChoice, faultFreeAt, config.network)
       const plan = scheduleToPlan(schedules, size, {
-        requestNodes: at.map((node) => `n${node + 1}`),
+        requestNodes: assignment.map((node) => `n${node + 1}`),
         schedule,
       })
       const recorder = createMemoryRecorder()
       const trace = { version: 1 as const, plan, end: program.run(plan, recorder), events: recorder.events }
       program.release({ reusable: true })
       const run = { trace, index: indexTrace(trace) }
-      const which = `draw ${drawn}, program ${programs.indexOf(program)}: ${JSON.stringify({ size, at, schedule })}`
+      const label = `draw ${sample}, program ${programs.indexOf(program)}: ${JSON.stringify({ size, at: assignment, schedule })}`
       expect
         .soft(
-          plan.nodes.map((node) => messagesTo(run, node, last.now / 1000)),
-          which,
+          plan.nodes.map((node) => listDeliveredMessages(run, node, last.now / 1000)),
+          label,
         )
-        .toEqual(last.histories.map(messagesIn))
+        .toEqual(last.histories.map(listHistoryMessages))
       expect
         .soft(
           evaluateRun(grader, run)
             .findings.filter(isRequiredFailure)
             .map(({ finding }) => finding),
-          which,
+          label,
         )
         .toEqual([])
     }
   }, 600_000)
 })
 
-async function programOf(file: string): Promise<RealmProgram> {
+async function loadProgram(file: string): Promise<RealmProgram> {
   const bundled = await bundleProgram(file)
   if (bundled.kind !== 'built') throw new Error(bundled.problem.message)
   return new RealmProgram(bundled.bundle.code, realms)
 }
 
-function messagesTo(run: Run, node: string, until: number): string[] {
+function listDeliveredMessages(run: Run, node: string, until: number): string[] {
   return eventsOfKind(run, 'deliver')
     .filter(({ dest, at }) => dest === node && at <= until)
     .map(({ src, message }) => `${src} ${JSON.stringify(run.index.sent[message]?.event.body)}`)
 }
 
-function messagesIn(history: NodeHistory): string[] {
+function listHistoryMessages(history: NodeHistory): string[] {
   const messages: string[] = []
-  for (let one: NodeHistory | undefined = history; one !== undefined; one = one.parent)
-    if (one.input.kind === 'message')
-      messages.unshift(`${one.input.message.src} ${JSON.stringify(one.input.message.body)}`)
+  for (let entry: NodeHistory | undefined = history; entry !== undefined; entry = entry.parent)
+    if (entry.input.kind === 'message')
+      messages.unshift(`${entry.input.message.src} ${JSON.stringify(entry.input.message.body)}`)
   return messages
 }

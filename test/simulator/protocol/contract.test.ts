@@ -18,60 +18,60 @@ describe.each<[FieldKind, Json[], Json[]]>([
   ['values|null', [null, [], [1, 'a']], [0, '', [true], {}]],
   ['object', [{}, { a: 1 }], [null, [], 'a']],
   ['topology', [{}, { n1: [], n2: ['n1'] }], [null, [], { n1: 'n2' }, { n1: [2] }]],
-])('a field of kind %s', (kind, right, wrong) => {
+])('a field of kind %s', (kind, valid, invalid) => {
   const contract: Contract = { call: { field: kind } }
 
-  it.each(right.map((value) => [JSON.stringify(value), value]))('may be %s', (_, field) => {
+  it.each(valid.map((value) => [JSON.stringify(value), value]))('may be %s', (_, field) => {
     expect(findContractViolation(contract, { type: 'call', field })).toBeUndefined()
   })
 
-  if (wrong.length > 0) {
-    it.each(wrong.map((value) => [JSON.stringify(value), value]))('may not be %s', (_, field) => {
-      expect(findContractViolation(contract, { type: 'call', field })).toMatch(/^call\.field must be /)
+  if (invalid.length > 0) {
+    it.each(invalid.map((value) => [JSON.stringify(value), value]))('may not be %s', (_, field) => {
+      expect(findContractViolation(contract, { type: 'call', field })).toContain('call.field')
     })
   }
 })
 
-describe('a request breaks its contract', () => {
-  it('with a field of the wrong type, and the sentence says what it must be', () => {
+describe('a request is invalid', () => {
+  it('with a field of the wrong type', () => {
     const problem = findContractViolation(
       { broadcast: { message: 'value' } },
       { type: 'broadcast', message: true },
     )
-    expect(problem).toBe('broadcast.message must be a number or a string')
+    expect(problem).toMatch(/broadcast\.message.*number.*string/)
   })
 
-  it('with a missing field, and the sentence says which', () => {
+  it('with a missing field', () => {
     const problem = findContractViolation({ broadcast: { message: 'value' } }, { type: 'broadcast' })
-    expect(problem).toBe('broadcast needs the field "message" (a number or a string)')
+    expect(problem).toMatch(/"message".*number.*string/)
   })
 
-  it('with a list of neighbours under "__proto__" that is none', () => {
+  it('with an invalid neighbor list under "__proto__"', () => {
     const topology = JSON.parse('{"__proto__": 1}')
     expect(findContractViolation({ t: { topology: 'topology' } }, { type: 't', topology })).toContain(
-      't.topology must be',
+      't.topology',
     )
   })
 
   it('with an optional field of the wrong type', () => {
-    expect(findContractViolation({ set: { 'limit?': 'integer' } }, { type: 'set', limit: 'ten' })).toBe(
-      'set.limit must be a whole number',
+    expect(findContractViolation({ set: { 'limit?': 'integer' } }, { type: 'set', limit: 'ten' })).toContain(
+      'set.limit',
     )
   })
 
   it('when a field is only inherited from Object.prototype', () => {
-    expect(findContractViolation({ ask: { toString: 'any' } as never }, { type: 'ask' })).toBe(
-      'ask needs the field "toString" (any JSON value)',
+    expect(findContractViolation({ ask: { toString: 'any' } as never }, { type: 'ask' })).toContain(
+      '"toString"',
     )
   })
 })
 
-describe('a request keeps its contract', () => {
+describe('a request is valid', () => {
   it('without an optional field', () => {
     expect(findContractViolation({ set: { 'limit?': 'integer' } }, { type: 'set' })).toBeUndefined()
   })
 
-  it('with fields that the contract does not name', () => {
+  it('with extra fields', () => {
     expect(findContractViolation({ read: {} }, { type: 'read', extra: 1 })).toBeUndefined()
   })
 

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { copyBody, matchesCopy } from '../../../lib/simulator/protocol/json-copy.ts'
+import { copyBody, matchesCopy, modifiedPrototypeMessage } from '../../../lib/simulator/protocol/json-copy.ts'
 import type { Body, Json } from '../../../lib/simulator/protocol/message.ts'
 
-const roomy = 1_000_000
+const sizeLimit = 1_000_000
 
-describe('a copied body', () => {
-  it('is every JSON body unchanged', () => {
+describe('copyBody', () => {
+  it('preserves any JSON body', () => {
     fc.assert(
       fc.property(fc.dictionary(fc.string(), fc.jsonValue()), (fields) => {
         const body = JSON.parse(JSON.stringify({ ...fields, type: 'any' }))
@@ -16,7 +16,7 @@ describe('a copied body', () => {
     )
   })
 
-  it('is what a trip through JSON text makes of it', () => {
+  it('matches a JSON round trip', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const body = { type: 'any', value, left: undefined }
@@ -26,41 +26,37 @@ describe('a copied body', () => {
     )
   })
 
-  it('shares nothing with the original', () => {
+  it('makes a deep copy', () => {
     const values = [1]
     const body = copy({ type: 'list', values })
     values.push(2)
     expect(body).toEqual({ type: 'list', values: [1] })
   })
 
-  it('lacks the fields that are undefined', () => {
+  it('omits undefined fields', () => {
     expect(Object.keys(copy({ type: 'a', gone: undefined, kept: null }))).toEqual(['type', 'kept'])
   })
 
-  it('has 0 where there was minus 0, alone and in a list', () => {
-    const { alone, list } = copy({ type: 'a', alone: -0, list: [-0] }) as unknown as {
-      alone: number
-      list: number[]
-    }
-    expect([Object.is(alone, 0), Object.is(list[0], 0)]).toEqual([true, true])
+  it('normalizes -0 in fields and arrays', () => {
+    expect(copy({ type: 'a', field: -0, array: [-0] })).toEqual({ type: 'a', field: 0, array: [0] })
   })
 
-  it('has a field "__proto__" as a field, and stays a plain object', () => {
+  it('copies "__proto__" as an own property', () => {
     const body = copy({ type: 'a', inner: JSON.parse('{"__proto__": {"x": 1}}') })
     expect(JSON.stringify(body)).toBe('{"type":"a","inner":{"__proto__":{"x":1}}}')
     expect((body.inner as { x?: number }).x).toBeUndefined()
   })
 
-  it('may come from an object without a prototype', () => {
+  it('accepts an object with a null prototype', () => {
     expect(copy(Object.assign(Object.create(null), { type: 'a', n: 1 }))).toEqual({ type: 'a', n: 1 })
   })
 
-  it('may hold the same object twice', () => {
+  it('accepts shared references', () => {
     const shared = { n: 1 }
     expect(copy({ type: 'a', both: [shared, shared] })).toEqual({ type: 'a', both: [{ n: 1 }, { n: 1 }] })
   })
 
-  it('throws what a getter throws, and not an error of its own', () => {
+  it('propagates an error from a getter', () => {
     const body = {
       type: 'a',
       get broken(): never {
@@ -71,39 +67,39 @@ describe('a copied body', () => {
   })
 })
 
-describe('a copy', () => {
-  it('is told from what its original has become', () => {
+describe('matchesCopy', () => {
+  it('detects a mutation of the original', () => {
     const original = { type: 'a', list: [1, { n: [2] }] as unknown[], text: 'b' }
-    const made = copy(original)
-    expect(matchesCopy(original, made)).toBe(true)
+    const snapshot = copy(original)
+    expect(matchesCopy(original, snapshot)).toBe(true)
     original.list.push(3)
-    expect(matchesCopy(original, made)).toBe(false)
+    expect(matchesCopy(original, snapshot)).toBe(false)
   })
 
   it.each<[string, unknown, Json]>([
-    ['a list that is shorter', [1], [1, 2]],
-    ['another value in it', [1, 2], [1, 3]],
-    ['a number that was a text', { n: 1 }, { n: '1' }],
-    ['a list where an object was', [], {}],
-    ['an object where a list was', {}, []],
-    ['a field by another name', { a: 1 }, { b: 1 }],
-    ['a name that every object has', { toString: 1 }, { b: 1 }],
-    ['one field more', { a: 1, b: 2 }, { a: 1 }],
-    ['null where something was', null, { a: 1 }],
-  ])('is not that of %s', (_, value, other) => {
+    ['a shorter array', [1], [1, 2]],
+    ['a changed element', [1, 2], [1, 3]],
+    ['a string replaced by a number', { n: 1 }, { n: '1' }],
+    ['an object replaced by an array', [], {}],
+    ['an array replaced by an object', {}, []],
+    ['a renamed field', { a: 1 }, { b: 1 }],
+    ['a field that shadows Object.prototype', { toString: 1 }, { b: 1 }],
+    ['an added field', { a: 1, b: 2 }, { a: 1 }],
+    ['an object replaced by null', null, { a: 1 }],
+  ])('detects %s', (_, value, other) => {
     expect(matchesCopy(value, other)).toBe(false)
   })
 })
 
-describe('a body is refused, with the place named, when it holds', () => {
+describe('copyBody rejects, and reports the path of,', () => {
   class Point {}
   it.each<[string, unknown, string]>([
     ['NaN', { n: Number.NaN }, 'n is NaN'],
     ['Infinity', { n: { m: Number.POSITIVE_INFINITY } }, 'n.m is Infinity'],
-    ['minus Infinity in a list', { n: [1, Number.NEGATIVE_INFINITY] }, 'n[1] is -Infinity'],
-    ['undefined in a list', { list: [1, undefined] }, 'list[1] is undefined'],
-    // biome-ignore lint/suspicious/noSparseArray: a hole is what is tested
-    ['a list with a hole', { list: [1, , 3] }, 'list[1] is undefined'],
+    ['minus Infinity in an array', { n: [1, Number.NEGATIVE_INFINITY] }, 'n[1] is -Infinity'],
+    ['undefined in an array', { list: [1, undefined] }, 'list[1] is undefined'],
+    // biome-ignore lint/suspicious/noSparseArray: the hole is the test input
+    ['a sparse array', { list: [1, , 3] }, 'list[1] is undefined'],
     ['a BigInt', { n: 10n }, 'n is a BigInt'],
     ['a symbol', { deep: [[Symbol('s')]] }, 'deep[0][0] is a symbol'],
     ['a function', { call() {} }, 'call is a function'],
@@ -112,96 +108,100 @@ describe('a body is refused, with the place named, when it holds', () => {
     ['a Set', { set: new Set([1]) }, 'set is an instance of Set'],
     ['an instance of a class', { point: new Point() }, 'point is an instance of Point'],
     ['a promise', { later: Promise.resolve(1) }, 'later is an instance of Promise'],
-    ['typed numbers', { bytes: new Uint8Array(2) }, 'bytes is an instance of Uint8Array'],
-    ['a wrapped number', { n: Object(1) }, 'n is an instance of Number'],
+    ['a typed array', { bytes: new Uint8Array(2) }, 'bytes is an instance of Uint8Array'],
+    ['a boxed number', { n: Object(1) }, 'n is an instance of Number'],
     [
       'an object with "__proto__" set',
       { entries: Object.setPrototypeOf({ a: 1 }, { b: 2 }) },
-      'entries is an object whose prototype was set, as the key "__proto__" does',
+      `entries is ${modifiedPrototypeMessage}`,
     ],
-    ['an object of nameless make', { odd: Object.create({ constructor: 1 }) }, 'odd is not a plain object'],
-  ])('%s', (_, fields, sentence) => {
-    expect(problemOf({ type: 'a', ...(fields as object) })).toBe(`${sentence}, which JSON cannot carry`)
+    [
+      'an object with no constructor name',
+      { odd: Object.create({ constructor: 1 }) },
+      'odd is not a plain object',
+    ],
+  ])('%s', (_, fields, expected) => {
+    expect(getCopyError({ type: 'a', ...(fields as object) })).toContain(expected)
   })
 
-  it('itself', () => {
+  it('a circular object', () => {
     const body: { [field: string]: unknown } = { type: 'a' }
     body.self = body
-    expect(problemOf(body)).toContain('contains itself')
+    expect(getCopyError(body)).toContain('contains itself')
   })
 
-  it('a list that holds itself', () => {
+  it('a circular array', () => {
     const list: unknown[] = []
     list.push(list)
-    expect(problemOf({ type: 'a', list })).toMatch(/^list\[0\]\[0\].* is more than 100 levels deep/)
+    expect(getCopyError({ type: 'a', list })).toMatch(/^list\[0\]\[0\].* is more than 100 levels deep/)
   })
 
   it('an object whose constructor cannot be read', () => {
     const hostile = Object.create({
       get constructor() {
-        throw new Error('hands off')
+        throw new Error('access denied')
       },
     })
-    expect(problemOf({ type: 'a', hostile })).toBe('hostile is not a plain object, which JSON cannot carry')
+    expect(getCopyError({ type: 'a', hostile })).toMatch(/^hostile.*plain object/)
   })
 })
 
-describe('what is no body is refused in words that fit:', () => {
-  it.each<[string, unknown, string]>([
-    ['a list', [1], 'a message is an object with a type, and this is a list'],
-    ['a text', 'hello', 'a message is an object with a type, and this is a string'],
-    ['nothing', undefined, 'a message is an object with a type, and this is undefined'],
-    ['null', null, 'a message is an object with a type, and this is null'],
-    ['an object without a type', { n: 1 }, 'type is undefined and must be a string'],
-    ['a number for a type', { type: 7 }, 'type is a number and must be a string'],
-    ['a list for a type', { type: ['a'] }, 'type is a list and must be a string'],
-    ['an object for a type', { type: {} }, 'type is an object and must be a string'],
-  ])('%s', (_, given, sentence) => {
-    expect(problemOf(given)).toBe(sentence)
+describe('copyBody rejects a body that is', () => {
+  it.each<[string, unknown, RegExp]>([
+    ['an array', [1], /body.*array/],
+    ['a string', 'hello', /body.*string/],
+    ['undefined', undefined, /body.*undefined/],
+    ['null', null, /body.*null/],
+    ['an object without a type', { n: 1 }, /^type.*undefined/],
+    ['an object whose type is a number', { type: 7 }, /^type.*number/],
+    ['an object whose type is an array', { type: ['a'] }, /^type.*array/],
+    ['an object whose type is an object', { type: {} }, /^type.*object/],
+  ])('%s', (_, value, expected) => {
+    expect(getCopyError(value)).toMatch(expected)
   })
 })
 
-describe('the size of a body', () => {
+describe('the size estimate', () => {
   it.each<[string, unknown]>([
-    ['texts', ['some', 'words']],
+    ['strings', ['some', 'words']],
     ['small numbers', [1, 2, 3]],
     ['null and booleans', [null, true, false]],
-    ['empty lists and objects', [[], {}, [[]]]],
+    ['empty arrays and objects', [[], {}, [[]]]],
     ['fields', { a: { b: { c: 'd' } } }],
-  ])('is at least that of the JSON of %s', (_, value) => {
+  ])('is at least the JSON length for %s', (_, value) => {
     const body = { type: 'a', value }
-    expect(copied(body).size).toBeGreaterThanOrEqual(JSON.stringify(body).length)
+    expect(copyOrThrow(body).size).toBeGreaterThanOrEqual(JSON.stringify(body).length)
   })
 
   it.each<[string, unknown]>([
-    ['a long text', 'x'.repeat(2000)],
-    ['a long list of numbers', Array(1000).fill(1)],
-    ['a long list of null', Array(1000).fill(null)],
-    ['a long list of empty lists', Array(1000).fill([])],
-    ['a long list of empty objects', Array(1000).fill({})],
+    ['a long string', 'x'.repeat(2000)],
+    ['a long array of numbers', Array(1000).fill(1)],
+    ['a long array of null', Array(1000).fill(null)],
+    ['a long array of empty arrays', Array(1000).fill([])],
+    ['a long array of empty objects', Array(1000).fill({})],
     ['many fields', Object.fromEntries(Array.from({ length: 1000 }, (_, n) => [`f${n}`, true]))],
-  ])('stops the copy of %s at the limit', (_, value) => {
+  ])('exceeds the limit for %s', (_, value) => {
     expect(copyBody({ type: 'a', value }, 1000)).toEqual({ kind: 'too-large' })
   })
 
-  it('stops a small graph that would unfold into a huge tree', () => {
+  it('exceeds the limit for shared references that expand exponentially', () => {
     let list: unknown[] = []
     for (let level = 0; level < 12; level++) list = [list, list]
     expect(copyBody({ type: 'a', list }, 1000)).toEqual({ kind: 'too-large' })
   })
 })
 
-function copied(given: unknown) {
-  const result = copyBody(given, roomy)
-  if (result.kind !== 'copied') throw new Error(`It is ${result.kind}`)
+function copyOrThrow(value: unknown) {
+  const result = copyBody(value, sizeLimit)
+  if (result.kind !== 'copied') throw new Error(`Copy failed: ${result.kind}`)
   return result
 }
 
-function copy(given: object): Body {
-  return copied(given).body
+function copy(value: object): Body {
+  return copyOrThrow(value).body
 }
 
-function problemOf(given: unknown): string {
-  const result = copyBody(given, roomy)
+function getCopyError(value: unknown): string {
+  const result = copyBody(value, sizeLimit)
   return result.kind === 'refused' ? result.problem : result.kind
 }

@@ -6,15 +6,15 @@ it.each(['c0', 'c1', 'c12'])('%s is a client', (id) => {
   expect(isClient(id)).toBe(true)
 })
 
-it.each(['n1', 'c', 'c1x', 'xc1', 'C1', '', 'client', 'c-1', 'c1\n'])('%j is no client', (id) => {
+it.each(['n1', 'c', 'c1x', 'xc1', 'C1', '', 'client', 'c-1', 'c1\n'])('%j is not a client', (id) => {
   expect(isClient(id)).toBe(false)
 })
 
-it('two values have one key exactly when they are the same value', () => {
+it('valueKey is equal exactly when the values are equal', () => {
   const value = fc.oneof(fc.string(), fc.integer(), fc.constantFrom('1', 1, '', 0, 'null', '__proto__'))
   fc.assert(
-    fc.property(value, value, (one, other) => {
-      expect(valueKey(one) === valueKey(other)).toBe(one === other)
+    fc.property(value, value, (a, b) => {
+      expect(valueKey(a) === valueKey(b)).toBe(a === b)
     }),
     { seed: 1, numRuns: 500 },
   )

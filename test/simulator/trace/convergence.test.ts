@@ -12,40 +12,41 @@ import {
 } from '../../support/kv-store.ts'
 import { simulateProgram } from '../../support/run.ts'
 
-const times = (habits: KvStoreOverrides, operations: Plan['operations'], changes: Partial<Plan> = {}) => {
-  const { index } = simulateProgram(createKvStore(habits), buildStorePlan(operations, changes))
+const measure = (overrides: KvStoreOverrides, operations: Plan['operations'], plan: Partial<Plan> = {}) => {
+  const { index } = simulateProgram(createKvStore(overrides), buildStorePlan(operations, plan))
   return measureConvergence(index, findStoreWrites(index, storeRequests)).map(({ ms }) => ms)
 }
 
-describe('a write has converged', () => {
-  it('when the last node holds it', () => {
-    expect(times({}, [write(100, 'n1', 'x', 1)])).toEqual([10])
+describe('a write', () => {
+  it('converges when the last node has it', () => {
+    expect(measure({}, [write(100, 'n1', 'x', 1)])).toEqual([10])
     expect(
-      times({}, [write(100, 'n1', 'x', 1)], { links: { 'n1>n3': { kind: 'constant', ms: 70 } } }),
+      measure({}, [write(100, 'n1', 'x', 1)], { links: { 'n1>n3': { kind: 'constant', ms: 70 } } }),
     ).toEqual([70])
   })
 
-  it('when the nodes that never held it hold a later one', () => {
+  it('converges when the nodes that missed it have a later write', () => {
     const operations = [write(1000, 'n1', 'x', 1), write(3000, 'n1', 'x', 2)]
-    expect(times({}, operations, { faults: isolateN3(500, 2000) })).toEqual([2010, 10])
+    expect(measure({}, operations, { faults: isolateN3(500, 2000) })).toEqual([2010, 10])
   })
 
-  it('when they hold the one that all end with, though that came earlier', () => {
+  it('converges when all nodes have the final value, even from an earlier write', () => {
     const firstWins = { wins: () => false }
     const operations = [write(1000, 'n3', 'x', 1), write(1005, 'n1', 'x', 2)]
-    const largest = {
-      wins: (one: { value: unknown }, held: { value: unknown }) => Number(one.value) < Number(held.value),
+    const smallestWins = {
+      wins: (incoming: { value: unknown }, current: { value: unknown }) =>
+        Number(incoming.value) < Number(current.value),
     }
-    expect(times(largest, operations)).toEqual([10, 5])
-    expect(times(firstWins, operations)).toEqual([10, undefined])
+    expect(measure(smallestWins, operations)).toEqual([10, 5])
+    expect(measure(firstWins, operations)).toEqual([10, undefined])
   })
 
-  it('not where a node never had it nor a later one', () => {
-    expect(times({}, [write(1000, 'n1', 'x', 1)], { faults: isolateN3(500, 2000) })).toEqual([undefined])
+  it('does not converge if a node misses it and no write follows', () => {
+    expect(measure({}, [write(1000, 'n1', 'x', 1)], { faults: isolateN3(500, 2000) })).toEqual([undefined])
   })
 
-  it('key by key', () => {
+  it('is not superseded by a write to another key', () => {
     const operations = [write(1000, 'n1', 'x', 1), write(3000, 'n1', 'y', 2)]
-    expect(times({}, operations, { faults: isolateN3(500, 2000) })).toEqual([undefined, 10])
+    expect(measure({}, operations, { faults: isolateN3(500, 2000) })).toEqual([undefined, 10])
   })
 })

@@ -8,19 +8,19 @@ import { broadcast, read, simulateProgram } from '../../support/run.ts'
 
 const line = { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2'] }
 
-function metricsOf(main: ProgramMain, plan: Partial<Plan>) {
+function measure(main: ProgramMain, plan: Partial<Plan>) {
   return computeMetrics(simulateProgram(main, plan).index, 'broadcast')
 }
 
 describe('the cost of a run', () => {
-  it('counts node-to-node messages over all client operations, and over writes alone', () => {
+  it('counts node-to-node messages per operation and per write', () => {
     const operations = [
       broadcast(100, 'n1', 42),
       read(200, 'n2', 'c2'),
       read(200, 'n3', 'c3'),
       read(200, 'n1', 'c4'),
     ]
-    expect(metricsOf(solution, { topology: line, operations })).toMatchObject({
+    expect(measure(solution, { topology: line, operations })).toMatchObject({
       operations: 4,
       writes: 1,
       serverMessages: 2,
@@ -30,11 +30,11 @@ describe('the cost of a run', () => {
   })
 
   it('does not count the harness’s topology requests', () => {
-    expect(metricsOf(storeOnlyProgram, { topology: line }).operations).toBe(0)
+    expect(measure(storeOnlyProgram, { topology: line }).operations).toBe(0)
   })
 
-  it('is 0, and not NaN, where nothing was asked', () => {
-    expect(metricsOf(storeOnlyProgram, {})).toEqual({
+  it('is 0 rather than NaN without operations', () => {
+    expect(measure(storeOnlyProgram, {})).toEqual({
       operations: 0,
       writes: 0,
       serverMessages: 0,
@@ -46,7 +46,7 @@ describe('the cost of a run', () => {
     })
   })
 
-  it('is in bytes of UTF-8 of the whole envelope', () => {
+  it('measures the whole envelope in UTF-8 bytes', () => {
     expect(envelopeBytes('n1', 'n2', { type: 'x', text: 'a' })).toBe(
       '{"src":"n1","dest":"n2","body":{"type":"x","text":"a"}}'.length,
     )
@@ -56,54 +56,53 @@ describe('the cost of a run', () => {
   })
 
   it('sums the bytes of node-to-node messages', () => {
-    const { serverBytes } = metricsOf(solution, { topology: line, operations: [broadcast(100, 'n1', 'ü')] })
+    const { serverBytes } = measure(solution, { topology: line, operations: [broadcast(100, 'n1', 'ü')] })
     const body = { type: 'broadcast', message: 'ü' }
     expect(serverBytes).toBe(envelopeBytes('n1', 'n2', body) + envelopeBytes('n2', 'n3', body))
   })
 })
 
-describe('the time a value takes', () => {
-  it('is from the first node that knows it to the last', () => {
-    expect(metricsOf(solution, { topology: line, operations: [broadcast(100, 'n1', 42)] })).toMatchObject({
+describe('propagation time', () => {
+  it('runs from the first node that learns a value to the last', () => {
+    expect(measure(solution, { topology: line, operations: [broadcast(100, 'n1', 42)] })).toMatchObject({
       medianPropagationMs: 20,
       maxPropagationMs: 20,
     })
   })
 
-  it('has its median and maximum over all values', () => {
+  it('reports the median and maximum over all values', () => {
     const operations = [broadcast(100, 'n1', 1), broadcast(200, 'n2', 2), broadcast(300, 'n2', 3)]
-    expect(metricsOf(solution, { topology: line, operations })).toMatchObject({
+    expect(measure(solution, { topology: line, operations })).toMatchObject({
       medianPropagationMs: 10,
       maxPropagationMs: 20,
     })
   })
 
-  it('leaves out values that never reached everybody', () => {
+  it('excludes values that never reached every node', () => {
     expect(
-      metricsOf(storeOnlyProgram, { topology: line, operations: [broadcast(100, 'n1', 42)] })
-        .maxPropagationMs,
+      measure(storeOnlyProgram, { topology: line, operations: [broadcast(100, 'n1', 42)] }).maxPropagationMs,
     ).toBe(0)
   })
 
-  it('does not wait for nodes that are down', () => {
+  it('ignores crashed nodes', () => {
     const faults: Plan['faults'] = [{ kind: 'crash', node: 'n3', at: 50 }]
     expect(
-      metricsOf(solution, { topology: line, faults, operations: [broadcast(100, 'n1', 42)] }),
+      measure(solution, { topology: line, faults, operations: [broadcast(100, 'n1', 42)] }),
     ).toMatchObject({
       maxPropagationMs: 10,
     })
   })
 
-  it('starts with the node that knew it first, though that one crashed since', () => {
+  it('starts at the first node even if it later crashed', () => {
     const faults: Plan['faults'] = [{ kind: 'crash', node: 'n1', at: 105 }]
     const plan = { nodes: ['n1', 'n2'], faults, operations: [broadcast(100, 'n1', 42)] }
-    expect(metricsOf(sendOnceProgram, plan).maxPropagationMs).toBe(10)
+    expect(measure(sendOnceProgram, plan).maxPropagationMs).toBe(10)
   })
 
-  it('is 0 where nobody is left', () => {
+  it('is 0 if every node has crashed', () => {
     const faults: Plan['faults'] = [{ kind: 'crash', node: 'n1', at: 200 }]
     expect(
-      metricsOf(storeOnlyProgram, { nodes: ['n1'], faults, operations: [broadcast(100, 'n1', 42)] }),
+      measure(storeOnlyProgram, { nodes: ['n1'], faults, operations: [broadcast(100, 'n1', 42)] }),
     ).toMatchObject({
       medianPropagationMs: 0,
       maxPropagationMs: 0,

@@ -5,30 +5,31 @@ import { findStoreWrites } from '../../../lib/simulator/trace/writes.ts'
 import { buildStorePlan, createKvStore, readKey, storeRequests, write } from '../../support/kv-store.ts'
 import { simulateProgram } from '../../support/run.ts'
 
-/** When the stale ones of some reads were made. */
-const staleAt = (operations: Plan['operations']) => {
+const getStaleReadTimes = (operations: Plan['operations']) => {
   const { index } = simulateProgram(createKvStore(), buildStorePlan(operations))
   return findStaleReads(findStoreReads(index, storeRequests), findStoreWrites(index, storeRequests)).map(
     ({ operation }) => operation.invokedAt,
   )
 }
 
-describe('a read is stale', () => {
-  it('when an older value comes back than the newest acknowledged', () => {
+describe('a read', () => {
+  it('is stale if it returns a value older than the last acknowledged write', () => {
     const writes = [write(100, 'n1', 'x', 1), write(200, 'n1', 'x', 2)]
-    expect(staleAt([...writes, readKey(205, 'n2', 'x'), readKey(215, 'n2', 'x')])).toEqual([205])
+    expect(getStaleReadTimes([...writes, readKey(205, 'n2', 'x'), readKey(215, 'n2', 'x')])).toEqual([205])
   })
 
-  it('when nothing comes back though something was acknowledged', () => {
-    expect(staleAt([write(100, 'n1', 'x', 1), readKey(105, 'n2', 'x')])).toEqual([105])
+  it('is stale if it returns no value after an acknowledged write', () => {
+    expect(getStaleReadTimes([write(100, 'n1', 'x', 1), readKey(105, 'n2', 'x')])).toEqual([105])
   })
 
-  it('not before anything was acknowledged, nor of another key', () => {
-    expect(staleAt([readKey(50, 'n2', 'x'), write(100, 'n1', 'x', 1), readKey(105, 'n2', 'y')])).toEqual([])
+  it('is not stale before any write to its key is acknowledged', () => {
+    expect(
+      getStaleReadTimes([readKey(50, 'n2', 'x'), write(100, 'n1', 'x', 1), readKey(105, 'n2', 'y')]),
+    ).toEqual([])
   })
 
-  it('not when two were acknowledged in the same instant, and it is one of them', () => {
+  it('is not stale if it returns either of two simultaneous writes', () => {
     const writes = [write(100, 'n1', 'x', 1), write(100, 'n2', 'x', 2)]
-    expect(staleAt([...writes, readKey(101, 'n1', 'x'), readKey(101, 'n2', 'x')])).toEqual([])
+    expect(getStaleReadTimes([...writes, readKey(101, 'n1', 'x'), readKey(101, 'n2', 'x')])).toEqual([])
   })
 })

@@ -10,8 +10,8 @@ import {
 } from '../../support/kv-store.ts'
 import { simulateProgram } from '../../support/run.ts'
 
-describe('what a store cost', () => {
-  it('is counted over the whole run, and told for each write', () => {
+describe('measureStore', () => {
+  it('averages the cost of the whole run over its writes', () => {
     const operations = [write(100, 'n1', 'x', 1), write(200, 'n2', 'y', 2), readKey(205, 'n3', 'y')]
     const { index } = simulateProgram(createKvStore({ acksGossip: true }), buildStorePlan(operations))
     const bytes = index.serverMessages.reduce((sum, { event: { src, dest, body } }) => {
@@ -21,7 +21,7 @@ describe('what a store cost', () => {
       writes: 2,
       convergenceMs: { p50: 10, p95: 10, max: 10 },
       unconverged: 0,
-      // Two peers, each answering.
+      // One message and one ack for each of two peers.
       msgsPerWrite: 4,
       bytesPerWrite: bytes / 2,
       reads: 1,
@@ -29,7 +29,7 @@ describe('what a store cost', () => {
     })
   })
 
-  it('has no times where no write converged', () => {
+  it('reports no convergence times if no write converged', () => {
     const { index } = simulateProgram(
       createKvStore(),
       buildStorePlan([write(1000, 'n1', 'x', 1)], { faults: isolateN3(500, 2000) }),
@@ -37,17 +37,17 @@ describe('what a store cost', () => {
     expect(measureStore(index, storeRequests)).toMatchObject({ convergenceMs: null, unconverged: 1 })
   })
 
-  it('is nothing where nobody wrote', () => {
+  it('reports zero cost without writes', () => {
     const { index } = simulateProgram(createKvStore(), buildStorePlan([readKey(100, 'n1', 'x')]))
     expect(measureStore(index, storeRequests)).toMatchObject({ writes: 0, msgsPerWrite: 0, bytesPerWrite: 0 })
   })
 })
 
 describe('percentiles', () => {
-  it('are the ⌈n ÷ 2⌉th, the ⌈0.95 n⌉th and the last', () => {
-    const upTo = (most: number) => Array.from({ length: most }, (_, index) => most - index)
-    expect(computePercentiles(upTo(20))).toEqual({ p50: 10, p95: 19, max: 20 })
-    expect(computePercentiles(upTo(21))).toEqual({ p50: 11, p95: 20, max: 21 })
+  it('use the nearest-rank method', () => {
+    const countDownFrom = (max: number) => Array.from({ length: max }, (_, index) => max - index)
+    expect(computePercentiles(countDownFrom(20))).toEqual({ p50: 10, p95: 19, max: 20 })
+    expect(computePercentiles(countDownFrom(21))).toEqual({ p50: 11, p95: 20, max: 21 })
     expect(computePercentiles([7])).toEqual({ p50: 7, p95: 7, max: 7 })
     expect(computePercentiles([])).toEqual({ p50: 0, p95: 0, max: 0 })
   })

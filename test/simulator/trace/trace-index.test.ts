@@ -4,8 +4,8 @@ import { containsValue, indexTrace, isForward } from '../../../lib/simulator/tra
 import { noteSender, sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../support/run.ts'
 
-describe('the operations of a run', () => {
-  it('are the clients’ requests with their answers, in the order they were made', () => {
+describe('indexed operations', () => {
+  it('pair requests with replies, in invocation order', () => {
     const { index } = simulateProgram(storeOnlyProgram, {
       operations: [read(200, 'n2', 'c2'), broadcast(100, 'n1', 42, 'c1')],
     })
@@ -15,7 +15,7 @@ describe('the operations of a run', () => {
     ])
   })
 
-  it('count the harness’s own topology requests among them', () => {
+  it('include the harness’s topology requests', () => {
     const { index } = simulateProgram(storeOnlyProgram, {
       topology: { n1: [] },
       operations: [read(100, 'n1')],
@@ -26,14 +26,14 @@ describe('the operations of a run', () => {
     ])
   })
 
-  it('have no answer and a moment of giving up when none came', () => {
+  it('record a timeout if no reply arrives', () => {
     const { index } = simulateProgram(() => {}, {
       operations: [{ ...request(100, 'n9', 'go'), timeoutMs: 50 }],
     })
     expect(index.operations[0]).toMatchObject({ reply: undefined, timedOutAt: 150 })
   })
 
-  it('take the first of several answers', () => {
+  it('take the first of several replies', () => {
     const main = (node: Node) => {
       node.on('go', (_, message) => {
         node.reply(message, { type: 'first' })
@@ -44,14 +44,14 @@ describe('the operations of a run', () => {
     expect(index.operations[0]?.reply?.body.type).toBe('first')
   })
 
-  it('leave out what a client is sent without having asked', () => {
+  it('ignore unsolicited messages to a client', () => {
     const { index } = simulateProgram((node) => node.send('c1', { type: 'hello' }), {
       operations: [read(100, 'n1', 'c1')],
     })
     expect(index.operations[0]?.reply?.body.type).toBe('error')
   })
 
-  it('tell when the last of them was made', () => {
+  it('determine lastInvokedAt', () => {
     expect(
       simulateProgram(storeOnlyProgram, { operations: [read(300, 'n1'), read(700, 'n2', 'c3')] }).index
         .lastInvokedAt,
@@ -59,24 +59,24 @@ describe('the operations of a run', () => {
   })
 })
 
-describe('the messages of a run', () => {
-  it('between nodes are told apart from those with clients', () => {
+describe('indexed messages', () => {
+  it('separate node-to-node traffic from client traffic', () => {
     const { index } = simulateProgram(sendOnceProgram, { operations: [broadcast(100, 'n1', 42)] })
     expect(index.serverMessages.map(({ event: { src, dest } }) => `${src}>${dest}`)).toEqual(['n1>n2'])
     expect(index.sent).toHaveLength(3)
   })
 
-  it('have all their deliveries', () => {
+  it('list every delivery', () => {
     const { index } = simulateProgram(noteSender, { operations: [request(100, 'n1', 'go')], duplicate: 1 })
     expect(index.serverMessages[0]?.deliveries.map(({ at }) => at)).toEqual([110, 110])
   })
 
-  it('have what dropped them', () => {
+  it('list their drops', () => {
     const { index } = simulateProgram(noteSender, { operations: [request(100, 'n1', 'go')], loss: 1 })
     expect(index.serverMessages[0]).toMatchObject({ deliveries: [], drops: [{ reason: 'loss' }] })
   })
 
-  it('have a delivery and a drop when the program’s own filter refused them', () => {
+  it('have a delivery and a drop when node.filter rejects them', () => {
     const main = (node: Node) => {
       noteSender(node)
       node.filter(({ src }) => src !== 'n1')
@@ -89,7 +89,7 @@ describe('the messages of a run', () => {
   })
 
   it('have a delivery and a drop when the program has no handler for their type', () => {
-    const main = (node: Node) => node.on('go', () => node.send('n2', { type: 'stranger' }))
+    const main = (node: Node) => node.on('go', () => node.send('n2', { type: 'unknown' }))
     const { index } = simulateProgram(main, { operations: [request(100, 'n1', 'go')] })
     expect(index.serverMessages[0]).toMatchObject({
       deliveries: [{ at: 110 }],
@@ -97,12 +97,12 @@ describe('the messages of a run', () => {
     })
   })
 
-  it('have neither while they are on their way', () => {
+  it('have no delivery or drop while in flight', () => {
     const { index } = simulateProgram(noteSender, { operations: [request(100, 'n1', 'go')], until: 105 })
     expect(index.serverMessages[0]).toMatchObject({ deliveries: [], drops: [] })
   })
 
-  it('are forwards unless they are answers', () => {
+  it('are forwards unless they are replies', () => {
     const main = (node: Node) => {
       node.on('go', () => void node.rpc('n2', { type: 'ask' }).catch(() => {}))
       node.on('ask', () => ({ type: 'ask_ok' }))
@@ -114,7 +114,7 @@ describe('the messages of a run', () => {
     ])
   })
 
-  it('are forwards when they only claim to be answers', () => {
+  it('are forwards if in_reply_to matches no request', () => {
     const main = (node: Node) => {
       node.on('go', () => node.send('n2', { type: 'note', in_reply_to: 7 }))
     }
@@ -122,23 +122,23 @@ describe('the messages of a run', () => {
     expect(index.serverMessages.map(isForward)).toEqual([true])
   })
 
-  it('are answers once for each time that the request arrived', () => {
+  it('count as replies at most once per delivery of the request', () => {
     const main = (node: Node) => {
       node.on('go', () => void node.rpc('n2', { type: 'ask' }).catch(() => {}))
       node.on('ask', ({ msg_id }, { src }) => {
         for (let copy = 0; copy < 2; copy++) node.send(src, { type: 'ask_ok', in_reply_to: msg_id })
       })
     }
-    const answers = (duplicate: number) => {
+    const countReplies = (duplicate: number) => {
       const { index } = simulateProgram(main, { operations: [request(100, 'n1', 'go')], duplicate })
       return index.serverMessages.filter((sent) => !isForward(sent)).length
     }
-    expect([answers(0), answers(1)]).toEqual([1, 2])
+    expect([countReplies(0), countReplies(1)]).toEqual([1, 2])
   })
 })
 
-describe('the knowledge of a run', () => {
-  it('says for each value who learned it when, and who holds it at the end', () => {
+describe('indexed replica state', () => {
+  it('records when each node learned a value, and its final holders', () => {
     const { index } = simulateProgram(sendOnceProgram, {
       operations: [broadcast(100, 'n1', 1), broadcast(200, 'n2', '1')],
     })
@@ -153,19 +153,19 @@ describe('the knowledge of a run', () => {
     ])
   })
 
-  it('has no holder left that forgot the value', () => {
+  it('removes a holder that forgets the value', () => {
     const main = (node: Node) => {
       const values = [7]
       node.after(50, () => void values.pop())
       node.on('read', () => ({ type: 'read_ok', messages: values }))
     }
-    const known = simulateProgram(main, { nodes: ['n1'] }).index.replicaState.get('7')
-    expect([known?.learned.has('n1'), known?.holders.size]).toEqual([true, 0])
+    const replicas = simulateProgram(main, { nodes: ['n1'] }).index.replicaState.get('7')
+    expect([replicas?.learned.has('n1'), replicas?.holders.size]).toEqual([true, 0])
   })
 
-  it('loses a holder by a crash, and has it again when it learns the value anew', () => {
+  it('removes a crashed holder until it relearns the value', () => {
     const crash = { kind: 'crash', node: 'n1', at: 200, restartAt: 300 } as const
-    const holders = (operations: Parameters<typeof broadcast>[]) => {
+    const getHolders = (operations: Parameters<typeof broadcast>[]) => {
       const plan = {
         nodes: ['n1'],
         faults: [crash],
@@ -173,16 +173,16 @@ describe('the knowledge of a run', () => {
       }
       return [...(simulateProgram(storeOnlyProgram, plan).index.replicaState.get('42')?.holders ?? [])]
     }
-    expect(holders([[100, 'n1', 42]])).toEqual([])
+    expect(getHolders([[100, 'n1', 42]])).toEqual([])
     expect(
-      holders([
+      getHolders([
         [100, 'n1', 42],
         [400, 'n1', 42, 'c2'],
       ]),
     ).toEqual(['n1'])
   })
 
-  it('knows who is up at the end', () => {
+  it('tracks which nodes are up at the end', () => {
     const faults = [
       { kind: 'crash', node: 'n1', at: 100 },
       { kind: 'crash', node: 'n2', at: 100, restartAt: 200 },
@@ -196,7 +196,7 @@ describe('the knowledge of a run', () => {
   })
 })
 
-it('facts depend on the trace alone, and survive its being saved', () => {
+it('the index is unchanged after a JSON round trip of the trace', () => {
   const { trace, index } = simulateProgram(sendOnceProgram, {
     operations: [broadcast(100, 'n1', '__proto__')],
     loss: 0.5,
@@ -204,27 +204,27 @@ it('facts depend on the trace alone, and survive its being saved', () => {
   expect(indexTrace(JSON.parse(JSON.stringify(trace)))).toEqual(index)
 })
 
-describe('a body carries a value', () => {
+describe('containsValue', () => {
   it.each<[string, object]>([
     ['as a field', { message: 42 }],
-    ['in a list', { messages: [1, 42] }],
-    ['deep inside', { batch: [{ entry: { value: [[42]] } }] }],
-  ])('%s', (_, fields) => {
+    ['in an array', { messages: [1, 42] }],
+    ['in a nested object', { batch: [{ entry: { value: [[42]] } }] }],
+  ])('finds a value %s', (_, fields) => {
     expect(containsValue({ type: 'x', ...fields }, 42)).toBe(true)
   })
 
   it.each<[string, object]>([
-    ['as a text when it is a number', { message: '42' }],
-    ['as a part of a text', { text: 'it is 42' }],
-    ['as the name of a field', { 42: true }],
-    ['as its msg_id', { msg_id: 42 }],
-    ['as its in_reply_to', { in_reply_to: 42 }],
-    ['as null', { message: null }],
-  ])('not %s', (_, fields) => {
+    ['a numeric string', { message: '42' }],
+    ['a substring', { text: 'it is 42' }],
+    ['a field name', { 42: true }],
+    ['msg_id', { msg_id: 42 }],
+    ['in_reply_to', { in_reply_to: 42 }],
+    ['null', { message: null }],
+  ])('ignores %s', (_, fields) => {
     expect(containsValue({ type: 'x', ...fields }, 42)).toBe(false)
   })
 
-  it('not as its type', () => {
+  it('ignores the message type', () => {
     expect(containsValue({ type: 'broadcast' }, 'broadcast')).toBe(false)
   })
 })

@@ -2,40 +2,44 @@ import { describe, expect, it } from 'vitest'
 import { createMemoryRecorder } from '../../../lib/simulator/cluster/recorder.ts'
 import { simulate } from '../../../lib/simulator/cluster/simulate.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
+import { getHandlerLabel, startupLabel } from '../../../lib/simulator/trace/event.ts'
 import { createInProcessProgram } from '../../support/in-process-program.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, createPlan, eventsOfKind, getLogs, request, simulateProgram } from '../../support/run.ts'
 
 describe('a run ends', () => {
-  it('when time is up', () => {
-    const ran = simulateProgram((node) => node.every(100, () => {}), { until: 1000 })
-    expect(ran.trace.end).toEqual({ kind: 'finished', at: 1000 })
+  it('at the time limit', () => {
+    const run = simulateProgram((node) => node.every(100, () => {}), { until: 1000 })
+    expect(run.trace.end).toEqual({ kind: 'finished', at: 1000 })
   })
 
-  it('before what would happen at its last moment', () => {
-    const ran = simulateProgram((node) => node.every(100, () => node.log('tick')), {
+  it('before events scheduled exactly at the time limit', () => {
+    const run = simulateProgram((node) => node.every(100, () => node.log('tick')), {
       nodes: ['n1'],
       until: 300,
     })
-    expect(getLogs(ran)).toEqual(['tick', 'tick'])
+    expect(getLogs(run)).toEqual(['tick', 'tick'])
   })
 
-  it('sooner when nothing is left to happen', () => {
-    const ran = simulateProgram((node) => node.after(70, () => {}), { nodes: ['n1'] })
-    expect(ran.trace.end).toEqual({ kind: 'finished', at: 70 })
+  it('early when no events remain', () => {
+    const run = simulateProgram((node) => node.after(70, () => {}), { nodes: ['n1'] })
+    expect(run.trace.end).toEqual({ kind: 'finished', at: 70 })
   })
 
-  it('with a throw in a handler, where and during what it was thrown', () => {
+  it('when a handler throws, and reports the location', () => {
     const main = (node: Node) =>
       node.on('broadcast', () => {
         throw new RangeError('oops')
       })
     const { end } = simulateProgram(main, { operations: [broadcast(100, 'n2', 1)] }).trace
-    expect(end).toMatchObject({ kind: 'threw', at: 100, node: 'n2', while: 'the handler of "broadcast"' })
-    expect(end).toMatchObject({ error: 'RangeError: oops', stack: expect.stringContaining('ends.test.ts') })
+    expect(end).toMatchObject({ kind: 'threw', at: 100, node: 'n2', while: getHandlerLabel('broadcast') })
+    expect(end).toMatchObject({
+      error: 'RangeError: oops',
+      stack: expect.stringContaining('run-end.test.ts'),
+    })
   })
 
-  it('with a throw at the start', () => {
+  it('when startup throws', () => {
     const main = () => {
       throw new Error('no start')
     }
@@ -43,11 +47,11 @@ describe('a run ends', () => {
       kind: 'threw',
       at: 0,
       node: 'n1',
-      while: 'starting',
+      while: startupLabel,
     })
   })
 
-  it('with a throw in a timer', () => {
+  it('when a timer throws', () => {
     const main = (node: Node) =>
       node.every(40, () => {
         throw new Error('tick')
@@ -59,7 +63,7 @@ describe('a run ends', () => {
     })
   })
 
-  it('with its first throw: nothing happens after it', () => {
+  it('immediately after the first exception', () => {
     const main = (node: Node) =>
       node.every(40, () => {
         node.log(node.id)
@@ -81,21 +85,21 @@ describe('a run ends', () => {
   })
 })
 
-describe('a cap ends a runaway', () => {
-  const endOf = (
+describe('resource caps', () => {
+  const getRunEnd = (
     main: (node: Node) => void,
     caps: NonNullable<Parameters<typeof simulateProgram>[1]>['caps'],
   ) =>
     simulateProgram(main, { operations: [request(100, 'n1', 'go')], ...(caps === undefined ? {} : { caps }) })
       .trace.end
 
-  const onGo = (act: (node: Node) => void) => (node: Node) => node.on('go', () => act(node))
-  const forever = (act: () => void) => {
-    for (;;) act()
+  const onGo = (action: (node: Node) => void) => (node: Node) => node.on('go', () => action(node))
+  const forever = (action: () => void) => {
+    for (;;) action()
   }
 
-  it('of messages, in the middle of the loop that sends them', () => {
-    const end = endOf(
+  it('interrupt an infinite send loop', () => {
+    const end = getRunEnd(
       onGo((node) => forever(() => node.send('n2', { type: 'note' }))),
       { messages: 50 },
     )
@@ -105,107 +109,110 @@ describe('a cap ends a runaway', () => {
       cap: 'messages',
       limit: 50,
       node: 'n1',
-      while: 'the handler of "go"',
-      stack: expect.stringContaining('ends.test.ts'),
+      while: getHandlerLabel('go'),
+      stack: expect.stringContaining('run-end.test.ts'),
     })
   })
 
-  it('of messages, and the trace holds the first one too many', () => {
-    const ran = simulateProgram(
+  it('record the first message over the limit', () => {
+    const run = simulateProgram(
       onGo((node) => forever(() => node.send('n2', { type: 'note' }))),
       { operations: [request(100, 'n1', 'go')], caps: { messages: 50 } },
     )
-    expect(ran.index.serverMessages).toHaveLength(51)
+    expect(run.index.serverMessages).toHaveLength(51)
   })
 
-  it('of messages even when the program catches what leaves it', () => {
-    const stubborn = onGo((node) => {
+  it('end the run even if the program catches the abort', () => {
+    const main = onGo((node) => {
       for (let tries = 0; tries < 200; tries++) {
         try {
           node.send('n2', { type: 'note' })
         } catch {}
       }
     })
-    const ran = simulateProgram(stubborn, { operations: [request(100, 'n1', 'go')], caps: { messages: 50 } })
-    expect([ran.trace.end.kind, ran.index.serverMessages.length]).toEqual(['capped', 51])
+    const run = simulateProgram(main, { operations: [request(100, 'n1', 'go')], caps: { messages: 50 } })
+    expect([run.trace.end.kind, run.index.serverMessages.length]).toEqual(['capped', 51])
   })
 
-  it('of events, when messages go round for ever', () => {
-    const pong = (node: Node) => {
+  it('stop an endless message exchange', () => {
+    const main = (node: Node) => {
       node.on('go', () => node.send('n2', { type: 'ping' }))
       node.on('ping', (_, { src }) => node.send(src, { type: 'ping' }))
     }
-    expect(endOf(pong, { events: 200 })).toMatchObject({ kind: 'capped', cap: 'events', limit: 200 })
+    expect(getRunEnd(main, { events: 200 })).toMatchObject({ kind: 'capped', cap: 'events', limit: 200 })
   })
 
-  it('of timers that wait on one node', () => {
-    const end = endOf(
+  it('limit pending timers per node', () => {
+    const end = getRunEnd(
       onGo((node) => forever(() => node.after(1000, () => {}))),
       { timers: 30 },
     )
     expect(end).toMatchObject({ kind: 'capped', cap: 'timers', limit: 30, node: 'n1' })
   })
 
-  it('of timers, but not of those that were cancelled', () => {
+  it('do not count canceled timers', () => {
     const main = onGo((node) => {
       for (let count = 0; count < 100; count++) node.after(1000, () => {}).cancel()
     })
-    expect(endOf(main, { timers: 30 }).kind).toBe('finished')
+    expect(getRunEnd(main, { timers: 30 }).kind).toBe('finished')
   })
 
-  it('of bytes sent', () => {
-    const end = endOf(
+  it('limit the total bytes sent', () => {
+    const end = getRunEnd(
       onGo((node) => forever(() => node.send('n2', { type: 'note', text: 'x'.repeat(100) }))),
       { bytes: 1000 },
     )
     expect(end).toMatchObject({ kind: 'capped', cap: 'bytes', limit: 1000 })
   })
 
-  it('of the bytes of one message, which is not sent', () => {
-    const ran = simulateProgram(
+  it('reject an oversized message without sending it', () => {
+    const run = simulateProgram(
       onGo((node) => node.send('n2', { type: 'note', text: 'x'.repeat(2000) })),
       { operations: [request(100, 'n1', 'go')], caps: { messageBytes: 1000 } },
     )
-    expect(ran.trace.end).toMatchObject({ kind: 'capped', cap: 'message-bytes', limit: 1000, node: 'n1' })
-    expect(ran.index.serverMessages).toEqual([])
+    expect(run.trace.end).toMatchObject({ kind: 'capped', cap: 'message-bytes', limit: 1000, node: 'n1' })
+    expect(run.index.serverMessages).toEqual([])
   })
 
-  it('of lines logged, when they are a flood', () => {
-    const end = endOf(
+  it('stop a log flood', () => {
+    const end = getRunEnd(
       onGo((node) => forever(() => node.log('again'))),
       { logFlood: 40 },
     )
     expect(end).toMatchObject({ kind: 'capped', cap: 'log-lines', limit: 40 })
   })
 
-  it('but many lines alone do not: the first are kept, the others left out', () => {
-    const ran = simulateProgram(
+  it('truncate a long log without ending the run', () => {
+    const run = simulateProgram(
       onGo((node) => {
         for (let line = 1; line <= 20; line++) node.log(line)
       }),
       { operations: [request(100, 'n1', 'go')], caps: { logLines: 5 } },
     )
-    expect(getLogs(ran)).toEqual(['1', '2', '3', '4', '5'])
-    expect(ran.trace.end.kind).toBe('finished')
+    expect(getLogs(run)).toEqual(['1', '2', '3', '4', '5'])
+    expect(run.trace.end.kind).toBe('finished')
   })
 
-  it('exactly at the cap does not', () => {
+  it('allow usage exactly at the limit', () => {
     const main = onGo((node) => {
       for (let count = 0; count < 50; count++) node.send('n2', { type: 'note' })
     })
-    expect(endOf(main, { messages: 50 }).kind).toBe('finished')
+    expect(getRunEnd(main, { messages: 50 }).kind).toBe('finished')
   })
 })
 
-it('the recorder hears of the end once, and before every step of the node it is about', () => {
+it('the recorder receives a heartbeat before each step, and exactly one end', () => {
   const recorder = createMemoryRecorder()
   const ends: string[] = []
-  const beats: string[] = []
+  const heartbeats: string[] = []
   const plan = createPlan({ nodes: ['n1'], operations: [broadcast(100, 'n1', 1)] })
   const end = simulate(plan, createInProcessProgram(storeOnlyProgram), {
     ...recorder,
     end: ({ kind }) => ends.push(kind),
-    heartbeat: (node, during, at) => beats.push(`${at} ${node} ${during}`),
+    heartbeat: (node, during, at) => heartbeats.push(`${at} ${node} ${during}`),
   })
-  expect([ends, beats]).toEqual([[end.kind], ['0 n1 starting', '100 n1 the handler of "broadcast"']])
+  expect([ends, heartbeats]).toEqual([
+    [end.kind],
+    [`0 n1 ${startupLabel}`, `100 n1 ${getHandlerLabel('broadcast')}`],
+  ])
 })

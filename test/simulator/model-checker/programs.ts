@@ -2,8 +2,8 @@ import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../lib/simulator/protocol/message.ts'
 import { installBroadcastHandlers } from '../../support/programs.ts'
 
-/** Tells everybody all that it knows, five times a second. */
-export function gossiper(node: Node): void {
+/** Sends its full state to every peer every 200 ms. */
+export function fullStateProgram(node: Node): void {
   const seen = installBroadcastHandlers(node)
   node.on('gossip', ({ messages }) => {
     for (const message of messages) seen.add(message)
@@ -14,10 +14,10 @@ export function gossiper(node: Node): void {
 }
 
 /**
- * Sends a batch until it is confirmed, and then the next. A confirmation does not say of which: one that comes late, or
- * twice, stands for a batch that may never have arrived.
+ * Resends each batch until it is acked. Deliberately buggy: acks have no sequence number, so a late or
+ * duplicate ack can acknowledge a batch that never arrived.
  */
-export function confirmsAnything(node: Node): void {
+export function unnumberedAckProgram(node: Node): void {
   const links = new Map(node.peers.map((peer) => [peer, { waiting: [] as Value[], sent: [] as Value[] }]))
   const seen = installBroadcastHandlers(node, (message, src) => {
     for (const [peer, { waiting }] of links) if (peer !== src) waiting.push(message)
