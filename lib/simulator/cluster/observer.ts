@@ -1,4 +1,4 @@
-import type { Body, Json, Value } from '../protocol/message.ts'
+import { type Body, isRecord, type Json, type Value } from '../protocol/message.ts'
 import type { ReplicaRecord, UnreadableReason } from '../trace/event.ts'
 import type { KeyObserverConfig, ObserverConfig } from '../trace/plan.ts'
 import { formatStoreEntry } from '../trace/writes.ts'
@@ -184,8 +184,7 @@ export class StateObserver {
 }
 
 function selectPart(item: Json, part: string | undefined): Json {
-  const isRecord = typeof item === 'object' && item !== null && !Array.isArray(item)
-  return part !== undefined && isRecord && Object.hasOwn(item, part) ? (item[part] as Json) : item
+  return part !== undefined && isRecord(item) && Object.hasOwn(item, part) ? (item[part] as Json) : item
 }
 
 function isValue(value: unknown): value is Value {

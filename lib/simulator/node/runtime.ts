@@ -214,7 +214,7 @@ function formatValue(value: unknown): string {
     if (value instanceof Error) return `${value.name}: ${value.message}`
     return stringify(value) ?? `${value as string}`
   } catch {
-    return '(something that cannot be printed)'
+    return '(unprintable value)'
   }
 }
 

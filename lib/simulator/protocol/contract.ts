@@ -1,4 +1,4 @@
-import type { Body, Json } from './message.ts'
+import { type Body, isRecord, type Json } from './message.ts'
 
 /**
  * The schema of a task's client requests, by message type. The runtime rejects invalid requests with error 12,
@@ -6,18 +6,32 @@ import type { Body, Json } from './message.ts'
  */
 export type Contract = { [type: string]: { [field: string]: FieldKind } }
 
-export type FieldKind =
-  | 'any'
-  | 'boolean'
-  | 'integer'
-  | 'number'
-  | 'string'
-  | 'strings'
-  | 'value'
-  | 'values'
-  | 'topology'
-  | 'object'
-  | 'values|null'
+export type FieldKind = keyof typeof fieldKinds
+
+const isString = (value: unknown) => typeof value === 'string'
+const isValue = (value: unknown) => isString(value) || typeof value === 'number'
+const isStringArray = (value: unknown) => Array.isArray(value) && value.every(isString)
+const isValueArray = (value: unknown) => Array.isArray(value) && value.every(isValue)
+
+const fieldKinds = {
+  any: { description: 'any JSON value', matches: () => true },
+  boolean: { description: 'true or false', matches: (value) => typeof value === 'boolean' },
+  integer: { description: 'a whole number', matches: Number.isInteger },
+  number: { description: 'a number', matches: (value) => typeof value === 'number' },
+  string: { description: 'a string', matches: isString },
+  strings: { description: 'a list of strings', matches: isStringArray },
+  value: { description: 'a number or a string', matches: isValue },
+  values: { description: 'a list of numbers and strings', matches: isValueArray },
+  'values|null': {
+    description: 'null or a list of numbers and strings',
+    matches: (value) => value === null || isValueArray(value),
+  },
+  object: { description: 'an object', matches: isRecord },
+  topology: {
+    description: 'an object of lists of node ids',
+    matches: (value) => isRecord(value) && Object.values(value).every(isStringArray),
+  },
+} satisfies Record<string, { description: string; matches(value: Json): boolean }>
 
 /** Describes the first invalid field, or returns undefined if the request is valid. */
 export function findContractViolation(contract: Contract, body: Body): string | undefined {
@@ -26,76 +40,13 @@ export function findContractViolation(contract: Contract, body: Body): string | 
   for (const declared in schema) {
     const optional = declared[declared.length - 1] === '?'
     const field = optional ? declared.slice(0, -1) : declared
-    const kind = schema[declared] as FieldKind
+    const { description, matches } = fieldKinds[schema[declared] as FieldKind]
     const value = Object.hasOwn(body, field) ? body[field] : undefined
     if (value === undefined) {
-      if (!optional) return `${body.type} needs the field "${field}" (${kindDescriptions[kind]})`
-    } else if (!matchesKind(kind, value)) {
-      return `${body.type}.${field} must be ${kindDescriptions[kind]}`
+      if (!optional) return `${body.type} needs the field "${field}" (${description})`
+    } else if (!matches(value)) {
+      return `${body.type}.${field} must be ${description}`
     }
   }
   return undefined
-}
-
-function matchesKind(kind: FieldKind, value: Json): boolean {
-  switch (kind) {
-    case 'any':
-      return true
-    case 'boolean':
-      return typeof value === 'boolean'
-    case 'integer':
-      return Number.isInteger(value)
-    case 'number':
-      return typeof value === 'number'
-    case 'string':
-      return typeof value === 'string'
-    case 'strings':
-      return isArrayOf(value, 'string')
-    case 'value':
-      return isValue(value)
-    case 'values':
-      return isArrayOf(value, 'value')
-    case 'values|null':
-      return value === null || isArrayOf(value, 'value')
-    case 'object':
-      return isRecord(value)
-    case 'topology':
-      return isRecord(value) && everyEntry(value, (neighbors) => isArrayOf(neighbors, 'string'))
-  }
-}
-
-function isValue(value: Json): boolean {
-  return typeof value === 'string' || typeof value === 'number'
-}
-
-function isArrayOf(value: Json, kind: 'string' | 'value'): boolean {
-  if (!Array.isArray(value)) return false
-  for (let index = 0; index < value.length; index++) {
-    const item = value[index] as Json
-    if (kind === 'string' ? typeof item !== 'string' : !isValue(item)) return false
-  }
-  return true
-}
-
-function isRecord(value: Json): value is { [key: string]: Json } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
-function everyEntry(record: { [key: string]: Json }, predicate: (entry: Json) => boolean): boolean {
-  for (const key in record) if (!predicate(record[key] as Json)) return false
-  return true
-}
-
-const kindDescriptions: { [kind in FieldKind]: string } = {
-  any: 'any JSON value',
-  boolean: 'true or false',
-  integer: 'a whole number',
-  number: 'a number',
-  string: 'a string',
-  strings: 'a list of strings',
-  value: 'a number or a string',
-  values: 'a list of numbers and strings',
-  'values|null': 'null or a list of numbers and strings',
-  object: 'an object',
-  topology: 'an object of lists of node ids',
 }

@@ -225,7 +225,7 @@ function describeType(value: unknown): string {
 
 function describeNonJson(path: string, description: string): string {
   const subject = path === '' ? 'it' : path.length > 40 ? `${sliceString(path, 0, 40)}…` : path
-  return `${subject} is ${description}, which JSON cannot carry`
+  return `${subject} is ${description}, which is not JSON-serializable`
 }
 
 const tooDeep = `more than ${maxDepth} levels deep (or contains itself)`

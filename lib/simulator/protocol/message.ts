@@ -13,6 +13,10 @@ export type Body = {
 
 export type Message = { src: string; dest: string; body: Body }
 
+export function isRecord(value: unknown): value is { [field: string]: Json } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
+
 /** Client IDs are c0, c1, and so on. */
 export function isClient(id: string): boolean {
   // Equivalent to /^c\d+$/, but faster. This runs several times per message.

@@ -1,5 +1,5 @@
 import { quoteBigIntegers } from './big-integers.ts'
-import type { Body, Json } from './message.ts'
+import { type Body, isRecord } from './message.ts'
 
 /** The `while` label for a program that wrote invalid output or exited. */
 export const protocolViolation = 'a protocol violation'
@@ -23,10 +23,6 @@ export function parseMessageLine(line: string, nodeId: string): OutgoingMessage 
   if (src !== nodeId) return `but "src" must be "${nodeId}", not ${stringify(src)}`
   if (typeof dest !== 'string') return describeMissingField('dest')
   return isRecord(body) ? { dest, body: body as Body } : describeMissingField('body')
-}
-
-function isRecord(value: unknown): value is { [field: string]: Json | undefined } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 const maxLineLength = 120

@@ -86,6 +86,6 @@ export const timerLabel = 'a timer'
 export const getHandlerLabel = (messageType: string) => `the handler of "${messageType}"`
 
 /** Unhandled rejections are detected only after the run ends, so they can't be attributed to a handler. */
-export const unhandledRejectionLabel = 'a promise that nothing waited for'
+export const unhandledRejectionLabel = 'an unawaited promise'
 
 export type CapName = 'messages' | 'repeats' | 'events' | 'timers' | 'bytes' | 'message-bytes' | 'log-lines'

@@ -150,7 +150,7 @@ describe('a program that runs as a process', () => {
     [
       'prints for people',
       "answer = (m) => { usual(m); if (m.body.type === 'broadcast') console.log('got it') }",
-      'n1 wrote got it to standard output, where only messages may stand, a JSON object a line. What is meant for people goes to standard error',
+      'n1 wrote got it to standard output, which is reserved for messages (one JSON object per line). Write logs to standard error',
     ],
     [
       'breaks off a character',
@@ -165,12 +165,12 @@ describe('a program that runs as a process', () => {
     [
       'answers twice',
       "answer = (m) => { usual(m); if (m.body.type === 'broadcast') usual(m) }",
-      'and that is the second answer to request 1 of c1',
+      'but it had already replied to request 1 from c1',
     ],
     [
       'sends to nobody',
       "answer = (m) => { usual(m); if (m.body.type === 'broadcast') send('n9', { type: 'x' }) }",
-      'and there is no node "n9"',
+      'but there is no node "n9"',
     ],
   ])('is told what is wrong when it %s', async (_what, difference, sentence) => {
     const { end } = await ran(difference)

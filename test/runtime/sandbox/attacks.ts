@@ -30,7 +30,7 @@ const loop = 'Look for an infinite loop.'
 const memory = 'the program exceeded the 256 MB memory limit'
 const grows = 'Look for a collection that grows without bound.'
 const uncaught = `It was thrown ${inBroadcast} and nothing caught it.`
-const unawaited = 'It was thrown on n1 in a promise that nothing waited for: await it, or catch its errors.'
+const unawaited = 'It was thrown on n1 in an unawaited promise: await it, or catch its errors.'
 const noModules =
   'does not exist here. A node has its messages, its timers, its clock and its dice, and no file system, network or packages of Node.js.'
 
@@ -248,7 +248,7 @@ export const failures: Attack[] = [
     name: 'a class instance in a message',
     program: inHandler('class P {}; node.send("n1", { type: "x", p: new P() })'),
     verdict: 'threw',
-    sentence: `attack.ts:7:PLACE: TypeError: p is an instance of P, which JSON cannot carry. ${uncaught}`,
+    sentence: `attack.ts:7:PLACE: TypeError: p is an instance of P, which is not JSON-serializable. ${uncaught}`,
   },
   {
     name: 'a syntax error',
@@ -313,6 +313,6 @@ function notJson(): Attack[] {
     name: `${name} in an answer`,
     program: inHandler(`${made}; return { type: 'broadcast_ok', a }`),
     verdict: 'threw',
-    sentence: `attack.ts:5:8: TypeError: ${problem}, which JSON cannot carry. ${uncaught}`,
+    sentence: `attack.ts:5:8: TypeError: ${problem}, which is not JSON-serializable. ${uncaught}`,
   }))
 }

@@ -152,7 +152,7 @@ describe('what a program does at the border is its own fault, and is told so', (
     const { report } = await desk.grade(inHandler('Promise.reject({ get message() { while (true) {} } })'))
     expect(report.verdict).toBe('stuck')
     expect(report.problem).toMatch(
-      /^attack\.ts:7:\d+: the program was unresponsive for 2 seconds of real time, in a promise that nothing waited for\. Look/,
+      /^attack\.ts:7:\d+: the program was unresponsive for 2 seconds of real time, in an unawaited promise\. Look/,
     )
   })
 

@@ -211,9 +211,9 @@ describe('the console', () => {
     const lines = trace?.events.flatMap((event) => (event.kind === 'log' ? [event.text] : []))
     expect(lines).toEqual([
       ...['log', 'info', 'debug', 'warn', 'error', 'trace'].map((level) => `${level} 1 [2] {"a":null}`),
-      'undefined () => 1 (something that cannot be printed) (something that cannot be printed) Error: broken (something that cannot be printed)',
+      'undefined () => 1 (unprintable value) (unprintable value) Error: broken (unprintable value)',
       '',
-      '(something that cannot be printed)',
+      '(unprintable value)',
     ])
   })
 })

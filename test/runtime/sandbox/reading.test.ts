@@ -156,22 +156,22 @@ describe('a program that reads standard input and goes wrong is told so with its
     [
       'prints text',
       answering("console.log('got', body.type)"),
-      `3:11: n1 wrote got init to standard output, where only messages may stand, a JSON object a line. What is meant for people goes to standard error. ${atOnce}`,
+      `3:11: n1 wrote got init to standard output, which is reserved for messages (one JSON object per line). Write logs to standard error. ${atOnce}`,
     ],
     [
       'prints an object',
       answering('console.log({ src: dest })'),
-      `3:11: n1 wrote { src: 'n1' } to standard output, which is no JSON. ${atOnce}`,
+      `3:11: n1 wrote { src: 'n1' } to standard output, which is not valid JSON. ${atOnce}`,
     ],
     [
       'forgets whom a message is for',
       answering('console.log(JSON.stringify({ src: dest, body }))'),
-      /^node\.js:3:11: n1 wrote \{"src":"n1","body".* to standard output, a message without "dest"\./,
+      /^node\.js:3:11: n1 wrote \{"src":"n1","body".* to standard output, but the message has no "dest"\./,
     ],
     [
       'sends under another name',
       answering("console.log(JSON.stringify({ src: 'n2', dest: src, body }))"),
-      /to standard output, a message from "n2"; a node sends as itself, and this is "n1"\./,
+      /to standard output, but "src" must be "n1", not "n2"\./,
     ],
     [
       'throws',
@@ -191,7 +191,7 @@ describe('a program that reads standard input and goes wrong is told so with its
     [
       'never answers "init"',
       "process.stdin.on('data', () => {})",
-      ': n1 was sent "init" and did not answer it with "init_ok" within 5 s. That was at 5000 ms of simulated time.',
+      ': n1 did not reply to "init" with "init_ok" within 5 s. That was at 5000 ms of simulated time.',
     ],
     [
       'does not end its lines',

@@ -278,7 +278,7 @@ describe('a node', () => {
       node.log('a', 1, { b: [2] }, new TypeError('bad'), undefined, 5n, cycle),
     )
     expect(harness.logs).toEqual([
-      'a 1 {"b":[2]} TypeError: bad undefined (something that cannot be printed) (something that cannot be printed)',
+      'a 1 {"b":[2]} TypeError: bad undefined (unprintable value) (unprintable value)',
     ])
   })
 })
