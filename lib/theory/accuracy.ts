@@ -1,17 +1,17 @@
 import type { RoundLimit, SolverMethod } from './delivery.ts'
 import type { GossipParams } from './gossip-params.ts'
 
-/** How far off pAll (absolutely) and pMiss (relatively) can be; undefined where nothing has been proved or tried. */
+/** The absolute error of pAll and the relative error of pMiss. Undefined outside the tested range. */
 export type ErrorBounds = { pAll: number; pMiss: number } | undefined
 
-/** Beyond, the error of the exact front counts, which more nodes do not make smaller. */
-const largestTried = 1_000_000
-const largestFanoutTried = 20
-const mostRoundsTried = 200
+/** Above this size, the error from the exact phase dominates, and it doesn't shrink with more nodes. */
+const maxTestedNodes = 1_000_000
+const maxTestedFanout = 20
+const maxTestedRounds = 200
 
 /**
- * The exact chains add and multiply numbers of one sign, so only rounding is in them: below 10⁻¹¹ in all that we have
- * compared, and ten times that is promised. The hybrid leaves out third moments, of the order 1 ÷ N.
+ * The exact solvers only add and multiply nonnegative numbers, so their only error is rounding. We measured under
+ * 1e-11 and report ten times that. The hybrid solver ignores third moments, which are O(1/N).
  */
 export function getErrorBounds(
   { nodes, fanout }: GossipParams,
@@ -19,7 +19,7 @@ export function getErrorBounds(
   rounds: RoundLimit,
 ): ErrorBounds {
   if (method === 'exact') return { pAll: 1e-10, pMiss: 1e-10 }
-  if (fanout > largestFanoutTried || (rounds !== 'inf' && rounds > mostRoundsTried)) return undefined
-  const size = Math.min(nodes, largestTried)
+  if (fanout > maxTestedFanout || (rounds !== 'inf' && rounds > maxTestedRounds)) return undefined
+  const size = Math.min(nodes, maxTestedNodes)
   return { pAll: 5 / size, pMiss: (fanout + 4) / size }
 }

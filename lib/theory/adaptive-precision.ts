@@ -1,32 +1,31 @@
 import type { ReachStats } from './gossip-params.ts'
 
-/** What a chain found, and what chance it let go of on the way. */
+/** `last` is the reach after the final round, and `dropped` is the total probability mass pruned. */
 export type PrunedResult<Result> = { result: Result; last: ReachStats; dropped: number }
 
-/** Relative error of pMiss, and of pAll, that letting go of negligible chances may cause. */
+/** The maximum relative error that pruning may cause in pMiss and pAll. */
 const tolerance = 1e-12
-/** A pAll below is as good as none, and its own digits are not looked after. */
-const leastCaredFor = 1e-50
-/** Chances that an attempt may let go of, one by one; the last attempt keeps everything. */
-const negligibles = [1e-30, 1e-120, 0]
-/** With so few live nodes nothing is worth letting go of. */
-const fewAlive = 300
+/** A smaller pAll is effectively zero, so its relative error is ignored. */
+const minSignificantPAll = 1e-50
+const pruneThresholds = [1e-30, 1e-120, 0]
+const maxUnprunedNodes = 300
 
 /**
- * Lets `attempt` drop negligible chances, and has it done again with less to be dropped until that cannot have cost a
- * digit of the result: a P(miss) of 10⁻⁴⁰ is as exact as one of 0.4. Passes an attempt that gave up on.
+ * Runs `solve` with ever lower pruning thresholds until the pruned mass is within tolerance, so a pMiss of 1e-40 is
+ * as precise as one of 0.4. Returns undefined if `solve` does.
  */
 export function withAdaptivePrecision<Result>(
   alive: number,
-  attempt: (negligible: number) => PrunedResult<Result> | undefined,
+  solve: (threshold: number) => PrunedResult<Result> | undefined,
 ): Result | undefined {
-  for (const negligible of alive <= fewAlive ? [0] : negligibles) {
-    const made = attempt(negligible)
-    if (made === undefined) return undefined
-    const { result, last, dropped } = made
-    const enough =
-      dropped <= tolerance * last.pMiss && (last.pAll < leastCaredFor || dropped <= tolerance * last.pAll)
-    if (enough || dropped === 0) return result
+  for (const threshold of alive <= maxUnprunedNodes ? [0] : pruneThresholds) {
+    const solution = solve(threshold)
+    if (solution === undefined) return undefined
+    const { result, last, dropped } = solution
+    const isPrecise =
+      dropped <= tolerance * last.pMiss &&
+      (last.pAll < minSignificantPAll || dropped <= tolerance * last.pAll)
+    if (isPrecise || dropped === 0) return result
   }
-  throw new Error('an attempt that may drop nothing has dropped something')
+  throw new Error('The solver pruned probability mass despite a threshold of 0.')
 }

@@ -2,66 +2,69 @@ import { fillBinomialPmf } from './binomial.ts'
 import { buildTransitionMatrix } from './transition-matrix.ts'
 import { UninformedDistribution } from './uninformed-distribution.ts'
 
-/** Who calls: the informed, to push; the uninformed, to pull; or everybody, and either learns from the other. */
 export type ExchangeMode = 'push' | 'pull' | 'push-pull'
 
 /**
- * The exact expected number of rounds until all of n nodes are informed, when in each round every caller calls one
- * other node, each equally likely, nothing is lost, and who is informed counts as at the start of the round.
+ * The exact expected number of synchronous rounds to inform all nodes, with a fanout of 1 and no loss.
  *
- * With E(w) the expected rounds from w uninformed nodes on, E(0) = 0 and
- * E(w) = (1 + Σ_{u < w} P(w → u) · E(u)) ÷ (1 − P(w → w)), from small w up.
+ * If E(w) is the expected number of rounds remaining with w uninformed nodes, then E(0) = 0 and
+ * E(w) = (1 + Σ_{u < w} P(w → u) · E(u)) ÷ (1 − P(w → w)).
  */
-export function computeExpectedRounds(nodes: number, calls: ExchangeMode): number {
+export function computeExpectedRounds(nodes: number, mode: ExchangeMode): number {
   const expected = new Float64Array(nodes)
-  const spread = { nodes, fanout: 1, loss: 0, crashed: 0 }
+  const params = { nodes, fanout: 1, loss: 0, crashed: 0 }
   if (nodes === 1) return 0
-  const wave = new UninformedDistribution(nodes - 1, buildTransitionMatrix(spread, 0, nodes - 1), negligible)
-  const left = new Float64Array(nodes)
+  const distribution = new UninformedDistribution(
+    nodes - 1,
+    buildTransitionMatrix(params, 0, nodes - 1),
+    pruneThreshold,
+  )
+  const transitions = new Float64Array(nodes)
   for (let w = 1; w < nodes; w++) {
-    round(left, wave, w, nodes, calls)
-    let [moved, later] = [0, 0]
+    fillTransitions(transitions, distribution, w, nodes, mode)
+    let [pProgress, remainingRounds] = [0, 0]
     for (let u = 0; u < w; u++) {
-      moved += left[u] as number
-      later += (left[u] as number) * (expected[u] as number)
+      pProgress += transitions[u] as number
+      remainingRounds += (transitions[u] as number) * (expected[u] as number)
     }
-    expected[w] = (1 + later) / moved
+    expected[w] = (1 + remainingRounds) / pProgress
   }
   return expected[nodes - 1] as number
 }
 
-const negligible = 1e-25
+const pruneThreshold = 1e-25
 
-/** Writes into `left` the chances by the uninformed after a round that began with w of them. */
-function round(
-  left: Float64Array,
-  wave: UninformedDistribution,
+/** Sets transitions[u] = P(w → u). */
+function fillTransitions(
+  transitions: Float64Array,
+  distribution: UninformedDistribution,
   w: number,
   nodes: number,
-  calls: ExchangeMode,
+  mode: ExchangeMode,
 ): void {
   const informed = nodes - w
-  const escaped = new Float64Array(nodes)
-  if (calls === 'pull') escaped[w] = 1
+  const afterPush = new Float64Array(nodes)
+  if (mode === 'pull') afterPush[w] = 1
   else {
-    wave.add(w, 1)
-    for (let sender = 0; sender < informed; sender++) wave.applySender()
-    escaped[0] = wave.take(0)
-    for (let u = wave.low; u <= wave.high; u++) escaped[u] = wave.take(u)
-    wave.clear()
+    distribution.add(w, 1)
+    for (let sender = 0; sender < informed; sender++) distribution.applySender()
+    afterPush[0] = distribution.take(0)
+    for (let u = distribution.low; u <= distribution.high; u++) afterPush[u] = distribution.take(u)
+    distribution.clear()
   }
-  left.fill(0)
-  if (calls === 'push') {
-    left.set(escaped)
+  transitions.fill(0)
+  if (mode === 'push') {
+    transitions.set(afterPush)
     return
   }
-  // Whom nobody called has called itself, and been unlucky with a chance that is the share of the uninformed others.
-  const unlucky = new Float64Array(nodes)
-  const stays = (w - 1) / (nodes - 1)
+  // A node missed by every push stays uninformed if it pulls from another uninformed node.
+  const afterPull = new Float64Array(nodes)
+  const pPullFails = (w - 1) / (nodes - 1)
   for (let u = 0; u <= w; u++) {
-    const chance = escaped[u] as number
-    if (chance === 0) continue
-    fillBinomialPmf(unlucky, u, stays, informed / (nodes - 1))
-    for (let v = 0; v <= u; v++) left[v] = (left[v] as number) + chance * (unlucky[v] as number)
+    const probability = afterPush[u] as number
+    if (probability === 0) continue
+    fillBinomialPmf(afterPull, u, pPullFails, informed / (nodes - 1))
+    for (let v = 0; v <= u; v++)
+      transitions[v] = (transitions[v] as number) + probability * (afterPull[v] as number)
   }
 }

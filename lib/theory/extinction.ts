@@ -6,36 +6,33 @@ import { buildTransitionMatrix, estimateMatrixCost } from './transition-matrix.t
 import { UninformedDistribution } from './uninformed-distribution.ts'
 
 /**
- * The exact reach when every node sends once, in the round after it learned, until nobody is left to send.
+ * The exact final reach when every informed node sends once. Returns undefined after `budget` multiplications.
  *
- * In which order the informed send makes no difference to whom they reach together, so let them send one at a time.
- * After s of them have sent, w live nodes are uninformed and A − w informed; it is over when s = A − w, with w missed.
- * One number per state instead of two, and A steps in all.
- *
- * Gives up, with undefined, when it would take more than `effort` multiplications.
+ * The order of senders doesn't affect the result, so we apply them one at a time and track only w, the number of
+ * uninformed live nodes. The epidemic ends when all `alive` − w informed nodes have sent.
  */
-export function solveToExtinction(spread: GossipParams): ReachStats
-export function solveToExtinction(spread: GossipParams, effort: number): ReachStats | undefined
+export function solveToExtinction(params: GossipParams): ReachStats
+export function solveToExtinction(params: GossipParams, budget: number): ReachStats | undefined
 export function solveToExtinction(
-  spread: GossipParams,
-  effort = Number.POSITIVE_INFINITY,
+  params: GossipParams,
+  budget = Number.POSITIVE_INFINITY,
 ): ReachStats | undefined {
-  const alive = countLiveNodes(spread)
-  if (alive === 1 || spread.fanout === 0) return createConstantReach(alive, 0)[0]
-  if (estimateMatrixCost(spread, alive - 1) > effort) return undefined
-  const hits = buildTransitionMatrix(spread, 0, alive - 1)
-  return withAdaptivePrecision(alive, (negligible): PrunedResult<ReachStats> | undefined => {
-    const wave = new UninformedDistribution(alive - 1, hits, negligible)
+  const alive = countLiveNodes(params)
+  if (alive === 1 || params.fanout === 0) return createConstantReach(alive, 0)[0]
+  if (estimateMatrixCost(params, alive - 1) > budget) return undefined
+  const matrix = buildTransitionMatrix(params, 0, alive - 1)
+  return withAdaptivePrecision(alive, (pruneThreshold): PrunedResult<ReachStats> | undefined => {
+    const distribution = new UninformedDistribution(alive - 1, matrix, pruneThreshold)
     const ended = new Float64Array(alive)
-    wave.add(alive - 1, 1)
-    for (let sent = 1; sent <= alive && !wave.isEmpty; sent++) {
-      wave.applySender()
+    distribution.add(alive - 1, 1)
+    for (let sent = 1; sent <= alive && !distribution.isEmpty; sent++) {
+      distribution.applySender()
       const missed = alive - sent
-      if (missed > 0 && missed <= wave.high) ended[missed] = wave.take(missed)
-      if (wave.multiplications > effort) return undefined
+      if (missed > 0 && missed <= distribution.high) ended[missed] = distribution.take(missed)
+      if (distribution.multiplications > budget) return undefined
     }
-    ended[0] = wave.take(0)
+    ended[0] = distribution.take(0)
     const last = summarizeReach(ended)
-    return { result: last, last, dropped: wave.dropped }
+    return { result: last, last, dropped: distribution.dropped }
   })
 }

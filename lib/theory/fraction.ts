@@ -3,37 +3,37 @@ import { countLiveNodes, type GossipParams } from './gossip-params.ts'
 
 const { fraction, combinations } = create({ ...fractionDependencies, ...combinationsDependencies })
 
-/** Each sender multiplies the denominator, so that more nodes or rounds give a fraction that nobody can read. */
-const mostNodes = 12
-const mostRounds = 6
-const mostDigits = 40
+/** The denominator grows with every sender, so larger inputs give unreadably long fractions. */
+const maxNodes = 12
+const maxRounds = 6
+const maxLength = 40
 
 /**
- * P(everybody) after `rounds` rounds in which every informed node sends, as the fraction that it is: "26/27".
- * Undefined where that fraction is too long to be of use. The chain of infect-forever.ts, in whole numbers.
+ * Runs the Markov chain of infect-forever.ts in rational arithmetic and returns pAll as a fraction such as "26/27".
+ * Returns undefined if the fraction would be too long to read.
  */
-export function computeExactFraction(spread: GossipParams, rounds: number): string | undefined {
-  const alive = countLiveNodes(spread)
-  if (spread.nodes > mostNodes || rounds > mostRounds) return undefined
-  const hits = Array.from({ length: alive }, (_, w) => hitsAmong(w, spread))
-  let now = chancesOf(alive, alive - 1)
+export function computeExactFraction(params: GossipParams, rounds: number): string | undefined {
+  const alive = countLiveNodes(params)
+  if (params.nodes > maxNodes || rounds > maxRounds) return undefined
+  const matrix = Array.from({ length: alive }, (_, w) => computeTransitions(w, params))
+  let current = Array.from({ length: alive }, (_, w) => fraction(w === alive - 1 ? 1 : 0))
   for (let round = 0; round < rounds; round++) {
-    let next = chancesOf(alive, -1)
+    let next = current.map(() => fraction(0))
     for (let senders = alive; senders > 0; senders--) {
-      next = next.map((chance, w) => (w === alive - senders ? chance.add(now[w] as Fraction) : chance))
-      next = afterOne(next, hits)
+      next = next.map((p, w) => (w === alive - senders ? p.add(current[w] as Fraction) : p))
+      next = applySender(next, matrix)
     }
-    now = next
+    current = next
   }
-  const text = (now[0] as Fraction).toFraction()
-  return text.length > mostDigits ? undefined : text
+  const text = (current[0] as Fraction).toFraction()
+  return text.length > maxLength ? undefined : text
 }
 
-/** By x, the chance that a sender newly hits x of w; see hits.ts. */
-function hitsAmong(w: number, { nodes, fanout, loss }: GossipParams): Fraction[] {
-  const lost = fraction(loss)
-  const arrives = fraction(1).sub(lost)
-  const all = combinations(nodes - 1, fanout)
+/** Entry x is the probability that one sender informs x of w uninformed nodes. See transition-matrix.ts. */
+function computeTransitions(w: number, { nodes, fanout, loss }: GossipParams): Fraction[] {
+  const pLost = fraction(loss)
+  const pDelivered = fraction(1).sub(pLost)
+  const peerSets = combinations(nodes - 1, fanout)
   return Array.from({ length: Math.min(w, fanout) + 1 }, (_, x) => {
     let sum = fraction(0)
     for (let y = x; y <= Math.min(w, fanout); y++) {
@@ -41,27 +41,18 @@ function hitsAmong(w: number, { nodes, fanout, loss }: GossipParams): Fraction[]
       if (fanout - y > others) continue
       const picked = fraction(combinations(w, y))
         .mul(combinations(others, fanout - y))
-        .div(all)
-      const through = fraction(combinations(y, x))
-        .mul(power(arrives, x))
-        .mul(power(lost, y - x))
-      sum = sum.add(picked.mul(through))
+        .div(peerSets)
+      const delivered = fraction(combinations(y, x))
+        .mul(pDelivered.pow(x))
+        .mul(pLost.pow(y - x))
+      sum = sum.add(picked.mul(delivered))
     }
     return sum
   })
 }
 
-function afterOne(chances: Fraction[], hits: Fraction[][]): Fraction[] {
-  return chances.map((_, u) =>
-    chances.slice(u).reduce((sum, chance, x) => sum.add(chance.mul(hits[u + x]?.[x] ?? 0)), fraction(0)),
+function applySender(pmf: Fraction[], matrix: Fraction[][]): Fraction[] {
+  return pmf.map((_, u) =>
+    pmf.slice(u).reduce((sum, p, x) => sum.add(p.mul(matrix[u + x]?.[x] ?? 0)), fraction(0)),
   )
-}
-
-/** All of the chance at `w`; nowhere for −1. */
-function chancesOf(alive: number, w: number): Fraction[] {
-  return Array.from({ length: alive }, (_, index) => fraction(index === w ? 1 : 0))
-}
-
-function power(base: Fraction, exponent: number): Fraction {
-  return Array.from({ length: exponent }).reduce<Fraction>((product) => product.mul(base), fraction(1))
 }

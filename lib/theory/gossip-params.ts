@@ -1,23 +1,21 @@
 /**
- * Who takes part in a spread, and how. `nodes` counts the source and the `crashed`, which neither send nor receive but
- * are still picked; the source is alive. A sender picks `fanout` distinct nodes among the other nodes − 1, each equally
- * likely, and each message is lost on its own with probability `loss`.
+ * `nodes` includes the source, which is always alive, and the `crashed` nodes, which can be picked but never send or
+ * receive. A sender picks `fanout` distinct peers uniformly. Each message is lost independently with probability `loss`.
  */
 export type GossipParams = { nodes: number; fanout: number; loss: number; crashed: number }
 
 /**
- * How far a message has come. `pAll` is the chance that every live node has it, `pMiss` the chance that at least one
- * has not, summed by itself so that a tiny one keeps its digits (1 − pAll would not), and `missed` the number of live
- * nodes that are expected to be without.
+ * `pAll` is the probability that every live node is informed. `pMiss` is its complement, summed separately because
+ * 1 − pAll would lose precision. `missed` is the expected number of uninformed live nodes.
  */
 export type ReachStats = { pAll: number; pMiss: number; missed: number }
 
-/** The nodes that a message can reach, its source included. Throws a RangeError for a spread that cannot be. */
+/** Also validates the parameters, throwing a RangeError if they're invalid. */
 export function countLiveNodes({ nodes, fanout, loss, crashed }: GossipParams): number {
-  const whole = [nodes, fanout, crashed].every((number) => Number.isSafeInteger(number) && number >= 0)
-  if (!whole || nodes < 1) throw new RangeError('nodes, fanout and crashed count something')
-  if (fanout > nodes - 1) throw new RangeError(`${fanout} of ${nodes - 1} other nodes cannot be picked`)
-  if (crashed > nodes - 1) throw new RangeError('the source must be alive')
-  if (!(loss >= 0 && loss <= 1)) throw new RangeError('loss is a probability')
+  const validCounts = [nodes, fanout, crashed].every((number) => Number.isSafeInteger(number) && number >= 0)
+  if (!validCounts || nodes < 1) throw new RangeError('Counts must be nonnegative integers, with nodes ≥ 1.')
+  if (fanout > nodes - 1) throw new RangeError(`Can't pick ${fanout} of ${nodes - 1} peers.`)
+  if (crashed > nodes - 1) throw new RangeError('The source must be alive.')
+  if (!(loss >= 0 && loss <= 1)) throw new RangeError('Loss must be between 0 and 1.')
   return nodes - crashed
 }

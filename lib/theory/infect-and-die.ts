@@ -4,95 +4,94 @@ import { createConstantReach } from './infect-forever.ts'
 import { buildTransitionMatrix, estimateMatrixCost } from './transition-matrix.ts'
 import { UninformedDistribution } from './uninformed-distribution.ts'
 
-/** Chances by how many nodes learned in the last round; the index is that number. */
-type ByFresh = Float64Array
+/** Probabilities indexed by the number of senders in the next round. */
+type SenderRow = Float64Array
 
-/** Rows of fresh nodes for every w take A² ÷ 2 numbers: 64 MB here, and a chain as long would take minutes anyway. */
-const mostAlive = 4000
+/** The rows hold up to alive² ÷ 2 numbers, which is 64 MB at this limit. */
+const maxLiveNodes = 4000
 
 /**
- * The exact reach after 0, 1, …, `rounds` synchronous rounds in which only the nodes send that learned in the round
- * before (forward once).
+ * The exact reach after 0, 1, …, `rounds` synchronous rounds, when a node sends only in the round after it's informed.
+ * Returns undefined if that needs too much memory or more than `budget` multiplications.
  *
- * The state is (w, f): w live nodes uninformed, f of the others fresh. A round takes w to T^f δ_w, and the fresh of the
- * next round are those that w has lost. So for each w by itself, Horner's rule over f as in infect-forever.ts.
- *
- * Gives up, with undefined, when it would take more than `effort` multiplications, or much memory.
+ * The state is (w, f): w uninformed live nodes and f senders. A round applies the transition matrix f times, and the
+ * decrease in w becomes the next f. For each w, we use Horner's rule over f, as in infect-forever.ts.
  */
 export function solveInfectAndDie(
-  spread: GossipParams,
+  params: GossipParams,
   rounds: number,
-  effort: number,
+  budget: number,
 ): ReachStats[] | undefined {
-  const alive = countLiveNodes(spread)
-  if (alive === 1 || spread.fanout === 0) return createConstantReach(alive, rounds)
-  if (alive > mostAlive || estimateMatrixCost(spread, alive - 1) > effort) return undefined
-  const hits = buildTransitionMatrix(spread, 0, alive - 1)
-  return withAdaptivePrecision(alive, (negligible): PrunedResult<ReachStats[]> | undefined => {
-    const wave = new UninformedDistribution(alive - 1, hits, negligible)
-    let rows = new Map<number, ByFresh>([[alive - 1, Float64Array.of(0, 1)]])
-    /** What has come to an end, by w. */
+  const alive = countLiveNodes(params)
+  if (alive === 1 || params.fanout === 0) return createConstantReach(alive, rounds)
+  if (alive > maxLiveNodes || estimateMatrixCost(params, alive - 1) > budget) return undefined
+  const matrix = buildTransitionMatrix(params, 0, alive - 1)
+  return withAdaptivePrecision(alive, (pruneThreshold): PrunedResult<ReachStats[]> | undefined => {
+    const distribution = new UninformedDistribution(alive - 1, matrix, pruneThreshold)
+    let rows = new Map<number, SenderRow>([[alive - 1, Float64Array.of(0, 1)]])
+    // The probability that the epidemic has ended, indexed by w.
     const ended = new Float64Array(alive)
-    const reached = [reachOf(rows, ended)]
-    while (reached.length <= rounds) {
-      const next = new Map<number, ByFresh>()
+    const byRound = [summarizeRows(rows, ended)]
+    while (byRound.length <= rounds) {
+      const next = new Map<number, SenderRow>()
       for (const [before, row] of rows) {
-        for (let fresh = row.length - 1; fresh > 0; fresh--) {
-          const chance = row[fresh] as number
-          if (chance > negligible) wave.add(before, chance)
-          else wave.dropped += chance
-          wave.applySender()
+        for (let senders = row.length - 1; senders > 0; senders--) {
+          const probability = row[senders] as number
+          if (probability > pruneThreshold) distribution.add(before, probability)
+          else distribution.dropped += probability
+          distribution.applySender()
         }
-        settle(wave, before, next, ended)
-        if (wave.multiplications > effort) return undefined
+        collectOutcomes(distribution, before, next, ended)
+        if (distribution.multiplications > budget) return undefined
       }
       rows = next
-      reached.push(reachOf(rows, ended))
+      byRound.push(summarizeRows(rows, ended))
     }
-    return { result: reached, last: reached.at(-1) as ReachStats, dropped: wave.dropped }
+    return { result: byRound, last: byRound.at(-1) as ReachStats, dropped: distribution.dropped }
   })
 }
 
-/** After a round that began with `before` uninformed: puts the chances where the next begins, or where all ends. */
-function settle(
-  wave: UninformedDistribution,
+/** Moves the outcomes of a round that started with `before` uninformed nodes into `next` or `ended`. */
+function collectOutcomes(
+  distribution: UninformedDistribution,
   before: number,
-  next: Map<number, ByFresh>,
+  next: Map<number, SenderRow>,
   ended: Float64Array,
 ): void {
-  ended[0] = (ended[0] as number) + wave.take(0)
-  for (let w = wave.low; w <= wave.high; w++) {
-    const chance = wave.take(w)
-    if (w === before) ended[w] = (ended[w] as number) + chance
-    else if (chance > 0) {
-      const row = rowFor(next, w, before - w)
-      row[before - w] = (row[before - w] as number) + chance
+  ended[0] = (ended[0] as number) + distribution.take(0)
+  for (let w = distribution.low; w <= distribution.high; w++) {
+    const probability = distribution.take(w)
+    if (w === before) ended[w] = (ended[w] as number) + probability
+    else if (probability > 0) {
+      const row = ensureRow(next, w, before - w)
+      row[before - w] = (row[before - w] as number) + probability
     }
   }
-  wave.clear()
+  distribution.clear()
 }
 
-function rowFor(rows: Map<number, ByFresh>, w: number, fresh: number): ByFresh {
+function ensureRow(rows: Map<number, SenderRow>, w: number, senders: number): SenderRow {
   const row = rows.get(w)
-  if (row !== undefined && row.length > fresh) return row
-  const wider = new Float64Array(fresh + 1 + Math.ceil(fresh / 4))
+  if (row !== undefined && row.length > senders) return row
+  const wider = new Float64Array(senders + 1 + Math.ceil(senders / 4))
   if (row !== undefined) wider.set(row)
   rows.set(w, wider)
   return wider
 }
 
-function reachOf(rows: Map<number, ByFresh>, ended: Float64Array): ReachStats {
+function summarizeRows(rows: Map<number, SenderRow>, ended: Float64Array): ReachStats {
   const byMissed = Float64Array.from(ended)
-  for (const [w, row] of rows) byMissed[w] = row.reduce((sum, chance) => sum + chance, byMissed[w] as number)
+  for (const [w, row] of rows)
+    byMissed[w] = row.reduce((sum, probability) => sum + probability, byMissed[w] as number)
   return summarizeReach(byMissed)
 }
 
-/** The reach, from the chances by how many live nodes are missed. */
-export function summarizeReach(chances: Float64Array): ReachStats {
+/** pmf[w] is the probability that w live nodes are uninformed. */
+export function summarizeReach(pmf: Float64Array): ReachStats {
   let [pMiss, missed] = [0, 0]
-  for (let w = chances.length - 1; w > 0; w--) {
-    pMiss += chances[w] as number
-    missed += w * (chances[w] as number)
+  for (let w = pmf.length - 1; w > 0; w--) {
+    pMiss += pmf[w] as number
+    missed += w * (pmf[w] as number)
   }
-  return { pAll: chances[0] as number, pMiss, missed }
+  return { pAll: pmf[0] as number, pMiss, missed }
 }

@@ -4,70 +4,68 @@ import { buildTransitionMatrix, estimateMatrixCost, type TransitionMatrix } from
 import { UninformedDistribution } from './uninformed-distribution.ts'
 
 /**
- * The exact reach after 0, 1, …, `rounds` synchronous rounds in which every node informed before the round sends.
+ * The exact reach after 0, 1, …, `rounds` synchronous rounds, when every informed node sends in every round.
+ * Returns undefined after `budget` multiplications.
  *
- * The state is w, the live nodes uninformed; A − w are informed and send, so a round takes w to T^(A − w) δ_w, with
- * T from hits.ts. All states at once by Horner's rule: for m = A … 1, put in the chance of w = A − m, then apply T
- * to all that is in. Whoever is put in at m undergoes T m times. A round costs A² · K ÷ 2 multiplications at most, and
- * about A times the width of the distribution in practice.
- *
- * Gives up, with undefined, when it would take more than `effort` multiplications.
+ * The state is w, the number of the A live nodes that are uninformed. A round applies the transition matrix T once per
+ * sender, so A − w times. Horner's rule handles all states together: for m = A … 1, add the probability of w = A − m,
+ * then apply T. A round costs at most A² · fanout ÷ 2 multiplications, and far fewer with pruning.
  */
-export function solveInfectForever(spread: GossipParams, rounds: number): ReachStats[]
+export function solveInfectForever(params: GossipParams, rounds: number): ReachStats[]
 export function solveInfectForever(
-  spread: GossipParams,
+  params: GossipParams,
   rounds: number,
-  effort: number,
+  budget: number,
 ): ReachStats[] | undefined
 export function solveInfectForever(
-  spread: GossipParams,
+  params: GossipParams,
   rounds: number,
-  effort = Number.POSITIVE_INFINITY,
+  budget = Number.POSITIVE_INFINITY,
 ): ReachStats[] | undefined {
-  const alive = countLiveNodes(spread)
-  if (alive === 1 || spread.fanout === 0) return createConstantReach(alive, rounds)
-  if (estimateMatrixCost(spread, alive - 1) > effort) return undefined
+  const alive = countLiveNodes(params)
+  if (alive === 1 || params.fanout === 0) return createConstantReach(alive, rounds)
+  if (estimateMatrixCost(params, alive - 1) > budget) return undefined
   return iterateRounds(
     alive,
-    { matrix: buildTransitionMatrix(spread, 0, alive - 1), picks: 1 },
+    { matrix: buildTransitionMatrix(params, 0, alive - 1), picks: 1 },
     rounds,
-    effort,
+    budget,
   )
 }
 
-/** What one sender does in a round: `picks` times what `hits` says. */
+/** In each round, `matrix` is applied `picks` times per sender. */
 type SenderStep = { matrix: TransitionMatrix; picks: number }
 
 export function iterateRounds(
   alive: number,
   { matrix, picks }: SenderStep,
   rounds: number,
-  effort = Number.POSITIVE_INFINITY,
+  budget = Number.POSITIVE_INFINITY,
 ): ReachStats[] | undefined {
-  return withAdaptivePrecision(alive, (negligible): PrunedResult<ReachStats[]> | undefined => {
-    let [now, next] = [
-      new UninformedDistribution(alive - 1, matrix, negligible),
-      new UninformedDistribution(alive - 1, matrix, negligible),
+  return withAdaptivePrecision(alive, (pruneThreshold): PrunedResult<ReachStats[]> | undefined => {
+    let [current, next] = [
+      new UninformedDistribution(alive - 1, matrix, pruneThreshold),
+      new UninformedDistribution(alive - 1, matrix, pruneThreshold),
     ]
-    now.add(alive - 1, 1)
-    const reached = [reachOf(now)]
-    while (reached.length <= rounds) {
-      next.add(0, now.take(0))
-      for (let senders = alive - now.low; senders > 0; senders--) {
+    current.add(alive - 1, 1)
+    const byRound = [summarizeDistribution(current)]
+    while (byRound.length <= rounds) {
+      next.add(0, current.take(0))
+      for (let senders = alive - current.low; senders > 0; senders--) {
         const w = alive - senders
-        if (w <= now.high) next.add(w, now.take(w))
+        if (w <= current.high) next.add(w, current.take(w))
         for (let pick = 0; pick < picks; pick++) next.applySender()
-        if (now.multiplications + next.multiplications > effort) return undefined
+        if (current.multiplications + next.multiplications > budget) return undefined
       }
-      now.clear()
-      ;[now, next] = [next, now]
-      reached.push(reachOf(now))
+      current.clear()
+      ;[current, next] = [next, current]
+      byRound.push(summarizeDistribution(current))
     }
-    return { result: reached, last: reached.at(-1) as ReachStats, dropped: now.dropped + next.dropped }
+    return { result: byRound, last: byRound.at(-1) as ReachStats, dropped: current.dropped + next.dropped }
   })
 }
 
-/** What becomes of a message that cannot or need not go anywhere. */
+/** The reach per round when the message never leaves the source. */
 export function createConstantReach(alive: number, rounds: number): ReachStats[] {
   const done = alive === 1
   return Array.from({ length: rounds + 1 }, () => ({
@@ -77,9 +75,9 @@ export function createConstantReach(alive: number, rounds: number): ReachStats[]
   }))
 }
 
-function reachOf({ probabilities, low, high }: UninformedDistribution): ReachStats {
+function summarizeDistribution({ probabilities, low, high }: UninformedDistribution): ReachStats {
   let [pMiss, missed] = [0, 0]
-  // From the top, where there is least: small numbers are added up before they meet large ones.
+  // Sum the smallest terms first to limit rounding error.
   for (let w = high; w >= low; w--) {
     pMiss += probabilities[w] as number
     missed += w * (probabilities[w] as number)

@@ -8,74 +8,65 @@ import {
 import { countLiveNodes, type GossipParams } from './gossip-params.ts'
 import { findSmallest, findSmallestNear } from './search.ts'
 
-/** Who is to be reached, by what means, and how surely: P(everybody) ≥ `target`. */
+/** The goal is met when pAll ≥ `target`. */
 export type ReachGoal = Omit<GossipParams, 'fanout'> & {
   model: InfectionModel
   rounds: RoundLimit
   target: number
 }
 
-/** The smallest fanout that does it, null when even nodes − 1 does not; and the delivery for any, by the same method. */
+/** `minFanout` is null if even sending to every peer misses the target. */
 export type MinFanoutResult = {
   minFanout: number | null
   method: 'exact' | 'hybrid'
   deliveryAt(fanout: number): DeliveryStats
 }
 
-/** P(all) grows with the fanout: so a guess by halving, and from there, step by step, the least that really does. */
-export function findMinFanout(question: ReachGoal): MinFanoutResult {
-  const most = question.nodes - 1
-  const least = Math.min(1, most)
-  const does = ({ reach }: DeliveryStats) => meetsTarget(reach, question.target)
-  const sketched = remembered(question, 'sketch')
-  const guess = findSmallest((fanout) => does(sketched(fanout)), least, most) ?? most
-  const known = remembered(question, 'exact')
-  const exact =
-    question.target === 1 ? certain(question) : findSmallestNear(guess, attempt(known, does), least, most)
-  const shown = exact ?? most
-  if (exact !== undefined && known(shown) !== undefined && known(Math.max(least, shown - 1)) !== undefined) {
-    const rough = remembered(question, 'hybrid')
-    return { minFanout: exact, method: 'exact', deliveryAt: (fanout) => known(fanout) ?? rough(fanout) }
+/** pAll is monotonic in the fanout, so binary search a cheap estimate, then refine it with an accurate solver. */
+export function findMinFanout(goal: ReachGoal): MinFanoutResult {
+  const max = goal.nodes - 1
+  const min = Math.min(1, max)
+  const meetsGoal = ({ reach }: DeliveryStats) => meetsTarget(reach, goal.target)
+  const estimate = memoizeSolver(goal, 'estimate')
+  const guess = findSmallest((fanout) => meetsGoal(estimate(fanout)), min, max) ?? max
+  const exact = memoizeSolver(goal, 'exact')
+  const hybrid = memoizeSolver(goal, 'hybrid')
+  const search = (solve: typeof exact) => {
+    if (goal.target === 1) return findGuaranteedFanout(goal)
+    const isEnough = (fanout: number) => {
+      const delivery = solve(fanout)
+      return delivery && meetsGoal(delivery)
+    }
+    return findSmallestNear(guess, isEnough, min, max)
   }
-  const at = remembered(question, 'hybrid')
-  const rough =
-    question.target === 1 ? certain(question) : findSmallestNear(guess, attempt(at, does), least, most)
-  return { minFanout: rough ?? null, method: 'hybrid', deliveryAt: at }
+  const minFanout = search(exact)
+  // Reports show the answer and the fanout below it, so both must be exact.
+  const shown = minFanout ?? max
+  if (minFanout !== undefined && exact(shown) && exact(Math.max(min, shown - 1)))
+    return { minFanout, method: 'exact', deliveryAt: (fanout) => exact(fanout) ?? hybrid(fanout) }
+  return { minFanout: search(hybrid) ?? null, method: 'hybrid', deliveryAt: hybrid }
 }
 
-/** A target met exactly is met, although the last digit of a chance may have been rounded down. */
+/** Allows for rounding error, so that an exact tie meets the target. */
 export function meetsTarget({ pMiss }: { pMiss: number }, target: number): boolean {
   return target === 1 ? pMiss === 0 : pMiss <= (1 - target) * (1 + 1e-12)
 }
 
-/** Who must leave nothing to chance sends to all: any other node can be passed over by everybody, however unlikely. */
-function certain(question: ReachGoal): number | null {
-  const { nodes, loss, rounds } = question
-  const most = nodes - 1
-  if (countLiveNodes({ ...question, fanout: 0 }) === 1) return Math.min(1, most)
-  return loss === 0 && rounds !== 0 ? most : null
+/** Guaranteed delivery requires sending to every peer. With any smaller fanout, all senders might skip the same node. */
+function findGuaranteedFanout(goal: ReachGoal): number | null {
+  const { nodes, loss, rounds } = goal
+  const max = nodes - 1
+  if (countLiveNodes({ ...goal, fanout: 0 }) === 1) return Math.min(1, max)
+  return loss === 0 && rounds !== 0 ? max : null
 }
 
-function attempt(
-  at: (fanout: number) => DeliveryStats | undefined,
-  does: (delivery: DeliveryStats) => boolean,
-) {
-  return (fanout: number) => {
-    const delivery = at(fanout)
-    return delivery && does(delivery)
-  }
-}
-
-function remembered(question: ReachGoal, method: 'hybrid' | 'sketch'): (fanout: number) => DeliveryStats
-function remembered(question: ReachGoal, method: SolverMethod): (fanout: number) => DeliveryStats | undefined
-function remembered(
-  question: ReachGoal,
-  method: SolverMethod,
-): (fanout: number) => DeliveryStats | undefined {
-  const { model, rounds } = question
-  const known = new Map<number, DeliveryStats | undefined>()
+function memoizeSolver(goal: ReachGoal, method: 'hybrid' | 'estimate'): (fanout: number) => DeliveryStats
+function memoizeSolver(goal: ReachGoal, method: SolverMethod): (fanout: number) => DeliveryStats | undefined
+function memoizeSolver(goal: ReachGoal, method: SolverMethod): (fanout: number) => DeliveryStats | undefined {
+  const { model, rounds } = goal
+  const cache = new Map<number, DeliveryStats | undefined>()
   return (fanout) => {
-    if (!known.has(fanout)) known.set(fanout, computeDelivery({ ...question, fanout }, model, rounds, method))
-    return known.get(fanout)
+    if (!cache.has(fanout)) cache.set(fanout, computeDelivery({ ...goal, fanout }, model, rounds, method))
+    return cache.get(fanout)
   }
 }

@@ -1,48 +1,43 @@
 import { computeDelivery, type DeliveryStats } from './delivery.ts'
 import { meetsTarget, type ReachGoal } from './minimum-fanout.ts'
 
-/** The fewest rounds that reach everybody surely enough, null when none do; `delivery` is by some rounds, them included. */
+/** `minRounds` is null if the target is unreachable. `delivery` covers at least `minRounds` rounds. */
 export type MinRoundsResult = {
   minRounds: number | null
   method: 'exact' | 'hybrid'
   delivery: DeliveryStats
 }
 
-/** Shown where no number of rounds does. */
-const someRounds = 16
+/** The number of rounds to report when the target is unreachable. */
+const fallbackRounds = 16
 
-/** More rounds than anybody waits for. */
-const patience = 4096
-
-/** Looks at no more than `mostRounds`. */
 export function findMinRounds(
-  question: Omit<ReachGoal, 'rounds'> & { fanout: number },
-  mostRounds = patience,
+  goal: Omit<ReachGoal, 'rounds'> & { fanout: number },
+  maxRounds = 4096,
 ): MinRoundsResult {
-  const { model, target } = question
-  const by = (rounds: number): Omit<MinRoundsResult, 'minRounds'> => {
-    const delivery = computeDelivery(question, model, rounds, 'exact')
+  const { model, target } = goal
+  const solve = (rounds: number): Omit<MinRoundsResult, 'minRounds'> => {
+    const delivery = computeDelivery(goal, model, rounds, 'exact')
     if (delivery !== undefined) return { delivery, method: 'exact' }
-    return { delivery: computeDelivery(question, model, rounds, 'hybrid'), method: 'hybrid' }
+    return { delivery: computeDelivery(goal, model, rounds, 'hybrid'), method: 'hybrid' }
   }
-  const nothingArrives = question.fanout === 0 || question.loss === 1
-  if (nothingArrives || (model === 'once' && !reachedInTheEnd(question))) {
-    const found = by(someRounds)
-    return { minRounds: meetsTarget(found.delivery.reach, target) ? 0 : null, ...found }
+  const nothingArrives = goal.fanout === 0 || goal.loss === 1
+  if (nothingArrives || (model === 'once' && !meetsTargetEventually(goal))) {
+    const solution = solve(fallbackRounds)
+    return { minRounds: meetsTarget(solution.delivery.reach, target) ? 0 : null, ...solution }
   }
-  const sketch = computeDelivery(question, model, mostRounds, 'sketch')
-  const guess = sketch.byRound.findIndex((reach) => meetsTarget(reach, target))
-  for (let rounds = guess < 0 ? mostRounds : guess + 1; ; rounds = Math.min(mostRounds, 2 * rounds)) {
-    const found = by(rounds)
-    const index = found.delivery.byRound.findIndex((reach) => meetsTarget(reach, target))
-    if (index >= 0) return { minRounds: index, ...found }
-    if (rounds === mostRounds) return { minRounds: null, ...found }
+  const estimate = computeDelivery(goal, model, maxRounds, 'estimate')
+  const guess = estimate.byRound.findIndex((reach) => meetsTarget(reach, target))
+  for (let rounds = guess < 0 ? maxRounds : guess + 1; ; rounds = Math.min(maxRounds, 2 * rounds)) {
+    const solution = solve(rounds)
+    const index = solution.delivery.byRound.findIndex((reach) => meetsTarget(reach, target))
+    if (index >= 0) return { minRounds: index, ...solution }
+    if (rounds === maxRounds) return { minRounds: null, ...solution }
   }
 }
 
-/** Where each sends but once it comes to an end, and no more rounds make it better. */
-function reachedInTheEnd(question: Omit<ReachGoal, 'rounds'> & { fanout: number }): boolean {
-  const end =
-    computeDelivery(question, 'once', 'inf', 'exact') ?? computeDelivery(question, 'once', 'inf', 'hybrid')
-  return meetsTarget(end.reach, question.target)
+/** Whether forward-once gossip meets the target given unlimited rounds. */
+function meetsTargetEventually(goal: Omit<ReachGoal, 'rounds'> & { fanout: number }): boolean {
+  const end = computeDelivery(goal, 'once', 'inf', 'exact') ?? computeDelivery(goal, 'once', 'inf', 'hybrid')
+  return meetsTarget(end.reach, goal.target)
 }

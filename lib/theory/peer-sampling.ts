@@ -2,22 +2,22 @@ import { countLiveNodes, type GossipParams } from './gossip-params.ts'
 import { iterateRounds } from './infect-forever.ts'
 import { buildTransitionMatrix } from './transition-matrix.ts'
 
-/** How a sender picks its targets: distinct ones or not, among the others or among all, itself included. */
+/** `distinct`: a sender samples without replacement. `self`: it can pick itself. */
 export type PeerSampling = { distinct: boolean; self: boolean }
 
 /**
- * The exact P(everybody) when every informed node sends in each round, by the way it picks. Picking again and again
- * is a sender that picks one at a time; that it may pick itself is one more node to pick among, who is informed.
+ * The exact pAll when every informed node sends in every round. Sampling with replacement is modeled as repeated
+ * picks with a fanout of 1, and self-selection as one extra peer that is already informed.
  */
 export function computeReachWithSampling(
-  spread: GossipParams,
+  params: GossipParams,
   rounds: number,
   { distinct, self }: PeerSampling,
 ): number {
-  const alive = countLiveNodes(spread)
+  const alive = countLiveNodes(params)
   if (alive === 1) return 1
-  const nodes = self ? spread.nodes + 1 : spread.nodes
-  const [fanout, picks] = distinct ? [spread.fanout, 1] : [1, spread.fanout]
-  const hits = buildTransitionMatrix({ ...spread, nodes, fanout }, 0, alive - 1)
-  return iterateRounds(alive, { matrix: hits, picks }, rounds)?.at(-1)?.pAll ?? 0
+  const nodes = self ? params.nodes + 1 : params.nodes
+  const [fanout, picks] = distinct ? [params.fanout, 1] : [1, params.fanout]
+  const matrix = buildTransitionMatrix({ ...params, nodes, fanout }, 0, alive - 1)
+  return iterateRounds(alive, { matrix, picks }, rounds)?.at(-1)?.pAll ?? 0
 }

@@ -1,19 +1,16 @@
 import { findMinFanout } from './minimum-fanout.ts'
 
-/**
- * How surely a value reaches all of `nodes` where each forwards it once, to K others: `chances` for K = 1, 2, …, and
- * the least K whose chance is at least `surely`.
- */
+/** pAll of forward-once gossip for fanouts 1, 2, …, and the smallest fanout that achieves `targetProbability`. */
 export type ReachCurve = { nodes: number; probabilities: number[]; minFanout: number }
 
 export const targetProbability = 0.99
-const sizes = [25, 100, 1000]
-const mostFanout = 16
+const clusterSizes = [25, 100, 1000]
+const maxFanout = 16
 
-/** From the smallest cluster to the largest. About 0.1 s. */
+/** Takes about 0.1 s. */
 export function computeReachCurves(): ReachCurve[] {
-  return sizes.map((nodes) => {
-    const question = {
+  return clusterSizes.map((nodes) => {
+    const goal = {
       nodes,
       crashed: 0,
       loss: 0,
@@ -21,8 +18,8 @@ export function computeReachCurves(): ReachCurve[] {
       rounds: 'inf',
       target: targetProbability,
     } as const
-    const { minFanout, deliveryAt } = findMinFanout(question)
-    const chances = Array.from({ length: mostFanout }, (_, index) => deliveryAt(index + 1).reach.pAll)
-    return { nodes, probabilities: chances, minFanout: minFanout ?? nodes - 1 }
+    const { minFanout, deliveryAt } = findMinFanout(goal)
+    const probabilities = Array.from({ length: maxFanout }, (_, index) => deliveryAt(index + 1).reach.pAll)
+    return { nodes, probabilities, minFanout: minFanout ?? nodes - 1 }
   })
 }

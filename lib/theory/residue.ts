@@ -1,7 +1,8 @@
 /**
- * The share of nodes that a pushed rumor misses if a counter adds up all useless calls, and among several that reach
- * an uninformed node at once only the first counts as useful: the s < 1 with s = e^(−(k + 1)(1 − s)) (Demers et al.,
- * 1987). By Newton's method from 0, where the curve is convex and nothing is overshot.
+ * The fraction of nodes that a pushed rumor misses: the root s < 1 of s = e^(−(k + 1)(1 − s)) (Demers et al., 1987).
+ * Assumes that the counter never resets and that only the first of several simultaneous contacts is useful.
+ *
+ * mathjs has no Lambert W or general root finder. The curve is convex, so Newton's method from 0 never overshoots.
  */
 export function computeCounterResidue(k: number): number {
   let s = 0

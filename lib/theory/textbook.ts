@@ -4,61 +4,66 @@ import { countLiveNodes, type GossipParams } from './gossip-params.ts'
 import { computeEscapeProbabilities } from './hybrid/escape.ts'
 import { computeSingleSenderMiss } from './independent-fanout.ts'
 
-/** A formula that is often printed for P(everybody is informed), and what it gives. */
+/** A commonly cited approximation of pAll, the probability that every node is informed. */
 export type TextbookEstimate = { name: string; formula: string; pAll: number }
 
 /**
- * The chance that ONE node, pushing to `fanout` others for `rounds` rounds, misses ONE given node. It is often taken
- * for the chance that a gossip misses somebody, though only one node sends in it and only one can be missed.
+ * The probability that a single sender misses one given peer in every round. It's often mistaken for the
+ * probability that gossip misses any node.
  */
 export function computeIndependentMiss({ nodes, fanout }: GossipParams, rounds: RoundLimit): number {
   if (rounds === 'inf') return nodes === 1 || fanout > 0 ? 0 : 1
   return computeSingleSenderMiss({ nodes, rounds }, fanout)
 }
 
-/** The formulas that speak of such a spread. */
+/** Evaluates the approximations that apply to the given model. */
 export function computeTextbookEstimates(
-  spread: GossipParams,
+  params: GossipParams,
   model: InfectionModel,
   rounds: RoundLimit,
 ): TextbookEstimate[] {
-  if (countLiveNodes(spread) === 1 || spread.fanout === 0) return []
-  if (rounds === 'inf') return [randomGraph(spread), isolated(spread)]
-  const one = {
-    name: 'one pusher',
+  if (countLiveNodes(params) === 1 || params.fanout === 0) return []
+  if (rounds === 'inf') return [estimateRandomGraph(params), estimateIsolatedNodes(params)]
+  const singleSender = {
+    name: 'single sender',
     formula: '1 - (1 - K/(N-1))^R',
-    pAll: 1 - computeIndependentMiss(spread, rounds),
+    pAll: 1 - computeIndependentMiss(params, rounds),
   }
-  if (model === 'once') return [one]
-  return [one, ...binomialChain(spread, rounds), logistic(spread, rounds), meanField(spread, rounds)]
+  if (model === 'once') return [singleSender]
+  return [
+    singleSender,
+    ...estimateBinomialChain(params, rounds),
+    estimateLogistic(params, rounds),
+    estimateMeanField(params, rounds),
+  ]
 }
 
-/** Each step of the chain costs A² ÷ 2, and the comparison is not worth more. */
-const mostAlive = 1000
+/** The binomial chain takes quadratic time per round, so larger clusters skip it. */
+const maxChainNodes = 1000
 
-/** Every uninformed node escapes each sender on its own (Reed and Frost), though K distinct targets are not independent. */
-function binomialChain(spread: GossipParams, rounds: number): TextbookEstimate[] {
-  const alive = countLiveNodes(spread)
-  if (alive > mostAlive || rounds > 100) return []
-  const { logSingle } = computeEscapeProbabilities(spread)
-  const chances = new Float64Array(alive)
-  let now = new Float64Array(alive)
-  now[alive - 1] = 1
+/** The Reed–Frost model. It treats infections as independent, which isn't true when a sender picks distinct peers. */
+function estimateBinomialChain(params: GossipParams, rounds: number): TextbookEstimate[] {
+  const alive = countLiveNodes(params)
+  if (alive > maxChainNodes || rounds > 100) return []
+  const { logSingle } = computeEscapeProbabilities(params)
+  const pmf = new Float64Array(alive)
+  let current = new Float64Array(alive)
+  current[alive - 1] = 1
   for (let round = 0; round < rounds; round++) {
     const next = new Float64Array(alive)
-    for (const [w, chance] of now.entries()) {
-      if (chance < 1e-20) continue
-      const left = Math.exp(logSingle * (alive - w))
-      fillBinomialPmf(chances, w, left, 1 - left)
-      for (let u = 0; u <= w; u++) next[u] = (next[u] as number) + chance * (chances[u] as number)
+    for (const [w, probability] of current.entries()) {
+      if (probability < 1e-20) continue
+      const pEscape = Math.exp(logSingle * (alive - w))
+      fillBinomialPmf(pmf, w, pEscape, 1 - pEscape)
+      for (let u = 0; u <= w; u++) next[u] = (next[u] as number) + probability * (pmf[u] as number)
     }
-    now = next
+    current = next
   }
-  return [{ name: 'binomial chain', formula: 'w -> Bin(w, q^i)', pAll: now[0] as number }]
+  return [{ name: 'binomial chain', formula: 'w -> Bin(w, q^i)', pAll: current[0] as number }]
 }
 
-/** The logistic curve of a rate K a round, read as a chance. */
-function logistic({ nodes, fanout }: GossipParams, rounds: number): TextbookEstimate {
+/** Logistic growth at a rate of `fanout` per round, interpreted as a probability. */
+function estimateLogistic({ nodes, fanout }: GossipParams, rounds: number): TextbookEstimate {
   return {
     name: 'logistic curve',
     formula: '1/(1 + N e^(-KR))',
@@ -66,17 +71,17 @@ function logistic({ nodes, fanout }: GossipParams, rounds: number): TextbookEsti
   }
 }
 
-/** Only the expected number, as if there were no luck; and those missed as if by Poisson's law. */
-function meanField(spread: GossipParams, rounds: number): TextbookEstimate {
-  const alive = countLiveNodes(spread)
-  const { logSingle } = computeEscapeProbabilities(spread)
+/** Tracks only the mean, and assumes that the number of missed nodes is Poisson distributed. */
+function estimateMeanField(params: GossipParams, rounds: number): TextbookEstimate {
+  const alive = countLiveNodes(params)
+  const { logSingle } = computeEscapeProbabilities(params)
   let missed = alive - 1
   for (let round = 0; round < rounds; round++) missed *= Math.exp(logSingle * (alive - missed))
   return { name: 'mean field', formula: "e^(-w), w' = w q^(N-w)", pAll: Math.exp(-missed) }
 }
 
-/** Erdős and Rényi's law of connected random graphs, as Kermarrec, Massoulié and Ganesh apply it to gossip (2003). */
-function randomGraph({ nodes, fanout }: GossipParams): TextbookEstimate {
+/** The Erdős–Rényi connectivity threshold, applied to gossip by Kermarrec, Massoulié and Ganesh (2003). */
+function estimateRandomGraph({ nodes, fanout }: GossipParams): TextbookEstimate {
   return {
     name: 'random graph',
     formula: 'e^(-e^-c), K = ln N + c',
@@ -84,10 +89,10 @@ function randomGraph({ nodes, fanout }: GossipParams): TextbookEstimate {
   }
 }
 
-/** Everybody sends, and those whom nobody hits follow Poisson's law. */
-function isolated({ nodes, fanout }: GossipParams): TextbookEstimate {
+/** Assumes that every node sends and that the number of nodes never picked is Poisson distributed. */
+function estimateIsolatedNodes({ nodes, fanout }: GossipParams): TextbookEstimate {
   return {
-    name: 'nobody left out',
+    name: 'isolated nodes',
     formula: 'e^(-N (1 - K/(N-1))^(N-1))',
     pAll: Math.exp(-nodes * (1 - fanout / (nodes - 1)) ** (nodes - 1)),
   }

@@ -3,60 +3,60 @@ import type { GossipParams } from './gossip-params.ts'
 import { fillHypergeometricPmf } from './hypergeometric.ts'
 
 /**
- * What one sender does to the live nodes that are uninformed and that no sender before it in this round has hit:
- * the chance T(w → w − x) that it newly hits x of w such nodes, whatever else has happened. For y of them among its
- * `fanout` targets and x of these y messages getting through,
+ * T(w → w − x) is the probability that one sender informs x of w uninformed live nodes. For N nodes, fanout K and
+ * loss p, the sender picks y uninformed nodes and x of those messages arrive:
  *
  *   T(w → w − x) = Σ_y C(w, y) · C(N − 1 − w, K − y) ÷ C(N − 1, K)  ·  C(y, x) · (1 − p)^x · p^(y − x)
  *
- * It does not depend on how many are informed, so a round of m senders is T^m. That is all the exact chains need.
+ * T is the same for every sender, so a round with m senders is T^m.
  *
- * `chances[(u − from) · width + x]` is T(u + x → u): what flows into u lies side by side.
+ * `probabilities[(u − from) · width + x]` holds T(u + x → u), which keeps the transitions into u contiguous. This
+ * banded typed array is the solvers' hot path, and mathjs's matrix functions, including `dot`, don't accept one.
  */
 export type TransitionMatrix = { from: number; width: number; probabilities: Float64Array }
 
-/** The hits for all w with `from` ≤ w ≤ `to`; flows into fewer than `from` are left out. */
+/** Covers the states `from` ≤ w ≤ `to`, omitting transitions that leave that range. */
 export function buildTransitionMatrix(
   { nodes, fanout, loss }: GossipParams,
   from: number,
   to: number,
 ): TransitionMatrix {
-  const most = Math.min(fanout, to)
-  const width = most + 1
-  const chances = new Float64Array((to - from + 1) * width)
+  const maxHits = Math.min(fanout, to)
+  const width = maxHits + 1
+  const probabilities = new Float64Array((to - from + 1) * width)
   const picked = new Float64Array(width)
-  const arrived = loss > 0 ? arrivals(most, loss) : undefined
+  const arrived = loss > 0 ? buildArrivalTable(maxHits, loss) : undefined
   for (let w = Math.max(1, from); w <= to; w++) {
     fillHypergeometricPmf(picked, w, fanout, nodes - 1)
-    const bound = Math.min(most, w - from)
+    const bound = Math.min(maxHits, w - from)
     for (let x = 0; x <= bound; x++) {
-      chances[(w - x - from) * width + x] = arrived === undefined ? (picked[x] ?? 0) : dot(picked, arrived[x])
+      probabilities[(w - x - from) * width + x] =
+        arrived === undefined ? (picked[x] ?? 0) : dot(picked, arrived[x])
     }
   }
-  // No node left to hit: nothing happens.
-  if (from === 0) chances[0] = 1
-  return { from, width, probabilities: chances }
+  // w = 0 is an absorbing state.
+  if (from === 0) probabilities[0] = 1
+  return { from, width, probabilities }
 }
 
-/** A table of more numbers is too large to be made. */
-const mostNumbers = 2e7
+const maxEntries = 2e7
 
-/** About how many multiplications the hits for all w up to `to` take; more than there is time for if they are too many. */
+/** Estimates the multiplications needed to build the matrix. Returns Infinity if it would use too much memory. */
 export function estimateMatrixCost({ fanout, loss }: GossipParams, to: number): number {
   const width = Math.min(fanout, to) + 1
-  if ((to + 1) * width > mostNumbers) return Number.POSITIVE_INFINITY
+  if ((to + 1) * width > maxEntries) return Number.POSITIVE_INFINITY
   return (to + 1) * width * (loss > 0 ? width : 1)
 }
 
-/** For each x the chance, by y, that x of y messages arrive. */
-function arrivals(most: number, loss: number): Float64Array[] {
-  const byArrived = Array.from({ length: most + 1 }, () => new Float64Array(most + 1))
-  const chances = new Float64Array(most + 1)
-  for (let sent = 0; sent <= most; sent++) {
-    fillBinomialPmf(chances, sent, 1 - loss, loss)
-    for (const [arrived, row] of byArrived.entries()) row[sent] = chances[arrived] ?? 0
+/** table[x][y] is the probability that x of y messages arrive. */
+function buildArrivalTable(maxHits: number, loss: number): Float64Array[] {
+  const table = Array.from({ length: maxHits + 1 }, () => new Float64Array(maxHits + 1))
+  const pmf = new Float64Array(maxHits + 1)
+  for (let sent = 0; sent <= maxHits; sent++) {
+    fillBinomialPmf(pmf, sent, 1 - loss, loss)
+    for (const [arrived, row] of table.entries()) row[sent] = pmf[arrived] ?? 0
   }
-  return byArrived
+  return table
 }
 
 function dot(a: Float64Array, b: Float64Array = new Float64Array(0)): number {

@@ -1,72 +1,68 @@
 import type { TransitionMatrix } from './transition-matrix.ts'
 
 /**
- * A distribution of w, the number of live nodes that a message has not reached: `chances[w]`, all of it between `low`
- * and `high` but for w = 0, which nothing leaves and which is kept beside it. Messages move chance downward only.
+ * The distribution of w, the number of uninformed live nodes, indexed relative to the matrix's `from`. All mass lies
+ * in [low, high] or in the absorbing state 0.
  *
- * Where the hits begin at some w, all w here are counted from there.
- *
- * Chances below `negligible` at the two ends are dropped, which keeps the stretch short; `dropped` is their sum, so
- * that whoever uses the result knows how far off it can be.
+ * Tail probabilities up to `pruneThreshold` are pruned to keep that range short. Their sum, `dropped`, bounds the error.
  */
 export class UninformedDistribution {
   readonly probabilities: Float64Array
   low = 1
   high = 0
   dropped = 0
-  /** Multiplications done so far. */
   multiplications = 0
-  readonly #hits: TransitionMatrix
-  readonly #negligible: number
+  readonly #matrix: TransitionMatrix
+  readonly #pruneThreshold: number
 
-  constructor(most: number, hits: TransitionMatrix, negligible: number) {
-    // Above `high` there is always room for one reach more, and only zeros: so the inner loop needs no bound.
-    this.probabilities = new Float64Array(most + 1 + hits.width)
-    this.#hits = hits
-    this.#negligible = negligible
+  constructor(maxIndex: number, matrix: TransitionMatrix, pruneThreshold: number) {
+    // Zero padding lets the inner loop read past `high` without a bounds check.
+    this.probabilities = new Float64Array(maxIndex + 1 + matrix.width)
+    this.#matrix = matrix
+    this.#pruneThreshold = pruneThreshold
   }
 
   get isEmpty(): boolean {
     return this.low > this.high
   }
 
-  add(w: number, chance: number): void {
-    if (chance === 0) return
-    this.probabilities[w] = (this.probabilities[w] as number) + chance
+  add(w: number, probability: number): void {
+    if (probability === 0) return
+    this.probabilities[w] = (this.probabilities[w] as number) + probability
     if (w === 0) return
     this.low = this.isEmpty ? w : Math.min(this.low, w)
     this.high = Math.max(this.high, w)
   }
 
   take(w: number): number {
-    const chance = this.probabilities[w] as number
+    const probability = this.probabilities[w] as number
     this.probabilities[w] = 0
-    return chance
+    return probability
   }
 
-  /** One sender sends. In place: what flows into u comes from u and above, and u ascends. */
+  /** Applies the matrix once. Updating in place is safe because state u depends only on states ≥ u. */
   applySender(): void {
     if (this.isEmpty) return
     const { probabilities, high } = this
-    const { width, probabilities: hits } = this.#hits
+    const { width, probabilities: matrix } = this.#matrix
     const from = Math.max(0, this.low - width + 1)
     let u = from
-    // Four sums at a time, because each alone would wait for its own last addition.
+    // Unrolled so that the CPU can pipeline four independent sums.
     for (; u + 3 <= high; u += 4) {
       let sum0 = 0
       let sum1 = 0
       let sum2 = 0
       let sum3 = 0
-      const cell0 = u * width
-      const cell1 = cell0 + width
-      const cell2 = cell1 + width
-      const cell3 = cell2 + width
+      const row0 = u * width
+      const row1 = row0 + width
+      const row2 = row1 + width
+      const row3 = row2 + width
       for (let x = 0; x < width; x++) {
         const w = u + x
-        sum0 += (probabilities[w] as number) * (hits[cell0 + x] as number)
-        sum1 += (probabilities[w + 1] as number) * (hits[cell1 + x] as number)
-        sum2 += (probabilities[w + 2] as number) * (hits[cell2 + x] as number)
-        sum3 += (probabilities[w + 3] as number) * (hits[cell3 + x] as number)
+        sum0 += (probabilities[w] as number) * (matrix[row0 + x] as number)
+        sum1 += (probabilities[w + 1] as number) * (matrix[row1 + x] as number)
+        sum2 += (probabilities[w + 2] as number) * (matrix[row2 + x] as number)
+        sum3 += (probabilities[w + 3] as number) * (matrix[row3 + x] as number)
       }
       probabilities[u] = sum0
       probabilities[u + 1] = sum1
@@ -75,8 +71,8 @@ export class UninformedDistribution {
     }
     for (; u <= high; u++) {
       let sum = 0
-      const cell = u * width
-      for (let x = 0; x < width; x++) sum += (probabilities[u + x] as number) * (hits[cell + x] as number)
+      const row = u * width
+      for (let x = 0; x < width; x++) sum += (probabilities[u + x] as number) * (matrix[row + x] as number)
       probabilities[u] = sum
     }
     this.multiplications += (high - from + 1) * width
@@ -84,26 +80,24 @@ export class UninformedDistribution {
     this.trim()
   }
 
-  /** Lets go of both ends as far as they are negligible. */
   trim(): void {
     const { probabilities } = this
-    while (this.low <= this.high && (probabilities[this.low] as number) <= this.#negligible) {
+    while (this.low <= this.high && (probabilities[this.low] as number) <= this.#pruneThreshold) {
       this.dropped += this.take(this.low++)
     }
-    while (this.low <= this.high && (probabilities[this.high] as number) <= this.#negligible) {
+    while (this.low <= this.high && (probabilities[this.high] as number) <= this.#pruneThreshold) {
       this.dropped += this.take(this.high--)
     }
-    if (this.isEmpty) this.forget()
+    if (this.isEmpty) this.#resetRange()
   }
 
-  /** Takes all back to nothing. */
   clear(): void {
     this.probabilities.fill(0, this.low, this.high + 1)
     this.probabilities[0] = 0
-    this.forget()
+    this.#resetRange()
   }
 
-  private forget(): void {
+  #resetRange(): void {
     this.low = this.probabilities.length
     this.high = 0
   }

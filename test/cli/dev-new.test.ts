@@ -12,7 +12,7 @@ import { addFiles } from '../course/track/exercises.ts'
 import { createTempDir, spawnWorkbench, track } from './workbench.ts'
 
 /** A copy of the repository to create tasks in. */
-const copy = createTempDir({ 'test/course/track/task-figures.test.ts': '' })
+const copy = createTempDir({ 'test/course/track/task-numbers.test.ts': '' })
 const number = `1.${track.tasks.filter(({ subtrack }) => subtrack.number === 1).length + 1}`
 const folder = `1-naive-broadcast/${number.slice(2)}-who-is-it`
 const readFromCopy = (file: string) => readFileSync(path.join(copy, file), 'utf8')
@@ -125,7 +125,7 @@ describe('a scaffolded task', () => {
       // Adds a dependency, and also an untested number for the next fix to cover.
       () =>
         write(taskFile, readFromCopy(taskFile).replace('\n---\n', '\nbuilds: 1.1\n---\nIt takes 12.75 s.\n')),
-      () => write('test/course/track/task-figures.test.ts', `'${number}'`),
+      () => write('test/course/track/task-numbers.test.ts', `'${number}'`),
     ]
     for (const fix of fixes) {
       const before = lint()

@@ -1,86 +1,91 @@
 import type { GossipParams, ReachStats } from '../../lib/theory/gossip-params.ts'
 
-/** The informed, and those of them who are to send: one bit a node, node 0 being the source. */
-type State = { informed: number; fresh: number }
+/** Bitmasks of the informed and newly informed nodes. Bit 0 is the source. */
+type State = { informed: number; newlyInformed: number }
 
 /**
- * The reach after some rounds, by going through every choice of targets and every loss of messages, one sender after
- * the other. Nothing of the theory is in it but the rules. The nodes with the highest numbers are the crashed.
+ * A brute-force oracle that shares no math with the solvers: it enumerates every choice of peers and every pattern
+ * of message loss. The highest-numbered nodes are the crashed ones.
  */
-export function enumerate(spread: GossipParams, rounds: number, model: 'forever' | 'once'): ReachStats {
-  const live = (1 << (spread.nodes - spread.crashed)) - 1
-  let states = new Map([[keyOf({ informed: 1, fresh: 1 }), 1]])
+export function enumerate(params: GossipParams, rounds: number, model: 'forever' | 'once'): ReachStats {
+  const live = (1 << (params.nodes - params.crashed)) - 1
+  let states = new Map([[encodeState({ informed: 1, newlyInformed: 1 }), 1]])
   for (let round = 0; round < rounds; round++) {
     const next = new Map<string, number>()
-    for (const [key, chance] of states) {
-      const { informed, fresh } = stateOf(key)
-      for (const [after, share] of afterRound(informed, model === 'once' ? fresh : informed, spread, live)) {
-        const state = keyOf({ informed: after, fresh: after & ~informed })
-        next.set(state, (next.get(state) ?? 0) + chance * share)
+    for (const [key, probability] of states) {
+      const { informed, newlyInformed } = decodeState(key)
+      for (const [after, weight] of enumerateRound(
+        informed,
+        model === 'once' ? newlyInformed : informed,
+        params,
+        live,
+      )) {
+        const state = encodeState({ informed: after, newlyInformed: after & ~informed })
+        next.set(state, (next.get(state) ?? 0) + probability * weight)
       }
     }
     states = next
   }
   const reach = { pAll: 0, pMiss: 0, missed: 0 }
-  for (const [key, chance] of states) {
-    const missed = bits(live & ~stateOf(key).informed)
-    if (missed === 0) reach.pAll += chance
-    else reach.pMiss += chance
-    reach.missed += missed * chance
+  for (const [key, probability] of states) {
+    const missed = countBits(live & ~decodeState(key).informed)
+    if (missed === 0) reach.pAll += probability
+    else reach.pMiss += probability
+    reach.missed += missed * probability
   }
   return reach
 }
 
-function afterRound(
+function enumerateRound(
   informed: number,
   senders: number,
-  spread: GossipParams,
+  params: GossipParams,
   live: number,
 ): Map<number, number> {
-  let now = new Map([[informed, 1]])
-  for (let sender = 0; sender < spread.nodes; sender++) {
+  let current = new Map([[informed, 1]])
+  for (let sender = 0; sender < params.nodes; sender++) {
     if (((senders >> sender) & 1) === 0) continue
     const next = new Map<number, number>()
-    for (const [state, chance] of now) {
-      for (const [hit, share] of hits(sender, spread)) {
-        const after = state | (hit & live)
-        next.set(after, (next.get(after) ?? 0) + chance * share)
+    for (const [state, probability] of current) {
+      for (const [recipients, weight] of enumerateRecipients(sender, params)) {
+        const after = state | (recipients & live)
+        next.set(after, (next.get(after) ?? 0) + probability * weight)
       }
     }
-    now = next
+    current = next
   }
-  return now
+  return current
 }
 
-/** Every set of nodes that messages of a sender can arrive at, with its chance. */
-function hits(sender: number, { nodes, fanout, loss }: GossipParams): Map<number, number> {
+/** Maps each set of nodes that could receive a sender's messages to its probability. */
+function enumerateRecipients(sender: number, { nodes, fanout, loss }: GossipParams): Map<number, number> {
   const others = ((1 << nodes) - 1) & ~(1 << sender)
-  const choices = subsets(others).filter((set) => bits(set) === fanout)
-  const found = new Map<number, number>()
+  const choices = listSubsets(others).filter((set) => countBits(set) === fanout)
+  const outcomes = new Map<number, number>()
   for (const targets of choices) {
-    for (const arrived of subsets(targets)) {
-      const chance = (1 - loss) ** bits(arrived) * loss ** (fanout - bits(arrived))
-      found.set(arrived, (found.get(arrived) ?? 0) + chance / choices.length)
+    for (const arrived of listSubsets(targets)) {
+      const probability = (1 - loss) ** countBits(arrived) * loss ** (fanout - countBits(arrived))
+      outcomes.set(arrived, (outcomes.get(arrived) ?? 0) + probability / choices.length)
     }
   }
-  return found
+  return outcomes
 }
 
-function subsets(set: number): number[] {
+function listSubsets(set: number): number[] {
   const all = [0]
   for (let subset = set; subset > 0; subset = (subset - 1) & set) all.push(subset)
   return all
 }
 
-function bits(set: number): number {
+function countBits(set: number): number {
   let count = 0
   for (let rest = set; rest > 0; rest >>= 1) count += rest & 1
   return count
 }
 
-const keyOf = ({ informed, fresh }: State) => `${informed}/${fresh}`
+const encodeState = ({ informed, newlyInformed }: State) => `${informed}/${newlyInformed}`
 
-function stateOf(key: string): State {
-  const [informed = 0, fresh = 0] = key.split('/').map(Number)
-  return { informed, fresh }
+function decodeState(key: string): State {
+  const [informed = 0, newlyInformed = 0] = key.split('/').map(Number)
+  return { informed, newlyInformed }
 }

@@ -7,98 +7,101 @@ import { computeReachWithSampling } from '../../lib/theory/peer-sampling.ts'
 import { computeCounterResidue } from '../../lib/theory/residue.ts'
 import { computeIndependentMiss, computeTextbookEstimates } from '../../lib/theory/textbook.ts'
 
-const sure = { crashed: 0, loss: 0 }
+const noFaults = { crashed: 0, loss: 0 }
 
-describe('fractions', () => {
+describe('computeExactFraction', () => {
   it.each([
-    [{ ...sure, nodes: 4, fanout: 2 }, 2, '26/27'],
-    [{ ...sure, nodes: 5, fanout: 2 }, 3, '45901/46656'],
-    [{ ...sure, nodes: 10, fanout: 3 }, 2, '639875/3111696'],
+    [{ ...noFaults, nodes: 4, fanout: 2 }, 2, '26/27'],
+    [{ ...noFaults, nodes: 5, fanout: 2 }, 3, '45901/46656'],
+    [{ ...noFaults, nodes: 10, fanout: 3 }, 2, '639875/3111696'],
     [{ nodes: 5, fanout: 2, loss: 0.1, crashed: 0 }, 2, '477529263/800000000'],
-    [{ ...sure, nodes: 3, fanout: 1 }, 2, '3/4'],
-  ])('of %o after %i rounds: %s', (spread, rounds, fraction) => {
-    expect(computeExactFraction(spread, rounds)).toBe(fraction)
+    [{ ...noFaults, nodes: 3, fanout: 1 }, 2, '3/4'],
+  ])('solves %o for %i rounds: %s', (params, rounds, fraction) => {
+    expect(computeExactFraction(params, rounds)).toBe(fraction)
   })
 
-  it('are not shown where nobody could read them', () => {
-    expect(computeExactFraction({ ...sure, nodes: 10, fanout: 3 }, 5)).toBeUndefined()
-    expect(computeExactFraction({ ...sure, nodes: 100, fanout: 3 }, 2)).toBeUndefined()
+  it('returns undefined for unreadably long fractions', () => {
+    expect(computeExactFraction({ ...noFaults, nodes: 10, fanout: 3 }, 5)).toBeUndefined()
+    expect(computeExactFraction({ ...noFaults, nodes: 100, fanout: 3 }, 2)).toBeUndefined()
   })
 })
 
-describe('the expected rounds', () => {
+describe('computeExpectedRounds', () => {
   it.each([
     ['push', 100, 12.304524],
     ['pull', 100, 9.793209],
     ['push-pull', 100, 6.528611],
-  ] as const)('by %s of %i nodes are %f', (calls, nodes, rounds) => {
-    expect(computeExpectedRounds(nodes, calls)).toBeCloseTo(rounds, 6)
+  ] as const)('solves %s on %i nodes: %f', (mode, nodes, rounds) => {
+    expect(computeExpectedRounds(nodes, mode)).toBeCloseTo(rounds, 6)
   })
 
-  it('of a thousand nodes by pull are 13.767089', () => {
+  it('solves pull on 1,000 nodes', () => {
     expect(computeExpectedRounds(1000, 'pull')).toBeCloseTo(13.767089, 6)
   })
 
-  it('of few nodes can be worked out by hand', () => {
+  it('matches hand calculations for tiny clusters', () => {
     expect(computeExpectedRounds(1, 'push')).toBe(0)
-    for (const calls of ['push', 'pull', 'push-pull'] as const)
-      expect(computeExpectedRounds(2, calls)).toBeCloseTo(1, 14)
-    // One is told at once; then each of two tells the third with probability ½.
+    for (const mode of ['push', 'pull', 'push-pull'] as const)
+      expect(computeExpectedRounds(2, mode)).toBeCloseTo(1, 14)
+    // Round 1 informs a second node. After that, each of the two picks the third with probability ½.
     expect(computeExpectedRounds(3, 'push')).toBeCloseTo(1 + 4 / 3, 13)
   })
 })
 
-describe('the formulas of textbooks', () => {
-  it('say what they say of 5 nodes, 2 targets and 3 rounds', () => {
-    const says = new Map(
-      computeTextbookEstimates({ ...sure, nodes: 5, fanout: 2 }, 'forever', 3).map(({ name, pAll }) => [
-        name,
-        pAll,
-      ]),
+describe('textbook estimates', () => {
+  it('match known values for 5 nodes, fanout 2 and 3 rounds', () => {
+    const [singleSender, binomialChain] = computeTextbookEstimates(
+      { ...noFaults, nodes: 5, fanout: 2 },
+      'forever',
+      3,
     )
-    expect(says.get('binomial chain')).toBeCloseTo(0.95627, 5)
-    expect(says.get('one pusher')).toBeCloseTo(1 - (1 - 2 / 4) ** 3, 14)
+    expect(binomialChain?.pAll).toBeCloseTo(0.95627, 5)
+    expect(singleSender?.pAll).toBeCloseTo(1 - (1 - 2 / 4) ** 3, 14)
   })
 
-  it('say what they say of 100 nodes and 3 targets', () => {
-    const of = (rounds: number) =>
-      computeTextbookEstimates({ ...sure, nodes: 100, fanout: 3 }, 'forever', rounds)
-    expect(of(6).find(({ name }) => name === 'binomial chain')?.pAll).toBeCloseTo(0.8906, 4)
-    expect(of(2).find(({ name }) => name === 'logistic curve')?.pAll).toBeCloseTo(0.801, 3)
+  it('match known values for 100 nodes and fanout 3', () => {
+    const params = { ...noFaults, nodes: 100, fanout: 3 }
+    const [, binomialChain] = computeTextbookEstimates(params, 'forever', 6)
+    const [, , logistic] = computeTextbookEstimates(params, 'forever', 2)
+    expect(binomialChain?.pAll).toBeCloseTo(0.8906, 4)
+    expect(logistic?.pAll).toBeCloseTo(0.801, 3)
   })
 
-  it('are within 0.003 of the truth where each forwards once to enough others', () => {
-    const [graph, isolated] = computeTextbookEstimates({ ...sure, nodes: 100, fanout: 7 }, 'once', 'inf')
+  it('approximate forward-once gossip well at a high fanout', () => {
+    const [graph, isolated] = computeTextbookEstimates({ ...noFaults, nodes: 100, fanout: 7 }, 'once', 'inf')
     expect(isolated?.pAll).toBeCloseTo(0.9325464499551884, 2)
     expect(Math.abs((isolated?.pAll ?? 0) - 0.9325464499551884)).toBeLessThan(0.003)
     expect(Math.abs((graph?.pAll ?? 0) - 0.9325464499551884)).toBeLessThan(0.04)
   })
 
-  it('have nothing to say of a node alone', () => {
-    expect(computeTextbookEstimates({ ...sure, nodes: 1, fanout: 0 }, 'forever', 3)).toEqual([])
-    expect(computeIndependentMiss({ ...sure, nodes: 1, fanout: 0 }, 3)).toBe(0)
+  it("don't apply to a single node", () => {
+    expect(computeTextbookEstimates({ ...noFaults, nodes: 1, fanout: 0 }, 'forever', 3)).toEqual([])
+    expect(computeIndependentMiss({ ...noFaults, nodes: 1, fanout: 0 }, 3)).toBe(0)
   })
 
-  it('ask for 15 where 3 are enough', () => {
-    const of = (fanout: number) => computeIndependentMiss({ ...sure, nodes: 25, fanout }, 5)
-    expect(of(15)).toBeCloseTo(0.007416, 6)
-    expect(of(14)).toBeGreaterThan(0.01)
+  it('require a fanout of 15 for 99% on 25 nodes in the single-sender model', () => {
+    const computeMiss = (fanout: number) => computeIndependentMiss({ ...noFaults, nodes: 25, fanout }, 5)
+    expect(computeMiss(15)).toBeCloseTo(0.007416, 6)
+    expect(computeMiss(14)).toBeGreaterThan(0.01)
   })
 })
 
-describe('how a sender picks', () => {
+describe('computeReachWithSampling', () => {
   it.each([
     [{ distinct: true, self: false }, 0.984],
     [{ distinct: false, self: false }, 0.941],
     [{ distinct: true, self: true }, 0.892],
     [{ distinct: false, self: true }, 0.803],
-  ])('with %o gives %f', (sampling, chance) => {
-    expect(computeReachWithSampling({ ...sure, nodes: 5, fanout: 2 }, 3, sampling)).toBeCloseTo(chance, 3)
+  ])('with %o gives %f', (sampling, probability) => {
+    expect(computeReachWithSampling({ ...noFaults, nodes: 5, fanout: 2 }, 3, sampling)).toBeCloseTo(
+      probability,
+      3,
+    )
   })
 })
 
-describe('the residue of a counter that adds up', () => {
-  it.each([0.2032, 0.0595, 0.0198, 0.007, 0.0025])('is known: %f', (residue) => {
+describe('computeCounterResidue', () => {
+  it.each([0.2032, 0.0595, 0.0198, 0.007, 0.0025])('finds the known root %f', (residue) => {
     const k = [0.2032, 0.0595, 0.0198, 0.007, 0.0025].indexOf(residue) + 1
     const s = computeCounterResidue(k)
     expect(s).toBeCloseTo(residue, 4)
@@ -107,23 +110,23 @@ describe('the residue of a counter that adds up', () => {
 })
 
 describe('distributions', () => {
-  it('sum to 1 and have the mean that they should', () => {
-    const chances = new Float64Array(21)
-    const mean = () => chances.reduce((sum, chance, index) => sum + chance * index, 0)
-    const total = () => chances.reduce((sum, chance) => sum + chance, 0)
-    fillHypergeometricPmf(chances, 50, 20, 99)
+  it('sum to 1 and have the expected mean', () => {
+    const pmf = new Float64Array(21)
+    const mean = () => pmf.reduce((sum, probability, index) => sum + probability * index, 0)
+    const total = () => pmf.reduce((sum, probability) => sum + probability, 0)
+    fillHypergeometricPmf(pmf, 50, 20, 99)
     expect([total(), mean()]).toEqual([expect.closeTo(1, 14), expect.closeTo((20 * 50) / 99, 12)])
-    fillBinomialPmf(chances, 20, 0.3)
+    fillBinomialPmf(pmf, 20, 0.3)
     expect([total(), mean()]).toEqual([expect.closeTo(1, 14), expect.closeTo(6, 12)])
-    expect(chances[20]).toBeCloseTo(0.3 ** 20, 22)
-    fillBinomialPmf(chances, 20, 1, 0)
-    expect(chances[20]).toBe(1)
+    expect(pmf[20]).toBeCloseTo(0.3 ** 20, 22)
+    fillBinomialPmf(pmf, 20, 1, 0)
+    expect(pmf[20]).toBe(1)
   })
 
-  it('know what cannot happen', () => {
-    const chances = new Float64Array(4)
-    // Of 3 marked nodes among 4, 3 drawn leave out one, so at least two are marked.
-    fillHypergeometricPmf(chances, 3, 3, 4)
-    expect([...chances]).toEqual([0, 0, expect.closeTo(3 / 4, 14), expect.closeTo(1 / 4, 14)])
+  it('assign 0 to impossible outcomes', () => {
+    const pmf = new Float64Array(4)
+    // Drawing 3 of 4 nodes, of which 3 are marked, yields at least 2 marked nodes.
+    fillHypergeometricPmf(pmf, 3, 3, 4)
+    expect([...pmf]).toEqual([0, 0, expect.closeTo(3 / 4, 14), expect.closeTo(1 / 4, 14)])
   })
 })

@@ -2,41 +2,45 @@ import { describe, expect, it } from 'vitest'
 import { solveToExtinction } from '../../lib/theory/extinction.ts'
 import { computeReachDistribution } from '../../lib/theory/forward-once.ts'
 
-/** Every wave there can be, one draw after the other, each with its chance: who sends next, whom it tells. */
-function enumerated(nodes: number, fanout: number, excludesSource: boolean): number[] {
+/** Computes the reach distribution by brute force, enumerating every sender's choice of peers. */
+function enumerateReach(nodes: number, fanout: number, excludesSource: boolean): number[] {
   const reach = new Array<number>(nodes + 1).fill(0)
-  const follow = (queue: { node: number; source: number }[], informed: Set<number>, chance: number): void => {
+  const visit = (
+    queue: { node: number; source: number }[],
+    informed: Set<number>,
+    probability: number,
+  ): void => {
     const [next, ...rest] = queue
     if (next === undefined) {
-      reach[informed.size] = (reach[informed.size] ?? 0) + chance
+      reach[informed.size] = (reach[informed.size] ?? 0) + probability
       return
     }
     const others = Array.from({ length: nodes }, (_, node) => node).filter(
       (node) => node !== next.node && !(excludesSource && node === next.source),
     )
-    const draws = subsets(others, Math.min(fanout, others.length))
+    const draws = listSubsets(others, Math.min(fanout, others.length))
     for (const draw of draws) {
-      const fresh = draw.filter((node) => !informed.has(node))
-      const told = fresh.map((node) => ({ node, source: next.node }))
-      follow([...rest, ...told], new Set([...informed, ...fresh]), chance / draws.length)
+      const newlyInformed = draw.filter((node) => !informed.has(node))
+      const senders = newlyInformed.map((node) => ({ node, source: next.node }))
+      visit([...rest, ...senders], new Set([...informed, ...newlyInformed]), probability / draws.length)
     }
   }
-  follow([{ node: 0, source: -1 }], new Set([0]), 1)
+  visit([{ node: 0, source: -1 }], new Set([0]), 1)
   return reach
 }
 
-function subsets(from: number[], size: number): number[][] {
-  const [first, ...rest] = from
+function listSubsets(items: number[], size: number): number[][] {
+  const [first, ...rest] = items
   if (size === 0) return [[]]
   if (first === undefined) return []
-  return [...subsets(rest, size - 1).map((set) => [first, ...set]), ...subsets(rest, size)]
+  return [...listSubsets(rest, size - 1).map((set) => [first, ...set]), ...listSubsets(rest, size)]
 }
 
 function mean(reach: number[]): number {
   return reach.reduce((sum, p, nodes) => sum + p * nodes, 0)
 }
 
-describe('the reach of a wave that forwards once', () => {
+describe('computeReachDistribution', () => {
   it.each([
     [1, 2, true],
     [2, 2, true],
@@ -49,11 +53,11 @@ describe('the reach of a wave that forwards once', () => {
     [5, 2, true],
     [5, 2, false],
     [6, 1, false],
-  ])('on %i nodes with fanout %i, source excluded: %s, is what all possible draws give', (n, k, excludes) => {
-    const wanted = enumerated(n, k, excludes)
+  ])('matches brute force for %i nodes, fanout %i, excludesSource %s', (n, k, excludes) => {
+    const expected = enumerateReach(n, k, excludes)
     const reach = computeReachDistribution({ nodes: n, fanout: k, excludesSource: excludes })
     expect(reach.length).toBe(n + 1)
-    for (const [nodes, p] of wanted.entries()) expect(reach[nodes]).toBeCloseTo(p, 12)
+    for (const [nodes, p] of expected.entries()) expect(reach[nodes]).toBeCloseTo(p, 12)
   })
 
   it.each([
@@ -61,11 +65,11 @@ describe('the reach of a wave that forwards once', () => {
     [3, 96.13, 39.56],
     [5, 99.72, 93.38],
   ])(
-    'on 25 nodes with fanout %i is %f percent on average, and everybody in %f percent of waves',
-    (fanout, share, all) => {
+    'on 25 nodes with fanout %i gives %f percent mean reach and %f percent full reach',
+    (fanout, meanReach, fullReach) => {
       const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource: true })
-      expect(100 * (mean(reach) / 25)).toBeCloseTo(share, 2)
-      expect(100 * (reach[25] ?? 0)).toBeCloseTo(all, 2)
+      expect(100 * (mean(reach) / 25)).toBeCloseTo(meanReach, 2)
+      expect(100 * (reach[25] ?? 0)).toBeCloseTo(fullReach, 2)
     },
   )
 
@@ -73,24 +77,27 @@ describe('the reach of a wave that forwards once', () => {
     [2, 82.54, 2.03],
     [3, 95.45, 33.96],
     [5, 99.64, 91.45],
-  ])('with the source in the draw and fanout %i it is less: %f and %f percent', (fanout, share, all) => {
-    const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource: false })
-    expect(100 * (mean(reach) / 25)).toBeCloseTo(share, 2)
-    expect(100 * (reach[25] ?? 0)).toBeCloseTo(all, 2)
-  })
+  ])(
+    'is lower if the source can be picked, with fanout %i: %f and %f percent',
+    (fanout, meanReach, fullReach) => {
+      const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource: false })
+      expect(100 * (mean(reach) / 25)).toBeCloseTo(meanReach, 2)
+      expect(100 * (reach[25] ?? 0)).toBeCloseTo(fullReach, 2)
+    },
+  )
 
   it.each([
     [5, 2],
     [25, 3],
     [100, 4],
-  ])('with the source in the draw is what the chain over rounds comes to: %i nodes, fanout %i', (n, k) => {
+  ])('matches solveToExtinction for %i nodes and fanout %i', (n, k) => {
     const reach = computeReachDistribution({ nodes: n, fanout: k, excludesSource: false })
-    const chain = solveToExtinction({ nodes: n, fanout: k, loss: 0, crashed: 0 })
-    expect(reach[n]).toBeCloseTo(chain.pAll, 12)
-    expect(n - mean(reach)).toBeCloseTo(chain.missed, 10)
+    const expected = solveToExtinction({ nodes: n, fanout: k, loss: 0, crashed: 0 })
+    expect(reach[n]).toBeCloseTo(expected.pAll, 12)
+    expect(n - mean(reach)).toBeCloseTo(expected.missed, 10)
   })
 
-  it('sums to 1, and more peers than there are is all of them', () => {
+  it('sums to 1 and caps the fanout at the number of peers', () => {
     expect(
       computeReachDistribution({ nodes: 25, fanout: 2, excludesSource: true }).reduce((a, b) => a + b),
     ).toBeCloseTo(1, 13)

@@ -1,20 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { getErrorBounds } from '../../lib/theory/accuracy.ts'
 import { computeDelivery, type InfectionModel, type RoundLimit } from '../../lib/theory/delivery.ts'
-import { solveToExtinction } from '../../lib/theory/extinction.ts'
-import type { GossipParams, ReachStats } from '../../lib/theory/gossip-params.ts'
-import { solveInfectAndDie } from '../../lib/theory/infect-and-die.ts'
-import { solveInfectForever } from '../../lib/theory/infect-forever.ts'
+import type { GossipParams } from '../../lib/theory/gossip-params.ts'
+import { solveExact } from './solve-exact.ts'
 
-const patiently = Number.POSITIVE_INFINITY
-
-function exactly(spread: GossipParams, model: InfectionModel, rounds: RoundLimit): ReachStats | undefined {
-  if (rounds === 'inf') return solveToExtinction(spread)
-  if (model === 'forever') return solveInfectForever(spread, rounds).at(-1)
-  return solveInfectAndDie(spread, rounds, patiently)?.at(-1)
-}
-
-const compared: [InfectionModel, RoundLimit, GossipParams][] = [
+const cases: [InfectionModel, RoundLimit, GossipParams][] = [
   ['forever', 14, { nodes: 2000, fanout: 2, loss: 0, crashed: 0 }],
   ['forever', 8, { nodes: 2000, fanout: 4, loss: 0, crashed: 200 }],
   ['forever', 9, { nodes: 2000, fanout: 4, loss: 0.1, crashed: 0 }],
@@ -28,19 +18,19 @@ const compared: [InfectionModel, RoundLimit, GossipParams][] = [
   ['once', 'inf', { nodes: 5000, fanout: 3, loss: 0, crashed: 0 }],
 ]
 
-describe('the hybrid', () => {
-  it.each(compared)('keeps its promise: %s, %s rounds, %o', (model, rounds, spread) => {
-    const exact = exactly(spread, model, rounds)
-    const { reach } = computeDelivery(spread, model, rounds, 'hybrid')
-    const promise = getErrorBounds(spread, 'hybrid', 12)
-    if (exact === undefined || promise === undefined) throw new Error('nothing to compare with')
-    expect(Math.abs(reach.pAll - exact.pAll)).toBeLessThan(promise.pAll)
-    expect(Math.abs(reach.pMiss / exact.pMiss - 1)).toBeLessThan(promise.pMiss)
-    // Nothing is promised of the missed, but they are no worse.
-    expect(Math.abs(reach.missed / exact.missed - 1)).toBeLessThan(promise.pMiss * 5)
+describe('the hybrid solver', () => {
+  it.each(cases)('stays within its error bounds: %s, %s rounds, %o', (model, rounds, params) => {
+    const exact = solveExact(params, rounds, model)
+    const { reach } = computeDelivery(params, model, rounds, 'hybrid')
+    const bounds = getErrorBounds(params, 'hybrid', 12)
+    if (bounds === undefined) throw new Error('Expected error bounds')
+    expect(Math.abs(reach.pAll - exact.pAll)).toBeLessThan(bounds.pAll)
+    expect(Math.abs(reach.pMiss / exact.pMiss - 1)).toBeLessThan(bounds.pMiss)
+    // `missed` has no stated bound, but its error should be comparable.
+    expect(Math.abs(reach.missed / exact.missed - 1)).toBeLessThan(bounds.pMiss * 5)
   })
 
-  it('counts a million nodes, and does not lose the digits of a small chance', () => {
+  it('keeps tiny probabilities precise with a million nodes', () => {
     const { reach } = computeDelivery(
       { nodes: 1_000_000, fanout: 8, loss: 0, crashed: 0 },
       'forever',
@@ -48,25 +38,25 @@ describe('the hybrid', () => {
       'hybrid',
     )
     expect(reach.pMiss).toBeGreaterThan(0)
-    // So few are missed that two at once are out of the question.
+    // Missing two nodes is so unlikely that pMiss ≈ missed.
     expect(reach.pMiss / reach.missed).toBeCloseTo(1, 6)
   })
 
-  it('promises more where there are more nodes, and nothing for a fanout that was never tried', () => {
-    const spread = { nodes: 100_000, fanout: 6, loss: 0, crashed: 0 }
-    expect(getErrorBounds(spread, 'hybrid', 12)).toEqual({ pAll: 5 / 100_000, pMiss: 10 / 100_000 })
-    expect(getErrorBounds({ ...spread, nodes: 1e9 }, 'hybrid', 'inf')).toEqual({ pAll: 5e-6, pMiss: 1e-5 })
-    expect(getErrorBounds({ ...spread, fanout: 21 }, 'hybrid', 12)).toBeUndefined()
-    expect(getErrorBounds(spread, 'hybrid', 201)).toBeUndefined()
+  it('has tighter bounds for larger clusters, and none outside the tested range', () => {
+    const params = { nodes: 100_000, fanout: 6, loss: 0, crashed: 0 }
+    expect(getErrorBounds(params, 'hybrid', 12)).toEqual({ pAll: 5 / 100_000, pMiss: 10 / 100_000 })
+    expect(getErrorBounds({ ...params, nodes: 1e9 }, 'hybrid', 'inf')).toEqual({ pAll: 5e-6, pMiss: 1e-5 })
+    expect(getErrorBounds({ ...params, fanout: 21 }, 'hybrid', 12)).toBeUndefined()
+    expect(getErrorBounds(params, 'hybrid', 201)).toBeUndefined()
   })
 })
 
-describe('messages', () => {
-  it('are what the informed of each round send, or everybody informed once', () => {
-    const four = { nodes: 4, fanout: 2, loss: 0, crashed: 0 }
-    // The source sends 2, then three send 2 each; once: the source 2, and the two that it reached 2 each.
-    expect(computeDelivery(four, 'forever', 2, 'exact')?.messages).toBeCloseTo(8, 12)
-    expect(computeDelivery(four, 'once', 2, 'exact')?.messages).toBeCloseTo(6, 12)
-    expect(computeDelivery({ ...four, fanout: 3 }, 'once', 'inf', 'exact')?.messages).toBeCloseTo(12, 12)
+describe('the expected message count', () => {
+  it('is the fanout times the number of senders in all rounds', () => {
+    const params = { nodes: 4, fanout: 2, loss: 0, crashed: 0 }
+    // The source sends 2 in round 1. In round 2, three nodes ("forever") or two ("once") send 2 each.
+    expect(computeDelivery(params, 'forever', 2, 'exact')?.messages).toBeCloseTo(8, 12)
+    expect(computeDelivery(params, 'once', 2, 'exact')?.messages).toBeCloseTo(6, 12)
+    expect(computeDelivery({ ...params, fanout: 3 }, 'once', 'inf', 'exact')?.messages).toBeCloseTo(12, 12)
   })
 })

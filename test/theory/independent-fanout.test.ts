@@ -6,17 +6,17 @@ import {
   meetsTargetExactly,
 } from '../../lib/theory/independent-fanout.ts'
 
-describe('the fanout with which one node misses a given other', () => {
+describe('the single-sender model', () => {
   it.each([
     [25, 0.99, 5, 15],
     [5, 0.99, 5, 3],
     [10, 0.99, 5, 6],
     [25, 0.99, 10, 9],
-  ])('is for %i nodes, %f and %i rounds: %i', (nodes, target, rounds, fanout) => {
+  ])('with %i nodes, target %f and %i rounds needs fanout %i', (nodes, target, rounds, fanout) => {
     expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
   })
 
-  it('misses 0.007416 for the first of them', () => {
+  it('computes the miss probability', () => {
     expect(computeSingleSenderMiss({ nodes: 25, rounds: 5 }, 15)).toBeCloseTo(0.007416, 6)
   })
 
@@ -29,7 +29,7 @@ describe('the fanout with which one node misses a given other', () => {
     [25, 1, 1000, 24],
     [25, 5e-324, 1, 1],
     [3, 1 - 2 ** -53, 53, 2],
-  ])('is at the ends for %i nodes, %f and %i rounds: %i', (nodes, target, rounds, fanout) => {
+  ])('handles the edge case of %i nodes, target %f and %i rounds: %i', (nodes, target, rounds, fanout) => {
     expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
   })
 
@@ -38,16 +38,13 @@ describe('the fanout with which one node misses a given other', () => {
     [11, 0.91, 2, 7],
     [11, 0.271, 3, 1],
     [3, 0.875, 3, 1],
-  ])(
-    'takes a target that is met exactly for met: %i nodes, %f, %i rounds',
-    (nodes, target, rounds, fanout) => {
-      expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
-      expect(meetsTargetExactly({ nodes, rounds }, fanout, target)).toBe(true)
-      expect(meetsTargetExactly({ nodes, rounds }, fanout, target + 1e-15)).toBe(false)
-    },
-  )
+  ])('accepts an exact tie: %i nodes, target %f, %i rounds', (nodes, target, rounds, fanout) => {
+    expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
+    expect(meetsTargetExactly({ nodes, rounds }, fanout, target)).toBe(true)
+    expect(meetsTargetExactly({ nodes, rounds }, fanout, target + 1e-15)).toBe(false)
+  })
 
-  it('is the smallest that does it, to within what a computer rounds', () => {
+  it('finds the smallest sufficient fanout, within rounding error', () => {
     const nodes = fc.integer({ min: 2, max: 80 })
     const rounds = fc.integer({ min: 1, max: 8 })
     const target = fc.double({ min: 0.001, max: 0.999, noNaN: true })

@@ -1,16 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { solveToExtinction } from '../../lib/theory/extinction.ts'
-import type { GossipParams, ReachStats } from '../../lib/theory/gossip-params.ts'
-import { solveInfectAndDie } from '../../lib/theory/infect-and-die.ts'
-import { solveInfectForever } from '../../lib/theory/infect-forever.ts'
+import type { GossipParams } from '../../lib/theory/gossip-params.ts'
 import { enumerate } from './enumeration.ts'
+import { solveExact } from './solve-exact.ts'
 
 const seed = 20_260_101
-const rounding = 1e-12
+const epsilon = 1e-12
 
-/** Small enough for thousands of chains in a second. */
-const spreads = fc
+/** Small clusters keep the solvers fast. */
+const clusters = fc
   .record({ nodes: fc.integer({ min: 2, max: 24 }), loss: fc.constantFrom(0, 0.05, 0.1, 0.3, 0.7) })
   .chain(({ nodes, loss }) =>
     fc.record({
@@ -21,104 +20,89 @@ const spreads = fc
     }),
   )
 const models = fc.constantFrom('forever' as const, 'once' as const)
-const someRounds = fc.integer({ min: 1, max: 7 })
+const roundCounts = fc.integer({ min: 1, max: 7 })
 
-function reach(spread: GossipParams, rounds: number, model: 'forever' | 'once'): ReachStats {
-  const byRound =
-    model === 'forever'
-      ? solveInfectForever(spread, rounds)
-      : solveInfectAndDie(spread, rounds, Number.POSITIVE_INFINITY)
-  const last = byRound?.at(-1)
-  if (last === undefined) throw new Error('no chain')
-  return last
-}
-
-function holds(
-  property: (spread: GossipParams, rounds: number, model: 'forever' | 'once') => void,
+function assertProperty(
+  property: (params: GossipParams, rounds: number, model: 'forever' | 'once') => void,
   numRuns = 150,
 ) {
-  fc.assert(fc.property(spreads, someRounds, models, property), { seed, numRuns })
+  fc.assert(fc.property(clusters, roundCounts, models, property), { seed, numRuns })
 }
 
-describe('P(everybody is informed)', () => {
-  it('does not fall when a node sends to one more', () => {
-    holds((spread, rounds, model) => {
-      fc.pre(spread.fanout < spread.nodes - 1)
-      const more = reach({ ...spread, fanout: spread.fanout + 1 }, rounds, model)
-      expect(more.pAll).toBeGreaterThanOrEqual(reach(spread, rounds, model).pAll - rounding)
+describe('pAll', () => {
+  it('never decreases with a larger fanout', () => {
+    assertProperty((params, rounds, model) => {
+      fc.pre(params.fanout < params.nodes - 1)
+      const largerFanout = solveExact({ ...params, fanout: params.fanout + 1 }, rounds, model)
+      expect(largerFanout.pAll).toBeGreaterThanOrEqual(solveExact(params, rounds, model).pAll - epsilon)
     })
   })
 
-  it('does not fall with another round', () => {
-    holds((spread, rounds, model) => {
-      const [now, later] = [reach(spread, rounds, model), reach(spread, rounds + 1, model)]
-      expect(later.pMiss).toBeLessThanOrEqual(now.pMiss + rounding)
-      expect(later.missed).toBeLessThanOrEqual(now.missed + rounding)
+  it('never decreases with more rounds', () => {
+    assertProperty((params, rounds, model) => {
+      const [earlier, later] = [solveExact(params, rounds, model), solveExact(params, rounds + 1, model)]
+      expect(later.pMiss).toBeLessThanOrEqual(earlier.pMiss + epsilon)
+      expect(later.missed).toBeLessThanOrEqual(earlier.missed + epsilon)
     })
   })
 
-  it('does not rise when more messages are lost', () => {
-    holds((spread, rounds, model) => {
-      const worse = reach({ ...spread, loss: spread.loss + (1 - spread.loss) / 4 }, rounds, model)
-      expect(worse.pMiss).toBeGreaterThanOrEqual(reach(spread, rounds, model).pMiss - rounding)
+  it('never increases with more loss', () => {
+    assertProperty((params, rounds, model) => {
+      const lossier = solveExact({ ...params, loss: params.loss + (1 - params.loss) / 4 }, rounds, model)
+      expect(lossier.pMiss).toBeGreaterThanOrEqual(solveExact(params, rounds, model).pMiss - epsilon)
     })
   })
 
-  it('and P(somebody is missed) are all there is', () => {
-    holds((spread, rounds, model) => {
-      const { pAll, pMiss } = reach(spread, rounds, model)
+  it('and pMiss sum to 1', () => {
+    assertProperty((params, rounds, model) => {
+      const { pAll, pMiss } = solveExact(params, rounds, model)
       expect(pAll + pMiss).toBeCloseTo(1, 12)
     })
   })
 
-  it('is not larger where each sends once', () => {
-    holds((spread, rounds) => {
-      expect(reach(spread, rounds, 'once').pAll).toBeLessThanOrEqual(
-        reach(spread, rounds, 'forever').pAll + rounding,
+  it('is never higher for "once" than for "forever"', () => {
+    assertProperty((params, rounds) => {
+      expect(solveExact(params, rounds, 'once').pAll).toBeLessThanOrEqual(
+        solveExact(params, rounds, 'forever').pAll + epsilon,
       )
     })
   })
 
-  it('is the same to the end as after more rounds than there are nodes', () => {
-    holds((spread) => {
-      expect(solveToExtinction(spread).pAll).toBeCloseTo(reach(spread, spread.nodes, 'once').pAll, 11)
+  it('reaches its final value within one round per node for "once"', () => {
+    assertProperty((params) => {
+      expect(solveToExtinction(params).pAll).toBeCloseTo(solveExact(params, params.nodes, 'once').pAll, 11)
     }, 60)
   })
 })
 
-describe('the expected share of live nodes informed', () => {
-  it('does not rise when one of them crashes', () => {
-    holds((spread, rounds) => {
-      fc.pre(spread.crashed < spread.nodes - 2)
-      const share = (one: GossipParams) =>
-        1 - reach(one, rounds, 'forever').missed / (one.nodes - one.crashed)
-      // The source always knows, so shares are of the others.
-      const others = (one: GossipParams) => {
-        const alive = one.nodes - one.crashed
-        return (share(one) * alive - 1) / (alive - 1)
-      }
-      expect(others({ ...spread, crashed: spread.crashed + 1 })).toBeLessThanOrEqual(
-        others(spread) + rounding,
+describe('the expected fraction of informed live nodes', () => {
+  it('never increases when another node crashes', () => {
+    assertProperty((params, rounds) => {
+      fc.pre(params.crashed < params.nodes - 2)
+      // Excludes the source, which is always informed.
+      const informedFraction = (cluster: GossipParams) =>
+        1 - solveExact(cluster, rounds, 'forever').missed / (cluster.nodes - cluster.crashed - 1)
+      expect(informedFraction({ ...params, crashed: params.crashed + 1 })).toBeLessThanOrEqual(
+        informedFraction(params) + epsilon,
       )
     })
   })
 })
 
-/** All combinations that can be gone through one by one in a moment. */
-const tiny = [3, 4, 5].flatMap((nodes) =>
+const tinyClusters = [3, 4, 5].flatMap((nodes) =>
   [1, 2, nodes - 1].flatMap((fanout) =>
     [0, 1].flatMap((crashed) => [0, 0.25].map((loss) => ({ nodes, fanout, crashed, loss }))),
   ),
 )
 
-describe('every choice of targets and every loss, gone through one by one', () => {
-  it.each(['forever', 'once'] as const)('come to what the chain says when nodes send %s', (model) => {
-    for (const spread of tiny) {
+describe('brute-force enumeration', () => {
+  it.each(['forever', 'once'] as const)('matches the exact solver for model %s', (model) => {
+    for (const params of tinyClusters) {
       for (const rounds of [1, 2, 3]) {
-        const [counted, worked] = [enumerate(spread, rounds, model), reach(spread, rounds, model)]
-        expect(worked.pAll).toBeCloseTo(counted.pAll, 12)
-        expect(worked.pMiss).toBeCloseTo(counted.pMiss, 12)
-        expect(worked.missed).toBeCloseTo(counted.missed, 12)
+        const [expected, actual] = [enumerate(params, rounds, model), solveExact(params, rounds, model)]
+        expect(actual.pAll).toBeCloseTo(expected.pAll, 12)
+        expect(actual.pMiss).toBeCloseTo(expected.pMiss, 12)
+        expect(actual.missed).toBeCloseTo(expected.missed, 12)
       }
     }
   })

@@ -1,21 +1,15 @@
 import type { InfectionModel, RoundLimit } from '../../lib/theory/delivery.ts'
-import type { GossipParams } from '../../lib/theory/gossip-params.ts'
 import reference from './reference.json'
 
-/** A case that another program has worked out, with other arithmetic. */
-export type Case = {
-  spread: GossipParams
-  model: InfectionModel
-  rounds: RoundLimit
-  pAll: number
-  pMiss: number
-  informedShare: number
-}
-
-export const cases: Case[] = (reference.cases as CaseRow[]).map(
-  ([nodes, fanout, rounds, loss, crashed, model, pAll, pMiss, informedShare]) => ({
-    spread: { nodes, fanout, loss, crashed },
-    ...{ model, rounds, pAll, pMiss, informedShare },
+/** Results from an independent implementation that uses different arithmetic. */
+export const cases = (reference.cases as CaseRow[]).map(
+  ([nodes, fanout, rounds, loss, crashed, model, pAll, pMiss, informedFraction]) => ({
+    params: { nodes, fanout, loss, crashed },
+    model,
+    rounds,
+    pAll,
+    pMiss,
+    informedFraction,
   }),
 )
 
@@ -23,13 +17,13 @@ type CaseRow = [number, number, RoundLimit, number, number, InfectionModel, numb
 
 const targets = [0.9, 0.99, 0.999, 0.9999]
 
-/** The least fanouts that such a program has found; null where even nodes − 1 is not enough. */
-export const minima = (reference.minimalFanout as MinimumRow[]).map(
+/** Minimum fanouts from the same implementation, or null if the target is unreachable. */
+export const minFanoutCases = (reference.minimalFanout as MinimumRow[]).map(
   ([nodes, rounds, loss, crashed, model, ...fanouts]) => ({
-    setting: { nodes, rounds, loss, crashed, model },
+    params: { nodes, rounds, loss, crashed, model },
     fanouts: fanouts.map((minFanout, index) => ({ target: targets[index] ?? 1, minFanout })),
   }),
 )
 
-type Least = number | null
-type MinimumRow = [number, RoundLimit, number, number, InfectionModel, Least, Least, Least, Least]
+type Fanout = number | null
+type MinimumRow = [number, RoundLimit, number, number, InfectionModel, Fanout, Fanout, Fanout, Fanout]

@@ -1,22 +1,19 @@
 import { editDistance } from './edit-distance.ts'
 
-/**
- * The things whose names come closest to what was asked for, best first, at most three; often none. A whole word of
- * a name is near it, so that `tree` suggests everything about trees.
- */
-export function findClosestMatches<Thing>(
-  asked: string,
-  things: readonly Thing[],
-  namesOf: (thing: Thing) => string[],
-): Thing[] {
-  return things
-    .map((thing) => ({ thing, distance: Math.min(...namesOf(thing).map((name) => distance(asked, name))) }))
-    .filter(({ distance }) => distance <= Math.max(1, Math.min(0.4 * asked.length, 4)))
+/** Returns up to three near matches, best first. A whole word also matches, so `tree` suggests `tree-failure`. */
+export function findClosestMatches<Item>(
+  query: string,
+  items: readonly Item[],
+  getNames: (item: Item) => string[],
+): Item[] {
+  return items
+    .map((item) => ({ item, distance: Math.min(...getNames(item).map((name) => distance(query, name))) }))
+    .filter(({ distance }) => distance <= Math.max(1, Math.min(0.4 * query.length, 4)))
     .sort((a, b) => a.distance - b.distance)
     .slice(0, 3)
-    .map(({ thing }) => thing)
+    .map(({ item }) => item)
 }
 
-function distance(asked: string, name: string): number {
-  return name.split(/[\s-]+/).includes(asked) ? 1 : editDistance(asked, name)
+function distance(query: string, name: string): number {
+  return name.split(/[\s-]+/).includes(query) ? 1 : editDistance(query, name)
 }

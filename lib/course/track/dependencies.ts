@@ -1,16 +1,17 @@
 import type { Task } from './task.ts'
 
-/** All that a task builds on, and what that builds on, and so on: numbers, in the order of the tasks. */
+/** Returns the numbers of a task's transitive dependencies, in track order. */
 export function findDependencies(task: Task, tasks: readonly Task[]): string[] {
-  const ground = new Set(task.builds)
-  // A set that grows while it is gone through is gone through to its end.
-  for (const number of ground) {
-    for (const deeper of tasks.find((one) => one.number === number)?.builds ?? []) ground.add(deeper)
+  const dependencies = new Set(task.builds)
+  // Set iteration also visits elements added during the loop.
+  for (const number of dependencies) {
+    for (const indirect of tasks.find((other) => other.number === number)?.builds ?? [])
+      dependencies.add(indirect)
   }
-  return tasks.map(({ number }) => number).filter((number) => ground.has(number))
+  return tasks.map(({ number }) => number).filter((number) => dependencies.has(number))
 }
 
-/** These tasks and all that build on one of them, at whatever distance: numbers, in the order of the tasks. */
+/** Returns the given task numbers plus their transitive dependents, in track order. */
 export function withDependents(numbers: readonly string[], tasks: readonly Task[]): string[] {
   return tasks
     .filter((task) =>

@@ -1,10 +1,7 @@
-/**
- * How many single-character slips turn `a` into `b`: one left out, put in or mistaken, or two neighbours swapped
- * (the "optimal string alignment" distance).
- */
+/** Optimal string alignment distance: counts insertions, deletions, substitutions and adjacent transpositions. */
 export function editDistance(a: string, b: string): number {
-  let beforeLast: number[] = []
-  let last = Array.from({ length: b.length + 1 }, (_, column) => column)
+  let twoRowsBack: number[] = []
+  let previous = Array.from({ length: b.length + 1 }, (_, column) => column)
   for (let row = 1; row <= a.length; row++) {
     const current = [row]
     for (let column = 1; column <= b.length; column++) {
@@ -12,15 +9,15 @@ export function editDistance(a: string, b: string): number {
       const swapped = a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1]
       current.push(
         Math.min(
-          Number(last[column]) + 1,
+          Number(previous[column]) + 1,
           Number(current[column - 1]) + 1,
-          Number(last[column - 1]) + (same ? 0 : 1),
-          swapped ? Number(beforeLast[column - 2]) + 1 : Number.POSITIVE_INFINITY,
+          Number(previous[column - 1]) + (same ? 0 : 1),
+          swapped ? Number(twoRowsBack[column - 2]) + 1 : Number.POSITIVE_INFINITY,
         ),
       )
     }
-    beforeLast = last
-    last = current
+    twoRowsBack = previous
+    previous = current
   }
-  return Number(last[b.length])
+  return Number(previous[b.length])
 }

@@ -1,114 +1,99 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
+import { ContentError } from './content-error.ts'
 import { parseFrontMatter, requireField } from './front-matter.ts'
 import { isOptional, type Subtrack, type Task, type TaskLevel } from './task.ts'
 
-/** All there is to learn, in order. */
 export type Track = {
-  /** With those of the optional tasks, if there are any. */
+  /** Includes the optional subtracks. */
   subtracks: Subtrack[]
   tasks: Task[]
-  /** Offered before and after the track, and not among its tasks: so nothing counts them that does not mean to. */
+  /** Kept out of `tasks` so that progress totals exclude them by default. */
   optional: Task[]
 }
 
-/**
- * Reads `<root>/exercises`. A folder that is not as it should be is our own mistake, so it throws and names the
- * file. Quick, because `workbench list` waits for it.
- */
+/** Loads `<root>/exercises`. Keep this fast: `workbench list` waits for it. */
 export function loadTrack(root: string): Track {
   const exercises = join(root, 'exercises')
   const track: Track = { subtracks: [], tasks: [], optional: [] }
-  for (const place of numberedFolders(exercises, { mayBeginAt: 0 })) {
-    const subtrack = loadSubtrack(place)
+  for (const subtrackFolder of listNumberedFolders(exercises, { minNumber: 0 })) {
+    const subtrack = loadSubtrack(subtrackFolder)
     track.subtracks.push(subtrack)
-    const mayHaveGaps = isOptional({ subtrack })
-    for (const inner of numberedFolders(place.folder, { mayHaveGaps }))
-      addTask(track, loadTask(inner, subtrack))
+    const allowGaps = isOptional({ subtrack })
+    for (const taskFolder of listNumberedFolders(subtrackFolder.folder, { allowGaps }))
+      addTask(track, loadTask(taskFolder, subtrack))
   }
-  if (track.tasks.length === 0) throw new Error(noTasks(exercises))
+  if (track.tasks.length === 0) throw new ContentError('no-tasks', exercises, 'no tasks found.')
   return track
 }
 
-/** Whatever can be shown, written and graded, in order. */
+/** Returns required and optional tasks in track order. */
 export function allTasks({ tasks, optional }: Pick<Track, 'tasks' | 'optional'>): Task[] {
-  return [...tasks, ...optional].sort((one, other) => one.subtrack.number - other.subtrack.number)
+  return [...tasks, ...optional].sort((a, b) => a.subtrack.number - b.subtrack.number)
 }
 
-type Place = { folder: string; number: number; slug: string }
+type NumberedFolder = { folder: string; number: number; slug: string }
 
-/**
- * Folders named `<number>-<slug>`, by number. Others, such as `study/`, hold something else. Optional tasks keep their
- * numbers while others are still to come, so there may be gaps among them.
- */
-function numberedFolders(parent: string, { mayBeginAt = 1, mayHaveGaps = false } = {}): Place[] {
-  const places: Place[] = []
+/** Lists `<number>-<slug>` folders in numeric order. Optional subtracks allow gaps, to reserve numbers for future tasks. */
+function listNumberedFolders(parent: string, { minNumber = 1, allowGaps = false } = {}): NumberedFolder[] {
+  const folders: NumberedFolder[] = []
   for (const entry of readdirSync(parent, { withFileTypes: true })) {
     const match = /^(\d+)-([a-z0-9-]+)$/.exec(entry.name)
     if (match === null || !entry.isDirectory()) continue
-    places.push({ folder: join(parent, entry.name), number: Number(match[1]), slug: String(match[2]) })
+    folders.push({ folder: join(parent, entry.name), number: Number(match[1]), slug: String(match[2]) })
   }
-  places.sort((a, b) => a.number - b.number)
-  if (mayHaveGaps) return places
-  const first = places[0]?.number === mayBeginAt ? mayBeginAt : 1
-  for (const [index, place] of places.entries()) {
-    if (place.number !== index + first) throw new Error(outOfOrder(place.folder, index + first))
+  folders.sort((a, b) => a.number - b.number)
+  if (allowGaps) return folders
+  const first = folders[0]?.number === minNumber ? minNumber : 1
+  for (const [index, { folder, number }] of folders.entries()) {
+    if (number !== index + first)
+      throw new ContentError('misnumbered', folder, `numbers must be consecutive. Expected ${index + first}.`)
   }
-  return places
+  return folders
 }
 
-function loadSubtrack({ folder, number, slug }: Place): Subtrack {
+function loadSubtrack({ folder, number, slug }: NumberedFolder): Subtrack {
   const file = join(folder, 'subtrack.md')
-  const head = parseFrontMatter(readFileSync(file, 'utf8'), file, ['title'])
-  return { number, slug, title: requireField(head, 'title', file) }
+  const frontMatter = parseFrontMatter(readFileSync(file, 'utf8'), file, ['title'])
+  return { number, slug, title: requireField(frontMatter, 'title', file) }
 }
 
-function loadTask({ folder, number, slug }: Place, subtrack: Subtrack): Task {
+function loadTask({ folder, number, slug }: NumberedFolder, subtrack: Subtrack): Task {
   const file = join(folder, 'task.md')
-  const head = parseFrontMatter(readFileSync(file, 'utf8'), file, taskFields)
+  const frontMatter = parseFrontMatter(readFileSync(file, 'utf8'), file, taskFields)
   return {
     number: `${subtrack.number}.${number}`,
     slug,
-    title: requireField(head, 'title', file),
-    level: levelOf(requireField(head, 'level', file), file),
+    title: requireField(frontMatter, 'title', file),
+    level: parseLevel(requireField(frontMatter, 'level', file), file),
     subtrack,
-    builds: head.fields.get('builds')?.split(/,\s*/) ?? [],
+    builds: frontMatter.fields.get('builds')?.split(/,\s*/) ?? [],
     folder,
   }
 }
 
-/** The fields a `task.md` may have in its head. */
+/** The front matter fields allowed in `task.md`. */
 export const taskFields = ['title', 'level', 'builds'] as const
 
-/** Nothing in the track builds on an optional task, which may be left out; those of the same part may. */
+/** Learners can skip optional tasks, so only tasks in the same subtrack may depend on them. */
 function addTask(track: Track, task: Task): void {
   const file = join(task.folder, 'task.md')
-  const ground = allTasks(track).filter((one) => !isOptional(one) || one.subtrack === task.subtrack)
+  const eligible = allTasks(track).filter((other) => !isOptional(other) || other.subtrack === task.subtrack)
   for (const number of task.builds) {
-    if (!ground.some((one) => one.number === number)) throw new Error(notEarlier(file, number))
+    if (!eligible.some((other) => other.number === number))
+      throw new ContentError('invalid-dependency', file, `${number} must be an earlier, required task.`)
   }
-  const twin = allTasks(track).find(({ slug }) => slug === task.slug)
-  if (twin !== undefined) throw new Error(sameSlug(task.folder, twin.folder))
+  const duplicate = allTasks(track).find(({ slug }) => slug === task.slug)
+  if (duplicate !== undefined)
+    throw new ContentError(
+      'duplicate',
+      task.folder,
+      `${duplicate.folder} already uses the slug "${task.slug}".`,
+    )
   ;(isOptional(task) ? track.optional : track.tasks).push(task)
 }
 
-function levelOf(text: string, file: string): TaskLevel {
-  switch (text) {
-    case 'beginner':
-    case 'intermediate':
-    case 'advanced':
-      return text
-    default:
-      throw new Error(noSuchLevel(file, text))
-  }
+function parseLevel(text: string, file: string): TaskLevel {
+  if (text === 'beginner' || text === 'intermediate' || text === 'advanced') return text
+  throw new ContentError('invalid-level', file, `expected beginner, intermediate or advanced, got "${text}".`)
 }
-
-const noTasks = (folder: string) => `${folder} holds no tasks.`
-const outOfOrder = (folder: string, number: number) =>
-  `${folder}: folders are numbered from 1 without gaps, so this one should be ${number}-….`
-const noSuchLevel = (file: string, level: string) =>
-  `${file}: the level is beginner, intermediate or advanced, not "${level}".`
-const notEarlier = (file: string, number: string) =>
-  `${file} builds on ${number}, which is no earlier task of the track. (Nothing in it builds on an optional one.)`
-const sameSlug = (folder: string, other: string) =>
-  `${folder} and ${other} have the same name: "${basename(folder).replace(/^\d+-/, '')}" must mean one task.`

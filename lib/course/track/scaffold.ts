@@ -3,19 +3,16 @@ import path from 'node:path'
 import { solutionsFolder } from './solutions.ts'
 import type { Task } from './task.ts'
 
-/**
- * The files that a new task begins with, by their absolute paths: a small example that can be graded as it stands. The
- * repository alone has them: in a package there are none.
- */
+/** Maps a new task's absolute paths to their contents. Empty in the published package, which omits the templates. */
 export function buildTaskScaffold(
   root: string,
   task: Pick<Task, 'folder' | 'number' | 'title'>,
 ): Map<string, string> {
-  const places = [
+  const targets = [
     { template: path.join(root, 'exercises', 'template', 'task'), folder: task.folder },
     { template: path.join(root, 'solutions', 'template', 'task'), folder: solutionsFolder(task) },
   ]
-  const files = places
+  const files = targets
     .filter(({ template }) => existsSync(template))
     .flatMap(({ template, folder }) =>
       readdirSync(template, { recursive: true, withFileTypes: true })

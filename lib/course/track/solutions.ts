@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import type { Task } from './task.ts'
 
-/** The folder with a task's model solution, its variants and its mistakes, which mirrors the task's own. */
+/** `solutions/` mirrors the folder structure of `exercises/`. */
 export function solutionsFolder({ folder }: Pick<Task, 'folder'>): string {
   const subtrack = path.dirname(folder)
   const root = path.dirname(path.dirname(subtrack))
@@ -13,10 +13,10 @@ export function solutionFile(task: Task): string {
   return path.join(solutionsFolder(task), 'solution.ts')
 }
 
-/** The programs in a folder of a task's solutions, as absolute paths; none where there is no such folder. */
-export function listPrograms(task: Task, folder: 'variants' | 'mistakes'): string[] {
-  const place = path.join(solutionsFolder(task), folder)
-  if (!existsSync(place)) return []
-  const files = readdirSync(place).filter((file) => /\.[jt]s$/.test(file))
-  return files.sort().map((file) => path.join(place, file))
+/** Returns sorted absolute paths. */
+export function listPrograms(task: Task, kind: 'variants' | 'mistakes'): string[] {
+  const folder = path.join(solutionsFolder(task), kind)
+  if (!existsSync(folder)) return []
+  const files = readdirSync(folder).filter((file) => /\.[jt]s$/.test(file))
+  return files.sort().map((file) => path.join(folder, file))
 }

@@ -1,47 +1,45 @@
 import type { Task } from './task.ts'
 import { readTaskText } from './task-text.ts'
 
-/**
- * A task's text in two layers, as Markdown: what a learner needs to begin, and the details. What the details say of each
- * check stands below its name, so the names are the list of what is graded.
- */
+/** A task's Markdown, split at "## Details". The details have a `### ` heading for each check. */
 export type TaskSections = { overview: string; checks: CheckDescription[]; details: string }
 
-/** `rule` is what the check enforces, in a sentence or two: the first paragraph below its name. */
+/** `rule` is the first paragraph under the check's heading. */
 export type CheckDescription = { name: string; gold: boolean; rule: string }
 
 export function readTaskSections(task: Task): TaskSections {
   const [overview = '', details = ''] = readTaskText(task).split(/^(?=## Details$)/m)
   const [, sections = ''] = details.split(/^## /m)
-  return { overview, checks: [...sections.matchAll(checkSection)].flatMap(checksOf), details }
+  return { overview, checks: [...sections.matchAll(checkSection)].flatMap(parseCheckSection), details }
 }
 
-/** Checks that share their rule stand one below the other, and the rule below the last. */
+/** Consecutive headings share the paragraph that follows them. */
 const checkSection = /((?:^### .+\n+)+)((?:.+\n?)+)/gm
 
-function checksOf([, headings = '', rule = '']: RegExpMatchArray): CheckDescription[] {
+function parseCheckSection([, headings = '', rule = '']: RegExpMatchArray): CheckDescription[] {
   return [...headings.matchAll(/^### (★ )?(.+)$/gm)].map(([, star, name = '']) => ({
-    ...{ name: name.trim(), gold: star !== undefined },
+    name: name.trim(),
+    gold: star !== undefined,
     rule: rule.trim().split(/\s+/).join(' '),
   }))
 }
 
-/** Where the headings of the details and the checks that are graded differ, as sentences that say what to do. */
+/** Compares the headings in task.md with the grader's checks and returns a message for each mismatch. */
 export function findHeadingMismatches(
   { checks }: Pick<TaskSections, 'checks'>,
-  graded: { name: string; gold?: boolean }[],
+  graderChecks: { name: string; gold?: boolean }[],
 ): string[] {
-  const headings = checks.map(headingOf)
-  const wanted = graded.map(headingOf)
+  const headings = checks.map(formatHeading)
+  const expected = graderChecks.map(formatHeading)
   return [
-    ...wanted.filter((heading) => !headings.includes(heading)).map(noSection),
-    ...headings.filter((heading) => !wanted.includes(heading)).map(noCheck),
+    ...expected
+      .filter((heading) => !headings.includes(heading))
+      .map((heading) => `Add "${heading}" to the details in task.md, and describe what the check enforces.`),
+    ...headings
+      .filter((heading) => !expected.includes(heading))
+      .map((heading) => `"${heading}" in task.md doesn't match a check. Use the name from grader.ts.`),
   ]
 }
 
-const headingOf = ({ name, gold }: { name: string; gold?: boolean }) =>
+const formatHeading = ({ name, gold }: { name: string; gold?: boolean }) =>
   `### ${gold === true ? '★ ' : ''}${name}`
-const noSection = (heading: string) =>
-  `The details in task.md say nothing of a check: add "${heading}", and below it what the check enforces.`
-const noCheck = (heading: string) =>
-  `"${heading}" in the details of task.md is the name of no check: call it as grader.ts does.`

@@ -1,4 +1,3 @@
-/** A task of the track, as its folder says it. Paths are absolute. */
 export type Task = {
   /** "1.1" */
   number: string
@@ -9,18 +8,18 @@ export type Task = {
   subtrack: Subtrack
   /** Numbers of the tasks this one builds on. */
   builds: string[]
+  /** An absolute path. */
   folder: string
 }
 
 export type TaskLevel = 'beginner' | 'intermediate' | 'advanced'
 
-/** A part of the track, or of what stands before and after it. */
 export type Subtrack = { number: number; slug: string; title: string }
 
-/** The warm-up stands before the track, and what lies beyond it after. */
+/** "Warm-up" and "Beyond the track". */
 const optionalParts = [0, 5]
 
-/** Optional tasks are offered and graded like all others. Nothing counts them, and the track builds on none of them. */
+/** Optional tasks are graded normally but don't count toward progress, and no required task depends on them. */
 export function isOptional({ subtrack }: Pick<Task, 'subtrack'>): boolean {
   return optionalParts.includes(subtrack.number)
 }

@@ -4,37 +4,36 @@ import type { Task } from './task.ts'
 import { readTaskText } from './task-text.ts'
 
 /**
- * Fractions and percentages in a task's text that could go wrong unnoticed: no test reads the text, and neither its
- * code nor its tests have such a number. Whole numbers are left alone: most are names, years, or counts of what stands
- * beside them.
+ * Finds decimals and percentages in task.md that could go stale, because no test reads the text and they appear in
+ * neither the task's code nor its tests. Ignores plain integers, which are mostly names, years and simple counts.
  */
 export function findUnverifiedNumbers(root: string, task: Task): string[] {
   const tests = path.join(root, 'test')
-  // The package has neither the tests nor the code.
+  // The published package doesn't include tests.
   if (!existsSync(tests)) return []
-  const own = codeIn(path.join(tests, path.relative(root, task.folder)))
-  const shared = readFileSync(path.join(tests, 'course', 'track', 'task-figures.test.ts'), 'utf8')
-  if (own.includes('task.md') || shared.includes(`'${task.number}'`)) return []
-  const code = codeIn(task.folder) + own
-  const numbers = new Set(code.match(/\b\d[\d_]*(\.\d+)?\b/g)?.map(amountOf))
-  return figuresIn(readTaskText(task)).filter((figure) => {
-    const value = amountOf(figure)
-    // In code, times are in milliseconds, and shares are of one.
-    return ![value, value * 1000, value / 100].some((same) => numbers.has(same))
+  const taskTests = readSources(path.join(tests, path.relative(root, task.folder)))
+  const sharedTest = readFileSync(path.join(tests, 'course', 'track', 'task-numbers.test.ts'), 'utf8')
+  if (taskTests.includes('task.md') || sharedTest.includes(`'${task.number}'`)) return []
+  const code = readSources(task.folder) + taskTests
+  const numbers = new Set(code.match(/\b\d[\d_]*(\.\d+)?\b/g)?.map(parseNumber))
+  return extractQuantities(readTaskText(task)).filter((quantity) => {
+    const value = parseNumber(quantity)
+    // Code uses milliseconds for seconds and fractions for percentages.
+    return ![value, value * 1000, value / 100].some((equivalent) => numbers.has(equivalent))
   })
 }
 
-/** Such as "0.9 s" or "20 %"; "1.4" alone is a task or a version. */
-function figuresIn(text: string): string[] {
+/** Matches "0.9 s" and "20 %", but not a bare "1.4", which is a task or version number. */
+function extractQuantities(text: string): string[] {
   const prose = text.replace(/```[\s\S]*?```|`[^`]*`/g, '')
   return prose.match(/(?<![\d.,])\d[\d,]*(\.\d+)?\s%|(?<![\d.,])\d[\d,]*\.(\d+\s(s|ms)|\d{2,})\b/g) ?? []
 }
 
-function amountOf(figure: string): number {
-  return Number.parseFloat(figure.replace(/[_,]/g, ''))
+function parseNumber(quantity: string): number {
+  return Number.parseFloat(quantity.replace(/[_,]/g, ''))
 }
 
-function codeIn(folder: string): string {
+function readSources(folder: string): string {
   if (!existsSync(folder)) return ''
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))

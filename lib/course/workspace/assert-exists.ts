@@ -2,10 +2,9 @@ import { existsSync } from 'node:fs'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Workspace } from './workspace.ts'
 
-/** Throws a UserError when the workspace was moved meanwhile: to write there would make another, with nothing in it. */
+/** Call before writing, so that a moved workspace isn't silently recreated at its old path. */
 export function assertWorkspaceExists({ folder }: Workspace): void {
-  if (!existsSync(folder)) throw new UserError('workspace-gone', isGone(folder))
+  if (existsSync(folder)) return
+  const message = `The workspace ${folder} no longer exists. If you moved it, restart from its new location.`
+  throw new UserError('workspace-gone', message)
 }
-
-const isGone = (folder: string) =>
-  `The workspace ${folder} is not there any more. If you have moved it, start the workbench again where it is now.`

@@ -7,13 +7,10 @@ import { readme } from './readme.ts'
 import { statePath, taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
-/** `types` is the path of the declarations of the learner's API, which the workspace gets a copy of. */
+/** `types` is the path of the learner API's .d.ts file, which is copied into the workspace. */
 export type WorkspaceSource = { types: string }
 
-/**
- * Makes a workspace of `folder`, which need not exist, with a stub for every task. What is in the folder
- * already stays as it is. Throws a UserError where it cannot be.
- */
+/** Creates `folder` if needed and adds a stub for every task. Existing files are preserved. */
 export function createWorkspace(folder: string, track: Track, source: WorkspaceSource): Workspace {
   const workspace = { folder: resolve(folder) }
   withDiskErrors(workspace.folder, () => ensureFolder(statePath(workspace)))
@@ -22,8 +19,8 @@ export function createWorkspace(folder: string, track: Track, source: WorkspaceS
 }
 
 /**
- * Adds what is missing, such as the stubs of tasks that came with a newer version, and brings the declarations up
- * to date. A file that is there, whatever is in it, is the learner's and is never touched. Returns what was added.
+ * Updates the type declarations and adds missing files, such as stubs for new tasks. Never overwrites the learner's
+ * files. Returns the added paths.
  */
 export function ensureWorkspace(workspace: Workspace, track: Track, { types }: WorkspaceSource): string[] {
   refreshTypes(workspace, types)
@@ -41,7 +38,6 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
   return missing.map(({ path }) => path)
 }
 
-/** The declarations are ours: whatever differs from this version's is replaced. */
 function refreshTypes(workspace: Workspace, source: string): void {
   const path = statePath(workspace, 'types', 'gossip-workbench.d.ts')
   const text = readFileSync(source, 'utf8')
@@ -49,7 +45,7 @@ function refreshTypes(workspace: Workspace, source: string): void {
   writeFileAtomic(workspace, path, text, { durable: false })
 }
 
-/** Enough for an editor to check a program with nothing installed. */
+/** Lets an editor type-check programs without installing any packages. */
 const tsconfig = `{
   "compilerOptions": {
     "target": "ESNext",

@@ -2,10 +2,7 @@ import { mkdirSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { getErrorCode } from './disk-error.ts'
 
-/**
- * Makes a folder and those above it that are missing. As mkdirSync with `recursive`, but that one reports a
- * read-only disk as a missing folder (Node 20).
- */
+/** Replaces recursive `mkdirSync`, which misreports a read-only disk as ENOENT on Node 20. */
 export function ensureFolder(path: string): void {
   try {
     mkdirSync(path)

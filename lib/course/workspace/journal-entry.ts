@@ -1,21 +1,18 @@
-/** A line of the record. `at` is an ISO time, `task` a task number such as "1.1". */
+/** One line of the journal. `at` is an ISO 8601 timestamp and `task` is a task number such as "1.1". */
 export type JournalEntry =
   | ({ kind: 'attempt' } & GradingAttempt)
   | ({ kind: 'hint' } & HintSeen)
   | ({ kind: 'solution' } & SolutionSeen)
 
-/** One grading. `verdict` is the report's; only "passed" counts as passed. */
 export type GradingAttempt = { task: string; at: string; verdict: string; stars: number; seed: number }
 
-/** A hint was shown. */
 export type HintSeen = { task: string; at: string; level: number }
 
-/** The solution was shown. */
 export type SolutionSeen = { task: string; at: string }
 
-/** Reads a line; undefined when it is not an entry this version knows. */
+/** Returns undefined for a malformed line or an unknown kind of entry. */
 export function parseEntry(line: string): JournalEntry | undefined {
-  const { kind, task, at, verdict, stars, seed, level } = fieldsOf(line)
+  const { kind, task, at, verdict, stars, seed, level } = parseFields(line)
   if (typeof task !== 'string' || !/^\d+\.\d+$/.test(task) || typeof at !== 'string') return undefined
   switch (kind) {
     case 'attempt':
@@ -31,7 +28,7 @@ export function parseEntry(line: string): JournalEntry | undefined {
   }
 }
 
-function fieldsOf(line: string): { [field: string]: unknown } {
+function parseFields(line: string): { [field: string]: unknown } {
   try {
     return { ...JSON.parse(line) }
   } catch {
@@ -39,7 +36,6 @@ function fieldsOf(line: string): { [field: string]: unknown } {
   }
 }
 
-/** A whole number, 0 or more. */
-export function isNonNegativeInteger(given: unknown): given is number {
-  return Number.isSafeInteger(given) && Number(given) >= 0
+export function isNonNegativeInteger(value: unknown): value is number {
+  return Number.isSafeInteger(value) && Number(value) >= 0
 }

@@ -7,12 +7,11 @@ import { type JournalEntry, parseEntry } from './journal-entry.ts'
 import { statePath, type Workspace } from './workspace.ts'
 
 /*
- * `attempts.jsonl` is the record: a line for everything the learner did that counts, only ever added to. Two
- * terminals may add at once, and no lock is needed, because a line is one write to a file opened for appending,
- * which the system does not interleave. All else (`progress.json`) is computed from it and may be lost.
+ * The journal, `attempts.jsonl`, is an append-only log of the learner's activity; `progress.json` is a cache derived
+ * from it. Concurrent writers need no lock, because each line is a single atomic write in append mode.
  */
 
-/** Adds an entry. It is on the disk when this returns. */
+/** Flushes the entry to disk before returning. */
 export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
   const path = journalPath(workspace)
   withDiskErrors(path, () => {
@@ -30,9 +29,8 @@ export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
 }
 
 /**
- * The entries from byte `start` on, and the byte after the last whole line. A line that was torn by a kill or a
- * full disk, or that a newer version wrote, is passed over. Starts at 0 again in a file shorter than `start`: it
- * is another file.
+ * Reads entries from byte offset `start`; `end` is the offset after the last complete line. Skips torn and unknown
+ * lines. A file shorter than `start` must have been replaced, so it's read from the beginning.
  */
 export function readJournal(workspace: Workspace, start = 0): { entries: JournalEntry[]; end: number } {
   const path = journalPath(workspace)
@@ -56,7 +54,7 @@ function readOrEmpty(path: string): Buffer {
   }
 }
 
-/** Whether the last line was torn, so that the next one must not be glued to it. */
+/** Detects a torn write, after which the next entry must start on a new line. */
 function endsMidLine(file: number): boolean {
   const { size } = fstatSync(file)
   if (size === 0) return false

@@ -1,23 +1,23 @@
 import type { Task } from '../track/task.ts'
 import { isNonNegativeInteger, type JournalEntry } from './journal-entry.ts'
 
-/** How far a learner has come: what `progress.json` holds. */
+/** The contents of `progress.json`. */
 export type Progress = {
   version: 1
-  /** How many bytes of `attempts.jsonl` are counted in it. */
+  /** The number of journal bytes already applied. */
   counted: number
-  /** By task number; a task that nothing happened to is not in it. */
+  /** Omits tasks with no activity. */
   tasks: { [number: string]: TaskProgress }
 }
 
 export type TaskProgress = {
   status: 'new' | 'started' | 'passed'
-  /** Of the best attempt that passed; 0 before. */
+  /** Stars earned by the best passing attempt, or 0. */
   stars: number
   attempts: number
-  /** ISO time of that best attempt. */
+  /** ISO 8601 timestamp of the best passing attempt. */
   bestAt?: string
-  /** The levels of the hints shown, in the order in which they were. */
+  /** Hint levels, in the order they were shown. */
   hintsSeen: number[]
   solutionSeen: boolean
 }
@@ -25,28 +25,28 @@ export type TaskProgress = {
 export const emptyProgress: Progress = { version: 1, counted: 0, tasks: {} }
 
 export function getTaskProgress(progress: Progress, task: Pick<Task, 'number'>): TaskProgress {
-  return (Object.hasOwn(progress.tasks, task.number) ? progress.tasks[task.number] : undefined) ?? untouched
+  return (Object.hasOwn(progress.tasks, task.number) ? progress.tasks[task.number] : undefined) ?? notStarted
 }
 
-const untouched: TaskProgress = { status: 'new', stars: 0, attempts: 0, hintsSeen: [], solutionSeen: false }
+const notStarted: TaskProgress = { status: 'new', stars: 0, attempts: 0, hintsSeen: [], solutionSeen: false }
 
-/** Progress after what the entries tell. `end` is the byte of the record they reach to. */
+/** `end` is the journal's byte offset after the last entry. */
 export function applyEntries(progress: Progress, entries: JournalEntry[], end: number): Progress {
   const tasks = { ...progress.tasks }
   for (const entry of entries) {
     const before = getTaskProgress({ ...progress, tasks }, { number: entry.task })
-    tasks[entry.task] = afterEntry(before, entry)
+    tasks[entry.task] = applyEntry(before, entry)
   }
   return { version: 1, counted: end, tasks }
 }
 
-function afterEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
+function applyEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
   const status = before.status === 'passed' ? 'passed' : 'started'
   switch (entry.kind) {
     case 'attempt': {
       const after = { ...before, status, attempts: before.attempts + 1 } satisfies TaskProgress
-      const better = entry.verdict === 'passed' && (status !== 'passed' || entry.stars > before.stars)
-      return better ? { ...after, status: 'passed', stars: entry.stars, bestAt: entry.at } : after
+      const isNewBest = entry.verdict === 'passed' && (status !== 'passed' || entry.stars > before.stars)
+      return isNewBest ? { ...after, status: 'passed', stars: entry.stars, bestAt: entry.at } : after
     }
     case 'hint':
       return { ...before, status, hintsSeen: [...new Set([...before.hintsSeen, entry.level])] }
@@ -57,7 +57,7 @@ function afterEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
 
 export type ParsedProgress = { kind: 'valid'; progress: Progress } | { kind: 'corrupt' } | { kind: 'newer' }
 
-/** Reads a `progress.json`. By hand and not with zod, whose import alone takes as long as `workbench list` may. */
+/** Validates by hand, because importing zod would use up the startup budget of `workbench list`. */
 export function parseProgress(text: string): ParsedProgress {
   const file = parseObject(text)
   if (isNonNegativeInteger(file?.version) && file.version > 1) return { kind: 'newer' }
@@ -86,19 +86,19 @@ function parseObject(text: string): { [field: string]: unknown } | undefined {
   }
 }
 
-function isTaskProgress(given: unknown): given is TaskProgress {
+function isTaskProgress(value: unknown): value is TaskProgress {
   return (
-    isObject(given) &&
-    ['new', 'started', 'passed'].includes(String(given.status)) &&
-    isNonNegativeInteger(given.stars) &&
-    isNonNegativeInteger(given.attempts) &&
-    (given.bestAt === undefined || typeof given.bestAt === 'string') &&
-    Array.isArray(given.hintsSeen) &&
-    given.hintsSeen.every(isNonNegativeInteger) &&
-    typeof given.solutionSeen === 'boolean'
+    isObject(value) &&
+    ['new', 'started', 'passed'].includes(String(value.status)) &&
+    isNonNegativeInteger(value.stars) &&
+    isNonNegativeInteger(value.attempts) &&
+    (value.bestAt === undefined || typeof value.bestAt === 'string') &&
+    Array.isArray(value.hintsSeen) &&
+    value.hintsSeen.every(isNonNegativeInteger) &&
+    typeof value.solutionSeen === 'boolean'
   )
 }
 
-function isObject(given: unknown): given is { [field: string]: unknown } {
-  return typeof given === 'object' && given !== null && !Array.isArray(given)
+function isObject(value: unknown): value is { [field: string]: unknown } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

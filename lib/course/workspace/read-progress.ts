@@ -5,17 +5,16 @@ import { readJournal } from './journal.ts'
 import { applyEntries, emptyProgress, type ParsedProgress, type Progress, parseProgress } from './progress.ts'
 import { statePath, type Workspace } from './workspace.ts'
 
-/** `notice` is a sentence for the learner about something that was put right, or could not be. */
+/** `notice` tells the learner about a problem with the progress file. */
 export type ProgressResult = { progress: Progress; notice?: string }
 
 /**
- * How far the learner has come. Takes `progress.json` as far as it counts and adds what the record has beyond it,
- * so it is right also when another process is writing, or was killed between the two. A `progress.json` that
- * cannot be read is moved aside, never thrown away, and everything is counted anew.
+ * Reads `progress.json` and replays newer journal entries, so the result is correct despite concurrent writers and
+ * crashes. An unusable `progress.json` is backed up, and the whole journal is replayed.
  */
 export function readProgress(workspace: Workspace): ProgressResult {
-  const summary = readProgressFile(workspace)
-  const { base, notice } = baseOf(workspace, summary)
+  const cached = readProgressFile(workspace)
+  const { base, notice } = resolveBaseProgress(workspace, cached)
   const { entries, end } = readJournal(workspace, base.counted)
   const progress = applyEntries(base, entries, end)
   return notice === undefined ? { progress } : { progress, notice }
@@ -25,7 +24,7 @@ export function progressFilePath(workspace: Workspace): string {
   return statePath(workspace, 'progress.json')
 }
 
-/** What `progress.json` says by itself. */
+/** Reads `progress.json` without replaying the journal. */
 export function readProgressFile(workspace: Workspace): ParsedProgress | { kind: 'missing' } {
   const path = progressFilePath(workspace)
   return withDiskErrors(path, () => {
@@ -38,39 +37,34 @@ export function readProgressFile(workspace: Workspace): ParsedProgress | { kind:
   })
 }
 
-function baseOf(
+function resolveBaseProgress(
   workspace: Workspace,
-  summary: ReturnType<typeof readProgressFile>,
+  cached: ReturnType<typeof readProgressFile>,
 ): { base: Progress; notice?: string } {
-  switch (summary.kind) {
+  switch (cached.kind) {
     case 'valid':
-      return { base: summary.progress }
+      return { base: cached.progress }
     case 'missing':
       return { base: emptyProgress }
     case 'corrupt':
     case 'newer':
-      return { base: emptyProgress, notice: setAside(workspace, summary.kind) }
+      return { base: emptyProgress, notice: quarantineProgressFile(workspace, cached.kind) }
   }
 }
 
-/** Moves `progress.json` out of the way and says so. Where even that is forbidden, reading goes on without it. */
-function setAside(workspace: Workspace, why: 'corrupt' | 'newer'): string {
+/** Tries to move `progress.json` to a backup, and returns a notice for the learner. */
+function quarantineProgressFile(workspace: Workspace, reason: 'corrupt' | 'newer'): string {
   const path = progressFilePath(workspace)
+  const problem = reason === 'corrupt' ? 'is corrupt' : 'was written by a newer version of the workbench'
+  const notice = `${path} ${problem}, so your progress was rebuilt from your attempts.`
   try {
-    const copy = backUpFile(path, 'corrupt')
+    const backup = backUpFile(path, 'corrupt')
     rmSync(path, { force: true })
-    return movedAside(path, copy, why)
+    return `${notice} The file was moved to ${backup}.`
   } catch (error) {
-    // Another process was faster: it has the copy and tells the learner.
-    if (!existsSync(path)) return movedAside(path, `${path}.corrupt-…`, why)
+    // Another process moved it first.
+    if (!existsSync(path)) return `${notice} The file was moved to ${path}.corrupt-<n>.`
     if (toDiskError(error, path) === undefined) throw error
-    return leftThere(path, why)
+    return `${notice} The file couldn't be moved and is unchanged.`
   }
 }
-
-const reasons = { corrupt: 'is damaged', newer: 'was written by a newer version of the workbench' }
-
-const movedAside = (path: string, copy: string, why: keyof typeof reasons) =>
-  `${path} ${reasons[why]}, so it was kept as ${copy} and your progress was counted again from your attempts.`
-const leftThere = (path: string, why: keyof typeof reasons) =>
-  `${path} ${reasons[why]} and could not be moved aside, so it is left as it is; your progress is counted from your attempts.`

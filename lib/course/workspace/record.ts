@@ -6,7 +6,7 @@ import { type ProgressResult, progressFilePath, readProgress, readProgressFile }
 import type { Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
-/** Records a grading. When this returns it is on the disk; it throws a UserError when it could not be recorded. */
+/** Durably records an attempt, or throws a UserError. */
 export function recordAttempt(workspace: Workspace, attempt: GradingAttempt): ProgressResult {
   return record(workspace, { kind: 'attempt', ...attempt })
 }
@@ -19,7 +19,7 @@ export function recordSolution(workspace: Workspace, solution: SolutionSeen): Pr
   return record(workspace, { kind: 'solution', ...solution })
 }
 
-/** All recorded gradings of a task, oldest first. */
+/** Returns a task's attempts, oldest first. */
 export function readAttempts(workspace: Workspace, task: string): GradingAttempt[] {
   return readJournal(workspace).entries.flatMap((entry) =>
     entry.kind === 'attempt' && entry.task === task ? [entry] : [],
@@ -27,21 +27,21 @@ export function readAttempts(workspace: Workspace, task: string): GradingAttempt
 }
 
 function record(workspace: Workspace, entry: JournalEntry): ProgressResult {
-  // Read before the record grows: should it have been deleted, what progress.json counts is not in the new one.
+  // Read before appending: if the journal was deleted, this resets the stale offset in progress.json.
   const { progress: before, notice } = readProgress(workspace)
   appendEntry(workspace, entry)
   const { entries, end } = readJournal(workspace, before.counted)
   const progress = applyEntries(before, entries, end)
-  const notices = [notice, writeSummary(workspace, progress)].filter((sentence) => sentence !== undefined)
+  const notices = [notice, writeProgressFile(workspace, progress)].filter((text) => text !== undefined)
   return notices.length === 0 ? { progress } : { progress, notice: notices.join(' ') }
 }
 
-/** Returns a sentence when it could not: the entry is recorded all the same, so there is nothing to fail for. */
-function writeSummary(workspace: Workspace, progress: Progress): string | undefined {
+/** Returns a notice on failure instead of throwing, since the journal already has the entry. */
+function writeProgressFile(workspace: Workspace, progress: Progress): string | undefined {
   switch (readProgressFile(workspace).kind) {
     case 'corrupt':
     case 'newer':
-      // It could not be moved aside, and the learner has been told. It is not overwritten either.
+      // The file couldn't be backed up, so don't overwrite it. readProgress already reported this.
       return undefined
     case 'valid':
     case 'missing':
@@ -51,13 +51,9 @@ function writeSummary(workspace: Workspace, progress: Progress): string | undefi
         })
         return undefined
       } catch (error) {
-        if (error instanceof UserError) return recordedAllTheSame(error)
+        if (error instanceof UserError)
+          return `Your progress was saved, but its cache wasn't. ${error.message}`
         throw error
       }
   }
-}
-
-/** Of something that went wrong once the record was written. */
-function recordedAllTheSame({ message }: UserError): string {
-  return `What you did is recorded, but not all that goes with it. ${message}`
 }

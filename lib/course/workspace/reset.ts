@@ -7,10 +7,7 @@ import { isTaskStarted } from './is-task-started.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
-/**
- * Puts the task's stub back in place of the learner's file, which is first copied to `<file>.backup-<n>`. Without
- * a file, or while it still is the stub, there is nothing to back up. Progress stays as it is.
- */
+/** Restores a task's stub, first saving any edits to `<file>.backup-<n>`. Doesn't affect progress. */
 export function resetTask(workspace: Workspace, task: Task): { file: string; backup?: string } {
   const file = taskFilePath(workspace, task)
   const stub = readFileSync(join(task.folder, 'stub.ts'), 'utf8')

@@ -9,21 +9,18 @@ export type ReadRunResult =
   | { kind: 'missing' }
   | { kind: 'damaged'; file: string }
 
-/**
- * Keeps what a run left behind (any JSON) under `.workbench/runs/<id>.json`, and the newest 200 of them. An `id`
- * is made of letters, digits, `.`, `_` and `-`.
- */
+/** Saves `data` to `.workbench/runs/<id>.json` and deletes the oldest runs beyond `maxRuns`. */
 export function saveRun(workspace: Workspace, id: string, data: unknown): void {
-  const path = fileOfRun(workspace, id)
-  if (path === undefined) throw new Error(notAnId(id))
-  // Not durable: a run lost in a power cut is run again from its seed.
+  const path = getRunPath(workspace, id)
+  if (path === undefined) throw new Error(`Invalid run ID "${id}". Use letters, digits, ".", "_" and "-".`)
+  // Skip fsync, because a lost run can be reproduced from its seed.
   writeFileAtomic(workspace, path, JSON.stringify(data), { durable: false })
   prune(statePath(workspace, 'runs'), `${id}.json`)
 }
 
-/** What was kept under this id. Any text may be asked for. */
+/** `id` may be arbitrary user input. */
 export function readRun(workspace: Workspace, id: string): ReadRunResult {
-  const file = fileOfRun(workspace, id)
+  const file = getRunPath(workspace, id)
   if (file === undefined) return { kind: 'missing' }
   return withDiskErrors(file, () => {
     try {
@@ -37,26 +34,23 @@ export function readRun(workspace: Workspace, id: string): ReadRunResult {
   })
 }
 
-const newest = 200
+const maxRuns = 200
 
-/** Undefined when the id could lead out of the folder or is no file name everywhere. */
-function fileOfRun(workspace: Workspace, id: string): string | undefined {
+/** Returns undefined if the ID could escape the folder or isn't a portable file name. */
+function getRunPath(workspace: Workspace, id: string): string | undefined {
   return /^[\w-][\w.-]*$/.test(id) ? statePath(workspace, 'runs', `${id}.json`) : undefined
 }
 
 function prune(folder: string, justSaved: string): void {
   const others = readdirSync(folder).filter((name) => name.endsWith('.json') && name !== justSaved)
-  if (others.length < newest) return
+  if (others.length < maxRuns) return
   const byAge = others
-    .map((name) => ({ path: join(folder, name), time: changed(join(folder, name)) }))
+    .map((name) => ({ path: join(folder, name), time: getModifiedTime(join(folder, name)) }))
     .sort((a, b) => b.time - a.time)
-  for (const { path } of byAge.slice(newest - 1)) rmSync(path, { force: true })
+  for (const { path } of byAge.slice(maxRuns - 1)) rmSync(path, { force: true })
 }
 
-/** When the file was written; another process that prunes may just have removed it. */
-function changed(path: string): number {
+/** Returns 0 if another process has just pruned the file. */
+function getModifiedTime(path: string): number {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
 }
-
-const notAnId = (id: string) =>
-  `"${id}" cannot be the id of a saved run: an id has letters, digits, ".", "_" and "-" only.`

@@ -1,18 +1,17 @@
 import { basename, dirname, join } from 'node:path'
 import type { Task } from '../track/task.ts'
 
-/** A learner's folder. Their files lie open in it; what the workbench keeps for them is under `.workbench/`. */
+/** The folder that holds a learner's programs, with the workbench's own state in `.workbench/`. */
 export type Workspace = { folder: string }
 
-/** The learner's file for a task, as an absolute path; it need not exist. */
+/** The absolute path of the learner's file for a task, which may not exist. */
 export function taskFilePath(workspace: Workspace, task: Task): string {
   return join(workspace.folder, basename(dirname(task.folder)), `${basename(task.folder)}.ts`)
 }
 
-/** A path under `.workbench/`. */
 export function statePath(workspace: Workspace, ...parts: string[]): string {
   return join(workspace.folder, stateFolderName, ...parts)
 }
 
-/** What makes a folder a workspace. */
+/** A folder is a workspace if it has this subfolder. */
 export const stateFolderName = '.workbench'

@@ -6,12 +6,10 @@ import { ensureFolder } from './ensure-folder.ts'
 import { statePath, type Workspace } from './workspace.ts'
 
 /**
- * Puts `text` at `path` so that at every moment, killed or not, the file is whole: the old one or the new one.
- * With `durable` its bytes are on the disk before it takes the old one's place, so that a power cut spares it too.
+ * Replaces a file atomically, even if the process is killed. `durable` adds an fsync, to survive power loss too.
  *
- * Our own and not write-file-atomic: on a disk that fills up half-way (a short write) 7.0.1 puts the truncated
- * file in place and reports success, and it names temporary files so that nobody can tell whose they were. Ours
- * lie in one folder under the id of the process that is writing, and the next write clears a killed one's away.
+ * We avoid the write-file-atomic package because 7.0.1 installs a truncated file after a short write on a full disk.
+ * Our temporary files are also named by PID, so the next write can clean up after a killed process.
  */
 export function writeFileAtomic(
   workspace: Workspace,
@@ -24,10 +22,10 @@ export function writeFileAtomic(
     const folder = statePath(workspace, 'tmp')
     ensureFolder(folder)
     ensureFolder(dirname(path))
-    sweep(folder)
+    removeOrphanedFiles(folder)
     const temporary = join(folder, `${process.pid}-${basename(path)}`)
     try {
-      writeWhole(temporary, text, durable)
+      writeContents(temporary, text, durable)
       renameSync(temporary, path)
     } catch (error) {
       rmSync(temporary, { force: true })
@@ -36,7 +34,7 @@ export function writeFileAtomic(
   })
 }
 
-function writeWhole(path: string, text: string, durable: boolean): void {
+function writeContents(path: string, text: string, durable: boolean): void {
   const file = openSync(path, 'w')
   try {
     writeFileSync(file, text)
@@ -46,17 +44,16 @@ function writeWhole(path: string, text: string, durable: boolean): void {
   }
 }
 
-/** Removes what processes that are gone left unfinished. */
-function sweep(folder: string): void {
+function removeOrphanedFiles(folder: string): void {
   for (const name of readdirSync(folder)) {
     if (!isRunning(Number.parseInt(name, 10))) rmSync(join(folder, name), { force: true })
   }
 }
 
-function isRunning(processId: number): boolean {
+function isRunning(pid: number): boolean {
   try {
-    // Signal 0 is never delivered; it only asks whether it could be.
-    return process.kill(processId, 0)
+    // Signal 0 only checks whether the process exists.
+    return process.kill(pid, 0)
   } catch (error) {
     return getErrorCode(error) === 'EPERM'
   }

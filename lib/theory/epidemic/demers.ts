@@ -2,25 +2,27 @@ import type { Rng } from '../../simulator/random.ts'
 import type { RumorConfig, RumorResult } from './rumor.ts'
 import { RumorSimulation } from './run-rumor.ts'
 
-/** What the tables measure; see RumorResult. */
+/** See RumorResult for definitions. */
 export const rumorMetrics = ['residue', 'traffic', 'last', 'average'] as const
 export type RumorMetric = (typeof rumorMetrics)[number]
 
-/** A table of the paper: for each k its figures, as they are printed. */
+/** A table from the paper, with one row per k. Values are strings to preserve their printed precision. */
 export type PaperTable = Pick<RumorConfig, 'way' | 'when' | 'stop'> & {
-  rows: { [measure in RumorMetric]: string }[]
+  rows: { [metric in RumorMetric]: string }[]
 }
 
 /**
  * Tables 1 to 3 of A. Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987, for 1,000
- * sites. The paper calls the measures s, m, t_last and t_ave; its third table has no t_ave that we could check.
+ * sites. The paper calls the metrics s, m, t_last and t_ave. We couldn't verify t_ave for Table 3, so it's omitted.
  */
 export const demersPaper: { nodes: number; tables: PaperTable[] } = {
   nodes: 1000,
   tables: [
     {
-      ...{ way: 'push', when: 'feedback', stop: 'counter' },
-      rows: rowsOf(
+      way: 'push',
+      when: 'feedback',
+      stop: 'counter',
+      rows: zipColumns(
         ['.18', '.037', '.011', '.0036', '.0012'],
         ['1.7', '3.3', '4.5', '5.6', '6.7'],
         ['16.8', '16.9', '17.4', '17.5', '17.7'],
@@ -28,8 +30,10 @@ export const demersPaper: { nodes: number; tables: PaperTable[] } = {
       ),
     },
     {
-      ...{ way: 'push', when: 'blind', stop: 'coin' },
-      rows: rowsOf(
+      way: 'push',
+      when: 'blind',
+      stop: 'coin',
+      rows: zipColumns(
         ['.96', '.20', '.060', '.021', '.008'],
         ['.04', '1.6', '2.8', '3.9', '4.9'],
         ['38', '33', '32', '32', '32'],
@@ -37,13 +41,20 @@ export const demersPaper: { nodes: number; tables: PaperTable[] } = {
       ),
     },
     {
-      ...{ way: 'pull', when: 'feedback', stop: 'counter' },
-      rows: rowsOf(['3.1e-2', '5.8e-4', '4.0e-6'], ['2.7', '4.5', '6.1'], ['17.6', '15.4', '14.0'], []),
+      way: 'pull',
+      when: 'feedback',
+      stop: 'counter',
+      rows: zipColumns(['3.1e-2', '5.8e-4', '4.0e-6'], ['2.7', '4.5', '6.1'], ['17.6', '15.4', '14.0'], []),
     },
   ],
 }
 
-function rowsOf(residue: string[], traffic: string[], last: string[], average: string[]): PaperTable['rows'] {
+function zipColumns(
+  residue: string[],
+  traffic: string[],
+  last: string[],
+  average: string[],
+): PaperTable['rows'] {
   return residue.map((s, index) => ({
     residue: s,
     traffic: traffic[index] ?? '',
@@ -52,39 +63,39 @@ function rowsOf(residue: string[], traffic: string[], last: string[], average: s
   }))
 }
 
-/** Mean over the runs so far, the standard deviation of one run, and the smallest step between two results of runs. */
-export type RumorStats = { [measure in RumorMetric]: { mean: number; deviation: number; step: number } }
+/** `deviation` is the standard deviation, and `step` is the smallest possible difference between two runs. */
+export type RumorStats = { [metric in RumorMetric]: { mean: number; deviation: number; step: number } }
 
-/** Collects runs of a rumor. */
+/** Accumulates statistics over repeated simulations. */
 export class RumorExperiment {
   #runs = 0
-  readonly #mill: RumorSimulation
+  readonly #simulation: RumorSimulation
   readonly #nodes: number
   readonly #sums = rumorMetrics.map(() => ({ sum: 0, squares: 0 }))
 
-  constructor(rumor: RumorConfig) {
-    this.#mill = new RumorSimulation(rumor)
-    this.#nodes = rumor.nodes
+  constructor(config: RumorConfig) {
+    this.#simulation = new RumorSimulation(config)
+    this.#nodes = config.nodes
   }
 
-  run(random: Rng): void {
-    const course: RumorResult = this.#mill.run(random)
+  run(rng: Rng): void {
+    const result: RumorResult = this.#simulation.run(rng)
     this.#runs++
-    for (const [index, measure] of rumorMetrics.entries()) {
+    for (const [index, metric] of rumorMetrics.entries()) {
       const sums = this.#sums[index]
       if (sums === undefined) continue
-      sums.sum += course[measure]
-      sums.squares += course[measure] ** 2
+      sums.sum += result[metric]
+      sums.squares += result[metric] ** 2
     }
   }
 
   get stats(): RumorStats {
-    const entries = rumorMetrics.map((measure, index) => {
+    const entries = rumorMetrics.map((metric, index) => {
       const { sum, squares } = this.#sums[index] ?? { sum: 0, squares: 0 }
       const mean = sum / this.#runs
       const deviation = Math.sqrt(Math.max(0, squares / this.#runs - mean ** 2))
-      const step = measure === 'residue' || measure === 'traffic' ? 1 / this.#nodes : 1
-      return [measure, { mean, deviation, step }]
+      const step = metric === 'residue' || metric === 'traffic' ? 1 / this.#nodes : 1
+      return [metric, { mean, deviation, step }]
     })
     return Object.fromEntries(entries) as RumorStats
   }

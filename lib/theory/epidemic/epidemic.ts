@@ -1,10 +1,10 @@
-/** Who calls whom in a round, and so which way a message can go; "once": the informed push, each in one round alone. */
+/** "once" is push gossip in which each informed node sends for only one round. */
 export type GossipMode = 'push' | 'pull' | 'push-pull' | 'once'
 
 /**
- * One message in a cluster. Node 0 is the source, and the last `crashed` nodes neither call nor answer. In a round
- * every caller calls `fanout` distinct others, each equally likely; who is informed counts as at the start of the
- * round; each message on its way is lost with probability `loss`. After `rounds` rounds it ends anyway.
+ * The spread of one message from node 0, for at most `rounds` rounds. In each round, every active node contacts
+ * `fanout` distinct random peers, using its state from the start of the round. Each message is lost with probability
+ * `loss`. The last `crashed` nodes neither send nor reply.
  */
 export type EpidemicConfig = {
   nodes: number
@@ -16,8 +16,8 @@ export type EpidemicConfig = {
 }
 
 /**
- * What came of it. `informed[r]` and `messages[r]` are the nodes informed and the messages sent with the value after
- * r rounds; `learnedIn[node]` the round in which a node learned, −1 if it has not, and `from[node]` from whom.
+ * `informed[r]` and `messages[r]` count the informed nodes and the messages carrying the value after r rounds.
+ * `learnedIn[node]` is the round in which a node was informed and `from[node]` is the sender, or −1 if there is none.
  */
 export type EpidemicResult = {
   informed: number[]

@@ -1,40 +1,40 @@
 import type { Rng } from '../../simulator/random.ts'
 
-/** Above, looking through the picks made so far takes longer than marking them. */
-const few = 24
+/** Above this fanout, a lookup table detects duplicates faster than a linear scan. */
+const maxScanFanout = 24
 
-/** Picks distinct nodes other than the one that picks, each equally likely. */
+/** Samples distinct peers uniformly at random. */
 export class PeerSampler {
-  /** The last ones picked. */
+  /** The latest sample. Each call to `pick` overwrites it. */
   readonly picked: Int32Array
   readonly #nodes: number
-  readonly #random: Rng
-  /** By node, the last pick that took it. */
-  readonly #marks: Int32Array | undefined
-  #pick = 0
+  readonly #rng: Rng
+  /** For each node, the ID of the last sample that included it. */
+  readonly #lastSampleIds: Int32Array | undefined
+  #sampleId = 0
 
-  constructor(nodes: number, fanout: number, random: Rng) {
+  constructor(nodes: number, fanout: number, rng: Rng) {
     this.#nodes = nodes
-    this.#random = random
+    this.#rng = rng
     this.picked = new Int32Array(fanout)
-    this.#marks = fanout > few ? new Int32Array(nodes) : undefined
+    this.#lastSampleIds = fanout > maxScanFanout ? new Int32Array(nodes) : undefined
   }
 
-  /** Draws again what it has already; that leaves all sets of targets equally likely. */
+  /** Uses rejection sampling, so every set of peers is equally likely. */
   pick(self: number): void {
     const { picked } = this
-    this.#pick++
+    this.#sampleId++
     for (let count = 0; count < picked.length; ) {
-      const drawn = Math.floor(this.#random() * (this.#nodes - 1))
+      const drawn = Math.floor(this.#rng() * (this.#nodes - 1))
       const target = drawn < self ? drawn : drawn + 1
       if (this.#isNew(target, count)) picked[count++] = target
     }
   }
 
   #isNew(target: number, count: number): boolean {
-    if (this.#marks !== undefined) {
-      if (this.#marks[target] === this.#pick) return false
-      this.#marks[target] = this.#pick
+    if (this.#lastSampleIds !== undefined) {
+      if (this.#lastSampleIds[target] === this.#sampleId) return false
+      this.#lastSampleIds[target] = this.#sampleId
       return true
     }
     for (let index = 0; index < count; index++) if (this.picked[index] === target) return false

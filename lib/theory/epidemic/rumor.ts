@@ -1,28 +1,26 @@
-/**
- * Rumor mongering (Demers et al., 1987): who knows the rumor spreads it until it loses interest.
- *
- * feedback: it loses interest only by calls that were useless, because the other knew already; blind: by any call.
- * counter: after `k` of them in a row; coin: with probability 1 ÷ k after each.
- * push: who is interested calls. pull: everybody calls, and who is interested answers.
- */
+/** Rumor mongering (Demers et al., 1987): an informed node spreads the rumor until it loses interest. */
 export type RumorConfig = {
   nodes: number
+  /** push: interested nodes contact a peer. pull: all nodes contact a peer, and interested peers reply. */
   way: 'push' | 'pull'
+  /** Which contacts reduce interest. feedback: only those with already informed peers. blind: all. */
   when: 'feedback' | 'blind'
+  /** counter: stop after `k` consecutive such contacts. coin: stop with probability 1/k after each. */
   stop: 'counter' | 'coin'
   k: number
 }
 
-/**
- * How it ended. `residue` is the share of nodes that never learned, `traffic` the messages with the rumor per node,
- * `last` and `average` the cycle in which the last node learned, and the mean over those that did, source excluded;
- * `informed[c]` and `interested[c]` are the nodes that know and those that still spread it, after c cycles.
- */
 export type RumorResult = {
+  /** The fraction of nodes never informed. */
   residue: number
+  /** Messages carrying the rumor, per node. */
   traffic: number
+  /** The cycle in which the last node was informed. */
   last: number
+  /** The mean cycle in which nodes were informed, excluding the source. */
   average: number
+  /** The number of informed nodes after each cycle. */
   informed: number[]
+  /** The number of nodes still spreading the rumor after each cycle. */
   interested: number[]
 }

@@ -2,20 +2,14 @@ import type { Rng } from '../../simulator/random.ts'
 import type { EpidemicConfig } from './epidemic.ts'
 import { runEpidemic } from './run-epidemic.ts'
 
-/** How many of so many runs informed every live node. */
+/** `delivered` counts the trials that informed every live node. */
 export type TrialCounts = { trials: number; delivered: number }
 
-/** Adds `trials` runs to a tally. */
-export function addTrials(
-  tally: TrialCounts,
-  trials: number,
-  epidemic: EpidemicConfig,
-  random: Rng,
-): TrialCounts {
+export function addTrials(tally: TrialCounts, trials: number, config: EpidemicConfig, rng: Rng): TrialCounts {
   let delivered = tally.delivered
   for (let trial = 0; trial < trials; trial++) {
-    const { informed } = runEpidemic(epidemic, random)
-    if (informed.at(-1) === epidemic.nodes - epidemic.crashed) delivered++
+    const { informed } = runEpidemic(config, rng)
+    if (informed.at(-1) === config.nodes - config.crashed) delivered++
   }
   return { trials: tally.trials + trials, delivered }
 }

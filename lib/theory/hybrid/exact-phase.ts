@@ -1,35 +1,33 @@
 import type { MomentAccumulator } from './moment-accumulator.ts'
 
-/** The first rounds exactly, state by state, while few are informed; states that have outgrown it go to `outgrown`. */
+/** Tracks states exactly while few nodes are informed, then hands them to an accumulator to be approximated. */
 export type ExactPhase = {
-  /** The chance of still being there. */
+  /** The probability mass still in this phase. */
   readonly probability: number
-  /** Expected live nodes uninformed, times that chance. */
+  /** This phase's contribution to the expected number of uninformed live nodes. */
   readonly missed: number
-  advanceRound(outgrown: MomentAccumulator): void
+  advanceRound(accumulator: MomentAccumulator): void
 }
 
-/** Enough informed for their chances to be described by mean and variance. */
-const enough = 1000
-/** In more rounds than these there is no time for so many. */
-const mostRounds = 200
+/** With this many informed nodes, mean and variance describe the distribution well. */
+const defaultLimit = 1000
+const maxUnscaledRounds = 200
 
-/** A front of so many, or fewer if it has to last for many rounds: a round takes as long as the square of it. */
-export function scaleLimitForRounds(most: number, rounds: number): number {
-  return rounds <= mostRounds ? most : Math.max(2, Math.floor((most * mostRounds) / rounds))
+/** Lowers the limit for long runs, because the cost of a round is quadratic in it. */
+export function scaleLimitForRounds(limit: number, rounds: number): number {
+  return rounds <= maxUnscaledRounds ? limit : Math.max(2, Math.floor((limit * maxUnscaledRounds) / rounds))
 }
 
 /**
- * How many may be informed in the exact front, so that its hits fit into 32 MB and neither they (each a sum over K
- * lost messages) nor a round take longer than some tenths of a second. None for a large fanout: then the first sender
- * alone informs so many that mean and variance will do from the beginning.
+ * The maximum number of informed nodes in the exact phase, chosen to keep the transition matrix under 32 MB and each
+ * step well under a second. Returns 0 for very large fanouts, where the approximation holds from the first sender.
  */
 export function getExactPhaseLimit(
   fanout: number,
   loss: number,
   rounds = 1,
-  most = scaleLimitForRounds(enough, rounds),
+  limit = scaleLimitForRounds(defaultLimit, rounds),
 ): number {
-  const affordable = Math.min(10_000 / fanout, 4e6 / fanout ** 2, loss > 0 ? 1e8 / fanout ** 3 : most)
-  return affordable < 2 ? 0 : Math.floor(Math.min(most, affordable))
+  const costLimit = Math.min(10_000 / fanout, 4e6 / fanout ** 2, loss > 0 ? 1e8 / fanout ** 3 : limit)
+  return costLimit < 2 ? 0 : Math.floor(Math.min(limit, costLimit))
 }

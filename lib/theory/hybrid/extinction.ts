@@ -8,91 +8,91 @@ import { MomentAccumulator } from './moment-accumulator.ts'
 import { estimateReach, type StateMoments } from './moments.ts'
 import { createInitialMoments } from './rounds.ts'
 
-const negligible = 1e-30
+const pruneThreshold = 1e-30
 
 /**
- * The reach of many nodes that each send once, to the end: one sender at a time as in to-extinction.ts, the first of
- * them exactly, because it is then that a message dies out early if it does.
+ * Approximates ../extinction.ts for large clusters. The first senders are applied exactly, because that's when an
+ * epidemic is most likely to die out.
  *
- * After that w follows from mean and variance, and here without an approximation: by the last sender but one they are
- * the factorial moments of escape.ts. Everybody is informed if w = 0 by then; that it came to an end before, and would
- * have got there all the same, has a chance of the order (K ÷ N)².
+ * The moments in escape.ts then give the mean and variance of w, the number of uninformed nodes, after the
+ * second-to-last sender, and pAll is P(w = 0). Ignoring extinction in between adds an error of O((fanout ÷ nodes)²).
  */
-export function solveHybridExtinction(spread: GossipParams): ReachStats {
-  const alive = countLiveNodes(spread)
-  if (alive === 1 || spread.fanout === 0) return createConstantReach(alive, 0)[0] as ReachStats
-  const sent = Math.min(alive - 1, getExactPhaseLimit(spread.fanout, spread.loss))
-  const { ended, clouds } = exactly(spread, alive, sent)
-  const luck = computeEscapeProbabilities(spread)
-  return clouds.reduce((total, cloud) => {
-    const { pAll, pMiss } = estimateReach(after(alive - 1 - sent, cloud, luck))
+export function solveHybridExtinction(params: GossipParams): ReachStats {
+  const alive = countLiveNodes(params)
+  if (alive === 1 || params.fanout === 0) return createConstantReach(alive, 0)[0] as ReachStats
+  const sent = Math.min(alive - 1, getExactPhaseLimit(params.fanout, params.loss))
+  const { ended, buckets } = runExactPhase(params, alive, sent)
+  const escapeProbabilities = computeEscapeProbabilities(params)
+  return buckets.reduce((total, bucket) => {
+    const { pAll, pMiss } = estimateReach(applySenders(alive - 1 - sent, bucket, escapeProbabilities))
     return {
       pAll: total.pAll + pAll,
       pMiss: total.pMiss + pMiss,
-      missed: total.missed + cloud.probability * finallyMissed(alive - sent, cloud, luck),
+      missed: total.missed + bucket.probability * solveFinalMissed(alive - sent, bucket, escapeProbabilities),
     }
   }, ended)
 }
 
-/** What has ended when `sent` have sent, and what goes on. */
-function exactly(
-  spread: GossipParams,
+/** Applies the first `sent` senders. Returns the reach of the extinct states and the moments of the surviving ones. */
+function runExactPhase(
+  params: GossipParams,
   alive: number,
   sent: number,
-): { ended: ReachStats; clouds: StateMoments[] } {
-  if (sent === 0) return { ended: { pAll: 0, pMiss: 0, missed: 0 }, clouds: [createInitialMoments(alive)] }
-  const from = Math.max(0, alive - 1 - sent * spread.fanout - 1)
-  const hits = buildTransitionMatrix(spread, from, alive - 1)
-  const wave = new UninformedDistribution(alive - 1 - from, hits, negligible)
-  wave.add(alive - 1 - from, 1)
+): { ended: ReachStats; buckets: StateMoments[] } {
+  if (sent === 0) return { ended: { pAll: 0, pMiss: 0, missed: 0 }, buckets: [createInitialMoments(alive)] }
+  const from = Math.max(0, alive - 1 - sent * params.fanout - 1)
+  const matrix = buildTransitionMatrix(params, from, alive - 1)
+  const distribution = new UninformedDistribution(alive - 1 - from, matrix, pruneThreshold)
+  distribution.add(alive - 1 - from, 1)
   const ended = { pAll: 0, pMiss: 0, missed: 0 }
   for (let senders = 1; senders <= sent; senders++) {
-    wave.applySender()
-    const stuck = alive - senders
-    if (stuck - from > wave.high) continue
-    const chance = wave.take(stuck - from)
-    ended.pMiss += chance
-    ended.missed += chance * stuck
+    distribution.applySender()
+    const missed = alive - senders
+    if (missed - from > distribution.high) continue
+    const probability = distribution.take(missed - from)
+    ended.pMiss += probability
+    ended.missed += probability * missed
   }
-  const gathering = new MomentAccumulator(alive)
-  gathering.add(wave.take(0), from, 1)
-  // The senders are counted from here on, so they are not part of a cloud.
-  for (let w = wave.low; w <= wave.high; w++) gathering.add(wave.take(w), from + w, 1)
-  return { ended, clouds: gathering.drain() }
+  const accumulator = new MomentAccumulator(alive)
+  accumulator.add(distribution.take(0), from, 1)
+  // The caller tracks the number of senders, so pass a constant here.
+  for (let w = distribution.low; w <= distribution.high; w++)
+    accumulator.add(distribution.take(w), from + w, 1)
+  return { ended, buckets: accumulator.drain() }
 }
 
-function after(
+function applySenders(
   senders: number,
-  cloud: StateMoments,
+  bucket: StateMoments,
   { logSingle, logPairRatio }: EscapeProbabilities,
 ): StateMoments {
-  const { probability, uninformed, uninformedVariance } = cloud
+  const { probability, uninformed, uninformedVariance } = bucket
   const escaped = Math.exp(logSingle * senders)
-  const added =
+  const addedVariance =
     uninformed * uninformed * escaped ** 2 * Math.expm1(logPairRatio * senders) +
     uninformed * escaped * (1 - escaped * Math.exp(logPairRatio * senders))
   return {
-    ...cloud,
+    ...bucket,
     probability,
     uninformed: uninformed * escaped,
-    uninformedVariance: escaped ** 2 * uninformedVariance + added,
+    uninformedVariance: escaped ** 2 * uninformedVariance + addedVariance,
   }
 }
 
 /**
- * The expected w at the end, which comes when as many have sent as are informed: w = w0 · q1^(left − w), by Newton's
- * method from below, where the curve is convex and nothing is overshot.
+ * The epidemic ends when every informed node has sent, so the expected final w solves w = w0 · q1^(remaining − w).
+ * The curve is convex, so Newton's method from 0 never overshoots. mathjs has no general root finder.
  */
-function finallyMissed(
-  left: number,
+function solveFinalMissed(
+  remaining: number,
   { uninformed: start }: StateMoments,
   { logSingle }: EscapeProbabilities,
 ): number {
   let w = 0
   for (let step = 0; step < 100; step++) {
-    const value = start * Math.exp(logSingle * (left - w))
+    const value = start * Math.exp(logSingle * (remaining - w))
     const next = w + (value - w) / (1 + logSingle * value)
-    if (!(next > w) || next >= left) break
+    if (!(next > w) || next >= remaining) break
     w = next
   }
   return w

@@ -4,80 +4,81 @@ import { UninformedDistribution } from '../uninformed-distribution.ts'
 import { type ExactPhase, getExactPhaseLimit, scaleLimitForRounds } from './exact-phase.ts'
 import type { MomentAccumulator } from './moment-accumulator.ts'
 
-const negligible = 1e-30
-/** Fewer than where all send, for here the states have two numbers. */
-const enough = 200
+const pruneThreshold = 1e-30
+/** Lower than the default limit, because this state space is two-dimensional. */
+const maxInformed = 200
 
-/** The exact front where only the fresh send: infect-and-die.ts, for the states of few informed. */
+/** The Markov chain of infect-and-die.ts, restricted to states with few informed nodes. */
 export class InfectAndDiePhase implements ExactPhase {
   probability = 1
   missed: number
   readonly #alive: number
   readonly #limit: number
-  /** The lowest w that can come up here; the wave and `#rows` count from it. */
+  /** The lowest possible w (uninformed nodes). Indexes in `#distribution` and `#rows` are relative to it. */
   readonly #from: number
-  readonly #wave: UninformedDistribution
-  /** By w, the chances by fresh nodes. */
+  readonly #distribution: UninformedDistribution
+  /** Probabilities indexed by w, then by the number of newly informed nodes. */
   #rows: Map<number, Float64Array>
-  /** What has come to an end among the few: its chance, and that times w. */
-  #ended = { chance: 0, missed: 0 }
+  /** Totals over the states in which the epidemic has died out. */
+  #ended = { probability: 0, missed: 0 }
 
-  constructor(spread: GossipParams, rounds: number) {
-    const alive = countLiveNodes(spread)
+  constructor(params: GossipParams, rounds: number) {
+    const alive = countLiveNodes(params)
     this.#alive = alive
     this.missed = alive - 1
     this.#limit = Math.min(
       alive,
-      getExactPhaseLimit(spread.fanout, spread.loss, rounds, scaleLimitForRounds(enough, rounds)),
+      getExactPhaseLimit(params.fanout, params.loss, rounds, scaleLimitForRounds(maxInformed, rounds)),
     )
-    this.#from = Math.max(0, alive - this.#limit * (spread.fanout + 1) - 1)
-    const most = alive - 1 - this.#from
-    this.#wave = new UninformedDistribution(
-      most,
-      buildTransitionMatrix(spread, this.#from, alive - 1),
-      negligible,
+    this.#from = Math.max(0, alive - this.#limit * (params.fanout + 1) - 1)
+    const maxIndex = alive - 1 - this.#from
+    this.#distribution = new UninformedDistribution(
+      maxIndex,
+      buildTransitionMatrix(params, this.#from, alive - 1),
+      pruneThreshold,
     )
-    this.#rows = new Map([[most, Float64Array.of(0, 1)]])
+    this.#rows = new Map([[maxIndex, Float64Array.of(0, 1)]])
   }
 
-  advanceRound(outgrown: MomentAccumulator): void {
-    const wave = this.#wave
+  advanceRound(accumulator: MomentAccumulator): void {
+    const distribution = this.#distribution
     const next = new Map<number, Float64Array>()
     for (const [before, row] of this.#rows) {
-      for (let fresh = row.length - 1; fresh > 0; fresh--) {
-        const chance = row[fresh] as number
-        if (chance > negligible) wave.add(before, chance)
-        wave.applySender()
+      for (let senders = row.length - 1; senders > 0; senders--) {
+        const probability = row[senders] as number
+        if (probability > pruneThreshold) distribution.add(before, probability)
+        distribution.applySender()
       }
-      outgrown.add(wave.take(0), this.#from, before)
-      for (let w = wave.low; w <= wave.high; w++) this.#settle(wave.take(w), w, before, next, outgrown)
-      wave.clear()
+      accumulator.add(distribution.take(0), this.#from, before)
+      for (let w = distribution.low; w <= distribution.high; w++)
+        this.#addState(distribution.take(w), w, before, next, accumulator)
+      distribution.clear()
     }
     this.#rows = next
-    this.probability = this.#ended.chance
+    this.probability = this.#ended.probability
     this.missed = this.#ended.missed
     for (const [w, row] of next) {
-      const chance = row.reduce((sum, one) => sum + one, 0)
-      this.probability += chance
-      this.missed += chance * (this.#from + w)
+      const probability = row.reduce((sum, p) => sum + p, 0)
+      this.probability += probability
+      this.missed += probability * (this.#from + w)
     }
   }
 
-  #settle(
-    chance: number,
+  #addState(
+    probability: number,
     w: number,
     before: number,
     next: Map<number, Float64Array>,
-    outgrown: MomentAccumulator,
+    accumulator: MomentAccumulator,
   ) {
     const informed = this.#alive - this.#from - w
     if (w === before) {
-      this.#ended.chance += chance
-      this.#ended.missed += chance * (this.#from + w)
-    } else if (informed > this.#limit) outgrown.add(chance, this.#from + w, before - w)
+      this.#ended.probability += probability
+      this.#ended.missed += probability * (this.#from + w)
+    } else if (informed > this.#limit) accumulator.add(probability, this.#from + w, before - w)
     else {
       const row = next.get(w) ?? new Float64Array(this.#limit + 1)
-      row[before - w] = (row[before - w] as number) + chance
+      row[before - w] = (row[before - w] as number) + probability
       next.set(w, row)
     }
   }

@@ -4,58 +4,58 @@ import { UninformedDistribution } from '../uninformed-distribution.ts'
 import { type ExactPhase, getExactPhaseLimit } from './exact-phase.ts'
 import type { MomentAccumulator } from './moment-accumulator.ts'
 
-const negligible = 1e-30
+const pruneThreshold = 1e-30
 
-/** The exact front where every informed node sends: infect-forever.ts, for the states of few informed. */
+/** The Markov chain of infect-forever.ts, restricted to states with few informed nodes. */
 export class InfectForeverPhase implements ExactPhase {
   readonly #alive: number
   readonly #limit: number
-  /** The lowest w that can come up here; `#now` and `#next` count from it. */
+  /** The lowest possible w (uninformed nodes). Indexes in both distributions are relative to it. */
   readonly #from: number
-  #now: UninformedDistribution
+  #current: UninformedDistribution
   #next: UninformedDistribution
 
-  constructor(spread: GossipParams, rounds: number) {
-    this.#alive = countLiveNodes(spread)
-    this.#limit = Math.min(this.#alive, getExactPhaseLimit(spread.fanout, spread.loss, rounds))
-    this.#from = Math.max(0, this.#alive - this.#limit * (spread.fanout + 1) - 1)
-    const most = this.#alive - 1
-    const hits = buildTransitionMatrix(spread, this.#from, most)
-    this.#now = new UninformedDistribution(most - this.#from, hits, negligible)
-    this.#next = new UninformedDistribution(most - this.#from, hits, negligible)
-    this.#now.add(most - this.#from, 1)
+  constructor(params: GossipParams, rounds: number) {
+    this.#alive = countLiveNodes(params)
+    this.#limit = Math.min(this.#alive, getExactPhaseLimit(params.fanout, params.loss, rounds))
+    this.#from = Math.max(0, this.#alive - this.#limit * (params.fanout + 1) - 1)
+    const maxUninformed = this.#alive - 1
+    const matrix = buildTransitionMatrix(params, this.#from, maxUninformed)
+    this.#current = new UninformedDistribution(maxUninformed - this.#from, matrix, pruneThreshold)
+    this.#next = new UninformedDistribution(maxUninformed - this.#from, matrix, pruneThreshold)
+    this.#current.add(maxUninformed - this.#from, 1)
   }
 
   get probability(): number {
-    const { probabilities, low, high } = this.#now
-    return probabilities.subarray(low, high + 1).reduce((sum, chance) => sum + chance, 0)
+    const { probabilities, low, high } = this.#current
+    return probabilities.subarray(low, high + 1).reduce((sum, p) => sum + p, 0)
   }
 
   get missed(): number {
-    const { probabilities, low, high } = this.#now
+    const { probabilities, low, high } = this.#current
     return probabilities
       .subarray(low, high + 1)
-      .reduce((sum, chance, index) => sum + chance * (this.#from + low + index), 0)
+      .reduce((sum, p, index) => sum + p * (this.#from + low + index), 0)
   }
 
-  advanceRound(outgrown: MomentAccumulator): void {
-    const [now, next] = [this.#now, this.#next]
+  advanceRound(accumulator: MomentAccumulator): void {
+    const [current, next] = [this.#current, this.#next]
     const offset = this.#alive - this.#from
-    for (let senders = offset - now.low; senders > 0; senders--) {
+    for (let senders = offset - current.low; senders > 0; senders--) {
       const w = offset - senders
-      if (w <= now.high) next.add(w, now.take(w))
+      if (w <= current.high) next.add(w, current.take(w))
       next.applySender()
     }
-    now.clear()
-    // What has more than the limit informed goes on as clouds; index 0 is w = 0 only where the hits begin there.
-    const stays = offset - this.#limit
-    outgrown.add(next.take(0), this.#from, offset)
-    for (let w = next.low; w < stays && w <= next.high; w++) {
-      outgrown.add(next.take(w), this.#from + w, offset - w)
+    current.clear()
+    // Hand off the states that have more informed nodes than the limit.
+    const minExactIndex = offset - this.#limit
+    accumulator.add(next.take(0), this.#from, offset)
+    for (let w = next.low; w < minExactIndex && w <= next.high; w++) {
+      accumulator.add(next.take(w), this.#from + w, offset - w)
     }
-    next.low = Math.max(next.low, stays)
+    next.low = Math.max(next.low, minExactIndex)
     next.trim()
-    this.#now = next
-    this.#next = now
+    this.#current = next
+    this.#next = current
   }
 }

@@ -1,54 +1,54 @@
 import type { StateMoments } from './moments.ts'
 
-/** States within a cloud differ by so much, relatively. */
-const grain = 0.01
+/** Buckets are logarithmic, so states in the same bucket differ by about 1% at most. */
+const bucketWidth = 0.01
 
-/** Puts single states together into clouds of similar ones, keeping mean and variance exact. */
+/** Groups similar states into buckets, preserving their mean and variance. */
 export class MomentAccumulator {
-  readonly #clouds = new Map<number, StateMoments>()
+  readonly #buckets = new Map<number, StateMoments>()
   readonly #alive: number
 
   constructor(alive: number) {
     this.#alive = alive
   }
 
-  add(chance: number, w: number, senders: number): void {
-    if (!(chance > 0)) return
-    const key = cell(this.#alive - w) * 1e6 + cell(senders)
-    const cloud = this.#clouds.get(key)
-    if (cloud === undefined)
-      this.#clouds.set(key, {
-        probability: chance,
-        uninformed: w,
+  add(probability: number, uninformed: number, senders: number): void {
+    if (!(probability > 0)) return
+    const key = getBucketIndex(this.#alive - uninformed) * 1e6 + getBucketIndex(senders)
+    const bucket = this.#buckets.get(key)
+    if (bucket === undefined)
+      this.#buckets.set(key, {
+        probability,
+        uninformed,
         senders,
         uninformedVariance: 0,
         covariance: 0,
         senderVariance: 0,
       })
-    else join(cloud, chance, w, senders)
+    else addToBucket(bucket, probability, uninformed, senders)
   }
 
-  /** Hands over the clouds, and is empty then. */
   drain(): StateMoments[] {
-    const clouds = [...this.#clouds.values()]
-    this.#clouds.clear()
-    return clouds
+    const buckets = [...this.#buckets.values()]
+    this.#buckets.clear()
+    return buckets
   }
 }
 
-function cell(number: number): number {
-  return Math.floor(Math.log(number) / grain)
+function getBucketIndex(count: number): number {
+  return Math.floor(Math.log(count) / bucketWidth)
 }
 
 /** Welford's update of weighted means and variances (West, "Updating mean and variance estimates", 1979). */
-function join(cloud: StateMoments, chance: number, w: number, senders: number): void {
-  const total = cloud.probability + chance
-  const share = chance / total
-  const [offW, offS] = [w - cloud.uninformed, senders - cloud.senders]
-  cloud.uninformedVariance = (1 - share) * (cloud.uninformedVariance + share * offW * offW)
-  cloud.covariance = (1 - share) * (cloud.covariance + share * offW * offS)
-  cloud.senderVariance = (1 - share) * (cloud.senderVariance + share * offS * offS)
-  cloud.uninformed += share * offW
-  cloud.senders += share * offS
-  cloud.probability = total
+function addToBucket(bucket: StateMoments, probability: number, uninformed: number, senders: number): void {
+  const total = bucket.probability + probability
+  const weight = probability / total
+  const [uninformedDelta, senderDelta] = [uninformed - bucket.uninformed, senders - bucket.senders]
+  bucket.uninformedVariance =
+    (1 - weight) * (bucket.uninformedVariance + weight * uninformedDelta * uninformedDelta)
+  bucket.covariance = (1 - weight) * (bucket.covariance + weight * uninformedDelta * senderDelta)
+  bucket.senderVariance = (1 - weight) * (bucket.senderVariance + weight * senderDelta * senderDelta)
+  bucket.uninformed += weight * uninformedDelta
+  bucket.senders += weight * senderDelta
+  bucket.probability = total
 }

@@ -2,8 +2,8 @@ import type { ReachStats } from '../gossip-params.ts'
 import type { EscapeProbabilities } from './escape.ts'
 
 /**
- * Many states at once, by mean and variance: `chance` of being in the cloud at all, and within it the uninformed `w`
- * and the next `senders`, with var(w) = `ww`, var(senders) = `ss` and their covariance `ws`.
+ * Summarizes a bucket of similar states: their total probability, and the means, variances and covariance of the
+ * number of uninformed nodes (w) and the number of senders in the next round (s).
  */
 export type StateMoments = {
   probability: number
@@ -15,26 +15,31 @@ export type StateMoments = {
 }
 
 /**
- * A round of a cloud. One state goes to E[w'] = g(w, s) = w · q1^s; over the cloud the second derivatives of g times
- * half the variances come on top. var(w') is what g's slopes make of the variance before, and what the round adds by
- * itself: w² · (q2^s − q1^(2s)) + w · q1^s − w · q2^s, taken over the cloud as well. The senders of the next round are those informed now, or all.
+ * Advances a bucket by one round with the delta method. A single state has E[w'] = g(w, s) = w · q1^s (see escape.ts).
+ * The new mean is the second-order expansion of g. The new variance is the old one propagated through g's gradient,
+ * plus the bucket's average of the round's own variance, w² · (q2^s − q1^(2s)) + w · q1^s − w · q2^s.
  */
 export function advanceMoments(
-  cloud: StateMoments,
+  bucket: StateMoments,
   { logSingle, logPairRatio }: EscapeProbabilities,
   senders: 'all' | 'fresh',
 ): StateMoments {
-  const { probability, uninformed, senders: s, uninformedVariance, covariance: ws, senderVariance } = cloud
+  const { probability, uninformed, senders: s, uninformedVariance, covariance, senderVariance } = bucket
   const escaped = Math.exp(logSingle * s)
   const [slopeW, slopeS] = [escaped, uninformed * logSingle * escaped]
-  const mean = escaped * (uninformed + logSingle * ws + 0.5 * uninformed * logSingle ** 2 * senderVariance)
+  const mean =
+    escaped * (uninformed + logSingle * covariance + 0.5 * uninformed * logSingle ** 2 * senderVariance)
   const bothEscaped =
-    escaped ** 2 * (uninformed + 2 * logSingle * ws + 2 * uninformed * logSingle ** 2 * senderVariance)
-  const together =
+    escaped ** 2 *
+    (uninformed + 2 * logSingle * covariance + 2 * uninformed * logSingle ** 2 * senderVariance)
+  const pairCorrection =
     escaped ** 2 * Math.expm1(logPairRatio * s) * (uninformed * uninformed + uninformedVariance)
-  const added = together + mean - bothEscaped * Math.exp(logPairRatio * s)
+  const roundVariance = pairCorrection + mean - bothEscaped * Math.exp(logPairRatio * s)
   const variance =
-    slopeW ** 2 * uninformedVariance + 2 * slopeW * slopeS * ws + slopeS ** 2 * senderVariance + added
+    slopeW ** 2 * uninformedVariance +
+    2 * slopeW * slopeS * covariance +
+    slopeS ** 2 * senderVariance +
+    roundVariance
   if (senders === 'all') {
     return {
       probability,
@@ -45,32 +50,34 @@ export function advanceMoments(
       senderVariance: variance,
     }
   }
-  const covariance = slopeW * uninformedVariance + slopeS * ws
+  const lagCovariance = slopeW * uninformedVariance + slopeS * covariance
   return {
-    ...{ probability, uninformed: mean, senders: uninformed - mean, uninformedVariance: variance },
-    ...{ covariance: covariance - variance, senderVariance: uninformedVariance + variance - 2 * covariance },
+    probability,
+    uninformed: mean,
+    senders: uninformed - mean,
+    uninformedVariance: variance,
+    covariance: lagCovariance - variance,
+    senderVariance: uninformedVariance + variance - 2 * lagCovariance,
   }
 }
 
 /**
- * P(w = 0) from the mean μ and the variance: of the binomial distribution that has both when the variance is below μ,
- * of the negative binomial when it is above, which is the same formula. With κ = variance − μ it is
- * exp(−(μ² ÷ κ) · ln(1 + κ ÷ μ)) = exp(−μ + κ ÷ 2 − …), so it is right to the second factorial cumulant. Never 1 − it:
- * what comes back is ln P(w = 0).
+ * Estimates ln P(w = 0) by fitting a binomial (variance < mean μ) or negative binomial (variance > μ) distribution.
+ * With κ = variance − μ, both give −(μ² ÷ κ) · ln(1 + κ ÷ μ), which is accurate to the second factorial cumulant.
  */
-function logChanceOfNone(mean: number, variance: number): number {
+function estimateLogPAll(mean: number, variance: number): number {
   if (mean <= 0) return 0
   const excess = (variance - mean) / mean
-  // The first terms of the series, where the quotient would be 0 ÷ 0.
+  // Use the Taylor series to avoid 0 ÷ 0.
   if (Math.abs(excess) < 1e-6) return -mean * (1 - excess / 2)
   return excess <= -1 ? Number.NEGATIVE_INFINITY : (-mean / excess) * Math.log1p(excess)
 }
 
 export function estimateReach({ probability, uninformed, uninformedVariance }: StateMoments): ReachStats {
-  const none = logChanceOfNone(uninformed, uninformedVariance)
+  const logPAll = estimateLogPAll(uninformed, uninformedVariance)
   return {
-    pAll: probability * Math.exp(none),
-    pMiss: -probability * Math.expm1(none),
+    pAll: probability * Math.exp(logPAll),
+    pMiss: -probability * Math.expm1(logPAll),
     missed: probability * Math.max(0, uninformed),
   }
 }

@@ -7,50 +7,54 @@ import { InfectForeverPhase } from './infect-forever-phase.ts'
 import { MomentAccumulator } from './moment-accumulator.ts'
 import { advanceMoments, estimateReach, type StateMoments } from './moments.ts'
 
-/** Which nodes send in a round: every informed one, or those that learned in the round before. */
+/** Which informed nodes send in a round: all, or only those informed in the previous round. */
 export type SenderPolicy = 'all' | 'fresh'
 
 /**
- * The reach after 0, 1, …, `rounds` rounds of many nodes: exact while few are informed, because chance is large there
- * and whatever it does multiplies; after that mean and variance are enough.
+ * Approximates the reach after 0, 1, …, `rounds` rounds in a large cluster. Early randomness compounds, so states
+ * with few informed nodes are tracked exactly. Later states are tracked by mean and variance.
  */
-export function solveHybridRounds(spread: GossipParams, rounds: number, senders: SenderPolicy): ReachStats[] {
-  return roundsBehind(frontOf(spread, rounds, senders), spread, rounds, senders)
+export function solveHybridRounds(params: GossipParams, rounds: number, senders: SenderPolicy): ReachStats[] {
+  return solveRounds(createExactPhase(params, rounds, senders), params, rounds, senders)
 }
 
-/** The same from the source on by mean and variance alone: a guess, but in no time. */
-export function estimateRounds(spread: GossipParams, rounds: number, senders: SenderPolicy): ReachStats[] {
-  return roundsBehind(undefined, spread, rounds, senders)
+/** Skips the exact phase, which is much faster but less accurate. */
+export function estimateRounds(params: GossipParams, rounds: number, senders: SenderPolicy): ReachStats[] {
+  return solveRounds(undefined, params, rounds, senders)
 }
 
-function roundsBehind(
-  front: ExactPhase | undefined,
-  spread: GossipParams,
+function solveRounds(
+  exactPhase: ExactPhase | undefined,
+  params: GossipParams,
   rounds: number,
   senders: SenderPolicy,
 ): ReachStats[] {
-  const alive = countLiveNodes(spread)
-  if (alive === 1 || spread.fanout === 0) return createConstantReach(alive, rounds)
-  const luck = computeEscapeProbabilities(spread)
-  const gathering = new MomentAccumulator(alive)
-  let clouds: StateMoments[] = front === undefined ? [createInitialMoments(alive)] : []
-  const reached: ReachStats[] = [{ pAll: 0, pMiss: 1, missed: alive - 1 }]
-  while (reached.length <= rounds) {
-    clouds = clouds.map((cloud) => advanceMoments(cloud, luck, senders))
-    front?.advanceRound(gathering)
-    clouds.push(...gathering.drain())
-    const among = { pAll: 0, pMiss: front?.probability ?? 0, missed: front?.missed ?? 0 }
-    reached.push(sum([among, ...clouds.map(estimateReach)]))
+  const alive = countLiveNodes(params)
+  if (alive === 1 || params.fanout === 0) return createConstantReach(alive, rounds)
+  const escapeProbabilities = computeEscapeProbabilities(params)
+  const accumulator = new MomentAccumulator(alive)
+  let buckets: StateMoments[] = exactPhase === undefined ? [createInitialMoments(alive)] : []
+  const byRound: ReachStats[] = [{ pAll: 0, pMiss: 1, missed: alive - 1 }]
+  while (byRound.length <= rounds) {
+    buckets = buckets.map((bucket) => advanceMoments(bucket, escapeProbabilities, senders))
+    exactPhase?.advanceRound(accumulator)
+    buckets.push(...accumulator.drain())
+    const exactReach = { pAll: 0, pMiss: exactPhase?.probability ?? 0, missed: exactPhase?.missed ?? 0 }
+    byRound.push(sumReach([exactReach, ...buckets.map(estimateReach)]))
   }
-  return reached
+  return byRound
 }
 
-function frontOf(spread: GossipParams, rounds: number, senders: SenderPolicy): ExactPhase | undefined {
-  if (countLiveNodes(spread) === 1 || getExactPhaseLimit(spread.fanout, spread.loss) === 0) return undefined
-  return senders === 'all' ? new InfectForeverPhase(spread, rounds) : new InfectAndDiePhase(spread, rounds)
+function createExactPhase(
+  params: GossipParams,
+  rounds: number,
+  senders: SenderPolicy,
+): ExactPhase | undefined {
+  if (countLiveNodes(params) === 1 || getExactPhaseLimit(params.fanout, params.loss) === 0) return undefined
+  return senders === 'all' ? new InfectForeverPhase(params, rounds) : new InfectAndDiePhase(params, rounds)
 }
 
-/** The source alone. */
+/** The state in which only the source is informed. */
 export function createInitialMoments(alive: number): StateMoments {
   return {
     probability: 1,
@@ -62,8 +66,8 @@ export function createInitialMoments(alive: number): StateMoments {
   }
 }
 
-function sum(reaches: ReachStats[]): ReachStats {
-  return reaches.reduce((total, { pAll, pMiss, missed }) => ({
+function sumReach(parts: ReachStats[]): ReachStats {
+  return parts.reduce((total, { pAll, pMiss, missed }) => ({
     pAll: total.pAll + pAll,
     pMiss: total.pMiss + pMiss,
     missed: total.missed + missed,

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { editDistance } from '../../../lib/course/track/edit-distance.ts'
 
-describe('the edit distance', () => {
+describe('editDistance', () => {
   it.each([
     ['gossip', 'gossip', 0],
     ['gosip', 'gossip', 1],
@@ -15,7 +15,7 @@ describe('the edit distance', () => {
     expect(editDistance(a, b)).toBe(distance)
   })
 
-  it('is the same both ways, and at most the longer length', () => {
+  it('is symmetric and at most the length of the longer string', () => {
     const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 8 })
     fc.assert(
       fc.property(word, word, (a, b) => {

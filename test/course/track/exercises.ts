@@ -1,10 +1,15 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { onTestFinished } from 'vitest'
+import { expect, onTestFinished } from 'vitest'
 
-/** Makes a folder for the test alone and fills it. */
-export function temporaryFolder(files: { [path: string]: string } = {}): string {
+/** Matches a ContentError by its reason and a regex for the end of its location. */
+export function contentError(reason: string, location: string) {
+  return expect.objectContaining({ reason, location: expect.stringMatching(`${location}$`) })
+}
+
+/** The folder is deleted when the test finishes. */
+export function createTempFolder(files: { [path: string]: string } = {}): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'gossip-workbench-')))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   addFiles(folder, files)
@@ -20,17 +25,17 @@ export function addFiles(folder: string, files: { [path: string]: string }): voi
 
 /** A small track: two subtracks, three tasks. */
 export const exercises = {
-  'exercises/1-rumours/subtrack.md': '---\ntitle: Rumours\n---\n\nHow news spreads.\n',
-  'exercises/1-rumours/1-first-word/task.md':
+  'exercises/1-rumors/subtrack.md': '---\ntitle: Rumors\n---\n\nText.\n',
+  'exercises/1-rumors/1-first-word/task.md':
     '---\ntitle: Say the First Word\nlevel: beginner\n---\n\nSay it.\n',
-  'exercises/1-rumours/1-first-word/hints.md':
-    '## Hint 1\n\nOpen your mouth.\n\n## Hint 2: answers, reads\n\nBreathe out.\n',
-  'exercises/1-rumours/1-first-word/stub.ts': 'export default function () {}\n',
-  'exercises/1-rumours/2-second-hand/task.md':
-    '---\ntitle: Pass It On\nlevel: intermediate\nbuilds: 1.1\n---\n\nTell another.\n',
-  'exercises/1-rumours/2-second-hand/hints.md': '## Hint 1\n\nAnd another.\n',
-  'exercises/1-rumours/2-second-hand/stub.ts': 'export default function () {}\n',
-  'exercises/2-trees/subtrack.md': '---\ntitle: Trees\n---\n\nWho tells whom.\n',
+  'exercises/1-rumors/1-first-word/hints.md':
+    '## Hint 1\n\nFirst hint.\n\n## Hint 2: answers, reads\n\nSecond hint.\n',
+  'exercises/1-rumors/1-first-word/stub.ts': 'export default function () {}\n',
+  'exercises/1-rumors/2-second-hand/task.md':
+    '---\ntitle: Pass It On\nlevel: intermediate\nbuilds: 1.1\n---\n\nText.\n',
+  'exercises/1-rumors/2-second-hand/hints.md': '## Hint 1\n\nText.\n',
+  'exercises/1-rumors/2-second-hand/stub.ts': 'export default function () {}\n',
+  'exercises/2-trees/subtrack.md': '---\ntitle: Trees\n---\n\nText.\n',
   'exercises/2-trees/1-tree-house/task.md':
     '---\ntitle: Live in a Tree\nlevel: advanced\nbuilds: 1.1, 1.2\n---\n\nClimb.\n\nThen stay.\n',
   'exercises/2-trees/1-tree-house/hints.md': '## Hint 1\n\nUp.\n',

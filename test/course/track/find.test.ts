@@ -6,34 +6,34 @@ import { findPackageRoot } from '../../../lib/course/track/root.ts'
 
 const track = loadTrack(findPackageRoot())
 
-describe('a task is found', () => {
+describe('findTask finds a task', () => {
   it.each([
     ['by number', '1.1'],
     ['by slug', 'basic-broadcast'],
     ['by folder name', '1-basic-broadcast'],
-    ['in any case', 'Basic-Broadcast'],
+    ['case-insensitively', 'Basic-Broadcast'],
     ['by the path of its file', '1-naive-broadcast/1-basic-broadcast.ts'],
-    ['by that path with a dot before it', './1-naive-broadcast/1-basic-broadcast.ts'],
-    ['by the path without the ending', '1-naive-broadcast/1-basic-broadcast'],
+    ['by a path starting with ./', './1-naive-broadcast/1-basic-broadcast.ts'],
+    ['by a path without an extension', '1-naive-broadcast/1-basic-broadcast'],
     ['by the path of a JavaScript file', '1-naive-broadcast/1-basic-broadcast.js'],
     ['by an absolute path', '/else/where/1-naive-broadcast/1-basic-broadcast.ts'],
-    ['by its folder among the exercises', join('exercises', '1-naive-broadcast', '1-basic-broadcast/')],
+    ['by its exercise folder', join('exercises', '1-naive-broadcast', '1-basic-broadcast/')],
   ])('%s', (_, name) => {
     expect(find(name)).toMatchObject({ kind: 'found', task: { number: '1.1' } })
   })
 
-  it('by the name of its file, from the folder the file is in', () => {
-    const found = findTask(track, '1-basic-broadcast.ts', { cwd: '/ws/1-naive-broadcast' })
-    expect(found).toMatchObject({ kind: 'found', task: { number: '1.1' } })
+  it('by file name, relative to cwd', () => {
+    const lookup = findTask(track, '1-basic-broadcast.ts', { cwd: '/ws/1-naive-broadcast' })
+    expect(lookup).toMatchObject({ kind: 'found', task: { number: '1.1' } })
   })
 
-  it('by a dot, from its folder', () => {
-    const found = findTask(track, '.', { cwd: '/repo/solutions/1-naive-broadcast/1-basic-broadcast' })
-    expect(found).toMatchObject({ kind: 'found', task: { number: '1.1' } })
+  it('by "." inside its folder', () => {
+    const lookup = findTask(track, '.', { cwd: '/repo/solutions/1-naive-broadcast/1-basic-broadcast' })
+    expect(lookup).toMatchObject({ kind: 'found', task: { number: '1.1' } })
   })
 })
 
-describe('the warm-up is found', () => {
+describe('findTask finds the warm-up', () => {
   it.each([
     ['by number', '0.1'],
     ['by slug', 'echo'],
@@ -43,49 +43,49 @@ describe('the warm-up is found', () => {
     expect(find(name)).toMatchObject({ kind: 'found', task: { number: '0.1' } })
   })
 
-  it('as what was meant by a name that is nearly its own', () => {
+  it('as a suggestion for a typo', () => {
     expect(find('ecoh')).toMatchObject({ kind: 'unknown', suggestions: [{ number: '0.1' }] })
   })
 })
 
-describe('an unknown name', () => {
+describe('findTask with an unknown name', () => {
   it.each([
     ['basic-brodcast', ['basic-broadcast']],
     ['gset-', ['gset']],
     ['twopest', ['twopset']],
-    ['11', ['1.1 basic-broadcast']],
+    ['11', ['basic-broadcast']],
     ['1-naive-broadcast/1-basic-broadcats.ts', ['basic-broadcast']],
     ['hybrid', ['hybrid-gossip']],
     ['tree', ['tree-topology', 'tree-broadcast', 'tree-failure']],
-  ])('%s suggests what was meant', (name, meant) => {
-    const found = find(name)
-    if (found.kind === 'found') throw new Error('found')
-    expect(found.name).toBe(name)
-    const suggested = found.suggestions.map(({ slug }) => slug)
-    expect(suggested.slice(0, meant.length)).toEqual(meant.map((text) => text.replace(/^\S+ /, '')))
+  ])('suggests close matches for %s', (name, expected) => {
+    const lookup = find(name)
+    if (lookup.kind === 'found') throw new Error('Expected no match')
+    expect(lookup.name).toBe(name)
+    const suggested = lookup.suggestions.map(({ slug }) => slug)
+    expect(suggested.slice(0, expected.length)).toEqual(expected)
   })
 
-  it('far from every task suggests none', () => {
+  it('suggests nothing if no task is similar', () => {
     expect(find('quicksort')).toEqual({ kind: 'unknown', name: 'quicksort', suggestions: [] })
   })
 
-  it('is one whose file lies in another subtrack’s folder', () => {
+  it('rejects a file in the wrong subtrack', () => {
     expect(find('2-gossip-protocol/1-basic-broadcast.ts').kind).toBe('unknown')
   })
 
-  it('is one with the wrong number before the right slug', () => {
+  it('rejects a valid slug with the wrong number', () => {
     expect(find('2-basic-broadcast')).toMatchObject({ kind: 'unknown', suggestions: [{ number: '1.1' }] })
   })
 
-  it('is a subtrack’s folder, which holds several tasks', () => {
+  it('rejects a subtrack folder', () => {
     expect(find('1-naive-broadcast').kind).toBe('unknown')
   })
 
-  it('is a word from the inside of every object', () => {
+  it('rejects an Object.prototype property', () => {
     expect(find('constructor').kind).toBe('unknown')
   })
 
-  it('is nothing at all', () => {
+  it('rejects an empty string', () => {
     expect(find('')).toEqual({ kind: 'unknown', name: '', suggestions: [] })
   })
 })

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { isOptional } from '../../../lib/course/track/task.ts'
-import { exercises, temporaryFolder } from './exercises.ts'
+import { contentError, createTempFolder, exercises } from './exercises.ts'
 
-describe('loading the track', () => {
-  it('gives subtracks and tasks in order, as their folders say', () => {
-    const root = temporaryFolder(exercises)
+describe('loadTrack', () => {
+  it('loads subtracks and tasks in folder order', () => {
+    const root = createTempFolder(exercises)
     const { subtracks, tasks } = loadTrack(root)
     expect(subtracks).toEqual([
-      { number: 1, slug: 'rumours', title: 'Rumours' },
+      { number: 1, slug: 'rumors', title: 'Rumors' },
       { number: 2, slug: 'trees', title: 'Trees' },
     ])
     expect(tasks.map(({ number, slug }) => `${number} ${slug}`)).toEqual([
@@ -29,34 +29,34 @@ describe('loading the track', () => {
     })
   })
 
-  it('orders folders by number, not by letter', () => {
+  it('sorts folders numerically', () => {
     const files = Object.fromEntries(
       Array.from({ length: 11 }, (_, index) => [
-        `exercises/1-rumours/${index + 1}-task-${index + 1}/task.md`,
+        `exercises/1-rumors/${index + 1}-task-${index + 1}/task.md`,
         `---\ntitle: T\nlevel: beginner\n---\n\nText.\n`,
       ]),
     )
-    const subtrack = { 'exercises/1-rumours/subtrack.md': exercises['exercises/1-rumours/subtrack.md'] }
-    const { tasks } = loadTrack(temporaryFolder({ ...files, ...subtrack }))
+    const subtrack = { 'exercises/1-rumors/subtrack.md': exercises['exercises/1-rumors/subtrack.md'] }
+    const { tasks } = loadTrack(createTempFolder({ ...files, ...subtrack }))
     expect(tasks.at(1)?.number).toBe('1.2')
     expect(tasks.at(-1)?.number).toBe('1.11')
   })
 
-  it('reads files with Windows line ends', () => {
-    const windows = Object.entries(exercises).map(([path, text]) => [path, text.replaceAll('\n', '\r\n')])
-    const { tasks } = loadTrack(temporaryFolder(Object.fromEntries(windows)))
+  it('accepts CRLF line endings', () => {
+    const crlfFiles = Object.entries(exercises).map(([path, text]) => [path, text.replaceAll('\n', '\r\n')])
+    const { tasks } = loadTrack(createTempFolder(Object.fromEntries(crlfFiles)))
     expect(tasks[2]?.builds).toEqual(['1.1', '1.2'])
   })
 })
 
 describe('an optional task', () => {
   const warmUp = {
-    'exercises/0-before/subtrack.md': '---\ntitle: Before\n---\n\nIf you like.\n',
-    'exercises/0-before/1-stretch/task.md': head(),
+    'exercises/0-before/subtrack.md': '---\ntitle: Before\n---\n\nText.\n',
+    'exercises/0-before/1-stretch/task.md': buildTaskFile(),
   }
 
-  it('comes before the track, and is none of its tasks', () => {
-    const track = loadTrack(temporaryFolder({ ...exercises, ...warmUp }))
+  it('in part 0 comes first and is excluded from track.tasks', () => {
+    const track = loadTrack(createTempFolder({ ...exercises, ...warmUp }))
     expect(track.optional).toMatchObject([{ number: '0.1', slug: 'stretch', subtrack: { title: 'Before' } }])
     expect(track.tasks.map(({ number }) => number)).toEqual(['1.1', '1.2', '2.1'])
     expect(track.subtracks.map(({ number }) => number)).toEqual([0, 1, 2])
@@ -64,81 +64,82 @@ describe('an optional task', () => {
     expect(allTasks(track).filter(isOptional)).toEqual(track.optional)
   })
 
-  it('beyond the track comes last, may build on it, and keeps its number while others are to come', () => {
-    const beyond = {
+  it('in part 5 comes last, and may have dependencies and numbering gaps', () => {
+    const laterParts = {
       ...Object.fromEntries(
         [3, 4, 5].map((part) => [`exercises/${part}-p/subtrack.md`, '---\ntitle: P\n---\n\nText.\n']),
       ),
-      'exercises/5-p/2-far/task.md': head('builds: 1.1'),
-      'exercises/5-p/4-farther/task.md': head('builds: 5.2, 2.1'),
+      'exercises/5-p/2-far/task.md': buildTaskFile('builds: 1.1'),
+      'exercises/5-p/4-farther/task.md': buildTaskFile('builds: 5.2, 2.1'),
     }
-    const track = loadTrack(temporaryFolder({ ...exercises, ...warmUp, ...beyond }))
+    const track = loadTrack(createTempFolder({ ...exercises, ...warmUp, ...laterParts }))
     expect(track.tasks.map(({ number }) => number)).toEqual(['1.1', '1.2', '2.1'])
     expect(allTasks(track).map(({ number }) => number)).toEqual(['0.1', '1.1', '1.2', '2.1', '5.2', '5.4'])
   })
 
-  it('is none, where there is no folder with the number 0', () => {
-    expect(loadTrack(temporaryFolder(exercises)).optional).toEqual([])
+  it("isn't required for a valid track", () => {
+    expect(loadTrack(createTempFolder(exercises)).optional).toEqual([])
   })
 
-  it.each<[string, { [path: string]: string }, RegExp]>([
-    [
-      'be what a task builds on',
-      { 'exercises/1-rumours/1-first-word/task.md': head('builds: 0.1') },
-      /builds on 0\.1, which is no earlier task/,
-    ],
-    ['have the name of a task', { 'exercises/2-trees/2-stretch/task.md': head() }, /have the same name/],
-    ['stand alone', { 'exercises/2-trees/0-seed/task.md': head() }, /0-seed: .* should be 1-/],
-  ])('cannot %s', (_, files, message) => {
-    const root = temporaryFolder({ ...exercises, ...warmUp, ...files })
-    expect(() => loadTrack(root)).toThrow(message)
+  it.each([
+    ['be a dependency of a required task', '1-rumors/1-first-word', 'builds: 0.1', 'invalid-dependency'],
+    ['share a slug with a required task', '2-trees/2-stretch', '', 'duplicate'],
+    ['be task 0 of a required subtrack', '2-trees/0-seed', '', 'misnumbered'],
+  ])("can't %s", (_, folder, fields, reason) => {
+    const root = createTempFolder({
+      ...exercises,
+      ...warmUp,
+      [`exercises/${folder}/task.md`]: buildTaskFile(fields),
+    })
+    expect(() => loadTrack(root)).toThrow(expect.objectContaining({ reason }))
   })
 })
 
-describe('a malformed exercise is refused by the name of its file', () => {
-  const task = 'exercises/1-rumours/1-first-word/task.md'
+describe('loadTrack rejects', () => {
   it.each([
-    ['without a head', { [task]: 'Say it.\n' }, /1-first-word.task\.md must begin with a head/],
-    ['with an unclosed head', { [task]: '---\ntitle: T\n' }, /1-first-word.task\.md must begin with a head/],
-    ['without a title', { [task]: '---\nlevel: beginner\n---\n\nText.\n' }, /must have a field "title"/],
-    ['with an unknown level', { [task]: '---\ntitle: T\nlevel: hard\n---\n\nText.\n' }, /not "hard"/],
-    ['with a misspelt field', { [task]: '---\ntitel: T\n---\n\nText.\n' }, /has a field "titel"/],
-    ['with a field said twice', { [task]: '---\ntitle: T\ntitle: U\n---\n\nText.\n' }, /says "title" twice/],
-    ['with a line that is no field', { [task]: '---\ntitle\n---\n\nText.\n' }, /"title" in the head/],
-    ['without text', { [task]: '---\ntitle: T\nlevel: beginner\n---\n' }, /has no text/],
-    [
-      'that builds on a later task',
-      { [task]: head('builds: 2.1') },
-      /builds on 2\.1, which is no earlier task/,
-    ],
-    ['that builds on itself', { [task]: head('builds: 1.1') }, /builds on 1\.1, which is no earlier task/],
-    ['with the number of another', { 'exercises/1-rumours/2-b/task.md': head() }, /should be 3-/],
-    ['with a number too high', { 'exercises/2-trees/3-b/task.md': head() }, /3-b: .* should be 2-/],
-    ['with the name of another', { 'exercises/2-trees/2-first-word/task.md': head() }, /have the same name/],
-  ])('%s', (_, files, message) => {
-    const root = temporaryFolder({ ...exercises, ...files })
-    expect(() => loadTrack(root)).toThrow(message)
+    ['missing front matter', 'Say it.\n', 'no-front-matter'],
+    ['unclosed front matter', '---\ntitle: T\n', 'no-front-matter'],
+    ['a missing title', '---\nlevel: beginner\n---\n\nText.\n', 'missing'],
+    ['an unknown level', '---\ntitle: T\nlevel: hard\n---\n\nText.\n', 'invalid-level'],
+    ['a misspelled field', buildTaskFile('titel: T'), 'unknown-field'],
+    ['a duplicate field', buildTaskFile('title: U'), 'duplicate'],
+    ['a field without a value', buildTaskFile('builds'), 'invalid-field'],
+    ['an empty body', '---\ntitle: T\nlevel: beginner\n---\n', 'empty'],
+    ['a dependency on a later task', buildTaskFile('builds: 2.1'), 'invalid-dependency'],
+    ['a task that depends on itself', buildTaskFile('builds: 1.1'), 'invalid-dependency'],
+  ])('%s', (_, text, reason) => {
+    const root = createTempFolder({ ...exercises, 'exercises/1-rumors/1-first-word/task.md': text })
+    expect(() => loadTrack(root)).toThrow(contentError(reason, '1-first-word.task.md'))
   })
 
-  it('and so is a task folder without a task.md', () => {
-    const root = temporaryFolder({ ...exercises, 'exercises/2-trees/2-bare/notes.txt': '' })
+  it.each([
+    ['a duplicate number', '1-rumors/2-b', contentError('misnumbered', '2-(b|second-hand)')],
+    ['a numbering gap', '2-trees/3-b', contentError('misnumbered', '3-b')],
+    ['a duplicate slug', '2-trees/2-first-word', contentError('duplicate', '2-first-word')],
+  ])('%s', (_, folder, error) => {
+    const root = createTempFolder({ ...exercises, [`exercises/${folder}/task.md`]: buildTaskFile() })
+    expect(() => loadTrack(root)).toThrow(error)
+  })
+
+  it('a task folder without task.md', () => {
+    const root = createTempFolder({ ...exercises, 'exercises/2-trees/2-bare/notes.txt': '' })
     expect(() => loadTrack(root)).toThrow(/2-bare.task\.md/)
   })
 
-  it('and so are exercises without a task', () => {
-    const root = temporaryFolder({ 'exercises/study/concepts.md': '' })
-    expect(() => loadTrack(root)).toThrow(/exercises holds no tasks/)
+  it('a track without tasks', () => {
+    const root = createTempFolder({ 'exercises/study/concepts.md': '' })
+    expect(() => loadTrack(root)).toThrow(contentError('no-tasks', 'exercises'))
   })
 })
 
-describe('the track that ships', () => {
+describe('the real track', () => {
   const { tasks } = loadTrack(findPackageRoot())
 
-  it('begins with a beginner’s task that builds on nothing', () => {
+  it('starts with a beginner task that has no dependencies', () => {
     expect(tasks[0]).toMatchObject({ number: '1.1', slug: 'basic-broadcast', level: 'beginner', builds: [] })
   })
 })
 
-function head(more = ''): string {
-  return `---\ntitle: T\nlevel: beginner\n${more}\n---\n\nText.\n`
+function buildTaskFile(extraFields = ''): string {
+  return `---\ntitle: T\nlevel: beginner\n${extraFields}\n---\n\nText.\n`
 }

@@ -2,63 +2,61 @@ import { describe, expect, it } from 'vitest'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
 import { findHeadingMismatches, readTaskSections } from '../../../lib/course/track/task-sections.ts'
-import { exercises, temporaryFolder } from './exercises.ts'
+import { createTempFolder, exercises } from './exercises.ts'
 
-const text = `Say it.
+const text = `Overview.
 
 ## Details
 
-No word is lost.
+Introduction.
 
-### It is heard
-### It is answered
+### Delivers
+### Replies
 
-Everybody hears
-it. And nods.
+Shared
+rule. Two sentences.
 
-Some twice.
+Extra paragraph.
 
-### ★ It is sung
+### ★ Batches
 
-In tune.
+Gold rule.
 
 ## Why it matters
 
-### Choirs
+### Not a check
 
-They do.
+The end.
 `
 
-function taskOf(body: string): Task {
-  const file = 'exercises/1-rumours/1-first-word/task.md'
-  const head = '---\ntitle: Say the First Word\nlevel: beginner\n---\n\n'
-  const [task] = loadTrack(temporaryFolder({ ...exercises, [file]: head + body })).tasks
+function createTask(body: string): Task {
+  const file = 'exercises/1-rumors/1-first-word/task.md'
+  const frontMatter = '---\ntitle: Say the First Word\nlevel: beginner\n---\n\n'
+  const [task] = loadTrack(createTempFolder({ ...exercises, [file]: frontMatter + body })).tasks
   if (task === undefined) throw new Error('no task')
   return task
 }
 
-const heard = { name: 'It is heard', gold: false, rule: 'Everybody hears it. And nods.' }
-const answered = { ...heard, name: 'It is answered' }
-const sung = { name: 'It is sung', gold: true, rule: 'In tune.' }
+const delivers = { name: 'Delivers', gold: false, rule: 'Shared rule. Two sentences.' }
+const replies = { ...delivers, name: 'Replies' }
+const batches = { name: 'Batches', gold: true, rule: 'Gold rule.' }
 
-describe('the parts of a task’s text', () => {
-  it('are what one needs to begin, the rule of each check, and the details whole', () => {
-    const { overview, checks, details } = readTaskSections(taskOf(text))
-    expect(overview.trim()).toBe('Say it.')
-    expect(checks).toEqual([heard, answered, sung])
-    expect(details).toMatch(/^## Details\n[\s\S]*They do\.$/)
+describe('readTaskSections', () => {
+  it('extracts the overview, check rules and details', () => {
+    const { overview, checks, details } = readTaskSections(createTask(text))
+    expect(overview.trim()).toBe('Overview.')
+    expect(checks).toEqual([delivers, replies, batches])
+    expect(details).toMatch(/^## Details\n[\s\S]*The end\.$/)
   })
 })
 
-describe('the headings of the details', () => {
-  it('are the names of the checks, and it is said where they are not', () => {
-    const checks = [heard, answered, sung]
-    expect(
-      findHeadingMismatches({ checks }, [{ name: 'It is answered' }, { name: 'It is heard' }, sung]),
-    ).toEqual([])
-    expect(findHeadingMismatches({ checks }, [heard, answered, { name: 'It is sung' }])).toEqual([
-      expect.stringContaining('add "### It is sung"'),
-      expect.stringMatching(/^"### ★ It is sung" .* is the name of no check/),
+describe('findHeadingMismatches', () => {
+  it('reports missing and unknown headings, ignoring order', () => {
+    const checks = [delivers, replies, batches]
+    expect(findHeadingMismatches({ checks }, [{ name: 'Replies' }, delivers, batches])).toEqual([])
+    expect(findHeadingMismatches({ checks }, [delivers, replies, { name: 'Batches' }])).toEqual([
+      expect.stringContaining('### Batches'),
+      expect.stringContaining('### ★ Batches'),
     ])
   })
 })

@@ -7,67 +7,67 @@ import { findWorkspace } from '../../../lib/course/workspace/find.ts'
 import { taskFilePath } from '../../../lib/course/workspace/workspace.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import { addFiles } from '../track/exercises.ts'
-import { declarations, setUpDesk } from './desk.ts'
+import { declarations, setUpWorkspace } from './fixture.ts'
 
-describe('a new workspace', () => {
-  it('holds a stub for every task, a README, and what an editor needs', () => {
-    const { workspace } = setUpDesk()
-    expect(filesIn(workspace.folder)).toEqual([
+describe('createWorkspace', () => {
+  it('creates stubs, a README and editor configuration', () => {
+    const { workspace } = setUpWorkspace()
+    expect(listFiles(workspace.folder)).toEqual([
       '.gitignore',
       '.workbench/types/gossip-workbench.d.ts',
-      '1-rumours/1-first-word.ts',
-      '1-rumours/2-second-hand.ts',
+      '1-rumors/1-first-word.ts',
+      '1-rumors/2-second-hand.ts',
       '2-trees/1-tree-house.ts',
       'README.md',
       'tsconfig.json',
     ])
   })
 
-  it('has the stubs as the exercises give them', () => {
-    const { workspace, task } = setUpDesk()
+  it('copies stubs verbatim', () => {
+    const { workspace, task } = setUpWorkspace()
     expect(readFileSync(taskFilePath(workspace, task), 'utf8')).toBe(
       readFileSync(join(task.folder, 'stub.ts'), 'utf8'),
     )
   })
 
-  it('is refused, as a mistake of ours, for a task without its stub', () => {
-    const { root, track, task, types } = setUpDesk()
+  it('throws an internal error if a task has no stub', () => {
+    const { root, track, task, types } = setUpWorkspace()
     rmSync(join(task.folder, 'stub.ts'))
     const create = () => createWorkspace(join(root, 'another'), track, { types })
     expect(create).toThrow(/1-first-word.stub\.ts/)
     expect(create).not.toThrow(UserError)
   })
 
-  it('is found from the folder of a stub', () => {
-    const { workspace } = setUpDesk()
-    expect(findWorkspace(join(workspace.folder, '1-rumours'))).toEqual(workspace)
+  it('creates a workspace that can be found from a subfolder', () => {
+    const { workspace } = setUpWorkspace()
+    expect(findWorkspace(join(workspace.folder, '1-rumors'))).toEqual(workspace)
   })
 
-  it('leaves alone what the folder already has', () => {
-    const { root, track, types } = setUpDesk()
-    addFiles(root, { 'mine/README.md': 'mine', 'mine/1-rumours/1-first-word.ts': 'mine too' })
+  it('preserves existing files', () => {
+    const { root, track, types } = setUpWorkspace()
+    addFiles(root, { 'mine/README.md': 'mine', 'mine/1-rumors/1-first-word.ts': 'mine too' })
     const workspace = createWorkspace(join(root, 'mine'), track, { types })
     expect(readFileSync(join(workspace.folder, 'README.md'), 'utf8')).toBe('mine')
-    expect(readFileSync(join(workspace.folder, '1-rumours/1-first-word.ts'), 'utf8')).toBe('mine too')
+    expect(readFileSync(join(workspace.folder, '1-rumors/1-first-word.ts'), 'utf8')).toBe('mine too')
     expect(existsSync(join(workspace.folder, 'tsconfig.json'))).toBe(true)
   })
 })
 
-describe('a workspace met again', () => {
-  it('that has everything is left as it is', () => {
-    const { workspace, track, types } = setUpDesk()
+describe('ensureWorkspace', () => {
+  it('adds nothing to a complete workspace', () => {
+    const { workspace, track, types } = setUpWorkspace()
     expect(ensureWorkspace(workspace, track, { types })).toEqual([])
   })
 
-  it('keeps every byte the learner wrote', () => {
-    const { workspace, track, types, task } = setUpDesk()
+  it("preserves a learner's file, even an empty one", () => {
+    const { workspace, track, types, task } = setUpWorkspace()
     writeFileSync(taskFilePath(workspace, task), '')
     ensureWorkspace(workspace, track, { types })
     expect(readFileSync(taskFilePath(workspace, task), 'utf8')).toBe('')
   })
 
-  it('gets the stubs of tasks that came with a newer version', () => {
-    const { root, workspace, types } = setUpDesk()
+  it('adds stubs for new tasks', () => {
+    const { root, workspace, types } = setUpWorkspace()
     addFiles(root, {
       'exercises/2-trees/2-crown/task.md': '---\ntitle: Climb Higher\nlevel: advanced\n---\n\nUp.\n',
       'exercises/2-trees/2-crown/stub.ts': 'export default 2\n',
@@ -77,10 +77,10 @@ describe('a workspace met again', () => {
     expect(readFileSync(String(added[0]), 'utf8')).toBe('export default 2\n')
   })
 
-  it('gets the stub of a warm-up', () => {
-    const { root, workspace, types } = setUpDesk()
+  it('adds stubs for optional tasks', () => {
+    const { root, workspace, types } = setUpWorkspace()
     addFiles(root, {
-      'exercises/0-before/subtrack.md': '---\ntitle: Before\n---\n\nIf you like.\n',
+      'exercises/0-before/subtrack.md': '---\ntitle: Before\n---\n\nText.\n',
       'exercises/0-before/1-stretch/task.md': '---\ntitle: Stretch\nlevel: beginner\n---\n\nReach.\n',
       'exercises/0-before/1-stretch/stub.ts': 'export default 0\n',
     })
@@ -88,25 +88,25 @@ describe('a workspace met again', () => {
     expect(added).toEqual([join(workspace.folder, '0-before/1-stretch.ts')])
   })
 
-  it('gets back a stub that was deleted', () => {
-    const { workspace, track, types, task } = setUpDesk()
+  it('restores a deleted stub', () => {
+    const { workspace, track, types, task } = setUpWorkspace()
     rmSync(taskFilePath(workspace, task))
     expect(ensureWorkspace(workspace, track, { types })).toEqual([taskFilePath(workspace, task)])
   })
 
   it.each(['export interface Node { older: true }\n', ''])(
-    'gets this version’s declarations in place of others',
-    (older) => {
-      const { workspace, track, types } = setUpDesk()
+    'replaces outdated type declarations',
+    (outdated) => {
+      const { workspace, track, types } = setUpWorkspace()
       const path = join(workspace.folder, '.workbench/types/gossip-workbench.d.ts')
-      writeFileSync(path, older)
+      writeFileSync(path, outdated)
       ensureWorkspace(workspace, track, { types })
       expect(readFileSync(path, 'utf8')).toBe(declarations)
     },
   )
 })
 
-function filesIn(folder: string): string[] {
+function listFiles(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll('\\', '/'))

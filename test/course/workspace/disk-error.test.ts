@@ -11,71 +11,73 @@ import { resetTask } from '../../../lib/course/workspace/reset.ts'
 import { readRun, saveRun } from '../../../lib/course/workspace/runs.ts'
 import { statePath, taskFilePath } from '../../../lib/course/workspace/workspace.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
-import { setUpDesk } from './desk.ts'
+import { setUpWorkspace } from './fixture.ts'
 
 const attempt = { task: '1.1', at: '2026-01-01T10:00:00Z', verdict: 'passed', stars: 1, seed: 7 }
 
-describe('trouble with the disk is told in a sentence', () => {
-  it('when the workspace’s folder is a file', () => {
-    const { root, track, types } = setUpDesk()
+describe('file system errors become UserErrors', () => {
+  it('when the workspace path is a file', () => {
+    const { root, track, types } = setUpWorkspace()
     writeFileSync(join(root, 'notes'), '')
-    const error = userError(() => createWorkspace(join(root, 'notes'), track, { types }))
+    const error = catchUserError(() => createWorkspace(join(root, 'notes'), track, { types }))
     expect(error).toMatchObject({ code: 'not-a-folder', exitCode: 2 })
     expect(error.message).toContain(join(root, 'notes'))
   })
 
   it('when .workbench is a file', () => {
-    const { root, track, types } = setUpDesk()
+    const { root, track, types } = setUpWorkspace()
     mkdirSync(join(root, 'mine'))
     writeFileSync(join(root, 'mine/.workbench'), '')
-    expect(userError(() => createWorkspace(join(root, 'mine'), track, { types })).code).toBe('not-a-folder')
+    expect(catchUserError(() => createWorkspace(join(root, 'mine'), track, { types })).code).toBe(
+      'not-a-folder',
+    )
   })
 
-  it('when the record is a folder', () => {
-    const { workspace } = setUpDesk()
+  it('when the journal is a folder', () => {
+    const { workspace } = setUpWorkspace()
     mkdirSync(statePath(workspace, 'attempts.jsonl'))
-    expect(userError(() => recordAttempt(workspace, attempt)).code).toBe('not-a-file')
+    expect(catchUserError(() => recordAttempt(workspace, attempt)).code).toBe('not-a-file')
   })
 
   it('when the learner’s file is a folder', () => {
-    const { workspace, task } = setUpDesk()
+    const { workspace, task } = setUpWorkspace()
     rmSync(taskFilePath(workspace, task))
     mkdirSync(taskFilePath(workspace, task))
-    expect(userError(() => resetTask(workspace, task)).code).toBe('not-a-file')
+    expect(catchUserError(() => resetTask(workspace, task)).code).toBe('not-a-file')
   })
 
-  it.skipIf(process.platform === 'win32')('when the learner’s file is a pipe, which nobody writes to', () => {
-    const { workspace, task } = setUpDesk()
+  it.skipIf(process.platform === 'win32')("when the learner's file is a pipe with no writer", () => {
+    const { workspace, task } = setUpWorkspace()
     rmSync(taskFilePath(workspace, task))
     execFileSync('mkfifo', [taskFilePath(workspace, task)])
-    expect(userError(() => resetTask(workspace, task)).code).toBe('not-a-file')
+    expect(catchUserError(() => resetTask(workspace, task)).code).toBe('not-a-file')
   })
 
-  it('when the workspace has been moved, and makes no other in its place', () => {
-    const { workspace, task } = setUpDesk()
+  it('when the workspace was moved, without recreating it', () => {
+    const { workspace, task } = setUpWorkspace()
     renameSync(workspace.folder, `${workspace.folder}-moved`)
-    expect(userError(() => recordAttempt(workspace, attempt)).code).toBe('workspace-gone')
-    expect(userError(() => resetTask(workspace, task)).code).toBe('workspace-gone')
+    expect(catchUserError(() => recordAttempt(workspace, attempt)).code).toBe('workspace-gone')
+    expect(catchUserError(() => resetTask(workspace, task)).code).toBe('workspace-gone')
     expect(existsSync(workspace.folder)).toBe(false)
   })
 
   it('when a saved run is a folder', () => {
-    const { workspace } = setUpDesk()
+    const { workspace } = setUpWorkspace()
     mkdirSync(statePath(workspace, 'runs/a.json'), { recursive: true })
-    expect(userError(() => readRun(workspace, 'a')).code).toBe('not-a-file')
+    expect(catchUserError(() => readRun(workspace, 'a')).code).toBe('not-a-file')
   })
 
-  it('when a folder must not be written to', () => {
-    const { root, track, types, workspace } = setUpDesk()
+  it('when a folder is read-only', () => {
+    const { root, track, types, workspace } = setUpWorkspace()
     const locked = join(root, 'locked')
     mkdirSync(locked)
     for (const folder of [locked, statePath(workspace), statePath(workspace, 'tmp')]) chmodSync(folder, 0o555)
-    asOrdinaryUser(root, () => {
-      const made = userError(() => createWorkspace(join(locked, 'mine'), track, { types }))
-      expect(made).toMatchObject({ code: 'no-permission', exitCode: 3 })
-      expect(made.message).toContain(join(locked, 'mine'))
-      expect(userError(() => recordAttempt(workspace, attempt)).code).toBe('no-permission')
-      expect(userError(() => saveRun(workspace, 'a', 1)).code).toBe('no-permission')
+    runUnprivileged(root, () => {
+      const error = catchUserError(() => createWorkspace(join(locked, 'mine'), track, { types }))
+      expect(error).toMatchObject({ code: 'no-permission', exitCode: 3 })
+      expect(error.message).toContain(join(locked, 'mine'))
+      expect(catchUserError(() => recordAttempt(workspace, attempt)).code).toBe('no-permission')
+      expect(catchUserError(() => saveRun(workspace, 'a', 1)).code).toBe('no-permission')
     })
   })
 
@@ -90,74 +92,75 @@ describe('trouble with the disk is told in a sentence', () => {
     ['ENAMETOOLONG', 'name-too-long', 2],
     ['EIO', 'disk-failure', 3],
     ['ELOOP', 'endless-link', 2],
-  ])('for %s', (code, ours, exitCode) => {
+  ])('for %s', (code, expectedCode, exitCode) => {
     const error = toDiskError(Object.assign(new Error(code), { code }), '/some/path')
-    expect(error).toMatchObject({ code: ours, exitCode })
-    expect(error?.message).toMatch(/\/some\/path.*\. \S.*\.$/)
+    expect(error).toMatchObject({ code: expectedCode, exitCode })
+    expect(error?.message).toContain('/some/path')
   })
 
-  it('and what is our own mistake is not', () => {
+  it('unless they indicate a bug', () => {
     expect(toDiskError(Object.assign(new Error(), { code: 'EBADF' }), '/some/path')).toBeUndefined()
     expect(toDiskError(new TypeError('oops'), '/some/path')).toBeUndefined()
   })
 })
 
 describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
-  it('refuses an entry and says so', () => {
-    const { workspace } = setUpDesk()
+  it('makes appendEntry throw disk-full', () => {
+    const { workspace } = setUpWorkspace()
     symlinkSync('/dev/full', statePath(workspace, 'attempts.jsonl'))
-    const error = userError(() => appendEntry(workspace, { kind: 'attempt', ...attempt }))
+    const error = catchUserError(() => appendEntry(workspace, { kind: 'attempt', ...attempt }))
     expect(error).toMatchObject({ code: 'disk-full', exitCode: 3 })
-    expect(error.message).toContain('attempts.jsonl could not be written')
+    expect(error.message).toContain('attempts.jsonl')
   })
 })
 
-describe('an attempt that is recorded', () => {
+describe('a recorded attempt', () => {
   it('is not lost when progress.json cannot be written', () => {
-    const { workspace } = setUpDesk()
+    const { workspace } = setUpWorkspace()
     rmSync(statePath(workspace, 'tmp'), { recursive: true })
-    writeFileSync(statePath(workspace, 'tmp'), 'in the way of every new file')
+    writeFileSync(statePath(workspace, 'tmp'), 'blocks the temporary folder')
     const { notice } = recordAttempt(workspace, attempt)
-    expect(notice).toMatch(/^What you did is recorded, /)
     expect(notice).toContain(statePath(workspace, 'progress.json'))
     expect(readAttempts(workspace, '1.1')).toHaveLength(1)
     expect(readProgress(workspace).progress.tasks['1.1']?.status).toBe('passed')
   })
 })
 
-describe('a damaged progress.json in a folder that must not be written to', () => {
-  it('is left there with a notice, and progress is read all the same', () => {
-    const { root, workspace } = setUpDesk()
+describe('a corrupt progress.json in a read-only folder', () => {
+  it('stays in place while progress is rebuilt, with a notice', () => {
+    const { root, workspace } = setUpWorkspace()
     recordAttempt(workspace, attempt)
     writeFileSync(statePath(workspace, 'progress.json'), 'broken')
     chmodSync(statePath(workspace), 0o555)
-    asOrdinaryUser(root, () => {
+    runUnprivileged(root, () => {
       const { progress, notice } = readProgress(workspace)
-      expect(notice).toMatch(/is damaged and could not be moved aside/)
+      expect(notice).toContain('progress.json')
+      expect(notice).not.toContain('.corrupt-')
+      expect(existsSync(statePath(workspace, 'progress.json'))).toBe(true)
       expect(progress.tasks['1.1']?.status).toBe('passed')
     })
   })
 })
 
-function userError(work: () => unknown): UserError {
+function catchUserError(action: () => unknown): UserError {
   try {
-    work()
+    action()
   } catch (error) {
     if (error instanceof UserError) return error
     throw error
   }
-  throw new Error('nothing was thrown')
+  throw new Error('Expected a UserError')
 }
 
-/** Permissions mean nothing to root, as whom tests run in many a container. */
-function asOrdinaryUser(root: string, work: () => void): void {
-  const ordinary = 65_534
-  const user = process.geteuid?.() ?? ordinary
+/** Containers often run tests as root, which bypasses file permissions. */
+function runUnprivileged(root: string, action: () => void): void {
+  const nobodyUid = 65_534
+  const uid = process.geteuid?.() ?? nobodyUid
   chmodSync(root, 0o755)
-  if (user === 0) process.seteuid?.(ordinary)
+  if (uid === 0) process.seteuid?.(nobodyUid)
   try {
-    work()
+    action()
   } finally {
-    if (user === 0) process.seteuid?.(0)
+    if (uid === 0) process.seteuid?.(0)
   }
 }

@@ -12,60 +12,60 @@ import { describe, expect, it } from 'vitest'
 import { readProgress } from '../../../lib/course/workspace/read-progress.ts'
 import { readAttempts } from '../../../lib/course/workspace/record.ts'
 import { statePath, type Workspace } from '../../../lib/course/workspace/workspace.ts'
-import { setUpDesk } from './desk.ts'
+import { setUpWorkspace } from './fixture.ts'
 
-/** `KILLS=200 npx vitest run test/course/workspace/kill.test.ts` kills more often. */
+/** For a longer stress test, run with KILLS=200. */
 const kills = Number(process.env.KILLS ?? 10)
-const dice = xoroshiro128plus(20_260_101)
+const rng = xoroshiro128plus(20_260_101)
 
-describe('killed at any moment', () => {
+describe('a writer killed at a random time', () => {
   it(
-    `a process loses nothing it recorded and leaves no half-written file (${kills} kills)`,
+    `loses no recorded attempts and leaves no partial files (${kills} kills)`,
     async () => {
-      const { workspace, root } = setUpDesk()
+      const { workspace, root } = setUpWorkspace()
       const writer = await bundleWriter(root)
       for (let kill = 0; kill < kills; kill++) {
-        const first = kill * 100_000
-        const child = start(writer, workspace, [first])
-        const recorded = await killedAfter(child, {
-          lines: uniformInt(dice, 1, 6),
-          ms: uniformInt(dice, 0, 12),
+        const firstSeed = kill * 100_000
+        const child = spawnWriter(writer, workspace, [firstSeed])
+        const recorded = await killAfter(child, {
+          lines: uniformInt(rng, 1, 6),
+          ms: uniformInt(rng, 0, 12),
         })
         const seeds = readAttempts(workspace, '1.1').map(({ seed }) => seed)
         expect(seeds).toEqual(expect.arrayContaining(recorded))
-        // The one that it was about to print may be recorded too.
-        expect(seeds.filter((seed) => seed >= first).length - recorded.length).toBeLessThanOrEqual(1)
-        expectWhole(workspace)
-        // What the processes before it left unfinished, this one has cleared away.
-        const unfinished = readdirSync(statePath(workspace, 'tmp'))
-        expect(unfinished.filter((name) => !name.startsWith(`${child.pid}-`))).toEqual([])
+        // The writer may have been killed between recording an attempt and printing it.
+        expect(seeds.filter((seed) => seed >= firstSeed).length - recorded.length).toBeLessThanOrEqual(1)
+        expectConsistentState(workspace)
+        // Each writer removes the temporary files of earlier writers.
+        const tempFiles = readdirSync(statePath(workspace, 'tmp'))
+        expect(tempFiles.filter((name) => !name.startsWith(`${child.pid}-`))).toEqual([])
       }
     },
     10_000 + kills * 3_000,
   )
 })
 
-describe('at the same time', () => {
-  it('three processes record everything, each as often as it said', async () => {
-    const { workspace, root } = setUpDesk()
+describe('concurrent writers', () => {
+  it('record every attempt exactly once', async () => {
+    const { workspace, root } = setUpWorkspace()
     const writer = await bundleWriter(root)
     const count = 20
-    const children = [0, 1_000, 2_000].map((first) => start(writer, workspace, [first, count]))
+    const children = [0, 1_000, 2_000].map((firstSeed) => spawnWriter(writer, workspace, [firstSeed, count]))
     for (const child of children) child.stdout?.resume()
     const codes = await Promise.all(children.map((child) => once(child, 'exit').then(([code]) => code)))
     expect(codes).toEqual([0, 0, 0])
     const seeds = readAttempts(workspace, '1.1').map(({ seed }) => seed)
-    const expected = [0, 1_000, 2_000].flatMap((first) =>
-      Array.from({ length: count }, (_, index) => first + index),
+    const expected = [0, 1_000, 2_000].flatMap((firstSeed) =>
+      Array.from({ length: count }, (_, index) => firstSeed + index),
     )
     expect(seeds.sort((a, b) => a - b)).toEqual(expected)
     expect(readProgress(workspace).progress.tasks['1.1']?.attempts).toBe(3 * count)
-    expectWhole(workspace)
+    expectConsistentState(workspace)
   })
 })
 
-function start(writer: string, workspace: Workspace, numbers: number[]): ChildProcess {
-  return spawn(process.execPath, [writer, workspace.folder, ...numbers.map(String)], {
+function spawnWriter(writer: string, workspace: Workspace, args: number[]): ChildProcess {
+  return spawn(process.execPath, [writer, workspace.folder, ...args.map(String)], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
 }
@@ -84,22 +84,22 @@ async function bundleWriter(folder: string): Promise<string> {
   return outfile
 }
 
-/** Kills the process some time after it has printed so many lines, and gives all the numbers it printed. */
-async function killedAfter(child: ChildProcess, moment: { lines: number; ms: number }): Promise<number[]> {
-  if (child.stdout === null) throw new Error('its output must be piped')
+/** Kills the child `delay.ms` after it prints `delay.lines` lines. Returns the seeds it printed. */
+async function killAfter(child: ChildProcess, delay: { lines: number; ms: number }): Promise<number[]> {
+  if (child.stdout === null) throw new Error('stdout must be piped')
   const printed: number[] = []
-  const gone = once(child, 'close')
+  const closed = once(child, 'close')
   for await (const line of createInterface({ input: child.stdout })) {
     printed.push(Number(line))
-    // The moment of a kill is no event that could be awaited.
-    if (printed.length === moment.lines) void wait(moment.ms).then(() => child.kill('SIGKILL'))
+    // A real delay makes the kill land at an arbitrary point in a write.
+    if (printed.length === delay.lines) void wait(delay.ms).then(() => child.kill('SIGKILL'))
   }
-  expect(await gone).toEqual([null, 'SIGKILL'])
+  expect(await closed).toEqual([null, 'SIGKILL'])
   return printed
 }
 
-/** All that lies where others look for it can be read and says the same, and nothing else lies there. */
-function expectWhole(workspace: Workspace): void {
+/** Asserts that the state files are readable and agree with each other, and that there are no stray files. */
+function expectConsistentState(workspace: Workspace): void {
   const names = readdirSync(statePath(workspace)).filter((name) => name !== 'runs')
   expect(names.sort()).toEqual(['attempts.jsonl', 'progress.json', 'tmp', 'types'])
   const { progress, notice } = readProgress(workspace)

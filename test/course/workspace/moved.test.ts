@@ -5,8 +5,10 @@ import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
 import { getWorkspaceSubmission } from '../../../lib/course/workspace/submission.ts'
 
-it('grading in a workspace that was moved says so, and does not advise a reset', () => {
+it('reports a moved workspace instead of a missing task file', () => {
   const task = loadTrack(findPackageRoot()).tasks[0] as Task
   const workspace = { folder: join(inject('folders'), 'moved-away') }
-  expect(() => getWorkspaceSubmission(task, workspace)).toThrow('If you have moved it')
+  expect(() => getWorkspaceSubmission(task, workspace)).toThrow(
+    expect.objectContaining({ code: 'workspace-gone' }),
+  )
 })

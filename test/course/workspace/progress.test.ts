@@ -9,8 +9,8 @@ import {
 
 const task = { number: '1.1' }
 
-describe('a task’s progress', () => {
-  it('is new before anything happened', () => {
+describe('task progress', () => {
+  it('starts as new', () => {
     expect(getTaskProgress(emptyProgress, task)).toEqual({
       status: 'new',
       stars: 0,
@@ -23,12 +23,12 @@ describe('a task’s progress', () => {
   it.each<[string, JournalEntry]>([
     ['a failed attempt', attempt('1', 'violated')],
     ['a hint', { kind: 'hint', task: '1.1', at: '1', level: 1 }],
-    ['a look at the solution', { kind: 'solution', task: '1.1', at: '1' }],
+    ['viewing the solution', { kind: 'solution', task: '1.1', at: '1' }],
   ])('is started after %s', (_, entry) => {
     expect(progressAfter(entry).status).toBe('started')
   })
 
-  it('is passed after one attempt that passed, with its stars and time', () => {
+  it('records the stars and time of a passing attempt', () => {
     expect(progressAfter(attempt('1', 'stuck'), attempt('2', 'passed', 1))).toMatchObject({
       status: 'passed',
       attempts: 2,
@@ -37,12 +37,16 @@ describe('a task’s progress', () => {
     })
   })
 
-  it('stays passed, with the stars of the best attempt, after worse ones', () => {
-    const worse = progressAfter(attempt('1', 'passed', 2), attempt('2', 'passed', 1), attempt('3', 'threw'))
-    expect(worse).toMatchObject({ status: 'passed', attempts: 3, stars: 2, bestAt: '1' })
+  it('keeps the best result after worse attempts', () => {
+    const progress = progressAfter(
+      attempt('1', 'passed', 2),
+      attempt('2', 'passed', 1),
+      attempt('3', 'threw'),
+    )
+    expect(progress).toMatchObject({ status: 'passed', attempts: 3, stars: 2, bestAt: '1' })
   })
 
-  it('keeps the time at which its best result was first reached', () => {
+  it('keeps the earliest time when results tie', () => {
     expect(progressAfter(attempt('1', 'passed'), attempt('2', 'passed')).bestAt).toBe('1')
   })
 
@@ -52,51 +56,51 @@ describe('a task’s progress', () => {
     ).toBe('passed')
   })
 
-  it('remembers each hint once, in the order in which they were read', () => {
+  it('lists each hint once, in viewing order', () => {
     const hint = (level: number): JournalEntry => ({ kind: 'hint', task: '1.1', at: '1', level })
     expect(progressAfter(hint(2), hint(1), hint(2)).hintsSeen).toEqual([2, 1])
   })
 
-  it('is untouched by what happens to another task', () => {
+  it('ignores entries for other tasks', () => {
     expect(progressAfter({ ...attempt('1', 'passed'), task: '1.2' } as JournalEntry).status).toBe('new')
   })
 })
 
-describe('a progress file', () => {
-  it('reads back as it was written', () => {
+describe('parseProgress', () => {
+  it('round-trips through JSON', () => {
     const progress = applyEntries(emptyProgress, [attempt('1', 'passed', 1)], 40)
     expect(parseProgress(JSON.stringify(progress))).toEqual({ kind: 'valid', progress })
   })
 
-  it('of a later version is known as such, whatever is in it', () => {
+  it('detects a newer version regardless of its other fields', () => {
     expect(parseProgress('{"version": 2, "everything": "different"}')).toEqual({ kind: 'newer' })
   })
 
-  const whole = { status: 'passed', stars: 1, attempts: 2, bestAt: '1', hintsSeen: [], solutionSeen: false }
+  const valid = { status: 'passed', stars: 1, attempts: 2, bestAt: '1', hintsSeen: [], solutionSeen: false }
   it.each([
-    ['empty', ''],
-    ['cut short', '{"version": 1, "coun'],
-    ['of zeroes', '\0\0\0\0'],
-    ['not an object', '[]'],
-    ['without a version', '{"counted": 0, "tasks": {}}'],
-    ['with tasks that are a list', '{"version": 1, "counted": 0, "tasks": []}'],
-    ['with a negative count', '{"version": 1, "counted": -1, "tasks": {}}'],
-    ['with a task that is null', file(null)],
-    ['with an unknown status', file({ ...whole, status: 'done' })],
-    ['with half a star', file({ ...whole, stars: 0.5 })],
-    ['with attempts as text', file({ ...whole, attempts: '2' })],
-    ['with a time that is a number', file({ ...whole, bestAt: 1 })],
-    ['without hints', file({ ...whole, hintsSeen: undefined })],
-    ['with a solution half seen', file({ ...whole, solutionSeen: 'half' })],
-  ])('%s is corrupt', (_, text) => {
+    ['an empty file', ''],
+    ['truncated JSON', '{"version": 1, "coun'],
+    ['null bytes', '\0\0\0\0'],
+    ['a top-level array', '[]'],
+    ['a missing version', '{"counted": 0, "tasks": {}}'],
+    ['an array of tasks', '{"version": 1, "counted": 0, "tasks": []}'],
+    ['a negative offset', '{"version": 1, "counted": -1, "tasks": {}}'],
+    ['a null task', serialize(null)],
+    ['an unknown status', serialize({ ...valid, status: 'done' })],
+    ['fractional stars', serialize({ ...valid, stars: 0.5 })],
+    ['a string attempt count', serialize({ ...valid, attempts: '2' })],
+    ['a numeric timestamp', serialize({ ...valid, bestAt: 1 })],
+    ['missing hintsSeen', serialize({ ...valid, hintsSeen: undefined })],
+    ['a non-boolean solutionSeen', serialize({ ...valid, solutionSeen: 'half' })],
+  ])('reports %s as corrupt', (_, text) => {
     expect(parseProgress(text)).toEqual({ kind: 'corrupt' })
   })
 
-  it('that is whole is not', () => {
-    expect(parseProgress(file(whole)).kind).toBe('valid')
+  it('accepts a valid file', () => {
+    expect(parseProgress(serialize(valid)).kind).toBe('valid')
   })
 
-  function file(task: unknown): string {
+  function serialize(task: unknown): string {
     return JSON.stringify({ version: 1, counted: 0, tasks: { '1.1': task } })
   }
 })

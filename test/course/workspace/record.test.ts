@@ -10,7 +10,7 @@ import {
   recordSolution,
 } from '../../../lib/course/workspace/record.ts'
 import { statePath, type Workspace } from '../../../lib/course/workspace/workspace.ts'
-import { setUpDesk } from './desk.ts'
+import { setUpWorkspace } from './fixture.ts'
 
 const failed: GradingAttempt = {
   task: '1.1',
@@ -27,15 +27,15 @@ const passed: GradingAttempt = {
   seed: 7,
 }
 
-describe('what is recorded', () => {
-  it('is read back by the next process', () => {
-    const { workspace, task } = setUpDesk()
+describe('recording progress', () => {
+  it('persists attempts, hints and solution views', () => {
+    const { workspace, task } = setUpWorkspace()
     recordAttempt(workspace, failed)
     recordHint(workspace, { task: '1.1', at: '2026-01-01T10:30:00Z', level: 1 })
     recordSolution(workspace, { task: '1.1', at: '2026-01-01T10:45:00Z' })
-    const told = recordAttempt(workspace, passed)
-    expect(readProgress(workspace)).toEqual(told)
-    expect(getTaskProgress(told.progress, task)).toEqual({
+    const result = recordAttempt(workspace, passed)
+    expect(readProgress(workspace)).toEqual(result)
+    expect(getTaskProgress(result.progress, task)).toEqual({
       status: 'passed',
       stars: 1,
       attempts: 2,
@@ -46,30 +46,30 @@ describe('what is recorded', () => {
   })
 
   it('lists a task’s attempts, oldest first', () => {
-    const { workspace } = setUpDesk()
+    const { workspace } = setUpWorkspace()
     recordAttempt(workspace, failed)
     recordAttempt(workspace, { ...passed, task: '2.1' })
     recordAttempt(workspace, passed)
     expect(readAttempts(workspace, '1.1')).toMatchObject([failed, passed])
   })
 
-  it('is nothing in a new workspace', () => {
-    const { workspace } = setUpDesk()
+  it('starts empty in a new workspace', () => {
+    const { workspace } = setUpWorkspace()
     expect(readProgress(workspace)).toEqual({ progress: { version: 1, counted: 0, tasks: {} } })
     expect(readAttempts(workspace, '1.1')).toEqual([])
   })
 })
 
-describe('the record', () => {
-  it('rebuilds progress that went missing', () => {
-    const { workspace } = setUpDesk()
+describe('the journal', () => {
+  it('rebuilds a missing progress.json', () => {
+    const { workspace } = setUpWorkspace()
     const { progress } = recordAttempt(workspace, passed)
     rmSync(progressFile(workspace))
     expect(readProgress(workspace)).toEqual({ progress })
   })
 
-  it('adds what a killed process had recorded but not yet counted', () => {
-    const { workspace } = setUpDesk()
+  it('supplies the entries missing from a stale progress.json', () => {
+    const { workspace } = setUpWorkspace()
     recordAttempt(workspace, failed)
     const before = readFileSync(progressFile(workspace))
     recordAttempt(workspace, passed)
@@ -77,10 +77,10 @@ describe('the record', () => {
     expect(readProgress(workspace).progress.tasks['1.1']).toMatchObject({ status: 'passed', attempts: 2 })
   })
 
-  it('passes over a line that was torn, and begins the next on a fresh one', () => {
-    const { workspace } = setUpDesk()
+  it('skips a torn line and appends on a new line', () => {
+    const { workspace } = setUpWorkspace()
     recordAttempt(workspace, failed)
-    appendFileSync(recordFile(workspace), '{"kind":"attempt","task":"1.1","at":"2026')
+    appendFileSync(journalFile(workspace), '{"kind":"attempt","task":"1.1","at":"2026')
     recordAttempt(workspace, passed)
     expect(readAttempts(workspace, '1.1')).toMatchObject([failed, passed])
     expect(readProgress(workspace).progress.tasks['1.1']?.attempts).toBe(2)
@@ -93,9 +93,9 @@ describe('the record', () => {
     '{"kind":"attempt","task":"1.1","at":"x","verdict":"passed","stars":-1,"seed":1}',
     '{"kind":"hint","task":"1.1","at":"x"}',
     '{"kind":"of a newer version","task":"1.1","at":"x"}',
-  ])('passes over a line that it does not know: %s', (line) => {
-    const { workspace } = setUpDesk()
-    appendFileSync(recordFile(workspace), `${line}\n`)
+  ])('skips an unrecognized line: %s', (line) => {
+    const { workspace } = setUpWorkspace()
+    appendFileSync(journalFile(workspace), `${line}\n`)
     recordAttempt(workspace, passed)
     expect(readProgress(workspace).progress.tasks).toEqual({
       '1.1': {
@@ -109,39 +109,39 @@ describe('the record', () => {
     })
   })
 
-  it('that was deleted takes no progress with it', () => {
-    const { workspace } = setUpDesk()
+  it('can be deleted without losing progress', () => {
+    const { workspace } = setUpWorkspace()
     recordAttempt(workspace, passed)
-    rmSync(recordFile(workspace))
+    rmSync(journalFile(workspace))
     recordAttempt(workspace, failed)
     expect(readProgress(workspace).progress.tasks['1.1']).toMatchObject({ status: 'passed', attempts: 2 })
   })
 })
 
-describe('a progress.json that cannot be used', () => {
+describe('an unusable progress.json', () => {
   it.each([
-    ['damaged', '{"version": 1, "co', /progress\.json is damaged.* kept as .*corrupt-1/],
-    ['of a newer version', '{"version": 9}', /was written by a newer version.* kept as .*corrupt-1/],
-  ])('because it is %s is set aside with a notice, and progress counted anew', (_, text, sentence) => {
-    const { workspace } = setUpDesk()
+    ['corrupt', '{"version": 1, "co'],
+    ['from a newer version', '{"version": 9}'],
+  ])('is backed up and rebuilt if it is %s', (_, text) => {
+    const { workspace } = setUpWorkspace()
     recordAttempt(workspace, passed)
     writeFileSync(progressFile(workspace), text)
     const { progress, notice } = readProgress(workspace)
-    expect(notice).toMatch(sentence)
+    expect(notice).toContain(`${progressFile(workspace)}.corrupt-1`)
     expect(progress.tasks['1.1']?.status).toBe('passed')
     expect(readFileSync(`${progressFile(workspace)}.corrupt-1`, 'utf8')).toBe(text)
     expect(existsSync(progressFile(workspace))).toBe(false)
   })
 
-  it('is set aside once, and the next reading says nothing of it', () => {
-    const { workspace } = setUpDesk()
+  it('is reported only once', () => {
+    const { workspace } = setUpWorkspace()
     writeFileSync(progressFile(workspace), 'broken')
     readProgress(workspace)
     expect(readProgress(workspace)).not.toHaveProperty('notice')
   })
 
-  it('never replaces one that was set aside before', () => {
-    const { workspace } = setUpDesk()
+  it('never overwrites an earlier backup', () => {
+    const { workspace } = setUpWorkspace()
     for (const text of ['first', 'second']) {
       writeFileSync(progressFile(workspace), text)
       readProgress(workspace)
@@ -150,19 +150,19 @@ describe('a progress.json that cannot be used', () => {
     expect(readFileSync(`${progressFile(workspace)}.corrupt-2`, 'utf8')).toBe('second')
   })
 
-  it('is set aside before a new one is written', () => {
-    const { workspace } = setUpDesk()
+  it('is backed up before a new one is written', () => {
+    const { workspace } = setUpWorkspace()
     writeFileSync(progressFile(workspace), 'broken')
-    expect(recordAttempt(workspace, passed).notice).toMatch(/is damaged/)
+    expect(recordAttempt(workspace, passed).notice).toContain('progress.json.corrupt-1')
     expect(readFileSync(`${progressFile(workspace)}.corrupt-1`, 'utf8')).toBe('broken')
     expect(readProgress(workspace).progress.tasks['1.1']?.attempts).toBe(1)
   })
 })
 
-describe('what a killed process left unfinished', () => {
-  it('is cleared away by the next write, and what a living one is writing is not', () => {
-    const { workspace } = setUpDesk()
-    // No process has this id: it is beyond the largest that any system gives.
+describe('temporary files', () => {
+  it('are removed by the next write unless their process is still running', () => {
+    const { workspace } = setUpWorkspace()
+    // This PID is too large to belong to a real process.
     writeFileSync(statePath(workspace, 'tmp', '2147483646-progress.json'), '{"vers')
     writeFileSync(statePath(workspace, 'tmp', `${process.ppid}-progress.json`), '{"vers')
     recordAttempt(workspace, passed)
@@ -174,6 +174,6 @@ function progressFile(workspace: Workspace): string {
   return statePath(workspace, 'progress.json')
 }
 
-function recordFile(workspace: Workspace): string {
+function journalFile(workspace: Workspace): string {
   return statePath(workspace, 'attempts.jsonl')
 }

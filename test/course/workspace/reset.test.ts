@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { resetTask } from '../../../lib/course/workspace/reset.ts'
 import { taskFilePath } from '../../../lib/course/workspace/workspace.ts'
-import { setUpDesk } from './desk.ts'
+import { setUpWorkspace } from './fixture.ts'
 
-describe('resetting a task', () => {
+describe('resetTask', () => {
   it('keeps the learner’s file as a backup and restores the stub', () => {
-    const { workspace, task } = setUpDesk()
+    const { workspace, task } = setUpWorkspace()
     const file = taskFilePath(workspace, task)
     writeFileSync(file, 'my work')
     expect(resetTask(workspace, task)).toEqual({ file, backup: `${file}.backup-1` })
@@ -16,7 +16,7 @@ describe('resetting a task', () => {
   })
 
   it('never replaces an earlier backup', () => {
-    const { workspace, task } = setUpDesk()
+    const { workspace, task } = setUpWorkspace()
     const file = taskFilePath(workspace, task)
     writeFileSync(file, 'first')
     resetTask(workspace, task)
@@ -27,15 +27,15 @@ describe('resetting a task', () => {
   })
 
   it('restores the stub of a deleted file, with nothing to back up', () => {
-    const { workspace, task } = setUpDesk()
+    const { workspace, task } = setUpWorkspace()
     const file = taskFilePath(workspace, task)
     rmSync(file)
     expect(resetTask(workspace, task)).toEqual({ file })
     expect(readFileSync(file, 'utf8')).toBe(readFileSync(join(task.folder, 'stub.ts'), 'utf8'))
   })
 
-  it('keeps no copy of a stub that nobody has changed', () => {
-    const { workspace, task } = setUpDesk()
+  it("doesn't back up an untouched stub", () => {
+    const { workspace, task } = setUpWorkspace()
     expect(resetTask(workspace, task)).toEqual({ file: taskFilePath(workspace, task) })
   })
 })

@@ -2,11 +2,11 @@ import { existsSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { readRun, saveRun } from '../../../lib/course/workspace/runs.ts'
 import { statePath } from '../../../lib/course/workspace/workspace.ts'
-import { setUpDesk } from './desk.ts'
+import { setUpWorkspace } from './fixture.ts'
 
 describe('a saved run', () => {
-  it('is read back as it was', () => {
-    const { workspace } = setUpDesk()
+  it('can be read back', () => {
+    const { workspace } = setUpWorkspace()
     saveRun(workspace, '1.1-ring-of-6-7', { events: [1, 'two'] })
     expect(readRun(workspace, '1.1-ring-of-6-7')).toMatchObject({
       kind: 'found',
@@ -14,44 +14,44 @@ describe('a saved run', () => {
     })
   })
 
-  it('is replaced by a later one of the same id', () => {
-    const { workspace } = setUpDesk()
+  it('is overwritten by a run with the same ID', () => {
+    const { workspace } = setUpWorkspace()
     saveRun(workspace, 'a', 1)
     saveRun(workspace, 'a', 2)
     expect(readRun(workspace, 'a')).toMatchObject({ kind: 'found', data: 2 })
   })
 
   it('is missing when nothing was saved', () => {
-    const { workspace } = setUpDesk()
+    const { workspace } = setUpWorkspace()
     expect(readRun(workspace, 'a')).toEqual({ kind: 'missing' })
   })
 
-  it('that is damaged is said to be, by its file', () => {
-    const { workspace } = setUpDesk()
+  it('is reported as damaged if its JSON is invalid', () => {
+    const { workspace } = setUpWorkspace()
     saveRun(workspace, 'a', 1)
     writeFileSync(statePath(workspace, 'runs/a.json'), '{"events": [')
     expect(readRun(workspace, 'a')).toEqual({ kind: 'damaged', file: statePath(workspace, 'runs/a.json') })
   })
 
   it.each(['../progress', 'a/b', 'a\\b', '..', '.hidden', '', 'a:b', 'x'.repeat(5000)])(
-    'is missing under "%.20s", whatever lies there',
+    'is reported as missing for the invalid ID "%.20s"',
     (id) => {
-      const { workspace } = setUpDesk()
+      const { workspace } = setUpWorkspace()
       writeFileSync(statePath(workspace, 'progress.json'), '{}')
       expect(readRun(workspace, id)).toEqual({ kind: 'missing' })
     },
   )
 
   it('is not saved outside its folder', () => {
-    const { workspace } = setUpDesk()
-    expect(() => saveRun(workspace, '../progress', 1)).toThrow(/cannot be the id of a saved run/)
+    const { workspace } = setUpWorkspace()
+    expect(() => saveRun(workspace, '../progress', 1)).toThrow('../progress')
     expect(existsSync(statePath(workspace, 'progress.json'))).toBe(false)
   })
 })
 
-describe('of many saved runs', () => {
-  it('the newest 200 are kept', () => {
-    const { workspace } = setUpDesk()
+describe('pruning', () => {
+  it('keeps the newest 200 runs', () => {
+    const { workspace } = setUpWorkspace()
     saveRun(workspace, 'first', 0)
     for (let number = 1; number <= 203; number++) {
       const path = statePath(workspace, `runs/run-${number}.json`)
@@ -66,8 +66,8 @@ describe('of many saved runs', () => {
     expect(runs).not.toContain('run-5.json')
   })
 
-  it('the one just saved is kept even when the clock was set back', () => {
-    const { workspace } = setUpDesk()
+  it('keeps the run just saved, even if the clock moved backward', () => {
+    const { workspace } = setUpWorkspace()
     saveRun(workspace, 'first', 0)
     for (let number = 1; number <= 203; number++) {
       const path = statePath(workspace, `runs/run-${number}.json`)

@@ -8,56 +8,56 @@ import { resolvePackageBin } from '../../../bin/build/modules.mjs'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { createWorkspace } from '../../../lib/course/workspace/create.ts'
-import { addFiles, temporaryFolder } from '../track/exercises.ts'
+import { addFiles, createTempFolder } from '../track/exercises.ts'
 
-let built: string
+let declarations: string
 
 beforeAll(async () => {
-  built = await buildDeclarations()
+  declarations = await buildDeclarations()
 })
 
-describe('an editor in a fresh workspace', () => {
-  it('finds nothing wrong with the stubs that ship', async () => {
-    expect(await problemsIn(freshWorkspace())).toBe('')
+describe('type checking in a new workspace', () => {
+  it('accepts every stub', async () => {
+    expect(await typeCheck(createTempWorkspace())).toBe('')
   })
 
-  it('knows the simulator’s globals', async () => {
-    const folder = freshWorkspace()
+  it("accepts the simulator's globals", async () => {
+    const folder = createTempWorkspace()
     addFiles(folder, { 'globals.ts': usesEveryGlobal })
-    expect(await problemsIn(folder)).toBe('')
+    expect(await typeCheck(folder)).toBe('')
   })
 
-  it('does not offer what the simulator has not', async () => {
-    const folder = freshWorkspace()
-    addFiles(folder, { 'beyond.ts': "fetch('/')\nprocess.exit()\ndocument.title\nrequire('fs')\n" })
-    const problems = await problemsIn(folder)
+  it("rejects globals that the simulator doesn't provide", async () => {
+    const folder = createTempWorkspace()
+    addFiles(folder, { 'unsupported.ts': "fetch('/')\nprocess.exit()\ndocument.title\nrequire('fs')\n" })
+    const problems = await typeCheck(folder)
     for (const name of ['fetch', 'process', 'document', 'require']) {
       expect(problems).toContain(`Cannot find name '${name}'`)
     }
   })
 
-  it('shows a misspelt method of the node', async () => {
-    const folder = freshWorkspace()
-    addFiles(folder, { 'slip.ts': misspelt })
-    expect(await problemsIn(folder)).toContain("Property 'sned' does not exist on type 'Node'")
+  it('rejects a misspelled Node method', async () => {
+    const folder = createTempWorkspace()
+    addFiles(folder, { 'typo.ts': misspelledMethod })
+    expect(await typeCheck(folder)).toContain("Property 'sned' does not exist on type 'Node'")
   })
 
-  it('takes two files with the same names in them for two programs', async () => {
-    const folder = freshWorkspace()
+  it('treats each file as a separate module', async () => {
+    const folder = createTempWorkspace()
     addFiles(folder, { 'a.ts': 'const seen = 1\nseen\n', 'b.ts': 'const seen = 2\nseen\n' })
-    expect(await problemsIn(folder)).toBe('')
+    expect(await typeCheck(folder)).toBe('')
   })
 })
 
-function freshWorkspace(): string {
-  const folder = temporaryFolder()
+function createTempWorkspace(): string {
+  const folder = createTempFolder()
   const types = join(folder, 'gossip-workbench.d.ts')
-  writeFileSync(types, built)
+  writeFileSync(types, declarations)
   return createWorkspace(join(folder, 'learner'), loadTrack(findPackageRoot()), { types }).folder
 }
 
-/** What `tsc --noEmit` prints. */
-async function problemsIn(folder: string): Promise<string> {
+/** Returns tsc's output, which is empty on success. */
+async function typeCheck(folder: string): Promise<string> {
   const argv = [resolvePackageBin('typescript', 'tsc'), '--noEmit', '-p', folder]
   return promisify(execFile)(process.execPath, argv, { cwd: folder }).then(
     ({ stdout }) => stdout,
@@ -69,10 +69,10 @@ const usesEveryGlobal = `
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
-  const once: number = setTimeout((peer: string) => node.send(peer, { type: 'hello' }), 10, 'n2')
-  const often: number = setInterval(() => {}, 10)
-  clearTimeout(once)
-  clearInterval(often)
+  const timeout: number = setTimeout((peer: string) => node.send(peer, { type: 'hello' }), 10, 'n2')
+  const interval: number = setInterval(() => {}, 10)
+  clearTimeout(timeout)
+  clearInterval(interval)
   queueMicrotask(() => console.log('soon', performance.now().toFixed(), Date.now(), Math.random()))
   const copy: { list: number[] } = structuredClone({ list: [1] })
   const id: string = crypto.randomUUID()
@@ -83,7 +83,7 @@ export default function (node: Node) {
 }
 `
 
-const misspelt = `
+const misspelledMethod = `
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {

@@ -3,13 +3,13 @@ import { recordAttempt, recordHint } from '../../../lib/course/workspace/record.
 import { saveRun } from '../../../lib/course/workspace/runs.ts'
 
 /*
- * A process that records as fast as it can until it is killed: `writer.mjs <workspace> <first seed> [<count>]`. After
- * each attempt that `recordAttempt` has taken, it prints the attempt's seed on a line.
+ * The child process for kill.test.ts. Records attempts in a loop and prints each seed once it's recorded.
+ * Usage: writer.mjs <workspace> <first seed> [<count>]
  */
 const [folder = '', first = '0', count = 'Infinity'] = process.argv.slice(2)
 const workspace = { folder }
 const at = '2026-01-01T10:00:00.000Z'
-// Large enough that writing it takes several pages, so that a kill can fall in the middle.
+// Large enough that a kill can interrupt the write.
 const trace = { events: Array.from({ length: 5_000 }, (_, id) => ({ id, at, kind: 'learn' })) }
 
 for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {

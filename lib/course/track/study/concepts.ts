@@ -1,13 +1,14 @@
+import { ContentError } from '../content-error.ts'
 import type { Track } from '../load.ts'
 import { requireFragment, type StudyEntry } from './entries.ts'
 import { normalizeTerm } from './normalize-term.ts'
 import { parseLinks, parseNames, parseTaskNumbers, type SourceLink } from './references.ts'
 import { readStudyFile } from './study-file.ts'
 
-/** A term of the field. Its text is Markdown. */
+/** A glossary entry. `text` is Markdown. */
 export type Concept = {
   term: string
-  /** Other words that it is looked up by, such as an abbreviation; often none. */
+  /** Aliases, such as abbreviations. */
   also: string[]
   /** Numbers of the tasks that use it. */
   tasks: string[]
@@ -16,46 +17,43 @@ export type Concept = {
 }
 
 export function loadConcepts(root: string, track: Track): Concept[] {
-  const form = { fields: ['tasks'], optional: ['also'], sections: [] }
-  const { entries, file } = readStudyFile(root, 'concepts.md', form)
+  const schema = { fields: ['tasks'], optional: ['also'], sections: [] }
+  const { entries, file } = readStudyFile(root, 'concepts.md', schema)
   const concepts = entries.map((entry) => {
     const also = entry.fields.get('also')
     return {
       term: entry.title,
       also: also === undefined ? [] : parseNames(also),
       tasks: parseTaskNumbers(requireFragment(entry.fields, 'tasks'), file, track),
-      ...textAndSources(entry, file),
+      ...splitSources(entry, file),
     }
   })
-  const taken = new Set<string>()
+  const seen = new Set<string>()
   for (const [index, { term, also }] of concepts.entries()) {
     for (const name of [term, ...also]) {
-      if (taken.has(normalizeTerm(name))) throw new Error(sameTerm(`${file}:${entries[index]?.line}`, name))
-      taken.add(normalizeTerm(name))
+      if (seen.has(normalizeTerm(name)))
+        throw new ContentError('duplicate', `${file}:${entries[index]?.line}`, `duplicate term "${name}".`)
+      seen.add(normalizeTerm(name))
     }
   }
   return concepts
 }
 
-/** The last lines of an entry say where it is from. */
-function textAndSources(
+function splitSources(
   { title, line, text }: StudyEntry,
   file: string,
 ): { text: string; sources: SourceLink[] } {
   const lines = text.text.split('\n')
-  const sources = lines.filter((one) => one.startsWith(sourceMark))
+  const sources = lines.filter((line) => line.startsWith(sourcePrefix))
   const body = lines
-    .filter((one) => !one.startsWith(sourceMark))
+    .filter((line) => !line.startsWith(sourcePrefix))
     .join('\n')
     .trim()
-  if (sources.length === 0) throw new Error(noSource(`${file}:${line}`, title))
-  if (body === '') throw new Error(noText(`${file}:${line}`, title))
-  const items = sources.map((one) => `- ${one.slice(sourceMark.length).trim()}`).join('\n')
+  if (sources.length === 0)
+    throw new ContentError('no-source', `${file}:${line}`, `"${title}" needs a "Source: [text](url)" line.`)
+  if (body === '') throw new ContentError('empty', `${file}:${line}`, `"${title}" has no definition.`)
+  const items = sources.map((line) => `- ${line.slice(sourcePrefix.length).trim()}`).join('\n')
   return { text: body, sources: parseLinks({ text: items, line }, file) }
 }
 
-const sourceMark = 'Source:'
-const noSource = (at: string, term: string) => `${at}: "${term}" has no line "Source: [text](address)".`
-const noText = (at: string, term: string) => `${at}: "${term}" says nothing.`
-const sameTerm = (at: string, term: string) =>
-  `${at}: "${term}" is another way to write a term that is there.`
+const sourcePrefix = 'Source:'

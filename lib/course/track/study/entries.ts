@@ -1,7 +1,9 @@
-/** A piece of a text file, and the line it begins at, counted from 1. */
+import { ContentError } from '../content-error.ts'
+
+/** `line` is the 1-based line where the fragment starts. */
 export type TextFragment = { text: string; line: number }
 
-/** What stands under a `## ` heading: `name: value` lines, then text, then `### ` sections. */
+/** A `## ` heading followed by `name: value` fields, text, and `### ` sections. */
 export type StudyEntry = {
   title: string
   line: number
@@ -10,92 +12,99 @@ export type StudyEntry = {
   sections: Map<string, TextFragment>
 }
 
-/** The names that every entry of a file must have, the fields that it may have, and no others. */
+/** `fields` and `sections` are required. `optional` lists the only other fields allowed. */
 export type EntrySchema = {
   fields: readonly string[]
   optional?: readonly string[]
   sections: readonly string[]
 }
 
-/**
- * Splits a study text into its entries. What stands above the first is for readers of the file. Anything that is not
- * as `form` says is our own mistake, so it throws and names the line; `file` is only named in errors.
- */
-export function parseEntries(source: string, file: string, form: EntrySchema): StudyEntry[] {
+/** Parses a study file, ignoring any introduction before the first entry. `file` is only used in errors. */
+export function parseEntries(source: string, file: string, schema: EntrySchema): StudyEntry[] {
   const entries: StudyEntry[] = []
-  let piece: TextFragment | undefined
-  let inHead = false
-  let isCode = false
+  let fragment: TextFragment | undefined
+  let inFields = false
+  let inCodeBlock = false
   for (const [index, line] of source.replaceAll('\r\n', '\n').split('\n').entries()) {
-    const at = `${file}:${index + 1}`
-    if (line.startsWith('```')) isCode = !isCode
-    const [, signs, heading = ''] = (!isCode && /^(#+)\s+(\S.*?)\s*$/.exec(line)) || []
+    const location = `${file}:${index + 1}`
+    if (line.startsWith('```')) inCodeBlock = !inCodeBlock
+    const [, hashes, heading = ''] = (!inCodeBlock && /^(#+)\s+(\S.*?)\s*$/.exec(line)) || []
     const entry = entries.at(-1)
-    if (signs === '##') {
-      if (entries.some(({ title }) => title === heading)) throw new Error(repeated(at, heading))
-      piece = { text: '', line: index + 1 }
-      entries.push({ title: heading, line: index + 1, fields: new Map(), text: piece, sections: new Map() })
-      inHead = true
+    if (hashes === '##') {
+      if (entries.some(({ title }) => title === heading)) throw duplicateError(location, heading)
+      fragment = { text: '', line: index + 1 }
+      entries.push({
+        title: heading,
+        line: index + 1,
+        fields: new Map(),
+        text: fragment,
+        sections: new Map(),
+      })
+      inFields = true
     } else if (entry === undefined) continue
-    else if (signs === '###') {
-      if (!form.sections.includes(heading)) throw new Error(unknownSection(at, heading, form))
-      if (entry.sections.has(heading)) throw new Error(repeated(at, heading))
-      piece = { text: '', line: index + 1 }
-      entry.sections.set(heading, piece)
-      inHead = false
-    } else if (signs !== undefined) throw new Error(wrongHeading(at, line))
-    else if (inHead && isField(line)) addField(entry, line, at, index + 1, form)
-    else if (piece !== undefined) {
-      if (line.trim() !== '') inHead = false
-      piece.text += `${line}\n`
+    else if (hashes === '###') {
+      assertAllowed('section', heading, schema.sections, location)
+      if (entry.sections.has(heading)) throw duplicateError(location, heading)
+      fragment = { text: '', line: index + 1 }
+      entry.sections.set(heading, fragment)
+      inFields = false
+    } else if (hashes !== undefined)
+      throw new ContentError('invalid-heading', location, `unexpected heading "${line}".`)
+    else if (inFields && isField(line)) addField(entry, line, location, index + 1, schema)
+    else if (fragment !== undefined) {
+      if (line.trim() !== '') inFields = false
+      fragment.text += `${line}\n`
     }
   }
-  if (entries.length === 0) throw new Error(noEntries(file))
-  for (const entry of entries) finish(entry, file, form)
+  if (entries.length === 0) throw new ContentError('no-entries', file, 'expected at least one "## " heading.')
+  for (const entry of entries) finalizeEntry(entry, file, schema)
   return entries
 }
 
-/** A piece that the form promises. */
-export function requireFragment(pieces: Map<string, TextFragment>, name: string): TextFragment {
-  const piece = pieces.get(name)
-  if (piece === undefined) throw new Error(`The form has no "${name}".`)
-  return piece
+export function requireFragment(fragments: Map<string, TextFragment>, name: string): TextFragment {
+  const fragment = fragments.get(name)
+  if (fragment === undefined) throw new Error(`The schema doesn't require "${name}".`)
+  return fragment
 }
 
 function isField(line: string): boolean {
   return /^[a-z]+:/.test(line)
 }
 
-function addField({ fields }: StudyEntry, text: string, at: string, line: number, form: EntrySchema): void {
+function addField(
+  { fields }: StudyEntry,
+  text: string,
+  location: string,
+  line: number,
+  schema: EntrySchema,
+): void {
   const colon = text.indexOf(':')
   const name = text.slice(0, colon)
   const value = text.slice(colon + 1).trim()
-  if (!fieldsOf(form).includes(name)) throw new Error(unknownField(at, name, form))
-  if (fields.has(name)) throw new Error(repeated(at, name))
-  if (value === '') throw new Error(empty(at, name))
+  assertAllowed('field', name, [...schema.fields, ...(schema.optional ?? [])], location)
+  if (fields.has(name)) throw duplicateError(location, name)
+  if (value === '') throw new ContentError('empty', location, `"${name}" is empty.`)
   fields.set(name, { text: value, line })
 }
 
-function fieldsOf({ fields, optional = [] }: EntrySchema): string[] {
-  return [...fields, ...optional]
+function assertAllowed(kind: string, name: string, allowed: readonly string[], location: string): void {
+  if (allowed.includes(name)) return
+  const message = `unknown ${kind} "${name}". Allowed: ${allowed.join(', ') || 'none'}.`
+  throw new ContentError(`unknown-${kind}`, location, message)
 }
 
-function finish({ title, line, fields, text, sections }: StudyEntry, file: string, form: EntrySchema): void {
-  for (const name of form.fields) if (!fields.has(name)) throw new Error(missing(file, line, title, name))
-  for (const name of form.sections) if (!sections.has(name)) throw new Error(missing(file, line, title, name))
-  for (const piece of [text, ...sections.values()]) piece.text = piece.text.trim()
+function finalizeEntry(
+  { title, line, fields, text, sections }: StudyEntry,
+  file: string,
+  schema: EntrySchema,
+): void {
+  const missing =
+    schema.fields.find((name) => !fields.has(name)) ?? schema.sections.find((name) => !sections.has(name))
+  if (missing) throw new ContentError('missing', `${file}:${line}`, `"${title}" is missing "${missing}".`)
+  for (const fragment of [text, ...sections.values()]) fragment.text = fragment.text.trim()
   for (const [name, { text, line }] of sections)
-    if (text === '') throw new Error(empty(`${file}:${line}`, name))
+    if (text === '') throw new ContentError('empty', `${file}:${line}`, `"${name}" is empty.`)
 }
 
-const listed = (names: readonly string[]) => names.join(', ')
-const noEntries = (file: string) => `${file} has no entry: no line begins with "## ".`
-const repeated = (at: string, name: string) => `${at}: "${name}" is there twice.`
-const empty = (at: string, name: string) => `${at}: "${name}" says nothing.`
-const wrongHeading = (at: string, line: string) => `${at}: there is no place for the heading "${line}" here.`
-const unknownField = (at: string, name: string, form: EntrySchema) =>
-  `${at}: an entry has no field "${name}"; it has ${listed(fieldsOf(form))}.`
-const unknownSection = (at: string, name: string, { sections }: EntrySchema) =>
-  `${at}: an entry has no section "${name}"; it has ${sections.length === 0 ? 'none' : listed(sections)}.`
-const missing = (file: string, line: number, title: string, name: string) =>
-  `${file}:${line}: "${title}" lacks "${name}".`
+const duplicateError = (location: string, name: string) =>
+  new ContentError('duplicate', location, `"${name}" appears twice.`)

@@ -4,30 +4,29 @@ import { normalizeTerm, tokenizeTerm } from './normalize-term.ts'
 
 export type ConceptLookup =
   | { kind: 'found'; concept: Concept }
-  /** The words that were asked for are in all of these terms, and are none. */
+  /** No exact match, but several terms contain every word of the query. */
   | { kind: 'several'; concepts: Concept[] }
-  /**
-   * `suggestions` are the terms that come closest, best first, at most three; often none. Then `mentions` are the terms
-   * whose texts use the words most, best first, at most three.
-   */
+  /** `suggestions` are similar terms. If there are none, `mentions` are terms whose definitions contain the query. */
   | { kind: 'unknown'; suggestions: string[]; mentions: string[] }
 
-/** Finds a term however it is written: "G-Set", "gset" and "g sets" are one. */
+/** Ignores case, punctuation and plurals, so "G-Set", "gset" and "g sets" all match. */
 export function findConcept(concepts: readonly Concept[], name: string): ConceptLookup {
-  const asked = normalizeTerm(name)
-  const concept = concepts.find((one) => namesOf(one).some((other) => normalizeTerm(other) === asked))
+  const query = normalizeTerm(name)
+  const concept = concepts.find((concept) => getNames(concept).some((term) => normalizeTerm(term) === query))
   if (concept !== undefined) return { kind: 'found', concept }
   const words = tokenizeTerm(name)
-  const holding = concepts.filter((one) => namesOf(one).some((other) => hasAll(tokenizeTerm(other), words)))
-  if (words.length > 0 && holding.length > 1) return { kind: 'several', concepts: holding }
-  const near = findClosestMatches(name.trim().toLowerCase(), concepts, (one) =>
-    namesOf(one).flatMap((other) => [other.toLowerCase(), normalizeTerm(other)]),
+  const partialMatches = concepts.filter((concept) =>
+    getNames(concept).some((term) => hasAll(tokenizeTerm(term), words)),
   )
-  const suggestions = near.map(({ term }) => term)
-  return { kind: 'unknown', suggestions, mentions: near.length > 0 ? [] : mentionsOf(concepts, words) }
+  if (words.length > 0 && partialMatches.length > 1) return { kind: 'several', concepts: partialMatches }
+  const closest = findClosestMatches(name.trim().toLowerCase(), concepts, (concept) =>
+    getNames(concept).flatMap((term) => [term.toLowerCase(), normalizeTerm(term)]),
+  )
+  const suggestions = closest.map(({ term }) => term)
+  return { kind: 'unknown', suggestions, mentions: closest.length > 0 ? [] : findMentions(concepts, words) }
 }
 
-function namesOf({ term, also }: Concept): string[] {
+function getNames({ term, also }: Concept): string[] {
   return [term, ...also]
 }
 
@@ -35,17 +34,17 @@ function hasAll(words: readonly string[], wanted: readonly string[]): boolean {
   return wanted.every((word) => words.includes(word))
 }
 
-function mentionsOf(concepts: readonly Concept[], words: readonly string[]): string[] {
+function findMentions(concepts: readonly Concept[], words: readonly string[]): string[] {
   return concepts
-    .map(({ term, text }) => ({ term, uses: leastUsed(tokenizeTerm(text), words) }))
+    .map(({ term, text }) => ({ term, uses: countRarestWord(tokenizeTerm(text), words) }))
     .filter(({ uses }) => uses > 0)
     .sort((a, b) => b.uses - a.uses)
     .slice(0, 3)
     .map(({ term }) => term)
 }
 
-/** How often a text uses the one of the words that it uses least. */
-function leastUsed(text: readonly string[], words: readonly string[]): number {
+/** Counts the occurrences of whichever of `words` is rarest in `tokens`. */
+function countRarestWord(tokens: readonly string[], words: readonly string[]): number {
   if (words.length === 0) return 0
-  return Math.min(...words.map((word) => text.filter((one) => one === word).length))
+  return Math.min(...words.map((word) => tokens.filter((token) => token === word).length))
 }

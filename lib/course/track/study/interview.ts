@@ -3,10 +3,10 @@ import { requireFragment } from './entries.ts'
 import { parseLinks, parseNames, parseTaskNumbers, type SourceLink } from './references.ts'
 import { readStudyFile } from './study-file.ts'
 
-/** What somebody may be asked, and what a good answer to it is. Texts are Markdown. */
+/** The text fields are Markdown. */
 export type InterviewQuestion = {
   question: string
-  /** Numbers of the tasks that are enough to answer it. */
+  /** Numbers of the tasks that prepare for this question. */
   tasks: string[]
   concepts: string[]
   answer: string

@@ -1,14 +1,13 @@
-/** A term without what may be written differently: case, hyphens, spaces, and whether it is one or several. */
+/** Builds a lookup key that ignores case, punctuation, spaces and plurals. */
 export function normalizeTerm(term: string): string {
   return tokenizeTerm(term).join('')
 }
 
-/** The words of a term, plain. */
 export function tokenizeTerm(term: string): string[] {
   const words = term.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
-  return words.map(singular)
+  return words.map(singularize)
 }
 
-function singular(word: string): string {
+function singularize(word: string): string {
   return /[^ius]s$/.test(word) && word.length > 3 ? word.slice(0, -1) : word
 }

@@ -1,17 +1,18 @@
+import { ContentError } from '../content-error.ts'
 import { withDependents } from '../dependencies.ts'
 import { allTasks, type Track } from '../load.ts'
 import { requireFragment } from './entries.ts'
 import { parseLinks, parseTaskNumbers, type SourceLink } from './references.ts'
 import { readStudyFile } from './study-file.ts'
 
-/** Something that tasks take for granted. Texts are Markdown. */
+/** Background knowledge that tasks assume. Tasks are listed by number, and text fields are Markdown. */
 export type Prerequisite = {
   title: string
-  /** Numbers of the tasks that are the first to assume it. */
+  /** The first tasks that require it. */
   from: string[]
-  /** Numbers of those and of all that build on them. */
+  /** The `from` tasks and their dependents. */
   tasks: string[]
-  /** Numbers of the tasks that make good for it; often none. */
+  /** Tasks that teach it. */
   practice: string[]
   about: string
   whoMaySkip: string
@@ -27,7 +28,7 @@ export function loadPrerequisites(root: string, track: Track): Prerequisite[] {
   return entries.map(({ title, line, fields, text, sections }) => {
     const from = parseTaskNumbers(requireFragment(fields, 'from'), file, track)
     const practice = fields.get('practice')
-    if (text.text === '') throw new Error(noText(`${file}:${line}`, title))
+    if (text.text === '') throw new ContentError('empty', `${file}:${line}`, `"${title}" has no description.`)
     return {
       title,
       from,
@@ -39,5 +40,3 @@ export function loadPrerequisites(root: string, track: Track): Prerequisite[] {
     }
   })
 }
-
-const noText = (at: string, title: string) => `${at}: "${title}" does not say what is needed.`

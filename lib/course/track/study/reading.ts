@@ -1,15 +1,16 @@
+import { ContentError } from '../content-error.ts'
 import type { Track } from '../load.ts'
 import { requireFragment } from './entries.ts'
 import { parseTaskNumbers, parseUrl } from './references.ts'
 import { readStudyFile } from './study-file.ts'
 
-/** Something worth reading. Its texts are Markdown; `about` may be empty. */
+/** The text fields are Markdown. `about` may be empty. */
 export type ReadingItem = {
   title: string
   by: string
   year: number
   url: string
-  /** Numbers of the tasks that it deepens. */
+  /** Numbers of the related tasks. */
   tasks: string[]
   about: string
   lookFor: string
@@ -23,7 +24,8 @@ export function loadReadingList(root: string, track: Track): ReadingItem[] {
   return entries.map(({ title, fields, text, sections }) => {
     const year = requireFragment(fields, 'year')
     const url = requireFragment(fields, 'url')
-    if (!/^\d{4}$/.test(year.text)) throw new Error(notAYear(file, year.line, year.text))
+    if (!/^\d{4}$/.test(year.text))
+      throw new ContentError('invalid-year', `${file}:${year.line}`, `invalid year "${year.text}".`)
     return {
       title,
       by: requireFragment(fields, 'by').text,
@@ -35,5 +37,3 @@ export function loadReadingList(root: string, track: Track): ReadingItem[] {
     }
   })
 }
-
-const notAYear = (file: string, line: number, text: string) => `${file}:${line}: "${text}" is no year.`

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type EntrySchema, parseEntries, type StudyEntry } from './entries.ts'
 
-/** The entries of a file in `exercises/study/`, and its path for errors. */
+/** Also returns the file's path, for use in error messages. */
 export function readStudyFile(
   root: string,
   name: string,
-  form: EntrySchema,
+  schema: EntrySchema,
 ): { entries: StudyEntry[]; file: string } {
   const file = path.join(root, 'exercises', 'study', name)
-  return { entries: parseEntries(readFileSync(file, 'utf8'), file, form), file }
+  return { entries: parseEntries(readFileSync(file, 'utf8'), file, schema), file }
 }

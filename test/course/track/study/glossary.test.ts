@@ -15,8 +15,7 @@ const concepts = loadConcepts(root, track)
 const reading = loadReadingList(root, track)
 const isKnown = (term: string) => findConcept(concepts, term).kind === 'found'
 
-/** What a reader of the track must be able to look up. */
-const required =
+const requiredTerms =
   `broadcast, flooding, message propagation, spanning tree, tree topology, efficient propagation,
   gossip protocol, random selection, probabilistic broadcast, batching, throughput optimisation, latency trade-off,
   network partition, resynchronisation, anti-entropy, fanout, random peer selection, gossip reliability,
@@ -30,69 +29,72 @@ const required =
     .split(',')
     .map((term) => term.trim())
 
-/** Words in italics that the glossary has under another name. */
-const otherNames: { [written: string]: string } = {
+/** Italicized phrases that the glossary lists under another name. */
+const aliases: { [phrase: string]: string } = {
   'End-to-End Arguments in System Design': 'end-to-end argument',
   blind: 'blind write',
   forward: 'message forwarding',
 }
 
-/** Words in italics that are no terms of the field, and why. */
-const noTerms: { [written: string]: string } = {
+/** Italicized phrases that aren't glossary terms, with the reason. */
+const ignoredPhrases: { [phrase: string]: string } = {
   'The Network is Reliable': 'a title',
   'The trouble with timestamps': 'a title',
   'Gossip Glomers': 'a title',
-  silent: 'defined in task 3.2, for its limits alone',
-  relaxed: 'the name of a limit of task 2.5',
-  greatest: 'stressed',
+  silent: 'defined and used only in task 3.2',
+  relaxed: 'the name of a limit in task 2.5',
+  greatest: 'emphasis',
 }
 
 describe('the glossary', () => {
-  it('has every term that a reader of the track must be able to look up', () => {
-    expect(required).toHaveLength(60)
-    expect(required.filter((term) => !isKnown(term))).toEqual([])
+  it('defines every required term', () => {
+    expect(requiredTerms).toHaveLength(60)
+    expect(requiredTerms.filter((term) => !isKnown(term))).toEqual([])
   })
 
-  it.each(concepts.map(({ term, text }) => [term, text]))('says %s in two to four sentences', (_, text) => {
-    expect(sentencesIn(text)).toBeGreaterThanOrEqual(2)
-    expect(sentencesIn(text)).toBeLessThanOrEqual(4)
-  })
+  it.each(concepts.map(({ term, text }) => [term, text]))(
+    'defines %s in two to four sentences',
+    (_, text) => {
+      expect(countSentences(text)).toBeGreaterThanOrEqual(2)
+      expect(countSentences(text)).toBeLessThanOrEqual(4)
+    },
+  )
 
-  it('names each task once an entry, and some source for each', () => {
+  it('has a source and no duplicate tasks in each entry', () => {
     const repeats = concepts.filter(({ tasks }) => new Set(tasks).size < tasks.length)
     expect(repeats.map(({ term }) => term)).toEqual([])
     expect(concepts.filter(({ sources }) => sources.length === 0)).toEqual([])
   })
 })
 
-describe('a word in italics in a task’s text', () => {
-  const found = track.tasks.flatMap((task) =>
-    italicsIn(readTaskText(task)).map((written) => [task.number, written] as const),
+describe('italicized phrases', () => {
+  const phrases = track.tasks.flatMap((task) =>
+    findItalics(readTaskText(task)).map((phrase) => [task.number, phrase] as const),
   )
 
-  it.each(found)('of task %s can be looked up: %s', (_, written) => {
-    const isExplained = isKnown(otherNames[written] ?? written) || written in noTerms
-    expect(isExplained ? '' : `"${written}" is in no entry of exercises/study/concepts.md`).toBe('')
+  it.each(phrases)('in task %s are in the glossary: %s', (_, phrase) => {
+    const isExplained = isKnown(aliases[phrase] ?? phrase) || phrase in ignoredPhrases
+    expect(isExplained, `Add "${phrase}" to exercises/study/concepts.md`).toBe(true)
   })
 
-  it('is there for each exception that is made here', () => {
-    const all = new Set(found.map(([, written]) => written))
-    const exceptions = [...Object.keys(otherNames), ...Object.keys(noTerms)]
-    expect(exceptions.filter((written) => !all.has(written))).toEqual([])
+  it('have no unused exceptions in this file', () => {
+    const used = new Set(phrases.map(([, phrase]) => phrase))
+    const exceptions = [...Object.keys(aliases), ...Object.keys(ignoredPhrases)]
+    expect(exceptions.filter((phrase) => !used.has(phrase))).toEqual([])
   })
 })
 
-describe('a source of the study texts', () => {
+describe('source links', () => {
   const sources: SourceLink[] = [
     ...concepts.flatMap(({ sources }) => sources),
     ...loadInterviewQuestions(root, track).flatMap(({ sources }) => sources),
     ...loadPrerequisites(root, track).flatMap(({ sources }) => sources),
   ]
-  const addresses = [...sources, ...reading].map(({ url }) => url)
+  const urls = [...sources, ...reading].map(({ url }) => url)
 
-  it('has a sane address: https, a host with a dot, no user, nothing to track the reader', () => {
-    const isSane = (address: string) => {
-      const { protocol, hostname, username, search } = new URL(address)
+  it('use HTTPS and a qualified host, without credentials or tracking parameters', () => {
+    const isValid = (url: string) => {
+      const { protocol, hostname, username, search } = new URL(url)
       return (
         protocol === 'https:' &&
         /^[a-z\d-]+(\.[a-z\d-]+)+$/.test(hostname) &&
@@ -100,35 +102,33 @@ describe('a source of the study texts', () => {
         !/utm_/.test(search)
       )
     }
-    expect(addresses.filter((address) => !isSane(address))).toEqual([])
+    expect(urls.filter((url) => !isValid(url))).toEqual([])
   })
 
-  it('has one name, wherever it is named', () => {
+  it('use the same title for the same URL', () => {
     const names = new Map<string, Set<string>>()
     for (const { text, url } of sources) names.set(url, (names.get(url) ?? new Set()).add(text))
     expect([...names.values()].filter((texts) => texts.size > 1).map((texts) => [...texts])).toEqual([])
   })
 })
 
-describe('a figure of the reading list is worked out', () => {
-  const said = reading.map(({ about, lookFor }) => `${about} ${lookFor}`.replace(/\s+/g, ' ')).join(' ')
+describe('numbers in the reading list', () => {
+  const text = reading.map(({ about, lookFor }) => `${about} ${lookFor}`.replace(/\s+/g, ' ')).join(' ')
 
   it.each([
-    ['the fanout of ln n alone', `all in ${Math.round(100 * Math.exp(-1))} of 100 cases`],
-    ['the silence that Cassandra allows', `some ${(8 * Math.LN10).toFixed(1)}, mean intervals`],
-    ['the shares that do not add up', `add up to ${(99.94 + 0.00057 + 0.00047 + 0.00009).toFixed(3)} %`],
+    ['full reach with a fanout of ln n', `all in ${Math.round(100 * Math.exp(-1))} of 100 cases`],
+    ["Cassandra's failure detection delay", `some ${(8 * Math.LN10).toFixed(1)}, mean intervals`],
+    ["percentages that don't sum to 100", `add up to ${(99.94 + 0.00057 + 0.00047 + 0.00009).toFixed(3)} %`],
   ])('%s', (_, sentence) => {
-    expect(said).toContain(sentence)
+    expect(text).toContain(sentence)
   })
 })
 
-/** Sentences end in a stop, a question mark or an exclamation mark before a space or the end. */
-function sentencesIn(text: string): number {
+function countSentences(text: string): number {
   return text.match(/[.?!]["”*)]?(?=\s|$)/g)?.length ?? 0
 }
 
-/** What stands between underscores, outside code. */
-function italicsIn(text: string): string[] {
+function findItalics(text: string): string[] {
   const prose = text.replace(/^```[\s\S]*?^```/gm, '').replace(/`[^`]*`/g, '')
   return [...prose.matchAll(/(?<!\w)_([^_\s][^_]*)_(?!\w)/g)].map(([, words = '']) =>
     words.replace(/\s+/g, ' '),

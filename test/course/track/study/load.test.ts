@@ -6,76 +6,81 @@ import { loadInterviewQuestions } from '../../../../lib/course/track/study/inter
 import { loadKeyMistakes } from '../../../../lib/course/track/study/key-mistakes.ts'
 import { loadPrerequisites } from '../../../../lib/course/track/study/prerequisites.ts'
 import { loadReadingList } from '../../../../lib/course/track/study/reading.ts'
-import { exercises, temporaryFolder } from '../exercises.ts'
+import { contentError, createTempFolder, exercises } from '../exercises.ts'
 
 const link = '[Paper](https://example.org/a)'
-const question = [
-  ...['## Why?', 'tasks: 1.1, 2.1', 'concepts: rumor, tree', '', '### Model answer', 'So.'],
-  ...['### What a weak answer misses', 'That.', '### Follow-up', 'And?', '### Sources', `- ${link}`],
-].join('\n')
+const question = `## Why?
+tasks: 1.1, 2.1
+concepts: rumor, tree
+
+### Model answer
+So.
+### What a weak answer misses
+That.
+### Follow-up
+And?
+### Sources
+- ${link}`
 const concept = `## G-Set\ntasks: 1.1\n\nA set that grows.\n\nSource: ${link}\n`
-const work =
+const paper =
   '## Paper\nby: Ada\nyear: 1987\nurl: https://example.org\ntasks: 1.1\n\nOld.\n\n### What to look for\nX.\n'
 
-/** A small track with one of the study texts. */
-function given(files: { [path: string]: string }) {
-  const root = temporaryFolder({ ...exercises, ...files })
-  return { root, track: loadTrack(root) }
-}
-
-function loaded<Kind>(
-  load: (root: string, track: ReturnType<typeof loadTrack>) => Kind,
+function loadFixture<Result>(
+  load: (root: string, track: ReturnType<typeof loadTrack>) => Result,
   name: string,
   text: string,
-  more: { [path: string]: string } = {},
-): Kind {
-  const { root, track } = given({ [`exercises/study/${name}`]: text, ...more })
-  return load(root, track)
+  extraFiles: { [path: string]: string } = {},
+): Result {
+  const root = createTempFolder({ ...exercises, [`exercises/study/${name}`]: text, ...extraFiles })
+  return load(root, loadTrack(root))
 }
 
-describe('interview questions', () => {
-  it('are read with all their parts', () => {
-    expect(loaded(loadInterviewQuestions, 'interview.md', question)).toEqual([
+describe('loadInterviewQuestions', () => {
+  it('loads every field and section', () => {
+    expect(loadFixture(loadInterviewQuestions, 'interview.md', question)).toEqual([
       {
-        ...{ question: 'Why?', tasks: ['1.1', '2.1'], concepts: ['rumor', 'tree'], answer: 'So.' },
-        ...{ weakAnswerMisses: 'That.', followUp: 'And?' },
+        question: 'Why?',
+        tasks: ['1.1', '2.1'],
+        concepts: ['rumor', 'tree'],
+        answer: 'So.',
+        weakAnswerMisses: 'That.',
+        followUp: 'And?',
         sources: [{ text: 'Paper', url: 'https://example.org/a' }],
       },
     ])
   })
 
   it.each([
-    ['a task that is not there', question.replace('2.1', '7.7'), /interview\.md:2: there is no task "7\.7"/],
-    ['a source that is no link', question.replace(link, 'Paper'), /interview\.md:11: item 1 .* is not "- \[/],
-    [
-      'a link that leads nowhere',
-      question.replace('https:', 'htps:'),
-      /interview\.md:11: "htps:.* is no web/,
-    ],
-  ])('are refused for %s', (_, text, message) => {
-    expect(() => loaded(loadInterviewQuestions, 'interview.md', text)).toThrow(message)
+    ['an unknown task', question.replace('2.1', '7.7'), contentError('unknown-task', 'interview.md:2')],
+    ['a source without a link', question.replace(link, 'X'), contentError('invalid-link', 'interview.md:11')],
+    ['an invalid URL', question.replace('https:', 'htps:'), contentError('invalid-url', 'interview.md:11')],
+  ])('rejects %s', (_, text, error) => {
+    expect(() => loadFixture(loadInterviewQuestions, 'interview.md', text)).toThrow(error)
   })
 })
 
-describe('concepts', () => {
+describe('the glossary', () => {
   const concepts = `${concept}\n## Spanning tree\ntasks: 2.1\n\nAll nodes.\n\nSource: ${link}\n`
 
-  it('are read with their sources apart from their text', () => {
-    const [first] = loaded(loadConcepts, 'concepts.md', concepts)
+  it('separates sources from the definition', () => {
+    const [first] = loadFixture(loadConcepts, 'concepts.md', concepts)
     expect(first).toMatchObject({ term: 'G-Set', tasks: ['1.1'], text: 'A set that grows.' })
     expect(first?.sources).toEqual([{ text: 'Paper', url: 'https://example.org/a' }])
   })
 
-  it.each(['G-Set', 'gset', ' g set', 'g-sets', 'grow-only set'])('are found as %s', (name) => {
-    const named = concepts.replace('tasks: 1.1', 'tasks: 1.1\nalso: grow-only set, GOS')
-    const found = findConcept(loaded(loadConcepts, 'concepts.md', named), name)
-    expect(found).toMatchObject({ kind: 'found', concept: { term: 'G-Set', also: ['grow-only set', 'GOS'] } })
+  it.each(['G-Set', 'gset', ' g set', 'g-sets', 'grow-only set'])('finds a term written as %s', (name) => {
+    const withAliases = concepts.replace('tasks: 1.1', 'tasks: 1.1\nalso: grow-only set, GOS')
+    const lookup = findConcept(loadFixture(loadConcepts, 'concepts.md', withAliases), name)
+    expect(lookup).toMatchObject({
+      kind: 'found',
+      concept: { term: 'G-Set', also: ['grow-only set', 'GOS'] },
+    })
   })
 
-  it('are all found that have the words in their names', () => {
+  it('lists every term that contains the query', () => {
     const trees = concepts.replace('## G-Set', '## Tree overlay')
-    const found = findConcept(loaded(loadConcepts, 'concepts.md', trees), 'trees')
-    expect(found).toMatchObject({
+    const lookup = findConcept(loadFixture(loadConcepts, 'concepts.md', trees), 'trees')
+    expect(lookup).toMatchObject({
       kind: 'several',
       concepts: [{ term: 'Tree overlay' }, { term: 'Spanning tree' }],
     })
@@ -88,107 +93,115 @@ describe('concepts', () => {
     ['all nodes', [], ['Spanning tree']],
     ['quorum', [], []],
     ['-', [], []],
-  ])('suggest what may be meant by %s, or what speaks of it', (name, suggestions, mentions) => {
-    const found = findConcept(loaded(loadConcepts, 'concepts.md', concepts), name)
-    expect(found).toEqual({ kind: 'unknown', suggestions, mentions })
+  ])('suggests similar terms or mentions for %s', (name, suggestions, mentions) => {
+    const lookup = findConcept(loadFixture(loadConcepts, 'concepts.md', concepts), name)
+    expect(lookup).toEqual({ kind: 'unknown', suggestions, mentions })
   })
 
   it.each([
-    ['no source', concept.replace(/Source.*/, ''), /concepts\.md:1: "G-Set" has no line "Source:/],
-    ['no text', concept.replace('A set that grows.', ''), /concepts\.md:1: "G-Set" says nothing/],
+    ['a missing source', concept.replace(/Source.*/, ''), contentError('no-source', 'concepts.md:1')],
+    ['an empty definition', concept.replace('A set that grows.', ''), contentError('empty', 'concepts.md:1')],
     [
-      'a term spelt twice',
-      `${concept}\n${concept.replace('G-Set', 'GSet')}`,
-      /concepts\.md:8: "GSet" is another/,
+      'a duplicate term',
+      concepts.replace('Spanning tree', 'GSet'),
+      contentError('duplicate', 'concepts.md:8'),
     ],
     [
-      'another word for a term that is there',
+      'an alias that duplicates a term',
       concepts.replace('tasks: 2.1', 'tasks: 2.1\nalso: g sets'),
-      /concepts\.md:8: "g sets" is another/,
+      contentError('duplicate', 'concepts.md:8'),
     ],
-  ])('are refused for %s', (_, text, message) => {
-    expect(() => loaded(loadConcepts, 'concepts.md', text)).toThrow(message)
+  ])('rejects %s', (_, text, error) => {
+    expect(() => loadFixture(loadConcepts, 'concepts.md', text)).toThrow(error)
   })
 })
 
-describe('a text that is not there', () => {
-  it('is missed by the name of its file', () => {
-    const { root, track } = given({})
-    expect(() => loadReadingList(root, track)).toThrow(/study.reading\.md/)
+describe('loadReadingList', () => {
+  it('names the file if it is missing', () => {
+    expect(() => loadFixture(loadReadingList, 'other.md', '')).toThrow(/study.reading\.md/)
   })
-})
 
-describe('reading', () => {
-  it('is read with what to look for', () => {
-    expect(loaded(loadReadingList, 'reading.md', work)).toEqual([
+  it('loads every field and section', () => {
+    expect(loadFixture(loadReadingList, 'reading.md', paper)).toEqual([
       {
-        ...{ title: 'Paper', by: 'Ada', year: 1987, url: 'https://example.org', tasks: ['1.1'] },
-        ...{ about: 'Old.', lookFor: 'X.' },
+        title: 'Paper',
+        by: 'Ada',
+        year: 1987,
+        url: 'https://example.org',
+        tasks: ['1.1'],
+        about: 'Old.',
+        lookFor: 'X.',
       },
     ])
   })
 
   it.each([
-    ['a year that is none', work.replace('1987', 'long ago'), /reading\.md:3: "long ago" is no year/],
-    [
-      'an address that is none',
-      work.replace('https://example.org', 'a shelf'),
-      /reading\.md:4: "a shelf" is no web/,
-    ],
-  ])('is refused for %s', (_, text, message) => {
-    expect(() => loaded(loadReadingList, 'reading.md', text)).toThrow(message)
+    ['an invalid year', paper.replace('1987', 'long ago'), contentError('invalid-year', 'reading.md:3')],
+    ['an invalid URL', paper.replace('https://', ''), contentError('invalid-url', 'reading.md:4')],
+  ])('rejects %s', (_, text, error) => {
+    expect(() => loadFixture(loadReadingList, 'reading.md', text)).toThrow(error)
   })
 })
 
-describe('prerequisites', () => {
-  const text = [
-    ...['## Talking', 'from: 1.2', 'practice: 1.1', '', 'Words.', '', '### Who may skip this', 'Talkers.'],
-    ...['### What to read', `- ${link}`],
-  ].join('\n')
+describe('loadPrerequisites', () => {
+  const text = `## Talking
+from: 1.2
+practice: 1.1
 
-  it('are read with all tasks that need them: those that begin to, and what builds on these', () => {
-    expect(loaded(loadPrerequisites, 'prerequisites.md', text)).toEqual([
+Words.
+### Who may skip this
+Talkers.
+### What to read
+- ${link}`
+
+  it('applies a prerequisite to its "from" tasks and their dependents', () => {
+    expect(loadFixture(loadPrerequisites, 'prerequisites.md', text)).toEqual([
       {
-        ...{ title: 'Talking', from: ['1.2'], tasks: ['1.2', '2.1'], practice: ['1.1'], about: 'Words.' },
-        ...{ whoMaySkip: 'Talkers.', sources: [{ text: 'Paper', url: 'https://example.org/a' }] },
+        title: 'Talking',
+        from: ['1.2'],
+        tasks: ['1.2', '2.1'],
+        practice: ['1.1'],
+        about: 'Words.',
+        whoMaySkip: 'Talkers.',
+        sources: [{ text: 'Paper', url: 'https://example.org/a' }],
       },
     ])
   })
 
-  it('need no task to practise on', () => {
-    const [first] = loaded(loadPrerequisites, 'prerequisites.md', text.replace('practice: 1.1\n', ''))
+  it('treats "practice" as optional', () => {
+    const [first] = loadFixture(loadPrerequisites, 'prerequisites.md', text.replace('practice: 1.1\n', ''))
     expect(first?.practice).toEqual([])
   })
 
   it.each([
-    ['no text', text.replace('Words.', ''), /prerequisites\.md:1: "Talking" does not say what is needed/],
-    ['a task that is not there', text.replace('1.2', '7.7'), /prerequisites\.md:2: there is no task "7\.7"/],
-    ['no source', text.replace(`- ${link}`, ''), /prerequisites\.md:\d+: "What to read" says nothing/],
-  ])('are refused for %s', (_, wrong, message) => {
-    expect(() => loaded(loadPrerequisites, 'prerequisites.md', wrong)).toThrow(message)
+    ['an empty description', text.replace('Words.', ''), contentError('empty', 'prerequisites.md:1')],
+    ['an unknown task', text.replace('1.2', '7.7'), contentError('unknown-task', 'prerequisites.md:2')],
+    ['a missing source', text.replace(`- ${link}`, ''), contentError('empty', 'prerequisites.md:8')],
+  ])('rejects %s', (_, invalid, error) => {
+    expect(() => loadFixture(loadPrerequisites, 'prerequisites.md', invalid)).toThrow(error)
   })
 })
 
-describe('the mistakes that matter most', () => {
+describe('loadKeyMistakes', () => {
   const text = '## gossips-alone\ntasks: 1.1\n\nIt costs.\n'
-  const program = { 'solutions/1-rumours/1-first-word/mistakes/gossips-alone.ts': '' }
+  const program = { 'solutions/1-rumors/1-first-word/mistakes/gossips-alone.ts': '' }
 
-  it('say why, for a program that is there', () => {
-    expect(loaded(loadKeyMistakes, 'mistakes.md', text, program)).toEqual([
+  it('loads a mistake and its explanation', () => {
+    expect(loadFixture(loadKeyMistakes, 'mistakes.md', text, program)).toEqual([
       { slug: 'gossips-alone', tasks: ['1.1'], why: 'It costs.' },
     ])
   })
 
-  it('are refused without their program', () => {
-    expect(() => loaded(loadKeyMistakes, 'mistakes.md', text)).toThrow(
-      /mistakes\.md:1: task 1\.1 has no program/,
+  it('rejects a mistake without an example program', () => {
+    expect(() => loadFixture(loadKeyMistakes, 'mistakes.md', text)).toThrow(
+      contentError('no-program', 'mistakes.md:1'),
     )
   })
 
-  it('are refused without a reason', () => {
-    const bare = text.replace('It costs.', '')
-    expect(() => loaded(loadKeyMistakes, 'mistakes.md', bare, program)).toThrow(
-      /mistakes\.md:1: .* why it matters/,
+  it('rejects a mistake without an explanation', () => {
+    const unexplained = text.replace('It costs.', '')
+    expect(() => loadFixture(loadKeyMistakes, 'mistakes.md', unexplained, program)).toThrow(
+      contentError('empty', 'mistakes.md:1'),
     )
   })
 })

@@ -16,79 +16,82 @@ import { loadKnownMistakes } from '../../../../lib/grading/grade/known-mistakes.
 const root = findPackageRoot()
 const track = loadTrack(root)
 const questions = loadInterviewQuestions(root, track)
-const words = (text: string) => text.split(/\s+/).join(' ')
-const fileText = (name: string) => words(readFileSync(join(root, 'exercises', 'study', name), 'utf8'))
+const collapseWhitespace = (text: string) => text.split(/\s+/).join(' ')
+const readStudyText = (name: string) =>
+  collapseWhitespace(readFileSync(join(root, 'exercises', 'study', name), 'utf8'))
 
 describe('the interview', () => {
   it('asks at least 24 questions, at least five about each part of the track', () => {
     expect(questions.length).toBeGreaterThanOrEqual(24)
-    const about = (part: number) =>
+    const countQuestions = (part: number) =>
       questions.filter(({ tasks }) => tasks.some((task) => task.startsWith(`${part}.`))).length
     const parts = new Set(track.tasks.map(({ subtrack }) => subtrack.number))
-    for (const number of parts) expect(about(number)).toBeGreaterThanOrEqual(5)
+    for (const number of parts) expect(countQuestions(number)).toBeGreaterThanOrEqual(5)
   })
 
-  it('names concepts that can be looked up', () => {
+  it('refers only to concepts in the glossary', () => {
     const concepts = loadConcepts(root, track)
-    const named = new Set(questions.flatMap(({ concepts }) => concepts))
-    expect([...named].filter((name) => findConcept(concepts, name).kind !== 'found')).toEqual([])
+    const mentioned = new Set(questions.flatMap(({ concepts }) => concepts))
+    expect([...mentioned].filter((name) => findConcept(concepts, name).kind !== 'found')).toEqual([])
   })
 })
 
-describe('the concepts and the reading', () => {
-  it('are at least 58 terms and four works', () => {
+describe('the glossary and reading list', () => {
+  it('have at least 58 and 4 entries', () => {
     expect(loadConcepts(root, track).length).toBeGreaterThanOrEqual(58)
     expect(loadReadingList(root, track).length).toBeGreaterThanOrEqual(4)
   })
 })
 
-describe('the mistakes', () => {
-  it('that matter most are known to their graders', async () => {
-    const key = loadKeyMistakes(root, track)
-    const known = (await loadKnownMistakes(root, track.tasks, key)).map(
+describe('the key mistakes', () => {
+  it("are declared by their tasks' graders", async () => {
+    const keyMistakes = loadKeyMistakes(root, track)
+    const known = (await loadKnownMistakes(root, track.tasks, keyMistakes)).map(
       ({ task, slug }) => `${task.number} ${slug}`,
     )
-    const told = key.flatMap(({ slug, tasks }) => tasks.map((task) => `${task} ${slug}`))
-    expect(told.filter((name) => !known.includes(name))).toEqual([])
+    const listed = keyMistakes.flatMap(({ slug, tasks }) => tasks.map((task) => `${task} ${slug}`))
+    expect(listed.filter((name) => !known.includes(name))).toEqual([])
   })
 })
 
 describe('the prerequisites', () => {
   const prerequisites = loadPrerequisites(root, track)
-  const neededBy = (number: string) =>
+  const getPrerequisites = (number: string) =>
     prerequisites.filter(({ tasks }) => tasks.includes(number)).map(({ title }) => title)
 
-  it('are few for the first tasks', () => {
-    expect(neededBy('0.1')).toEqual(['Reading TypeScript'])
-    expect(neededBy('1.1')).toEqual(['Reading TypeScript', 'Nodes that answer requests in JSON'])
+  it('are minimal for the first tasks', () => {
+    expect(getPrerequisites('0.1')).toEqual(['Reading TypeScript'])
+    expect(getPrerequisites('1.1')).toEqual(['Reading TypeScript', 'Nodes that answer requests in JSON'])
   })
 
-  it('have the warm-up for practice where it helps, and no task that needs what it teaches', () => {
-    const practised = prerequisites.filter(({ practice }) => practice.includes('0.1'))
-    expect(practised.map(({ title }) => title)).toEqual(['Nodes that answer requests in JSON'])
+  it('suggest the warm-up as practice, and never a task that requires them', () => {
+    const taughtByWarmUp = prerequisites.filter(({ practice }) => practice.includes('0.1'))
+    expect(taughtByWarmUp.map(({ title }) => title)).toEqual(['Nodes that answer requests in JSON'])
     const circular = prerequisites.filter(({ tasks, practice }) =>
       practice.some((task) => tasks.includes(task)),
     )
     expect(circular).toEqual([])
   })
 
-  it('do not give away the warm-up, which comes after them', () => {
-    expect(fileText('prerequisites.md')).not.toContain('echo_ok')
+  it("don't reveal the warm-up's solution", () => {
+    expect(readStudyText('prerequisites.md')).not.toContain('echo_ok')
   })
 })
 
-describe('a command that a study text names', () => {
+describe('commands quoted in study files', () => {
   const files = ['interview.md', 'mistakes.md', 'concepts.md', 'reading.md', 'prerequisites.md']
 
-  it.each(files)('in %s is one', (name) => {
-    const named = [...fileText(name).matchAll(/`npx workbench ([^`]*)`/g)].map(([, line = '']) => line)
-    const wrong = named.filter((line) => {
+  it.each(files)('exist and use valid flags in %s', (name) => {
+    const mentioned = [...readStudyText(name).matchAll(/`npx workbench ([^`]*)`/g)].map(
+      ([, line = '']) => line,
+    )
+    const invalid = mentioned.filter((line) => {
       const command = commands.find(({ name }) => name === line.split(' ')[0])
       const flags = line.match(/--[a-z]+/g) ?? []
-      const has = (flag: string) =>
+      const isSupported = (flag: string) =>
         command?.options.some((option) => optionSpecs[option].flags.split(' ')[0] === flag)
-      return command === undefined || !flags.every(has)
+      return command === undefined || !flags.every(isSupported)
     })
-    expect(wrong).toEqual([])
+    expect(invalid).toEqual([])
   })
 })

@@ -13,45 +13,45 @@ import { loadMarkdownRenderer } from '../../../lib/ui/text/markdown.ts'
 import { renderTaskOverview } from '../../../lib/ui/text/task-overview.ts'
 import { plainStyle } from '../../ui/text/style.ts'
 
-const all = allTasks(loadTrack(findPackageRoot()))
+const tasks = allTasks(loadTrack(findPackageRoot()))
 const render = await loadMarkdownRenderer()
 
-async function graderOf({ folder }: Task): Promise<Grader> {
+async function loadGrader({ folder }: Task): Promise<Grader> {
   const { default: grader } = await import(pathToFileURL(join(folder, 'grader.ts')).href)
   return grader
 }
 
-describe.each(all)('the text of $number', (task) => {
-  const text = readTaskSections(task)
+describe.each(tasks)('task $number', (task) => {
+  const sections = readTaskSections(task)
 
-  it('begins with what fits a terminal of 80 columns and 24 lines, whole', () => {
-    const lines = renderTaskOverview(text, render, plainStyle(78))
+  it('has an overview that fits an 80×24 terminal', () => {
+    const lines = renderTaskOverview(sections, render, plainStyle(78))
     const { body } = layoutOf({ columns: 80, rows: 24 })
-    expect(lines.slice(body), `it has ${lines.length} lines, and there is room for ${body}`).toEqual([])
+    expect(lines.slice(body), `expected at most ${body} lines, got ${lines.length}`).toEqual([])
   })
 
-  it('has a section for each check, and no other among them', async () => {
-    expect(findHeadingMismatches(text, (await graderOf(task)).checks)).toEqual([])
+  it('has headings that match its checks', async () => {
+    expect(findHeadingMismatches(sections, (await loadGrader(task)).checks)).toEqual([])
   })
 
-  it.each(text.checks)('says in one or two plain sentences what is enforced: $name', ({ rule }) => {
+  it.each(sections.checks)('describes "$name" in one or two plain sentences', ({ rule }) => {
     const prose = rule.replace(/`[^`]*`/g, 'code')
     expect(prose.match(/[.!?](?=\s|$)/g)?.length ?? 0, rule).toBeGreaterThanOrEqual(1)
     expect(prose.match(/[.!?](?=\s|$)/g)?.length ?? 0, rule).toBeLessThanOrEqual(2)
-    // A report quotes it as it stands, and nothing around it.
+    // Reports quote the rule verbatim and out of context.
     expect(prose).toMatch(/^[^*_|#]+[.)]$/)
     expect(prose).not.toMatch(/\b(above|below)\b/)
   })
 
-  // A request that no program need know is left out of drawn runs, and so is the error that answers it.
-  it('has a stub that handles the topology if the contract has one, and else has none', async () => {
+  // Diagrams hide requests outside the contract, along with their error replies.
+  it('handles topology in its stub if and only if the contract includes it', async () => {
     const stub = readFileSync(join(task.folder, 'stub.ts'), 'utf8')
-    expect(stub.includes("on('topology'")).toBe('topology' in (await graderOf(task)).contract)
+    expect(stub.includes("on('topology'")).toBe('topology' in (await loadGrader(task)).contract)
   })
 
-  it('has a hint for each check, and each hint names checks that there are', async () => {
-    const graded = (await graderOf(task)).checks.map(({ id }) => id)
-    const hinted = new Set(readTaskHints(task).flatMap(({ checks }) => checks))
-    expect([...hinted].sort()).toEqual(graded.sort())
+  it('has hints for every check and no unknown checks', async () => {
+    const checkIds = (await loadGrader(task)).checks.map(({ id }) => id)
+    const hintedIds = new Set(readTaskHints(task).flatMap(({ checks }) => checks))
+    expect([...hintedIds].sort()).toEqual(checkIds.sort())
   })
 })

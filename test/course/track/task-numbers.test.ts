@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest'
+import { loadTrack } from '../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import { readTaskText } from '../../../lib/course/track/task-text.ts'
+import { computeExpectedRounds } from '../../../lib/theory/expected-rounds.ts'
+import { findMinFanout } from '../../../lib/theory/minimum-fanout.ts'
+import { findMinRounds } from '../../../lib/theory/minimum-rounds.ts'
+import { computeReachCurves, targetProbability } from '../../../lib/theory/reach-curves.ts'
+
+// Verifies the explanatory numbers quoted from task.md files. Grading limits are tested with each grader.
+
+const { tasks } = loadTrack(findPackageRoot())
+
+/** The fraction s of nodes reached by forward-once gossip: s = 1 − e^(−fanout · s). */
+function solveReach(fanout: number): number {
+  let fraction = 1
+  for (let step = 0; step < 1000; step++) fraction = 1 - Math.exp(-fanout * fraction)
+  return fraction
+}
+
+const exactRounds = (nodes: number) =>
+  findMinRounds({ nodes, fanout: 3, target: 0.99, model: 'forever', loss: 0, crashed: 0 }).minRounds
+
+const estimateRounds = (nodes: number) =>
+  (Math.log(nodes) / Math.log(3 + 1) + (Math.log(nodes) + Math.log(100)) / 3).toFixed(1)
+
+const [push, pull, pushPull] = (['push', 'pull', 'push-pull'] as const).map((mode) =>
+  computeExpectedRounds(1000, mode).toFixed(2),
+)
+
+/** Equivalent to `npx workbench fanout --nodes 10000 --model once --rounds inf --target 0`. */
+const largeCluster = findMinFanout({
+  nodes: 10_000,
+  target: 0,
+  model: 'once',
+  rounds: 'inf',
+  loss: 0,
+  crashed: 0,
+})
+
+/** The first increment that rounds away when added to a current Unix timestamp in seconds. */
+const lostIncrement = [1e-6, 1e-7, 1e-8].find((step) => 1.8e9 + step === 1.8e9)
+
+const [smallCluster] = computeReachCurves()
+
+const sentences: [task: string, sentence: string][] = [
+  ['2.1', `With K = 2 it is ${solveReach(2).toFixed(3)}, however many nodes there are`],
+  [
+    '2.1',
+    `of 10,000 exactly ${(100 - largeCluster.deliveryAt(2).reach.missed / 100).toFixed(2)} % are reached on average`,
+  ],
+  [
+    '2.1',
+    `K = ${smallCluster?.minFanout} reaches all of ${smallCluster?.nodes} nodes ${100 * targetProbability} times in 100`,
+  ],
+  ['2.1', `more than ln n: ${Math.log(25).toFixed(1)} for 25 nodes, ${Math.log(1000).toFixed(1)} for 1,000`],
+  ['2.1', `Ten times as many nodes need ln 10 ≈ ${Math.LN10.toFixed(1)} more`],
+  [
+    '2.2',
+    `with K = 3 it comes to ${estimateRounds(25)} rounds with 25 nodes, ${estimateRounds(1000)} with 1,000 and ${estimateRounds(1_000_000)} with 1,000,000; exactly it is ${exactRounds(25)}, ${exactRounds(1000)} and ${exactRounds(1_000_000)}`,
+  ],
+  ['2.3', `is ${push} with push, ${pull} with pull, and ${pushPull} with both`],
+  ['3.2', `1 / (1 − 1/e) ≈ ${(1 / (1 - 1 / Math.E)).toFixed(2)} periods`],
+  ['3.2', `8 · ln 10 ≈ ${(8 * Math.LN10).toFixed(1)} mean gaps`],
+  ['4.3', `${lostIncrement?.toFixed(7)} added to one changes nothing`],
+]
+
+it.each(sentences)('task %s contains: %s', (number, sentence) => {
+  const task = tasks.find((task) => task.number === number)
+  expect(task && readTaskText(task).split(/\s+/).join(' ')).toContain(sentence)
+})

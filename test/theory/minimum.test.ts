@@ -1,0 +1,106 @@
+import { describe, expect, it } from 'vitest'
+import { findMinFanout } from '../../lib/theory/minimum-fanout.ts'
+import { findMinRounds } from '../../lib/theory/minimum-rounds.ts'
+import { minFanoutCases } from './reference.ts'
+
+const noFaults = { crashed: 0, loss: 0 }
+
+describe('findMinFanout', () => {
+  it.each([
+    [25, 5, 'forever', [3, 3, 4, 4]],
+    [100, 5, 'forever', [4, 5, 5, 6]],
+    [100, 10, 'forever', [2, 2, 2, 3]],
+    [1000, 8, 'forever', [4, 4, 4, 5]],
+    [100, 'inf', 'once', [7, 9, 11, 13]],
+    [1000, 'inf', 'once', [10, 12, 14, 16]],
+  ] as const)('matches known values for %i nodes, %s rounds, model %s', (nodes, rounds, model, fanouts) => {
+    const actual = [0.9, 0.99, 0.999, 0.9999].map((target) => {
+      const { minFanout, method } = findMinFanout({ ...noFaults, nodes, rounds, model, target })
+      expect(method).toBe('exact')
+      return minFanout
+    })
+    expect(actual).toEqual(fanouts)
+  })
+
+  it('matches an independent implementation', () => {
+    const mismatches = minFanoutCases
+      .filter(({ params }) => params.nodes <= 100)
+      .flatMap(({ params, fanouts }) =>
+        fanouts
+          .filter(({ minFanout }) => minFanout !== null)
+          .map(({ target, minFanout }) => ({
+            target,
+            minFanout,
+            ours: findMinFanout({ ...params, target }).minFanout,
+          }))
+          .filter(({ minFanout, ours }) => minFanout !== ours),
+      )
+    expect(mismatches).toEqual([])
+  })
+
+  it('accepts an exact tie with the target', () => {
+    expect(
+      findMinFanout({ ...noFaults, nodes: 3, rounds: 2, model: 'forever', target: 0.75 }).minFanout,
+    ).toBe(1)
+    expect(
+      findMinFanout({ ...noFaults, nodes: 3, rounds: 2, model: 'forever', target: 0.7501 }).minFanout,
+    ).toBe(2)
+  })
+
+  it('requires every peer and no loss for a target of 1', () => {
+    const goal = { ...noFaults, nodes: 10, rounds: 3, model: 'forever' as const, target: 1 }
+    expect(findMinFanout(goal).minFanout).toBe(9)
+    expect(findMinFanout({ ...goal, nodes: 1_000_000 }).minFanout).toBe(999_999)
+    expect(findMinFanout({ ...goal, loss: 0.1 }).minFanout).toBeNull()
+  })
+
+  it('returns 0 for a single node, and 1 if every peer has crashed', () => {
+    const goal = { ...noFaults, rounds: 3, model: 'forever' as const, target: 0.9 }
+    expect(findMinFanout({ ...goal, nodes: 1 }).minFanout).toBe(0)
+    expect(findMinFanout({ ...goal, nodes: 10, crashed: 9 }).minFanout).toBe(1)
+  })
+
+  it('returns null if no fanout meets the target', () => {
+    const goal = { nodes: 100, crashed: 0, loss: 0.5, rounds: 1, model: 'forever' as const, target: 0.9 }
+    expect(findMinFanout(goal).minFanout).toBeNull()
+  })
+
+  it('uses the hybrid solver for a million nodes', () => {
+    const goal = { ...noFaults, nodes: 1_000_000, rounds: 12, model: 'forever' as const, target: 0.999 }
+    const { minFanout, method, deliveryAt } = findMinFanout(goal)
+    expect({ minFanout, method }).toEqual({ minFanout: 6, method: 'hybrid' })
+    expect(deliveryAt(5).reach.pAll).toBeLessThan(0.999)
+  })
+})
+
+describe('findMinRounds', () => {
+  it('matches known values for 25 nodes and fanout 2', () => {
+    const goal = { ...noFaults, nodes: 25, fanout: 2, model: 'forever' as const }
+    expect(findMinRounds({ ...goal, target: 0.95 }).minRounds).toBe(6)
+    const { minRounds, delivery } = findMinRounds({ ...goal, target: 0.99 })
+    expect(minRounds).toBe(7)
+    expect(delivery.byRound[5]?.pAll).toBeCloseTo(0.734, 4)
+    expect(delivery.byRound[6]?.pAll).toBeCloseTo(0.9611, 4)
+    expect(delivery.byRound[7]?.pAll).toBeCloseTo(0.9951, 4)
+  })
+
+  it('returns null if the epidemic dies out before meeting the target', () => {
+    const goal = { ...noFaults, nodes: 100, fanout: 4, model: 'once' as const, target: 0.9 }
+    expect(findMinRounds(goal).minRounds).toBeNull()
+    expect(findMinRounds({ ...goal, fanout: 8 }).minRounds).toBeGreaterThan(3)
+  })
+
+  it('returns null if no message arrives, unless there is only one node', () => {
+    const goal = { ...noFaults, nodes: 10, fanout: 0, model: 'forever' as const, target: 0.9 }
+    expect(findMinRounds(goal).minRounds).toBeNull()
+    expect(findMinRounds({ ...goal, fanout: 3, loss: 1 }).minRounds).toBeNull()
+    expect(findMinRounds({ ...goal, nodes: 1 }).minRounds).toBe(0)
+  })
+
+  it('finds large round counts under heavy loss', () => {
+    const goal = { nodes: 25, crashed: 0, loss: 0.9, fanout: 1, model: 'forever' as const, target: 0.9 }
+    const { minRounds, delivery } = findMinRounds(goal)
+    expect(minRounds).toBeGreaterThan(50)
+    expect(delivery.byRound[(minRounds ?? 0) - 1]?.pAll).toBeLessThan(0.9)
+  })
+})

@@ -1,0 +1,12 @@
+import type { InfectionModel, RoundLimit } from '../../lib/theory/delivery.ts'
+import { solveToExtinction } from '../../lib/theory/extinction.ts'
+import type { GossipParams, ReachStats } from '../../lib/theory/gossip-params.ts'
+import { solveInfectAndDie } from '../../lib/theory/infect-and-die.ts'
+import { solveInfectForever } from '../../lib/theory/infect-forever.ts'
+
+/** Returns the final reach from the model's exact solver, with an unlimited budget. */
+export function solveExact(params: GossipParams, rounds: RoundLimit, model: InfectionModel): ReachStats {
+  if (rounds === 'inf') return solveToExtinction(params)
+  const solve = model === 'forever' ? solveInfectForever : solveInfectAndDie
+  return solve(params, rounds, Infinity)?.at(-1) as ReachStats
+}
