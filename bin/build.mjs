@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // @ts-check
-// Builds dist/: `npm ci` and `npm pack` run it (as "prepare"), and `npm test` before it tests.
+// Builds dist/. Runs as the "prepare" script and as part of `npm test`.
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { buildCommandLine, buildRunner } from './build/bundles.mjs'
@@ -10,7 +10,7 @@ import { realmMetafiles, root } from './build/modules.mjs'
 
 const dist = path.join(root, 'dist')
 
-/** Writes what the build made and only then removes what an earlier one left: dist/ is whole at every moment. */
+/** Writes the new files before removing stale ones, so running processes never find a file missing. */
 async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files) {
   for (const [file, contents] of files) {
     await mkdir(path.dirname(file), { recursive: true })

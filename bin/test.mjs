@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // @ts-check
-// `npm test`: every check of the repository, and their tally as the last line.
+// `npm test`: runs every check in the repository and prints the totals.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -13,41 +13,41 @@ import { resolvePackageBin, root } from './build/modules.mjs'
 /** @typedef {{ title: string, run: () => Promise<Tally> }} Step */
 
 /**
- * One group after the other; those of a group side by side, for none keeps all cores busy.
+ * Groups run in sequence. Steps within a group run in parallel, since no single step uses every core.
  * @type {Step[][]}
  */
 const groups = [
   [
     {
       title: 'format and lint',
-      run: () => command(resolvePackageBin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'),
+      run: () => runCommand(resolvePackageBin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'),
     },
-    { title: 'types', run: () => command(resolvePackageBin('typescript', 'tsc'), '-p', '.') },
-    { title: 'dead code', run: () => command(resolvePackageBin('knip'), '--no-progress') },
+    { title: 'types', run: () => runCommand(resolvePackageBin('typescript', 'tsc'), '-p', '.') },
+    { title: 'dead code', run: () => runCommand(resolvePackageBin('knip'), '--no-progress') },
   ],
-  [{ title: 'build', run: () => command('bin/build.mjs') }],
-  [{ title: 'package', run: () => command(resolvePackageBin('publint'), '--strict') }],
+  [{ title: 'build', run: () => runCommand('bin/build.mjs') }],
+  [{ title: 'package', run: () => runCommand(resolvePackageBin('publint'), '--strict') }],
   [
-    { title: 'tests', run: tests },
-    { title: 'proof of the exercises', run: proof },
+    { title: 'tests', run: runTests },
+    { title: 'exercises', run: checkExercises },
   ],
 ]
 
 /** @returns {Promise<Tally>} */
-async function command(/** @type {string[]} */ ...argv) {
-  const { status, output } = await ended(argv, 'pipe')
+async function runCommand(/** @type {string[]} */ ...argv) {
+  const { status, output } = await spawnNode(argv, 'pipe')
   process.stdout.write(output)
-  return tally(status === 0)
+  return toTally(status === 0)
 }
 
 /**
  * @param {string[]} argv
- * @param {'pipe' | 'inherit'} stderr kept with the output, or shown as it comes
+ * @param {'pipe' | 'inherit'} stderr 'pipe' captures it as part of the output
  * @returns {Promise<{ status: number | null, output: string }>}
  */
-function ended(argv, stderr) {
+function spawnNode(argv, stderr) {
   const child = spawn(process.execPath, argv, { cwd: root, stdio: ['ignore', 'pipe', stderr] })
-  // The proof fills the time in which tests wait, and leaves them the processors otherwise.
+  // Run `dev check` at low priority so that it doesn't starve the tests.
   if (argv.includes('check') && argv.includes('dev') && child.pid !== undefined) setPriority(child.pid, 10)
   let output = ''
   for (const stream of [child.stdout, child.stderr])
@@ -60,7 +60,7 @@ function ended(argv, stderr) {
 }
 
 /** @returns {Promise<Tally>} */
-async function tests() {
+async function runTests() {
   const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-tests-'))
   try {
     const results = path.join(folder, 'results.json')
@@ -71,15 +71,15 @@ async function tests() {
     })
     const [status] = await once(run, 'close')
     const { numPassedTests, numFailedTests, numPendingTests, numTodoTests, testResults } = readJson(results)
-    const unloadable = testResults.filter(
+    const loadFailures = testResults.filter(
       (/** @type {{ status: string, assertionResults: unknown[] }} */ file) =>
         file.status === 'failed' && file.assertionResults.length === 0,
     )
-    const failed = numFailedTests + unloadable.length
+    const failed = numFailedTests + loadFailures.length
     return {
       passed: numPassedTests,
-      // Vitest also fails on an error outside any test, such as a rejection nobody handled.
-      failed: failed === 0 ? tally(status === 0).failed : failed,
+      // Vitest can also fail outside any test, for example on an unhandled rejection.
+      failed: failed === 0 ? toTally(status === 0).failed : failed,
       skipped: numPendingTests + numTodoTests,
     }
   } finally {
@@ -88,23 +88,22 @@ async function tests() {
 }
 
 /**
- * `workbench dev check` lists every task, stub, solution, variant and mistake, and which mistakes each was taken for; an
- * entry is proved when everything said of it, in its boolean fields, is true.
+ * Counts each entry that `workbench dev check` reports as one test, which passes if all its boolean fields are true.
  * @returns {Promise<Tally>}
  */
-async function proof() {
+async function checkExercises() {
   const argv = ['dist/workbench.js', 'dev', 'check', '--seeds', '1', '--json']
-  const { status, output } = await ended(argv, 'inherit')
+  const { status, output } = await spawnNode(argv, 'inherit')
   const { tasks, stubs, solutions, variants, mistakes, confusion } = JSON.parse(output)
   const entries = [...tasks, ...stubs, ...solutions, ...variants, ...mistakes, ...confusion]
-  const refuted = entries.filter((entry) => {
-    const claims = Object.values(entry).filter((value) => typeof value === 'boolean')
-    return claims.length === 0 || claims.includes(false)
+  const failures = entries.filter((entry) => {
+    const results = Object.values(entry).filter((value) => typeof value === 'boolean')
+    return results.length === 0 || results.includes(false)
   })
-  for (const entry of refuted) console.log(`  not proved: ${JSON.stringify(entry)}`)
+  for (const entry of failures) console.log(`  failed: ${JSON.stringify(entry)}`)
   return {
-    passed: entries.length - refuted.length,
-    failed: refuted.length === 0 ? tally(status === 0).failed : refuted.length,
+    passed: entries.length - failures.length,
+    failed: failures.length === 0 ? toTally(status === 0).failed : failures.length,
     skipped: 0,
   }
 }
@@ -114,17 +113,17 @@ function readJson(/** @type {string} */ file) {
 }
 
 /** @returns {Tally} */
-function tally(/** @type {boolean} */ passed) {
+function toTally(/** @type {boolean} */ passed) {
   return { passed: passed ? 1 : 0, failed: passed ? 0 : 1, skipped: 0 }
 }
 
 /** @returns {Promise<Tally>} */
-async function attempt(/** @type {Step['run']} */ run) {
+async function runStep(/** @type {Step['run']} */ run) {
   try {
     return await run()
   } catch (error) {
     console.log(error)
-    return tally(false)
+    return toTally(false)
   }
 }
 
@@ -139,13 +138,13 @@ for (const group of groups) {
   console.log(`\n== ${group.map(({ title }) => title).join(', ')}`)
   await Promise.all(
     group.map(async ({ title, run }) => {
-      const outcome = await attempt(run)
+      const outcome = await runStep(run)
       console.log(outcome.failed === 0 ? `ok: ${title}` : `FAILED: ${title}`)
       add(total, outcome)
     }),
   )
 }
-if (total.skipped > 0) console.log(`\nNot run here: ${total.skipped}`)
-// Alone on its line, whatever else there was to say: scripts read it.
+if (total.skipped > 0) console.log(`\nSkipped: ${total.skipped}`)
+// Scripts parse this line, so it must come last and keep its format.
 console.log(`\n${total.passed} passed, ${total.failed} failed`)
 process.exitCode = total.failed === 0 ? 0 : 1

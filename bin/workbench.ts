@@ -1,8 +1,7 @@
 #!/usr/bin/env node
 import { main } from '../lib/cli/main.ts'
 
-// chalk and Ink know FORCE_COLOR alone, and read it as they load, which no command has done yet; the programs that
-// a command starts know NO_COLOR.
+// chalk and Ink read only FORCE_COLOR, when a command first imports them. Child processes read NO_COLOR.
 const { env } = process
 const argv = process.argv.slice(2)
 if (env.NO_COLOR || env.TERM === 'dumb' || argv.includes('--no-color')) {

@@ -1,6 +1,5 @@
 // @ts-check
-// Bundles a program of the tests', realm included, and runs it: `node test/run.mjs bench` runs test/bench/main.ts. What
-// follows the name are its arguments.
+// Bundles and runs test/<name>/main.ts. Usage: node test/run.mjs <name> [args…]
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { build } from 'esbuild'

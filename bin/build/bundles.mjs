@@ -10,7 +10,7 @@ import {
   root,
 } from './modules.mjs'
 
-const shared = /** @satisfies {import('esbuild').BuildOptions} */ ({
+const sharedOptions = /** @satisfies {import('esbuild').BuildOptions} */ ({
   absWorkingDir: root,
   bundle: true,
   format: /** @type {const} */ ('esm'),
@@ -19,7 +19,7 @@ const shared = /** @satisfies {import('esbuild').BuildOptions} */ ({
   outdir: 'dist',
   metafile: true,
   write: false,
-  // Names stay, so that a stack trace in a bug report can be read.
+  // Identifiers aren't minified, to keep stack traces readable.
   minifyWhitespace: true,
   minifySyntax: true,
   legalComments: 'none',
@@ -32,32 +32,32 @@ const shared = /** @satisfies {import('esbuild').BuildOptions} */ ({
 })
 
 export const commandLineOptions = {
-  ...shared,
+  ...sharedOptions,
   splitting: true,
   chunkNames: 'chunks/[name]-[hash]',
-  // The one native dependency: npm installs it for the platform it runs on.
+  // esbuild has a native binary, which npm installs per platform.
   external: ['esbuild'],
   plugins: [disableInkDevtoolsPlugin, highlightTypeScriptOnlyPlugin, fastStringWidthPlugin],
 }
 
-/** The command line, the graders and the comparisons share chunks, and load most of them only when a command needs them. */
+/** The CLI, graders and comparisons share chunks, most of which load lazily. */
 export async function buildCommandLine() {
   return build({
     ...commandLineOptions,
     entryPoints: [
       { in: 'bin/workbench.ts', out: 'workbench' },
       { in: 'lib/runtime/sandbox/confined/main.ts', out: 'builder' },
-      ...(await foundByName()),
+      ...(await findExerciseEntryPoints()),
     ],
   })
 }
 
-/** One file without imports: it runs where reading any other file is forbidden. */
+/** The runner must be a single file, because its process has no permission to read others. */
 export async function buildRunner() {
   return build({
-    ...shared,
+    ...sharedOptions,
     entryPoints: [{ in: 'lib/runtime/sandbox/runner/main.ts', out: 'runner' }],
-    // Node starts CommonJS some 20 ms sooner.
+    // Node starts CommonJS about 20 ms faster.
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
     banner: { js: "'use strict';" },
@@ -65,8 +65,8 @@ export async function buildRunner() {
   })
 }
 
-/** What the command line finds in dist/exercises: the graders of the tasks, and the comparisons. */
-async function foundByName() {
+/** Graders and comparisons are imported by path at run time, so each needs an entry point. */
+async function findExerciseEntryPoints() {
   const files = await readdir(path.join(root, 'exercises'), { recursive: true })
   return files
     .map((file) => `exercises/${file.replaceAll(path.sep, '/')}`)

@@ -6,16 +6,13 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { resolvePackageBin, root } from './modules.mjs'
 
-/**
- * What a learner's editor knows of the workbench, as one file: the node's API and the globals of the sandbox.
- * @returns {Promise<string>}
- */
+/** Builds the .d.ts file for learners: the node API plus the sandbox's globals. */
 export async function buildDeclarations() {
   const [api, globals] = await Promise.all([
-    declarationsOf('lib/simulator/node/api.ts'),
+    emitDeclarations('lib/simulator/node/api.ts'),
     readFile(path.join(root, 'lib/simulator/node/globals.d.ts'), 'utf8'),
   ])
-  // `export {}` makes a module of a file that exports nothing else; the API does export.
+  // The API's exports already make the file a module, so `export {}` is redundant.
   return `${api.trim()}\n\n${globals.replace(/^export \{\}\n+/m, '').trim()}\n`
 }
 
@@ -31,12 +28,12 @@ const options = [
 ]
 
 /** @param {string} file */
-async function declarationsOf(file) {
-  const out = await mkdtemp(path.join(tmpdir(), 'gossip-workbench-types-'))
+async function emitDeclarations(file) {
+  const outDir = await mkdtemp(path.join(tmpdir(), 'gossip-workbench-types-'))
   try {
-    await promisify(execFile)(process.execPath, [tsc, ...options, '--outDir', out, file], { cwd: root })
-    return await readFile(path.join(out, path.basename(file).replace(/\.ts$/, '.d.ts')), 'utf8')
+    await promisify(execFile)(process.execPath, [tsc, ...options, '--outDir', outDir, file], { cwd: root })
+    return await readFile(path.join(outDir, path.basename(file).replace(/\.ts$/, '.d.ts')), 'utf8')
   } finally {
-    await rm(out, { recursive: true, force: true })
+    await rm(outDir, { recursive: true, force: true })
   }
 }

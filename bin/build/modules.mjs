@@ -4,18 +4,17 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 
-/** The repository. */
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /**
- * What went into the realm's scripts so far, for the list of licences.
+ * Metafiles of the realm scripts built so far, used to collect licenses.
  * @type {import('esbuild').Metafile[]}
  */
 export const realmMetafiles = []
 
 /**
- * Code that runs beside the learner's inside a vm context, as the text of a script that leaves its exports in a global.
- * Readable, because its frames show up in the learner's stack traces.
+ * Bundles a script for the realm (the vm context that runs the learner's code) and assigns its exports to a global.
+ * It isn't minified, because its frames appear in the learner's stack traces.
  * @param {string} entryPoint
  * @param {string} globalName
  * @returns {Promise<string>}
@@ -38,29 +37,30 @@ async function bundleForRealm(entryPoint, globalName) {
   return /** @type {import('esbuild').OutputFile} */ (outputFiles[0]).text
 }
 
-/**
- * What the runner imports as text.
- * @returns {Promise<import('esbuild').Plugin[]>}
- */
+/** Plugins that let the runner import the realm scripts as strings. */
 export function createRealmPlugins() {
-  return Promise.all([...realmSources].map(async ([specifier, make]) => asText(specifier, await make())))
+  return Promise.all(
+    [...realmSources].map(async ([specifier, buildSource]) =>
+      createTextPlugin(specifier, await buildSource()),
+    ),
+  )
 }
 
-/** Makes each of those texts, by what it's imported as. */
+/** Maps each virtual module to a function that builds its source. */
 export const realmSources = new Map([
   ['virtual:realm', () => bundleForRealm('lib/runtime/sandbox/realm/main.ts', '__realm')],
   ['virtual:node-js', () => bundleForRealm('lib/runtime/sandbox/node-js/main.ts', '__nodeJs')],
 ])
 
 /**
- * Answers an import of `specifier` with a module whose default export is `text`.
+ * Resolves `specifier` to a module whose default export is `text`.
  * @param {string} specifier
  * @param {string} text
  * @returns {import('esbuild').Plugin}
  */
-function asText(specifier, text) {
+function createTextPlugin(specifier, text) {
   return {
-    name: `text of ${specifier}`,
+    name: specifier,
     setup({ onResolve, onLoad }) {
       const filter = new RegExp(`^${specifier}$`)
       onResolve({ filter }, () => ({ path: specifier, namespace: 'text' }))
@@ -70,12 +70,11 @@ function asText(specifier, text) {
 }
 
 /**
- * Where DEV=true is set, and it is in many a learner's shell, Ink would connect to React's developer tools and read
- * its own package.json, and has neither once it is bundled.
+ * With DEV=true in the environment, Ink loads React DevTools and its own package.json. The bundle has neither.
  * @type {import('esbuild').Plugin}
  */
 export const disableInkDevtoolsPlugin = {
-  name: 'Ink without its development mode',
+  name: 'disable-ink-devtools',
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]ink[\\/]build[\\/]utils\.js$/ }, () => ({
       contents: 'export const isDev = () => false',
@@ -85,24 +84,23 @@ export const disableInkDevtoolsPlugin = {
 }
 
 /**
- * The JavaScript file behind a command of an installed package, to be run with `process.execPath`: the shims in
- * node_modules/.bin differ between platforms.
+ * Finds the script behind a package's command. The shims in node_modules/.bin aren't portable.
  * @param {string} name
  * @param {string} [command]
  * @returns {string}
  */
 export function resolvePackageBin(name, command = name) {
-  const home = path.join(root, 'node_modules', name)
-  const { bin } = JSON.parse(readFileSync(path.join(home, 'package.json'), 'utf8'))
-  return path.join(home, typeof bin === 'string' ? bin : bin[command])
+  const packageDir = path.join(root, 'node_modules', name)
+  const { bin } = JSON.parse(readFileSync(path.join(packageDir, 'package.json'), 'utf8'))
+  return path.join(packageDir, typeof bin === 'string' ? bin : bin[command])
 }
 
 /**
- * Gives whoever imports string-width, Ink included, the same widths sooner.
+ * Redirects every import of string-width, including Ink's, to a faster wrapper.
  * @type {import('esbuild').Plugin}
  */
 export const fastStringWidthPlugin = {
-  name: 'string-width with a short cut',
+  name: 'fast-string-width',
   setup({ onResolve }) {
     onResolve({ filter: /^string-width$/ }, ({ kind }) =>
       kind === 'import-statement' ? { path: path.join(root, 'bin/build/quick-width.mjs') } : undefined,
@@ -111,11 +109,11 @@ export const fastStringWidthPlugin = {
 }
 
 /**
- * highlight.js sets up 190 languages as it loads, while keys wait. Our texts have TypeScript; other code stays plain.
+ * By default highlight.js registers 190 languages on load, which blocks input. We only need TypeScript.
  * @type {import('esbuild').Plugin}
  */
 export const highlightTypeScriptOnlyPlugin = {
-  name: 'highlight.js with one language',
+  name: 'highlight-typescript-only',
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]highlight\.js[\\/]lib[\\/]index\.js$/ }, () => ({
       contents: `module.exports = require('./core')

@@ -1,20 +1,20 @@
 // @ts-check
-// Stands in for string-width in the build. Its emoji patterns take 100 ms to compile, and it splits every line into
-// graphemes. Nearly all lines that we print need neither, so it's only loaded for the first one that does.
+// A fast path for string-width, which takes 100 ms to compile its emoji patterns and splits every line into
+// graphemes. Most of our output needs neither, so the package is loaded lazily.
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: colours begin with one
-const colours = /\u001b\[[\d;]*m/g
+// biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI codes start with ESC
+const ansiColorPattern = /\u001b\[[\d;]*m/g
 
 /**
- * Characters that always take one column: Latin, Greek, punctuation, arrows, mathematics, boxes, shapes, Braille, and
- * the one that stands for a space where `wrap` must not break.
+ * Characters that are always one column wide: Latin, Greek, punctuation, arrows, math, box drawing, shapes, Braille,
+ * and U+E001, our placeholder for a non-breaking space.
  */
 export const singleWidthPattern = /^[ -~¡-¬®-ſΑ-ω‐-‧‰-⁞⁰-₎←-⌋─-◼★☆✓-✘⠀-⣿\uE001]*$/
 
 /** @type {typeof import('string-width').default} */
 export default function stringWidth(text, options) {
   if (typeof text === 'string' && options === undefined) {
-    const plain = text.replace(colours, '')
+    const plain = text.replace(ansiColorPattern, '')
     if (singleWidthPattern.test(plain)) return plain.length
   }
   return require('string-width').default(text, options)

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** A file of the workbench's own code; `path` is relative to the repository, with forward slashes. */
+/** `path` is relative to the repository and uses forward slashes. */
 export type Source = { path: string; text: string }
 
 export function readSources(...folders: string[]): Source[] {
@@ -17,8 +17,8 @@ export function readSources(...folders: string[]): Source[] {
   )
 }
 
-/** The code without its comments, line by line as it was. */
+/** Preserves line numbers. */
 export function stripComments(text: string): string {
   const token = /\/\/[^\n]*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"/g
-  return text.replace(token, (found) => (found.startsWith('/') ? found.replace(/[^\n]/g, '') : found))
+  return text.replace(token, (match) => (match.startsWith('/') ? match.replace(/[^\n]/g, '') : match))
 }

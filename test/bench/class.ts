@@ -3,48 +3,51 @@ import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { command } from './commands.ts'
-import { fastest, print } from './measure.ts'
-import { family, residentMb } from './proc.ts'
+import { runNode } from './commands.ts'
+import { bestWallTime, print } from './measure.ts'
+import { processTree, residentMb } from './proc.ts'
 
 const learners = 200
-const inLoop = 10
+const loopIterations = 10
 
-/** A class in which everybody solved 1.1, beside grading one after the other. */
+/** Compares the throughput of `workbench class` with running `workbench grade` in a loop. */
 export async function benchClass(root: string, solution: string): Promise<void> {
   const workbench = path.join(root, 'dist/workbench.js')
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  const fileOf = (learner: number) => path.join(folder, 'submissions', `${learner}.ts`)
+  const submissionPath = (learner: number) => path.join(folder, 'submissions', `${learner}.ts`)
   mkdirSync(path.join(folder, 'submissions'))
-  // No two are the same, so that nothing compiled for one serves the next.
+  // Make each submission unique to defeat compilation caches.
   for (let learner = 0; learner < learners; learner++)
-    writeFileSync(fileOf(learner), `${readFileSync(solution, 'utf8')}\nexport const learner = ${learner}\n`)
-  const loop = await fastest(1, () => {
-    for (let learner = 0; learner < inLoop; learner++)
-      command([workbench, 'grade', '1.1', '--file', fileOf(learner)])
+    writeFileSync(
+      submissionPath(learner),
+      `${readFileSync(solution, 'utf8')}\nexport const learner = ${learner}\n`,
+    )
+  const loopMs = await bestWallTime(1, () => {
+    for (let learner = 0; learner < loopIterations; learner++)
+      runNode([workbench, 'grade', '1.1', '--file', submissionPath(learner)])
   })
   const memory: number[] = []
   const processes = new Set<number>()
-  const whole = await fastest(1, async () => {
+  const classMs = await bestWallTime(1, async () => {
     const child = spawn(process.execPath, [workbench, 'class', 'submissions', '--task', '1.1'], {
       cwd: folder,
       stdio: 'ignore',
     })
-    const sampling = setInterval(() => {
-      const pids = family(child.pid as number)
+    const sampler = setInterval(() => {
+      const pids = processTree(child.pid as number)
       for (const pid of pids) processes.add(pid)
       memory.push(residentMb(pids))
     }, 250)
     const [code] = await once(child, 'exit')
-    clearInterval(sampling)
-    if (code !== 0) throw new Error(`workbench class ended with ${code}.`)
+    clearInterval(sampler)
+    if (code !== 0) throw new Error(`workbench class exited with code ${code}.`)
   })
-  const [alone, together] = [(60_000 * inLoop) / loop, (60_000 * learners) / whole]
-  print('grade 1.1 in a loop', `${alone.toFixed(0)} a minute`)
+  const [loopRate, classRate] = [(60_000 * loopIterations) / loopMs, (60_000 * learners) / classMs]
+  print('grade 1.1 in a loop', `${loopRate.toFixed(0)} per minute`)
   print(
     `class, ${learners} submissions of 1.1`,
-    `${together.toFixed(0)} a minute`,
-    `${(together / alone).toFixed(1)} × the loop`,
+    `${classRate.toFixed(0)} per minute`,
+    `${(classRate / loopRate).toFixed(1)} × the loop`,
   )
   const quarter = memory.length / 4
   const peaks = [0, 1, 2, 3].map((index) => Math.max(...memory.slice(index * quarter, (index + 1) * quarter)))

@@ -7,34 +7,38 @@ import { createMemoryRecorder, type Recorder } from '../../lib/simulator/cluster
 import { simulate } from '../../lib/simulator/cluster/simulate.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { createInProcessProgram } from '../support/in-process-program.ts'
-import { flood } from './flood.ts'
-import { fastestInTurn, print } from './measure.ts'
+import { buildFloodPlan } from './flood.ts'
+import { bestCpuTimes, print } from './measure.ts'
 
-/** 56 deliveries between nodes for every value. */
-const plan = flood(5, 2500)
+/** Each value causes 56 deliveries between nodes. */
+const plan = buildFloodPlan(5, 2500)
 
-/** Deliveries a second: the bare loop first, everything else as a ratio to it. */
+/** Measures deliveries per second, relative to the simulator with no sandbox or trace. */
 export async function benchDeliveries(
   file: string,
   main: Parameters<typeof createInProcessProgram>[0],
 ): Promise<void> {
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
-  const isolated = new RealmProgram(bundled.bundle.code, new RealmPool())
-  const bare = {
+  const sandboxed = new RealmProgram(bundled.bundle.code, new RealmPool())
+  const baseline = {
     run: (plan: Plan, recorder: Recorder) => simulate(plan, createInProcessProgram(main), recorder),
   }
   const rows = [
-    { name: 'bare loop: no sandbox, no trace', program: bare, recorder: discarding },
-    { name: 'isolated, no trace', program: isolated, recorder: discarding },
-    { name: 'isolated, full trace in memory', program: isolated, recorder: createMemoryRecorder },
-    { name: 'isolated, full trace as sent to the parent', program: isolated, recorder: encoding },
+    { name: 'bare loop: no sandbox, no trace', program: baseline, recorder: createNullRecorder },
+    { name: 'isolated, no trace', program: sandboxed, recorder: createNullRecorder },
+    { name: 'isolated, full trace in memory', program: sandboxed, recorder: createMemoryRecorder },
+    {
+      name: 'isolated, full trace as sent to the parent',
+      program: sandboxed,
+      recorder: createEncodingRecorder,
+    },
   ].map((row) => ({ ...row, deliveries: 0 }))
-  const times = fastestInTurn(
+  const times = bestCpuTimes(
     8,
     rows.map((row) => () => {
-      row.deliveries = floodOnce(row.program, row.recorder())
-      isolated.release({ reusable: true })
+      row.deliveries = countDeliveries(row.program, row.recorder())
+      sandboxed.release({ reusable: true })
     }),
   )
   const rates = rows.map((row, index) => row.deliveries / ((times[index] ?? Number.NaN) / 1000))
@@ -49,27 +53,26 @@ export async function benchDeliveries(
   })
 }
 
-/** Messages delivered in one run. */
-function floodOnce(program: Pick<RealmProgram, 'run'>, inner: Recorder): number {
+function countDeliveries(program: Pick<RealmProgram, 'run'>, recorder: Recorder): number {
   let deliveries = 0
   program.run(plan, {
     record(event) {
       if (event.kind === 'deliver') deliveries++
-      return inner.record(event)
+      return recorder.record(event)
     },
-    end: inner.end.bind(inner),
-    heartbeat: inner.heartbeat.bind(inner),
+    end: recorder.end.bind(recorder),
+    heartbeat: recorder.heartbeat.bind(recorder),
   })
   return deliveries
 }
 
-function discarding(): Recorder {
+function createNullRecorder(): Recorder {
   let events = 0
   return { record: () => events++, end() {}, heartbeat() {} }
 }
 
-/** Everything that the runner does to a trace but writing it. */
-function encoding(): Recorder {
+/** Serializes events as the runner does, but doesn't write them. */
+function createEncodingRecorder(): Recorder {
   let events = 0
   let batch: unknown[] = []
   return {

@@ -1,8 +1,8 @@
 import { gridTopology } from '../../lib/grading/scenarios/topologies.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 
-/** Values flooded over a square of nodes, one a millisecond, each from the next node. */
-export function flood(side: number, values: number): Plan {
+/** Broadcasts one value per millisecond on a square grid, round-robin across the nodes. */
+export function buildFloodPlan(side: number, values: number): Plan {
   const topology = gridTopology(side)
   const nodes = Object.keys(topology)
   return {

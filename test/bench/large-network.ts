@@ -3,23 +3,23 @@ import { bundleProgram } from '../../lib/runtime/sandbox/bundle.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
-import { bareNode } from './commands.ts'
-import { flood } from './flood.ts'
-import { fastest, print } from './measure.ts'
+import { timeNodeStartup } from './commands.ts'
+import { buildFloodPlan } from './flood.ts'
+import { bestWallTime, print } from './measure.ts'
 
-/** Whether a run's time grows with its messages alone: 20 values over a hundred nodes, and over a thousand. */
+/** Shows whether run time is linear in the message count, by flooding 100 and 1,024 nodes. */
 export async function benchLargeNetworks(root: string, file: string): Promise<void> {
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
-  const bare = await bareNode()
+  const baselineMs = await timeNodeStartup()
   const sandbox = new Sandbox(path.join(root, 'dist'), 1)
   for (const side of [10, 32]) {
     let messages = 0
     const plan: Plan = {
-      ...flood(side, 20),
+      ...buildFloodPlan(side, 20),
       observe: { request: { type: 'read' }, reply: 'read_ok', field: 'messages' },
     }
-    const ms = await fastest(3, () =>
+    const ms = await bestWallTime(3, () =>
       sandbox.run(bundled.bundle, [plan], (trace) => {
         if (trace.end.kind !== 'finished') throw new Error(`the run ${trace.end.kind}`)
         messages = indexTrace(trace).serverMessages.length
@@ -29,7 +29,7 @@ export async function benchLargeNetworks(root: string, file: string): Promise<vo
     print(
       `${side ** 2} nodes × 20 values, flooded and observed`,
       `${ms.toFixed(0)} ms`,
-      `${(ms / bare).toFixed(1)} × node -e 0, ${((1000 * ms) / messages).toFixed(1)} µs a message, ${memory} MB`,
+      `${(ms / baselineMs).toFixed(1)} × node -e 0, ${((1000 * ms) / messages).toFixed(1)} µs per message, ${memory} MB`,
     )
   }
   sandbox.close()

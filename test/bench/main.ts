@@ -4,9 +4,9 @@ import main from '../../solutions/1-naive-broadcast/1-basic-broadcast/solution.t
 import { benchClass } from './class.ts'
 import { benchCommands } from './commands.ts'
 import { benchDeliveries } from './deliveries.ts'
+import { benchGoNode } from './go-node.ts'
 import { benchLargeNetworks } from './large-network.ts'
 import { benchMistakes } from './mistakes.ts'
-import { benchOutside } from './outside.ts'
 import { benchMemory, benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
 
@@ -16,7 +16,7 @@ const benchmarks: { [name: string]: () => Promise<void> } = {
   deliveries: () => benchDeliveries(solution, main),
   verdict: () => benchVerdict(root, solution),
   commands: () => benchCommands(root),
-  outside: () => benchOutside(root),
+  outside: () => benchGoNode(root),
   class: () => benchClass(root, solution),
   networks: () => benchLargeNetworks(root, solution),
   screens: () => benchScreens(root),
@@ -24,9 +24,9 @@ const benchmarks: { [name: string]: () => Promise<void> } = {
   memory: () => benchMemory(root),
 }
 
-const wanted = process.argv.slice(2)
-const unknown = wanted.find((name) => benchmarks[name] === undefined)
+const selected = process.argv.slice(2)
+const unknown = selected.find((name) => benchmarks[name] === undefined)
 if (unknown !== undefined)
-  throw new Error(`There is no benchmark "${unknown}", only ${Object.keys(benchmarks).join(', ')}.`)
+  throw new Error(`Unknown benchmark "${unknown}". Choose from: ${Object.keys(benchmarks).join(', ')}.`)
 for (const [name, bench] of Object.entries(benchmarks))
-  if (wanted.length === 0 || wanted.includes(name)) await bench()
+  if (selected.length === 0 || selected.includes(name)) await bench()

@@ -1,4 +1,4 @@
-// A broadcast node in the style of Maelstrom's Go library: a goroutine, a log line and an answer for each message.
+// A broadcast node in the style of Maelstrom's Go library: a goroutine, a log line and a reply for each message.
 // n0 is the hub of a star. The library itself costs more, since it encodes each reply three times.
 package main
 
@@ -26,7 +26,7 @@ var (
 	id      string
 	peers   = []any{"n0"}
 	values  = []any{}
-	waiting = map[any][]any{}
+	pending = map[any][]any{}
 	sent    int
 )
 
@@ -39,17 +39,17 @@ func send(dest string, body map[string]any) {
 }
 
 func flush() {
-	for peer, news := range waiting {
-		send(peer.(string), map[string]any{"type": "gossip", "messages": news})
-		delete(waiting, peer)
+	for peer, batch := range pending {
+		send(peer.(string), map[string]any{"type": "gossip", "messages": batch})
+		delete(pending, peer)
 	}
 }
 
-func learn(from string, news ...any) {
-	values = append(values, news...)
+func learn(from string, batch ...any) {
+	values = append(values, batch...)
 	for _, peer := range peers {
 		if peer != from {
-			waiting[peer] = append(waiting[peer], news...)
+			pending[peer] = append(pending[peer], batch...)
 		}
 	}
 	if batchMs == 0 {

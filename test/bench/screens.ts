@@ -8,25 +8,24 @@ import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
 import { readAttempts } from '../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
-import { command } from './commands.ts'
-import { fastest, print } from './measure.ts'
-import { cpuMs, family, mainThreadMs, residentMb } from './proc.ts'
+import { runNode } from './commands.ts'
+import { bestWallTime, print } from './measure.ts'
+import { cpuMs, mainThreadMs, processTree, residentMb } from './proc.ts'
 
 const [down, right, left] = ['\u001b[B', '\u001b[C', '\u001b[D']
-/** As often as a held key repeats, in milliseconds. */
-const repeatMs = 33
-const verdict = /^.*(✓ passed|✗ \d+ checks? failed)/
+const keyRepeatMs = 33
+const verdictPattern = /^.*(✓ passed|✗ \d+ checks? failed)/
 
-/** The screens in a real terminal: how soon they answer, and what keys cost. */
+/** Measures the terminal UI's latency and CPU cost per keypress. */
 export async function benchScreens(root: string): Promise<void> {
-  await firstFrame(root)
-  for (const task of ['1.1', '2.5', '4.4']) await keys(root, task)
-  await reason(root, '1.1', 'never-forwards')
-  await reason(root, '3.2', 'fallback-stops-at-children')
-  await reason(root, '4.4', 'arrival-order-wins')
+  await benchStartup(root)
+  for (const task of ['1.1', '2.5', '4.4']) await benchKeypresses(root, task)
+  await benchExplanation(root, '1.1', 'never-forwards')
+  await benchExplanation(root, '3.2', 'fallback-stops-at-children')
+  await benchExplanation(root, '4.4', 'arrival-order-wins')
 }
 
-/** An hour of watching: the file is saved 500 times, with the mistakes of 1.1 and its solution in turn. */
+/** Tracks memory in watch mode over 500 saves, cycling through the programs of task 1.1. */
 export async function benchMemory(root: string): Promise<void> {
   const { terminal, task, workspace, save, end } = await openTask(root, '1.1')
   const programs = [...listPrograms(task, 'mistakes'), solutionFile(task)]
@@ -36,11 +35,11 @@ export async function benchMemory(root: string): Promise<void> {
   for (let graded = 1; graded <= 500; graded++) {
     save(programs[graded % programs.length] as string)
     while (readAttempts(workspace, task.number).length < graded) await sleep(100)
-    samples.push({ own: residentMb([terminal.pid]), all: residentMb(family(terminal.pid)) })
+    samples.push({ own: residentMb([terminal.pid]), all: residentMb(processTree(terminal.pid)) })
     if (graded % 50 !== 0) continue
-    const [own, all] = (['own', 'all'] as const).map((of) =>
+    const [own, all] = (['own', 'all'] as const).map((field) =>
       quantile(
-        samples.map((one) => one[of]),
+        samples.map((sample) => sample[field]),
         0.5,
       ),
     )
@@ -50,60 +49,68 @@ export async function benchMemory(root: string): Promise<void> {
   await end()
 }
 
-async function firstFrame(root: string): Promise<void> {
+async function benchStartup(root: string): Promise<void> {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  let [bare, first] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
-  let key = Number.POSITIVE_INFINITY
+  let [baselineMs, firstFrameMs] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
+  let firstKeyMs = Number.POSITIVE_INFINITY
   for (let round = 0; round < 7; round++) {
-    bare = Math.min(bare, await fastest(1, () => command(['-e', '0'])))
+    baselineMs = Math.min(baselineMs, await bestWallTime(1, () => runNode(['-e', '0'])))
     const startedAt = performance.now()
     const terminal = await start(root, folder)
-    first = Math.min(first, performance.now() - startedAt)
+    firstFrameMs = Math.min(firstFrameMs, performance.now() - startedAt)
     terminal.press('?')
     await terminal.shows(/^Keys/)
-    key = Math.min(key, performance.now() - startedAt)
+    firstKeyMs = Math.min(firstKeyMs, performance.now() - startedAt)
     terminal.press('q')
     await terminal.exited
   }
-  print('start, to the first frame', `${first.toFixed(0)} ms`, `${(first / bare).toFixed(1)} × node -e 0`)
-  print('start, to the answer to a key', `${key.toFixed(0)} ms`, `${(key / bare).toFixed(1)} × node -e 0`)
+  print(
+    'start, to the first frame',
+    `${firstFrameMs.toFixed(0)} ms`,
+    `${(firstFrameMs / baselineMs).toFixed(1)} × node -e 0`,
+  )
+  print(
+    'start, to the first key response',
+    `${firstKeyMs.toFixed(0)} ms`,
+    `${(firstKeyMs / baselineMs).toFixed(1)} × node -e 0`,
+  )
   rmSync(folder, { recursive: true })
 }
 
-/** A key's cost is all that the main thread does until the answer is on the screen, judging runs included. */
-async function keys(root: string, number: string): Promise<void> {
+/** A keypress costs all main-thread CPU time until the screen updates, including background grading. */
+async function benchKeypresses(root: string, number: string): Promise<void> {
   const { terminal, task, workspace, save, end } = await openTask(root, number)
   terminal.press('\t')
-  await held(terminal, `${number} 40 held arrows, in the task's text`, Array(40).fill(down))
+  await benchKeyRepeat(terminal, `${number} 40 held arrows, in the task's text`, Array(40).fill(down))
   save(solutionFile(task))
   const costs: number[] = []
   for (let graded = 0; costs.length < 30; graded++) {
     terminal.press('g')
     while (readAttempts(workspace, number).length === graded) {
-      for (const answer of [/^Keys/, /^\d/]) {
+      for (const expected of [/^Keys/, /^\d/]) {
         await sleep(100)
         const before = mainThreadMs(terminal.pid)
         terminal.press('?')
-        await terminal.shows(answer)
+        await terminal.shows(expected)
         costs.push(mainThreadMs(terminal.pid) - before)
       }
     }
   }
-  const [median, most, worst] = [0.5, 0.9, 1].map((share) => quantile(costs, share).toFixed(0))
+  const [median, p90, worst] = [0.5, 0.9, 1].map((fraction) => quantile(costs, fraction).toFixed(0))
   print(
     `${number} a key while grading, median of ${costs.length}`,
     `${median} ms of CPU`,
-    `90 %: ${most}, worst: ${worst}`,
+    `90 %: ${p90}, worst: ${worst}`,
   )
-  await terminal.shows(verdict)
-  // There and back, so that every arrow moves the clock however short the run is.
+  await terminal.shows(verdictPattern)
+  // Alternate directions so that playback never reaches the end of a short run.
   const steps = Array.from({ length: 40 }, (_, index) => (index % 10 < 5 ? right : left))
-  await held(terminal, `${number} 40 held arrows, on the run screen`, steps)
+  await benchKeyRepeat(terminal, `${number} 40 held arrows, on the run screen`, steps)
   await end()
 }
 
-/** From the moment that the sandbox has the trace of the failing run to its first step on the screen. */
-async function reason(root: string, number: string, mistake: string): Promise<void> {
+/** Measures the time from the end of a failing run until its explanation appears. */
+async function benchExplanation(root: string, number: string, mistake: string): Promise<void> {
   const { terminal, task, folder, save, end } = await openTask(root, number, logRuns)
   save(listPrograms(task, 'mistakes').find((file) => file.includes(mistake)) as string)
   const pressedAt = Date.now()
@@ -115,7 +122,7 @@ async function reason(root: string, number: string, mistake: string): Promise<vo
     readFileSync(path.join(folder, 'runs.log'), 'utf8'),
   )?.[1]
   print(
-    `${number} the reason, after the run that shows it`,
+    `${number} from failing run to explanation`,
     `${shownAt - Number(endedAt)} ms`,
     `${shownAt - pressedAt} ms after g`,
   )
@@ -141,10 +148,13 @@ async function openTask(root: string, number: string, preload = '') {
   const workspace = { folder: path.join(folder, 'gossip-workspace') }
   terminal.press('/', number, '\r')
   await terminal.shows('What is graded')
-  // Nobody reads a task faster.
+  // Simulate the minimum time spent reading the task.
   await sleep(1000)
   return {
-    ...{ terminal, task, workspace, folder },
+    terminal,
+    task,
+    workspace,
+    folder,
     save: (program: string) => copyFileSync(program, taskFilePath(workspace, task)),
     async end() {
       terminal.press('q')
@@ -154,12 +164,12 @@ async function openTask(root: string, number: string, preload = '') {
   }
 }
 
-async function held(terminal: Terminal, name: string, arrows: string[]): Promise<void> {
+async function benchKeyRepeat(terminal: Terminal, name: string, arrows: string[]): Promise<void> {
   await sleep(300)
   const [cpu, frames, written] = [cpuMs(terminal.pid), terminal.frames.length, terminal.output().length]
   for (const arrow of arrows) {
     terminal.press(arrow)
-    await sleep(repeatMs)
+    await sleep(keyRepeatMs)
   }
   await sleep(300)
   const kilobytes = Math.round(Buffer.byteLength(terminal.output().slice(written)) / 1000)
@@ -170,6 +180,6 @@ async function held(terminal: Terminal, name: string, arrows: string[]): Promise
   )
 }
 
-function quantile(values: number[], share: number): number {
-  return values.toSorted((one, other) => one - other)[Math.ceil(share * values.length) - 1] ?? Number.NaN
+function quantile(values: number[], fraction: number): number {
+  return values.toSorted((a, b) => a - b)[Math.ceil(fraction * values.length) - 1] ?? Number.NaN
 }

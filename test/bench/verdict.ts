@@ -3,20 +3,20 @@ import { loadTrack } from '../../lib/course/track/load.ts'
 import { grade } from '../../lib/grading/grade/grade.ts'
 import { loadGrader } from '../../lib/grading/grade/load-grader.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
-import { fastest, print } from './measure.ts'
+import { bestWallTime, print } from './measure.ts'
 
-/** From a saved file to a verdict in a workbench that is already open, as in watch mode. */
+/** Measures the time from save to verdict with a warm sandbox, as in watch mode. */
 export async function benchVerdict(root: string, file: string): Promise<void> {
   const task = loadTrack(root).tasks.find(({ number }) => number === '1.1')
   if (task === undefined) throw new Error('Task 1.1 is missing')
   const grader = await loadGrader(root, task)
   const sandbox = new Sandbox(path.join(root, 'dist'), 2)
-  let deliveries = 0
-  const ms = await fastest(7, async () => {
+  let checkCount = 0
+  const ms = await bestWallTime(7, async () => {
     const { report } = await grade({ task, grader, file, seed: 1, sandbox, now: () => performance.now() })
     if (report.verdict !== 'passed') throw new Error(`${file} ${report.verdict}`)
-    deliveries = report.checks.length
+    checkCount = report.checks.length
   })
   sandbox.close()
-  print('edit to verdict, task 1.1, workbench open', `${ms.toFixed(0)} ms`, `${deliveries} checks`)
+  print('edit to verdict, task 1.1, workbench open', `${ms.toFixed(0)} ms`, `${checkCount} checks`)
 }

@@ -14,21 +14,21 @@ it('every dependency is pinned to one version', () => {
   expect(versions.filter(([, version]) => !/^\d+\.\d+\.\d+$/.test(version))).toEqual([])
 })
 
-// npm leaves out, without a word, what a registry did not have for another platform, and there `npm ci` refuses.
-it('the lock file names what every platform needs', () => {
+// npm silently omits platform packages that the registry lacks, which breaks `npm ci` on those platforms.
+it('the lock file has the dependencies of every platform', () => {
   const missing = Object.entries(locked).flatMap(([folder, { dependencies, optionalDependencies }]) =>
     Object.keys({ ...dependencies, ...optionalDependencies })
-      .filter((name) => !foldersOf(name, folder).some((place) => place in locked))
+      .filter((name) => !listLookupPaths(name, folder).some((candidate) => candidate in locked))
       .map((name) => `${name}, for ${folder}`),
   )
   expect(missing).toEqual([])
 })
 
-/** Where Node looks for a package from a folder, the nearest first. */
-function foldersOf(name: string, folder: string): string[] {
-  const outer = folder.replace(/(^|\/)node_modules\/(@[^/]+\/)?[^/]+$/, '')
-  const here = path.posix.join(folder, 'node_modules', name)
-  return folder === '' ? [here] : [here, ...foldersOf(name, outer)]
+/** The paths where Node looks for a package, nearest first. */
+function listLookupPaths(name: string, folder: string): string[] {
+  const parent = folder.replace(/(^|\/)node_modules\/(@[^/]+\/)?[^/]+$/, '')
+  const nearest = path.posix.join(folder, 'node_modules', name)
+  return folder === '' ? [nearest] : [nearest, ...listLookupPaths(name, parent)]
 }
 
 function readJson(file: string) {

@@ -6,17 +6,17 @@ export const repository = fileURLToPath(new URL('../..', import.meta.url))
 
 type Output = { stdout: string; stderr: string }
 
-/** Runs npm in a folder as a person would there, and gives what it printed; rejects when it fails. */
+/** Runs npm in `folder`. Rejects on a nonzero exit code. */
 export async function npm(folder: string, ...args: string[]): Promise<Output> {
-  const options = { cwd: folder, env: environment() }
+  const options = { cwd: folder, env: createCleanEnv() }
   // On Windows npm is a batch file, which only a shell can run.
   return process.platform === 'win32'
     ? promisify(execFile)('npm', args, { ...options, shell: true })
     : promisify(execFile)('npm', args, options)
 }
 
-/** An `npm test` around this one tells npm by these variables which project it is in; this is another. */
-function environment(): NodeJS.ProcessEnv {
+/** Removes the variables set by an outer `npm test`, which would point npm at the wrong project. */
+function createCleanEnv(): NodeJS.ProcessEnv {
   const inherited = Object.entries(process.env)
   return Object.fromEntries(inherited.filter(([name]) => !/^(npm_|INIT_CWD$|NODE_ENV$)/i.test(name)))
 }

@@ -15,18 +15,18 @@ const root = findPackageRoot()
 const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-languages-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-function block(file: string, language: string, after = ''): string {
+function readCodeBlock(file: string, language: string, after = ''): string {
   const text = readFileSync(join(root, file), 'utf8')
-  const [, found] =
+  const [, code] =
     new RegExp(`\n\`\`\`${language}\\n(.*?)\n\`\`\``, 's').exec(text.slice(text.indexOf(after))) ?? []
-  if (found === undefined) throw new Error(`${file} has no block of ${language}`)
-  return `${found}\n`
+  if (code === undefined) throw new Error(`${file} has no ${language} code block`)
+  return `${code}\n`
 }
 
-const isThere = (command: string, ...args: string[]) => spawnSync(command, args).status === 0
+const canRun = (command: string, ...args: string[]) => spawnSync(command, args).status === 0
 
-/** What a replay of one run prints, whatever its exit code. */
-function replayed(program: string): string {
+/** Returns the output regardless of the exit code. */
+function replay(program: string): string {
   writeFileSync(join(folder, 'main.go'), program)
   const args = ['replay', '1.1-line-of-5-s1001-min', '--file', 'main.go']
   return spawnSync(process.execPath, [join(root, 'dist/workbench.js'), ...args], {
@@ -35,26 +35,26 @@ function replayed(program: string): string {
   }).stdout
 }
 
-it.skipIf(!isThere('go', 'version'))(
-  'the node in Go holds, and gets the report that the README shows if it passes on nothing but what clients say',
+it.skipIf(!canRun('go', 'version'))(
+  "the Go example passes, and produces the README's report if it forwards only client values",
   { timeout: 600_000 },
   () => {
-    const program = block('docs/other-languages.md', 'go')
-    expect(replayed(program)).toContain('No failures in this run')
-    const tells = '\t\t\t\ttell(value, m.Src)\n'
-    const toClients = 'if m.Body["msg_id"] != nil {\n'
-    expect(replayed(program.replace(tells, '').replace(toClients, toClients + tells))).toContain(
-      block('README.md', 'text', 'Of a node in Go').trimEnd(),
-    )
+    const program = readCodeBlock('docs/other-languages.md', 'go')
+    expect(replay(program)).toContain('No failures in this run')
+    const forwardCall = '\t\t\t\ttell(value, m.Src)\n'
+    const clientBranch = 'if m.Body["msg_id"] != nil {\n'
+    expect(
+      replay(program.replace(forwardCall, '').replace(clientBranch, clientBranch + forwardCall)),
+    ).toContain(readCodeBlock('README.md', 'text', 'Of a node in Go').trimEnd())
   },
 )
 
-it.skipIf(!isThere('python3', '-c', 'match 1:\n  case 1: pass'))('the node in Python holds', async () => {
-  writeFileSync(join(folder, 'node.py'), block('docs/other-languages.md', 'python'))
+it.skipIf(!canRun('python3', '-c', 'match 1:\n  case 1: pass'))('the Python example passes', async () => {
+  writeFileSync(join(folder, 'node.py'), readCodeBlock('docs/other-languages.md', 'python'))
   const [task] = loadTrack(root).tasks
   const grader = await loadGrader(root, task as NonNullable<typeof task>)
-  const processes = new RealTimeRunner({ program: 'python3', args: ['node.py'], cwd: folder }, realTime)
-  const runs = await processes.run([buildScenarioPlan(grader, 'one-node', 1001)], { isGraded: true })
+  const runner = new RealTimeRunner({ program: 'python3', args: ['node.py'], cwd: folder }, realTime)
+  const runs = await runner.run([buildScenarioPlan(grader, 'one-node', 1001)], { isGraded: true })
   expect(
     runs.map(({ trace }) => [trace.end.kind, findFailedChecks(grader, { trace, index: indexTrace(trace) })]),
   ).toEqual([['finished', []]])

@@ -26,7 +26,7 @@ describe('before a command runs', () => {
 })
 
 describe('a grader', () => {
-  it('loads no package but its dice', () => {
+  it('loads no package except the RNG', () => {
     const graders = Object.keys(commandLine.outputs).filter((file) => file.endsWith('/grader.js'))
     expect(graders).not.toEqual([])
     const loaded = graders.flatMap((grader) => staticClosure(commandLine, grader))
@@ -35,17 +35,17 @@ describe('a grader', () => {
 })
 
 describe('the runner', () => {
-  it('is one file that imports nothing but modules of Node', () => {
+  it('is a single file that imports only Node built-ins', () => {
     expect(Object.keys(runner.outputs)).toEqual(['dist/runner.cjs'])
     const imported = externalImports(runner, ['dist/runner.cjs'])
     expect(imported.filter((file) => !isBuiltin(file))).toEqual([])
   })
 })
 
-/** An output file and all that it makes Node load at once: its imports and theirs, but not what import() loads. */
+/** An output file and its transitive static imports. */
 function staticClosure({ outputs }: Metafile, entry: string): string[] {
   const closure = new Set([entry])
-  // A set may grow while it is walked.
+  // Set iteration also visits entries added during the loop.
   for (const file of closure) {
     for (const { path, kind, external } of outputs[file]?.imports ?? []) {
       if (kind === 'import-statement' && external !== true) closure.add(path)

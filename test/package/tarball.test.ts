@@ -9,15 +9,15 @@ import { npm, repository } from './npm.ts'
 
 const run = promisify(execFile)
 
-/** An empty folder in which somebody installed the packed workbench. */
+/** A temporary project with the tarball installed. */
 let folder = ''
-const installed = (...parts: string[]) => path.join(folder, 'node_modules', 'gossip-workbench', ...parts)
+const packagePath = (...parts: string[]) => path.join(folder, 'node_modules', 'gossip-workbench', ...parts)
 
 beforeAll(async () => {
   if (!existsSync(path.join(repository, 'dist', 'workbench.js')))
     throw new Error('Run `npm run build` first.')
   folder = await mkdtemp(path.join(tmpdir(), 'gossip-workbench-install-'))
-  // `npm test` has built dist/ already; building it again here would pull it from under the other tests.
+  // Skip the prepare script: rebuilding dist/ would disrupt tests running in parallel.
   const { stdout } = await npm(repository, 'pack', '--json', '--ignore-scripts', '--pack-destination', folder)
   const tarball = `./${JSON.parse(stdout)[0].filename}`
   await writeFile(path.join(folder, 'package.json'), '{ "private": true, "type": "module" }')
@@ -33,7 +33,7 @@ describe('the installed package', () => {
     expect(stdout.trim()).toBe(version)
   })
 
-  it('brings esbuild along and no other package', async () => {
+  it('depends only on esbuild', async () => {
     const names = await readdir(path.join(folder, 'node_modules'))
     expect(names.filter((name) => !name.startsWith('.')).sort()).toEqual([
       '@esbuild',
@@ -42,20 +42,20 @@ describe('the installed package', () => {
     ])
   })
 
-  it('holds the task, its solution and its grader, and not the grader’s source', async () => {
+  it('includes tasks, solutions and compiled graders, but no grader sources', async () => {
     const task = path.join('1-naive-broadcast', '1-basic-broadcast')
-    const exercise = await readdir(installed('exercises', task))
+    const exercise = await readdir(packagePath('exercises', task))
     expect(exercise.sort()).toEqual(['hints.md', 'stub.ts', 'task.md'])
-    expect(await readdir(installed('solutions', task))).toContain('solution.ts')
-    expect(await readdir(installed('dist', 'exercises', task))).toEqual(['grader.js'])
+    expect(await readdir(packagePath('solutions', task))).toContain('solution.ts')
+    expect(await readdir(packagePath('dist', 'exercises', task))).toEqual(['grader.js'])
   })
 
-  it('holds the study texts', async () => {
+  it('includes the study material', async () => {
     const { stdout } = await npm(folder, 'exec', '--no', '--', 'workbench', 'interview', '--all', '--json')
     expect(JSON.parse(stdout).length).toBeGreaterThanOrEqual(24)
   })
 
-  it('can prove its exercises, and sends whoever wants to add one to the repository', async () => {
+  it('supports dev check, but requires a clone for dev new', async () => {
     const dev = (...args: string[]) => npm(folder, 'exec', '--no', '--', 'workbench', 'dev', ...args)
     const { stdout } = await dev('check', '--task', '0.1', '--seeds', '1', '--json')
     expect(JSON.parse(stdout).ok).toBe(true)
@@ -68,19 +68,19 @@ describe('the installed package', () => {
     expect(stdout.trim()).toBe('0')
   })
 
-  it('gives a learner’s program types without an install of anything else', async () => {
+  it('provides types without any other package', async () => {
     await write('src/right.ts', program('node.send(peer, { type: "gossip" })'))
     await expect(typeCheck('src/right.ts')).resolves.toBe('')
   })
 
-  it('lets the editor point at a method that does not exist', async () => {
+  it('reports an unknown node method as a type error', async () => {
     await write('src/wrong.ts', program('node.shout(peer)'))
     await expect(typeCheck('src/wrong.ts')).resolves.toContain(
       "Property 'shout' does not exist on type 'Node'",
     )
   })
 
-  it('knows no global that a simulated node does not have', async () => {
+  it('declares only the globals that the sandbox provides', async () => {
     await write('src/outside.ts', program('console.log(peer); setTimeout(() => {}, 1); process.exit()'))
     const problems = (await typeCheck('src/outside.ts')).trim().split('\n')
     expect(problems.filter((line) => line.startsWith('src'))).toHaveLength(1)
@@ -102,7 +102,7 @@ async function write(file: string, text: string): Promise<void> {
   await writeFile(path.join(folder, file), text)
 }
 
-/** What the compiler finds wrong with one file; nothing when it is right. */
+/** Returns the compiler's errors, or an empty string. */
 async function typeCheck(file: string): Promise<string> {
   const tsc = path.join(repository, 'node_modules', 'typescript', 'bin', 'tsc')
   const flags = '--noEmit --strict --ignoreConfig --lib es2023 --target es2023 --module esnext'.split(' ')

@@ -1,10 +1,10 @@
-/** Of a cell, in the units of the picture. */
+/** The size of a terminal cell in SVG units. */
 export const cell = { width: 10, height: 20 }
 
 export type Rectangle = [x: number, y: number, width: number, height: number]
 
-/** Lines and blocks as parts of a cell, for in many fonts they don't reach from one cell to the next. */
-export const shapes: { [sign: string]: Rectangle[] } = {
+/** Box-drawing and block glyphs are drawn as rectangles, because many fonts leave gaps between cells. */
+export const shapes: { [glyph: string]: Rectangle[] } = {
   '─': [[0, 9, 10, 1.5]],
   '│': [[4.25, 0, 1.5, 20]],
   '└': [
@@ -19,6 +19,6 @@ export const shapes: { [sign: string]: Rectangle[] } = {
   ],
   '┆': [1, 8, 15].map((y) => [4.25, y, 1.5, 4]),
   ...Object.fromEntries(
-    [...'▁▂▃▄▅▆▇█'].map((sign, index) => [sign, [[0, 17.5 - index * 2.5, 10, 2.5 + index * 2.5]]]),
+    [...'▁▂▃▄▅▆▇█'].map((glyph, index) => [glyph, [[0, 17.5 - index * 2.5, 10, 2.5 + index * 2.5]]]),
   ),
 }

@@ -1,18 +1,18 @@
-/** Digits behind the point: enough for chances far below any that a test asks for. */
+/** Decimal places in the result, far more than any test needs. */
 const digits = 80
-/** Success probabilities are whole numbers of these. */
-const parts = 10_000
+/** Probabilities are rounded to multiples of 1 / scale. */
+const scale = 10_000
 
-/** P(X ≥ k) where X counts successes in n independent trials of probability p: the sum of its terms, in whole numbers. */
+/** P(X ≥ k) for X ~ Binomial(n, p), using exact integer arithmetic. */
 export function binomialAtLeast(k: number, n: number, p: number): number {
-  const yes = BigInt(Math.round(p * parts))
-  const no = BigInt(parts) - yes
-  let [term, sum] = [no ** BigInt(n), 0n]
+  const success = BigInt(Math.round(p * scale))
+  const failure = BigInt(scale) - success
+  let [term, sum] = [failure ** BigInt(n), 0n]
   for (let x = 0; x <= n; x++) {
     if (x >= k) sum += term
-    term = (term * BigInt(n - x) * yes) / (BigInt(x + 1) * no)
+    term = (term * BigInt(n - x) * success) / (BigInt(x + 1) * failure)
   }
-  return Number((sum * 10n ** BigInt(digits)) / BigInt(parts) ** BigInt(n)) / 10 ** digits
+  return Number((sum * 10n ** BigInt(digits)) / BigInt(scale) ** BigInt(n)) / 10 ** digits
 }
 
 /** P(X ≤ k): at least n − k failures. */

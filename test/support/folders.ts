@@ -5,7 +5,7 @@ import type { TestProject } from 'vitest/node'
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** Where tests make their folders. It's removed after the last test. */
+    /** The parent of all temporary test folders. Removed after the last test. */
     folders: string
   }
 }

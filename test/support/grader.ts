@@ -8,60 +8,61 @@ import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { broadcast, createPlan, simulateProgram, workload } from './run.ts'
 
-// A grader of two checks and two scenarios, real ones but small.
+// A minimal grader with two checks and two scenarios.
 
 export const lostValuesCheck: Check = {
   id: 'nothing-lost',
   name: 'Nothing is lost',
   scenarios: ['small', 'large'],
-  evaluate: (ran) => checkNoLostValues(ran, workload),
+  evaluate: (run) => checkNoLostValues(run, workload),
 }
 
-const silence: Check = {
+const quiescenceCheck: Check = {
   id: 'silence',
-  name: 'Silence falls',
+  name: 'Reaches quiescence',
   scenarios: ['large'],
   acceptsPartialRuns: true,
-  evaluate: (ran) => checkQuiescence(ran, 2000),
+  evaluate: (run) => checkQuiescence(run, 2000),
 }
 
 const plans: { [name: string]: (seed: number) => Partial<Plan> } = {
   small: (seed) => ({ seed, topology: lineTopology(2), operations: [broadcast(100, 'n1', 42)], until: 1000 }),
   large: (seed) => ({
-    ...{ seed, topology: ringTopology(6), operations: [broadcast(100, 'n1', 42)], until: 8000 },
+    seed,
+    topology: ringTopology(6),
+    operations: [broadcast(100, 'n1', 42)],
+    until: 8000,
     caps: { messages: 200 },
   }),
 }
 
-export function createTestGrader(mistakes: Mistake[] = [], changes: Partial<Grader> = {}): Grader {
+export function createTestGrader(mistakes: Mistake[] = [], overrides: Partial<Grader> = {}): Grader {
   const scenarios = Object.keys(plans).map(
-    (name): Scenario => ({ name, title: name, seeds: 1, plan: (_, seed) => createPlan(planOf(name, seed)) }),
+    (name): Scenario => ({ name, title: name, seeds: 1, plan: (_, seed) => createPlan(getPlan(name, seed)) }),
   )
   return {
     contract: {},
     featuredScenario: 'small',
     writeType: 'broadcast',
     scenarios,
-    checks: [lostValuesCheck, silence],
+    checks: [lostValuesCheck, quiescenceCheck],
     mistakes,
-    ...changes,
+    ...overrides,
   }
 }
 
-/** A run of one of the two scenarios. */
 export function runSmallScenario(main: ProgramMain, seed = 1) {
-  return simulateProgram(main, planOf('small', seed))
+  return simulateProgram(main, getPlan('small', seed))
 }
 
 export function runLargeScenario(main: ProgramMain, seed = 1) {
-  return simulateProgram(main, planOf('large', seed))
+  return simulateProgram(main, getPlan('large', seed))
 }
 
-function planOf(name: string, seed: number): Partial<Plan> {
+function getPlan(name: string, seed: number): Partial<Plan> {
   return { scenario: name, ...plans[name]?.(seed) }
 }
 
-/** The run as if it had been made of a larger one by leaving things out. */
-export function markShrunkFrom(larger: Run, { trace, index }: Run): Run {
-  return { trace: { ...trace, plan: { ...trace.plan, shrunkFrom: getRunSize(larger) } }, index }
+export function markShrunkFrom(original: Run, { trace, index }: Run): Run {
+  return { trace: { ...trace, plan: { ...trace.plan, shrunkFrom: getRunSize(original) } }, index }
 }

@@ -12,15 +12,17 @@ declare module 'vitest' {
   }
 }
 
-/** Bundles the harnesses of commands and screens as the workbench is bundled, once for all tests. */
+/** Bundles the CLI and terminal UI harnesses once, with the production build options. */
 export default async function setup(project: TestProject): Promise<() => void> {
-  // From here they find the package's root, and esbuild.
+  // The output must be inside the repository to resolve the package root and esbuild.
   const cache = join(root, 'node_modules', '.cache')
   mkdirSync(cache, { recursive: true })
   const outdir = mkdtempSync(join(cache, 'harnesses-'))
   await build({
     ...commandLineOptions,
-    ...{ outdir, write: true, outExtension: { '.js': '.mjs' } },
+    outdir,
+    write: true,
+    outExtension: { '.js': '.mjs' },
     entryPoints: { cli: 'test/cli/harness/main.ts', tui: 'test/ui/terminal/harness/main.ts' },
     plugins: [...commandLineOptions.plugins, sharedSandbox],
   })
@@ -29,7 +31,7 @@ export default async function setup(project: TestProject): Promise<() => void> {
 }
 
 const sharedSandbox: Plugin = {
-  name: 'one sandbox for all commands',
+  name: 'shared-sandbox',
   setup({ onResolve }) {
     onResolve({ filter: /\/open-sandbox\.ts$/ }, () => ({
       path: join(root, 'test/cli/harness/open-sandbox.ts'),

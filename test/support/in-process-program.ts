@@ -6,13 +6,12 @@ import type { NodePort } from '../../lib/simulator/node/port.ts'
 import { createRuntime } from '../../lib/simulator/node/runtime.ts'
 import { copyBody } from '../../lib/simulator/protocol/json-copy.ts'
 
-/** What a learner's file exports. */
+/** The default export of a learner's file. */
 export type ProgramMain = (node: Node) => unknown
 
 /**
- * A program written against the learner's API, run in this process with no sandbox around it. Promises are never
- * waited for, since only a realm can be drained in the middle of a simulation, so it suits synchronous programs. What
- * a handler is given is the trace's own, and must not be changed.
+ * Runs a program in this process, without a sandbox. The program must be synchronous, because microtasks can't be
+ * drained mid-simulation. Handlers must not mutate messages, which are shared with the trace.
  */
 export function createInProcessProgram(main: ProgramMain): NodeProgram {
   return { create: (host) => createInstance(main, host) }
@@ -21,7 +20,9 @@ export function createInProcessProgram(main: ProgramMain): NodeProgram {
 function createInstance(main: ProgramMain, host: NodeHost): ProgramInstance {
   const port = createPort(host)
   const runtime = createRuntime(port)
-  const replies = createReplyCache((body, before) => copyBody(body, host.maxMessageBytes, undefined, before))
+  const cacheReply = createReplyCache((body, previous) =>
+    copyBody(body, host.maxMessageBytes, undefined, previous),
+  )
   return {
     start() {
       try {
@@ -33,10 +34,10 @@ function createInstance(main: ProgramMain, host: NodeHost): ProgramInstance {
     },
     receive: runtime.receive,
     fireTimer: runtime.fireTimer,
-    query: (requests, answer) =>
+    query: (requests, onReply) =>
       runtime.query(
         requests.map((request) => ({ ...request })),
-        (index, body) => answer(index, replies(index, body)),
+        (index, body) => onReply(index, cacheReply(index, body)),
       ),
     drainMicrotasks() {},
     captureStack: () => getStack(new Error()),
@@ -47,8 +48,8 @@ function createPort(host: NodeHost): NodePort {
   return {
     id: host.id,
     nodeIds: [...host.nodeIds],
-    send(dest, given, msgId, inReplyTo) {
-      const copied = copyBody(given, host.maxMessageBytes)
+    send(dest, body, msgId, inReplyTo) {
+      const copied = copyBody(body, host.maxMessageBytes)
       switch (copied.kind) {
         case 'copied':
           host.send(dest, copied.body, copied.size, msgId, inReplyTo)
@@ -64,8 +65,8 @@ function createPort(host: NodeHost): NodePort {
     now: host.now,
     random: host.random,
     log: host.log,
-    fail(error, during, where) {
-      host.fail({ during, error: describeError(error), stack: `${getStack(error)}\n${getStack(where)}` })
+    fail(error, during, callSite) {
+      host.fail({ during, error: describeError(error), stack: `${getStack(error)}\n${getStack(callSite)}` })
     },
     dropMessage: host.dropMessage,
   }

@@ -5,7 +5,7 @@ import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { simulateProgram } from './run.ts'
 
-/** What runs these programs in this process, each under the name that its bundle has. */
+/** A fake sandbox that looks up programs by the bundle's file name and runs them in this process. */
 export function createInProcessSandbox(programs: { [name: string]: ProgramMain }) {
   const sandbox = {
     async run({ file }: Bundle, plans: Plan[], onTrace: (trace: Trace, index: number) => void) {

@@ -5,22 +5,22 @@ import { createRuntime } from '../../lib/simulator/node/runtime.ts'
 import type { Body } from '../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from './in-process-program.ts'
 
-type SentByNode = { dest: string; body: object; msgId?: number; inReplyTo?: number }
+type SentMessage = { dest: string; body: object; msgId?: number; inReplyTo?: number }
 
 /**
- * Node n1 of three on a port that a test works by hand: it says what arrives and how time passes, and sees what the
- * program asks for. A body that the port `refuses` cannot be sent.
+ * Runs n1 of a three-node cluster on a fake port. The test delivers messages, advances time and inspects the output.
+ * Sending a body that matches `shouldReject` throws.
  */
 export function createNodeHarness(
   main: ProgramMain,
   { shouldReject = () => false }: { shouldReject?: (body: Body) => boolean } = {},
 ) {
   const queue = new EventQueue<number>()
-  const waiting = new Set<number>()
-  const sent: SentByNode[] = []
+  const activeTimers = new Set<number>()
+  const sent: SentMessage[] = []
   const failures: { error: string; during: string }[] = []
   const logs: string[] = []
-  const refused: string[] = []
+  const rejections: string[] = []
   const port: NodePort = {
     id: 'n1',
     nodeIds: ['n1', 'n2', 'n3'],
@@ -33,15 +33,15 @@ export function createNodeHarness(
       sent.push({ dest, body, ...ids })
     },
     setTimer(timer, ms) {
-      waiting.add(timer)
+      activeTimers.add(timer)
       queue.schedule(queue.now + ms, timer)
     },
-    clearTimer: (timer) => waiting.delete(timer),
+    clearTimer: (timer) => activeTimers.delete(timer),
     now: () => queue.now,
     random: () => 0.5,
     log: (text) => logs.push(text),
     fail: (error, during) => failures.push({ error: describeError(error), during }),
-    dropMessage: (reason) => refused.push(reason),
+    dropMessage: (reason) => rejections.push(reason),
   }
   const runtime = createRuntime(port)
   main(runtime.node)
@@ -50,14 +50,11 @@ export function createNodeHarness(
     sent,
     failures,
     logs,
-    get rejections() {
-      return refused
-    },
-    /** How many timers are set. */
+    rejections,
     get timers() {
-      return waiting.size
+      return activeTimers.size
     },
-    /** A request, when `msgId` is given. */
+    /** Pass `msgId` to deliver the message as a request. */
     receive(src: string, body: Body, msgId?: number, malformed?: string) {
       runtime.receive(
         { src, dest: 'n1', body: msgId === undefined ? body : { ...body, msg_id: msgId } },
@@ -65,19 +62,18 @@ export function createNodeHarness(
       )
     },
     ask: runtime.query,
-    /** Lets time pass, and what falls due happen. */
+    /** Fires any timers that come due. */
     advanceTime(ms: number) {
       const until = queue.now + ms
       while (queue.nextDueAt !== undefined && queue.nextDueAt <= until) {
         const timer = queue.next() as number
-        if (waiting.delete(timer)) runtime.fireTimer(timer)
+        if (activeTimers.delete(timer)) runtime.fireTimer(timer)
       }
       queue.now = until
     },
   }
 }
 
-/** Lets every promise callback that is due run. */
 export function flushPromises(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve))
 }

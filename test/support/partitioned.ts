@@ -7,7 +7,6 @@ import type { ProgramMain } from './in-process-program.ts'
 import { installBroadcastHandlers } from './programs.ts'
 import { broadcast, simulateProgram } from './run.ts'
 
-/** Two nodes, cut from each other from 1 s to 6 s. */
 export const twoNodePartition: Fault = {
   kind: 'partition',
   name: 'halves',
@@ -16,7 +15,7 @@ export const twoNodePartition: Fault = {
   links: partitionBetween(['n1'], ['n2']),
 }
 
-/** Two nodes, the cut, and a value broadcast at n1 while it stands. */
+/** Broadcasts a value at n1 while it is partitioned from n2. */
 export function runPartitioned(main: ProgramMain, plan: Partial<Plan> = {}): Run {
   return simulateProgram(main, {
     faults: [twoNodePartition],
@@ -26,37 +25,37 @@ export function runPartitioned(main: ProgramMain, plan: Partial<Plan> = {}): Run
   })
 }
 
-/** Sends a new value to all other nodes, and again every `everyMs`, `times` times in all. */
-export function createRetryingProgram(everyMs: number, times = Number.POSITIVE_INFINITY): ProgramMain {
+/** Sends each new value to its peers every `everyMs`, up to `maxAttempts` times. */
+export function createRetryingProgram(everyMs: number, maxAttempts = Number.POSITIVE_INFINITY): ProgramMain {
   return (node: Node) => {
     installBroadcastHandlers(node, (message, src) => {
-      for (const peer of node.peers) if (peer !== src) repeat(node, peer, message)
+      for (const peer of node.peers) if (peer !== src) sendWithRetries(node, peer, message)
     })
   }
-  function repeat(node: Node, peer: string, message: Value) {
+  function sendWithRetries(node: Node, peer: string, message: Value) {
     let sent = 0
     let timer: Timer | undefined
     const send = () => {
-      if (++sent >= times) timer?.cancel()
+      if (++sent >= maxAttempts) timer?.cancel()
       node.send(peer, { type: 'broadcast', message })
     }
     send()
-    if (times > 1) timer = node.every(everyMs, send)
+    if (maxAttempts > 1) timer = node.every(everyMs, send)
   }
 }
 
-/** Answers its client only when a message of type "stored" comes back, and tells the others every second until then. */
+/** Replies to the client only after a peer acks the value. Retries every second. */
 export function blockingProgram(node: Node): void {
-  const waiting = new Map<Value, () => void>()
+  const pending = new Map<Value, () => void>()
   const seen = installBroadcastHandlers(node)
   node.on('broadcast', ({ message }, request) => {
     seen.add(message)
-    const tell = () => {
+    const replicate = () => {
       for (const peer of node.peers) node.send(peer, { type: 'store', message })
     }
-    tell()
-    const timer = node.every(1000, tell)
-    waiting.set(message, () => {
+    replicate()
+    const timer = node.every(1000, replicate)
+    pending.set(message, () => {
       timer.cancel()
       node.reply(request, { type: 'broadcast_ok' })
     })
@@ -65,5 +64,5 @@ export function blockingProgram(node: Node): void {
     seen.add(message)
     node.send(src, { type: 'stored', message })
   })
-  node.on('stored', ({ message }) => waiting.get(message)?.())
+  node.on('stored', ({ message }) => pending.get(message)?.())
 }

@@ -7,17 +7,17 @@ import store from '../../solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { simulateProgram } from './run.ts'
 
-/** The race of both rules on our own store, without a sandbox. */
-export function runRaceInProcess(changes: Partial<RaceConfig> = {}): LwwDemo {
-  const setting = { ...defaultRaceConfig, ...changes }
-  const outcome = (mode: ConflictMode): RaceOutcome => {
-    const planned = planRace(setting, mode)
+/** Runs the lost-write demo on the reference solution, without a sandbox. */
+export function runRaceInProcess(overrides: Partial<RaceConfig> = {}): LwwDemo {
+  const config = { ...defaultRaceConfig, ...overrides }
+  const runMode = (mode: ConflictMode): RaceOutcome => {
+    const planned = planRace(config, mode)
     return analyzeRace(planned, simulateProgram(store as ProgramMain, planned.plan))
   }
-  const ours = { file: 'solution.ts', protocol: 'versions' as const, isSubmission: false }
+  const reference = { file: 'solution.ts', protocol: 'versions' as const, isSubmission: false }
   return {
-    config: setting,
-    stores: { lww: ours, vv: ours },
-    outcomes: { lww: outcome('lww'), vv: outcome('vv') },
+    config,
+    stores: { lww: reference, vv: reference },
+    outcomes: { lww: runMode('lww'), vv: runMode('vv') },
   }
 }

@@ -120,7 +120,7 @@ function isolateAllNodes(nodes: string[], from: number, to: number): Fault {
       nodes.filter((other) => other !== node),
     ),
   )
-  return { kind: 'partition', name: 'everybody alone', from, to, links }
+  return { kind: 'partition', name: 'all isolated', from, to, links }
 }
 
 type PlanOptions = {

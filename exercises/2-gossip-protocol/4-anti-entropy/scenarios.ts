@@ -136,7 +136,7 @@ export const scenarios: Scenario[] = [
       const nodes = nodeIds(sets.length)
       const isolation: Fault = {
         kind: 'partition',
-        name: 'everybody alone',
+        name: 'all isolated',
         from: 0,
         to: 2000,
         links: [{ from: nodes, to: nodes }],

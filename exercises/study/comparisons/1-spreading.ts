@@ -19,67 +19,69 @@ import {
 } from '#scenarios'
 import type { Fault, PlanDraft } from '#trace'
 
-const programs = 'solutions/2-gossip-protocol/5-tuning/references'
+const programDir = 'solutions/2-gossip-protocol/5-tuning/references'
 const topology = gridTopology(5)
 const nodes = Object.keys(topology)
-const values = 40
+const valueCount = 40
 const writes = { from: 100, everyMs: 50 }
 const latencyMs = 10
-const cut = { from: 1000, to: 4000 }
-const awayMs = 1000
-const calmMs = 2000
-/** Long enough for who repairs at all to have repaired. */
+const partition = { from: 1000, to: 4000 }
+const downtimeMs = 1000
+const settleMs = 2000
+/** Long enough for any design with a repair mechanism to converge. */
 const repairMs = 5000
-const lastWriteAt = writes.from + (values - 1) * writes.everyMs
-const halfwayAt = writes.from + (values / 2) * writes.everyMs
+const lastWriteAt = writes.from + (valueCount - 1) * writes.everyMs
+const halfwayAt = writes.from + (valueCount / 2) * writes.everyMs
 
-/** Values at random nodes; `lingerMs` after the last of them, or of the faults, it is over. */
-function plan(seed: number, lingerMs: number, faults: Fault[] = [], faultsEndAt = 0): PlanDraft {
-  const random = createRng(seed, 'spreading')
-  const requests = randomBroadcasts(random, nodes, { count: values, ...writes })
+/** Broadcasts at random nodes. The run ends `lingerMs` after the last write or fault. */
+function buildPlan(seed: number, lingerMs: number, faults: Fault[] = [], faultsEndAt = 0): PlanDraft {
+  const rng = createRng(seed, 'spreading')
+  const requests = randomBroadcasts(rng, nodes, { count: valueCount, ...writes })
   return buildPeriodicPlan(nodes, requests, {
-    ...{ topology, contract, faults },
+    topology,
+    contract,
+    faults,
     latency: { kind: 'constant', ms: latencyMs },
     until: Math.max(lastWriteAt, faultsEndAt) + lingerMs,
   })
 }
 
-/** A node with children in the tree of the programs: n1 is its root, and n2 to n6 are the root's children. */
-function inner(seed: number): string {
+/** The programs' tree is rooted at n1, and n2 to n6 are interior nodes. */
+function pickInteriorNode(seed: number): string {
   return pickRandom(createRng(seed, 'crash'), ['n2', 'n3', 'n4', 'n5', 'n6'])
 }
 
 const comparison: Comparison = {
   slug: 'spreading',
   title: 'Flood, tree, gossip, hybrid',
-  question: `How to bring a value from one node to all? There are ${nodes.length} nodes, a message takes ${latencyMs} ms, and every ${writes.everyMs} ms a client hands a value to one of them, ${values} in all.`,
+  question: `How should a value get from one node to all the others? There are ${nodes.length} nodes with ${latencyMs} ms of latency. Clients broadcast ${valueCount} values, one every ${writes.everyMs} ms.`,
   contenders: [
     {
       name: 'flood',
-      program: `${programs}/flood.ts`,
-      what: 'a new value goes to all neighbours in a 5×5 grid',
+      program: `${programDir}/flood.ts`,
+      what: 'forwards each new value to all neighbors in a 5×5 grid',
     },
     {
       name: 'tree',
-      program: `${programs}/tree.ts`,
-      what: 'a new value goes along a tree, four children a node',
+      program: `${programDir}/tree.ts`,
+      what: 'forwards each new value along a tree with four children per node',
     },
     {
       name: 'gossip',
-      program: `${programs}/periodic.ts`,
-      what: 'every 100 ms two random peers are told all',
+      program: `${programDir}/periodic.ts`,
+      what: 'sends its full state to two random peers every 100 ms',
     },
     {
       name: 'hybrid',
-      program: `${programs}/hybrid.ts`,
-      what: 'the tree, and every 500 ms one random peer is told all',
+      program: `${programDir}/hybrid.ts`,
+      what: 'the tree, plus full state to one random peer every 500 ms',
     },
   ],
   trials: [
     {
       name: 'calm',
-      title: `Nothing goes wrong. Counted until ${calmMs / 1000} s after the last value.`,
-      plan: (seed) => plan(seed, calmMs),
+      title: `No faults. Measured until ${settleMs / 1000} s after the last value.`,
+      plan: (seed) => buildPlan(seed, settleMs),
       metrics: [
         messagesPerValueMetric(workload),
         bytesPerValueMetric(workload),
@@ -89,26 +91,29 @@ const comparison: Comparison = {
     },
     {
       name: 'crash',
-      title: 'As half of the values are out, a node that has children in the tree crashes for good.',
-      plan: (seed) => plan(seed, repairMs, [{ kind: 'crash', node: inner(seed), at: halfwayAt }]),
+      title: 'Halfway through the writes, an interior tree node crashes permanently.',
+      plan: (seed) =>
+        buildPlan(seed, repairMs, [{ kind: 'crash', node: pickInteriorNode(seed), at: halfwayAt }]),
       metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
     },
     {
       name: 'restart',
-      title: `The same node crashes, and is back ${awayMs / 1000} s later with an empty memory.`,
+      title: `The same node crashes and restarts ${downtimeMs / 1000} s later with empty state.`,
       plan(seed) {
-        const restartAt = halfwayAt + awayMs
-        const crash: Fault = { kind: 'crash', node: inner(seed), at: halfwayAt, restartAt }
-        return plan(seed, repairMs, [crash])
+        const restartAt = halfwayAt + downtimeMs
+        const crash: Fault = { kind: 'crash', node: pickInteriorNode(seed), at: halfwayAt, restartAt }
+        return buildPlan(seed, repairMs, [crash])
       },
       metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
     },
     {
       name: 'partition',
-      title: `The network is cut in two halves for ${(cut.to - cut.from) / 1000} s, and both take values.`,
+      title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
       plan(seed) {
-        const faults: Fault[] = [{ kind: 'partition', name: 'halves', ...cut, links: partitionInHalf(nodes) }]
-        return plan(seed, repairMs, faults, cut.to)
+        const faults: Fault[] = [
+          { kind: 'partition', name: 'halves', ...partition, links: partitionInHalf(nodes) },
+        ]
+        return buildPlan(seed, repairMs, faults, partition.to)
       },
       metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
     },

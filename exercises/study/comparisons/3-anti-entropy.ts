@@ -13,15 +13,15 @@ import {
 } from '#scenarios'
 import type { Fault, PlanDraft } from '#trace'
 
-const task = 'solutions/2-gossip-protocol/4-anti-entropy'
+const taskDir = 'solutions/2-gossip-protocol/4-anti-entropy'
 const nodes = Object.keys(fullMeshTopology(10))
-const common = 200
-const fresh = { few: 3, many: 20 }
-/** By then all have had the common values for long. */
+const initialCount = 200
+const addedCount = { few: 3, many: 20 }
+/** The initial values have reached every node well before this time. */
 const settledAt = 5000
-const differAt = 7000
+const divergeAt = 7000
 const endAt = 13_000
-const cut: Fault = {
+const partition: Fault = {
   kind: 'partition',
   name: 'halves',
   from: settledAt,
@@ -29,54 +29,54 @@ const cut: Fault = {
   links: partitionInHalf(nodes),
 }
 
-/** The common values in the first 100 ms, at nodes by turns, and what else comes later. */
-function plan(
+/** Loads the initial values round-robin in the first 100 ms, then adds the trial's requests. */
+function buildPlan(
   seed: number,
   until: number,
-  later: (random: Rng, values: number[]) => TimedRequest[],
+  buildRequests: (rng: Rng, values: number[]) => TimedRequest[],
   faults: Fault[] = [],
 ): PlanDraft {
-  const random = createRng(seed, 'anti-entropy')
-  const values = randomDistinctValues(random, common + fresh.many)
+  const rng = createRng(seed, 'anti-entropy')
+  const values = randomDistinctValues(rng, initialCount + addedCount.many)
   const load = values
-    .slice(0, common)
+    .slice(0, initialCount)
     .map((message, index) =>
-      broadcastRequest((100 * index) / common, nodes[index % nodes.length] ?? 'n1', message),
+      broadcastRequest((100 * index) / initialCount, nodes[index % nodes.length] ?? 'n1', message),
     )
-  const requests = [...load, ...later(random, values.slice(common))]
+  const requests = [...load, ...buildRequests(rng, values.slice(initialCount))]
   return buildPeriodicPlan(nodes, requests, { faults, until })
 }
 
 const comparison: Comparison = {
   slug: 'anti-entropy',
   title: 'Full state, digest, bucketed digest',
-  question: `How do two nodes find out what one has and the other lacks? There are ${nodes.length} nodes that hold ${common} values; about twice a second each compares with a random peer. A message takes 5 to 20 ms.`,
+  question: `How do two replicas find their differences? ${nodes.length} nodes hold ${initialCount} values, and each syncs with a random peer about twice a second. Latency is 5 to 20 ms.`,
   contenders: [
     {
       name: 'full state',
-      program: `${task}/mistakes/always-full-state.ts`,
+      program: `${taskDir}/mistakes/always-full-state.ts`,
       what: 'sends all values in every exchange',
     },
     {
       name: 'digest',
-      program: `${task}/variants/full-state.ts`,
-      what: 'sends a digest, and all values where it differs',
+      program: `${taskDir}/variants/full-state.ts`,
+      what: 'sends a digest, then all values on a mismatch',
     },
     {
       name: 'buckets',
-      program: `${task}/solution.ts`,
-      what: 'sends a digest, then those of 64 buckets, then the values of the buckets that differ',
+      program: `${taskDir}/solution.ts`,
+      what: 'sends a digest, then 64 bucket digests, then the values in mismatched buckets',
     },
   ],
   trials: [
     {
       name: 'few',
-      title: `First all hold the same for ${(differAt - settledAt) / 1000} s; then ${fresh.few} new values come at once.`,
+      title: `The replicas are in sync for ${(divergeAt - settledAt) / 1000} s, then ${addedCount.few} new values arrive at once.`,
       plan: (seed) =>
-        plan(seed, endAt, (random, added) =>
+        buildPlan(seed, endAt, (rng, added) =>
           added
-            .slice(0, fresh.few)
-            .map((message) => broadcastRequest(differAt, pickRandom(random, nodes), message)),
+            .slice(0, addedCount.few)
+            .map((message) => broadcastRequest(divergeAt, pickRandom(rng, nodes), message)),
         ),
       metrics: [
         {
@@ -84,26 +84,26 @@ const comparison: Comparison = {
           head: 'in sync, bytes/node/s',
           unit: 'bytes',
           winnerLabel: 'fewest bytes in sync',
-          measure: (run) => bytesPerNodeSecond(run, settledAt, differAt),
+          measure: (run) => bytesPerNodeSecond(run, settledAt, divergeAt),
         },
-        bytesToConvergeMetric(workload, differAt),
+        bytesToConvergeMetric(workload, divergeAt),
         convergenceTimeMetric(workload),
       ],
     },
     {
       name: 'partition',
-      title: `The network is cut in two halves for ${(cut.to - cut.from) / 1000} s, and ${fresh.many} new values come.`,
+      title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and ${addedCount.many} new values arrive.`,
       plan: (seed) =>
-        plan(
+        buildPlan(
           seed,
           endAt,
-          (random, added) =>
+          (rng, added) =>
             added.map((message, index) =>
-              broadcastRequest(cut.from + 50 + 100 * index, pickRandom(random, nodes), message),
+              broadcastRequest(partition.from + 50 + 100 * index, pickRandom(rng, nodes), message),
             ),
-          [cut],
+          [partition],
         ),
-      metrics: [bytesToConvergeMetric(workload, cut.to), convergenceTimeMetric(workload)],
+      metrics: [bytesToConvergeMetric(workload, partition.to), convergenceTimeMetric(workload)],
     },
   ],
 }

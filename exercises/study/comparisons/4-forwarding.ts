@@ -18,34 +18,33 @@ import {
 } from '#scenarios'
 import type { Plan, PlanDraft } from '#trace'
 
-const once = 'solutions/2-gossip-protocol/1-gossip-fanout/solution.ts'
-const forever = 'solutions/2-gossip-protocol/5-tuning/references/periodic.ts'
+const forwardOnce = 'solutions/2-gossip-protocol/1-gossip-fanout/solution.ts'
+const periodic = 'solutions/2-gossip-protocol/5-tuning/references/periodic.ts'
 const nodes = Object.keys(gridTopology(5))
-const values = 60
+const valueCount = 60
 const everyMs = 40
 const lingerMs = 2000
 const loss = 0.2
-/** How many peers the programs that forward once are told to draw. */
 const fanouts: { [contender: string]: number } = { 'once to 2': 2, 'once to 5': 5 }
 
-function plan(seed: number, { name: contender }: Contender, more: Partial<Plan> = {}): PlanDraft {
-  const random = createRng(seed, 'forwarding')
+function buildPlan(seed: number, { name: contender }: Contender, overrides: Partial<Plan> = {}): PlanDraft {
+  const rng = createRng(seed, 'forwarding')
   const fanout = fanouts[contender]
-  const told = fanout === undefined ? [] : nodes.map((node) => configured(node, fanout))
-  const writes = randomBroadcasts(random, nodes, { count: values, from: 50, everyMs })
-  return buildPeriodicPlan(nodes, [...told, ...writes], {
+  const setup = fanout === undefined ? [] : nodes.map((node) => fanoutRequest(node, fanout))
+  const writes = randomBroadcasts(rng, nodes, { count: valueCount, from: 50, everyMs })
+  return buildPeriodicPlan(nodes, [...setup, ...writes], {
     contract: { ...periodicContract, configure: { fanout: 'integer' } },
     latency: { kind: 'constant', ms: 10 },
-    until: 50 + values * everyMs + lingerMs,
-    ...more,
+    until: 50 + valueCount * everyMs + lingerMs,
+    ...overrides,
   })
 }
 
-function configured(node: string, fanout: number): TimedRequest {
+function fanoutRequest(node: string, fanout: number): TimedRequest {
   return { at: 0, node, body: { type: 'configure', fanout } }
 }
 
-const figures = [
+const metrics = [
   messagesPerValueMetric(workload),
   bytesPerValueMetric(workload),
   lostValuesMetric(workload),
@@ -55,25 +54,25 @@ const figures = [
 
 const comparison: Comparison = {
   slug: 'forwarding',
-  title: 'Forward once, forward for ever',
-  question: `Is it enough to pass a value on once? Of ${nodes.length} nodes each passes on what it learns, to random peers; ${values} values come, one every ${everyMs} ms. Nothing crashes.`,
+  title: 'Forward once, forward forever',
+  question: `Is it enough to forward a value once? Each of ${nodes.length} nodes forwards values to random peers. Clients broadcast ${valueCount} values, one every ${everyMs} ms. No node crashes.`,
   contenders: [
-    { name: 'once to 2', program: once, what: 'when a value is new, it goes to two random peers' },
-    { name: 'once to 5', program: once, what: 'when a value is new, it goes to five' },
-    { name: 'for ever', program: forever, what: 'every 100 ms two random peers are told all' },
+    { name: 'once to 2', program: forwardOnce, what: 'forwards each new value to two random peers' },
+    { name: 'once to 5', program: forwardOnce, what: 'forwards each new value to five' },
+    { name: 'for ever', program: periodic, what: 'sends its state to two random peers every 100 ms' },
   ],
   trials: [
     {
       name: 'calm',
-      title: `No message is lost. Counted until ${lingerMs / 1000} s after the last value.`,
-      plan: (seed, contender) => plan(seed, contender),
-      metrics: figures,
+      title: `No message loss. Measured until ${lingerMs / 1000} s after the last value.`,
+      plan: (seed, contender) => buildPlan(seed, contender),
+      metrics,
     },
     {
       name: 'loss',
-      title: `Of all messages ${100 * loss} % are lost.`,
-      plan: (seed, contender) => plan(seed, contender, { loss }),
-      metrics: figures,
+      title: `The network drops ${100 * loss}% of messages.`,
+      plan: (seed, contender) => buildPlan(seed, contender, { loss }),
+      metrics,
     },
   ],
 }

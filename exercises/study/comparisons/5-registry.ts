@@ -17,47 +17,47 @@ import {
 } from '#scenarios'
 import type { Fault, Plan, PlanDraft } from '#trace'
 
-const programs = 'solutions/2-gossip-protocol/3-gossip-timer/references'
+const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
 const nodes = Object.keys(gridTopology(5))
-const values = 30
+const valueCount = 30
 const everyMs = 100
-const lastWriteAt = 50 + (values - 1) * everyMs
+const lastWriteAt = 50 + (valueCount - 1) * everyMs
 const lingerMs = 2000
 const repairMs = 3000
-const cut = { from: 1000, to: 3000 }
+const partition = { from: 1000, to: 3000 }
 
-function plan(seed: number, faults: Fault[] = [], more: Partial<Plan> = {}): PlanDraft {
-  const random = createRng(seed, 'registry')
-  const requests = randomBroadcasts(random, nodes, { count: values, from: 50, everyMs })
+function buildPlan(seed: number, faults: Fault[] = [], overrides: Partial<Plan> = {}): PlanDraft {
+  const rng = createRng(seed, 'registry')
+  const requests = randomBroadcasts(rng, nodes, { count: valueCount, from: 50, everyMs })
   return buildPeriodicPlan(nodes, requests, {
     latency: { kind: 'constant', ms: 10 },
     faults,
     until: lastWriteAt + lingerMs,
-    ...more,
+    ...overrides,
   })
 }
 
 const comparison: Comparison = {
   slug: 'registry',
   title: 'Gossip, or a central registry',
-  question: `One node that knows everything, or none in particular? There are ${nodes.length} nodes, and ${values} values come, one every ${everyMs} ms. Every 100 ms each node turns to the registry, or to a random peer.`,
+  question: `Centralized or peer-to-peer? Every 100 ms, each of ${nodes.length} nodes syncs with the registry or with a random peer. Clients broadcast ${valueCount} values, one every ${everyMs} ms.`,
   contenders: [
     {
       name: 'registry',
-      program: `${programs}/registry.ts`,
-      what: 'n1 numbers all values; the others bring it theirs and fetch what is new',
+      program: `${programDir}/registry.ts`,
+      what: 'n1 sequences all values; other nodes upload theirs and fetch new ones',
     },
     {
       name: 'gossip',
-      program: `${programs}/push-pull.ts`,
-      what: 'tells a random peer all, and is told what it lacks',
+      program: `${programDir}/push-pull.ts`,
+      what: 'sends its state to a random peer and receives missing values',
     },
   ],
   trials: [
     {
       name: 'calm',
-      title: `Nothing goes wrong. Counted until ${lingerMs / 1000} s after the last value.`,
-      plan: (seed) => plan(seed),
+      title: `No faults. Measured until ${lingerMs / 1000} s after the last value.`,
+      plan: (seed) => buildPlan(seed),
       metrics: [
         messagesPerValueMetric(workload),
         bytesPerValueMetric(workload),
@@ -67,16 +67,18 @@ const comparison: Comparison = {
     },
     {
       name: 'crash',
-      title: 'Halfway n1 crashes for good. What clients bring to the others is acknowledged as before.',
-      plan: (seed) => plan(seed, [{ kind: 'crash', node: 'n1', at: lastWriteAt / 2 }]),
+      title: 'Halfway through, n1 crashes permanently. Other nodes still acknowledge writes.',
+      plan: (seed) => buildPlan(seed, [{ kind: 'crash', node: 'n1', at: lastWriteAt / 2 }]),
       metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
     },
     {
       name: 'partition',
-      title: `The network is cut in two halves for ${(cut.to - cut.from) / 1000} s, and both take values.`,
+      title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
       plan(seed) {
-        const faults: Fault[] = [{ kind: 'partition', name: 'halves', ...cut, links: partitionInHalf(nodes) }]
-        return plan(seed, faults, { until: cut.to + repairMs })
+        const faults: Fault[] = [
+          { kind: 'partition', name: 'halves', ...partition, links: partitionInHalf(nodes) },
+        ]
+        return buildPlan(seed, faults, { until: partition.to + repairMs })
       },
       metrics: [lostValuesMetric(workload), medianLatencyMetric(workload), convergenceTimeMetric(workload)],
     },

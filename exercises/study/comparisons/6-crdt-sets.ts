@@ -18,49 +18,60 @@ import {
 } from '#scenarios'
 import type { Contract, Fault, PlanDraft } from '#trace'
 
-const task = 'solutions/4-epidemic-crdts/2-twopset'
+const taskDir = 'solutions/4-epidemic-crdts/2-twopset'
 const nodes = nodeIds(5)
 const middle = Math.floor(nodes.length / 2)
 const sides = [nodes.slice(0, middle), nodes.slice(middle)]
-const elements = 20
-const churned = 10
-const readded = 5
-/** Clocks are ahead by up to this much. */
-const skewMs = 1000
+const elementCount = 20
+const removeCount = 10
+const reAddCount = 5
+const maxSkewMs = 1000
 
-/** When a phase of the requests begins; it lasts a second, and another second later all know of it. */
+/** Start times. Each phase lasts one second, followed by one second for the replicas to converge. */
 const phases = { add: 100, remove: 2100, addAgain: 4100 }
 const phaseMs = 1000
 const endsAt = 7100
-const cut: Fault = { kind: 'partition', name: 'halves', from: 2000, to: 4000, links: partitionInHalf(nodes) }
+const partition: Fault = {
+  kind: 'partition',
+  name: 'halves',
+  from: 2000,
+  to: 4000,
+  links: partitionInHalf(nodes),
+}
 
 const contract: Contract = { add: { element: 'value' }, remove: { element: 'value' }, read: {} }
 
-function phase(
-  random: Rng,
+function buildPhase(
+  rng: Rng,
   type: 'add' | 'remove',
   from: number,
-  chosen: readonly (number | string)[],
-  where: readonly string[] = nodes,
+  elements: readonly (number | string)[],
+  targets: readonly string[] = nodes,
 ): TimedRequest[] {
-  return chosen.map((element) => ({
-    at: from + randInt(random, 0, phaseMs),
-    node: pickRandom(random, where),
+  return elements.map((element) => ({
+    at: from + randInt(rng, 0, phaseMs),
+    node: pickRandom(rng, targets),
     body: { type, element },
   }))
 }
 
-function plan(
+function buildPlan(
   seed: number,
-  later: (random: Rng, values: number[]) => TimedRequest[],
+  buildRequests: (rng: Rng, values: number[]) => TimedRequest[],
   faults: Fault[] = [],
 ): PlanDraft {
-  const random = createRng(seed, 'crdt-sets')
-  const values = randomDistinctValues(random, elements)
-  const skew = Object.fromEntries(nodes.map((node) => [node, randInt(random, 0, skewMs)]))
-  const requests = [...phase(random, 'add', phases.add, values), ...later(random, values.slice(0, churned))]
+  const rng = createRng(seed, 'crdt-sets')
+  const values = randomDistinctValues(rng, elementCount)
+  const skew = Object.fromEntries(nodes.map((node) => [node, randInt(rng, 0, maxSkewMs)]))
+  const requests = [
+    ...buildPhase(rng, 'add', phases.add, values),
+    ...buildRequests(rng, values.slice(0, removeCount)),
+  ]
   return buildPeriodicPlan(nodes, requests, {
-    ...{ contract, skew, faults, until: endsAt },
+    contract,
+    skew,
+    faults,
+    until: endsAt,
     observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
   })
 }
@@ -68,59 +79,57 @@ function plan(
 const comparison: Comparison = {
   slug: 'crdt-sets',
   title: 'G-Set, 2P-Set, LWW-set, OR-set',
-  question: `What does a replicated set cost that can also lose elements, and who wins when one client adds what another removes? ${nodes.length} replicas tell each other everything five times a second; their clocks are up to ${skewMs / 1000} s apart. Clients add ${elements} elements.`,
+  question: `What does it cost a replicated set to support removal, and does a concurrent add or remove win? ${nodes.length} replicas exchange full state five times a second, with up to ${maxSkewMs / 1000} s of clock skew. Clients add ${elementCount} elements.`,
   contenders: [
     {
       name: 'G-Set',
-      program: `${task}/references/g-set.ts`,
+      program: `${taskDir}/references/g-set.ts`,
       what: 'only grows; a remove is an error',
     },
-    { name: '2P-Set', program: `${task}/solution.ts`, what: 'what is removed never comes back' },
+    { name: '2P-Set', program: `${taskDir}/solution.ts`, what: 'removal is permanent' },
     {
       name: 'LWW-set',
-      program: `${task}/references/lww-set.ts`,
-      what: 'the last word on an element counts, by the clocks',
+      program: `${taskDir}/references/lww-set.ts`,
+      what: 'the operation with the latest timestamp wins',
     },
     {
       name: 'OR-set',
-      program: `${task}/references/or-set.ts`,
-      what: 'a remove takes away only the adds that its replica has seen',
+      program: `${taskDir}/references/or-set.ts`,
+      what: 'a remove cancels only the adds that its replica has observed',
     },
   ],
   trials: [
     {
       name: 'in-turn',
-      title: `When all know of them, ${churned} are removed; when all know of that, ${readded} of these are added again.`,
+      title: `Clients remove ${removeCount} elements, then re-add ${reAddCount} of them. The replicas converge before each phase.`,
       plan: (seed) =>
-        plan(seed, (random, values) => [
-          ...phase(random, 'remove', phases.remove, values),
-          ...phase(random, 'add', phases.addAgain, values.slice(0, readded)),
+        buildPlan(seed, (rng, values) => [
+          ...buildPhase(rng, 'remove', phases.remove, values),
+          ...buildPhase(rng, 'add', phases.addAgain, values.slice(0, reAddCount)),
         ]),
       metrics: [
         lingeringElementsMetric((run) => {
-          const back = new Set(findRequestedElements(run, 'add', phases.addAgain))
-          return findRequestedElements(run, 'remove').filter((element) => !back.has(element))
+          const reAdded = new Set(findRequestedElements(run, 'add', phases.addAgain))
+          return findRequestedElements(run, 'remove').filter((element) => !reAdded.has(element))
         }),
-        missingElementsMetric('added again, gone', (run) =>
-          findRequestedElements(run, 'add', phases.addAgain),
-        ),
+        missingElementsMetric('re-adds lost', (run) => findRequestedElements(run, 'add', phases.addAgain)),
         messageSizeMetric(phases.addAgain + 2 * phaseMs),
       ],
     },
     {
       name: 'at-once',
-      title: `The network is cut in two halves. One removes ${churned} elements, the other adds the same ${churned} again; then the cut heals.`,
+      title: `During a partition, one side removes ${removeCount} elements while the other re-adds them. Then the partition heals.`,
       plan: (seed) =>
-        plan(
+        buildPlan(
           seed,
-          (random, values) => [
-            ...phase(random, 'remove', phases.remove, values, sides[0]),
-            ...phase(random, 'add', phases.remove, values, sides[1]),
+          (rng, values) => [
+            ...buildPhase(rng, 'remove', phases.remove, values, sides[0]),
+            ...buildPhase(rng, 'add', phases.remove, values, sides[1]),
           ],
-          [cut],
+          [partition],
         ),
       metrics: [
-        missingElementsMetric('added at once, gone', (run) =>
+        missingElementsMetric('concurrent adds lost', (run) =>
           findRequestedElements(run, 'add', phases.remove),
         ),
         messageSizeMetric(phases.addAgain + 2 * phaseMs),

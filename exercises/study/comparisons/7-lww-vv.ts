@@ -15,7 +15,7 @@ const replicas = 3
 const writes = 4
 const modes: { [contender: string]: ConflictMode } = { 'last writer wins': 'lww', 'version vectors': 'vv' }
 
-const figures: ComparisonMetric[] = [
+const metrics: ComparisonMetric[] = [
   {
     id: 'writesLost',
     head: 'writes lost',
@@ -25,33 +25,38 @@ const figures: ComparisonMetric[] = [
   },
   {
     id: 'valuesToSettle',
-    head: 'values at the end',
+    head: 'final values',
     unit: 'count',
     measure: countFinalValues,
   },
   messageSizeMetric(0),
 ]
 
-function trial(name: string, title: string, cell: LostWriteParams): ComparisonTrial {
+function createTrial(name: string, title: string, params: LostWriteParams): ComparisonTrial {
   return {
-    ...{ name, title, metrics: figures },
+    name,
+    title,
+    metrics,
     plan: (seed, contender) =>
-      buildLostWritePlan(cell, replicas, writes, seed, modes[contender.name] ?? 'vv'),
+      buildLostWritePlan(params, replicas, writes, seed, modes[contender.name] ?? 'vv'),
   }
 }
 
 const comparison: Comparison = {
   slug: 'lww-vv',
   title: 'Last writer wins, version vectors',
-  question: `What becomes of writes to one key that do not know of each other? Clients read and write at ${replicas} replicas, ${writes} times each in two seconds. Nothing is cut and nothing lost on the way; replicas exchange all the time.`,
+  question: `What happens to concurrent writes to one key? Each client reads and writes ${writes} times in two seconds. The ${replicas} replicas gossip continuously, with no partitions or message loss.`,
   contenders: [
-    { name: 'last writer wins', program, what: 'keeps the write with the latest time, and no other' },
-    { name: 'version vectors', program, what: 'keeps all writes that nobody has built on' },
+    { name: 'last writer wins', program, what: 'keeps only the write with the latest timestamp' },
+    { name: 'version vectors', program, what: 'keeps concurrent writes as siblings' },
   ],
   trials: [
-    trial('two', `Two clients make ${2 * writes} writes, and clocks agree.`, { clients: 2, skewMs: 0 }),
-    trial('eight', `Eight clients make ${8 * writes} writes, and clocks agree.`, { clients: 8, skewMs: 0 }),
-    trial('skewed', `Eight clients make ${8 * writes} writes, and clocks are up to 1 s apart.`, {
+    createTrial('two', `Two clients make ${2 * writes} writes, and clocks agree.`, { clients: 2, skewMs: 0 }),
+    createTrial('eight', `Eight clients make ${8 * writes} writes, and clocks agree.`, {
+      clients: 8,
+      skewMs: 0,
+    }),
+    createTrial('skewed', `Eight clients make ${8 * writes} writes, and clocks are up to 1 s apart.`, {
       clients: 8,
       skewMs: 1000,
     }),

@@ -11,31 +11,39 @@ import type { Fault, PlanDraft } from '#trace'
 import { contract, observe } from '../../5-beyond-the-track/4-last-seat/bounds.ts'
 import { findBuyRequests, findSales } from '../../5-beyond-the-track/4-last-seat/checks/seats.ts'
 
-const task = 'solutions/5-beyond-the-track/4-last-seat'
+const taskDir = 'solutions/5-beyond-the-track/4-last-seat'
 const nodes = nodeIds(5)
 const seats = 50
 const buyers = { from: 100, to: 14_000, everyMs: 100 }
-const cut = { from: 1000, to: 10_000 }
-const halved: Fault = { kind: 'partition', name: 'halves', ...cut, links: partitionInHalf(nodes) }
+const partition = { from: 1000, to: 10_000 }
+const partitionFault: Fault = {
+  kind: 'partition',
+  name: 'halves',
+  ...partition,
+  links: partitionInHalf(nodes),
+}
 
-function plan(seed: number, faults: Fault[] = []): PlanDraft {
-  const random = createRng(seed, 'seats')
-  const opening = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
-  const buying = evenlySpacedTimes(buyers).map((at) => ({
+function buildPlan(seed: number, faults: Fault[] = []): PlanDraft {
+  const rng = createRng(seed, 'seats')
+  const openRequests = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
+  const buyRequests = evenlySpacedTimes(buyers).map((at) => ({
     at,
-    node: pickRandom(random, nodes),
+    node: pickRandom(rng, nodes),
     body: { type: 'buy' },
   }))
-  return buildPeriodicPlan(nodes, [...opening, ...buying], {
-    ...{ contract, observe, faults, until: buyers.to + 1500 },
+  return buildPeriodicPlan(nodes, [...openRequests, ...buyRequests], {
+    contract,
+    observe,
+    faults,
+    until: buyers.to + 1500,
   })
 }
 
-const tooMany: ComparisonMetric = {
+const oversold: ComparisonMetric = {
   id: 'soldTooMany',
-  head: 'too many',
+  head: 'oversold',
   unit: 'count',
-  winnerLabel: 'never too many',
+  winnerLabel: 'never oversold',
   measure: (run) => Math.max(0, findSales(run).length - seats),
 }
 
@@ -46,60 +54,60 @@ const sold: ComparisonMetric = {
   measure: (run) => findSales(run).length,
 }
 
-/** Who came while seats were left, and got none. */
-const inVain: ComparisonMetric = {
+const rejectedEarly: ComparisonMetric = {
   id: 'refusedInVain',
-  head: 'refused too soon',
+  head: 'rejected early',
   unit: 'count',
-  winnerLabel: 'fewest refused while seats were left',
+  winnerLabel: 'fewest rejections before selling out',
   measure(run) {
-    const last = findSales(run)[seats - 1]?.repliedAt ?? Number.POSITIVE_INFINITY
-    return findBuyRequests(run).filter(({ outcome, repliedAt }) => outcome === 'refused' && repliedAt < last)
-      .length
+    const soldOutAt = findSales(run)[seats - 1]?.repliedAt ?? Number.POSITIVE_INFINITY
+    return findBuyRequests(run).filter(
+      ({ outcome, repliedAt }) => outcome === 'refused' && repliedAt < soldOutAt,
+    ).length
   },
 }
 
-const wait: ComparisonMetric = {
+const meanWait: ComparisonMetric = {
   id: 'meanWaitMs',
   head: 'mean wait',
   unit: 'ms',
-  winnerLabel: 'soonest served',
+  winnerLabel: 'shortest wait',
   measure(run) {
     const waits = findSales(run).map(({ invokedAt, repliedAt }) => repliedAt - invokedAt)
-    return waits.length === 0 ? undefined : waits.reduce((sum, one) => sum + one, 0) / waits.length
+    return waits.length === 0 ? undefined : waits.reduce((sum, ms) => sum + ms, 0) / waits.length
   },
 }
 
-const figures = [sold, tooMany, inVain, wait]
+const metrics = [sold, oversold, rejectedEarly, meanWait]
 
 const comparison: Comparison = {
   slug: 'seats',
   title: 'Merged set, majority, escrow',
-  question: `How can ${nodes.length} nodes sell ${seats} seats and not one more? A buyer comes every ${buyers.everyMs} ms, to any of them.`,
+  question: `How can ${nodes.length} nodes sell ${seats} seats without overselling? A buyer arrives at a random node every ${buyers.everyMs} ms.`,
   contenders: [
     {
       name: 'set',
-      program: `${task}/mistakes/sells-the-whole.ts`,
-      what: 'sells while it has heard of fewer sales than seats; sales are merged',
+      program: `${taskDir}/mistakes/sells-the-whole.ts`,
+      what: 'merges sales as a set, and sells while its copy has fewer sales than seats',
     },
     {
       name: 'majority',
-      program: `${task}/references/majority.ts`,
+      program: `${taskDir}/references/majority.ts`,
       what: 'asks a majority before each sale',
     },
     {
       name: 'escrow',
-      program: `${task}/solution.ts`,
-      what: 'sells its share, and asks others for some of theirs when it has none left',
+      program: `${taskDir}/solution.ts`,
+      what: 'sells its own share, and requests more from peers when it runs out',
     },
   ],
   trials: [
-    { name: 'whole', title: 'Nothing goes wrong.', plan: (seed) => plan(seed), metrics: figures },
+    { name: 'whole', title: 'No faults.', plan: (seed) => buildPlan(seed), metrics },
     {
       name: 'cut',
-      title: `Two nodes are cut off from the three others, from ${cut.from / 1000} to ${cut.to / 1000} s.`,
-      plan: (seed) => plan(seed, [halved]),
-      metrics: figures,
+      title: `Two nodes are partitioned from the other three from ${partition.from / 1000} to ${partition.to / 1000} s.`,
+      plan: (seed) => buildPlan(seed, [partitionFault]),
+      metrics,
       chart: {
         caption: 'seats sold',
         limit: seats,

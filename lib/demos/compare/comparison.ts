@@ -1,12 +1,12 @@
 import type { Run } from '../../grading/checks/run.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
 
-/** Programs that do the same by different means, and what they are put through to show what each of them costs. */
+/** Alternative designs for one problem, and the trials that measure their trade-offs. */
 export type Comparison = {
-  /** Short and unique, such as "push-pull"; what is typed. */
+  /** The name used on the command line, such as "push-pull". */
   slug: string
   title: string
-  /** What the programs have to do, in one or two sentences. */
+  /** The problem statement, in one or two sentences. */
   question: string
   contenders: Contender[]
   trials: ComparisonTrial[]
@@ -14,46 +14,43 @@ export type Comparison = {
 
 export type Contender = {
   name: string
-  /** Its file, from the package's root: a program like a learner's. */
+  /** A path relative to the package root. */
   program: string
-  /** How it goes about it, as a phrase. */
+  /** A short description of the design. */
   what: string
 }
 
-/** A run that every contender makes, with the same seed, and what is read off it. */
+/** A scenario that every contender runs with the same seed. */
 export type ComparisonTrial = {
   /** Short and unique within the comparison, such as "crash". */
   name: string
-  /** What happens in it, as a sentence. */
   title: string
-  /** Contenders that are told what to be by a client's request have plans that differ in it. */
+  /** Receives the contender so that the plan can include requests that configure it. */
   plan(seed: number, contender: Contender): PlanDraft
   metrics: ComparisonMetric[]
   chart?: Chart
 }
 
-/** Something that is counted up in the course of a run, beside a limit. */
+/** A cumulative count over time, plotted against a limit. */
 type Chart = {
   caption: string
   limit: number
-  /** Milliseconds at which the count went up by one, in order. */
+  /** The time of each increment in milliseconds, ascending. */
   moments(run: Run): number[]
 }
 
-/** Something counted or timed. Where there is a best, it is the least. */
 export type ComparisonMetric = {
-  /** Its name in JSON. */
+  /** The key in JSON output. */
   id: string
-  /** The heading of its column. */
+  /** The column heading. */
   head: string
   unit: 'count' | 'bytes' | 'ms'
-  /** What the best one has, such as "fewest messages"; the sentence goes on with its name. None where less is not better. */
+  /** Labels the contender with the lowest value, such as "fewest messages". Omit it if lower isn't better. */
   winnerLabel?: string
-  /** Undefined where it never came to that. */
+  /** Returns undefined if the measured event never happened. */
   measure(run: Run): number | undefined
 }
 
-/** A comparison with everything measured, as plain data. */
 export type ComparisonResult = {
   slug: string
   title: string
@@ -67,14 +64,15 @@ export type ComparisonTrialResult = {
   name: string
   title: string
   metrics: Omit<ComparisonMetric, 'measure'>[]
-  /** A row for each contender, in their order: a value for each figure, null where it never came to that. */
+  /** One row per contender and one column per metric. Null if the measured event never happened. */
   rows: (number | null)[][]
   chart?: ComparisonChartData
 }
 
 export type ComparisonChartData = Omit<Chart, 'moments'> & {
   until: number
+  /** The intervals during which the network was partitioned. */
   cuts: { from: number; to: number }[]
-  /** For each contender, in their order. */
+  /** One series per contender. */
   moments: number[][]
 }

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Comparison } from './comparison.ts'
 
-/** All comparisons, as the build compiled them, in the order of their files' numbers. */
+/** Loads the compiled comparisons, ordered by the number in their file names. */
 export async function loadComparisons(root: string): Promise<Comparison[]> {
   const folder = path.join(root, 'dist', 'exercises', 'study', 'comparisons')
   const files = readdirSync(folder).filter((file) => /^\d+-[a-z0-9-]+\.js$/.test(file))

@@ -10,8 +10,6 @@ import {
   timeToCoverage,
 } from './measurements.ts'
 
-// The figures that most comparisons show, for values that come in and are read as the workload says.
-
 export function messagesPerValueMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => messagesPerValue(run, workload)
   return {
@@ -28,22 +26,20 @@ export function bytesPerValueMetric(workload: SetWorkload): ComparisonMetric {
   return { id: 'bytesPerValue', head: 'bytes/value', unit: 'bytes', winnerLabel: 'fewest bytes', measure }
 }
 
-/** In the middle of all values: until half of the nodes know one. */
 export function halfCoverageTimeMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => timeToCoverage(run, workload, 0.5, 'median')
-  return { id: 'halfMs', head: 'half know', unit: 'ms', winnerLabel: 'soonest at half of the nodes', measure }
+  return { id: 'halfMs', head: 'to half', unit: 'ms', winnerLabel: 'fastest to half the nodes', measure }
 }
 
-/** In the middle of all values: until all nodes know one. */
+/** The median time for a value to reach every node. */
 export function medianLatencyMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => timeToCoverage(run, workload, 1, 'median')
-  return { id: 'medianMs', head: 'all know', unit: 'ms', winnerLabel: 'soonest everywhere', measure }
+  return { id: 'medianMs', head: 'latency', unit: 'ms', winnerLabel: 'lowest median latency', measure }
 }
 
-/** Of all values the slowest: until all nodes know it. */
 export function maxLatencyMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => timeToCoverage(run, workload, 1, 'worst')
-  return { id: 'maxMs', head: 'maximum', unit: 'ms', winnerLabel: 'soonest everywhere at the worst', measure }
+  return { id: 'maxMs', head: 'maximum', unit: 'ms', winnerLabel: 'lowest maximum latency', measure }
 }
 
 export function lostValuesMetric(workload: SetWorkload): ComparisonMetric {
@@ -64,12 +60,11 @@ export function missingCopiesMetric(workload: SetWorkload): ComparisonMetric {
 
 export function convergenceTimeMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => timeToConverge(run, workload)
-  return { id: 'equalAgainMs', head: 'equal again', unit: 'ms', winnerLabel: 'soonest equal again', measure }
+  return { id: 'equalAgainMs', head: 'convergence', unit: 'ms', winnerLabel: 'fastest convergence', measure }
 }
 
-/** Bytes from this moment on until all nodes hold the same. */
 export function bytesToConvergeMetric(workload: SetWorkload, from: number): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => bytesToConverge(run, workload, from)
-  const best = 'fewest bytes until equal'
-  return { id: 'bytesUntilEqual', head: 'bytes until equal', unit: 'bytes', winnerLabel: best, measure }
+  const winnerLabel = 'fewest bytes to converge'
+  return { id: 'bytesUntilEqual', head: 'bytes to converge', unit: 'bytes', winnerLabel, measure }
 }

@@ -18,112 +18,102 @@ import { toLwwKvPlan } from './lww-kv.ts'
 import { analyzeRace, type RaceOutcome } from './outcome.ts'
 import { planRace } from './race.ts'
 
-/** A store to run: its file, and whether it speaks of versions (`vv_write`) or of one value alone (`write`). */
+/** A store program. The `versions` protocol uses `vv_write`, and `values` uses plain `write`. */
 export type DemoStore = { file: string; protocol: 'versions' | 'values'; isSubmission: boolean }
 
-/** The same race under both rules. */
+/** The same write race under last-writer-wins and under version vectors. */
 export type LwwDemo = {
   config: RaceConfig
   stores: { [mode in ConflictMode]: DemoStore }
   outcomes: { [mode in ConflictMode]: RaceOutcome }
 }
 
-/** A store that did not come to the end of the race, and why. */
+/** A store failed to build or to finish its run. */
 export class StoreFailedError extends Error {
   readonly store: DemoStore
-  constructor(store: DemoStore, why: string) {
-    super(why)
+  constructor(store: DemoStore, message: string) {
+    super(message)
     this.store = store
   }
 }
 
-/** Runs the race once for each rule. Throws StoreFailedError. */
+/** Runs the race once per conflict mode. Throws StoreFailedError. */
 export async function runRace(
-  setting: RaceConfig,
+  config: RaceConfig,
   stores: LwwDemo['stores'],
   sandbox: ProgramRunner,
 ): Promise<LwwDemo> {
   const outcomes = {
-    lww: await raceIn('lww', setting, stores.lww, sandbox),
-    vv: await raceIn('vv', setting, stores.vv, sandbox),
+    lww: await runMode('lww', config, stores.lww, sandbox),
+    vv: await runMode('vv', config, stores.vv, sandbox),
   }
-  return { config: setting, stores, outcomes }
+  return { config, stores, outcomes }
 }
 
-async function raceIn(
+async function runMode(
   mode: ConflictMode,
-  setting: RaceConfig,
+  config: RaceConfig,
   store: DemoStore,
   sandbox: ProgramRunner,
 ): Promise<RaceOutcome> {
-  const planned = planRace(setting, mode)
+  const planned = planRace(config, mode)
   const plan = store.protocol === 'values' ? toLwwKvPlan(planned.plan) : planned.plan
-  const [run] = await runsOf(store, [plan], sandbox)
-  if (run === undefined) throw new Error('A run was ordered and none came')
-  return analyzeRace(planned, run)
+  const [outcome] = await runStore(store, [plan], sandbox, (run) => analyzeRace(planned, run))
+  if (outcome === undefined) throw new Error('The sandbox returned no trace')
+  return outcome
 }
 
-/** How many writes are lost under both rules, over `seeds` runs for each number of clients and each skew. */
+/** Counts lost writes in both modes, over `seeds` runs per combination of client count and skew. */
 export async function measureLostWrites(
-  setting: Pick<RaceConfig, 'replicas' | 'writes' | 'seed'>,
+  config: Pick<RaceConfig, 'replicas' | 'writes' | 'seed'>,
   seeds: number,
   store: DemoStore,
   sandbox: ProgramRunner,
 ): Promise<LostWriteStats[]> {
-  const { replicas, writes, seed } = setting
+  const { replicas, writes, seed } = config
   const modes: ConflictMode[] = ['lww', 'vv']
-  const wanted = lostWriteGrid.flatMap((cell) =>
+  const trials = lostWriteGrid.flatMap((params) =>
     modes.flatMap((mode) =>
-      Array.from({ length: seeds }, (_, index) => ({ cell, mode, seed: seed + index })),
+      Array.from({ length: seeds }, (_, index) => ({ cell: params, mode, seed: seed + index })),
     ),
   )
-  const plans = wanted.map(({ cell, mode, seed: its }) =>
-    buildLostWritePlan(cell, replicas, writes, its, mode),
+  const plans = trials.map(({ cell: params, mode, seed }) =>
+    buildLostWritePlan(params, replicas, writes, seed, mode),
   )
-  const runs = await runsOf(store, plans, sandbox, countLostWrites)
-  return lostWriteGrid.map((cell) => {
-    const of = (mode: ConflictMode) =>
-      runs.filter((_, index) => wanted[index]?.cell === cell && wanted[index].mode === mode)
-    const lostIn = (mode: ConflictMode) => of(mode).reduce((sum, { lost }) => sum + lost, 0)
+  const runs = await runStore(store, plans, sandbox, countLostWrites)
+  return lostWriteGrid.map((params) => {
+    const runsFor = (mode: ConflictMode) =>
+      runs.filter((_, index) => trials[index]?.cell === params && trials[index].mode === mode)
+    const totalLost = (mode: ConflictMode) => runsFor(mode).reduce((sum, { lost }) => sum + lost, 0)
     return {
-      ...cell,
-      // Both rules get the same requests, and all are acknowledged.
-      acknowledged: of('lww').reduce((sum, { acknowledged }) => sum + acknowledged, 0),
-      lost: { lww: lostIn('lww'), vv: lostIn('vv') },
-      standardError: standardError(of('lww').map(({ lost, acknowledged }) => lost / acknowledged)),
+      ...params,
+      // Both modes get the same requests and acknowledge all of them.
+      acknowledged: runsFor('lww').reduce((sum, { acknowledged }) => sum + acknowledged, 0),
+      lost: { lww: totalLost('lww'), vv: totalLost('vv') },
+      standardError: standardError(runsFor('lww').map(({ lost, acknowledged }) => lost / acknowledged)),
     }
   })
 }
 
-async function runsOf(store: DemoStore, plans: Plan[], sandbox: ProgramRunner): Promise<Run[]>
-async function runsOf<Shown>(
+async function runStore<Result>(
   store: DemoStore,
   plans: Plan[],
   sandbox: ProgramRunner,
-  show: (run: Run) => Shown,
-): Promise<Shown[]>
-async function runsOf(
-  store: DemoStore,
-  plans: Plan[],
-  sandbox: ProgramRunner,
-  show = (run: Run): unknown => run,
-) {
-  const bundle = await bundleOf(store)
-  const shown: unknown[] = []
-  let broke: RunEnd | undefined
+  analyze: (run: Run) => Result,
+): Promise<Result[]> {
+  const bundle = await bundleStore(store)
+  const results: Result[] = []
+  let failure: RunEnd | undefined
   await sandbox.run(bundle, plans, (trace, index) => {
-    if (trace.end.kind === 'finished') shown[index] = show({ trace, index: indexTrace(trace) })
-    else broke ??= trace.end
+    if (trace.end.kind === 'finished') results[index] = analyze({ trace, index: indexTrace(trace) })
+    else failure ??= trace.end
   })
-  if (broke !== undefined)
-    throw new StoreFailedError(
-      store,
-      `it did not come to the end of a race (${broke.kind} at ${broke.at} ms)`,
-    )
-  return shown
+  if (failure !== undefined)
+    throw new StoreFailedError(store, `the run ended early (${failure.kind} at ${failure.at} ms)`)
+  return results
 }
 
-async function bundleOf(store: DemoStore): Promise<Bundle> {
+async function bundleStore(store: DemoStore): Promise<Bundle> {
   const bundled = await bundleProgram(store.file)
   if (bundled.kind === 'build-error')
     throw new StoreFailedError(store, `it does not build: ${bundled.problem.message}`)

@@ -11,22 +11,20 @@ import { createRng } from '../../simulator/random.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { formatWriteName, raceKey, replicaForClient } from './config.ts'
 
-// How often writes are lost where nothing is cut: replicas gossip all the time, and clients read before they write.
+// Measures how often writes are lost on a healthy network.
 
 const writesFrom = 500
 const writesTo = 2500
-/** By then replicas that exchange every 200 ms have long agreed. */
-const readsAt = 5000
+/** Replicas that gossip every 200 ms converge well before this time. */
+const finalReadAt = 5000
 
 export type LostWriteParams = { clients: number; skewMs: number }
 
-/**
- * Over all runs of a cell. `standardError` is that of the share that the last writer's rule loses, from 0 to 1, by how
- * much the runs differ; null for a single run.
- */
+/** Totals over all runs with the same parameters. */
 export type LostWriteStats = LostWriteParams & {
   acknowledged: number
   lost: { [mode in ConflictMode]: number }
+  /** The standard error of the LWW loss rate (0 to 1). Null for a single run. */
   standardError: number | null
 }
 
@@ -38,8 +36,8 @@ export const lostWriteGrid: LostWriteParams[] = clientCounts.flatMap((clients) =
 )
 
 /**
- * Clients write one key at replicas that gossip, four times each within two seconds, after reading at the same replica;
- * the context of a write is copied from what was read. Clocks are ahead by up to `skewMs`.
+ * Each client performs `writes` read-then-write cycles on one key within two seconds, passing the read's context to
+ * the write. Clocks run up to `skewMs` ahead.
  */
 export function buildLostWritePlan(
   { clients, skewMs }: LostWriteParams,
@@ -48,15 +46,15 @@ export function buildLostWritePlan(
   seed: number,
   mode: ConflictMode,
 ): Plan {
-  const random = createRng(seed, `losses ${clients} ${skewMs}`)
+  const rng = createRng(seed, `losses ${clients} ${skewMs}`)
   const nodes = nodeIds(replicas)
-  const story = new VersionedWorkload(nodes)
-  story.setMode(mode)
-  const skew = Object.fromEntries(nodes.map((node) => [node, Math.round(random() * skewMs)]))
+  const workload = new VersionedWorkload(nodes)
+  workload.setMode(mode)
+  const skew = Object.fromEntries(nodes.map((node) => [node, Math.round(rng() * skewMs)]))
   const spanMs = (writesTo - writesFrom) / writes
-  const asked = Array.from({ length: clients }, (_, client) =>
+  const requests = Array.from({ length: clients }, (_, client) =>
     Array.from({ length: writes }, (_, write) => {
-      const at = Math.round(writesFrom + (write + 0.8 * random()) * spanMs)
+      const at = Math.round(writesFrom + (write + 0.8 * rng()) * spanMs)
       return {
         at,
         client: `c${client + 1}`,
@@ -65,38 +63,38 @@ export function buildLostWritePlan(
       }
     }),
   ).flat()
-  for (const { at, client, node, value } of asked.sort((one, other) => one.at - other.at)) {
-    story.operations.push({ at, client, node, body: { type: 'vv_read', key: raceKey } })
+  for (const { at, client, node, value } of requests.sort((a, b) => a.at - b.at)) {
+    workload.operations.push({ at, client, node, body: { type: 'vv_read', key: raceKey } })
     const body = { type: 'vv_write', key: raceKey, value, context: {} }
-    story.operations.push({ at, client, node, body, copies: { context: 'context' } })
+    workload.operations.push({ at, client, node, body, copies: { context: 'context' } })
   }
-  for (const node of nodes) story.read(readsAt, node, raceKey)
-  // Only the end is looked at, by clients; asking after every step would double the time.
-  const { observe: _, ...plan } = buildVersionsPlan(story, { skew, until: readsAt + 200 })
+  for (const node of nodes) workload.read(finalReadAt, node, raceKey)
+  // Only the final reads matter, and observing every step would double the run time.
+  const { observe: _, ...plan } = buildVersionsPlan(workload, { skew, until: finalReadAt + 200 })
   return { scenario: `losses-${mode}`, seed, ...plan }
 }
 
-/** Of the writes that were acknowledged, those that no replica shows and nobody who wrote had read. */
+/** An acknowledged write is lost if no replica holds it at the end and no later write had seen it. */
 export function countLostWrites(run: Run): { acknowledged: number; lost: number } {
-  const taken = run.index.operations.flatMap(({ request, reply }) =>
+  const acked = run.index.operations.flatMap(({ request, reply }) =>
     request.type === 'vv_write' && isVersionVector(reply?.body.vc)
       ? [{ value: request.value, vc: reply.body.vc, context: request.context as VersionVector }]
       : [],
   )
-  const shown = shownAtEnd(run)
-  const lost = taken.filter(
+  const finalValues = getFinalValues(run)
+  const lost = acked.filter(
     ({ value, vc }) =>
-      !shown.has(value) && !taken.some((other) => other.vc !== vc && dominates(other.context, vc)),
+      !finalValues.has(value) && !acked.some((other) => other.vc !== vc && dominates(other.context, vc)),
   )
-  return { acknowledged: taken.length, lost: lost.length }
+  return { acknowledged: acked.length, lost: lost.length }
 }
 
-/** How many values the replicas show at the end: more than one are left for somebody to settle. */
+/** More than one final value means there are siblings for a client to resolve. */
 export function countFinalValues(run: Run): number {
-  return shownAtEnd(run).size
+  return getFinalValues(run).size
 }
 
-/** Of a mean, by how much the values differ; null for fewer than two. */
+/** The standard error of the mean, or null for fewer than two values. */
 export function standardError(values: readonly number[]): number | null {
   const { length } = values
   if (length < 2) return null
@@ -105,12 +103,13 @@ export function standardError(values: readonly number[]): number | null {
   return Math.sqrt(squares / (length - 1) / length)
 }
 
-function shownAtEnd({ index, trace }: Run): Set<unknown> {
-  const shown = new Set<unknown>()
+function getFinalValues({ index, trace }: Run): Set<unknown> {
+  const finalValues = new Set<unknown>()
   for (const { request, invokedAt, reply } of index.operations) {
-    if (request.type !== 'vv_read' || invokedAt < readsAt || !Array.isArray(reply?.body.values)) continue
-    for (const version of reply.body.values) shown.add((version as { value: unknown }).value)
+    if (request.type !== 'vv_read' || invokedAt < finalReadAt || !Array.isArray(reply?.body.values)) continue
+    for (const version of reply.body.values) finalValues.add((version as { value: unknown }).value)
   }
-  if (shown.size === 0) throw new Error(`No replica answered at the end of ${trace.plan.scenario}.`)
-  return shown
+  if (finalValues.size === 0)
+    throw new Error(`No replica replied to the final read of ${trace.plan.scenario}.`)
+  return finalValues
 }

@@ -8,17 +8,17 @@ const contract: Contract = {
   kv_merge: { entries: 'object' },
 }
 
-/** The same race for a store that knows no versions: it is asked with `write` and `kv_read`, and told no mode. */
+/** Adapts a version-vector plan to a plain LWW store, which uses `write` and `kv_read` and has no modes. */
 export function toLwwKvPlan(plan: Plan): Plan {
   return {
     ...plan,
     contract,
     observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: [raceKey] },
-    operations: plan.operations.flatMap(inItsWords),
+    operations: plan.operations.flatMap(translateOperation),
   }
 }
 
-function inItsWords(operation: PlannedOperation): PlannedOperation[] {
+function translateOperation(operation: PlannedOperation): PlannedOperation[] {
   const { body } = operation
   switch (body.type) {
     case 'set_mode':

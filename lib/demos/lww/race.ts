@@ -6,58 +6,71 @@ import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { fastClockNode, formatWriteName, type RaceConfig, raceKey, replicaForClient } from './config.ts'
 
-/** When things happen, in simulated milliseconds. */
+/** Times are in simulated milliseconds. */
 export const raceTimeline = {
   partitionAt: 500,
   writesFrom: 600,
   writesTo: 2600,
   healAt: 3000,
-  /** Longer than replicas have to agree. */
+  /** Just past the deadline for convergence. */
   settledAt: 8100,
   resolveAt: 8200,
   endsAt: 13_300,
 }
 
-/** A client reads so long before it writes: longer than an answer takes. */
-const readsBeforeMs = 20
+/** The gap between a client's read and its write, long enough for the reply to arrive. */
+const readLeadMs = 20
 
-/** A write of the race, as it is planned: the same in either mode. */
 export type PlannedWrite = { name: string; client: string; node: string; at: number }
 
-/** The race's requests and, in `vv` mode, a last one that settles it: the write of a client that has read all there is. */
+/** In `vv` mode, `resolution` is a final write by a client that has read every sibling. */
 export type PlannedRace = { plan: Plan; writes: PlannedWrite[]; resolution: PlannedWrite | undefined }
 
 /**
- * All replicas are cut off from each other while the clients write, each at its own replica and each after reading
- * there; then the cut heals. Both modes get the same requests at the same times, by the same seed.
+ * Partitions every replica from the others while each client reads and writes at its own replica, then heals the
+ * partition. Both modes get the same requests, timing and seed.
  */
-export function planRace(setting: RaceConfig, mode: ConflictMode): PlannedRace {
-  const { replicas, seed, skewMs } = setting
+export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
+  const { replicas, seed, skewMs } = config
   const nodes = nodeIds(replicas)
-  const story = new VersionedWorkload(nodes)
-  story.setMode(mode)
-  const writes = writesOf(setting)
+  const workload = new VersionedWorkload(nodes)
+  workload.setMode(mode)
+  const writes = planWrites(config)
   for (const { name, client, node, at } of writes) {
-    story.operations.push({ at: at - readsBeforeMs, client, node, body: { type: 'vv_read', key: raceKey } })
-    story.write({ at, client, node, key: raceKey, value: name, context: story.contextAt(node, raceKey) })
+    workload.operations.push({ at: at - readLeadMs, client, node, body: { type: 'vv_read', key: raceKey } })
+    workload.write({
+      at,
+      client,
+      node,
+      key: raceKey,
+      value: name,
+      context: workload.contextAt(node, raceKey),
+    })
   }
-  story.assumeSynced()
-  story.readAll(raceTimeline.settledAt)
-  const resolution = mode === 'vv' ? resolutionOf(writes) : undefined
+  workload.assumeSynced()
+  workload.readAll(raceTimeline.settledAt)
+  const resolution = mode === 'vv' ? planResolution(writes) : undefined
   if (resolution !== undefined) {
     const { name, client, node, at } = resolution
-    story.write({ at, client, node, key: raceKey, value: name, context: story.contextAt(node, raceKey) })
-    story.readAll(raceTimeline.endsAt)
+    workload.write({
+      at,
+      client,
+      node,
+      key: raceKey,
+      value: name,
+      context: workload.contextAt(node, raceKey),
+    })
+    workload.readAll(raceTimeline.endsAt)
   }
-  const draft = buildVersionsPlan(story, {
-    skew: { [fastClockNode(setting)]: skewMs },
+  const draft = buildVersionsPlan(workload, {
+    skew: { [fastClockNode(config)]: skewMs },
     faults: [
       {
         kind: 'partition',
         name: 'cut',
         from: raceTimeline.partitionAt,
         to: raceTimeline.healAt,
-        links: everybodyAlone(nodes),
+        links: isolateAll(nodes),
       },
     ],
     until: raceTimeline.endsAt + 100,
@@ -65,15 +78,14 @@ export function planRace(setting: RaceConfig, mode: ConflictMode): PlannedRace {
   return { plan: { scenario: `race-${mode}`, seed, ...draft }, writes, resolution }
 }
 
-/** Each client's writes one after the other, all clients' mixed. */
-function writesOf({ clients, writes, replicas, seed }: RaceConfig): PlannedWrite[] {
-  const random = createRng(seed, 'lww race')
+function planWrites({ clients, writes, replicas, seed }: RaceConfig): PlannedWrite[] {
+  const rng = createRng(seed, 'lww race')
   const { writesFrom, writesTo } = raceTimeline
-  const spanMs = (writesTo - writesFrom) / writes
-  const all = Array.from({ length: clients }, (_, client) =>
+  const slotMs = (writesTo - writesFrom) / writes
+  const planned = Array.from({ length: clients }, (_, client) =>
     Array.from({ length: writes }, (_, write): PlannedWrite => {
-      // Never at the very edge, so that two writes of a client, and the answers between them, keep apart.
-      const at = Math.round(writesFrom + (write + 0.2 + 0.7 * random()) * spanMs)
+      // Stay clear of the slot's edges so that a client's consecutive requests never overlap.
+      const at = Math.round(writesFrom + (write + 0.2 + 0.7 * rng()) * slotMs)
       return {
         name: formatWriteName(client, write),
         client: `c${client + 1}`,
@@ -82,18 +94,18 @@ function writesOf({ clients, writes, replicas, seed }: RaceConfig): PlannedWrite
       }
     }),
   ).flat()
-  return all.sort((one, other) => one.at - other.at)
+  return planned.sort((a, b) => a.at - b.at)
 }
 
-/** Every write builds on what its replica held, so what is left at each replica is the last that it took. */
-function resolutionOf(writes: PlannedWrite[]): PlannedWrite | undefined {
-  const last = new Map(writes.map((write) => [write.node, write.name]))
+/** Each write supersedes the previous one at its replica, so the siblings are each replica's last write. */
+function planResolution(writes: PlannedWrite[]): PlannedWrite | undefined {
+  const lastWrites = new Map(writes.map((write) => [write.node, write.name]))
   const [first] = writes
-  if (first === undefined || last.size < 2) return undefined
-  const name = [...last.values()].sort().join('+')
+  if (first === undefined || lastWrites.size < 2) return undefined
+  const name = [...lastWrites.values()].sort().join('+')
   return { ...first, name, at: raceTimeline.resolveAt }
 }
 
-function everybodyAlone(nodes: readonly string[]): PartitionLinks {
+function isolateAll(nodes: readonly string[]): PartitionLinks {
   return nodes.map((node) => ({ from: [node], to: nodes.filter((other) => other !== node) }))
 }

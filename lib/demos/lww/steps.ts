@@ -5,10 +5,9 @@ import { raceTimeline } from './race.ts'
 
 type PerMode<T> = { [mode in ConflictMode]: T }
 
-/** What each replica holds: the names of the values. */
 export type ValuesByReplica = { [node: string]: string[] }
 
-/** One thing that happens in the race, at a simulated millisecond, and what is held under either rule around it. */
+/** An event in the race, with the replica state before and after it in both conflict modes. */
 export type RaceStep = {
   at: number
   before: PerMode<ValuesByReplica>
@@ -16,76 +15,75 @@ export type RaceStep = {
 } & RaceEvent
 
 type RaceEvent =
-  /** `end`: all is told, and can be looked back on. */
-  | { kind: 'begin' | 'cut' | 'heal' | 'read' | 'end' }
+  | { kind: 'begin' | 'partition' | 'heal' | 'read' | 'end' }
   | { kind: 'write'; write: PerMode<RaceWrite> }
-  /** A replica comes to hold something else, though no client has written there. `news`: what it had not held. */
-  | { kind: 'hear'; node: string; newValues: string[] }
-  /** The write of a client that had read all siblings; there are none where the last writer wins. */
-  | { kind: 'settle'; write: RaceWrite }
+  /** Gossip changes a replica's state. */
+  | { kind: 'gossip'; node: string; newValues: string[] }
+  /** A client resolves the siblings. Happens only with version vectors. */
+  | { kind: 'resolve'; write: RaceWrite }
 
-/** The race as a story, one step at a time, the same for both rules. */
+/** Merges the outcomes of both modes into one timeline. */
 export function buildRaceSteps({ outcomes }: LwwDemo): RaceStep[] {
   const { lww, vv } = outcomes
-  const happenings: (RaceEvent & { at: number })[] = [
+  const events: (RaceEvent & { at: number })[] = [
     { kind: 'begin', at: 0 },
-    { kind: 'cut', at: raceTimeline.partitionAt },
+    { kind: 'partition', at: raceTimeline.partitionAt },
     ...lww.writes.flatMap((write, index) => {
-      const other = vv.writes[index]
-      return other === undefined
+      const vvWrite = vv.writes[index]
+      return vvWrite === undefined
         ? []
-        : [{ kind: 'write' as const, at: write.takenAt, write: { lww: write, vv: other } }]
+        : [{ kind: 'write' as const, at: write.takenAt, write: { lww: write, vv: vvWrite } }]
     }),
     { kind: 'heal', at: raceTimeline.healAt },
-    ...hearings(outcomes),
+    ...findGossipEvents(outcomes),
     { kind: 'read', at: raceTimeline.settledAt },
     ...(vv.resolution === undefined
       ? []
-      : [{ kind: 'settle' as const, at: vv.resolution.write.takenAt, write: vv.resolution.write }]),
+      : [{ kind: 'resolve' as const, at: vv.resolution.write.takenAt, write: vv.resolution.write }]),
     { kind: 'end', at: raceTimeline.endsAt },
   ]
-  let before = heldIn(outcomes, -1)
-  return happenings
-    .sort((one, other) => one.at - other.at)
-    .map((happening) => {
-      const step: RaceStep = { ...happening, before, after: heldIn(outcomes, happening.at) }
+  let before = getStateAt(outcomes, -1)
+  return events
+    .sort((a, b) => a.at - b.at)
+    .map((event) => {
+      const step: RaceStep = { ...event, before, after: getStateAt(outcomes, event.at) }
       before = step.after
       return step
     })
 }
 
-/** Under whichever rule; what a replica came to hold by a client's write is no hearing. */
-function hearings({
+/** Finds the state changes, in either mode, that no client write caused. */
+function findGossipEvents({
   lww,
   vv,
-}: PerMode<RaceOutcome>): (Extract<RaceEvent, { kind: 'hear' }> & { at: number })[] {
-  const place = ({ node, at }: Pick<ReplicaChange, 'node' | 'at'>) => `${node} ${at}`
-  const written = new Set(
+}: PerMode<RaceOutcome>): (Extract<RaceEvent, { kind: 'gossip' }> & { at: number })[] {
+  const keyOf = ({ node, at }: Pick<ReplicaChange, 'node' | 'at'>) => `${node} ${at}`
+  const writeKeys = new Set(
     [...lww.writes, ...vv.writes, ...(vv.resolution ? [vv.resolution.write] : [])].map(
-      ({ node, takenAt: at }) => place({ node, at }),
+      ({ node, takenAt: at }) => keyOf({ node, at }),
     ),
   )
-  const changes = [...lww.holdings, ...vv.holdings].filter((holding) => !written.has(place(holding)))
-  return [...new Map(changes.map((change) => [place(change), change])).values()].map(({ node, at }) => {
-    const news = [lww, vv].flatMap(({ holdings }) => newIn(holdings, node, at))
-    return { kind: 'hear', at, node, newValues: [...new Set(news)].sort() }
+  const changes = [...lww.holdings, ...vv.holdings].filter((change) => !writeKeys.has(keyOf(change)))
+  return [...new Map(changes.map((change) => [keyOf(change), change])).values()].map(({ node, at }) => {
+    const added = [lww, vv].flatMap(({ holdings }) => findAddedValues(holdings, node, at))
+    return { kind: 'gossip', at, node, newValues: [...new Set(added)].sort() }
   })
 }
 
-function newIn(holdings: ReplicaChange[], node: string, at: number): string[] {
-  const its = holdings.filter((holding) => holding.node === node)
-  const index = its.findIndex((holding) => holding.at === at)
-  const had = its[index - 1]?.names ?? []
-  return (its[index]?.names ?? []).filter((name) => !had.includes(name))
+function findAddedValues(changes: ReplicaChange[], node: string, at: number): string[] {
+  const nodeChanges = changes.filter((change) => change.node === node)
+  const index = nodeChanges.findIndex((change) => change.at === at)
+  const previous = nodeChanges[index - 1]?.names ?? []
+  return (nodeChanges[index]?.names ?? []).filter((name) => !previous.includes(name))
 }
 
-function heldIn({ lww, vv }: PerMode<RaceOutcome>, at: number): PerMode<ValuesByReplica> {
-  const held = ({ settled, holdings }: RaceOutcome): ValuesByReplica =>
+function getStateAt({ lww, vv }: PerMode<RaceOutcome>, at: number): PerMode<ValuesByReplica> {
+  const snapshot = ({ settled, holdings }: RaceOutcome): ValuesByReplica =>
     Object.fromEntries(
       Object.keys(settled).map((node) => [
         node,
-        holdings.findLast((holding) => holding.node === node && holding.at <= at)?.names ?? [],
+        holdings.findLast((change) => change.node === node && change.at <= at)?.names ?? [],
       ]),
     )
-  return { lww: held(lww), vv: held(vv) }
+  return { lww: snapshot(lww), vv: snapshot(vv) }
 }

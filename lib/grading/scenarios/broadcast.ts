@@ -11,8 +11,6 @@ import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { ScriptStep } from '../checks/requests/script.ts'
 import type { SetWorkload } from '../checks/values/set-workload.ts'
 
-// The broadcast workload, which many tasks share: values go in by `broadcast` and are read back by `read`.
-
 export const broadcastContract: Contract = {
   topology: { topology: 'topology' },
   broadcast: { message: 'value' },
@@ -38,7 +36,7 @@ export const broadcastObserver: ObserverConfig = {
   field: 'messages',
 }
 
-/** Legal values that trip a program which keeps them as object keys, tests them for truth, or sorts them as text. */
+/** Valid values that break a program that uses them as object keys, tests their truthiness, or sorts them as strings. */
 export const edgeCaseValues: Value[] = [0, '', 1, '1', -1, 2.5, 'constructor', '__proto__', 'a b', 'ü']
 
 export const broadcastStep = (message: Value): ScriptStep => ({
@@ -51,53 +49,49 @@ export const readStep = (messages: Value[]): ScriptStep => ({
   expect: { type: 'read_ok', messages },
 })
 
-/** Each of the awkward values is broadcast, and from then on shown with those before it. */
+/** Broadcasts each edge-case value and reads back all values so far. */
 export const edgeCaseScript: ScriptStep[] = edgeCaseValues.flatMap((message, index) => [
   broadcastStep(message),
   readStep(edgeCaseValues.slice(0, index + 1)),
 ])
 
-/** A node that knows nothing keeps them all, and `again`, which is one of them, changes nothing. */
-export const buildStorageScript = (again: Value): ScriptStep[] => [
+/** Checks that an empty node stores every edge-case value and ignores a duplicate. */
+export const buildStorageScript = (duplicate: Value): ScriptStep[] => [
   readStep([]),
   ...edgeCaseScript,
-  broadcastStep(again),
+  broadcastStep(duplicate),
   readStep(edgeCaseValues),
 ]
 
-/** A broadcast, or without `message` a read, at a node. */
+/** A broadcast, or a read if `message` is omitted. */
 export type BroadcastWorkloadRequest = { at: number; node: string; message?: Value }
 
-/** How long after the last request a run goes on: longer than a client's patience, so that a missing answer shows. */
+/** How long a run continues after the last request. Exceeds the client timeout, to expose missing replies. */
 const lingerMs = 6000
 
-/**
- * A run of the broadcast workload over a topology. Every request has a client of its own, so that none waits for
- * another. `settleMs` after the last request every node is read once more, as a client would. The rest of the plan
- * (faults, latency, caps, a longer run) can be given as `more`.
- */
+/** Gives each request its own client so that none blocks, and reads every node `settleMs` after the last request. */
 export function buildBroadcastPlan(
   topology: Topology,
   requests: BroadcastWorkloadRequest[],
-  { settleMs = 1000, ...more }: { settleMs?: number } & Partial<Plan> = {},
+  { settleMs = 1000, ...overrides }: { settleMs?: number } & Partial<Plan> = {},
 ): PlanDraft {
   const nodes = Object.keys(topology)
   const finalAt = Math.max(...requests.map(({ at }) => at)) + settleMs
-  const final = nodes.map((node): BroadcastWorkloadRequest => ({ at: finalAt, node }))
+  const finalReads = nodes.map((node): BroadcastWorkloadRequest => ({ at: finalAt, node }))
   return {
     nodes,
     topology,
     latency: { kind: 'constant', ms: 10 },
     faults: [],
-    operations: [...requests, ...final].map(asOperation),
+    operations: [...requests, ...finalReads].map(toOperation),
     until: finalAt + lingerMs,
     observe: broadcastObserver,
     contract: broadcastContract,
-    ...more,
+    ...overrides,
   }
 }
 
-function asOperation({ at, node, message }: BroadcastWorkloadRequest, index: number): PlannedOperation {
+function toOperation({ at, node, message }: BroadcastWorkloadRequest, index: number): PlannedOperation {
   const body = message === undefined ? { type: 'read' } : { type: 'broadcast', message }
   return { at, client: `c${index + 1}`, node, body }
 }

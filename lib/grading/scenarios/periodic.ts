@@ -6,22 +6,21 @@ import type { ReplySchemas } from '../checks/requests/replies.ts'
 import { broadcastContract, broadcastObserver, broadcastReplySchemas } from './broadcast.ts'
 import { pickRandom, randomDistinctValues } from './sampling.ts'
 
-// Gossip on a timer that clients can set: `configure` besides the broadcast workload, and no topology.
+// Periodic gossip uses the broadcast workload, with `configure` in place of `topology`.
 
-const { topology: _map, ...valuesContract } = broadcastContract
-const { topology: _told, ...valuesAnswers } = broadcastReplySchemas
+const { topology: _request, ...baseContract } = broadcastContract
+const { topology: _reply, ...baseReplySchemas } = broadcastReplySchemas
 
 export const periodicContract: Contract = {
-  ...valuesContract,
+  ...baseContract,
   configure: { fanout: 'integer', gossip_interval_ms: 'number' },
 }
 
 export const periodicReplySchemas: ReplySchemas = {
-  ...valuesAnswers,
+  ...baseReplySchemas,
   configure: { type: 'configure_ok', fields: [] },
 }
 
-/** A client's request at a node. */
 export type TimedRequest = { at: number; node: string; body: Body }
 
 export function configureRequest(at: number, node: string, fanout: number, intervalMs: number): TimedRequest {
@@ -32,7 +31,6 @@ export function broadcastRequest(at: number, node: string, message: Value): Time
   return { at, node, body: { type: 'broadcast', message } }
 }
 
-/** Moments that are equally far apart. */
 export function evenlySpacedTimes({
   from,
   to,
@@ -45,27 +43,26 @@ export function evenlySpacedTimes({
   return Array.from({ length: Math.floor((to - from) / everyMs) + 1 }, (_, index) => from + index * everyMs)
 }
 
-/** Every node is read once at this time, or asked something else that has no fields. */
+/** Sends every node a `read`, or another request type that has no fields. */
 export function readAllNodes(at: number, nodes: readonly string[], type = 'read'): TimedRequest[] {
   return nodes.map((node) => ({ at, node, body: { type } }))
 }
 
-/** So many values at random nodes, one every `everyMs`. */
 export function randomBroadcasts(
-  random: Rng,
+  rng: Rng,
   nodes: readonly string[],
   { count, from, everyMs }: { count: number; from: number; everyMs: number },
 ): TimedRequest[] {
-  return randomDistinctValues(random, count).map((message, index) =>
-    broadcastRequest(from + everyMs * index, pickRandom(random, nodes), message),
+  return randomDistinctValues(rng, count).map((message, index) =>
+    broadcastRequest(from + everyMs * index, pickRandom(rng, nodes), message),
   )
 }
 
-/** A run among nodes that may all talk to each other. Each request has a client of its own, so that none waits. */
+/** Builds a plan for a fully connected cluster. Each request has its own client so that none blocks. */
 export function buildPeriodicPlan(
   nodes: string[],
   requests: TimedRequest[],
-  more: Partial<Plan> & { until: number },
+  overrides: Partial<Plan> & { until: number },
 ): PlanDraft {
   const operations = requests.map(
     ({ at, node, body }, index): PlannedOperation => ({ at, client: `c${index + 1}`, node, body }),
@@ -77,6 +74,6 @@ export function buildPeriodicPlan(
     operations,
     observe: broadcastObserver,
     contract: periodicContract,
-    ...more,
+    ...overrides,
   }
 }

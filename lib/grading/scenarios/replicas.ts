@@ -3,7 +3,7 @@ import type { ObserverConfig, Plan, PlanDraft } from '../../simulator/trace/plan
 import { buildPeriodicPlan, readAllNodes, type TimedRequest } from './periodic.ts'
 import { nodeIds } from './topologies.ts'
 
-// Replicas of a set: clients bring elements and read them back by `read`, and the replicas gossip as they please.
+// Shared settings for the replicated-set tasks.
 
 export const replicaIds = nodeIds(5)
 
@@ -14,33 +14,34 @@ export const elementsObserver: ObserverConfig = {
 }
 
 /**
- * So long after it was acknowledged, or after the last heal, an update is on every replica. Whoever tells one random
- * peer every 200 ms has 25 rounds: of five nodes, where a fifth of the messages is lost, somebody is then still without
- * an element with a chance of 6.5e-9 (`solveInfectForever` in lib/theory, which a test asks), so that the 40 elements of
- * the lossy runs fail such a program less than once in a million gradings.
+ * An update must reach every replica within this time of its ack or of the last heal. Gossiping to one random peer
+ * every 200 ms gives 25 rounds. With five nodes and 20% loss, an element then misses some node with probability
+ * 6.5e-9 (see `solveInfectForever`), so over 40 elements a correct program fails less than once in a million.
  */
 export const convergeWithinMs = 5000
 
-/** A node answers its clients within this time, whatever it can reach. */
+/** The deadline for replying to a client, even during a partition. */
 export const replyWithinMs = 100
 
-/** Of the messages between nodes in the scenario that loses some. */
 export const replicaLossRate = 0.2
 
-/** Everybody may tell everybody twenty times a second, also where they are 48 and nothing arrives. */
+/** Allows all-to-all gossip 20 times per second, even among 48 isolated nodes. */
 export const replicaCaps = { messages: 40_000 }
 
-/** What clients ask, and when the last update or the last heal is. */
+/** `lastAt` is the time of the last update or heal. */
 type ReplicaWorkload = { requests: TimedRequest[]; lastAt: number; nodes?: string[] } & Partial<Plan>
 
-/** When all replicas must be equal, clients read every one, and a little later the run ends. */
+/** Reads every replica after the convergence deadline, then ends the run. */
 export function buildReplicaPlan(
   contract: Contract,
-  { requests, lastAt, nodes = replicaIds, ...more }: ReplicaWorkload,
+  { requests, lastAt, nodes = replicaIds, ...overrides }: ReplicaWorkload,
 ): PlanDraft {
-  const equalAt = lastAt + convergeWithinMs + 100
-  return buildPeriodicPlan(nodes, [...requests, ...readAllNodes(equalAt, nodes)], {
-    ...{ contract, observe: elementsObserver, caps: replicaCaps, until: equalAt + 400 },
-    ...more,
+  const readAt = lastAt + convergeWithinMs + 100
+  return buildPeriodicPlan(nodes, [...requests, ...readAllNodes(readAt, nodes)], {
+    contract,
+    observe: elementsObserver,
+    caps: replicaCaps,
+    until: readAt + 400,
+    ...overrides,
   })
 }

@@ -2,14 +2,14 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { ObserverConfig, Plan, PlanDraft } from '../../simulator/trace/plan.ts'
 
-/** A client's patience and a little more, for each request. */
+/** Slightly longer than the client timeout. */
 const perRequestMs = 6000
 
-/** One node and one client, which makes the script's requests one after another, each when the last was answered. */
+/** One client sends the script's requests to a single node, waiting for each reply. */
 export function buildScriptPlan(
   script: { request: Body }[],
-  shared: { contract: Contract; observe?: ObserverConfig },
-  more: Partial<Plan> = {},
+  protocol: { contract: Contract; observe?: ObserverConfig },
+  overrides: Partial<Plan> = {},
 ): PlanDraft {
   return {
     nodes: ['n1'],
@@ -18,7 +18,7 @@ export function buildScriptPlan(
     faults: [],
     operations: script.map(({ request: body }) => ({ at: 0, client: 'c1', node: 'n1', body })),
     until: script.length * perRequestMs,
-    ...shared,
-    ...more,
+    ...protocol,
+    ...overrides,
   }
 }

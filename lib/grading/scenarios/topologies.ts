@@ -5,7 +5,7 @@ export function nodeIds(count: number): string[] {
   return Array.from({ length: count }, (_, index) => `n${index + 1}`)
 }
 
-/** Every edge stands at both its ends. */
+/** Builds an undirected graph from pairs of node indexes. */
 function connect(nodes: string[], edges: [number, number][]): Topology {
   const topology: Topology = Object.fromEntries(nodes.map((node) => [node, []]))
   for (const [a, b] of edges) {
@@ -23,18 +23,18 @@ export function lineTopology(count: number): Topology {
   )
 }
 
-/** Each with the next `reach` on either side as its neighbours. More than twice as many nodes, or edges come twice. */
-export function ringTopology(count: number, reach = 1): Topology {
+/** Links each node to `radius` neighbors on each side. Requires `count > 2 * radius` to avoid duplicate edges. */
+export function ringTopology(count: number, radius = 1): Topology {
   return connect(
     nodeIds(count),
-    Array.from({ length: count * reach }, (_, edge) => {
-      const index = Math.floor(edge / reach)
-      return [index, (index + 1 + (edge % reach)) % count]
+    Array.from({ length: count * radius }, (_, edge) => {
+      const index = Math.floor(edge / radius)
+      return [index, (index + 1 + (edge % radius)) % count]
     }),
   )
 }
 
-/** All around the first node. */
+/** n1 is the hub. */
 export function starTopology(count: number): Topology {
   return connect(
     nodeIds(count),
@@ -42,30 +42,28 @@ export function starTopology(count: number): Topology {
   )
 }
 
-/** A square, row by row. */
 export function gridTopology(side: number): Topology {
   return rectangularGridTopology(side * side, side)
 }
 
-/** Rows of so many nodes each; the last may be shorter. */
-export function rectangularGridTopology(count: number, length: number): Topology {
+/** Fills the grid row by row. The last row may be shorter. */
+export function rectangularGridTopology(count: number, columns: number): Topology {
   const edges: [number, number][] = []
-  for (let here = 0; here < count; here++) {
-    if ((here + 1) % length !== 0 && here + 1 < count) edges.push([here, here + 1])
-    if (here + length < count) edges.push([here, here + length])
+  for (let index = 0; index < count; index++) {
+    if ((index + 1) % columns !== 0 && index + 1 < count) edges.push([index, index + 1])
+    if (index + columns < count) edges.push([index, index + columns])
   }
   return connect(nodeIds(count), edges)
 }
 
-/** From the first node down, each with so many children. */
-export function treeTopology(count: number, children: number): Topology {
+/** n1 is the root. */
+export function treeTopology(count: number, branchingFactor: number): Topology {
   return connect(
     nodeIds(count),
-    Array.from({ length: count - 1 }, (_, index) => [Math.floor(index / children), index + 1]),
+    Array.from({ length: count - 1 }, (_, index) => [Math.floor(index / branchingFactor), index + 1]),
   )
 }
 
-/** Everybody is everybody's neighbour. */
 export function fullMeshTopology(count: number): Topology {
   const edges: [number, number][] = []
   for (let a = 0; a < count; a++) for (let b = a + 1; b < count; b++) edges.push([a, b])

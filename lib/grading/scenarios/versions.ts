@@ -5,8 +5,6 @@ import type { ReplySchemas } from '../checks/requests/replies.ts'
 import { findMaximalVersions, mergeVectors, type VersionVector } from '../checks/versions/version-vector.ts'
 import type { ConflictMode } from '../checks/versions/versions.ts'
 
-// The store that keeps versions: `vv_write` with the context that its client has read, and `vv_read`.
-
 export const versionsContract: Contract = {
   set_mode: { mode: 'string' },
   vv_write: { key: 'string', value: 'any', context: 'object' },
@@ -34,20 +32,19 @@ function observeVersions(keys: string[]): ObserverConfig {
   }
 }
 
-/** A client's request at a node. */
-type Asked = { at: number; client: string; node: string }
-type Held = { vc: VersionVector; value: Json }
+type RequestMeta = { at: number; client: string; node: string }
+type Version = { vc: VersionVector; value: Json }
 
 /**
- * What clients do in a run, in the order of time. It knows what a right store would hold where, so that a client can
- * write with the context that it would read: vectors are decided by the task, so a plan can name them beforehand.
+ * Builds client operations for a version-vector store; call its methods in time order. It models the state of a
+ * correct store, so a plan can specify in advance the context that a client would have read.
  */
 export class VersionedWorkload {
   readonly nodes: readonly string[]
   readonly operations: PlannedOperation[] = []
-  readonly #held = new Map<string, Held[]>()
+  readonly #versions = new Map<string, Version[]>()
   readonly #keys = new Set<string>()
-  #readers = 0
+  #clientCount = 0
 
   constructor(nodes: readonly string[]) {
     this.nodes = nodes
@@ -57,91 +54,92 @@ export class VersionedWorkload {
     return [...this.#keys]
   }
 
-  /** All nodes are told the mode at time 0, before anything else. */
+  /** Sets the mode on every node at time 0. */
   setMode(mode: ConflictMode): void {
     for (const node of this.nodes)
-      this.#ask({ at: 0, client: this.#reader(), node }, { type: 'set_mode', mode })
+      this.#addRequest({ at: 0, client: this.#nextClient(), node }, { type: 'set_mode', mode })
   }
 
-  /** A write; without a context it is blind. */
+  /** Returns the write's version vector. Omit `context` for a blind write. */
   write({
     key,
     value,
     context = {},
-    ...asked
-  }: Asked & { key: string; value: Json; context?: VersionVector }): VersionVector {
-    const held = this.#at(asked.node, key)
-    const own = mergeVectors([context, ...held.map(({ vc }) => vc)])[asked.client] ?? 0
-    const vc = { ...context, [asked.client]: own + 1 }
-    this.#put(asked.node, key, [...held, { vc, value }])
+    ...meta
+  }: RequestMeta & { key: string; value: Json; context?: VersionVector }): VersionVector {
+    const versions = this.#get(meta.node, key)
+    const counter = mergeVectors([context, ...versions.map(({ vc }) => vc)])[meta.client] ?? 0
+    const vc = { ...context, [meta.client]: counter + 1 }
+    this.#set(meta.node, key, [...versions, { vc, value }])
     this.#keys.add(key)
-    this.#ask(asked, { type: 'vv_write', key, value, context })
+    this.#addRequest(meta, { type: 'vv_write', key, value, context })
     return vc
   }
 
-  /** The pointwise maximum of what a node holds under a key in vv mode: what its client would hand back. */
+  /** The context that a read would return in vv mode: the element-wise maximum of the key's vectors. */
   contextAt(node: string, key: string): VersionVector {
-    return mergeVectors(this.#at(node, key).map(({ vc }) => vc))
+    return mergeVectors(this.#get(node, key).map(({ vc }) => vc))
   }
 
   read(at: number, node: string, key: string): void {
     this.#keys.add(key)
-    this.#ask({ at, client: this.#reader(), node }, { type: 'vv_read', key })
+    this.#addRequest({ at, client: this.#nextClient(), node }, { type: 'vv_read', key })
   }
 
-  /** Every node is read under every key. */
+  /** Reads every key on every node. */
   readAll(at: number, nodes: readonly string[] = this.nodes): void {
     for (const key of this.keys) for (const node of nodes) this.read(at, node, key)
   }
 
-  /** From here on these nodes know what any of them does. */
+  /** Updates the model as if these nodes had converged. */
   assumeSynced(nodes: readonly string[] = this.nodes): void {
     for (const key of this.keys) {
-      const all = findMaximalVersions(distinct(nodes.flatMap((node) => this.#at(node, key))))
-      for (const node of nodes) this.#put(node, key, all)
+      const merged = findMaximalVersions(deduplicate(nodes.flatMap((node) => this.#get(node, key))))
+      for (const node of nodes) this.#set(node, key, merged)
     }
   }
 
-  #ask({ at, client, node }: Asked, body: PlannedOperation['body']): void {
+  #addRequest({ at, client, node }: RequestMeta, body: PlannedOperation['body']): void {
     this.operations.push({ at, client, node, body })
   }
 
-  /** Every read has a client of its own, so that none waits for another. Writers are named by the story. */
-  #reader(): string {
-    return `c${101 + this.#readers++}`
+  /** Each read gets its own client so that none blocks. IDs start at c101 to leave room for the writers. */
+  #nextClient(): string {
+    return `c${101 + this.#clientCount++}`
   }
 
-  #at(node: string, key: string): Held[] {
-    return this.#held.get(`${node} ${key}`) ?? []
+  #get(node: string, key: string): Version[] {
+    return this.#versions.get(`${node} ${key}`) ?? []
   }
 
-  #put(node: string, key: string, held: Held[]): void {
-    this.#held.set(`${node} ${key}`, findMaximalVersions(held))
+  #set(node: string, key: string, versions: Version[]): void {
+    this.#versions.set(`${node} ${key}`, findMaximalVersions(versions))
   }
 }
 
-function distinct(held: Held[]): Held[] {
-  const byVector = new Map(held.map((one) => [JSON.stringify(Object.entries(one.vc).sort()), one]))
+function deduplicate(versions: Version[]): Version[] {
+  const byVector = new Map(
+    versions.map((version) => [JSON.stringify(Object.entries(version.vc).sort()), version]),
+  )
   return [...byVector.values()]
 }
 
-/** What plain objects seem to hold from the start. A program that uses one should trip where a client asks for it. */
-function isTrap(key: string): boolean {
+/** The observer skips keys like `constructor`, so that a store backed by a plain object fails on a client request. */
+function isPrototypeKey(key: string): boolean {
   return key in {}
 }
 
-/** A run of a story on nodes that may all talk to each other. */
 export function buildVersionsPlan(
-  story: VersionedWorkload,
-  more: Partial<Plan> & { until: number },
+  workload: VersionedWorkload,
+  overrides: Partial<Plan> & { until: number },
 ): PlanDraft {
   return {
-    nodes: [...story.nodes],
+    nodes: [...workload.nodes],
     latency: { kind: 'uniform', min: 5, max: 20 },
     faults: [],
-    operations: story.operations,
-    observe: observeVersions(story.keys.filter((key) => !isTrap(key))),
+    operations: workload.operations,
+    observe: observeVersions(workload.keys.filter((key) => !isPrototypeKey(key))),
     contract: versionsContract,
-    ...more,
+    ...overrides,
   }
 }

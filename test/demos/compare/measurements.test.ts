@@ -19,11 +19,17 @@ import { broadcast, simulateProgram, workload } from '../../support/run.ts'
 
 const nodes = ['n1', 'n2', 'n3', 'n4']
 const writes = [broadcast(1000, 'n1', 1001, 'c1'), broadcast(2000, 'n2', 1002, 'c2')]
-const cut: Fault = { kind: 'partition', name: 'alone', from: 1500, to: 4000, links: isolateNode(nodes, 'n4') }
+const partition: Fault = {
+  kind: 'partition',
+  name: 'alone',
+  from: 1500,
+  to: 4000,
+  links: isolateNode(nodes, 'n4'),
+}
 const crash: Fault = { kind: 'crash', node: 'n4', at: 3000, restartAt: 4000 }
 
-/** Tells all others all it knows, every 500 ms. */
-const repeater = (node: Node) => {
+/** Sends its full state to every peer every 500 ms. */
+const gossiper = (node: Node) => {
   const seen = installBroadcastHandlers(node)
   node.on('all', ({ messages }) => {
     for (const message of messages) seen.add(message)
@@ -33,92 +39,97 @@ const repeater = (node: Node) => {
   })
 }
 
-const ran = (main: ProgramMain, more: Partial<Plan> = {}) =>
-  simulateProgram(main, { nodes, operations: writes, ...more })
+const simulate = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
+  simulateProgram(main, { nodes, operations: writes, ...overrides })
 
-/** What a teller sends for one value: 3 + 3 × 2 copies, for it does not send back to where it came from. */
+/** Messages per value for `sendOnceProgram`: the origin sends 3, and each receiver forwards 2. */
 const copies = 9
 
-describe('cost for each value', () => {
-  it('is the messages between nodes, shared among the values', () => {
-    expect(messagesPerValue(ran(sendOnceProgram), workload)).toBe(copies)
+describe('traffic', () => {
+  it('counts messages per value', () => {
+    expect(messagesPerValue(simulate(sendOnceProgram), workload)).toBe(copies)
   })
 
-  it('is their bytes, as JSON with sender and receiver', () => {
-    const each = envelopeBytes('n1', 'n2', { type: 'broadcast', message: 1001 })
-    expect(bytesPerValue(ran(sendOnceProgram), workload)).toBe(copies * each)
+  it('counts envelope bytes per value', () => {
+    const messageBytes = envelopeBytes('n1', 'n2', { type: 'broadcast', message: 1001 })
+    expect(bytesPerValue(simulate(sendOnceProgram), workload)).toBe(copies * messageBytes)
   })
 
-  it('leaves out values that no node acknowledged', () => {
-    const down: Fault = { kind: 'crash', node: 'n2', at: 1500 }
-    const run = ran(sendOnceProgram, { faults: [down] })
+  it('ignores unacknowledged values', () => {
+    const earlyCrash: Fault = { kind: 'crash', node: 'n2', at: 1500 }
+    const run = simulate(sendOnceProgram, { faults: [earlyCrash] })
     expect(messagesPerValue(run, workload)).toBe(copies)
   })
 
-  it('can be told of a time, for each node and second', () => {
-    const run = ran(repeater)
+  it('computes bytes per node per second over an interval', () => {
+    const run = simulate(gossiper)
     const [first] = run.index.serverMessages
     if (first === undefined) throw new Error('nothing was sent')
-    // From the start until the first value every node sends six empty lists a second.
-    const each = envelopeBytes(first.event.src, first.event.dest, first.event.body)
-    expect(bytesPerNodeSecond(run, 1, 999)).toBeCloseTo((3 * each) / 0.998)
+    // The interval contains one round, in which each node sends three empty arrays.
+    const messageBytes = envelopeBytes(first.event.src, first.event.dest, first.event.body)
+    expect(bytesPerNodeSecond(run, 1, 999)).toBeCloseTo((3 * messageBytes) / 0.998)
   })
 })
 
-describe('how soon a value is where', () => {
-  it('is the time from its first node to so large a share of the live ones', () => {
-    expect(timeToCoverage(ran(sendOnceProgram), workload, 1, 'worst')).toBe(10)
-    expect(timeToCoverage(ran(sendOnceProgram), workload, 0.25, 'worst')).toBe(0)
+describe('timeToCoverage', () => {
+  it('measures the time to reach a fraction of the live nodes', () => {
+    expect(timeToCoverage(simulate(sendOnceProgram), workload, 1, 'worst')).toBe(10)
+    expect(timeToCoverage(simulate(sendOnceProgram), workload, 0.25, 'worst')).toBe(0)
   })
 
-  it('is that of the value in the middle, or of the slowest', () => {
-    const three = [...writes, broadcast(4100, 'n1', 1003, 'c3')]
-    const run = ran(repeater, { operations: three })
-    // The rounds are at whole half seconds: two values come as one begins, the third 400 ms before the next.
+  it('reports the median or the slowest value', () => {
+    const operations = [...writes, broadcast(4100, 'n1', 1003, 'c3')]
+    const run = simulate(gossiper, { operations })
+    // Rounds run every 500 ms. Two values just miss a round, and the third waits 400 ms.
     expect(timeToCoverage(run, workload, 1, 'worst')).toBe(510)
     expect(timeToCoverage(run, workload, 1, 'median')).toBe(510)
   })
 
-  it('is unknown where it never gets there', () => {
-    expect(timeToCoverage(ran(storeOnlyProgram), workload, 1, 'median')).toBeUndefined()
+  it('is undefined if the values never spread', () => {
+    expect(timeToCoverage(simulate(storeOnlyProgram), workload, 1, 'median')).toBeUndefined()
   })
 })
 
-describe('what a fault does', () => {
+describe('under faults', () => {
   it.each([
-    ['a partition', cut, 1],
-    ['a restart with an empty memory', crash, 2],
-  ])('is told by the values that are lost in %s', (_name, fault, lost) => {
-    expect(countLostValues(ran(sendOnceProgram, { faults: [fault] }), workload)).toBe(lost)
-    expect(countLostValues(ran(repeater, { faults: [fault] }), workload)).toBe(0)
+    ['a partition', partition, 1],
+    ['a restart', crash, 2],
+  ])('counts the values lost in %s', (_name, fault, lost) => {
+    expect(countLostValues(simulate(sendOnceProgram, { faults: [fault] }), workload)).toBe(lost)
+    expect(countLostValues(simulate(gossiper, { faults: [fault] }), workload)).toBe(0)
   })
 
-  it('is told by the copies that are missing', () => {
-    // Of n4 the one value that came while it was cut off, or all that came before it forgot.
-    expect(countMissingCopies(ran(sendOnceProgram, { faults: [cut] }), workload)).toBe(1)
-    expect(countMissingCopies(ran(storeOnlyProgram), workload)).toBe(6)
-    expect(countMissingCopies(ran(repeater, { faults: [cut] }), workload)).toBe(0)
+  it('counts missing copies', () => {
+    // n4 misses the value that was written during the partition.
+    expect(countMissingCopies(simulate(sendOnceProgram, { faults: [partition] }), workload)).toBe(1)
+    expect(countMissingCopies(simulate(storeOnlyProgram), workload)).toBe(6)
+    expect(countMissingCopies(simulate(gossiper, { faults: [partition] }), workload)).toBe(0)
   })
 
-  it('is told by the time from its end until all nodes are equal', () => {
-    expect(timeToConverge(ran(repeater, { faults: [{ ...cut, to: 4200 } as Fault] }), workload)).toBe(310)
+  it('measures convergence from the end of the fault', () => {
     expect(
-      timeToConverge(ran(repeater, { faults: [{ ...crash, restartAt: 4200 } as Fault] }), workload),
+      timeToConverge(simulate(gossiper, { faults: [{ ...partition, to: 4200 } as Fault] }), workload),
     ).toBe(310)
-    expect(timeToConverge(ran(sendOnceProgram, { faults: [cut] }), workload)).toBeUndefined()
+    expect(
+      timeToConverge(simulate(gossiper, { faults: [{ ...crash, restartAt: 4200 } as Fault] }), workload),
+    ).toBe(310)
+    expect(timeToConverge(simulate(sendOnceProgram, { faults: [partition] }), workload)).toBeUndefined()
   })
 
-  it('is no time at all where all were equal before', () => {
+  it('reports 0 ms if the nodes had already converged', () => {
     expect(
-      timeToConverge(ran(sendOnceProgram, { faults: [{ ...cut, from: 3000 } as Fault] }), workload),
+      timeToConverge(
+        simulate(sendOnceProgram, { faults: [{ ...partition, from: 3000 } as Fault] }),
+        workload,
+      ),
     ).toBe(0)
   })
 
-  it('is told by the bytes until all nodes are equal', () => {
-    const healed = ran(repeater, { faults: [cut] })
-    const late = healed.index.serverMessages.filter(({ event }) => event.at >= 4000 && event.at <= 4010)
-    const bytes = late.reduce((sum, { event }) => sum + envelopeBytes(event.src, event.dest, event.body), 0)
+  it('counts the bytes sent until convergence', () => {
+    const healed = simulate(gossiper, { faults: [partition] })
+    const sent = healed.index.serverMessages.filter(({ event }) => event.at >= 4000 && event.at <= 4010)
+    const bytes = sent.reduce((sum, { event }) => sum + envelopeBytes(event.src, event.dest, event.body), 0)
     expect(bytesToConverge(healed, workload, 4000)).toBe(bytes)
-    expect(bytesToConverge(ran(storeOnlyProgram), workload, 0)).toBeUndefined()
+    expect(bytesToConverge(simulate(storeOnlyProgram), workload, 0)).toBeUndefined()
   })
 })

@@ -15,15 +15,17 @@ import type { ProgramMain } from '../../support/in-process-program.ts'
 import { simulateProgram } from '../../support/run.ts'
 
 const nodes = ['n1', 'n2']
-const on = (at: number, node: string, type: 'add' | 'remove', client: string): PlannedOperation => ({
-  ...{ at, node, client },
+const op = (at: number, node: string, type: 'add' | 'remove', client: string): PlannedOperation => ({
+  at,
+  node,
+  client,
   body: { type, element: 7 },
 })
-/** Added, removed when both know it, and added once more when both know that. */
-const inTurn = [on(100, 'n1', 'add', 'c1'), on(1000, 'n2', 'remove', 'c2'), on(2000, 'n1', 'add', 'c3')]
-/** Removed on one side of a cut and then added on the other. */
-const atOnce = [on(100, 'n1', 'add', 'c1'), on(2000, 'n2', 'remove', 'c2'), on(2300, 'n1', 'add', 'c3')]
-const cut: Fault = {
+/** Add, remove and re-add, with time to converge in between. */
+const sequential = [op(100, 'n1', 'add', 'c1'), op(1000, 'n2', 'remove', 'c2'), op(2000, 'n1', 'add', 'c3')]
+/** The remove and the re-add happen on opposite sides of the partition. */
+const concurrent = [op(100, 'n1', 'add', 'c1'), op(2000, 'n2', 'remove', 'c2'), op(2300, 'n1', 'add', 'c3')]
+const partition: Fault = {
   kind: 'partition',
   name: 'cut',
   from: 1500,
@@ -34,69 +36,71 @@ const cut: Fault = {
   ],
 }
 
-const ran = (main: ProgramMain, operations: PlannedOperation[], more: Partial<Plan> = {}) =>
+const simulate = (main: ProgramMain, operations: PlannedOperation[], overrides: Partial<Plan> = {}) =>
   simulateProgram(main, {
-    ...{ nodes, operations, ...more },
+    nodes,
+    operations,
+    ...overrides,
     observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
     contract: { add: { element: 'value' }, remove: { element: 'value' }, read: {} },
   })
 
-const removed = lingeringElementsMetric((its) => findRequestedElements(its, 'remove'))
-const lacking = missingElementsMetric('gone', (its) => findRequestedElements(its, 'add'))
+const lingering = lingeringElementsMetric((run) => findRequestedElements(run, 'remove'))
+const missing = missingElementsMetric('gone', (run) => findRequestedElements(run, 'add'))
 
-describe('an element that was removed', () => {
+describe('lingeringElementsMetric', () => {
   it.each([
     ['a G-Set', gSet, 1],
     ['a 2P-Set', twoPhaseSet, 0],
     ['an LWW-set', lwwSet, 0],
     ['an OR-set', orSet, 0],
-  ])('is counted where %s still shows it', (_, set, count) => {
-    expect(removed.measure(ran(set, inTurn.slice(0, 2)))).toBe(count)
+  ])('counts removed elements that remain in %s', (_, set, count) => {
+    expect(lingering.measure(simulate(set, sequential.slice(0, 2)))).toBe(count)
   })
 })
 
-describe('an element that was added again', () => {
+describe('missingElementsMetric', () => {
   it.each([
     ['a G-Set', gSet, 0],
     ['a 2P-Set', twoPhaseSet, 1],
     ['an LWW-set', lwwSet, 0],
     ['an OR-set', orSet, 0],
-  ])('is counted as gone where %s does not show it', (_, set, count) => {
-    expect(lacking.measure(ran(set, inTurn))).toBe(count)
+  ])('counts re-added elements missing from %s', (_, set, count) => {
+    expect(missing.measure(simulate(set, sequential))).toBe(count)
   })
 
   it.each([
-    ['an LWW-set whose clocks agree', lwwSet, 0, 0],
-    ['an LWW-set whose clock was ahead where it was removed', lwwSet, 500, 1],
-    ['an OR-set, whatever the clocks', orSet, 500, 0],
-    ['a 2P-Set, whatever the clocks', twoPhaseSet, 0, 1],
-  ])('at the same time, as %s has it', (_, set, skewMs, count) => {
-    const its = ran(set, atOnce, { faults: [cut], skew: { n2: skewMs } })
-    expect(lacking.measure(its)).toBe(count)
+    ['an LWW-set without skew', lwwSet, 0, 0],
+    ['an LWW-set with a fast clock on the removing node', lwwSet, 500, 1],
+    ['an OR-set with skew', orSet, 500, 0],
+    ['a 2P-Set', twoPhaseSet, 0, 1],
+  ])('counts concurrent adds lost by %s', (_, set, skewMs, count) => {
+    const run = simulate(set, concurrent, { faults: [partition], skew: { n2: skewMs } })
+    expect(missing.measure(run)).toBe(count)
   })
 })
 
-describe('what clients asked', () => {
-  it('can be told of a time, each element once', () => {
-    const its = ran(gSet, inTurn)
-    expect(findRequestedElements(its, 'add')).toEqual([7])
-    expect(findRequestedElements(its, 'add', 1500)).toEqual([7])
-    expect(findRequestedElements(its, 'add', 2500)).toEqual([])
+describe('findRequestedElements', () => {
+  it('returns the distinct elements since a given time', () => {
+    const run = simulate(gSet, sequential)
+    expect(findRequestedElements(run, 'add')).toEqual([7])
+    expect(findRequestedElements(run, 'add', 1500)).toEqual([7])
+    expect(findRequestedElements(run, 'add', 2500)).toEqual([])
   })
 })
 
-describe('the size of messages', () => {
+describe('messageSizeMetric', () => {
   const size = messageSizeMetric(500)
 
-  it('is that of those sent from then on, on average', () => {
-    const its = ran(gSet, inTurn)
-    const late = its.index.serverMessages.filter(({ event }) => event.at >= 500)
+  it('averages the messages sent since a given time', () => {
+    const run = simulate(gSet, sequential)
+    const sent = run.index.serverMessages.filter(({ event }) => event.at >= 500)
     const bytes = envelopeBytes('n1', 'n2', { type: 'state', elements: [7] })
-    expect(late.length).toBeGreaterThan(10)
-    expect(size.measure(its)).toBe(bytes)
+    expect(sent.length).toBeGreaterThan(10)
+    expect(size.measure(run)).toBe(bytes)
   })
 
-  it('is none where nothing was sent', () => {
-    expect(size.measure(ran(() => {}, []))).toBeUndefined()
+  it('is undefined if nothing was sent', () => {
+    expect(size.measure(simulate(() => {}, []))).toBeUndefined()
   })
 })

@@ -3,27 +3,27 @@ import { buildRaceSteps, type RaceStep } from '../../../lib/demos/lww/steps.ts'
 import { runRaceInProcess } from '../../support/race.ts'
 
 const kinds = (steps: RaceStep[]) => steps.map(({ kind }) => kind)
-const hearings = (steps: RaceStep[]) => steps.filter((step) => step.kind === 'hear')
+const gossipSteps = (steps: RaceStep[]) => steps.filter((step) => step.kind === 'gossip')
 
-describe('the steps of the race', () => {
-  it('go from before the first write to after the one that settles it', () => {
+describe('buildRaceSteps', () => {
+  it('covers the race from the start through conflict resolution', () => {
     expect(kinds(buildRaceSteps(runRaceInProcess()))).toEqual([
-      ...['begin', 'cut', 'write', 'write', 'write', 'write', 'heal', 'hear', 'hear'],
-      ...['read', 'settle', 'hear', 'end'],
+      ...['begin', 'partition', 'write', 'write', 'write', 'write', 'heal', 'gossip', 'gossip'],
+      ...['read', 'resolve', 'gossip', 'end'],
     ])
   })
 
-  it('have nothing to settle where one client writes alone', () => {
-    expect(kinds(buildRaceSteps(runRaceInProcess({ clients: 1 })))).not.toContain('settle')
+  it('has no resolution step with a single client', () => {
+    expect(kinds(buildRaceSteps(runRaceInProcess({ clients: 1 })))).not.toContain('resolve')
   })
 
-  it('say what a replica hears of', () => {
+  it('lists the values that each replica receives by gossip', () => {
     expect(
-      hearings(buildRaceSteps(runRaceInProcess())).map(({ node, newValues }) => `${node} ${newValues}`),
+      gossipSteps(buildRaceSteps(runRaceInProcess())).map(({ node, newValues }) => `${node} ${newValues}`),
     ).toEqual(['n1 b2', 'n2 a2', 'n1 a2+b2'])
   })
 
-  it('tell the write as either store took it, with the date and the vector that decide', () => {
+  it("includes each write's timestamp and version vector", () => {
     const writes = buildRaceSteps(runRaceInProcess()).filter((step) => step.kind === 'write')
     expect(writes.map(({ write: { lww, vv } }) => [vv.name, lww.clock - lww.takenAt, vv.vc])).toEqual([
       ['b1', 500, { c2: 1 }],
@@ -34,20 +34,20 @@ describe('the steps of the race', () => {
   })
 
   describe.each([1, 2, 3, 4].flatMap((seed) => [0, 300, 1000].map((skewMs) => [seed, skewMs] as const)))(
-    'of seed %i with a clock %i ms ahead',
+    'with seed %i and %i ms of skew',
     (seed, skewMs) => {
       const demo = runRaceInProcess({ seed, skewMs, clients: 3, replicas: 3 })
       const steps = buildRaceSteps(demo)
 
-      it('follow each other in time, each from where the last one left', () => {
+      it("orders steps by time, each starting from the previous step's state", () => {
         const times = steps.map(({ at }) => at)
-        expect(times).toEqual([...times].sort((one, other) => one - other))
+        expect(times).toEqual([...times].sort((a, b) => a - b))
         for (const [index, step] of steps.entries()) {
           if (index > 0) expect(step.before).toEqual(steps[index - 1]?.after)
         }
       })
 
-      it('come to what the race comes to', () => {
+      it("matches the race's final state", () => {
         const read = steps.find(({ kind }) => kind === 'read')
         expect(read?.after.lww).toEqual(demo.outcomes.lww.settled)
         expect(read?.after.vv).toEqual(demo.outcomes.vv.settled)
@@ -56,12 +56,12 @@ describe('the steps of the race', () => {
         )
       })
 
-      it('show every write vanish that was lost', () => {
+      it('shows a gossip step discarding each lost write', () => {
         for (const { name, fate } of demo.outcomes.lww.writes) {
-          const gone = hearings(steps).some(
+          const isDiscarded = gossipSteps(steps).some(
             ({ node, before, after }) => before.lww[node]?.includes(name) && !after.lww[node]?.includes(name),
           )
-          expect(gone, name).toBe(fate.kind === 'lost')
+          expect(isDiscarded, name).toBe(fate.kind === 'lost')
         }
       })
     },

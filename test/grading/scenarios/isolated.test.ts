@@ -10,17 +10,17 @@ import { createRng } from '../../../lib/simulator/random.ts'
 import { installBroadcastHandlers, sendOnceProgram } from '../../support/programs.ts'
 import { simulateProgram, workload } from '../../support/run.ts'
 
-const shared = {
+const protocol = {
   contract: {},
   observe: { request: { type: 'read' }, reply: 'read_ok', field: workload.list },
 }
-const told = (message: number): HistoryRequest => ({ body: { type: 'broadcast', message } })
+const write = (message: number): HistoryRequest => ({ body: { type: 'broadcast', message } })
 
-describe('isolated replicas', () => {
-  it('never hear of each other, however much they send', () => {
+describe('buildIsolatedPlan', () => {
+  it('drops every message between replicas', () => {
     const { index } = simulateProgram(
       sendOnceProgram,
-      buildIsolatedPlan([[told(1)], [told(2), told(3)]], shared),
+      buildIsolatedPlan([[write(1)], [write(2), write(3)]], protocol),
     )
     expect(index.serverMessages.map(({ drops }) => drops[0]?.reason)).toEqual(['cut', 'cut', 'cut'])
     expect([...index.replicaState.values()].map(({ holders }) => [...holders])).toEqual([
@@ -30,8 +30,8 @@ describe('isolated replicas', () => {
     ])
   })
 
-  it('are asked in turn, each by a client of its own', () => {
-    const { operations } = buildIsolatedPlan([[told(1), told(2)], [told(3)]], shared)
+  it('gives each replica one client that sends requests in order', () => {
+    const { operations } = buildIsolatedPlan([[write(1), write(2)], [write(3)]], protocol)
     expect(operations.map(({ at, client, node }) => [at, client, node])).toEqual([
       [10, 'c1', 'n1'],
       [20, 'c1', 'n1'],
@@ -39,7 +39,7 @@ describe('isolated replicas', () => {
     ])
   })
 
-  it('can be handed what another one shows', () => {
+  it("can copy one replica's state to another", () => {
     const merger = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       node.on('merge', ({ messages }) => {
@@ -47,11 +47,11 @@ describe('isolated replicas', () => {
         return { type: 'merge_ok' }
       })
     }
-    const handed: HistoryRequest[] = [
+    const transfer: HistoryRequest[] = [
       { body: { type: 'read' }, replicaIndex: 0, at: 100 },
       { body: { type: 'merge' }, copies: { messages: 'messages' }, at: 100 },
     ]
-    const { index } = simulateProgram(merger, buildIsolatedPlan([[told(1), told(2)], handed], shared))
+    const { index } = simulateProgram(merger, buildIsolatedPlan([[write(1), write(2)], transfer], protocol))
     expect([...index.replicaState.values()].map(({ holders }) => [...holders])).toEqual([
       ['n1', 'n2'],
       ['n1', 'n2'],
@@ -59,18 +59,18 @@ describe('isolated replicas', () => {
   })
 })
 
-describe('orders', () => {
-  it('are all there, each once', () => {
+describe('request orderings', () => {
+  it('generates every permutation', () => {
     const orders = permutations([1, 2, 3, 4]).map((order) => order.join(''))
     expect(new Set(orders).size).toBe(24)
     expect(orders.every((order) => [...order].sort().join('') === '1234')).toBe(true)
   })
 
-  it('of nothing are one', () => {
+  it('generates one permutation of an empty array', () => {
     expect(permutations([])).toEqual([[]])
   })
 
-  it('hold the same when some of it comes again', () => {
+  it('adds duplicates without changing the set of items', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const repeated = withDuplicates(createRng(seed, 'repeats'), [1, 2, 3], 2)
       expect(repeated).toHaveLength(5)

@@ -20,29 +20,26 @@ describe.each<
   ['square grid', gridTopology, (s) => ({ nodes: s * s, edges: 2 * s * (s - 1) }), [1, 2, 5]],
   ['complete graph', fullMeshTopology, (n) => ({ nodes: n, edges: (n * (n - 1)) / 2 }), [1, 2, 5, 25]],
 ])('a %s', (_, build, expected, sizes) => {
-  it.each(sizes)('of size %i has the nodes and edges of its formula', (size) => {
+  it.each(sizes)('of size %i has the expected node and edge counts', (size) => {
     const topology = build(size)
     expect({ nodes: Object.keys(topology).length, edges: countEdges(createPlan({ topology })) }).toEqual(
       expected(size),
     )
   })
 
-  it.each(sizes)(
-    'of size %i has every edge at both its ends, once, and none from a node to itself',
-    (size) => {
-      const topology = build(size)
-      for (const [node, neighbours] of Object.entries(topology)) {
-        expect(new Set(neighbours).size).toBe(neighbours.length)
-        expect(neighbours).not.toContain(node)
-        for (const neighbour of neighbours) expect(topology[neighbour]).toContain(node)
-      }
-    },
-  )
+  it.each(sizes)('of size %i is undirected, with no duplicate edges or self-loops', (size) => {
+    const topology = build(size)
+    for (const [node, neighbors] of Object.entries(topology)) {
+      expect(new Set(neighbors).size).toBe(neighbors.length)
+      expect(neighbors).not.toContain(node)
+      for (const neighbor of neighbors) expect(topology[neighbor]).toContain(node)
+    }
+  })
 
   it.each(sizes)('of size %i is connected', (size) => {
     const topology = build(size)
     const reached = new Set(['n1'])
-    for (const node of reached) for (const neighbour of topology[node] ?? []) reached.add(neighbour)
+    for (const node of reached) for (const neighbor of topology[node] ?? []) reached.add(neighbor)
     expect(reached.size).toBe(Object.keys(topology).length)
   })
 })

@@ -2,37 +2,39 @@ import { describe, expect, it } from 'vitest'
 import { buildVersionsPlan, VersionedWorkload } from '../../../lib/grading/scenarios/versions.ts'
 
 const nodes = ['n1', 'n2']
-const at = (client: string, node: string) => ({ at: 100, client, node, key: 'x' })
+const request = (client: string, node: string) => ({ at: 100, client, node, key: 'x' })
 
-describe('a story', () => {
-  it('numbers the writes of a client by key, read or not', () => {
-    const story = new VersionedWorkload(nodes)
-    expect(story.write({ ...at('c1', 'n1'), value: 'a' })).toEqual({ c1: 1 })
-    expect(story.write({ ...at('c1', 'n1'), value: 'b' })).toEqual({ c1: 2 })
-    expect(story.write({ ...at('c1', 'n1'), key: 'y', value: 'b' })).toEqual({ c1: 1 })
+describe('VersionedWorkload', () => {
+  it("increments a client's counter per key, even for blind writes", () => {
+    const workload = new VersionedWorkload(nodes)
+    expect(workload.write({ ...request('c1', 'n1'), value: 'a' })).toEqual({ c1: 1 })
+    expect(workload.write({ ...request('c1', 'n1'), value: 'b' })).toEqual({ c1: 2 })
+    expect(workload.write({ ...request('c1', 'n1'), key: 'y', value: 'b' })).toEqual({ c1: 1 })
   })
 
-  it('knows what a client would read', () => {
-    const story = new VersionedWorkload(nodes)
-    story.write({ ...at('c1', 'n1'), value: 'a' })
-    story.write({ ...at('c2', 'n2'), value: 'b' })
-    expect(story.contextAt('n1', 'x')).toEqual({ c1: 1 })
-    story.assumeSynced()
-    expect(story.contextAt('n1', 'x')).toEqual({ c1: 1, c2: 1 })
-    expect(story.write({ ...at('c1', 'n1'), value: 'c', context: story.contextAt('n1', 'x') })).toEqual({
+  it('predicts the context that a client would read', () => {
+    const workload = new VersionedWorkload(nodes)
+    workload.write({ ...request('c1', 'n1'), value: 'a' })
+    workload.write({ ...request('c2', 'n2'), value: 'b' })
+    expect(workload.contextAt('n1', 'x')).toEqual({ c1: 1 })
+    workload.assumeSynced()
+    expect(workload.contextAt('n1', 'x')).toEqual({ c1: 1, c2: 1 })
+    expect(
+      workload.write({ ...request('c1', 'n1'), value: 'c', context: workload.contextAt('n1', 'x') }),
+    ).toEqual({
       c1: 2,
       c2: 1,
     })
-    expect(story.contextAt('n2', 'x')).toEqual({ c1: 1, c2: 1 })
+    expect(workload.contextAt('n2', 'x')).toEqual({ c1: 1, c2: 1 })
   })
 
-  it('becomes the operations of a plan, whose keys are watched but for those that every object has', () => {
-    const story = new VersionedWorkload(nodes)
-    story.setMode('lww')
-    story.write({ ...at('c1', 'n1'), value: 'a' })
-    story.write({ ...at('c1', 'n1'), key: '__proto__', value: 'a' })
-    story.readAll(900)
-    const plan = buildVersionsPlan(story, { until: 1000 })
+  it('builds a plan that observes all keys except those on Object.prototype', () => {
+    const workload = new VersionedWorkload(nodes)
+    workload.setMode('lww')
+    workload.write({ ...request('c1', 'n1'), value: 'a' })
+    workload.write({ ...request('c1', 'n1'), key: '__proto__', value: 'a' })
+    workload.readAll(900)
+    const plan = buildVersionsPlan(workload, { until: 1000 })
     expect(plan.operations.map(({ body }) => body.type)).toEqual([
       ...['set_mode', 'set_mode', 'vv_write', 'vv_write'],
       ...['vv_read', 'vv_read', 'vv_read', 'vv_read'],

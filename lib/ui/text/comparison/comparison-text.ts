@@ -91,11 +91,11 @@ function describeWinners(metrics: Metric[], rows: (number | null)[][], names: st
 }
 
 const legends = [
-  ['medianMs', 'All know: the median time for a value to reach every node.'],
+  ['medianMs', 'Latency: the median time for a value to reach every node.'],
   ['maxMs', 'Maximum: the time for the slowest value.'],
   ['valuesLost', 'Values lost: missing from some node at the end.'],
   ['copiesMissing', 'Copies missing: one for each node and value.'],
-  ['equalAgainMs', 'Equal again: measured from the last value or the end of the fault.'],
+  ['equalAgainMs', 'Convergence: measured from the last value or the end of the fault.'],
 ] as const
 const describeDisqualified = (disqualified: string[]) =>
   `${capitalize(formatFullList(disqualified))} lost values, and so ${disqualified.length === 1 ? 'is' : 'are'} ranked in nothing else.`

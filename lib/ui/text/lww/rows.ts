@@ -17,10 +17,10 @@ function buildRow(step: RaceStep, previousAt: number, demo: LwwDemo): LwwRow[] {
   const { event } = describeRaceStep(step, demo)
   switch (step.kind) {
     case 'begin':
-    case 'hear':
+    case 'gossip':
     case 'end':
       return []
-    case 'cut':
+    case 'partition':
     case 'heal':
       return [{ at, event, lww: '', vv: '' }]
     case 'write':
@@ -33,7 +33,7 @@ function buildRow(step: RaceStep, previousAt: number, demo: LwwDemo): LwwRow[] {
           ...mapModes((mode) => formatReplicaStates(after[mode], createFormatter(mode, demo))),
         },
       ]
-    case 'settle':
+    case 'resolve':
       return [{ at, event, lww: 'nothing to resolve', vv: formatReplica(step, step.write.node, 'vv', demo) }]
   }
 }

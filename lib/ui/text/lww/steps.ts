@@ -15,7 +15,7 @@ export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescrip
   switch (step.kind) {
     case 'begin':
       return { event: describeStart(demo), lww: describeLwwRule(demo.config), vv: vectorRule }
-    case 'cut':
+    case 'partition':
       return {
         event: 'the network splits',
         lww: describePartition(step),
@@ -32,7 +32,7 @@ export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescrip
         lww: 'The replicas gossip their values and timestamps. The later timestamp wins.',
         vv: 'The replicas gossip their values and vectors. A version is dropped only if another dominates it.',
       }
-    case 'hear':
+    case 'gossip':
       return {
         event: `${step.node} receives ${formatFullList(step.newValues)}`,
         lww: describeLwwMerge(step, demo),
@@ -40,7 +40,7 @@ export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescrip
       }
     case 'read':
       return { event: `clients read at ${quantifier} replicas`, ...describeRead(step, demo) }
-    case 'settle': {
+    case 'resolve': {
       const { client, name, node } = step.write
       return { event: `${client} writes ${name} at ${node}: ok`, ...describeResolution(step, demo) }
     }
@@ -50,8 +50,8 @@ export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescrip
 }
 
 type WriteStep = Extract<RaceStep, { kind: 'write' }>
-type GossipStep = Extract<RaceStep, { kind: 'hear' }>
-type ResolveStep = Extract<RaceStep, { kind: 'settle' }>
+type GossipStep = Extract<RaceStep, { kind: 'gossip' }>
+type ResolveStep = Extract<RaceStep, { kind: 'resolve' }>
 
 function describeWrite({ write: { lww, vv }, before }: WriteStep, { config, outcomes }: LwwDemo) {
   const isAhead = lww.clock > lww.takenAt
