@@ -1,102 +1,52 @@
-import type { Body, Json } from './message.ts'
+import { type Body, isRecord, type Json } from './message.ts'
 
 /**
- * The shapes a task's clients may send, by message type. The runtime answers a request that breaks
- * its shape with error 12, so a learner's handler only ever sees well-typed fields.
- * A name ending in `?` may be missing.
+ * The schema of a task's client requests, by message type. The runtime rejects invalid requests with error 12,
+ * so handlers only see valid fields. A field name ending in `?` is optional.
  */
 export type Contract = { [type: string]: { [field: string]: FieldKind } }
 
-export type FieldKind =
-  | 'any'
-  | 'boolean'
-  | 'integer'
-  | 'number'
-  | 'string'
-  | 'strings'
-  | 'value'
-  | 'values'
-  | 'topology'
-  | 'object'
-  | 'values|null'
+export type FieldKind = keyof typeof fieldKinds
 
-/** What is wrong with a request, as a sentence part; undefined when nothing is. */
+const isString = (value: unknown) => typeof value === 'string'
+const isValue = (value: unknown) => isString(value) || typeof value === 'number'
+const isStringArray = (value: unknown) => Array.isArray(value) && value.every(isString)
+const isValueArray = (value: unknown) => Array.isArray(value) && value.every(isValue)
+
+const fieldKinds = {
+  any: { description: 'any JSON value', matches: () => true },
+  boolean: { description: 'true or false', matches: (value) => typeof value === 'boolean' },
+  integer: { description: 'a whole number', matches: Number.isInteger },
+  number: { description: 'a number', matches: (value) => typeof value === 'number' },
+  string: { description: 'a string', matches: isString },
+  strings: { description: 'a list of strings', matches: isStringArray },
+  value: { description: 'a number or a string', matches: isValue },
+  values: { description: 'a list of numbers and strings', matches: isValueArray },
+  'values|null': {
+    description: 'null or a list of numbers and strings',
+    matches: (value) => value === null || isValueArray(value),
+  },
+  object: { description: 'an object', matches: isRecord },
+  topology: {
+    description: 'an object of lists of node ids',
+    matches: (value) => isRecord(value) && Object.values(value).every(isStringArray),
+  },
+} satisfies Record<string, { description: string; matches(value: Json): boolean }>
+
+/** Describes the first invalid field, or returns undefined if the request is valid. */
 export function findContractViolation(contract: Contract, body: Body): string | undefined {
-  const shape = Object.hasOwn(contract, body.type) ? contract[body.type] : undefined
-  if (shape === undefined) return undefined
-  for (const declared in shape) {
+  const schema = Object.hasOwn(contract, body.type) ? contract[body.type] : undefined
+  if (schema === undefined) return undefined
+  for (const declared in schema) {
     const optional = declared[declared.length - 1] === '?'
     const field = optional ? declared.slice(0, -1) : declared
-    const kind = shape[declared] as FieldKind
-    const given = Object.hasOwn(body, field) ? body[field] : undefined
-    if (given === undefined) {
-      if (!optional) return `${body.type} needs the field "${field}" (${describe[kind]})`
-    } else if (!fits(kind, given)) {
-      return `${body.type}.${field} must be ${describe[kind]}`
+    const { description, matches } = fieldKinds[schema[declared] as FieldKind]
+    const value = Object.hasOwn(body, field) ? body[field] : undefined
+    if (value === undefined) {
+      if (!optional) return `${body.type} needs the field "${field}" (${description})`
+    } else if (!matches(value)) {
+      return `${body.type}.${field} must be ${description}`
     }
   }
   return undefined
-}
-
-function fits(kind: FieldKind, given: Json): boolean {
-  switch (kind) {
-    case 'any':
-      return true
-    case 'boolean':
-      return typeof given === 'boolean'
-    case 'integer':
-      return Number.isInteger(given)
-    case 'number':
-      return typeof given === 'number'
-    case 'string':
-      return typeof given === 'string'
-    case 'strings':
-      return isListOf(given, 'string')
-    case 'value':
-      return isValue(given)
-    case 'values':
-      return isListOf(given, 'value')
-    case 'values|null':
-      return given === null || isListOf(given, 'value')
-    case 'object':
-      return isRecord(given)
-    case 'topology':
-      return isRecord(given) && everyEntry(given, (neighbours) => isListOf(neighbours, 'string'))
-  }
-}
-
-function isValue(given: Json): boolean {
-  return typeof given === 'string' || typeof given === 'number'
-}
-
-function isListOf(given: Json, kind: 'string' | 'value'): boolean {
-  if (!Array.isArray(given)) return false
-  for (let index = 0; index < given.length; index++) {
-    const item = given[index] as Json
-    if (kind === 'string' ? typeof item !== 'string' : !isValue(item)) return false
-  }
-  return true
-}
-
-function isRecord(given: Json): given is { [key: string]: Json } {
-  return typeof given === 'object' && given !== null && !Array.isArray(given)
-}
-
-function everyEntry(record: { [key: string]: Json }, holds: (entry: Json) => boolean): boolean {
-  for (const key in record) if (!holds(record[key] as Json)) return false
-  return true
-}
-
-const describe: { [kind in FieldKind]: string } = {
-  any: 'any JSON value',
-  boolean: 'true or false',
-  integer: 'a whole number',
-  number: 'a number',
-  string: 'a string',
-  strings: 'a list of strings',
-  value: 'a number or a string',
-  values: 'a list of numbers and strings',
-  'values|null': 'null or a list of numbers and strings',
-  object: 'an object',
-  topology: 'an object of lists of node ids',
 }

@@ -1,0 +1,97 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { commands } from '../../../../lib/cli/commands.ts'
+import { optionSpecs } from '../../../../lib/cli/options.ts'
+import { loadTrack } from '../../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../../lib/course/track/root.ts'
+import { loadConcepts } from '../../../../lib/course/track/study/concepts.ts'
+import { findConcept } from '../../../../lib/course/track/study/find-concept.ts'
+import { loadInterviewQuestions } from '../../../../lib/course/track/study/interview.ts'
+import { loadKeyMistakes } from '../../../../lib/course/track/study/key-mistakes.ts'
+import { loadPrerequisites } from '../../../../lib/course/track/study/prerequisites.ts'
+import { loadReadingList } from '../../../../lib/course/track/study/reading.ts'
+import { loadKnownMistakes } from '../../../../lib/grading/grade/known-mistakes.ts'
+
+const root = findPackageRoot()
+const track = loadTrack(root)
+const questions = loadInterviewQuestions(root, track)
+const collapseWhitespace = (text: string) => text.split(/\s+/).join(' ')
+const readStudyText = (name: string) =>
+  collapseWhitespace(readFileSync(join(root, 'exercises', 'study', name), 'utf8'))
+
+describe('the interview', () => {
+  it('asks at least 24 questions, at least five about each part of the track', () => {
+    expect(questions.length).toBeGreaterThanOrEqual(24)
+    const countQuestions = (part: number) =>
+      questions.filter(({ tasks }) => tasks.some((task) => task.startsWith(`${part}.`))).length
+    const parts = new Set(track.tasks.map(({ subtrack }) => subtrack.number))
+    for (const number of parts) expect(countQuestions(number)).toBeGreaterThanOrEqual(5)
+  })
+
+  it('refers only to concepts in the glossary', () => {
+    const concepts = loadConcepts(root, track)
+    const mentioned = new Set(questions.flatMap(({ concepts }) => concepts))
+    expect([...mentioned].filter((name) => findConcept(concepts, name).kind !== 'found')).toEqual([])
+  })
+})
+
+describe('the glossary and reading list', () => {
+  it('have at least 58 and 4 entries', () => {
+    expect(loadConcepts(root, track).length).toBeGreaterThanOrEqual(58)
+    expect(loadReadingList(root, track).length).toBeGreaterThanOrEqual(4)
+  })
+})
+
+describe('the key mistakes', () => {
+  it("are declared by their tasks' graders", async () => {
+    const keyMistakes = loadKeyMistakes(root, track)
+    const known = (await loadKnownMistakes(root, track.tasks, keyMistakes)).map(
+      ({ task, slug }) => `${task.number} ${slug}`,
+    )
+    const listed = keyMistakes.flatMap(({ slug, tasks }) => tasks.map((task) => `${task} ${slug}`))
+    expect(listed.filter((name) => !known.includes(name))).toEqual([])
+  })
+})
+
+describe('the prerequisites', () => {
+  const prerequisites = loadPrerequisites(root, track)
+  const getPrerequisites = (number: string) =>
+    prerequisites.filter(({ tasks }) => tasks.includes(number)).map(({ title }) => title)
+
+  it('are minimal for the first tasks', () => {
+    expect(getPrerequisites('0.1')).toEqual(['Reading TypeScript'])
+    expect(getPrerequisites('1.1')).toEqual(['Reading TypeScript', 'Nodes that answer requests in JSON'])
+  })
+
+  it('suggest the warm-up as practice, and never a task that requires them', () => {
+    const taughtByWarmUp = prerequisites.filter(({ practice }) => practice.includes('0.1'))
+    expect(taughtByWarmUp.map(({ title }) => title)).toEqual(['Nodes that answer requests in JSON'])
+    const circular = prerequisites.filter(({ tasks, practice }) =>
+      practice.some((task) => tasks.includes(task)),
+    )
+    expect(circular).toEqual([])
+  })
+
+  it("don't reveal the warm-up's solution", () => {
+    expect(readStudyText('prerequisites.md')).not.toContain('echo_ok')
+  })
+})
+
+describe('commands quoted in study files', () => {
+  const files = ['interview.md', 'mistakes.md', 'concepts.md', 'reading.md', 'prerequisites.md']
+
+  it.each(files)('exist and use valid flags in %s', (name) => {
+    const mentioned = [...readStudyText(name).matchAll(/`npx workbench ([^`]*)`/g)].map(
+      ([, line = '']) => line,
+    )
+    const invalid = mentioned.filter((line) => {
+      const command = commands.find(({ name }) => name === line.split(' ')[0])
+      const flags = line.match(/--[a-z]+/g) ?? []
+      const isSupported = (flag: string) =>
+        command?.options.some((option) => optionSpecs[option].flags.split(' ')[0] === flag)
+      return command === undefined || !flags.every(isSupported)
+    })
+    expect(invalid).toEqual([])
+  })
+})

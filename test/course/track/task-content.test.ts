@@ -1,0 +1,57 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { describe, expect, it } from 'vitest'
+import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import type { Task } from '../../../lib/course/track/task.ts'
+import { findHeadingMismatches, readTaskSections } from '../../../lib/course/track/task-sections.ts'
+import { readTaskHints } from '../../../lib/course/track/task-text.ts'
+import type { Grader } from '../../../lib/grading/grade/grader.ts'
+import { layoutOf } from '../../../lib/ui/terminal/layout.ts'
+import { loadMarkdownRenderer } from '../../../lib/ui/text/markdown.ts'
+import { renderTaskOverview } from '../../../lib/ui/text/task-overview.ts'
+import { plainStyle } from '../../ui/text/style.ts'
+
+const tasks = allTasks(loadTrack(findPackageRoot()))
+const render = await loadMarkdownRenderer()
+
+async function loadGrader({ folder }: Task): Promise<Grader> {
+  const { default: grader } = await import(pathToFileURL(join(folder, 'grader.ts')).href)
+  return grader
+}
+
+describe.each(tasks)('task $number', (task) => {
+  const sections = readTaskSections(task)
+
+  it('has an overview that fits an 80×24 terminal', () => {
+    const lines = renderTaskOverview(sections, render, plainStyle(78))
+    const { body } = layoutOf({ columns: 80, rows: 24 })
+    expect(lines.slice(body), `expected at most ${body} lines, got ${lines.length}`).toEqual([])
+  })
+
+  it('has headings that match its checks', async () => {
+    expect(findHeadingMismatches(sections, (await loadGrader(task)).checks)).toEqual([])
+  })
+
+  it.each(sections.checks)('describes "$name" in one or two plain sentences', ({ rule }) => {
+    const prose = rule.replace(/`[^`]*`/g, 'code')
+    expect(prose.match(/[.!?](?=\s|$)/g)?.length ?? 0, rule).toBeGreaterThanOrEqual(1)
+    expect(prose.match(/[.!?](?=\s|$)/g)?.length ?? 0, rule).toBeLessThanOrEqual(2)
+    // Reports quote the rule verbatim and out of context.
+    expect(prose).toMatch(/^[^*_|#]+[.)]$/)
+    expect(prose).not.toMatch(/\b(above|below)\b/)
+  })
+
+  // Diagrams hide requests outside the contract, along with their error replies.
+  it('handles topology in its stub if and only if the contract includes it', async () => {
+    const stub = readFileSync(join(task.folder, 'stub.ts'), 'utf8')
+    expect(stub.includes("on('topology'")).toBe('topology' in (await loadGrader(task)).contract)
+  })
+
+  it('has hints for every check and no unknown checks', async () => {
+    const checkIds = (await loadGrader(task)).checks.map(({ id }) => id)
+    const hintedIds = new Set(readTaskHints(task).flatMap(({ checks }) => checks))
+    expect([...hintedIds].sort()).toEqual(checkIds.sort())
+  })
+})
