@@ -21,28 +21,28 @@ import {
 
 export const repliesCheck = (scenarios: string[], schemas: ReplySchemas): Check => ({
   id: 'answers',
-  name: 'Every request gets its answer',
+  name: 'Replies to every request',
   scenarios,
   evaluate: (run) => checkReplies(run, schemas),
 })
 
 export const singleNodeValuesCheck = (script: ScriptStep[]): Check => ({
   id: 'one-node',
-  name: 'One node keeps every kind of value',
+  name: 'Stores values of every type',
   scenarios: ['one-node'],
   ...createScriptEvaluator(script),
 })
 
 export const scriptCheck = (script: ScriptStep[]): Check => ({
   id: 'talk',
-  name: 'One node alone answers as it should',
+  name: 'Works correctly on a single node',
   scenarios: ['talk'],
   ...createScriptEvaluator(script),
 })
 
 export const availabilityCheck = (scenarios: string[], schemas: ReplySchemas, withinMs: number): Check => ({
   id: 'available',
-  name: 'Who is cut off goes on answering',
+  name: 'Stays available during a partition',
   scenarios,
   acceptsPartialRuns: true,
   evaluate: (run) => checkAvailability(run, schemas, withinMs),
@@ -57,7 +57,7 @@ export const noLostValuesCheck = (scenarios: string[], workload: SetWorkload): C
 
 export const noPhantomValuesCheck = (scenarios: string[], workload: SetWorkload): Check => ({
   id: 'no-phantoms',
-  name: 'No value is shown twice or made up',
+  name: 'No duplicate or phantom values',
   scenarios,
   acceptsPartialRuns: true,
   evaluate: (run) => checkNoPhantoms(run, workload),
@@ -65,7 +65,7 @@ export const noPhantomValuesCheck = (scenarios: string[], workload: SetWorkload)
 
 export const validReadsCheck = (scenarios: string[], workload: SetWorkload): Check => ({
   id: 'reads',
-  name: 'Reads are true and change nothing',
+  name: 'Reads are accurate and read-only',
   validatesReads: true,
   scenarios,
   evaluate: (run) => checkReads(run, workload),
@@ -82,7 +82,7 @@ export const readYourWritesCheck = (scenarios: string[], workload: SetWorkload):
 
 export const quiescenceCheck = (scenarios: string[], quietAfterMs: number): Check => ({
   id: 'silence',
-  name: 'The network falls silent',
+  name: 'Traffic stops when idle',
   scenarios,
   acceptsPartialRuns: true,
   evaluate: (run) => checkQuiescence(run, quietAfterMs),
@@ -90,7 +90,7 @@ export const quiescenceCheck = (scenarios: string[], quietAfterMs: number): Chec
 
 export const neighborsOnlyCheck = (scenarios: string[]): Check => ({
   id: 'edges',
-  name: 'Nodes talk only to their neighbours',
+  name: 'Sends only to neighbors',
   scenarios,
   acceptsPartialRuns: true,
   evaluate: checkNeighborsOnly,
@@ -98,7 +98,7 @@ export const neighborsOnlyCheck = (scenarios: string[]): Check => ({
 
 export const noPhantomElementsCheck = (scenarios: string[], workload: SetWorkload): Check => ({
   id: 'no-phantoms',
-  name: 'No element is doubled or made up',
+  name: 'No duplicate or phantom elements',
   scenarios,
   acceptsPartialRuns: true,
   evaluate: (run) => checkNoPhantoms(run, workload),
@@ -106,14 +106,14 @@ export const noPhantomElementsCheck = (scenarios: string[], workload: SetWorkloa
 
 export const mergeLawsCheck = (scenarios: string[], laws: MergeLawsSpec): Check => ({
   id: 'laws',
-  name: 'Merging in any order gives the same',
+  name: 'Merges are order-independent',
   scenarios,
   evaluate: (run) => checkMergeLaws(run, laws),
 })
 
 export const ackedWritesVisibleCheck = (scenarios: string[], workload: SetWorkload): Check => ({
   id: 'taken-in',
-  name: 'What was acknowledged is shown',
+  name: 'Acknowledged writes are visible',
   scenarios,
   evaluate: (run) => checkAckedWritesVisible(run, workload),
 })

@@ -100,7 +100,7 @@ export const staleAckScenario = ({ plan }: ScheduleSpace, write: (value: string)
 
 export const scheduleSearchCheck: Check = {
   id: 'schedules',
-  name: 'No small schedule breaks it',
+  name: 'Passes bounded model checking',
   gold: true,
   usesScheduleSearch: true,
   scenarios: [],

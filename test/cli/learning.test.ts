@@ -46,7 +46,7 @@ describe.concurrent('hint', () => {
     copyFileSync(solutionPath('mistakes/forwards-to-all-nodes.ts'), join(cwd, learnerProgramPath))
     await runWorkbench(['grade', '1.1'], { cwd })
     const { stdout } = await runWorkbench(['hint', '1.1'], { cwd })
-    expect(stdout).toMatch(/^Hint \d .*\nFor ✗ Nodes talk only to their neighbours\n\n/)
+    expect(stdout).toMatch(/^Hint \d .*\nFor ✗ Sends only to neighbors\n\n/)
     expect(await nextHintLevel()).not.toBe(3)
   })
 

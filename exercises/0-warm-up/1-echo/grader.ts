@@ -15,7 +15,7 @@ const concurrentScenarios = allScenarios.filter((name) => name !== 'one-client')
 const checks: Check[] = [
   {
     id: 'answers',
-    name: 'Every request gets its answer',
+    name: 'Replies to every request',
     scenarios: allScenarios,
     evaluate: (run) => checkReplies(run, replySchemas),
   },

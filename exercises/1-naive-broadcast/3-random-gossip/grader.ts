@@ -59,7 +59,7 @@ const checks: Check[] = [
   validReadsCheck(allScenarios, workload),
   {
     id: 'neighbours',
-    name: 'Nodes talk only to their neighbours',
+    name: 'Sends only to neighbors',
     scenarios: allScenarios,
     acceptsPartialRuns: true,
     evaluate: checkRecipients,

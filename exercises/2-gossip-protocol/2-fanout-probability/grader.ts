@@ -24,7 +24,7 @@ const withoutEpidemic = allScenarios.filter((name) => name !== 'epidemic')
 const checks: Check[] = [
   {
     id: 'answers',
-    name: 'Every request gets its answer',
+    name: 'Replies to every request',
     scenarios: withoutEpidemic,
     evaluate: (run) => checkReplyShapes(run, 'independent'),
   },

@@ -41,7 +41,7 @@ const calm = everywhere.filter((name) => !failing.includes(name))
 const checks: Check[] = [
   {
     id: 'answers',
-    name: 'Every request gets its answer',
+    name: 'Replies to every request',
     scenarios: everywhere,
     evaluate(run) {
       const answered = checkReplies(run, answers)

@@ -45,20 +45,20 @@ const mergeLaws: MergeLawsSpec = {
 const checks: Check[] = [
   {
     id: 'answers',
-    name: 'Every request gets its answer',
+    name: 'Replies to every request',
     scenarios: allScenarios,
     evaluate: (run) => checkStoreReplies(run, replySchemas, replyWithinMs),
   },
   {
     id: 'reads',
-    name: 'Reads are true and change nothing',
+    name: 'Reads are accurate and read-only',
     validatesReads: true,
     scenarios: allScenarios,
     evaluate: checkStoreReads,
   },
   {
     id: 'alone',
-    name: 'One node alone answers as it should',
+    name: 'Works correctly on a single node',
     scenarios: singleNode,
     evaluate: checkIsolatedReplies,
   },
@@ -70,7 +70,7 @@ const checks: Check[] = [
   },
   {
     id: 'laws',
-    name: 'Merging in any order gives the same',
+    name: 'Merges are order-independent',
     scenarios: isolatedReplicas,
     evaluate: (run) => checkMergeLaws(run, mergeLaws),
   },

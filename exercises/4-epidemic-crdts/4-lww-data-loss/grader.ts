@@ -40,13 +40,13 @@ const writeReplySchema = { vv_write: { type: 'vv_write_ok', fields: ['vc'] } }
 const checks: Check[] = [
   {
     id: 'answers',
-    name: 'Every request gets its answer',
+    name: 'Replies to every request',
     scenarios: allScenarios,
     evaluate: (run) => checkReplies(withoutFailedReads(run), versionsReplySchemas),
   },
   {
     id: 'available',
-    name: 'Who is cut off goes on answering',
+    name: 'Stays available during a partition',
     scenarios: ['halves-vv', 'halves-lww', 'orders', schedules.scenario],
     evaluate: (run) => checkAvailability(run, writeReplySchema, replyWithinMs),
   },
@@ -105,7 +105,7 @@ const checks: Check[] = [
   },
   {
     id: 'truly',
-    name: 'Reads are true and change nothing',
+    name: 'Reads are accurate and read-only',
     scenarios: allScenarios,
     evaluate: checkStoreReads,
   },

@@ -32,7 +32,7 @@ const checks: Check[] = [
   scriptCheck(script),
   {
     id: 'reads',
-    name: 'Reads are true and change nothing',
+    name: 'Reads are accurate and read-only',
     validatesReads: true,
     scenarios: clusters,
     evaluate: checkStoreReads,

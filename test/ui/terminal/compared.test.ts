@@ -92,7 +92,7 @@ describe('a run that was seen to fail, when the program is graded again', () => 
       [known],
     )
     expect(still()).toMatch(/✗ Every value arrives +│ ✗ Every value arrives/)
-    const silent = { ...known, id: 'silent', name: 'The network falls silent' }
+    const silent = { ...known, id: 'silent', name: 'Traffic stops when idle' }
     expect((await gradedTwice(mended, [silent]))()).toMatch(/✗ Every value arrives +│ ✗ The network falls/)
   })
 

@@ -172,8 +172,8 @@ describe('a task', () => {
   it('shows what to build and what is graded, and below it file, attempts and hints', () => {
     const text = frame(medium, 'enter')
     expect(text).toContain(' n3 ── n4')
-    expect(text).toMatch(/^ {2}· Every value reaches every node {2}· The network falls silent$/m)
-    expect(text).toMatch(/^ {2}· Every request gets its answer {3}★ Never back to the sender$/m)
+    expect(text).toMatch(/^ {2}· Every value reaches every node {2}· Traffic stops when idle$/m)
+    expect(text).toMatch(/^ {2}· Replies to every request {3}★ Never back to the sender$/m)
     expect(text).toMatch(/^\S*\/1-basic-broadcast\.ts {2}2 attempts · hint 0 of 3$/m)
   })
 
@@ -205,10 +205,10 @@ describe('a run', () => {
   it('that fails stands still where it is wrong, beside why, the node in question and its messages', () => {
     const text = body(large)
     expect(text).toContain('at 40 ms · 0 of 6 know 42')
-    expect(text).toContain('│ ✗ The network falls silent')
+    expect(text).toContain('│ ✗ Traffic stops when idle')
     expect(text).toContain('▸ 4 0.02 s  n1 sent 42 to n2 again')
     expect(text).toContain('│ n1 at 40 ms')
-    expect(text).toContain('✗  40 ms  FAILED from here on: The network falls silent')
+    expect(text).toContain('✗  40 ms  FAILED from here on: Traffic stops when idle')
     expect(body(large, 'wait')).toBe(text)
   })
 
@@ -220,7 +220,7 @@ describe('a run', () => {
       for (const key of graded) session.press(key)
       return frameOf(session.state, session.tools).join('\n')
     }
-    expect(shown(large)).toMatch(/│ ✗ The network falls silent *\n.*│ {3}Rule: From 2 s after/)
+    expect(shown(large)).toMatch(/│ ✗ Traffic stops when idle *\n.*│ {3}Rule: From 2 s after/)
     expect(shown(small)).toBe(frame(small, ...graded))
   })
 
@@ -265,7 +265,7 @@ describe('a run', () => {
     (size) => {
       const text = body(size, 'h')
       expect(text).toContain('at 40 ms · 0 of 6 know 42')
-      expect(text).toContain('For ✗ The network falls silent')
+      expect(text).toContain('For ✗ Traffic stops when idle')
       expect(text).toMatch(/^(.*│ )?Hint 3 of 3/m)
       expect(body(size, 'h', 'h', 'h', 'tab', 'h')).toContain('Hint 3 of 3')
     },
@@ -293,7 +293,7 @@ describe('the messages of a run', () => {
     const lines = frame(medium, ...played).split('\n')
     expect(lines[2]).toMatch(/ring-of-6, seed 3 +value 42$/)
     expect(lines[3]).toBe('          c*   n1   n2   n3   n4   n5   n6')
-    expect(lines[4]).toBe('✗  40 ms  FAILED from here on: The network falls silent')
+    expect(lines[4]).toBe('✗  40 ms  FAILED from here on: Traffic stops when idle')
     expect(lines).toContain('  110 ms  │    •────→    │    │    │    │    broadcast 42; n2 learns 42')
   })
 
@@ -333,7 +333,7 @@ describe('the messages of a run', () => {
     const { session } = begin(medium, { isScreenReader: true, symbols: screenReaderSymbols })
     const isScreenReader = () => spokenFrameOf(session.state, session.tools).join('\n')
     for (const key of ['enter', 'g', 'm']) session.press(key)
-    expect(isScreenReader()).toContain('Now, at 40 ms: FAILED from here on: The network falls silent.')
+    expect(isScreenReader()).toContain('Now, at 40 ms: FAILED from here on: Traffic stops when idle.')
     session.press('right')
     session.press('right')
     expect(isScreenReader()).toMatch(/Now, at 110 ms, n1 to n2: broadcast 42; n2 learns 42\.$/m)

@@ -76,8 +76,8 @@ export const text: TaskSections = {
 `,
   checks: [
     { name: 'Every value reaches every node', gold: false, rule: 'It stays there.' },
-    { name: 'Every request gets its answer', gold: false, rule: 'Such as `broadcast_ok`.' },
-    { name: 'The network falls silent', gold: false, rule: 'After the last operation.' },
+    { name: 'Replies to every request', gold: false, rule: 'Such as `broadcast_ok`.' },
+    { name: 'Traffic stops when idle', gold: false, rule: 'After the last operation.' },
     { name: 'Never back to the sender', gold: true, rule: 'Who told you knows.' },
   ],
   details,

@@ -56,7 +56,7 @@ describe('a failing report', () => {
     const rule = 'After the last request no message goes between nodes.'
     const checks = violatedReport.checks.map((check) => ({ ...check, rule }))
     expect(render({ ...violatedReport, checks })).toContain(
-      `✗ FAILED  The network falls silent\n          Rule: ${rule}\n          A client broadcast 42`,
+      `✗ FAILED  Traffic stops when idle\n          Rule: ${rule}\n          A client broadcast 42`,
     )
     expect(render(violatedReport)).not.toContain('Rule:')
   })

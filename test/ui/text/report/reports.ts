@@ -43,7 +43,7 @@ export const violatedReport: Report = {
     ...checks.slice(0, 1),
     {
       id: 'silent',
-      name: 'The network falls silent',
+      name: 'Traffic stops when idle',
       status: 'failed',
       required: true,
       message:

@@ -27,7 +27,7 @@ describe('JUnit', () => {
     expect(all).toBe('<testsuites name="workbench" tests="11" failures="2" errors="0" skipped="2">')
     expect(rest.filter((line) => line.includes('<failure'))).toEqual([
       expect.stringMatching(
-        /^<testcase name="The network falls silent" .* line="12"><failure message="A client/,
+        /^<testcase name="Traffic stops when idle" .* line="12"><failure message="A client/,
       ),
       expect.stringMatching(/^<testcase name="The program builds.* line="7"><failure message="n1 threw at/),
     ])
@@ -65,7 +65,7 @@ describe('GitHub', () => {
   it('annotates each failure and mistake at its line', () => {
     expect(renderGithubAnnotations(reports).filter((line) => line.startsWith('::'))).toEqual([
       expect.stringMatching(/^::warning file=a%2Cb\.ts,line=12,title=1\.1 Mistake%3A Missing dedup/),
-      expect.stringMatching(/^::error file=a%2Cb\.ts,line=12,title=1\.1 The network falls silent::A client/),
+      expect.stringMatching(/^::error file=a%2Cb\.ts,line=12,title=1\.1 Traffic stops when idle::A client/),
       expect.stringMatching(/^::error file=a%2Cb\.ts,line=7,title=1\.1 The program builds.*::n1 threw at/),
     ])
   })
