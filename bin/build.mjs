@@ -35,6 +35,8 @@ files.set(
   path.join(dist, 'gossip-workbench.js'),
   '// Everything this package exports is a type.\nexport {}\n',
 )
+// With DEV=true, Ink reads ../package.json relative to its chunk, and throws if it's missing.
+files.set(path.join(dist, 'package.json'), '{ "type": "module" }\n')
 files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
 files.set(
   path.join(dist, 'THIRD-PARTY-LICENSES.txt'),

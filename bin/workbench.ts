@@ -1,6 +1,4 @@
 #!/usr/bin/env node
-import { main } from '../lib/cli/main.ts'
-
 // chalk and Ink read only FORCE_COLOR, when a command first imports them. Child processes read NO_COLOR.
 const { env } = process
 const argv = process.argv.slice(2)
@@ -9,4 +7,5 @@ if (env.NO_COLOR || env.TERM === 'dumb' || argv.includes('--no-color')) {
   env.FORCE_COLOR = '0'
 }
 
+const { main } = await import('../lib/cli/main.ts')
 process.exitCode = await main(argv)

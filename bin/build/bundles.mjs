@@ -2,13 +2,7 @@
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
 import { build } from 'esbuild'
-import {
-  createRealmPlugins,
-  disableInkDevtoolsPlugin,
-  fastStringWidthPlugin,
-  highlightTypeScriptOnlyPlugin,
-  root,
-} from './modules.mjs'
+import { createRealmPlugins, disableInkDevtoolsPlugin, root } from './modules.mjs'
 
 const sharedOptions = /** @satisfies {import('esbuild').BuildOptions} */ ({
   absWorkingDir: root,
@@ -37,7 +31,7 @@ export const commandLineOptions = {
   chunkNames: 'chunks/[name]-[hash]',
   // esbuild has a native binary, which npm installs per platform.
   external: ['esbuild'],
-  plugins: [disableInkDevtoolsPlugin, highlightTypeScriptOnlyPlugin, fastStringWidthPlugin],
+  plugins: [disableInkDevtoolsPlugin],
 }
 
 /** The CLI, graders and comparisons share chunks, most of which load lazily. */

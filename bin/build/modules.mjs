@@ -70,15 +70,12 @@ function createTextPlugin(specifier, text) {
 }
 
 /**
- * With DEV=true in the environment, Ink loads React DevTools and its own package.json. The bundle has neither.
+ * With DEV=true in the environment, Ink connects to React DevTools, which we don't ship.
  * @type {import('esbuild').Plugin}
  */
 export const disableInkDevtoolsPlugin = {
-  name: 'disable-ink-devtools',
+  name: 'stub-react-devtools',
   setup({ onLoad }) {
-    onLoad({ filter: /[\\/]ink[\\/]build[\\/]utils\.js$/ }, () => ({
-      contents: 'export const isDev = () => false',
-    }))
     onLoad({ filter: /[\\/]ink[\\/]build[\\/]devtools\.js$/ }, () => ({ contents: '' }))
   },
 }
@@ -93,31 +90,4 @@ export function resolvePackageBin(name, command = name) {
   const packageDir = path.join(root, 'node_modules', name)
   const { bin } = JSON.parse(readFileSync(path.join(packageDir, 'package.json'), 'utf8'))
   return path.join(packageDir, typeof bin === 'string' ? bin : bin[command])
-}
-
-/**
- * Redirects every import of string-width, including Ink's, to a faster wrapper.
- * @type {import('esbuild').Plugin}
- */
-export const fastStringWidthPlugin = {
-  name: 'fast-string-width',
-  setup({ onResolve }) {
-    onResolve({ filter: /^string-width$/ }, ({ kind }) =>
-      kind === 'import-statement' ? { path: path.join(root, 'bin/build/quick-width.mjs') } : undefined,
-    )
-  },
-}
-
-/**
- * By default highlight.js registers 190 languages on load, which blocks input. We only need TypeScript.
- * @type {import('esbuild').Plugin}
- */
-export const highlightTypeScriptOnlyPlugin = {
-  name: 'highlight-typescript-only',
-  setup({ onLoad }) {
-    onLoad({ filter: /[\\/]highlight\.js[\\/]lib[\\/]index\.js$/ }, () => ({
-      contents: `module.exports = require('./core')
-        module.exports.registerLanguage('typescript', require('./languages/typescript'))`,
-    }))
-  },
 }

@@ -1,4 +1,4 @@
-import { styleText } from 'node:util'
+import { Chalk, type ChalkInstance } from 'chalk'
 
 /** A semantic text style. Color must never be the only way information is conveyed. */
 export type Tone =
@@ -20,8 +20,7 @@ export type Paint = (tone: Tone, text: string) => string
 export const paintPlain: Paint = (_tone, text) => text
 
 /** Uses only the 16 standard colors, so the user's terminal theme applies. */
-export const paintAnsi: Paint = (tone, text) =>
-  text === '' ? text : styleText(styles[tone], text, { validateStream: false })
+export const paintAnsi: Paint = (tone, text) => styles[tone](text)
 
 /** Follows no-color.org. FORCE_COLOR takes precedence, as it does in Node.js. */
 export function shouldUseColor(env: { readonly [name: string]: string | undefined }): boolean {
@@ -30,16 +29,19 @@ export function shouldUseColor(env: { readonly [name: string]: string | undefine
   return (env.NO_COLOR ?? '') === '' && env.TERM !== 'dumb'
 }
 
-const styles: { [tone in Tone]: Parameters<typeof styleText>[0] } = {
-  good: 'green',
-  bad: 'red',
-  gold: 'yellow',
-  warn: 'yellow',
-  fresh: ['bold', 'green'],
-  accent: 'cyan',
-  strong: 'bold',
-  title: ['bold', 'cyan'],
-  quiet: 'dim',
-  code: 'cyan',
-  selected: 'inverse',
+// Callers decide whether to use color: HTML reports need it without a terminal.
+const chalk = new Chalk({ level: 1 })
+
+const styles: Record<Tone, ChalkInstance> = {
+  good: chalk.green,
+  bad: chalk.red,
+  gold: chalk.yellow,
+  warn: chalk.yellow,
+  fresh: chalk.bold.green,
+  accent: chalk.cyan,
+  strong: chalk.bold,
+  title: chalk.bold.cyan,
+  quiet: chalk.dim,
+  code: chalk.cyan,
+  selected: chalk.inverse,
 }
