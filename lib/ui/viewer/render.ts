@@ -1,8 +1,11 @@
+import { inspect } from 'node:util'
+import stringWidth from 'string-width'
 import { renderNetwork } from '../text/network/render.ts'
 import { renderNodeDetails } from '../text/node/render.ts'
 import { formatValueLabel, presenceAt } from '../text/propagation/propagation.ts'
 import type { Canvas, RenderOptions } from '../text/render-options.ts'
 import { formatExactTime } from '../text/space-time/row.ts'
+import { pluralize, sanitize } from '../text/text.ts'
 import { countInFlight } from '../text/timeline/render.ts'
 import { getHighlightStart, getStepIndex, type RunViewerState } from './state.ts'
 
@@ -12,6 +15,19 @@ export function renderRunPlot(viewer: RunViewerState, canvas: Canvas): string[] 
   if (chart) return chart.render(at, node, canvas)
   const focus = explanation?.steps[getStepIndex(viewer) ?? -1]?.focus
   return renderNetwork(network, flow, { at, since: getHighlightStart(viewer), node, focus }, canvas)
+}
+
+/** Centers the network in the canvas, with its legend on the last row. */
+export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas): string[] {
+  const lines = renderRunPlot(viewer, canvas)
+  if (viewer.chart) return lines.length > 0 ? lines : ['Enlarge the window to see the chart.']
+  const graph = lines.slice(0, -1)
+  const left = Math.min(...graph.map((line) => sanitize(line).search(/\S/)).filter((column) => column >= 0))
+  const right = Math.max(...graph.map((line) => stringWidth(line)))
+  const indent = ' '.repeat(Math.max(0, (canvas.width - left - right) / 2))
+  const top = Math.ceil((canvas.height - lines.length) / 2)
+  const rows = Array.from({ length: canvas.height - 1 }, (_, row) => indent + (graph[row - top] ?? ''))
+  return [...rows, ...lines.slice(-1)]
 }
 
 export function renderSelectedNode(
@@ -39,4 +55,43 @@ export function formatHeadline(
     ...partitions.map(({ name }) => `partition: ${name}`),
   ]
   return parts.filter(Boolean).join(separator)
+}
+
+const maxBodies = 50
+const outcomeLabels: Record<string, string> = {
+  arrival: 'delivered',
+  loss: 'dropped',
+  'in-flight': 'still in flight',
+}
+
+/** The full bodies of the diagram's messages up to the clock, newest first. */
+export function renderMessageBodies(
+  { diagram, network, at }: RunViewerState,
+  { width, paint, symbols }: RenderOptions,
+): string[] {
+  const messages = diagram.rows.flatMap((row) => {
+    if (row.kind !== 'event' || row.at > at) return []
+    const send = network.index.sent[row.event.message ?? -1]?.event
+    return send ? [{ send, outcome: row.event }] : []
+  })
+  const lines = messages
+    .slice(-maxBodies)
+    .reverse()
+    .flatMap(({ send, outcome }) => {
+      const link = paint('title', sanitize(`${send.src} ${symbols.arrows.right} ${send.dest}`))
+      const result = paint(
+        outcome.kind === 'loss' ? 'bad' : 'good',
+        `${outcomeLabels[outcome.kind]} at ${formatExactTime(outcome.at)}`,
+      )
+      const body = inspect(send.body, { depth: null, maxArrayLength: null, breakLength: width - 2 })
+      return [
+        '',
+        `${link} sent at ${formatExactTime(send.at)}, ${result}`,
+        ...sanitize(body)
+          .split('\n')
+          .map((line) => `  ${line}`),
+      ]
+    })
+  const omitted = messages.length - maxBodies
+  return omitted > 0 ? [...lines, '', `Step back to see ${pluralize(omitted, 'earlier message')}.`] : lines
 }

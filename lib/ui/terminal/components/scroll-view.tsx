@@ -15,7 +15,7 @@ export function ScrollView({ children, ...options }: ScrollOptions & { children:
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
       <Box flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
-        <Box ref={contentRef} flexDirection="column" flexShrink={0} marginTop={-first}>
+        <Box ref={contentRef} flexDirection="column" flexShrink={0} minHeight="100%" marginTop={-first}>
           {children}
         </Box>
       </Box>
@@ -24,11 +24,14 @@ export function ScrollView({ children, ...options }: ScrollOptions & { children:
   )
 }
 
+/** An array of rows, or an object that renders rows on demand. */
+type RowSource = { length: number; slice(start: number, end: number): string[] }
+
 /** A `ScrollView` for long text and lists, which lays out only the visible rows. Memoize `render` if it's slow. */
 export function ScrollText({
   render,
   ...options
-}: ScrollOptions & { render: (style: RenderOptions) => string[] }) {
+}: ScrollOptions & { render: (style: RenderOptions) => RowSource }) {
   const theme = useTheme()
   const [ref, { width, height }] = useBoxSize()
   const lines = useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])

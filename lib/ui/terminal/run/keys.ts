@@ -2,10 +2,11 @@ import type { Intent, KeyBinding, Keymap } from '../keys/keymap.ts'
 import { back, help, interrupt, quit, scrolling, stillWhileSpoken } from '../keys/shared-bindings.ts'
 import { askOrder } from '../order/keys.ts'
 import type { AppState } from '../state.ts'
+import { hasRounds } from '../table/propagation-table.tsx'
 import { edit, grade, hint, reRun, watch } from '../task/keys.ts'
 import { listFindings } from './failures.ts'
 import type { RunAction } from './reduce.ts'
-import { getActiveTab, getReport, type RunTab } from './state.ts'
+import { getActiveTab, getReport, minSplitColumns, type RunTab } from './state.ts'
 
 const nextTask: KeyBinding = {
   keys: ['n'],
@@ -58,7 +59,7 @@ const studyKeys: KeyBinding[] = [
 ]
 
 const switchTab = bindPair(['shift-tab', 'tab'], 'cycle-tab', 'Previous or next tab', {
-  label: 'next view',
+  label: 'view',
   footerKeys: ['tab'],
 })
 const stepClock = bindPair(['left', 'right'], 'step', 'Step backward or forward in time', { label: 'step' })
@@ -101,6 +102,23 @@ const toggleFilter: KeyBinding = {
   enabled: ({ run }) => run?.viewer?.flow.value !== undefined || 'This run has no value to filter by.',
 }
 
+const toggleRounds: KeyBinding = {
+  keys: ['t'],
+  label: ({ run }) => (run?.tableMode === 'rounds' ? 'nodes' : 'rounds'),
+  help: 'Switch the table between nodes and gossip rounds',
+  intent: { kind: 'table-mode' },
+  enabled: ({ run }) => (run?.viewer && hasRounds(run.viewer.network)) || 'This run has no gossip rounds.',
+}
+
+const showRerun: KeyBinding = {
+  keys: ['d'],
+  label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'last failure'),
+  help: 'Show the last failing run after your edit, next to the original in a wide window',
+  intent: { kind: 'show-rerun' },
+  enabled: ({ run }) =>
+    run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
+}
+
 const navigationKeys: KeyBinding[] = [
   {
     keys: [...'123456789'],
@@ -122,7 +140,7 @@ const seekKeys: KeyBinding[] = [
 
 const tabKeys: Record<RunTab, KeyBinding[]> = {
   Why: [stepClock, selectFailure, play, ...seekKeys],
-  Table: [play, selectNode, selectValue, ...seekKeys],
+  Table: [toggleRounds, play, selectNode, selectValue, ...seekKeys],
   Network: [stepClock, play, selectNode, selectValue, ...seekKeys],
   Messages: [stepClock, openDetails, toggleFilter],
   Logs: [stepClock, play],
@@ -139,6 +157,7 @@ export function getRunKeymap(state: AppState): Keymap {
     : [
         ...(hasPassed(state) === true ? ifTask(nextTask, ...followUpKeys.slice(0, 1)) : ifTask(edit, hint)),
         switchTab,
+        ...ifTask(showRerun),
         ...(run?.viewer ? tabKeys[getActiveTab(run)] : []),
         ...ifTask(...followUpKeys, grade, edit, back),
         selectFailure,

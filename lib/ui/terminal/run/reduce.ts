@@ -19,7 +19,7 @@ export type RunAction =
   | { kind: 'tick'; now: number }
   | { kind: 'show-tab'; tab: RunTab }
   | { kind: 'run-overlay'; overlay: RunOverlay | undefined }
-  | { kind: 'table-mode' }
+  | { kind: 'table-mode' | 'show-rerun' }
   | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
   | RunViewerAction
 
@@ -68,6 +68,8 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
       return { ...run, overlay: action.overlay }
     case 'table-mode':
       return { ...run, tab: 'Table', tableMode: run.tableMode === 'nodes' ? 'rounds' : 'nodes' }
+    case 'show-rerun':
+      return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Network' }
     case 'cycle-failure': {
       const findings = listFindings(run)
       const shown = findings.find(
@@ -107,7 +109,7 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
       const check = findRequired(failed) ?? failed.find(({ id }) => id === previous.explanation?.check.id)
       const viewer = createRerunViewer(trace, check, previous)
       const playback = autoplay && !check && { at: viewer.timeline[0]?.at ?? 0, isPlaying: true }
-      return { ...run, rerun: { trace, check }, viewer: { ...viewer, ...playback } }
+      return { ...run, rerun: viewer, viewer: { ...viewer, ...playback } }
     }
     case 'run':
       return showLiveRun(recordRun(run, event), event.trace, findRequired(event.failed), autoplay)
@@ -141,7 +143,7 @@ function showLiveRun(
   if (run.isPinned || viewer?.explanation) return run
   const isIdle =
     !viewer?.isPlaying || (viewer.network.trace.plan.nodes.length === 1 && trace.plan.nodes.length > 1)
-  const shouldPlay = isIdle && !viewer?.previous && trace.events.length <= maxLiveEvents
+  const shouldPlay = isIdle && trace.events.length <= maxLiveEvents
   return check || shouldPlay ? { ...run, viewer: createViewer(trace, check, { autoplay }) } : run
 }
 
@@ -155,8 +157,8 @@ function showReport(
   const graded: RunState = { ...run, smallest, outcome: { kind: 'graded', report } }
   const [failure] = listFailures(graded)
   const { explanation, previous } = run.viewer ?? {}
-  // A fixed run stays on display only if nothing else fails.
-  const keepsViewer = explanation ? run.isPinned || previous : previous && !failure
+  // A fixed run stays on display only if the learner is using it and nothing else fails.
+  const keepsViewer = explanation ? run.isPinned || previous : run.isPinned && previous && !failure
   const trace = failure?.trace ?? featuredRun
   if (keepsViewer || !trace) return graded
   return { ...graded, isPinned: false, viewer: createViewer(trace, failure?.check, { autoplay }) }

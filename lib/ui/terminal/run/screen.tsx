@@ -1,18 +1,108 @@
-import { describeVerdict, renderReportDetails } from '../../text/report/report-text.ts'
-import { Pane } from '../components/pane.tsx'
+import { Box } from 'ink'
+import type { RunViewerState } from '../../viewer/state.ts'
 import { Screen } from '../components/screen.tsx'
-import { ScrollText } from '../components/scroll-view.tsx'
 import { Tabs } from '../components/tabs.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { AppState } from '../state.ts'
-import { getActiveTab, getReport, runTabs } from './state.ts'
+import { DetailsPane, SolutionPanes } from './overlays.tsx'
+import { PlaybackBar } from './playback-bar.tsx'
+import { getActiveTab, minSplitColumns, type RunState, runTabs } from './state.ts'
+import { formatStatus, RerunLine, RunStrip } from './status.tsx'
+import { ChecksPane } from './tabs/checks.tsx'
+import { LogsPane, MessagesPane } from './tabs/messages.tsx'
+import { hasPlot, NetworkPane, NodePane, TablePane } from './tabs/network.tsx'
+import { WhyPane } from './tabs/why.tsx'
 
-export function RunScreen({ state: { run } }: { state: AppState }) {
+const minTimelineRows = 18
+/** The rows that the screen needs, besides one per node, to fit the network below the table. */
+const minStackedRows = 30
+
+export function RunScreen({ state: { run, task, isScreenReader } }: { state: AppState }) {
+  const theme = useTheme()
+  const { columns, rows } = useWindowSize()
   if (!run) return null
-  const report = getReport(run)
+  const { viewer, overlay } = run
+  const title = task ? `${task.task.number} ${task.task.title}` : `Test of ${run.task}`
+  const status = (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme)
+  const isSplit = columns >= minSplitColumns && !isScreenReader
+  if (overlay?.kind === 'solution')
+    return (
+      <Screen title={title} status={status}>
+        <SolutionPanes sources={overlay.sources} isSplit={isSplit} />
+      </Screen>
+    )
+  const tab = getActiveTab(run)
+  const isWhyActive = !viewer || (tab === 'Why' && !overlay)
   return (
-    <Screen title={run.task} status={report ? describeVerdict(report) : 'grading'}>
-      <Tabs names={runTabs} selected={getActiveTab(run)} />
-      <Pane>{report && <ScrollText render={(style) => renderReportDetails(report, style).flat()} />}</Pane>
+    <Screen title={title} status={status}>
+      {(viewer || run.outcome.kind === 'running') && (
+        <Box height={1} flexShrink={0}>
+          <Tabs names={runTabs} selected={tab} />
+          {!isScreenReader && <RunStrip run={run} />}
+        </Box>
+      )}
+      <RerunLine run={run} />
+      <Box flexGrow={1} flexBasis={0}>
+        {(isWhyActive || isSplit) && <WhyPane run={run} isFocused={isWhyActive} isSidebar={isSplit} />}
+        {viewer && (!isWhyActive || isSplit) && (
+          <Box flexDirection="column" width={isSplit ? Math.round(columns * 0.6) : columns}>
+            {overlay ? (
+              <DetailsPane viewer={viewer} isFocused />
+            ) : (
+              <TabPanes run={run} viewer={viewer} isSplit={isSplit} />
+            )}
+          </Box>
+        )}
+      </Box>
+      {viewer && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
     </Screen>
   )
+}
+
+/** The active tab, plus a related pane if there's space. Why has its own column, so it gets an overview here. */
+function TabPanes({ run, viewer, isSplit }: { run: RunState; viewer: RunViewerState; isSplit: boolean }) {
+  const { rows } = useWindowSize()
+  const tab = getActiveTab(run)
+  const network = hasPlot(viewer) && (
+    <NetworkPane viewer={viewer} isFocused={tab === 'Network'} canCompare={isSplit} />
+  )
+  switch (tab) {
+    case 'Why':
+      return (
+        <>
+          {network}
+          {(!network || rows >= minStackedRows) && <MessagesPane viewer={viewer} isFocused={false} />}
+        </>
+      )
+    case 'Table': {
+      const hasSpace = rows >= minStackedRows + viewer.network.propagation.nodes.length
+      return (
+        <>
+          <TablePane viewer={viewer} mode={run.tableMode} />
+          {hasSpace && !viewer.chart && network}
+        </>
+      )
+    }
+    case 'Network':
+      return (
+        <>
+          {network}
+          {(!network || rows >= minTimelineRows) && <NodePane viewer={viewer} />}
+        </>
+      )
+    case 'Messages':
+      return (
+        <>
+          <MessagesPane viewer={viewer} isFocused />
+          {rows >= minStackedRows && viewer.diagram.rows.length < rows / 3 && (
+            <DetailsPane viewer={viewer} isFocused={false} />
+          )}
+        </>
+      )
+    case 'Logs':
+      return <LogsPane viewer={viewer} />
+    case 'Checks':
+      return <ChecksPane run={run} />
+  }
 }

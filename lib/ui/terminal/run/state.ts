@@ -1,10 +1,12 @@
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
-import type { TerminalSize } from '../state.ts'
 
 export const runTabs = ['Why', 'Table', 'Network', 'Messages', 'Logs', 'Checks'] as const
 export type RunTab = (typeof runTabs)[number]
+
+/** From this width, Why stays on the left and the other tabs share the right. */
+export const minSplitColumns = 120
 
 /** The progress and result of grading, and the run on display. */
 export type RunState = {
@@ -21,7 +23,8 @@ export type RunState = {
   viewer: RunViewerState | undefined
   /** The failure that was on display when grading started. Its run is repeated first. */
   previous: RunViewerState | undefined
-  rerun: { trace: Trace; check: CheckResult | undefined } | undefined
+  /** That run, repeated with the edited program. */
+  rerun: RunViewerState | undefined
   /** Set once the learner uses the viewer, so that new results don't replace it. */
   isPinned: boolean
   /** Undefined until the learner picks a tab. */
@@ -51,11 +54,6 @@ export type RunScreenOutcome =
 
 export function getReport(run: RunState | undefined): Report | undefined {
   return run?.outcome.kind === 'graded' ? run.outcome.report : undefined
-}
-
-/** In a wide window, Why stays on the left and the other tabs share the right. */
-export function isSplit({ columns }: TerminalSize): boolean {
-  return columns >= 120
 }
 
 /** Until the learner picks a tab, failures open on Why and everything else on Table. */

@@ -49,7 +49,9 @@ export function renderHopGroups(
       return truncate((heading + cells.join('')).trimEnd(), width, symbols.ellipsis)
     }),
   )
-  return [...lines.slice(0, Math.max(0, height - 1)), renderNetworkLegend(markers, canvas)]
+  const visible =
+    lines.length < height ? lines : [...lines.slice(0, Math.max(0, height - 2)), symbols.ellipsis]
+  return [...visible.slice(0, Math.max(0, height - 1)), renderNetworkLegend(markers, canvas)]
 }
 
 /**

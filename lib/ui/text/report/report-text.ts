@@ -171,7 +171,7 @@ function describeEvidenceRun({ scenario, seed, size }: Diagnosis, checks: CheckR
   return isShown ? '' : ` (Seen in ${scenario}, seed ${seed}, with ${formatRunSize(size)}.)`
 }
 
-function renderMetrics({ metrics, measured }: Report, { width, paint }: RenderOptions): string[] {
+export function renderMetrics({ metrics, measured }: Report, { width, paint }: RenderOptions): string[] {
   const entries = Object.entries(metrics)
     .filter(([name]) => metrics.writes !== 0 || !writeMetrics.includes(name))
     .map(([name, value]) => formatMetricRow(name, value))

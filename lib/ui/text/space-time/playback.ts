@@ -2,7 +2,7 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { sanitize, truncate } from '../text.ts'
-import { buildDiagramEvents, byDistanceTo, type DiagramEvent } from './events.ts'
+import { buildDiagramEvents, type DiagramEvent } from './events.ts'
 import {
   type DiagramGrid,
   formatExactTime,
@@ -21,8 +21,6 @@ export type SpaceTimeDiagram = {
   hasClients: boolean
   /** Sorted by time. */
   rows: DiagramRow[]
-  /** The columns to keep when not all fit. Fixed for the whole run, so scrolling doesn't move them. */
-  priorityColumns: string[]
 }
 
 /** `messages` restricts the diagram, `node` always gets a column, and `allEvents` avoids rereading the trace. */
@@ -52,24 +50,16 @@ export function buildDiagram(
   const { messages, node, allEvents = buildDiagramEvents(trace) } = filter
   const events =
     messages === undefined ? allEvents : allEvents.filter((event) => passesFilter(event, messages))
-  const nearest = failure === undefined ? events : events.toSorted(byDistanceTo(failure.at))
-  const selected = node === undefined ? [] : [{ to: node }]
-  const byPriority: Pick<DiagramEvent, 'from' | 'to'>[] = [
-    ...(failure?.unsent ? [failure.unsent] : []),
-    ...selected,
-    ...nearest,
-  ]
-  const priorityColumns = listParticipantColumns(byPriority)
+  const involved = [node, ...listParticipantColumns([failure?.unsent ?? {}, ...events])]
   const { nodes } = trace.plan
   return {
     // In a large cluster, omit the nodes that aren't involved.
     nodes:
       messages === undefined || nodes.length <= smallClusterSize
         ? nodes
-        : nodes.filter((name) => priorityColumns.includes(name)),
+        : nodes.filter((name) => involved.includes(name)),
     hasClients: involvesClients(events),
     rows: buildRows(events, failure),
-    priorityColumns,
   }
 }
 
@@ -87,12 +77,6 @@ function buildRows(events: DiagramEvent[], failure: FailureMarker | undefined): 
   return rows.toSpliced(next === -1 ? rows.length : next, 0, { kind: 'failure', ...failure })
 }
 
-/** `until` is inclusive. */
-export function rowsUntil({ rows }: SpaceTimeDiagram, until: number): DiagramRow[] {
-  const next = rows.findIndex(({ at }) => at > until)
-  return next === -1 ? rows : rows.slice(0, next)
-}
-
 export type DiagramViewport = RenderOptions & {
   /** Index of the first visible row. */
   first: number
@@ -108,25 +92,18 @@ export function renderDiagramViewport(
   rows: DiagramRow[],
   options: DiagramViewport,
 ): string[] {
-  const {
-    first,
-    height,
-    width,
-    symbols,
-    since = Number.POSITIVE_INFINITY,
-    now = Number.POSITIVE_INFINITY,
-  } = options
+  const { first, height, width, since = Number.POSITIVE_INFINITY, now = Number.POSITIVE_INFINITY } = options
   const shown = rows.slice(first, first + Math.max(0, height - 1))
-  const grid = layoutGrid(diagram.nodes, diagram.hasClients, diagram.priorityColumns, width)
+  const lifelines = layoutGrid(diagram.nodes, diagram.hasClients, [], width)
+  // With only some of the lifelines, most rows would have no arrow.
+  const grid = lifelines.hiddenNodeCount === 0 ? lifelines : { ...lifelines, columns: [] }
   const plain = { ...options, paint: (_: Tone, text: string) => text }
   const lines = shown.map((row) => {
     if (row.kind === 'failure') return renderFailureRow(row, grid, options)
     if (row.at > now) return options.paint('quiet', renderEventRow(row.event, grid, plain))
     return renderEventRow(row.event, grid, options, row.at > since)
   })
-  const hiddenNote =
-    grid.hiddenNodeCount === 0 ? '' : options.paint('quiet', `  ${grid.hiddenNodeCount} not shown`)
-  const heading = truncate(renderHeaderRow(grid, options) + hiddenNote, width, symbols.ellipsis)
+  const heading = renderHeaderRow(grid, options)
   return [heading, ...(rows.length === 0 ? [options.paint('quiet', emptyMessage)] : lines)].slice(0, height)
 }
 

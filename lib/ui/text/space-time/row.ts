@@ -5,6 +5,7 @@ import type { Symbols } from '../symbols.ts'
 import { formatDuration, padEnd, padStart, sanitize, truncate } from '../text.ts'
 import type { DiagramEvent } from './events.ts'
 
+/** With no columns, each row has a labeled arrow instead of lifelines. */
 export type DiagramGrid = { columns: string[]; cellWidth: number; hiddenNodeCount: number }
 
 /** Puts clients first, then the nodes in order. If not all columns fit, prefers those in `priority`. */
@@ -69,6 +70,7 @@ export const timeWidth = 10
 const textWidth = 30
 
 export function renderHeaderRow({ columns, cellWidth }: DiagramGrid, { paint }: RenderOptions): string {
+  if (columns.length === 0) return paint('strong', `${' '.repeat(timeWidth)}from     to   message`)
   const names = ' '.repeat(timeWidth) + columns.map((name) => padEnd(name, cellWidth)).join('')
   return paint('strong', names.trimEnd())
 }
@@ -80,7 +82,7 @@ export function renderEventRow(
   isNew = false,
 ): string {
   const { paint, symbols, width } = style
-  const arrow = drawArrow(event, grid, symbols)
+  const arrow = grid.columns.length === 0 ? drawLabeledArrow(event, symbols) : drawArrow(event, grid, symbols)
   const text = formatEndpoints(event, grid, symbols) + sanitize(event.text).replaceAll('\n', ' ')
   const description = event.kind === 'arrival' ? text : paint(toneOf(event), text)
   return truncate(
@@ -108,7 +110,7 @@ function toneOf({ kind }: DiagramEvent): Tone {
 
 /** Names the sender and receiver if either has no column. */
 function formatEndpoints({ from, to }: DiagramEvent, { columns }: DiagramGrid, { arrows }: Symbols): string {
-  if (from === undefined || to === undefined) return ''
+  if (from === undefined || to === undefined || columns.length === 0) return ''
   const isVisible = [from, to].every((name) => columns.includes(columnOf(name) ?? ''))
   return isVisible ? '' : `${from}${arrows.right}${to} `
 }
@@ -124,6 +126,17 @@ export function renderUnsentArrow(
   const axis = { ...symbols.axis, horizontal: symbols.network.missing[0] }
   const network = { ...symbols.network, lost: symbols.network.unsent }
   return drawArrow({ at: 0, from, to, kind: 'loss', text: '' }, grid, { ...symbols, axis, network })
+}
+
+/** For example, " n12 ──→ n13  ". */
+function drawLabeledArrow(
+  { from = '', to = '', kind }: DiagramEvent,
+  { axis, arrows, network }: Symbols,
+): string {
+  const undelivered = kind === 'loss' ? network.lost : network.arrowheads.right
+  const arrow =
+    from === '' ? '   ' : axis.horizontal.repeat(2) + (kind === 'arrival' ? arrows.right : undelivered)
+  return `${padStart(from, 4)} ${arrow} ${padEnd(sanitize(to), 4)} `
 }
 
 /** Draws the lifelines and the arrow: "│  •──→  │", or "•──×│" for a dropped message. */

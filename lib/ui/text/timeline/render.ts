@@ -5,6 +5,7 @@ import { presenceAt } from '../propagation/propagation.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { getCheckBadge } from '../report/check-text.ts'
 import { formatExactTime } from '../space-time/row.ts'
+import type { Symbols } from '../symbols.ts'
 import { positionToTime, type Timeline, timeToPosition } from './timeline.ts'
 
 export type TimelineView = {
@@ -39,9 +40,10 @@ export function renderTimeline(view: TimelineView, style: RenderOptions): string
   })
   const axis = Array.from(
     { length: axisWidth },
-    (): Marker => ({ at: 0, glyph: symbols.axis.horizontal, tone: 'quiet' }),
+    (): Pick<Marker, 'glyph' | 'tone'> => ({ glyph: symbols.axis.horizontal, tone: 'quiet' }),
   )
-  for (const marker of listMarkers(view, style)) axis[column(marker.at)] = marker
+  for (const marker of listTimelineMarkers(view, symbols))
+    axis.fill(marker, column(marker.at), column(marker.until ?? marker.at) + 1)
   const line = axis.map(({ glyph, tone }, index) => paint(index === cursorColumn ? 'selected' : tone, glyph))
   const label = hasValue ? `${countAt(at)} of ${total}` : `${countAt(at)} in flight`
   return [
@@ -51,34 +53,54 @@ export function renderTimeline(view: TimelineView, style: RenderOptions): string
   ]
 }
 
-type Marker = { at: number; glyph: string; tone: Tone }
+/** `until` is set for an interval. */
+type Marker = { at: number; until?: number; glyph: string; tone: Tone; label: string }
 
 /** Later markers overwrite earlier ones, so the failure comes last. */
-function listMarkers(
+export function listTimelineMarkers(
   { network, flow, explanation, timeline }: TimelineView,
-  { symbols }: RenderOptions,
+  symbols: Symbols,
 ): Marker[] {
   const { network: glyphs } = symbols
   const { propagation, partitions } = network
   const lost = flow.transmissions.filter(({ outcome }) => outcome !== 'arrives')
   const markers: Marker[] = [
-    ...lost.map(({ endsAt }): Marker => ({ at: endsAt, glyph: glyphs.lost, tone: 'warn' })),
-    ...partitions.flatMap(({ from, to }): Marker[] => [
-      { at: from, glyph: glyphs.cut, tone: 'warn' },
-      { at: to, glyph: glyphs.used[0], tone: 'good' },
-    ]),
-    ...[...propagation.health.values()].flat().flatMap(({ at, state }): Marker[] => {
-      if (state === 'up') return [{ at, glyph: glyphs.knows, tone: 'good' }]
-      return [{ at, glyph: glyphs[state], tone: 'bad' }]
-    }),
+    ...partitions.map(
+      ({ from, to }): Marker => ({
+        at: from,
+        until: to,
+        glyph: symbols.shades[1] ?? '',
+        tone: 'warn',
+        label: 'partition',
+      }),
+    ),
+    ...(lost.length > maxLossMarkers ? [] : lost).map(
+      ({ endsAt }): Marker => ({ at: endsAt, glyph: glyphs.lost, tone: 'warn', label: 'lost' }),
+    ),
+    ...[...propagation.health.values()]
+      .flat()
+      .map(
+        ({ at, state }): Marker =>
+          state === 'up'
+            ? { at, glyph: symbols.arrows.up, tone: 'good', label: state }
+            : { at, glyph: glyphs[state], tone: 'bad', label: state },
+      ),
   ]
   const written = flow.value?.written
-  if (written !== undefined) markers.push({ at: written.at, glyph: glyphs.origin, tone: 'accent' })
+  if (written !== undefined)
+    markers.push({ at: written.at, glyph: glyphs.origin, tone: 'accent', label: 'write' })
   if (explanation !== undefined)
-    markers.push({ at: explanation.violation.at, ...getCheckBadge(explanation.check, symbols) })
+    markers.push({
+      at: explanation.violation.at,
+      ...getCheckBadge(explanation.check, symbols),
+      label: 'fails',
+    })
   const [first = 0, last = 0] = [timeline[0]?.at, timeline.at(-1)?.at]
-  return markers.filter(({ at }) => first <= at && at <= last)
+  return markers.filter(({ at, until = at }) => first <= until && at <= last)
 }
+
+/** More would hide the axis and the partitions. */
+const maxLossMarkers = 20
 
 function countHolders({ propagation }: NetworkView, { value }: ValueFlow, at: number): number {
   if (value === undefined) return 0

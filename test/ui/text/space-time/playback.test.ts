@@ -3,7 +3,7 @@ import {
   buildDiagram,
   describeDiagramViewport,
   renderDiagramViewport,
-  rowsUntil,
+  type SpaceTimeDiagram,
 } from '../../../../lib/ui/text/space-time/playback.ts'
 import { broadcast, floodTrace, line, ring } from '../flood.ts'
 import { plainStyle } from '../style.ts'
@@ -11,19 +11,14 @@ import { plainStyle } from '../style.ts'
 const style = { ...plainStyle(80), height: 20, first: 0 }
 const trace = floodTrace(line(3), [broadcast(100, 'n1', 42)])
 const diagram = buildDiagram(trace, undefined)
+const rowsUntil = ({ rows }: SpaceTimeDiagram, until: number) => rows.filter(({ at }) => at <= until)
 
-describe('rowsUntil', () => {
+describe('buildDiagram', () => {
   const times = (until: number, failedAt?: number) =>
     rowsUntil(
       buildDiagram(trace, failedAt === undefined ? undefined : { at: failedAt, check: 'Silence' }),
       until,
     ).map(({ kind, at }) => (kind === 'failure' ? `failure from ${at}` : at))
-
-  it('includes events up to and including the given time', () => {
-    expect(times(99)).toEqual([])
-    expect(times(110)).toEqual([100, 100, 110])
-    expect(times(Number.POSITIVE_INFINITY)).toEqual([100, 100, 110, 120])
-  })
 
   it('inserts the failure marker in time order', () => {
     expect(times(200, 110)).toEqual([100, 100, 110, 'failure from 110', 120])
@@ -41,11 +36,6 @@ describe('rowsUntil', () => {
     expect(describeDiagramViewport(rows.slice(-1), { first: 0, height: 1 })).toEqual([
       'At 110 ms: n2 sends n1 nothing. FAILED from here on: Silence.',
     ])
-  })
-
-  it('hides the failure marker until its time', () => {
-    expect(times(119, 120)).toEqual([100, 100, 110])
-    expect(times(120, 120)).toEqual([100, 100, 110, 120, 'failure from 120'])
   })
 })
 
@@ -84,12 +74,12 @@ describe('renderDiagramViewport', () => {
     ])
   })
 
-  it('keeps the columns of involved nodes and counts the hidden ones', () => {
+  it('labels each arrow if the lifelines do not fit', () => {
     const big = buildDiagram(floodTrace(ring(40), [broadcast(100, 'n20', 1)]), undefined)
     const all = rowsUntil(big, Number.POSITIVE_INFINITY)
     const [heading = '', , ...lines] = renderDiagramViewport(big, all, { ...style, width: 60, height: 5 })
-    expect(heading).toMatch(/n19 n20 n21 .*\d+ not shown$/)
-    for (const text of lines) expect(text).toMatch(/•─+→|←─+•/)
+    expect(heading).toMatch(/from +to +message$/)
+    for (const text of lines) expect(text).toMatch(/n20 ──→ [nc]\d+/)
   })
 
   it('fits the given width', () => {

@@ -1,0 +1,81 @@
+import { Box } from 'ink'
+import { layoutNodes } from '../../../text/network/layout.ts'
+import type { Canvas } from '../../../text/render-options.ts'
+import { formatHeadline, renderCenteredPlot, renderSelectedNode } from '../../../viewer/render.ts'
+import { getHighlightStart, getPreviousViewer, type RunViewerState } from '../../../viewer/state.ts'
+import { Pane } from '../../components/pane.tsx'
+import { Paragraph } from '../../components/paragraph.tsx'
+import { Plot } from '../../components/plot.tsx'
+import { ScrollText } from '../../components/scroll-view.tsx'
+import { useTheme } from '../../hooks/use-theme.ts'
+import { hasPropagation, hasRounds, PropagationTable } from '../../table/propagation-table.tsx'
+import type { RunState } from '../state.ts'
+import { MessagesPane } from './messages.tsx'
+
+type ViewerProps = { viewer: RunViewerState }
+
+/** A one-node network isn't worth drawing. */
+export function hasPlot({ chart, network }: RunViewerState): boolean {
+  return chart !== undefined || network.propagation.nodes.length > 1
+}
+
+/** If nothing propagates in this run, shows the task's chart or the messages instead. */
+export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tableMode'] }) {
+  const { network, at, node, flow, chart } = viewer
+  if (!hasPropagation(network))
+    return chart ? <NetworkPane viewer={viewer} isFocused /> : <MessagesPane viewer={viewer} isFocused />
+  return (
+    <Pane title="Propagation" isFocused>
+      <PropagationTable
+        network={network}
+        at={at}
+        since={getHighlightStart(viewer)}
+        node={node}
+        value={flow.value}
+        mode={hasRounds(network) ? mode : 'nodes'}
+      />
+    </Pane>
+  )
+}
+
+export function NetworkPane({
+  viewer,
+  isFocused,
+  canCompare = false,
+}: ViewerProps & { isFocused: boolean; canCompare?: boolean }) {
+  const { symbols } = useTheme()
+  const previous = canCompare && getPreviousViewer(viewer)
+  const renderPane = (title: string, state: RunViewerState) => (
+    <Pane title={title} isFocused={isFocused}>
+      <Paragraph>{formatHeadline(state, symbols.separator)}</Paragraph>
+      <RunPlot viewer={state} />
+    </Pane>
+  )
+  return (
+    <Box flexGrow={1} flexBasis={0}>
+      {previous && renderPane('Before your edit', previous)}
+      {renderPane(previous ? 'After' : viewer.chart ? 'Chart' : 'Network', viewer)}
+    </Box>
+  )
+}
+
+/** An optional plot only uses leftover space, and is omitted if that's too small. */
+export function RunPlot({ viewer, isOptional = false }: ViewerProps & { isOptional?: boolean }) {
+  const draw = (canvas: Canvas) => {
+    const fits = !viewer.chart && layoutNodes(viewer.network.shape, { ...canvas, height: canvas.height - 2 })
+    return isOptional && !fits ? [] : renderCenteredPlot(viewer, canvas)
+  }
+  return (
+    <Box flexGrow={1} flexBasis={0} aria-hidden>
+      <Plot draw={draw} />
+    </Box>
+  )
+}
+
+export function NodePane({ viewer }: ViewerProps) {
+  return (
+    <Pane title="Node" {...(hasPlot(viewer) ? { height: '30%' } : { isFocused: true })}>
+      <ScrollText render={(style) => renderSelectedNode(viewer, style)} />
+    </Pane>
+  )
+}

@@ -1,0 +1,186 @@
+import { Box, type DOMElement, Text } from 'ink'
+import { type Ref, useLayoutEffect, useRef, useState } from 'react'
+import type { CheckResult } from '../../../../grading/grade/report.ts'
+import { formatRunSize, formatStepTimes, getCheckBadge } from '../../../text/report/check-text.ts'
+import { describeVerdict, renderMetrics } from '../../../text/report/report-text.ts'
+import { sanitize } from '../../../text/text.ts'
+import { crashCheckId } from '../../../viewer/crash-check.ts'
+import { getStepIndex, type RunViewerState } from '../../../viewer/state.ts'
+import { Lines } from '../../components/lines.tsx'
+import { Pane } from '../../components/pane.tsx'
+import { Paragraph } from '../../components/paragraph.tsx'
+import { ScrollView } from '../../components/scroll-view.tsx'
+import { useTheme } from '../../hooks/use-theme.ts'
+import { isSameRun } from '../failures.ts'
+import { getReport, type RunState } from '../state.ts'
+import { CheckList } from './checks.tsx'
+import { Field } from './field.tsx'
+import { hasPlot, RunPlot } from './network.tsx'
+
+/** Explains the failure on display, or summarizes the result if there is none. */
+export function WhyPane({
+  run,
+  isFocused,
+  isSidebar,
+}: {
+  run: RunState
+  isFocused: boolean
+  isSidebar: boolean
+}) {
+  const { paint } = useTheme()
+  const { viewer } = run
+  const check = viewer?.explanation?.check
+  const stepRef = useRef<DOMElement>(null)
+  const [stepRow, setStepRow] = useState<number>()
+  useLayoutEffect(() => setStepRow(stepRef.current?.yogaNode?.getComputedTop()))
+  // The diagnosis stays in view until the learner starts stepping.
+  const isStepping = viewer?.step !== viewer?.explanation?.violation.step
+  return (
+    <Pane title={check ? 'Why' : 'Result'} isFocused={isFocused}>
+      <ScrollView
+        key={`${check?.id} ${check?.scenario} ${check?.seed}`}
+        isActive={isFocused}
+        focusRow={isStepping ? stepRow : undefined}
+      >
+        {viewer && check && check.id !== crashCheckId ? (
+          <>
+            <FailedCheck check={check} />
+            <LikelyCause run={run} check={check} />
+            <Steps viewer={viewer} selectedRef={stepRef} />
+            {check.shrunkFrom && check.size && (
+              <Box marginTop={1}>
+                <Paragraph>
+                  Shrunk from {formatRunSize(check.shrunkFrom)} to {check.size.nodes} and{' '}
+                  {check.size.requests}.
+                </Paragraph>
+              </Box>
+            )}
+            {isSidebar ? (
+              <Box marginTop={1} flexDirection="column">
+                <Text>{paint('strong', 'Checks')}</Text>
+                <CheckList run={run} />
+              </Box>
+            ) : (
+              hasPlot(viewer) && <RunPlot viewer={viewer} isOptional />
+            )}
+          </>
+        ) : (
+          <Summary run={run} />
+        )}
+      </ScrollView>
+    </Pane>
+  )
+}
+
+function FailedCheck({ check }: { check: CheckResult }) {
+  const { paint, symbols } = useTheme()
+  const emphasize = (text: string) => paint('strong', paint(check.required ? 'bad' : 'gold', text))
+  return (
+    <Field
+      label={emphasize(getCheckBadge(check, symbols).glyph)}
+    >{`${emphasize(sanitize(check.name))}\n${sanitize(check.message)}`}</Field>
+  )
+}
+
+/** Falls back to the check's rule if no known mistake was detected. */
+function LikelyCause({ run, check }: { run: RunState; check: CheckResult | undefined }) {
+  const { paint } = useTheme()
+  const mistakes = getReport(run)?.mistakes ?? []
+  const mistake = mistakes.find((candidate) => isSameRun(candidate, check)) ?? mistakes[0]
+  const others = mistakes.filter((other) => other !== mistake).map(({ title }) => title)
+  if (!mistake && !check?.rule) return null
+  return (
+    <Box flexDirection="column" marginTop={1}>
+      {mistake ? (
+        <>
+          <Field label={paint('title', 'Likely cause:')}>{paint('strong', sanitize(mistake.title))}</Field>
+          <Field label={paint('fresh', 'Fix:')}>{sanitize(mistake.fix)}</Field>
+        </>
+      ) : (
+        <Field label={paint('title', 'Rule:')}>{check?.rule ?? ''}</Field>
+      )}
+      {others.length > 0 && <Field label={paint('strong', 'Also:')}>{sanitize(others.join('; '))}</Field>}
+    </Box>
+  )
+}
+
+function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: Ref<DOMElement> }) {
+  const { paint, symbols } = useTheme()
+  const steps = viewer.explanation?.steps ?? []
+  const times = formatStepTimes(steps)
+  return steps.map(({ text }, index) => {
+    const isSelected = index === getStepIndex(viewer)
+    const label = `${index + 1} ${times[index]} `
+    return (
+      <Box
+        key={label}
+        ref={isSelected ? selectedRef : null}
+        flexDirection="column"
+        marginTop={index === 0 ? 1 : 0}
+      >
+        <Field
+          label={isSelected ? paint('title', `${symbols.pointer} ${label}`) : paint('accent', `  ${label}`)}
+        >
+          {isSelected ? paint('strong', sanitize(text)) : sanitize(text)}
+        </Field>
+      </Box>
+    )
+  })
+}
+
+function Summary({ run }: { run: RunState }) {
+  const { paint, symbols } = useTheme()
+  const { outcome, plannedRuns } = run
+  const renderError = (title: string, message: string) => (
+    <Field
+      label={paint('bad', symbols.failed)}
+    >{`${paint('strong', paint('bad', title))}\n${sanitize(message)}`}</Field>
+  )
+  if (outcome.kind === 'error')
+    return renderError(
+      outcome.isInternal ? "Grading failed. This isn't your program's fault." : "Grading couldn't start.",
+      outcome.message,
+    )
+  const report = getReport(run)
+  if (report?.problem)
+    return (
+      <>
+        {renderError(
+          describeVerdict(report),
+          [report.problem, ...(report.endedIn?.circumstances ?? [])].join(' '),
+        )}
+        <LikelyCause run={run} check={undefined} />
+        {report.frame && (
+          <Lines
+            lines={[
+              '',
+              ...sanitize(report.frame)
+                .trimEnd()
+                .split('\n')
+                .map((line) => (line.startsWith('>') ? paint('strong', line) : line)),
+            ]}
+          />
+        )}
+      </>
+    )
+  const progress = plannedRuns === 0 ? 'Building your program' : `Grading ${plannedRuns} runs`
+  const heading = report
+    ? describeVerdict(report)
+    : outcome.kind === 'stopped'
+      ? 'Grading was stopped.'
+      : progress
+  return (
+    <Box flexDirection="column" rowGap={1}>
+      <Text>{paint(report?.verdict === 'passed' ? 'fresh' : 'strong', heading)}</Text>
+      {report?.takeaways?.map((text) => (
+        <Field key={text} label={symbols.bullet}>
+          {text}
+        </Field>
+      ))}
+      <CheckList run={run} />
+      {report && (
+        <Text>{renderMetrics(report, { paint, symbols, width: Number.POSITIVE_INFINITY }).join('\n')}</Text>
+      )}
+    </Box>
+  )
+}
