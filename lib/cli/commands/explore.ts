@@ -47,7 +47,7 @@ function toJson(
     report: gradeResult?.report,
   }
   if (end?.kind !== 'breaks')
-    return { ...result, found: null, ...(end?.kind === 'broken' && { problem: end.how }) }
+    return { ...result, found: null, ...(end?.kind === 'broken' && { problem: end.problem }) }
   const { plan } = end.evaluation.run.trace
   return {
     ...result,

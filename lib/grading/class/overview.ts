@@ -3,17 +3,17 @@ import type { ClassManifest, ClassRecord } from './records.ts'
 import { isInShard } from './shard.ts'
 import { type SkippedFile, skipReasons } from './skipped.ts'
 
-/** A class at a glance: who is how far, what goes wrong how often, and where people are stuck. */
+/** Each learner's results, the most common mistakes, and where learners are stuck. */
 export type ClassOverview = {
   tasks: { task: string; title: string }[]
   learners: { learner: string; standings: Standing[] }[]
   mistakes: { task: string; slug: string; title: string; learners: string[] }[]
-  /** By the task and what it fails by: the first check that does, or how the program ended. */
+  /** Failing learners, grouped by task and by `at`: the first failed check, or else the verdict. */
   stuck: { task: string; at: string; learners: string[] }[]
   skipped: SkippedFile[]
 }
 
-/** How a learner stands with a task. */
+/** A learner's result on one task. */
 export type Standing =
   | { kind: 'graded'; task: string; report: Report }
   | { kind: 'missing' | 'refused' | 'broke'; task: string; why: string }
@@ -22,7 +22,7 @@ export type Standing =
 export function summarizeClass(
   records: ClassRecord[],
   manifest: ClassManifest,
-  endedBy: (report: Report) => string,
+  describeVerdict: (report: Report) => string,
 ): ClassOverview {
   const tasks = new Map(records.map(({ task, title }) => [task, { task, title }]))
   const learners = new Map<string, Standing[]>()
@@ -34,16 +34,16 @@ export function summarizeClass(
     learners.set(learner, [...(learners.get(learner) ?? []), standing])
     if (standing.kind !== 'graded' || standing.report.verdict === 'passed') continue
     for (const { slug, title } of standing.report.mistakes)
-      add(mistakes, `${task} ${slug}`, { task, slug, title }, learner)
+      addToGroup(mistakes, `${task} ${slug}`, { task, slug, title }, learner)
     const failed = standing.report.checks.find((check) => check.required && check.status === 'failed')
-    const at = failed?.name ?? endedBy(standing.report)
-    add(stuck, `${task} ${at}`, { task, at }, learner)
+    const at = failed?.name ?? describeVerdict(standing.report)
+    addToGroup(stuck, `${task} ${at}`, { task, at }, learner)
   }
   return {
-    tasks: [...tasks.values()].sort((one, two) => byTask(one.task, two.task)),
+    tasks: [...tasks.values()].sort((a, b) => compareTasks(a.task, b.task)),
     learners: [...learners].map(([learner, standings]) => ({ learner, standings })),
-    mistakes: mostFirst(mistakes),
-    stuck: mostFirst(stuck),
+    mistakes: sortBySize(mistakes),
+    stuck: sortBySize(stuck),
     skipped: listSkipped(records, manifest),
   }
 }
@@ -55,23 +55,23 @@ function listSkipped(records: ClassRecord[], { files, shard }: ClassManifest): S
     .sort((a, b) => skipReasons.indexOf(a.reason) - skipReasons.indexOf(b.reason))
 }
 
-function byTask(one: string, two: string): number {
-  return one.localeCompare(two, 'en', { numeric: true })
+function compareTasks(a: string, b: string): number {
+  return a.localeCompare(b, 'en', { numeric: true })
 }
 
-function add<Group extends { learners: string[] }>(
+function addToGroup<Group extends { learners: string[] }>(
   groups: Map<string, Group>,
   key: string,
   group: Omit<Group, 'learners'>,
   learner: string,
 ): void {
-  const known = groups.get(key) ?? ({ ...group, learners: [] as string[] } as Group)
-  known.learners.push(learner)
-  groups.set(key, known)
+  const entry = groups.get(key) ?? ({ ...group, learners: [] as string[] } as Group)
+  entry.learners.push(learner)
+  groups.set(key, entry)
 }
 
-function mostFirst<Group extends { task: string; learners: string[] }>(groups: Map<string, Group>): Group[] {
+function sortBySize<Group extends { task: string; learners: string[] }>(groups: Map<string, Group>): Group[] {
   return [...groups.values()].sort(
-    (one, two) => two.learners.length - one.learners.length || byTask(one.task, two.task),
+    (a, b) => b.learners.length - a.learners.length || compareTasks(a.task, b.task),
   )
 }

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 
-/** Which part of a class is graded here: "3/8" is the third of eight. */
+/** A subset of a class: "3/8" is the third of eight shards. */
 export type Shard = { part: number; of: number }
 
-/** Whether a learner belongs to a part. It hangs on the name alone, so that all machines agree without asking. */
+/** Hashes only the learner's name, so that machines agree without coordination. */
 export function isInShard({ part, of }: Shard, learner: string): boolean {
   return createHash('sha256').update(learner).digest().readUInt32BE() % of === part - 1
 }

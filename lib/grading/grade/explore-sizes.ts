@@ -22,7 +22,7 @@ export type ExplorationEnd =
   | { kind: 'all' }
   /** Time ran out while searching `size`. */
   | { kind: 'time'; size: SearchSize }
-  | { kind: 'broken'; size: SearchSize; how: string }
+  | { kind: 'broken'; size: SearchSize; problem: string }
 
 /** An omitted dimension is searched over its default range. */
 export type RequestedSearchSize = { [Dimension in keyof SearchSize]?: SearchSize[Dimension] | undefined }

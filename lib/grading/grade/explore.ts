@@ -35,7 +35,7 @@ export type ExploreResult =
   | { kind: 'breaks'; evaluation: RunEvaluation }
   | { kind: 'aborted' }
   /** The search itself crashed or hung. */
-  | { kind: 'broken'; how: string }
+  | { kind: 'broken'; problem: string }
 
 export function isExplorable(grader: Grader): grader is ExplorableGrader {
   return grader.schedules !== undefined

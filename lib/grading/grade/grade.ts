@@ -179,7 +179,7 @@ async function shrinkFirstFailure(
 
 type FatalError = Pick<Report, 'verdict' | 'problem' | 'line' | 'sourceLine' | 'frame' | 'endedIn'>
 
-function explainBuildError({ message, place: location, frame }: BuildError, file: string): FatalError {
+function explainBuildError({ message, location, frame }: BuildError, file: string): FatalError {
   return {
     verdict: 'build-error',
     problem: message,

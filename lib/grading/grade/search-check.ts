@@ -36,7 +36,7 @@ export async function runSearchCheck(
       return { result: buildFailedResult(check, task.number, { run, finding }), trace: run.trace }
     }
     if (search.kind === 'broken') {
-      const message = `In a schedule of ${formatSearchSize(size)}, ${search.how}.`
+      const message = `In a schedule of ${formatSearchSize(size)}, ${search.problem}.`
       // The search died without producing a trace for steps to point at.
       return { result: { ...buildResult(check, 'failed', message), reason: 'search-crashed', steps: [] } }
     }

@@ -95,5 +95,5 @@ async function buildCommand(file: string, { onExit }: TestContext): Promise<stri
   return [process.execPath, outfile]
 }
 
-const toUserError = ({ message, place }: BuildError) =>
-  new UserError('build-error', place ? `The program doesn't build. ${message}` : message)
+const toUserError = ({ message, location }: BuildError) =>
+  new UserError('build-error', location ? `The program doesn't build. ${message}` : message)

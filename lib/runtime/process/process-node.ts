@@ -6,54 +6,52 @@ import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { defaultCaps } from '../../simulator/trace/plan.ts'
 import { type SpawnCommand, Subprocess } from './subprocess.ts'
 
-/** How long a message may wait for the node to answer a client's request before it; that may need other messages. */
+/** How long to hold messages while a client awaits a reply. Short, because the reply may depend on them. */
 const replyWaitMs = 20
-/** How long it may wait for the node to show what it knows. */
-const lookWaitMs = 250
-/** A node may change by its own timers, so it's asked this often when nothing happens. */
-const idleLookMs = 250
+/** How long to hold messages while the node's state is being polled. */
+const pollWaitMs = 250
+/** Idle nodes are polled too, because their timers can change their state. */
+const idlePollMs = 250
 
-/** What comes of starting a node: it has answered `init`, or what went wrong instead. */
+/** Undefined if the node started successfully. */
 export type InitError = string | undefined
 
 /**
- * One life of a node whose program is a process of its own. The simulation around it is driven in real time: what the
- * process does by itself waits in `#work` until the node has its turn, for which it sets a timer by `interrupt`.
+ * One incarnation of a node that runs as an OS process. Its output arrives asynchronously, so it's queued in `#tasks`
+ * and handled inside the simulation by a zero-delay timer, which is set through `interrupt`.
  */
 export class ProcessNode implements ProgramInstance {
   readonly id: string
   readonly #child: Subprocess
-  readonly #lines: StdioNode
-  readonly #interrupt: (act: () => void) => void
+  readonly #stdio: StdioNode
+  readonly #interrupt: (action: () => void) => void
   #host: NodeHost | undefined
-  #work: (() => void)[] = []
-  #turns = 0
-  #logged = 0
-  /** What it answered last when it was asked what it knows. */
-  #answers: (Body | undefined)[] = []
-  /** When the question was put that it hasn't answered yet. */
-  #askedAt: number | undefined
-  #looksDue = 1
-  #idle: NodeJS.Timeout | undefined
-  /** The message that it got last: whether a client waits for the answer, and whether it has shown what it knows since. */
-  #inHand: { message: Message; at: number; isOwed: boolean; isShown: boolean } | undefined
-  /** Whether what it does in this turn is a reaction to the message that it got last. */
+  #tasks: (() => void)[] = []
+  #lastTimerId = 0
+  #logLineCount = 0
+  #lastPollReplies: (Body | undefined)[] = []
+  /** Undefined unless a poll is in flight. */
+  #pollStartedAt: number | undefined
+  #pollsDue = 1
+  #idleTimer: NodeJS.Timeout | undefined
+  #lastDelivery: { message: Message; at: number; needsReply: boolean; isPolled: boolean } | undefined
+  /** Whether the output being handled is attributed to the last delivered message. */
   isHandlingMessage = false
-  #tellReady: (problem: InitError) => void = () => {}
+  #resolveReady: (problem: InitError) => void = () => {}
   #ready: Promise<InitError> | undefined
 
-  constructor(id: string, nodeIds: string[], command: SpawnCommand, interrupt: (act: () => void) => void) {
+  constructor(id: string, nodeIds: string[], command: SpawnCommand, interrupt: (action: () => void) => void) {
     this.id = id
     this.#interrupt = interrupt
     this.#child = new Subprocess(command, {
-      onStdoutLine: (text) => this.#soon(() => this.#take(text)),
+      onStdoutLine: (text) => this.#enqueue(() => this.#handleLine(text)),
       onStderrLine: (line) => {
         // Maelstrom's libraries log every message, and a trace keeps only the first lines.
-        if (this.#logged++ < defaultCaps.logLines) this.#soon(() => this.#host?.log(line))
+        if (this.#logLineCount++ < defaultCaps.logLines) this.#enqueue(() => this.#host?.log(line))
       },
-      onExit: (how) => this.#soon(() => this.#fail(`${id} ${how}`)),
+      onExit: (description) => this.#enqueue(() => this.#fail(`${id} ${description}`)),
     })
-    this.#lines = new StdioNode(
+    this.#stdio = new StdioNode(
       {
         id,
         nodeIds,
@@ -62,7 +60,7 @@ export class ProcessNode implements ProgramInstance {
       },
       {
         writeLine: (line) => this.#child.write(line),
-        after: (ms, task) => setTimeout(() => this.#soon(task), ms).unref(),
+        after: (ms, task) => setTimeout(() => this.#enqueue(task), ms).unref(),
         describeSilence: () => this.#child.describeSilence(),
       },
     )
@@ -71,15 +69,14 @@ export class ProcessNode implements ProgramInstance {
   /** Sends `init`, once. */
   init(): Promise<InitError> {
     this.#ready ??= new Promise((resolve) => {
-      this.#tellReady = resolve
-      this.#lines.start()
+      this.#resolveReady = resolve
+      this.#stdio.start()
     })
     return this.#ready
   }
 
-  /** What to say when `init` has gone unanswered for so long. */
   describeInitTimeout(ms: number): string {
-    return `${this.id} was sent "init" and did not answer it with "init_ok" within ${ms / 1000} s${this.#child.describeSilence()}`
+    return `${this.id} didn't reply to "init" with "init_ok" within ${ms / 1000} s${this.#child.describeSilence()}`
   }
 
   get processGroup(): number | undefined {
@@ -90,9 +87,9 @@ export class ProcessNode implements ProgramInstance {
     return this.#child.sampleCpuWaitMs()
   }
 
-  /** Ends it, and all that it has started. */
+  /** Kills the whole process group. */
   async kill(): Promise<void> {
-    clearTimeout(this.#idle)
+    clearTimeout(this.#idleTimer)
     this.#child.signal('SIGKILL')
     await this.#child.exited
   }
@@ -108,51 +105,54 @@ export class ProcessNode implements ProgramInstance {
   }
 
   receive(message: Message, malformed: string | undefined): void {
-    // A program with threads may answer the first question before it has handled the message.
-    this.#looksDue = 2
-    this.#inHand = { message, at: this.#now(), isOwed: isClient(message.src), isShown: false }
-    this.#lines.receive(message, malformed)
+    // Poll twice: a multithreaded program may reply to the first poll before it handles the message.
+    this.#pollsDue = 2
+    this.#lastDelivery = { message, at: this.#now(), needsReply: isClient(message.src), isPolled: false }
+    this.#stdio.receive(message, malformed)
   }
 
-  /** Whether a message that has waited so long should wait on, because the node isn't done with the one before. */
+  /** Whether to keep holding the next message because the node is still handling the previous one. */
   isBusy(waitedMs: number): boolean {
-    if (!this.#lines.isReady) return waitedMs < lookWaitMs
-    if (this.#askedAt !== undefined && this.#now() - this.#askedAt < lookWaitMs) return true
-    return this.#inHand?.isOwed === true && Math.max(this.#now() - this.#inHand.at, waitedMs) < replyWaitMs
+    if (!this.#stdio.isReady) return waitedMs < pollWaitMs
+    if (this.#pollStartedAt !== undefined && this.#now() - this.#pollStartedAt < pollWaitMs) return true
+    return (
+      this.#lastDelivery?.needsReply === true &&
+      Math.max(this.#now() - this.#lastDelivery.at, waitedMs) < replyWaitMs
+    )
   }
 
   fireTimer(): void {
-    const hand = this.#inHand
+    const delivery = this.#lastDelivery
     this.isHandlingMessage =
-      hand !== undefined &&
-      ((!hand.isShown && this.#askedAt !== undefined) ||
-        ((!hand.isShown || hand.isOwed) && this.#now() - hand.at < replyWaitMs))
-    const work = this.#work
-    this.#work = []
-    for (const task of work) task()
+      delivery !== undefined &&
+      ((!delivery.isPolled && this.#pollStartedAt !== undefined) ||
+        ((!delivery.isPolled || delivery.needsReply) && this.#now() - delivery.at < replyWaitMs))
+    const tasks = this.#tasks
+    this.#tasks = []
+    for (const task of tasks) task()
   }
 
-  /** It takes its time to answer, so what it said last is given, and it is asked again if anything has happened since. */
-  query(requests: readonly Body[], answer: (index: number, reply: Body | undefined) => void): void {
-    for (let index = 0; index < requests.length; index++) answer(index, this.#answers[index])
-    if (this.#askedAt !== undefined || this.#looksDue === 0 || !this.#lines.isReady) return
-    this.#askedAt = this.#now()
-    this.#looksDue--
-    const answers: Body[] = []
+  /** Polling is asynchronous, so this reports the previous replies and starts a new poll if one is due. */
+  query(requests: readonly Body[], onReply: (index: number, reply: Body | undefined) => void): void {
+    for (let index = 0; index < requests.length; index++) onReply(index, this.#lastPollReplies[index])
+    if (this.#pollStartedAt !== undefined || this.#pollsDue === 0 || !this.#stdio.isReady) return
+    this.#pollStartedAt = this.#now()
+    this.#pollsDue--
+    const replies: Body[] = []
     let missing = requests.length
-    this.#lines.queryUncached(requests, (index, body) => {
-      answers[index] = body as Body
+    this.#stdio.queryUncached(requests, (index, body) => {
+      replies[index] = body as Body
       if (--missing > 0) return
-      this.#answers = answers
-      this.#askedAt = undefined
-      if (this.#inHand !== undefined && this.#looksDue === 0) this.#inHand.isShown = true
-      this.#idle ??= setTimeout(() => this.#soon(() => this.#lookAgain()), idleLookMs).unref()
-      this.#idle.refresh()
+      this.#lastPollReplies = replies
+      this.#pollStartedAt = undefined
+      if (this.#lastDelivery !== undefined && this.#pollsDue === 0) this.#lastDelivery.isPolled = true
+      this.#idleTimer ??= setTimeout(() => this.#enqueue(() => this.#requestPoll()), idlePollMs).unref()
+      this.#idleTimer.refresh()
     })
   }
 
-  #lookAgain(): void {
-    this.#looksDue ||= 1
+  #requestPoll(): void {
+    this.#pollsDue ||= 1
   }
 
   #now(): number {
@@ -165,53 +165,55 @@ export class ProcessNode implements ProgramInstance {
     return ''
   }
 
-  applyFault(what: 'crash' | 'pause' | 'resume'): void {
-    if (what === 'crash') clearTimeout(this.#idle)
-    this.#child.signal(({ crash: 'SIGKILL', pause: 'SIGSTOP', resume: 'SIGCONT' } as const)[what])
+  applyFault(fault: 'crash' | 'pause' | 'resume'): void {
+    if (fault === 'crash') clearTimeout(this.#idleTimer)
+    this.#child.signal(({ crash: 'SIGKILL', pause: 'SIGSTOP', resume: 'SIGCONT' } as const)[fault])
   }
 
-  #take(text: string | undefined): void {
-    if (text === undefined) this.#fail(`${this.id} ${notUtf8}`)
-    else this.#lines.handleLine(text)
-    if (this.#lines.isReady) this.#tellReady(undefined)
+  #handleLine(text: string | undefined): void {
+    if (text === undefined)
+      this.#fail(
+        `${this.id} wrote invalid UTF-8 to stdout: a character is truncated or uses another encoding`,
+      )
+    else this.#stdio.handleLine(text)
+    if (this.#stdio.isReady) this.#resolveReady(undefined)
   }
 
-  #send(dest: string, given: object, msgId: number | undefined, inReplyTo: number | undefined): void {
+  #send(dest: string, body: object, msgId: number | undefined, inReplyTo: number | undefined): void {
     const host = this.#host
     if (host === undefined) {
-      // It was sent before `init_ok`, and leaves when the run begins.
-      this.#work.push(() => this.#send(dest, given, msgId, inReplyTo))
-      // A service can answer only in the run.
-      if (isService(dest)) this.#tellReady(undefined)
+      // Messages sent before `init_ok` are held until the run starts.
+      this.#tasks.push(() => this.#send(dest, body, msgId, inReplyTo))
+      // Services only reply during the run, so waiting for `init_ok` could deadlock.
+      if (isService(dest)) this.#resolveReady(undefined)
       return
     }
-    if (isClient(dest)) this.#lookAgain()
-    const hand = this.#inHand
-    if (dest === hand?.message.src && inReplyTo === hand.message.body.msg_id) hand.isOwed = false
-    const copied = copyBody(given, host.maxMessageBytes)
+    if (isClient(dest)) this.#requestPoll()
+    const delivery = this.#lastDelivery
+    if (dest === delivery?.message.src && inReplyTo === delivery.message.body.msg_id)
+      delivery.needsReply = false
+    const copied = copyBody(body, host.maxMessageBytes)
     if (copied.kind === 'copied') host.send(dest, copied.body, copied.size, msgId, inReplyTo)
     else if (copied.kind === 'too-large') host.reportOversizedMessage()
     else this.#fail(copied.problem)
   }
 
   #fail(problem: string): void {
-    this.#tellReady(problem)
+    this.#resolveReady(problem)
     this.#host?.fail({ during: protocolViolation, error: problem, stack: '' })
   }
 
-  /** Does something when the node has its turn; before there is a run, at once. */
-  #soon(task: () => void): void {
+  /** Queues a task to run inside the simulation. During the first `init` handshake, runs it immediately. */
+  #enqueue(task: () => void): void {
     const host = this.#host
     if (host === undefined) {
-      if (this.#lines.isReady || this.#ready === undefined) this.#work.push(task)
+      if (this.#stdio.isReady || this.#ready === undefined) this.#tasks.push(task)
       else task()
       return
     }
-    this.#work.push(task)
-    // Lines that come in one piece share a turn.
-    if (this.#work.length === 1) queueMicrotask(() => this.#interrupt(() => host.setTimer(++this.#turns, 0)))
+    this.#tasks.push(task)
+    // Lines from the same chunk share one timer.
+    if (this.#tasks.length === 1)
+      queueMicrotask(() => this.#interrupt(() => host.setTimer(++this.#lastTimerId, 0)))
   }
 }
-
-const notUtf8 =
-  'wrote a line to standard output that is no UTF-8: a character in it is broken off or in another encoding'

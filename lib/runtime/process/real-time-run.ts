@@ -12,65 +12,65 @@ import { normalizeRealTimeEvents } from './normalize-events.ts'
 import { ProcessNode } from './process-node.ts'
 import type { SpawnCommand } from './subprocess.ts'
 
-/** A node alone has nobody to hear from, so its run is over soon after the last answer. */
+/** A single-node run ends this long after the last reply, since there is no gossip to wait for. */
 const lingerMs = 200
-/** Short, so that a machine that stalls is noticed even while nothing is due. */
-const longestNapMs = 25
-/** For the last requests, which may have had to wait. */
-const overtimeMs = 1000
+/** Short enough to detect a stalled machine even when no events are due. */
+const maxTickMs = 25
+/** Extra time for final requests that were held in an inbox. */
+const gracePeriodMs = 1000
 const sampleMs = 150
 
 export type RealTimeHost = {
   /** Milliseconds from any fixed point. */
   now(): number
-  /** Milliseconds since the Unix epoch, as the programs' own clocks show them. */
+  /** Wall-clock time in milliseconds since the Unix epoch. */
   date(): number
-  /** Told of the process group of every program, for whoever has to end it if nobody else does. */
+  /** Reports each process group, so that the host can kill orphans. */
   onSpawn(group: number | undefined): void
   onExit(group: number | undefined): void
 }
 
 export type RealTimeOptions = {
-  /** How long a program may take to start and to answer `init`. */
+  /** Time allowed to start and reply to `init`. */
   startupTimeoutMs?: number
   /**
-   * Keeps as close to a simulation as a task's checks need: a node gets one message at a time, so the trace can tell what
-   * each did, and the process for a restart is started before the run, so its start-up makes no answer late.
+   * Mimics the simulator for grading: delivers one message at a time, so that effects can be attributed to it, and
+   * spawns replacement processes in advance, so that restarts don't delay replies.
    */
   isGraded?: boolean
-  /** Told how many milliseconds of the run have passed. */
+  /** Called with the elapsed time. */
   onProgress?: (ms: number) => void
 }
 
-/** One run of a plan with a process for each node: `start`, `play`, and `stop`, which leaves no process. */
+/** Runs a plan with one process per node. Call `start`, `execute` and `stop` in that order. */
 export class RealTimeRun {
   readonly #plan: Plan
   readonly #command: SpawnCommand
-  readonly #time: RealTimeHost
+  readonly #host: RealTimeHost
   readonly #options: RealTimeOptions
   readonly #recorder = createMemoryRecorder()
   readonly #simulation: Simulation
-  readonly #all: ProcessNode[] = []
-  /** Processes that the simulation hasn't asked for yet. */
+  readonly #processes: ProcessNode[] = []
+  /** Spawned, but not yet attached to the simulation. */
   readonly #unused = new Set<ProcessNode>()
   readonly #current = new Map<string, ProcessNode>()
   readonly #lastDelivery = new Map<string, number>()
   /** Messages that are due, by node, in order. */
-  readonly #inboxes = new Map<string, { since: number; planned: number; deliver: () => void }[]>()
-  /** When each client's requests are meant to come. One that has fallen behind doesn't lose its place in an inbox. */
+  readonly #inboxes = new Map<string, { queuedAt: number; planned: number; deliver: () => void }[]>()
+  /** Each client's planned request times. Inboxes sort by these, so a delayed request keeps its position. */
   readonly #plannedAt = new Map<string, number[]>()
   readonly #lateness: number[] = []
   #end: RunEnd | undefined
-  #answered = 0
+  #completedRequests = 0
   #startedAt = Number.NaN
   #skew = 0
-  #starvedMs = 0
+  #maxCpuWaitMs = 0
   #tick = () => {}
 
-  constructor(plan: Plan, command: SpawnCommand, time: RealTimeHost, options: RealTimeOptions) {
+  constructor(plan: Plan, command: SpawnCommand, host: RealTimeHost, options: RealTimeOptions) {
     this.#plan = plan
     this.#command = command
-    this.#time = time
+    this.#host = host
     this.#options = options
     for (const { client, at } of options.isGraded ? plan.operations : []) {
       const times = this.#plannedAt.get(client) ?? []
@@ -89,13 +89,13 @@ export class RealTimeRun {
     )
   }
 
-  /** Starts the processes, and waits until each has answered `init` or one has failed. */
+  /** Spawns the processes and waits until all have replied to `init` or one has failed. */
   async start(): Promise<void> {
     const { startupTimeoutMs = 10_000, isGraded } = this.#options
     const nodes = this.#plan.nodes.map((id) => this.#spawn(id))
     for (const fault of isGraded ? this.#plan.faults : [])
       if (fault.kind === 'crash' && fault.restartAt !== undefined) this.#spawn(fault.node)
-    const error = await problemOf(nodes, startupTimeoutMs)
+    const error = await initNodes(nodes, startupTimeoutMs)
     if (error !== undefined)
       this.#end = { kind: 'threw', at: 0, node: '', while: protocolViolation, error, stack: '' }
   }
@@ -103,14 +103,14 @@ export class RealTimeRun {
   async execute(): Promise<void> {
     if (this.#end !== undefined) return
     const { nodes, operations } = this.#plan
-    const starvedMs = () => Math.max(...this.#all.map((node) => node.sampleCpuWaitMs()))
-    // What they waited while they started doesn't count.
-    starvedMs()
+    const sampleCpuWaitMs = () => Math.max(...this.#processes.map((node) => node.sampleCpuWaitMs()))
+    // Discard the CPU wait accumulated during startup.
+    sampleCpuWaitMs()
     const sampling = setInterval(() => {
-      this.#starvedMs = Math.max(this.#starvedMs, starvedMs())
+      this.#maxCpuWaitMs = Math.max(this.#maxCpuWaitMs, sampleCpuWaitMs())
     }, sampleMs)
-    this.#startedAt = this.#time.now()
-    this.#skew = this.#time.date() - epochMs
+    this.#startedAt = this.#host.now()
+    this.#skew = this.#host.date() - epochMs
     this.#simulation.start()
     await new Promise<void>((resolve) => {
       let timer: NodeJS.Timeout | undefined
@@ -121,11 +121,11 @@ export class RealTimeRun {
         const now = this.#elapsed()
         const next = this.#catchUp()
         if (now >= due) this.#lateness.push(this.#elapsed() - due)
-        const isAnswered = this.#answered >= operations.length
-        if (nodes.length === 1 && isAnswered) until = Math.min(until, now + lingerMs)
-        const last = isAnswered || !this.#options.isGraded ? until : until + overtimeMs
-        if (now >= last) this.#end ??= { kind: 'finished', at: Math.ceil(this.#elapsed()) }
-        due = Math.min(next, last, now + longestNapMs)
+        const isWorkloadDone = this.#completedRequests >= operations.length
+        if (nodes.length === 1 && isWorkloadDone) until = Math.min(until, now + lingerMs)
+        const deadline = isWorkloadDone || !this.#options.isGraded ? until : until + gracePeriodMs
+        if (now >= deadline) this.#end ??= { kind: 'finished', at: Math.ceil(this.#elapsed()) }
+        due = Math.min(next, deadline, now + maxTickMs)
         this.#options.onProgress?.(now)
         if (this.#end !== undefined) resolve()
         else timer = setTimeout(this.#tick, Math.ceil(due - now))
@@ -133,14 +133,14 @@ export class RealTimeRun {
       this.#tick()
     })
     clearInterval(sampling)
-    // Other runs may go on, and need the processors.
-    for (const node of this.#all) node.applyFault('crash')
+    // Free the CPU for concurrent runs.
+    for (const node of this.#processes) node.applyFault('crash')
   }
 
-  /** The trace's plan has the real date as every node's skew, so that checks know what the programs' clocks said. */
+  /** Records the wall-clock offset as each node's skew, so that checks can reconstruct the nodes' clocks. */
   async stop(): Promise<TimedTrace> {
-    await Promise.all(this.#all.map((node) => node.kill()))
-    for (const { processGroup } of this.#all) this.#time.onExit(processGroup)
+    await Promise.all(this.#processes.map((node) => node.kill()))
+    for (const { processGroup } of this.#processes) this.#host.onExit(processGroup)
     const plan = { ...this.#plan, skew: Object.fromEntries(this.#plan.nodes.map((id) => [id, this.#skew])) }
     const events = this.#options.isGraded
       ? normalizeRealTimeEvents(this.#recorder.events, plan.observe)
@@ -150,18 +150,18 @@ export class RealTimeRun {
       trace: { version: 1, plan, events, end: this.#end as RunEnd },
       lateMs: {
         p99: late[Math.floor(late.length * 0.99)] ?? 0,
-        max: Math.max(late.at(-1) ?? 0, this.#starvedMs),
+        max: Math.max(late.at(-1) ?? 0, this.#maxCpuWaitMs),
       },
     }
   }
 
-  /** Does all that is due and can be done. Returns when to do so again. */
+  /** Processes due events and deliverable messages. Returns the time of the next tick. */
   #catchUp(): number {
     this.#advance()
     const now = this.#elapsed()
     for (const [id, inbox] of this.#inboxes) {
       const node = this.#options.isGraded ? this.#current.get(id) : undefined
-      while (inbox[0] !== undefined && !node?.isBusy(now - inbox[0].since)) inbox.shift()?.deliver()
+      while (inbox[0] !== undefined && !node?.isBusy(now - inbox[0].queuedAt)) inbox.shift()?.deliver()
       if (inbox.length === 0) this.#inboxes.delete(id)
     }
     const next = this.#advance()
@@ -169,13 +169,13 @@ export class RealTimeRun {
   }
 
   #advance(): number {
-    const since = this.#elapsed()
-    const next = this.#simulation.advance(toMicros(since), (message, deliver) => {
+    const queuedAt = this.#elapsed()
+    const next = this.#simulation.advance(toMicros(queuedAt), (message, deliver) => {
       if (!this.#current.has(message.dest)) return deliver()
       const inbox = this.#inboxes.get(message.dest) ?? []
-      const planned = this.#plannedAt.get(message.src)?.[(message.body.msg_id ?? 0) - 1] ?? since
+      const planned = this.#plannedAt.get(message.src)?.[(message.body.msg_id ?? 0) - 1] ?? queuedAt
       inbox.splice(inbox.findLastIndex((other) => other.planned <= planned) + 1, 0, {
-        since,
+        queuedAt,
         planned,
         deliver,
       })
@@ -185,32 +185,32 @@ export class RealTimeRun {
   }
 
   #record(event: NewEvent): number {
-    // To the simulation every turn of a process is a timer. What it does in reaction to a message has that as its cause.
+    // Process output enters the simulation through a timer. If a message triggered it, use that as the cause instead.
     if (event.kind === 'timer' && this.#current.get(event.node)?.isHandlingMessage)
       return this.#lastDelivery.get(event.node) as number
     const id = this.#recorder.record(event)
     if (event.kind === 'deliver') this.#lastDelivery.set(event.dest, id)
-    const isAnswer = event.kind === 'deliver' && isClient(event.dest) && event.dest !== 'c0'
-    if (isAnswer || event.kind === 'give-up') this.#answered++
-    // A conversation has failed by then, and each further silence would take another five seconds.
+    const isReply = event.kind === 'deliver' && isClient(event.dest) && event.dest !== 'c0'
+    if (isReply || event.kind === 'give-up') this.#completedRequests++
+    // The run has already failed, and each further timeout would take another five seconds.
     if (event.kind === 'give-up' && this.#options.isGraded && this.#plan.nodes.length === 1)
-      this.#answered = this.#plan.operations.length
+      this.#completedRequests = this.#plan.operations.length
     return id
   }
 
   #elapsed(): number {
-    return this.#time.now() - this.#startedAt
+    return this.#host.now() - this.#startedAt
   }
 
   #spawn(id: string): ProcessNode {
-    const node = new ProcessNode(id, this.#plan.nodes, this.#command, (act) => {
+    const node = new ProcessNode(id, this.#plan.nodes, this.#command, (action) => {
       if (this.#end !== undefined) return
       this.#advance()
-      act()
+      action()
       this.#tick()
     })
-    this.#time.onSpawn(node.processGroup)
-    this.#all.push(node)
+    this.#host.onSpawn(node.processGroup)
+    this.#processes.push(node)
     this.#unused.add(node)
     return node
   }
@@ -223,13 +223,13 @@ export class RealTimeRun {
   }
 }
 
-/** Why a node isn't ready, if one isn't. They share the processors, so a large cluster gets more time. */
-async function problemOf(nodes: ProcessNode[], withinMs: number): Promise<string | undefined> {
-  const patienceMs = withinMs * Math.ceil(nodes.length / 5)
+/** Returns the first startup error, if any. Larger clusters get more time because their nodes share the CPU. */
+async function initNodes(nodes: ProcessNode[], baseTimeoutMs: number): Promise<string | undefined> {
+  const timeoutMs = baseTimeoutMs * Math.ceil(nodes.length / 5)
   const waiting = new Set(nodes)
   let timer: NodeJS.Timeout | undefined
   const problem = await new Promise<string | undefined>((resolve) => {
-    timer = setTimeout(() => resolve([...waiting][0]?.describeInitTimeout(patienceMs)), patienceMs)
+    timer = setTimeout(() => resolve([...waiting][0]?.describeInitTimeout(timeoutMs)), timeoutMs)
     for (const node of nodes) {
       node.init().then((problem) => {
         waiting.delete(node)

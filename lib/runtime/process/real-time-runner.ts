@@ -6,35 +6,35 @@ import { type SpawnCommand, signalGroup } from './subprocess.ts'
 /** Runs a program outside the sandbox: a process for each node, in real time. */
 export class RealTimeRunner {
   readonly #command: SpawnCommand
-  readonly #time: RealTimeHost
+  readonly #host: RealTimeHost
   readonly #groups = new Set<number | undefined>()
   #isClosed = false
 
-  constructor(command: SpawnCommand, time: RealTimeHost) {
+  constructor(command: SpawnCommand, host: RealTimeHost) {
     this.#command = command
-    this.#time = {
-      ...time,
+    this.#host = {
+      ...host,
       onSpawn: (group) => {
-        time.onSpawn(group)
+        host.onSpawn(group)
         this.#groups.add(group)
         if (this.#isClosed) signalGroup(group, 'SIGKILL')
       },
       onExit: (group) => {
-        time.onExit(group)
+        host.onExit(group)
         this.#groups.delete(group)
       },
     }
   }
 
-  /** Ends all that runs, at once. */
+  /** Kills all running processes. */
   close(): void {
     this.#isClosed = true
     for (const group of this.#groups) signalGroup(group, 'SIGKILL')
   }
 
-  /** Runs the plans side by side. Starting and stopping take processor time, so no clock runs meanwhile. */
+  /** Runs the plans concurrently, phase by phase, so that startup and shutdown don't distort another run's timing. */
   async run(plans: Plan[], options: RealTimeOptions = {}): Promise<TimedTrace[]> {
-    const runs = plans.map((plan) => new RealTimeRun(plan, this.#command, this.#time, options))
+    const runs = plans.map((plan) => new RealTimeRun(plan, this.#command, this.#host, options))
     await Promise.all(runs.map((run) => run.start()))
     await Promise.all(runs.map((run) => run.execute()))
     return Promise.all(runs.map((run) => run.stop()))

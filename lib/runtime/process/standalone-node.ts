@@ -7,35 +7,31 @@ import { isClient, type Message } from '../../simulator/protocol/message.ts'
 import { truncateLine } from '../../simulator/protocol/parse-line.ts'
 import { defaultCaps } from '../../simulator/trace/plan.ts'
 
-/** What a program needs that runs by itself, in real time. */
 export type StandaloneHost = Pick<NodePort, 'now' | 'random' | 'log' | 'fail'> & {
-  /** Takes a message as a line. */
+  /** Writes one serialized message. */
   write(line: string): void
-  /** Does something after so many milliseconds, unless the function that this returns is called before. */
+  /** Starts a timer and returns a function that cancels it. */
   after(ms: number, task: () => void): () => void
 }
 
-/**
- * A learner's program as a node among others that it shares nothing with but the protocol: messages come and go as lines
- * (Maelstrom, doc/protocol.md). The program starts when `init` says which node it is.
- */
+/** Adapts a learner's program to Maelstrom's JSON-lines protocol. The program starts when `init` arrives. */
 export class StandaloneNode {
   readonly #main: (node: Node) => unknown
   readonly #contract: Contract
-  readonly #outside: StandaloneHost
+  readonly #host: StandaloneHost
   #runtime: NodeRuntime | undefined
 
-  constructor(main: (node: Node) => unknown, contract: Contract, outside: StandaloneHost) {
+  constructor(main: (node: Node) => unknown, contract: Contract, host: StandaloneHost) {
     this.#main = main
     this.#contract = contract
-    this.#outside = outside
+    this.#host = host
   }
 
   handleLine(line: string): void {
-    const message = messageIn(line)
+    const message = parseMessage(line)
     if (message === undefined) {
       if (line.trim() !== '')
-        this.#outside.log(`Skipped a line that isn't a message in JSON: ${truncateLine(line)}`)
+        this.#host.log(`Skipped a line that isn't a JSON message: ${truncateLine(line)}`)
       return
     }
     const { src, dest, body } = message
@@ -49,14 +45,23 @@ export class StandaloneNode {
   }
 
   #start(id: string, nodeIds: string[]): void {
-    const { after, now, random, log, fail } = this.#outside
+    const { after, now, random, log, fail } = this.#host
     const timers = new Map<number, () => void>()
     const runtime = createRuntime({
-      ...{ id, nodeIds, now, random, log, fail },
+      id,
+      nodeIds,
+      now,
+      random,
+      log,
+      fail,
       send: (dest, body, msgId, inReplyTo) => {
         const copied = copyBody(body, defaultCaps.messageBytes)
         if (copied.kind !== 'copied')
-          throw new TypeError(copied.kind === 'refused' ? copied.problem : tooLarge)
+          throw new TypeError(
+            copied.kind === 'refused'
+              ? copied.problem
+              : `the message exceeds ${defaultCaps.messageBytes} bytes`,
+          )
         const { msg_id: _id, ...fields } = copied.body
         const ids = {
           ...(msgId !== undefined && { msg_id: msgId }),
@@ -82,11 +87,11 @@ export class StandaloneNode {
   }
 
   #write(src: string, dest: string, body: object): void {
-    this.#outside.write(JSON.stringify({ src, dest, body }))
+    this.#host.write(JSON.stringify({ src, dest, body }))
   }
 }
 
-function messageIn(line: string): Message | undefined {
+function parseMessage(line: string): Message | undefined {
   try {
     const message = JSON.parse(line) as Message
     return typeof message.src === 'string' && typeof message.body.type === 'string' ? message : undefined
@@ -94,5 +99,3 @@ function messageIn(line: string): Message | undefined {
     return undefined
   }
 }
-
-const tooLarge = `it is a message of more than ${defaultCaps.messageBytes} bytes`

@@ -2,86 +2,85 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { defaultCaps } from '../../simulator/trace/plan.ts'
 
-/** What to run, and where. */
 export type SpawnCommand = { program: string; args: string[]; cwd: string }
 
-/** What a program does by itself. */
 export type SubprocessListener = {
-  /** A line on standard output; undefined when it is no UTF-8. */
+  /** `text` is undefined if the line isn't valid UTF-8. */
   onStdoutLine(text: string | undefined): void
   onStderrLine(line: string): void
-  /** It has ended, or does not even start, or writes without end; `how` is the rest of a sentence that begins with it. */
-  onExit(how: string): void
+  /** Also called for a spawn failure or an oversized line. `description` has no subject: "exited with code 1". */
+  onExit(description: string): void
 }
 
 const decoder = new TextDecoder('utf-8', { fatal: true })
-const lineEnd = 10
-/** Of a line that does not end, nobody needs more. */
-const longestLog = 10_000
-/** How many of its last words are told when it has ended. */
-const lastLines = 5
-const longestQuote = 200
-/** What it wrote last may come after its end. Its pipes close then, unless a child of its own holds them. */
-const lastWordsMs = 50
+const newlineByte = 10
+const maxLogLineLength = 10_000
+const stderrTailLines = 5
+const maxQuoteLength = 200
+/** How long to wait for buffered output after exit, if a grandchild keeps the pipes open. */
+const drainTimeoutMs = 50
 
 /** A program in a process group of its own, so that its children die with it unless they leave the group. */
 export class Subprocess {
   readonly #child: ChildProcess
-  readonly #ears: SubprocessListener
-  readonly #said: string[] = []
-  #pieces: Buffer[] = []
-  #size = 0
+  readonly #listener: SubprocessListener
+  readonly #stderrTail: string[] = []
+  #lineChunks: Buffer[] = []
+  #lineBytes = 0
   #waitedMs = 0
-  #isOver = false
-  /** Whether it has never written a line to standard output. */
+  #hasEnded = false
+  /** True until the first complete line on stdout. */
   #isSilent = true
   readonly exited: Promise<void>
 
-  constructor({ program, args, cwd }: SpawnCommand, ears: SubprocessListener) {
-    this.#ears = ears
+  constructor({ program, args, cwd }: SpawnCommand, listener: SubprocessListener) {
+    this.#listener = listener
     this.#child = spawn(program, args, { cwd, stdio: 'pipe', detached: process.platform !== 'win32' })
     this.#child.stdin?.on('error', () => {})
     this.#child.stdout?.on('data', (chunk: Buffer) => this.#read(chunk))
-    let rest = ''
+    let partialLine = ''
     this.#child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
-      const lines = (rest + chunk).split('\n')
-      rest = (lines.pop() ?? '').slice(0, longestLog)
-      for (const line of lines) this.#log(line.slice(0, longestLog))
+      const lines = (partialLine + chunk).split('\n')
+      partialLine = (lines.pop() ?? '').slice(0, maxLogLineLength)
+      for (const line of lines) this.#log(line.slice(0, maxLogLineLength))
     })
     this.exited = new Promise((resolve) => {
       this.#child.once('error', (error: NodeJS.ErrnoException) => {
-        this.#end(`does not start: ${error.code ?? error.message}`)
+        this.#end(`failed to start: ${error.code ?? error.message}`)
         resolve()
       })
       this.#child.once('exit', (code, signal) => {
         resolve()
-        const how = signal === null ? `with exit code ${code}` : `by signal ${signal}`
         const end = () => {
-          if (rest !== '') this.#log(rest)
-          this.#end(`ended ${how}${this.#lastWords()}${code === 0 && this.#isSilent ? exportsPerhaps : ''}`)
+          if (partialLine !== '') this.#log(partialLine)
+          const hint =
+            code === 0 && this.#isSilent
+              ? '. If the program exports a function, use --file instead of --bin'
+              : ''
+          this.#end(`${describeExit(code, signal)}${this.#describeStderr()}${hint}`)
           // A child that left the process group may hold the pipes open, which would keep the workbench from exiting.
           for (const pipe of this.#child.stdio) pipe?.destroy()
         }
         this.#child.once('close', end)
-        // On a busy machine the timer may be due before the pipes were read: that comes before an immediate.
-        setTimeout(() => setImmediate(end), lastWordsMs).unref()
+        // Under load, the timer can fire before the pipes are read. setImmediate runs after pending I/O.
+        setTimeout(() => setImmediate(end), drainTimeoutMs).unref()
       })
     })
   }
 
-  /** What to name to `kill`, to end the program and all that it has started. */
+  /** The ID to pass to `process.kill` to signal the whole group. */
   get processGroup(): number | undefined {
     const { pid } = this.#child
     return pid === undefined || process.platform === 'win32' ? pid : -pid
   }
 
-  /** How long it has waited for a processor since this was last asked. Linux tells that (sched-stats); elsewhere 0. */
+  /** Time spent waiting for a CPU since the last call. Always 0 outside Linux. */
   sampleCpuWaitMs(): number {
     const before = this.#waitedMs
     try {
       this.#waitedMs = Number(readFileSync(`/proc/${this.#child.pid}/schedstat`, 'utf8').split(' ')[1]) / 1e6
     } catch {
-      // It has ended, or this isn't Linux.
+      // The process has exited, or this isn't Linux.
     }
     return this.#waitedMs - before
   }
@@ -90,62 +89,67 @@ export class Subprocess {
     this.#child.stdin?.write(`${line}\n`)
   }
 
-  /** Signals the program and all that it has started. */
+  /** Signals the whole process group. */
   signal(name: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void {
-    if (name === 'SIGKILL') this.#isOver = true
+    if (name === 'SIGKILL') this.#hasEnded = true
     signalGroup(this.processGroup, name)
   }
 
-  /** What may explain a missing answer, as the end of a sentence. */
+  /** Hints to append to an error about a missing reply. */
   describeSilence(): string {
-    const hint = this.#size > 0 ? noLineEnd : this.#isSilent ? unflushed : ''
-    return hint + (this.#said.length === 0 ? '' : this.#lastWords())
+    const hint = this.#lineBytes > 0 ? newlineHint : this.#isSilent ? flushHint : ''
+    return hint + (this.#stderrTail.length === 0 ? '' : this.#describeStderr())
   }
 
   #read(chunk: Buffer): void {
-    if (this.#isOver) return
+    if (this.#hasEnded) return
     let from = 0
-    for (let to = chunk.indexOf(lineEnd); to !== -1; to = chunk.indexOf(lineEnd, from)) {
-      this.#pieces.push(chunk.subarray(from, to))
-      this.#take(Buffer.concat(this.#pieces))
-      this.#pieces = []
-      this.#size = 0
+    for (let to = chunk.indexOf(newlineByte); to !== -1; to = chunk.indexOf(newlineByte, from)) {
+      this.#lineChunks.push(chunk.subarray(from, to))
+      this.#emitLine(Buffer.concat(this.#lineChunks))
+      this.#lineChunks = []
+      this.#lineBytes = 0
       from = to + 1
     }
-    this.#pieces.push(chunk.subarray(from))
-    this.#size += chunk.length - from
-    if (this.#size > defaultCaps.messageBytes) this.#end(tooLong)
+    this.#lineChunks.push(chunk.subarray(from))
+    this.#lineBytes += chunk.length - from
+    if (this.#lineBytes > defaultCaps.messageBytes)
+      this.#end(
+        `wrote a line to stdout that exceeds the ${defaultCaps.messageBytes.toLocaleString('en-US')}-byte message limit`,
+      )
   }
 
-  #take(line: Buffer): void {
+  #emitLine(line: Buffer): void {
     this.#isSilent = false
-    if (this.#isOver) return
+    if (this.#hasEnded) return
     let text: string | undefined
     try {
       text = decoder.decode(line)
     } catch {
       text = undefined
     }
-    this.#ears.onStdoutLine(text)
+    this.#listener.onStdoutLine(text)
   }
 
   #log(line: string): void {
-    this.#said.push(line)
-    if (this.#said.length > lastLines) this.#said.shift()
-    if (!this.#isOver) this.#ears.onStderrLine(line)
+    this.#stderrTail.push(line)
+    if (this.#stderrTail.length > stderrTailLines) this.#stderrTail.shift()
+    if (!this.#hasEnded) this.#listener.onStderrLine(line)
   }
 
-  #lastWords(): string {
-    const said = this.#said.map((line) => line.trim().slice(0, longestQuote)).filter((line) => line !== '')
-    return said.length === 0
-      ? ' and said nothing on standard error'
-      : `. The last it said on standard error: ${said.join(' | ')}`
+  #describeStderr(): string {
+    const lines = this.#stderrTail
+      .map((line) => line.trim().slice(0, maxQuoteLength))
+      .filter((line) => line !== '')
+    return lines.length === 0
+      ? ' and wrote nothing to stderr'
+      : `. Last output on stderr: ${lines.join(' | ')}`
   }
 
-  #end(how: string): void {
-    if (this.#isOver) return
-    this.#isOver = true
-    this.#ears.onExit(how)
+  #end(description: string): void {
+    if (this.#hasEnded) return
+    this.#hasEnded = true
+    this.#listener.onExit(description)
   }
 }
 
@@ -154,12 +158,13 @@ export function signalGroup(group: number | undefined, name: NodeJS.Signals): vo
   try {
     process.kill(group, name)
   } catch {
-    // Nobody is there any more.
+    // The group has already exited.
   }
 }
 
-const exportsPerhaps =
-  '. If it exports a function, as the programs of the workbench do, name it with --file instead of --bin'
-const noLineEnd = '. What it wrote to standard output has no newline at its end'
-const unflushed = '. Nothing came on its standard output: flush it after every line'
-const tooLong = `wrote a line of more than ${defaultCaps.messageBytes.toLocaleString('en-US')} bytes to standard output; a message may have so many`
+export function describeExit(code: number | null, signal: string | null): string {
+  return signal === null ? `exited with code ${code}` : `was killed by ${signal}`
+}
+
+const newlineHint = ". Its output on stdout doesn't end with a newline"
+const flushHint = '. Nothing arrived on its stdout: flush after every line'

@@ -1,22 +1,21 @@
-import { setImmediate as soon } from 'node:timers/promises'
+import { setImmediate } from 'node:timers/promises'
 import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { describeExit } from '../process/subprocess.ts'
 import { EventUnpacker } from './event-packing.ts'
 import type { RunnerMessage, RunnerStep, UnhandledRejection, WatchMode } from './ipc.ts'
 import { memoryLimitBytes } from './limits.ts'
 import type { RunnerExit, RunnerProcess } from './runner-process.ts'
 
 const tickMs = 100
-/** How long a process may neither say nor compute anything: longer than any machine is away for. */
+/** How long a runner may go without output or CPU use. Long enough to outlast a stall of the whole machine. */
 const idleAfterMs = 60_000
-/** What a process may hold in all, typed arrays included. */
+/** Limit on a runner's total memory, including typed arrays. */
 export const maxResidentBytes = 900 * 2 ** 20
 
-/** What became of a run in a process. Only `ended` and `swollen` say something of the program. */
 export type AttemptResult = { events: TraceEvent[]; step?: RunnerStep; stack?: string } & AttemptStatus
 
 type AttemptStatus =
-  /** `lives` when the process can take another run; `isLarge` when its typed arrays call for a closer look. */
   | {
       kind: 'ended'
       end: RunEnd
@@ -24,141 +23,144 @@ type AttemptStatus =
       isOverBufferLimit: boolean
       isReusable: boolean
     }
-  /** It computes, and has not said a word for as long as was allowed. */
-  | { kind: 'silent' }
-  /** Its memory ran out. */
-  | { kind: 'swollen' }
-  /** It died, fell silent without computing, or talks nonsense. */
-  | { kind: 'lost'; detail: string }
+  /** Used `heartbeatTimeoutMs` of CPU time without sending a message. */
+  | { kind: 'unresponsive' }
+  | { kind: 'out-of-memory' }
+  /** Crashed, hung without using CPU, or sent an invalid message. */
+  | { kind: 'runner-failed'; detail: string }
 
 export type AttemptOptions = {
   runner: RunnerProcess
   trial: number
   plan: Plan
   watch?: WatchMode
-  /** How much processor time it may take without a word. */
+  /** Measured in CPU time. */
   heartbeatTimeoutMs: number
   maxBytes?: number | undefined
-  /** Told now and then how many simulated milliseconds have passed. */
+  /** Called periodically with the simulated time. */
   onProgress?: ((ms: number) => void) | undefined
-  /** Asked as events come in, those from `from` on being new: it can end the run after the first `length` of them. */
+  /** Called for each batch of events, which starts at `from`. A result ends the run after `length` events. */
   findCutoff?:
     | ((events: TraceEvent[], from: number) => { length: number; end: RunEnd } | undefined)
     | undefined
 }
 
-/** Runs a plan in a process, and listens until it is done or nothing more is to be expected. */
-export function runAttempt(job: AttemptOptions): Promise<AttemptResult> {
-  const { runner, trial, plan, watch, heartbeatTimeoutMs, maxBytes = maxResidentBytes } = job
+/** Runs a plan once in a runner process, while monitoring its CPU and memory use. */
+export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
+  const { runner, trial, plan, watch, heartbeatTimeoutMs, maxBytes = maxResidentBytes } = options
   return new Promise((resolve) => {
     let unpacker = new EventUnpacker(plan)
     let step: RunnerStep | undefined
-    let here: string | undefined
+    let stack: string | undefined
     let end: RunEnd | undefined
     let isSettled = false
 
-    const settle = (fate: AttemptStatus) => {
-      // A tick may still be waiting for an answer when the process has a new run.
+    const settle = (status: AttemptStatus) => {
+      // A pending tick can resume after the runner has started another run.
       if (isSettled) return
       isSettled = true
-      clearInterval(ticking)
+      clearInterval(watchdog)
       runner.onMessage = () => {}
       runner.onExit = () => {}
-      // A program that was cut off, or that threw, may never come back from it: its end is known all the same.
-      const isKnown = fate.kind !== 'ended' && end !== undefined && end.kind !== 'finished'
-      const known: AttemptStatus = isKnown
+      // A program may hang after it throws or exceeds a cap. The result it already reported still stands.
+      const hasResult = status.kind !== 'ended' && end !== undefined && end.kind !== 'finished'
+      const finalStatus: AttemptStatus = hasResult
         ? { kind: 'ended', end: end as RunEnd, isOverBufferLimit: false, isReusable: false }
-        : fate
-      resolve({ events: unpacker.events, ...(step && { step }), ...(here && { stack: here }), ...known })
+        : status
+      resolve({ events: unpacker.events, ...(step && { step }), ...(stack && { stack }), ...finalStatus })
     }
 
-    runner.onMessage = (word: RunnerMessage) => {
-      switch (word.kind) {
+    runner.onMessage = (message: RunnerMessage) => {
+      switch (message.kind) {
         case 'events': {
           const { events } = unpacker
           const from = events.length
-          unpacker.add(word.events)
-          job.onProgress?.(events.at(-1)?.at ?? 0)
-          const cut = job.findCutoff?.(events, from)
-          if (cut === undefined) break
-          events.length = cut.length
-          settle({ kind: 'ended', end: cut.end, isOverBufferLimit: false, isReusable: false })
+          unpacker.add(message.events)
+          options.onProgress?.(events.at(-1)?.at ?? 0)
+          const cutoff = options.findCutoff?.(events, from)
+          if (cutoff === undefined) break
+          events.length = cutoff.length
+          settle({ kind: 'ended', end: cutoff.end, isOverBufferLimit: false, isReusable: false })
           break
         }
         case 'step':
-          step = word.step
-          here = undefined
+          step = message.step
+          stack = undefined
           break
-        case 'again':
+        case 'restart':
           unpacker = new EventUnpacker(plan)
           end = undefined
           break
         case 'end':
-          end = word.end
+          end = message.end
           break
         case 'done':
-          if (end === undefined) settle({ kind: 'lost', detail: endless })
-          else settle({ ...word, kind: 'ended', end, isReusable: !word.isOverBufferLimit })
+          if (end === undefined)
+            settle({ kind: 'runner-failed', detail: 'it finished a run without a result' })
+          else settle({ ...message, kind: 'ended', end, isReusable: !message.isOverBufferLimit })
           break
-        case 'bug':
-          settle({ kind: 'lost', detail: word.detail })
+        case 'internal-error':
+          settle({ kind: 'runner-failed', detail: message.detail })
           break
-        case 'here':
-          here = word.stack
-          if (watch === 'memory') settle({ kind: 'swollen' })
+        case 'stack':
+          stack = message.stack
+          if (watch === 'memory') settle({ kind: 'out-of-memory' })
           break
         case 'ready':
-        case 'beat':
-        case 'searching':
-        case 'ending':
+        case 'heartbeat':
+        case 'search-progress':
+        case 'candidate':
         case 'searched':
           break
         default:
-          settle({ kind: 'lost', detail: nonsense(word satisfies never) })
+          settle({
+            kind: 'runner-failed',
+            detail: `it sent an invalid message: ${JSON.stringify(message satisfies never).slice(0, 100)}`,
+          })
       }
     }
 
-    let heard = -1
+    let lastChunkCount = -1
     let ticks = 0
-    let processorMs = 0
+    let lastCpuMs = 0
     const tick = async () => {
       const usage = await runner.readUsage()
-      // What it has said by now is heard before it is judged: this process may have been away itself.
-      await soon()
+      // Read pending output first, in case it was this process that stalled.
+      await setImmediate()
       if (usage !== undefined && usage.residentBytes > maxBytes) {
-        settle({ kind: 'swollen' })
+        settle({ kind: 'out-of-memory' })
         return
       }
-      if (runner.chunksReceived !== heard && here === undefined) {
-        heard = runner.chunksReceived
+      if (runner.chunksReceived !== lastChunkCount && stack === undefined) {
+        lastChunkCount = runner.chunksReceived
         ticks = 0
-        processorMs = usage?.cpuMs ?? 0
+        lastCpuMs = usage?.cpuMs ?? 0
         return
       }
-      // Counted in ticks and not by the clock, for the same reason.
+      // Count ticks rather than wall time, so that a stall here isn't blamed on the runner.
       ticks++
-      const computedMs = usage === undefined ? ticks * tickMs : usage.cpuMs - processorMs
-      if (computedMs >= heartbeatTimeoutMs)
-        settle({ kind: (usage?.residentBytes ?? 0) > memoryLimitBytes ? 'swollen' : 'silent' })
-      else if (ticks * tickMs >= idleAfterMs) settle({ kind: 'lost', detail: idle })
+      const busyMs = usage === undefined ? ticks * tickMs : usage.cpuMs - lastCpuMs
+      if (busyMs >= heartbeatTimeoutMs)
+        settle({ kind: (usage?.residentBytes ?? 0) > memoryLimitBytes ? 'out-of-memory' : 'unresponsive' })
+      else if (ticks * tickMs >= idleAfterMs)
+        settle({ kind: 'runner-failed', detail: `it was idle for ${idleAfterMs / 1000} seconds` })
     }
-    const ticking = setInterval(tick, tickMs)
+    const watchdog = setInterval(tick, tickMs)
 
     runner.onExit = (exit) => {
-      const isFull = /heap out of memory|Allocation failed|invalid (array|table|size)/i.test(exit.stderr)
-      settle(isFull ? { kind: 'swollen' } : { kind: 'lost', detail: exitText(exit) })
+      const isOutOfMemory = /heap out of memory|Allocation failed|invalid (array|table|size)/i.test(
+        exit.stderr,
+      )
+      settle(
+        isOutOfMemory ? { kind: 'out-of-memory' } : { kind: 'runner-failed', detail: describeCrash(exit) },
+      )
     }
     runner.send({ kind: 'trial', trial, plan, ...(watch && { watch }) })
   })
 }
 
-const endless = 'it said that a run was done and not how'
-const nonsense = (word: unknown) => `it said what makes no sense: ${JSON.stringify(word).slice(0, 100)}`
-const idle = `it did nothing for ${idleAfterMs / 1000} seconds`
-
-function exitText({ code, signal, stderr }: RunnerExit): string {
-  const how = signal === null ? `with exit code ${code}` : `by signal ${signal}`
-  // Node.js prints the line of code first, then what is wrong, then where, and last its own version.
-  const said = /^.*\berror\b.*: .*$/im.exec(stderr)?.[0] ?? stderr.trim().split('\n').at(-1) ?? ''
-  return `it ended ${how}${said === '' ? '' : `, saying: ${said.trim()}`}`
+function describeCrash({ code, signal, stderr }: RunnerExit): string {
+  // Node.js prints the error message between a source excerpt and the stack trace.
+  const errorLine = /^.*\berror\b.*: .*$/im.exec(stderr)?.[0] ?? stderr.trim().split('\n').at(-1) ?? ''
+  return `it ${describeExit(code, signal)}${errorLine === '' ? '' : `: ${errorLine.trim()}`}`
 }

@@ -18,9 +18,9 @@ import {
 export type BundleResult = { kind: 'built'; bundle: Bundle } | { kind: 'build-error'; problem: BuildError }
 
 /**
- * Makes one script of the learner's file and whatever local files it imports. Only syntax is looked at: types are
- * the editor's business. A program that reads standard input, as Maelstrom's nodes do, finds Node.js around it.
- * With `confinement` (see confined/imports.ts), that plugin supplies every file in place of the file system.
+ * Bundles the learner's file and its local imports into one script, without type checking. A program that reads stdin,
+ * like a Maelstrom node, is bundled for the Node.js shim.
+ * With `confinement` (see confined/imports.ts), that plugin supplies every file in location of the file system.
  */
 export async function bundleProgram(file: string, confinement?: Plugin): Promise<BundleResult> {
   if (file.endsWith('.go')) return (await import('./go/build.ts')).buildGo(file)
@@ -30,10 +30,10 @@ export async function bundleProgram(file: string, confinement?: Plugin): Promise
     confinement,
   )
   if (bundled.kind === 'built' && !mayReadStdin(bundled.bundle.code)) return bundled
-  const inNode = await bundleWith(file, createNodeJsBuildOptions(file), confinement, nodeJsHeader)
-  // Of two errors the learner should hear of the one that is there in Node.js, too.
-  if (inNode.kind === 'build-error') return namesBuiltIn(bundled) ? inNode : bundled
-  return mayReadStdin(inNode.bundle.code) ? inNode : bundled
+  const withShim = await bundleWith(file, createNodeJsBuildOptions(file), confinement, nodeJsHeader)
+  // If both builds fail, don't report a missing module that the shim provides.
+  if (withShim.kind === 'build-error') return needsBuiltInModule(bundled) ? withShim : bundled
+  return mayReadStdin(withShim.bundle.code) ? withShim : bundled
 }
 
 /** The esbuild namespace of a confined build's files. Their paths are relative to the entry file's folder. */
@@ -41,20 +41,17 @@ export const confinedNamespace = 'submission'
 
 const stripNamespace = (name: string) => name.replace(new RegExp(`^${confinedNamespace}:`), '')
 
-/** Whether a program does not build for want of a module that is there for one that reads standard input. */
-function namesBuiltIn(bundled: BundleResult): boolean {
-  return (
-    bundled.kind === 'build-error' &&
-    builtInModuleNames.some((name) => isNamed(name, bundled.problem.message))
-  )
+function needsBuiltInModule(bundled: BundleResult): boolean {
+  const name = bundled.kind === 'build-error' ? bundled.problem.unresolvedImport : undefined
+  return name !== undefined && builtInModuleNames.includes(name.replace(/^node:/, ''))
 }
 
-/** esbuild is loaded when first needed, and by `require`: an import would first scan it for exports, for 20 ms. */
+/** Loads esbuild lazily with `require`, because `import` spends 20 ms scanning it for exports. */
 async function bundleWith(
   file: string,
   options: BuildOptions,
   confinement: Plugin | undefined,
-  beginning = '',
+  header = '',
 ): Promise<BundleResult> {
   const { build } = createRequire(import.meta.url)('esbuild') as typeof import('esbuild')
   try {
@@ -77,43 +74,40 @@ async function bundleWith(
       tsconfigRaw: '{}',
       plugins: [
         typesOnly,
-        nothingFromAfar,
+        rejectUrlImports,
         ...(options.plugins ?? []),
         ...(confinement ? [confinement] : []),
       ],
     })
-    const [map, code] = ['.map', '.js'].map((ending) =>
-      result.outputFiles?.find((out) => out.path.endsWith(ending)),
+    const [map, code] = ['.map', '.js'].map((extension) =>
+      result.outputFiles?.find((out) => out.path.endsWith(extension)),
     )
     const bundle = {
       file,
-      // The line of a "#!" stays, for the source map to fit, but it means nothing inside a function.
-      code: beginning + (code?.text ?? '').replace(/^#!.*/, ''),
+      // A shebang is invalid inside a function. Keep its empty line so that the source map still matches.
+      code: header + (code?.text ?? '').replace(/^#!.*/, ''),
       sourceMap: JSON.parse(map?.text ?? '{}') as Bundle['sourceMap'],
     }
     bundle.sourceMap.sources = bundle.sourceMap.sources.map(stripNamespace)
-    const problem = await refusal(bundle)
+    const problem = await findSyntaxError(bundle)
     return problem === undefined ? { kind: 'built', bundle } : { kind: 'build-error', problem }
   } catch (error) {
     const [first] = (error as { errors?: BuildMessage[] }).errors ?? []
     if (first === undefined) throw error
     // A confined build must never quote a file that the plugin didn't load.
     if (confinement && first.location && !first.location.file.startsWith(`${confinedNamespace}:`))
-      return { kind: 'build-error', problem: await problemAt(undefined, 'an import is invalid', file) }
-    return { kind: 'build-error', problem: await describe(first, file) }
+      return { kind: 'build-error', problem: await createBuildError(undefined, 'an import is invalid', file) }
+    return { kind: 'build-error', problem: await toBuildError(first, file) }
   }
 }
 
-/**
- * Another program, of the same file, has another hash. Comments and white space are no part of it, but all files that
- * are imported are; of a file that does not build, it is what is wrong with it.
- */
+/** Hashes the bundled code, which includes imports but not comments or formatting, or else the build error. */
 export function hashBundle(bundled: BundleResult): string {
   const text = bundled.kind === 'built' ? bundled.bundle.code : bundled.problem.message
   return createHash('sha256').update(text).digest('hex').slice(0, 16)
 }
 
-/** The learner's API is types only: importing it by name must not be an error, and gives nothing. */
+/** The learner API has only types, so it resolves to an empty module. */
 const typesOnly: Plugin = {
   name: 'types-only',
   setup(build) {
@@ -125,56 +119,69 @@ const typesOnly: Plugin = {
   },
 }
 
-/** The bundler takes an address for something that will be there when the program runs. */
-const nothingFromAfar: Plugin = {
-  name: 'nothing-from-afar',
+/** esbuild would otherwise treat URL imports as external. */
+const rejectUrlImports: Plugin = {
+  name: 'reject-url-imports',
   setup(build) {
-    build.onResolve({ filter: /^(https?:)?\/\// }, ({ path: address }) => ({
-      errors: [{ text: `Could not resolve "${address}"` }],
+    build.onResolve({ filter: /^(https?:)?\/\// }, ({ path: url }) => ({
+      errors: [{ text: 'URL import', detail: url }],
     }))
   },
 }
 
-/** What the engine has against a script that the bundler has let through, such as a regular expression that is none. */
-async function refusal(bundle: Bundle): Promise<BuildError | undefined> {
+/** Finds syntax errors that esbuild accepts but V8 rejects, such as an invalid regular expression. */
+async function findSyntaxError(bundle: Bundle): Promise<BuildError | undefined> {
   try {
     compileScript(bundle.code)
     return undefined
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
-    // The place stands above the message: file and line, then the line itself, then a marker below it.
+    // The stack starts with three lines: "file:line", the source, and a caret under the column.
     const [, line, marker = ''] = /^.*:(\d+)\n.*\n(\s*\^)/.exec(error.stack ?? '') ?? []
-    const [place] = parseStackLocations(`at ${programScriptName}:${line}:${marker.length}`, bundle)
-    return problemAt(place, error.message.replace(/\.$/, ''), bundle.file)
+    const [location] = parseStackLocations(`at ${programScriptName}:${line}:${marker.length}`, bundle)
+    return createBuildError(location, error.message.replace(/\.$/, ''), bundle.file)
   }
 }
 
-async function describe({ text, location }: BuildMessage, file: string): Promise<BuildError> {
+async function toBuildError({ text, location, detail }: BuildMessage, file: string): Promise<BuildError> {
   // esbuild counts lines from 1 and columns from 0.
-  const place = location && {
+  const sourceLocation = location && {
     file: path.resolve(path.dirname(file), stripNamespace(location.file)),
     line: location.line,
     column: location.column + 1,
   }
-  return problemAt(place ?? undefined, inOurWords(text), file)
+  const unresolvedImport =
+    typeof detail === 'string' ? detail : /^Could not resolve "([^"]+)"/.exec(text)?.[1]
+  if (unresolvedImport !== undefined) {
+    const error = await createBuildError(
+      sourceLocation ?? undefined,
+      describeUnresolvedImport(unresolvedImport),
+      file,
+    )
+    return { ...error, unresolvedImport }
+  }
+  const reason = text.startsWith('Top-level await')
+    ? "top-level await isn't supported. Move it into the exported function"
+    : text
+  return createBuildError(sourceLocation ?? undefined, reason, file)
 }
 
-async function problemAt(place: SourceLocation | undefined, what: string, file: string): Promise<BuildError> {
-  if (place === undefined) return { message: `${path.basename(file)} does not build: ${what}.` }
-  const frame = await readCodeFrame(place)
-  return { message: `${formatLocation(place)}: ${what}.`, place, ...(frame === undefined ? {} : { frame }) }
+async function createBuildError(
+  location: SourceLocation | undefined,
+  reason: string,
+  file: string,
+): Promise<BuildError> {
+  if (location === undefined) return { message: `${path.basename(file)} does not build: ${reason}.` }
+  const frame = await readCodeFrame(location)
+  return {
+    message: `${formatLocation(location)}: ${reason}.`,
+    location,
+    ...(frame === undefined ? {} : { frame }),
+  }
 }
 
-function inOurWords(text: string): string {
-  const [, name] = /^Could not resolve "([^"]+)"/.exec(text) ?? []
-  if (name !== undefined) return /^(\.|\/(?!\/))/.test(name) ? noSuchFile(name) : noSuchModule(name)
-  return text.startsWith('Top-level await') ? noAwaitOutside : text
+function describeUnresolvedImport(name: string): string {
+  return /^(\.|\/(?!\/))/.test(name)
+    ? `the file "${name}" was not found`
+    : `"${name}" isn't available in the sandbox. Nodes can use messages, timers, a clock and random numbers, but not the file system, the network or Node.js packages`
 }
-
-const noSuchFile = (name: string) => `the file "${name}" was not found`
-const noSuchModule = (name: string) =>
-  `"${name}" does not exist here. A node has its messages, its timers, its clock and its dice, and no file system, network or packages of Node.js`
-const isNamed = (name: string, message: string) =>
-  ['', 'node:'].some((prefix) => message.includes(noSuchModule(prefix + name)))
-const noAwaitOutside =
-  'await stands outside of all functions, and a node starts without waiting. Move it into the function that you export'

@@ -1,8 +1,8 @@
-// Apart from place.ts, which loads it when first needed: it takes longer to load than many a command lasts. Its package
-// has to be imported by name in a file, for a bundled import() of it has a default alone.
+// A separate module so that this slow dependency can load lazily. Once bundled, a direct import() of the package would
+// expose only its default export.
 import { codeFrameColumns } from '@babel/code-frame'
 
-/** The lines of source around a place, with a marker; line and column count from 1. */
+/** `line` and `column` are 1-based. */
 export function formatCodeFrame(source: string, line: number, column: number): string {
   return codeFrameColumns(source, { start: { line, column } }, { linesAbove: 2, linesBelow: 2 })
 }

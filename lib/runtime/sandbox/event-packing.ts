@@ -4,8 +4,8 @@ import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 
 /**
- * Events on their way from a runner to its parent, as one flat list. Each of the common kinds is its tag, its time in
- * microseconds, its cause, and those of its fields that the parent can't work out. Others travel as they are.
+ * A flat encoding of events for IPC. Common kinds become a tag, the time in microseconds, the cause, and the fields
+ * that the parent can't derive. Other events stay objects.
  */
 export type PackedEvents = unknown[]
 
@@ -13,13 +13,12 @@ const sendTag = 0
 const deliverTag = 1
 const timerTag = 2
 const learnTag = 3
-/** Every node is sent the plan's whole topology, so its copies would grow with the square of the cluster. */
+/** Omits the topology, which every node receives and which would take quadratic space. */
 const topologyTag = 4
 const noCause = -1
 
-/** Appends an event of a run of this plan. */
 export function packEvent(event: NewEvent, { topology }: Plan, packed: PackedEvents): void {
-  // Whole numbers are much quicker to write and to read.
+  // Integers serialize and parse much faster than floats.
   const micros = Math.round(event.at * 1000)
   const cause = event.cause ?? noCause
   switch (event.kind) {
@@ -50,13 +49,13 @@ export function packEvent(event: NewEvent, { topology }: Plan, packed: PackedEve
 export class EventUnpacker {
   readonly events: TraceEvent[] = []
   readonly #plan: Plan
-  #messages = 0
+  #nextMessageId = 0
 
   constructor(plan: Plan) {
     this.#plan = plan
   }
 
-  /** Throws if the list isn't one that `packEvent` made. */
+  /** Throws on malformed input. */
   add(packed: PackedEvents): void {
     const { events } = this
     for (let next = 0; next < packed.length; ) {
@@ -74,12 +73,12 @@ export class EventUnpacker {
         continue
       }
       const node = packed[next++] as string
-      // Literals, because a spread would cost more than all the rest.
+      // Hot path: object spread would dominate the cost.
       if (tag === learnTag)
         events.push({ kind: 'learn', value: packed[next++] as Value, node, cause, at, id })
       else if (tag === timerTag) events.push({ kind: 'timer', node, cause, at, id })
       else if (tag === sendTag || tag === topologyTag) {
-        const message = this.#messages++
+        const message = this.#nextMessageId++
         const dest = packed[next++] as string
         const body = packed[next++] as Body
         if (tag === topologyTag) body.topology = this.#plan.topology
@@ -88,7 +87,7 @@ export class EventUnpacker {
             ? { kind: 'send', message, src: node, dest, body, at, id }
             : { kind: 'send', message, src: node, dest, body, at, cause, id },
         )
-      } else throw new Error(`No event has the tag ${tag}`)
+      } else throw new Error(`Unknown event tag ${tag}`)
     }
   }
 }

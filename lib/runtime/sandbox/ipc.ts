@@ -4,41 +4,38 @@ import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { PackedEvents } from './event-packing.ts'
 
-/** What the parent tells a runner, a JSON line each. The program comes first. */
+/** Parent to runner, one JSON line each. `program` must come first. */
 export type RunnerCommand =
   | { kind: 'program'; code: string }
-  /** With `watch` every step is announced; and if it is for memory, whoever allocates too large buffers is named. */
   | { kind: 'trial'; trial: number; plan: Plan; watch?: WatchMode }
-  /** Goes through all schedules, or as many as that effort allows. */
   | { kind: 'search'; config: SearchConfig; maxCost: number }
 
+/** Diagnostic modes. Both report every step, and `memory` also locates excessive buffer allocations. */
 export type WatchMode = 'steps' | 'memory'
 
-/** What a runner tells its parent, a JSON line each. */
+/** Runner to parent, one JSON line each. */
 export type RunnerMessage =
   | { kind: 'ready' }
-  /** Sent at least every tenth of a second while steps succeed one another. */
-  | { kind: 'beat'; trial: number }
+  /** Sent between steps after 100 ms without another message. */
+  | { kind: 'heartbeat'; trial: number }
   | { kind: 'events'; trial: number; events: PackedEvents }
-  /** Under watch: the step that begins. */
+  /** Watch mode only: sent before each step. */
   | { kind: 'step'; step: RunnerStep }
-  /** Under watch: this line goes too far, with a buffer too many or with promises without end. */
-  | { kind: 'here'; stack: string }
-  /** What was said of this trial is void, and it begins anew. */
-  | { kind: 'again'; trial: number }
-  /** The end is certain, though the program may not have come back yet. */
+  /** Watch mode only: the location of an excessive allocation or an infinite promise loop. */
+  | { kind: 'stack'; stack: string }
+  /** The trial is starting over, so the parent must discard its events. */
+  | { kind: 'restart'; trial: number }
+  /** The run's result. The program may still be executing. */
   | { kind: 'end'; trial: number; end: RunEnd }
-  /** `isLarge` when typed arrays take more than a run may have, though perhaps nobody needs them any more. */
+  /** `isOverBufferLimit` also counts buffers that haven't been garbage collected yet. */
   | { kind: 'done'; trial: number; isOverBufferLimit: boolean; rejection?: UnhandledRejection }
-  /** Of a search: how far it is, said at least every tenth of a second; a schedule to be judged; and its result. */
-  | { kind: 'searching'; runs: number; histories: number }
-  | { kind: 'ending'; candidate: CandidateSchedule }
+  /** Sent about every 100 ms during a search. */
+  | { kind: 'search-progress'; runs: number; histories: number }
+  | { kind: 'candidate'; candidate: CandidateSchedule }
   | { kind: 'searched'; stats: SearchStats; rejection?: UnhandledRejection }
-  /** The runner's own failure. */
-  | { kind: 'bug'; detail: string }
+  | { kind: 'internal-error'; detail: string }
 
-/** What a runner was doing: on which node, in what, at which simulated millisecond. */
+/** One call into the program. `at` is in simulated milliseconds. */
 export type RunnerStep = { node: string; during: string; at: number }
 
-/** A promise of the program that was rejected and that nobody handled. */
 export type UnhandledRejection = { node: string; error: string; stack: string }

@@ -1,3 +1,3 @@
-/** What a run may hold in memory: as objects, which the process's heap limit caps, or as typed arrays, which it does not. */
+/** Applies separately to a run's heap and to its typed arrays, which V8's heap limit doesn't cover. */
 export const memoryLimitMb = 256
 export const memoryLimitBytes = memoryLimitMb * 2 ** 20

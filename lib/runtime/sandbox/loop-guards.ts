@@ -4,25 +4,24 @@ import { isGoProgram } from './go/code.ts'
 import { nodeJsHeader } from './script.ts'
 import { programScriptName } from './script-names.ts'
 
-/** Iterations of a loop and of all loops that it runs. Most endless loops get this far in well under a second. */
-const mostIterations = 1_000_000
+/** Includes nested loops. Most infinite loops reach this in well under a second. */
+const maxIterations = 1_000_000
 
-/** `start` is where its first label stands, if it has one. */
+/** `start` includes the loop's labels. */
 type Loop = { start: number; node: Node & { body: Node } }
 
 /**
- * A stack trace shows where a program happened to be, which is often a harmless loop inside the endless one. In the code
- * returned here, a loop around one of the stack's frames throws when it comes round again after too many iterations. The
- * error's message is the stack frame of that loop in `code`. If the stack is empty, as after the engine gave up, any
- * loop may throw. Undefined if none can.
+ * Instruments `code` to locate an infinite loop, since a sampled stack often points at a harmless inner loop. Each loop
+ * around a frame of `stack` throws after too many iterations, with its own stack frame as the error message. If the
+ * stack is empty (after a V8 crash, say), all loops are guarded. Returns undefined if there is no loop to guard.
  */
 export function insertLoopGuards(code: string, stack: string): string | undefined {
-  const head = code.startsWith(nodeJsHeader) ? nodeJsHeader : ''
-  const source = code.slice(head.length)
+  const header = code.startsWith(nodeJsHeader) ? nodeJsHeader : ''
+  const source = code.slice(header.length)
   const lines = [...stack.matchAll(new RegExp(`${programScriptName}:(\\d+)`, 'g'))].map(([, line]) =>
     Number(line),
   )
-  const loops = isGoProgram(code) ? [] : loopsIn(source)
+  const loops = isGoProgram(code) ? [] : findLoops(source)
   const isSuspect = ({ node: { loc } }: Loop) =>
     lines.length === 0 || lines.some((line) => loc && loc.start.line <= line && line <= loc.end.line)
   if (!loops.some(isSuspect)) return undefined
@@ -31,10 +30,10 @@ export function insertLoopGuards(code: string, stack: string): string | undefine
     const { body, end, loc } = loop.node
     const frame = `at ${programScriptName}:${loc?.start.line}:${(loc?.start.column ?? 0) + 1}`
     const guard = isSuspect(loop)
-      ? `if (++__iterations > __most) throw new Error("${frame}");`
+      ? `if (++__iterations > __limit) throw new Error("${frame}");`
       : '__iterations++;'
     return [
-      { at: loop.start, text: `{ const __most = __iterations + ${mostIterations};` },
+      { at: loop.start, text: `{ const __limit = __iterations + ${maxIterations};` },
       { at: body.start, text: `{ ${guard}` },
       { at: body.end, text: '}' },
       { at: end, text: '}' },
@@ -43,14 +42,16 @@ export function insertLoopGuards(code: string, stack: string): string | undefine
   const pieces = insertions
     .sort((a, b) => a.at - b.at)
     .map(({ at, text }, index, all) => text + source.slice(at, all[index + 1]?.at))
-  return `${head}var __iterations = 0;${source.slice(0, insertions[0]?.at)}${pieces.join('')}`
+  return `${header}var __iterations = 0;${source.slice(0, insertions[0]?.at)}${pieces.join('')}`
 }
 
 /** Outer loops come before those inside them. */
-function loopsIn(source: string): Loop[] {
+function findLoops(source: string): Loop[] {
   const loops: Loop[] = []
   const add = (node: Loop['node'], _state: unknown, path: Node[]) => {
-    const parent = path.findLastIndex((one) => one !== node && one.type !== 'LabeledStatement')
+    const parent = path.findLastIndex(
+      (enclosing) => enclosing !== node && enclosing.type !== 'LabeledStatement',
+    )
     loops.push({ start: (path[parent + 1] ?? node).start, node })
   }
   const tree = parse(source, {

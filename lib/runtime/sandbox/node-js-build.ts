@@ -2,15 +2,15 @@ import path from 'node:path'
 import type { BuildOptions, Plugin } from 'esbuild'
 import { builtInModuleNames } from './node-js/names.ts'
 
-/** Whether a program looks as if it read standard input: by that name, by lines, or all of it at once. */
+/** A heuristic: looks for `stdin`, readline, or a read of file descriptor 0. */
 export function mayReadStdin(code: string): boolean {
   return /\bstdin\b|__builtIn\("readline|\bread(File)?Sync\(0\b/.test(code)
 }
 
-/** How a program is bundled that is to find Node.js around it; its modules come by the name `__builtIn`. */
+/** Build options for the Node.js shim, which supplies built-in modules through `__builtIn`. */
 export function createNodeJsBuildOptions(file: string): BuildOptions {
   return {
-    // Nothing but this imports it, so that no `export` stands in what becomes the body of a function.
+    // The bundle becomes a function body, so this wrapper keeps `export` statements out of it.
     stdin: {
       contents: `import * as program from ${JSON.stringify(`./${path.basename(file)}`)}; __exported(program)`,
       resolveDir: path.dirname(file),
@@ -19,12 +19,12 @@ export function createNodeJsBuildOptions(file: string): BuildOptions {
     format: 'esm',
     conditions: ['node'],
     define: { 'require.main': 'module', 'import.meta': '__meta' },
-    plugins: [modulesOfNodeJs],
+    plugins: [shimBuiltIns],
   }
 }
 
-const modulesOfNodeJs: Plugin = {
-  name: 'modules-of-node-js',
+const shimBuiltIns: Plugin = {
+  name: 'shim-built-ins',
   setup(build) {
     build.onResolve(
       { filter: new RegExp(`^(node:)?(${builtInModuleNames.join('|')})$`) },

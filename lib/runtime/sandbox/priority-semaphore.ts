@@ -1,33 +1,32 @@
-/** Lets so many work at a time. Of those who wait, the one with the lowest turn goes first; of equal ones, the first come. */
+/** Limits concurrency. Waiters run in ascending order of `priority`, and in FIFO order within a priority. */
 export class PrioritySemaphore {
-  #free: number
-  #waiting: { turn: number; go: () => void }[] = []
+  #permits: number
+  #waiting: { priority: number; resume: () => void }[] = []
 
-  constructor(atOnce: number) {
-    this.#free = atOnce
+  constructor(permits: number) {
+    this.#permits = permits
   }
 
-  /** Does the work as soon as there is room for it. */
-  async run<Result>(turn: number, work: () => Promise<Result>): Promise<Result> {
-    await this.#room(turn)
+  async run<Result>(priority: number, work: () => Promise<Result>): Promise<Result> {
+    await this.#acquire(priority)
     try {
       return await work()
     } finally {
-      // Room is handed on, not put back: otherwise somebody who comes just now would be ahead of those who wait.
+      // Pass the permit on directly, so that a new caller can't jump the queue.
       const next = this.#waiting.shift()
-      if (next === undefined) this.#free++
-      else next.go()
+      if (next === undefined) this.#permits++
+      else next.resume()
     }
   }
 
-  async #room(turn: number): Promise<void> {
-    if (this.#free > 0) {
-      this.#free--
+  async #acquire(priority: number): Promise<void> {
+    if (this.#permits > 0) {
+      this.#permits--
       return
     }
-    await new Promise<void>((go) => {
-      this.#waiting.push({ turn, go })
-      this.#waiting.sort((a, b) => a.turn - b.turn)
+    await new Promise<void>((resume) => {
+      this.#waiting.push({ priority, resume })
+      this.#waiting.sort((a, b) => a.priority - b.priority)
     })
   }
 }

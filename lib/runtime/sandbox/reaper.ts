@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 
-/** Keeps a list of process ids, which standard input adds to and takes from, and when that ends, kills them. */
+/** Tracks PIDs from "+ pid" and "- pid" lines on stdin, and kills the remaining ones at EOF. */
 const script = `
 pids=' '
 while read -r change pid; do
@@ -12,9 +12,8 @@ done
 kill -9 $pids 2>/dev/null`
 
 /**
- * Outlives the workbench for a moment. A runner whose program never comes back would not notice that its parent was
- * killed, and would keep a core busy for ever; this process notices, because its standard input ends, and kills it.
- * There is none on Windows, which has no shell to do it.
+ * A helper process that kills orphaned runners if the workbench dies. A runner in an infinite loop would otherwise spin
+ * forever. Does nothing on Windows, which has no /bin/sh.
  */
 export class Reaper {
   readonly #child: ChildProcess | undefined
@@ -22,7 +21,7 @@ export class Reaper {
   constructor(platform: NodeJS.Platform) {
     if (platform === 'win32') return
     this.#child = spawn('/bin/sh', ['-c', script], { stdio: ['pipe', 'ignore', 'ignore'], detached: true })
-    // Without a shell there is no reaper, and everything else works.
+    // The reaper is optional, so ignore a missing shell.
     this.#child.on('error', () => {})
     this.#child.stdin?.on('error', () => {})
     this.#child.unref()
@@ -32,12 +31,12 @@ export class Reaper {
     if (pid !== undefined) this.#child?.stdin?.write(`+ ${pid}\n`)
   }
 
-  /** To be called when it has ended: the system may give its number to somebody else's process. */
+  /** Call this when a process exits, because the OS may reuse its PID. */
   unwatch(pid: number | undefined): void {
     if (pid !== undefined) this.#child?.stdin?.write(`- ${pid}\n`)
   }
 
-  /** Every process it watched has been killed already. */
+  /** The caller must kill the watched processes first. */
   close(): void {
     this.#child?.kill('SIGKILL')
   }

@@ -5,35 +5,32 @@ import { memoryLimitMb } from './limits.ts'
 
 const stderrLimit = 16_384
 /** Built-in functions may take a while before they can be interrupted. */
-const interruptedWithinMs = 5000
+const interruptTimeoutMs = 5000
 
-/** How a runner ended by itself. */
 export type RunnerExit = { code: number | null; signal: string | null; stderr: string }
 
-/** What a process has used up: its time on a processor, and the memory it holds. */
 export type ResourceUsage = { cpuMs: number; residentBytes: number }
 
-/** A child process that runs programs, contained: no files but its own, no children, a capped heap. */
+/** A child process that runs programs with a capped heap and no access to files or subprocesses. */
 export class RunnerProcess {
   readonly #child: ChildProcess
-  /** The pieces of a line that is still coming. */
-  #pieces: string[] = []
+  #lineChunks: string[] = []
   #stderr = ''
   #code: string | undefined
   #exit: RunnerExit | undefined
   #onExit: (exit: RunnerExit) => void = () => {}
-  /** Whether it ever came so far as to take orders. */
+  /** Whether the runner finished starting up. */
   isReady = false
-  /** Grows whenever it says something. */
+  /** Watchdogs use this as a liveness signal. */
   chunksReceived = 0
-  onMessage: (word: RunnerMessage) => void = () => {}
-  /** Called when the process is gone, however it ended. */
+  onMessage: (message: RunnerMessage) => void = () => {}
+  /** Cleanup hook for the pool. Unlike `onExit`, it isn't replaced for each run. */
   onEnd: () => void = () => {}
 
-  /** One that is watched may be interrupted, and may hold more memory than a run may: it is to be caught in the act. */
+  /** Watch mode enables `interrupt`. For `memory` it also doubles the heap, to get a stack trace before V8 aborts. */
   constructor(runnerFile: string, watch: WatchMode | undefined) {
-    const heap = watch === 'memory' ? 2 * memoryLimitMb : memoryLimitMb
-    const flags = [...containment(runnerFile), `--max-old-space-size=${heap}`]
+    const heapMb = watch === 'memory' ? 2 * memoryLimitMb : memoryLimitMb
+    const flags = [...getRunnerFlags(runnerFile), `--max-old-space-size=${heapMb}`]
     if (watch !== undefined) flags.push('--trace-sigint')
     this.#child = spawn(process.execPath, [...flags, runnerFile], {
       stdio: ['pipe', 'pipe', 'pipe'],
@@ -44,55 +41,55 @@ export class RunnerProcess {
     this.#child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
       if (this.#stderr.length < stderrLimit) this.#stderr += chunk
     })
-    // Its death is told by 'close'; a write that comes too late is no news.
+    // Ignore writes after exit: the 'close' event reports the failure.
     this.#child.stdin?.on('error', () => {})
-    this.#child.on('error', (error) => this.#ended({ code: null, signal: null, stderr: String(error) }))
-    this.#child.on('close', (code, signal) => this.#ended({ code, signal, stderr: this.#stderr }))
+    this.#child.on('error', (error) => this.#handleExit({ code: null, signal: null, stderr: String(error) }))
+    this.#child.on('close', (code, signal) => this.#handleExit({ code, signal, stderr: this.#stderr }))
   }
 
-  /** Called when it has ended by itself, at once if it has already. */
-  set onExit(hear: (exit: RunnerExit) => void) {
-    this.#onExit = hear
-    if (this.#exit !== undefined) hear(this.#exit)
+  /** Fires immediately if the process has already exited. */
+  set onExit(listener: (exit: RunnerExit) => void) {
+    this.#onExit = listener
+    if (this.#exit !== undefined) listener(this.#exit)
   }
 
   get pid(): number | undefined {
     return this.#child.pid
   }
 
-  /** Gives it the program that its next trials run, unless it has that. */
+  /** Sets the program for subsequent trials. */
   load(code: string): void {
     if (code === this.#code) return
     this.#code = code
     this.send({ kind: 'program', code })
   }
 
-  send(order: RunnerCommand): void {
-    this.#child.stdin?.write(`${JSON.stringify(order)}\n`)
+  send(command: RunnerCommand): void {
+    this.#child.stdin?.write(`${JSON.stringify(command)}\n`)
   }
 
   kill(): void {
     this.#child.kill('SIGKILL')
   }
 
-  /** Ends it and returns where it was, as a stack trace; empty when the system has no way to ask. */
+  /** Terminates the process and returns its stack trace. On Windows, only returns an empty string. */
   async interrupt(): Promise<string> {
     if (process.platform === 'win32') return ''
     return new Promise((resolve) => {
-      const patience = setTimeout(() => this.kill(), interruptedWithinMs)
+      const timeout = setTimeout(() => this.kill(), interruptTimeoutMs)
       this.onExit = ({ stderr }) => {
-        clearTimeout(patience)
+        clearTimeout(timeout)
         resolve(stderr)
       }
       this.#child.kill('SIGINT')
     })
   }
 
-  /** Where the platform tells (Linux); undefined elsewhere. */
+  /** Returns undefined outside Linux. */
   async readUsage(): Promise<ResourceUsage | undefined> {
     try {
       const stat = await readFile(`/proc/${this.#child.pid}/stat`, 'utf8')
-      // The name, which comes second and in brackets, may hold spaces (proc_pid_stat(5)).
+      // Skip the parenthesized command name, which may contain spaces (proc_pid_stat(5)).
       const fields = stat
         .slice(stat.lastIndexOf(')') + 2)
         .split(' ')
@@ -104,7 +101,7 @@ export class RunnerProcess {
     }
   }
 
-  #ended(exit: RunnerExit): void {
+  #handleExit(exit: RunnerExit): void {
     this.#exit ??= exit
     this.#onExit(exit)
     this.onEnd()
@@ -115,52 +112,45 @@ export class RunnerProcess {
     const lines = chunk.split('\n')
     const rest = lines.pop() as string
     for (const end of lines) {
-      // Joined once: to add each piece to the line so far would copy a long line again and again.
-      this.#pieces.push(end)
-      const text = this.#pieces.join('')
-      this.#pieces = []
-      this.#take(text)
+      // Join once, to avoid copying a long line for every chunk.
+      this.#lineChunks.push(end)
+      const text = this.#lineChunks.join('')
+      this.#lineChunks = []
+      this.#handleLine(text)
     }
-    if (rest !== '') this.#pieces.push(rest)
+    if (rest !== '') this.#lineChunks.push(rest)
   }
 
-  #take(text: string): void {
+  #handleLine(text: string): void {
     try {
-      const word = JSON.parse(text) as RunnerMessage
-      if (word.kind === 'ready') this.isReady = true
-      this.onMessage(word)
+      const message = JSON.parse(text) as RunnerMessage
+      if (message.kind === 'ready') this.isReady = true
+      this.onMessage(message)
     } catch {
-      // Whoever has taken over the process says what it likes.
-      this.onMessage({ kind: 'bug', detail: nonsense(text) })
+      // A compromised runner can write anything.
+      this.onMessage({ kind: 'internal-error', detail: `it sent an invalid message: ${text.slice(0, 100)}` })
     }
   }
 }
 
-/** Nothing of the learner's environment, save what Windows needs to start a process at all. */
+/** Inherits only SystemRoot, which Windows needs to start a process. */
 function runnerEnvironment(): NodeJS.ProcessEnv {
   const { SystemRoot } = process.env
   return { TZ: 'UTC', NODE_NO_WARNINGS: '1', ...(SystemRoot === undefined ? {} : { SystemRoot }) }
 }
 
-/**
- * What holds of every process that runs a program: it may read its own file and do nothing else to the system, and no
- * code is made from texts in it, not even in the host's own realm.
- */
-function containment(runnerFile: string): string[] {
-  const isNamed = process.allowedNodeEnvironmentFlags.has('--permission')
+/** The runner may read only its own script, and eval is disabled even in its host realm. */
+function getRunnerFlags(runnerFile: string): string[] {
+  const hasStableFlag = process.allowedNodeEnvironmentFlags.has('--permission')
   return [
-    isNamed ? '--permission' : '--experimental-permission',
+    hasStableFlag ? '--permission' : '--experimental-permission',
     `--allow-fs-read=${runnerFile}`,
     '--disallow-code-generation-from-strings',
-    // V8's helper threads compile and collect for one short-lived realm after another, and cost a quarter more processor
-    // time than they save (24 gradings of 4.1's programs on two cores: 27 s with them, 21 s without).
+    // With short-lived realms, V8's background threads cost more CPU time than they save (grading 24 programs for
+    // task 4.1 on two cores: 27 s with them, 21 s without).
     '--single-threaded',
-    // Inlining makes the compiler work three times as long, and a grading is over before that pays.
+    // Inlining triples compile time, and grading ends before it pays off.
     '--no-turbo-inlining',
     '--min-semi-space-size=8',
   ]
-}
-
-function nonsense(text: string): string {
-  return `it said what makes no sense: ${text.slice(0, 100)}`
 }

@@ -1,6 +1,6 @@
 import { channel } from 'node:diagnostics_channel'
 import path from 'node:path'
-import { setImmediate as soon } from 'node:timers/promises'
+import { setImmediate } from 'node:timers/promises'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { WatchMode } from './ipc.ts'
@@ -13,41 +13,39 @@ import { type RunListeners, runTrial } from './trial.ts'
 
 export type SandboxRunOptions = { stopAtFailure?: boolean; shouldStop?: () => boolean } & RunListeners
 
-/** What runs programs. In real time nothing can be searched. */
+/** Real-time runners don't support `search`. */
 export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search'>>
 
 /**
- * A few child processes that run learners' programs. They are started before there is anything to run, so that
- * their start-up hides behind the bundling. This stops accidents and keeps runs repeatable; it is no prison for a
- * stranger's code.
+ * A pool of processes that run learners' programs. They start eagerly, in parallel with bundling. The sandbox contains
+ * accidents and keeps runs deterministic, but it isn't a security boundary.
  */
 export class Sandbox {
   readonly #runnerFile: string
   readonly #idle: RunnerProcess[] = []
-  readonly #all = new Set<RunnerProcess>()
-  readonly #turns: PrioritySemaphore
+  readonly #runners = new Set<RunnerProcess>()
+  readonly #semaphore: PrioritySemaphore
   #reservations = 0
   readonly #reaper = new Reaper(process.platform)
   #closed = false
 
-  /** `distFolder` is where the build put runner.cjs. */
+  /** `distFolder` contains runner.cjs. */
   constructor(distFolder: string, size: number) {
     this.#runnerFile = path.join(distFolder, 'runner.cjs')
-    this.#turns = new PrioritySemaphore(size)
-    for (let index = 0; index < size; index++) this.#idle.push(this.#newRunner())
+    this.#semaphore = new PrioritySemaphore(size)
+    for (let index = 0; index < size; index++) this.#idle.push(this.#createRunner())
   }
 
-  /** The same sandbox for somebody who runs several things: they keep the place of the first among what others run. */
+  /** Returns a runner whose calls all take priority over those of later reservations. */
   reserve(): ProgramRunner {
-    const turn = this.#reservations++
-    return { run: (...what) => this.#run(turn, ...what), search: (...what) => this.search(...what) }
+    const priority = this.#reservations++
+    return { run: (...args) => this.#run(priority, ...args), search: (...args) => this.search(...args) }
   }
 
   /**
-   * Runs the plans, several at once, and calls `onTrace` for each in the order of the plans. When a run ends the
-   * program itself (it threw, got stuck, ran out), the plans after it are not run, unless `stopAtFailure` is false;
-   * nor are those after the first trace that is `isEnough`. Which runs are reported depends on the plans alone and not
-   * on which runner was faster. Of several calls that go on at a time the earlier has the processes first.
+   * Runs the plans concurrently and calls `onTrace` in plan order. Skips the remaining plans after an abnormal exit
+   * (unless `stopAtFailure` is false) or once `shouldStop` returns true. Timing never affects which traces are reported.
+   * Earlier calls take priority over later ones.
    */
   async run(
     bundle: Bundle,
@@ -59,95 +57,98 @@ export class Sandbox {
   }
 
   async #run(
-    turn: number,
+    priority: number,
     bundle: Bundle,
     plans: Plan[],
     onTrace: (trace: Trace, index: number) => void,
     { stopAtFailure = true, shouldStop, ...listeners }: SandboxRunOptions = {},
   ): Promise<void> {
-    const waiting = new Map<number, Trace>()
+    const unreported = new Map<number, Trace>()
     let next = 0
-    let told = 0
-    let last = plans.length
+    let reported = 0
+    let limit = plans.length
     const runNext = async () => {
-      if (next >= last || this.#closed) return
+      if (next >= limit || this.#closed) return
       const index = next++
-      const trace = await this.#trial(bundle, index, plans[index] as Plan, listeners)
+      const trace = await this.#runTrial(bundle, index, plans[index] as Plan, listeners)
       if (this.#closed) return
       runEnded.publish(trace.plan)
-      waiting.set(index, trace)
-      if (stopAtFailure && trace.end.kind !== 'finished') last = Math.min(last, index + 1)
-      // Whoever may have enough decides before another run begins.
-      if (shouldStop !== undefined) tell()
+      unreported.set(index, trace)
+      if (stopAtFailure && trace.end.kind !== 'finished') limit = Math.min(limit, index + 1)
+      // Let `shouldStop` decide before another run starts.
+      if (shouldStop !== undefined) reportTraces()
     }
-    const tell = () => {
-      for (let trace = waiting.get(told); trace !== undefined && told < last; trace = waiting.get(told)) {
-        waiting.delete(told)
-        onTrace(trace, told++)
-        if (shouldStop?.()) last = told
+    const reportTraces = () => {
+      for (
+        let trace = unreported.get(reported);
+        trace !== undefined && reported < limit;
+        trace = unreported.get(reported)
+      ) {
+        unreported.delete(reported)
+        onTrace(trace, reported++)
+        if (shouldStop?.()) limit = reported
       }
     }
-    const runAndTell = async () => {
-      await this.#turns.run(turn, runNext)
-      // The process gets its next run first, and works while this one is judged.
-      await soon()
-      if (!this.#closed) tell()
+    const runAndReport = async () => {
+      await this.#semaphore.run(priority, runNext)
+      // Yield, so that the runner starts its next run while this trace is checked.
+      await setImmediate()
+      if (!this.#closed) reportTraces()
     }
     try {
-      // All ask for their turn at once: whoever asked only when the one before is done would be behind all others.
-      await Promise.all(plans.map(runAndTell))
+      // Queue all plans up front, so that lower-priority callers can't get in between them.
+      await Promise.all(plans.map(runAndReport))
     } catch (error) {
-      last = 0
-      throw this.#closed ? new Error(closed) : error
+      limit = 0
+      throw this.#closed ? new Error(closedMessage) : error
     }
-    if (this.#closed) throw new Error(closed)
+    if (this.#closed) throw new Error(closedMessage)
   }
 
-  /** Has a program searched, in a process that does nothing else meanwhile. Ends early when the job's signal aborts. */
-  async search(bundle: Bundle, job: RunnerSearchOptions): Promise<RunnerSearchResult> {
-    const runner = this.#idle.pop() ?? this.#newRunner()
+  /** Model-checks a program in a dedicated runner. */
+  async search(bundle: Bundle, options: RunnerSearchOptions): Promise<RunnerSearchResult> {
+    const runner = this.#idle.pop() ?? this.#createRunner()
     runner.load(bundle.code)
-    const searched = await searchInRunner(runner, job).catch((error: unknown) => {
-      throw this.#closed ? new Error(closed) : error
+    const result = await searchInRunner(runner, options).catch((error: unknown) => {
+      throw this.#closed ? new Error(closedMessage) : error
     })
-    if (this.#closed) throw new Error(closed)
-    if (searched.kind === 'searched') this.#idle.push(runner)
+    if (this.#closed) throw new Error(closedMessage)
+    if (result.kind === 'searched') this.#idle.push(runner)
     else runner.kill()
-    return searched
+    return result
   }
 
-  /** Ends all its processes. A `run` that is going on rejects. */
+  /** Kills all runners. Pending calls reject. */
   close(): void {
     this.#closed = true
-    for (const runner of this.#all) runner.kill()
-    this.#all.clear()
+    for (const runner of this.#runners) runner.kill()
+    this.#runners.clear()
     this.#idle.length = 0
     this.#reaper.close()
   }
 
-  async #trial(bundle: Bundle, trial: number, plan: Plan, listeners: RunListeners): Promise<Trace> {
-    const runner = this.#idle.pop() ?? this.#newRunner()
+  async #runTrial(bundle: Bundle, trial: number, plan: Plan, listeners: RunListeners): Promise<Trace> {
+    const runner = this.#idle.pop() ?? this.#createRunner()
     runner.load(bundle.code)
-    const newRunner = (watch: WatchMode) => this.#newRunner(watch)
-    const { trace, runner: free } = await runTrial({
+    const { trace, runner: reusable } = await runTrial({
       runner,
-      createRunner: newRunner,
+      createRunner: (watch) => this.#createRunner(watch),
       bundle,
       trial,
       plan,
       ...listeners,
     })
-    if (free !== undefined) this.#idle.push(free)
+    if (reusable !== undefined) this.#idle.push(reusable)
     return trace
   }
 
-  #newRunner(watch?: WatchMode): RunnerProcess {
-    if (this.#closed) throw new Error(closed)
+  #createRunner(watch?: WatchMode): RunnerProcess {
+    if (this.#closed) throw new Error(closedMessage)
     const runner = new RunnerProcess(this.#runnerFile, watch)
-    this.#all.add(runner)
+    this.#runners.add(runner)
     this.#reaper.watch(runner.pid)
     runner.onEnd = () => {
-      this.#all.delete(runner)
+      this.#runners.delete(runner)
       this.#reaper.unwatch(runner.pid)
     }
     return runner
@@ -157,4 +158,4 @@ export class Sandbox {
 /** A benchmark listens here, to time how long a run takes to reach the screen. */
 const runEnded = channel('gossip-workbench:run-ended')
 
-const closed = 'The sandbox was closed while a program ran in it.'
+const closedMessage = 'The sandbox was closed while a program was running.'

@@ -1,3 +1,3 @@
-/** The names under which stack traces show the two scripts of a realm. */
+/** The file names of a realm's scripts in stack traces. */
 export const programScriptName = 'workbench:program'
 export const realmScriptName = 'workbench:realm'

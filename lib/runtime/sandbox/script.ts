@@ -3,14 +3,14 @@ import { decodeGoProgram, goGlobalNames, isGoProgram } from './go/code.ts'
 import { injectedGlobalNames } from './node-js/names.ts'
 import { programScriptName } from './script-names.ts'
 
-/** Begins the code of a program that may read standard input, and finds around it what Node.js has. */
+/** Marks a bundle that needs the Node.js shim. */
 export const nodeJsHeader = '// Node.js\n'
 
-/** A program as the engine takes it: calling what the script gives evaluates the program. Throws the engine's SyntaxError. */
+/** Compiles a bundle to a script that evaluates to a `ProgramFactory`. Throws V8's SyntaxError. */
 export function compileScript(code: string): vm.Script {
   if (isGoProgram(code))
     return new vm.Script(`(({ ${goGlobalNames} }) => { ${decodeGoProgram(code).script} })`)
-  // The wrapper has a line of its own, which the offset takes back, so that the source map still fits.
+  // `lineOffset` cancels the wrapper's extra line, so that the source map still matches.
   const wrapped = code.startsWith(nodeJsHeader)
     ? `(({ ${injectedGlobalNames.join(', ')} }) => (async () => { ${code}\n})())`
     : `(function () { "use strict";\n${code}\nreturn __program })`

@@ -6,60 +6,67 @@ import { memoryLimitMb } from './limits.ts'
 import type { RunnerProcess } from './runner-process.ts'
 
 const tickMs = 100
-/** So much processor time without a word, and the program does not come back from something. */
+/** CPU time without a message after which the program counts as stuck. */
 const stuckAfterMs = 2000
 
 export type RunnerSearchOptions = {
   config: SearchConfig
-  /** The effort that it may take; see `Search`. */
+  /** The search budget; see `ModelChecker`. */
   maxCost: number
-  /** Told of each schedule that ends in a way of its own, as it is found. */
-  onCandidate(ending: CandidateSchedule): void
-  onProgress?(soFar: { runs: number; histories: number }): void
+  /** Called for each schedule with a distinct outcome. */
+  onCandidate(candidate: CandidateSchedule): void
+  onProgress?(progress: { runs: number; histories: number }): void
   signal?: AbortSignal
 }
 
-/** How a search ended. Only `searched` says something of all schedules. */
 export type RunnerSearchResult =
   | { kind: 'searched'; stats: SearchStats }
   | { kind: 'aborted' }
-  /** In one of the schedules the program did what ends it, and it is not known in which. */
-  | { kind: 'broken'; how: string }
+  /** The program failed fatally in an unknown schedule. */
+  | { kind: 'broken'; problem: string }
 
-/** Has a process search all schedules of its program. */
-export function searchInRunner(runner: RunnerProcess, job: RunnerSearchOptions): Promise<RunnerSearchResult> {
-  const { config, maxCost, onCandidate, onProgress = () => {}, signal } = job
+/** Model-checks the program that `runner` has loaded. */
+export function searchInRunner(
+  runner: RunnerProcess,
+  options: RunnerSearchOptions,
+): Promise<RunnerSearchResult> {
+  const { config, maxCost, onCandidate, onProgress = () => {}, signal } = options
   return new Promise((resolve, reject) => {
-    let heard = -1
-    let processorMs = 0
-    const settle = (searched: RunnerSearchResult | HarnessFailure) => {
-      clearInterval(ticking)
+    let lastChunkCount = -1
+    let lastCpuMs = 0
+    const settle = (result: RunnerSearchResult | HarnessFailure) => {
+      clearInterval(watchdog)
       signal?.removeEventListener('abort', abort)
       runner.onMessage = () => {}
       runner.onExit = () => {}
-      if (searched instanceof HarnessFailure) reject(searched)
-      else resolve(searched)
+      if (result instanceof HarnessFailure) reject(result)
+      else resolve(result)
     }
     const abort = () => settle({ kind: 'aborted' })
     const tick = async () => {
-      const now = (await runner.readUsage())?.cpuMs ?? processorMs + tickMs
-      if (runner.chunksReceived !== heard) [heard, processorMs] = [runner.chunksReceived, now]
-      else if (now - processorMs >= stuckAfterMs) settle({ kind: 'broken', how: stuck })
+      const cpuMs = (await runner.readUsage())?.cpuMs ?? lastCpuMs + tickMs
+      if (runner.chunksReceived !== lastChunkCount)
+        [lastChunkCount, lastCpuMs] = [runner.chunksReceived, cpuMs]
+      else if (cpuMs - lastCpuMs >= stuckAfterMs)
+        settle({ kind: 'broken', problem: 'your program was unresponsive for 2 seconds' })
     }
-    const ticking = setInterval(tick, tickMs)
-    runner.onMessage = (word: RunnerMessage) => {
-      switch (word.kind) {
-        case 'ending':
-          return onCandidate(word.candidate)
-        case 'searching':
-          return onProgress(word)
+    const watchdog = setInterval(tick, tickMs)
+    runner.onMessage = (message: RunnerMessage) => {
+      switch (message.kind) {
+        case 'candidate':
+          return onCandidate(message.candidate)
+        case 'search-progress':
+          return onProgress(message)
         case 'searched': {
-          const { stats, rejection } = word
+          const { stats, rejection } = message
           if (rejection === undefined) return settle({ kind: 'searched', stats })
-          return settle({ kind: 'broken', how: rejected(rejection.error) })
+          return settle({
+            kind: 'broken',
+            problem: `your program had an unhandled rejection: "${rejection.error}"`,
+          })
         }
-        case 'bug':
-          return settle(new HarnessFailure(lost(word.detail)))
+        case 'internal-error':
+          return settle(createFailure(message.detail))
         default:
           return undefined
       }
@@ -67,8 +74,8 @@ export function searchInRunner(runner: RunnerProcess, job: RunnerSearchOptions):
     runner.onExit = ({ stderr }) =>
       settle(
         /heap out of memory|Allocation failed/i.test(stderr)
-          ? { kind: 'broken', how: swollen }
-          : new HarnessFailure(lost(stderr.trim().split('\n').at(-1) ?? '')),
+          ? { kind: 'broken', problem: `your program exceeded the search's ${memoryLimitMb} MB memory limit` }
+          : createFailure(stderr.trim().split('\n').at(-1) ?? ''),
       )
     signal?.addEventListener('abort', abort, { once: true })
     runner.send({ kind: 'search', config, maxCost })
@@ -76,7 +83,4 @@ export function searchInRunner(runner: RunnerProcess, job: RunnerSearchOptions):
   })
 }
 
-const stuck = 'your program did not come back from one step for 2 seconds'
-const swollen = `your program needed more than the ${memoryLimitMb} MB of memory that there are for all schedules together`
-const rejected = (error: string) => `a promise that nothing waited for was rejected with "${error}"`
-const lost = (detail: string) => `The process that searches the schedules was lost: ${detail}.`
+const createFailure = (detail: string) => new HarnessFailure(`The model checker's process failed: ${detail}.`)

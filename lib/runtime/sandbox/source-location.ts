@@ -5,49 +5,55 @@ import type { ExitSite } from '../../simulator/trace/event.ts'
 import { isGoProgram } from './go/code.ts'
 import { programScriptName } from './script-names.ts'
 
-/** The learner's program as one script, with the way back to its sources. */
+/** The learner's program as one script. */
 export type Bundle = { file: string; code: string; sourceMap: ConstructorParameters<typeof SourceMap>[0] }
 
-/** A place in the learner's own sources; line and column count from 1. */
+/** `line` and `column` are 1-based. */
 export type SourceLocation = { file: string; line: number; column: number; name?: string }
 
-/** Why a file does not become a program. */
-export type BuildError = { message: string; place?: SourceLocation; frame?: string }
+export type BuildError = {
+  message: string
+  location?: SourceLocation
+  frame?: string
+  unresolvedImport?: string
+}
 
-/** The frames of a stack trace that lie in the learner's own files, innermost first. */
+/** The stack frames in the learner's files, innermost first. */
 export function parseStackLocations(stack: string, bundle: Bundle): SourceLocation[] {
-  if (isGoProgram(bundle.code)) return goPlaces(stack, bundle)
+  if (isGoProgram(bundle.code)) return parseGoStack(stack, bundle)
   const map = new SourceMap(bundle.sourceMap)
   const frame = new RegExp(`(?:at (?:async )?([^()]*?) \\()?${programScriptName}:(\\d+):(\\d+)`)
-  const places: SourceLocation[] = []
+  const locations: SourceLocation[] = []
   for (const line of stack.split('\n')) {
     const match = frame.exec(line)
     if (match === null) continue
-    // Counted from 0 here. Not findOrigin: it adds the distance from the mapped token, in code that is indented otherwise.
+    // findEntry is 0-based. findOrigin would add a column offset, which is wrong for reformatted code.
     const entry = map.findEntry(Number(match[2]) - 1, Number(match[3]) - 1)
     if (!('originalSource' in entry)) continue
     const file = path.resolve(path.dirname(bundle.file), entry.originalSource)
     const name = match[1]?.replace(/^(new|Object\.|async) ?/, '')
-    places.push({
+    locations.push({
       file,
       line: entry.originalLine + 1,
       column: entry.originalColumn + 1,
       ...(name ? { name } : {}),
     })
   }
-  return places
+  return locations
 }
 
-/** In a trace of Go's a place stands below the function that was there: a tab, then file and line. */
-function goPlaces(stack: string, { sourceMap, file }: Bundle): SourceLocation[] {
-  const own = `${sourceMap.sourceRoot || path.dirname(file)}${path.sep}`
+/** A Go stack frame has two lines: the function, then a tab and "file:line". */
+function parseGoStack(stack: string, { sourceMap, file }: Bundle): SourceLocation[] {
+  const sourceRoot = `${sourceMap.sourceRoot || path.dirname(file)}${path.sep}`
   return [...stack.matchAll(/^(?!created by )(\S+)\(.*\)\n\t(.+\.go):(\d+)/gm)]
-    .filter(([, , where = '']) => path.normalize(where).startsWith(own) && !where.includes('/vendor/'))
-    .map(([, name = '', where = '', line]) => ({
-      file: path.normalize(where),
+    .filter(
+      ([, , source = '']) => path.normalize(source).startsWith(sourceRoot) && !source.includes('/vendor/'),
+    )
+    .map(([, name = '', source = '', line]) => ({
+      file: path.normalize(source),
       line: Number(line),
       column: 1,
-      // "main.(*server).handle" of a method, and brackets are for the place.
+      // "main.(*server).handle" becomes "main.server.handle".
       name: name.replace(/[()*]/g, ''),
     }))
 }
@@ -64,11 +70,11 @@ export function resolveStack(rawStack: string, bundle: Bundle): ExitSite {
 }
 
 /** "program.ts:12:5" */
-export function formatLocation(place: SourceLocation): string {
-  return `${path.basename(place.file)}:${place.line}:${place.column}`
+export function formatLocation(location: SourceLocation): string {
+  return `${path.basename(location.file)}:${location.line}:${location.column}`
 }
 
-/** The lines of source around a place, with a marker; undefined when the file cannot be read any more. */
+/** Returns undefined if the file is no longer readable. */
 export async function readCodeFrame({ file, line, column }: SourceLocation): Promise<string | undefined> {
   const { formatCodeFrame } = await import('./code-frame.ts')
   const source = await readFile(file, 'utf8').catch(() => undefined)

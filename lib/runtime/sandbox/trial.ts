@@ -8,12 +8,12 @@ import { memoryLimitBytes, memoryLimitMb } from './limits.ts'
 import type { RunnerProcess } from './runner-process.ts'
 import { type Bundle, resolveStack } from './source-location.ts'
 
-/** So much processor time without a word calls for a closer look. */
+/** CPU time without a message after which the run is repeated in watch mode. */
 const suspectAfterMs = 500
-/** So much of it in a single step, and the step is one that does not come back. */
+/** CPU time in a single step after which the program counts as stuck. */
 const stuckAfterMs = 2000
 
-/** A finished trial, and the process that can take another, if one can. */
+/** `runner` is undefined if the process can't be reused. */
 export type TrialResult = { trace: Trace; runner: RunnerProcess | undefined }
 
 export type RunListeners = Pick<AttemptOptions, 'onProgress' | 'findCutoff'>
@@ -27,130 +27,124 @@ type TrialOptions = {
 } & RunListeners
 
 /**
- * Runs one plan. When its process falls silent, dies or swells, that says nothing of the program yet: the run is repeated
- * in a new process, where each step is announced, and only what a step does there counts against the program. Throws
- * HarnessFailure when that process is lost as well.
+ * Runs one plan. A runner that hangs, crashes or runs out of memory may not be the program's fault, so the run is
+ * repeated in a fresh runner that reports each step. Throws HarnessFailure if that runner also fails and no step is to
+ * blame.
  */
-export async function runTrial(job: TrialOptions): Promise<TrialResult> {
-  const first = await runAttempt({ ...job, heartbeatTimeoutMs: suspectAfterMs })
-  if (first.kind === 'ended') return outcomeOf(first, job.runner, job)
-  job.runner.kill()
-  const [second, runner] = await repeat(job, 'steps')
-  return outcomeOf(second, runner, job)
+export async function runTrial(options: TrialOptions): Promise<TrialResult> {
+  const first = await runAttempt({ ...options, heartbeatTimeoutMs: suspectAfterMs })
+  if (first.kind === 'ended') return resolveAttempt(first, options.runner, options)
+  options.runner.kill()
+  const [second, runner] = await rerunWatched(options, 'steps')
+  return resolveAttempt(second, runner, options)
 }
 
-async function repeat(
-  job: TrialOptions,
+async function rerunWatched(
+  options: TrialOptions,
   watch: WatchMode,
-  mostBytes?: number,
+  maxBytes?: number,
 ): Promise<[AttemptResult, RunnerProcess]> {
-  const runner = job.createRunner(watch)
-  runner.load(job.bundle.code)
-  return [
-    await runAttempt({ ...job, runner, watch, heartbeatTimeoutMs: stuckAfterMs, maxBytes: mostBytes }),
-    runner,
-  ]
+  const runner = options.createRunner(watch)
+  runner.load(options.bundle.code)
+  return [await runAttempt({ ...options, runner, watch, heartbeatTimeoutMs: stuckAfterMs, maxBytes }), runner]
 }
 
-async function outcomeOf(
-  made: AttemptResult,
+async function resolveAttempt(
+  attempt: AttemptResult,
   runner: RunnerProcess,
-  job: TrialOptions,
+  options: TrialOptions,
 ): Promise<TrialResult> {
-  const { bundle, plan } = job
-  const outcome = (end: RunEnd, { events }: AttemptResult = made, lives = false): TrialResult => {
-    if (!lives) runner.kill()
-    return { trace: { version: 1, plan, events, end }, runner: lives ? runner : undefined }
+  const { bundle, plan } = options
+  const finish = (end: RunEnd, { events }: AttemptResult = attempt, keepRunner = false): TrialResult => {
+    if (!keepRunner) runner.kill()
+    return { trace: { version: 1, plan, events, end }, runner: keepRunner ? runner : undefined }
   }
-  switch (made.kind) {
+  switch (attempt.kind) {
     case 'ended': {
-      const { end, rejection, isOverBufferLimit, isReusable } = made
+      const { end, rejection, isOverBufferLimit, isReusable } = attempt
       if (isOverBufferLimit) {
-        const { caught, stack } = await catchSwelling(job, maxResidentBytes)
-        // Only what is still needed counts, and of that the process itself tells.
-        if (caught.step !== undefined && caught.stack !== undefined)
-          return outcome(swollen(caught.step, resolveStack(stack, bundle)), caught)
+        const { rerun, stack } = await locateAllocation(options, maxResidentBytes)
+        // The rerun collects garbage, and reports a stack only if live buffers exceed the limit.
+        if (rerun.step !== undefined && rerun.stack !== undefined)
+          return finish(createOutOfMemoryEnd(rerun.step, resolveStack(stack, bundle)), rerun)
       }
       if (rejection === undefined || end.kind === 'threw')
-        return outcome(readable(end, bundle), made, isReusable)
+        return finish(applySourceMap(end, bundle), attempt, isReusable)
       const { node, error, stack } = rejection
       const threw = { kind: 'threw', at: end.at, node, while: unhandledRejectionLabel, error, stack } as const
-      return outcome(readable(threw, bundle), made, isReusable)
+      return finish(applySourceMap(threw, bundle), attempt, isReusable)
     }
-    case 'swollen': {
+    case 'out-of-memory': {
       runner.kill()
-      if (made.step === undefined) throw lost(runner, 'its memory ran out before your program began')
-      const { caught, stack } = await catchSwelling(job, 1.5 * memoryLimitBytes)
-      // What grows from step to step passes the limit sooner or later, and no single step is to blame.
-      if (!isSame(caught.step, made.step))
-        return outcome(swollen({ ...nowhere, at: made.step.at }, { stack: '' }))
-      return outcome(swollen(made.step, await endlessLoopAround(stack, made.step, job)))
+      if (attempt.step === undefined)
+        throw createFailure(runner, 'it ran out of memory before your program started')
+      const { rerun, stack } = await locateAllocation(options, 1.5 * memoryLimitBytes)
+      // If the rerun fails in a different step, memory grew gradually and no single step is to blame.
+      if (!isSameStep(rerun.step, attempt.step))
+        return finish(createOutOfMemoryEnd({ node: '', during: '', at: attempt.step.at }, { stack: '' }))
+      return finish(
+        createOutOfMemoryEnd(attempt.step, await locateInfiniteLoop(stack, attempt.step, options)),
+      )
     }
-    case 'silent': {
+    case 'unresponsive': {
       const stack = await runner.interrupt()
-      if (made.step === undefined || isOurs(stack)) throw lost(runner, silent(stack))
-      const seen = resolveStack(stack, bundle).location ? stack : (made.stack ?? '')
-      return outcome(stuck(made.step, await endlessLoopAround(seen, made.step, job)))
+      if (attempt.step === undefined || isHostStack(stack))
+        throw createFailure(runner, `it stopped responding${stack === '' ? '' : `:\n${stack.trim()}`}`)
+      const sampled = resolveStack(stack, bundle).location ? stack : (attempt.stack ?? '')
+      return finish(createStuckEnd(attempt.step, await locateInfiniteLoop(sampled, attempt.step, options)))
     }
-    case 'lost':
+    case 'runner-failed':
       runner.kill()
-      throw lost(runner, made.detail)
+      throw createFailure(runner, attempt.detail)
   }
 }
 
-/** Runs a plan once more, in a process that may hold more, to see where the program takes too much. */
-async function catchSwelling(
-  job: TrialOptions,
-  mostBytes: number,
-): Promise<{ caught: AttemptResult; stack: string }> {
-  const [caught, runner] = await repeat(job, 'memory', mostBytes)
-  const stack = caught.kind === 'swollen' ? (caught.stack ?? (await runner.interrupt())) : ''
+/** Reruns the plan with a larger heap to find where the program exceeds the memory limit. */
+async function locateAllocation(
+  options: TrialOptions,
+  maxBytes: number,
+): Promise<{ rerun: AttemptResult; stack: string }> {
+  const [rerun, runner] = await rerunWatched(options, 'memory', maxBytes)
+  const stack = rerun.kind === 'out-of-memory' ? (rerun.stack ?? (await runner.interrupt())) : ''
   runner.kill()
-  return { caught, stack }
+  return { rerun, stack }
 }
 
-/** The readable place of the loop that keeps a program where it was seen; if none is found, of where it was seen. */
-async function endlessLoopAround(stack: string, step: RunnerStep, job: TrialOptions): Promise<ExitSite> {
-  const { bundle } = job
-  const seen = resolveStack(stack, bundle)
+/** Locates the infinite loop around a sampled stack. Falls back to the stack's own location. */
+async function locateInfiniteLoop(stack: string, step: RunnerStep, options: TrialOptions): Promise<ExitSite> {
+  const { bundle } = options
+  const sampled = resolveStack(stack, bundle)
   const code = (await import('./loop-guards.ts')).insertLoopGuards(bundle.code, stack)
-  if (code === undefined) return seen
-  const [guarded, runner] = await repeat({ ...job, bundle: { ...bundle, code } }, 'steps')
+  if (code === undefined) return sampled
+  const [guarded, runner] = await rerunWatched({ ...options, bundle: { ...bundle, code } }, 'steps')
   runner.kill()
-  if (guarded.kind !== 'ended') return seen
+  if (guarded.kind !== 'ended') return sampled
   const { end, rejection } = guarded
   const error =
     end.kind === 'threw' && end.node === step.node && end.at === step.at ? end.error : rejection?.error
   const loop = resolveStack(error ?? '', bundle)
-  return loop.location ? loop : seen
+  return loop.location ? loop : sampled
 }
 
-const isSame = (one: RunnerStep | undefined, other: RunnerStep) =>
-  JSON.stringify(one) === JSON.stringify(other)
+const isSameStep = (a: RunnerStep | undefined, b: RunnerStep) => JSON.stringify(a) === JSON.stringify(b)
 
-function stuck({ node, during, at }: RunnerStep, site: ExitSite): RunEnd {
+function createStuckEnd({ node, during, at }: RunnerStep, site: ExitSite): RunEnd {
   return { kind: 'stuck', at, node, while: during, ...site }
 }
 
-function swollen({ node, during, at }: RunnerStep, site: ExitSite): RunEnd {
+function createOutOfMemoryEnd({ node, during, at }: RunnerStep, site: ExitSite): RunEnd {
   return { kind: 'out-of-memory', at, node, while: during, ...site, limitMb: memoryLimitMb }
 }
 
-const nowhere = { node: '', during: '' }
-
-function readable(end: RunEnd, bundle: Bundle): RunEnd {
+function applySourceMap(end: RunEnd, bundle: Bundle): RunEnd {
   return 'stack' in end ? { ...end, ...resolveStack(end.stack, bundle) } : end
 }
 
-/** Whether a stack trace was taken without a frame of the program's realm, or of the call that runs its promises. */
-function isOurs(stack: string): boolean {
+/** Whether the stack has frames, but none from the realm or from the `vm` call that drains its microtasks. */
+function isHostStack(stack: string): boolean {
   return /^ +at /m.test(stack) && !/workbench:|node:vm/.test(stack)
 }
 
-function lost({ isReady }: RunnerProcess, detail: string): HarnessFailure {
-  const what = isReady ? 'was lost, and so was another that tried again' : 'does not start'
-  return new HarnessFailure(`The process that runs your program ${what}: ${detail}.`)
+function createFailure({ isReady }: RunnerProcess, detail: string): HarnessFailure {
+  return new HarnessFailure(`The sandbox process failed ${isReady ? 'twice' : 'to start'}: ${detail}.`)
 }
-
-const silent = (stack: string) =>
-  `it computed without an end${stack === '' ? '' : `, here:\n${stack.trim()}`}`

@@ -1,10 +1,10 @@
-/** The build puts the bundled text of realm/main.ts here. */
+/** The bundled source of realm/main.ts, supplied by the build. */
 declare module 'virtual:realm' {
   const source: string
   export default source
 }
 
-/** And that of node-js/main.ts here. */
+/** The bundled source of node-js/main.ts, supplied by the build. */
 declare module 'virtual:node-js' {
   const source: string
   export default source

@@ -18,7 +18,7 @@ export type SimContext = {
   onSend(node: SimNode, dest: string, body: Body, size: number): void
   onOversizedMessage(node: SimNode): void
   onTimerSet(node: SimNode, timer: number, incarnation: number, at: Micros): void
-  onLog(node: SimNode, text: string): void
+  onLog(node: SimNode, text: string, level?: 'error'): void
   onError(node: SimNode, failure: UncaughtError): void
   onDrop(reason: 'filter' | 'unhandled'): void
   onInvalidProgram(problem: string): void
@@ -171,8 +171,8 @@ export class SimNode {
       now: clock,
       uptime: () => toMs(context.now() - startedAt),
       random,
-      log: (text) => {
-        if (!this.#observing) context.onLog(this, text)
+      log: (text, level) => {
+        if (!this.#observing) context.onLog(this, text, level)
       },
       fail: (failure) => context.onError(this, failure),
       dropMessage: (reason) => context.onDrop(reason),

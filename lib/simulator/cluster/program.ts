@@ -19,7 +19,7 @@ export type NodeHost = {
   /** Monotonic time since the node started. */
   uptime(): number
   random(): number
-  log(text: string): void
+  log(text: string, level?: 'error'): void
   fail(failure: UncaughtError): void
   dropMessage(reason: 'filter' | 'unhandled'): void
 }

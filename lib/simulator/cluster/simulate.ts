@@ -217,9 +217,16 @@ export class Simulation implements SimContext {
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 
-  onLog(node: SimNode, text: string): void {
+  onLog(node: SimNode, text: string, level?: 'error'): void {
     const { kept, exceeded } = this.#budget.countLogLine()
-    if (kept) this.#record({ kind: 'log', node: node.id, text, ...toCauseField(node.cause?.resolveId()) })
+    if (kept)
+      this.#record({
+        kind: 'log',
+        node: node.id,
+        text,
+        ...(level && { level }),
+        ...toCauseField(node.cause?.resolveId()),
+      })
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 

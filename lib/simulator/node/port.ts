@@ -12,7 +12,7 @@ export type NodePort = {
   /** The node's wall-clock time since the Unix epoch. */
   now(): number
   random(): number
-  log(text: string): void
+  log(text: string, level?: 'error'): void
   /** Reports an uncaught error. The stack of `registeredAt` shows where the handler was registered. */
   fail(error: unknown, during: string, registeredAt?: Error): void
   /** Reports that the current message was rejected by `node.filter` or has no handler. */

@@ -24,7 +24,8 @@ export type TraceEvent = { id: number; at: number; cause?: number } & (
   | { kind: 'repeat'; node: string; value: Value; record?: ReplicaRecord }
   /** The observer couldn't read the node's state. Older saved traces have no `reason`. */
   | { kind: 'unreadable'; node: string; reason?: UnreadableReason; problem: string }
-  | { kind: 'log'; node: string; text: string }
+  /** `level` marks a diagnostic from the runtime, such as a blocked goroutine. */
+  | { kind: 'log'; node: string; text: string; level?: 'error' }
   /** A client's request timed out. */
   | { kind: 'give-up'; message: number; src: string; dest: string }
 )

@@ -35,7 +35,7 @@ export function renderExploration(
       return [
         ...verified,
         ...renderError(
-          `The search had to stop at ${formatSearchSize(end.size)}: in one schedule, ${end.how}.`,
+          `The search had to stop at ${formatSearchSize(end.size)}: in one schedule, ${end.problem}.`,
         ),
       ]
   }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { normalizeRealTimeEvents } from '../../../lib/runtime/process/normalize-events.ts'
 import type { TraceEvent } from '../../../lib/simulator/trace/event.ts'
 
-it('what a process shows when it is first asked, it has known from its start', () => {
+it('attributes the state in the first poll to the start event', () => {
   const events: TraceEvent[] = [
     { kind: 'start', id: 0, at: 0, node: 'n1', again: false },
     { kind: 'learn', id: 1, at: 12, node: 'n1', value: 'n2 is alive' },

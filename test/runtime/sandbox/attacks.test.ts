@@ -1,33 +1,23 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type Attack, failures, inHandler, runaways } from './attacks.ts'
-import { Desk } from './desk.ts'
+import { describe, expect, it } from 'vitest'
+import { failures, inHandler, runaways } from './attacks.ts'
+import { SandboxHarness, setUpHarness } from './harness.ts'
 
-let desk: Desk
+const harness = await setUpHarness()
 
-beforeAll(async () => {
-  desk = await Desk.open()
-})
-afterAll(() => desk.close())
+it.each([...failures, ...runaways])(
+  'reports $name',
+  { timeout: 60_000 },
+  async ({ program, verdict, expected }) => {
+    const { report, failure } = await harness.grade(program)
+    expect(report.verdict).toBe(verdict)
+    expect(failure).toMatchObject(expected)
+  },
+)
 
-/** Where a column depends on the instant the program was stopped, or on V8's choice, only the line is compared. */
-function comparable(problem: string, { sentence }: Attack): string {
-  return sentence.includes(':PLACE:') ? problem.replace(/^(attack\.ts:\d+):\d+:/, '$1:PLACE:') : problem
-}
-
-describe.each([...failures, ...runaways])('$name', (attack) => {
-  it('ends in its sentence and the right verdict', { timeout: 60_000 }, async () => {
-    const { report } = await desk.grade(attack.program)
-    expect({ verdict: report.verdict, sentence: comparable(report.problem, attack) }).toEqual({
-      verdict: attack.verdict,
-      sentence: attack.sentence,
-    })
-  })
-})
-
-describe('after all of these', () => {
-  it('the same sandbox still grades a right program', async () => {
-    const { report } = await desk.grade(desk.solution)
+describe('after the attacks', () => {
+  it('the same sandbox still passes a correct program', async () => {
+    const { report } = await harness.grade(harness.solution)
     expect(report.verdict).toBe('passed')
   })
 
@@ -37,16 +27,15 @@ describe('after all of these', () => {
   })
 
   it('no runner is left when the sandbox is closed', async () => {
-    const other = await Desk.open()
+    const other = await SandboxHarness.open()
     await other.grade(inHandler('while (true) {}'))
     other.close()
-    await expect.poll(() => runnersOf(process.pid)).toHaveLength(1)
+    // Only the shared harness's runner remains.
+    if (process.platform === 'linux') await expect.poll(() => listLiveRunners(process.pid)).toHaveLength(1)
   })
 })
 
-/** Runners that this process started and that are alive: those of the desk above stay. */
-function runnersOf(parent: number): string[] {
-  if (process.platform !== 'linux') return ['the one of the desk']
+function listLiveRunners(parent: number): string[] {
   return readdirSync('/proc')
     .filter((pid) => /^\d+$/.test(pid))
     .filter((pid) => {
@@ -58,7 +47,7 @@ function runnersOf(parent: number): string[] {
           readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('runner.cjs')
         )
       } catch {
-        // It ended while we looked.
+        // The process exited during the scan.
         return false
       }
     })

@@ -1,102 +1,107 @@
+import { expect } from 'vitest'
 import type { Verdict } from '../../../lib/grading/grade/report.ts'
+import {
+  getHandlerLabel,
+  startupLabel,
+  timerLabel,
+  unhandledRejectionLabel,
+} from '../../../lib/simulator/trace/event.ts'
 
-/** A program that goes wrong, or tries to get away with something, and what the workbench says of it. */
-export type Attack = {
+/** A buggy or malicious program. */
+type Attack = {
   name: string
   program: string
   verdict: Verdict
-  /** The whole sentence; empty where only the checks have something to say. */
-  sentence: string
+  /** Fields of the resulting `RunEnd` or `BuildError`. */
+  expected: object
 }
 
-/** A node that answers everything and tells nobody, with something nasty in its handler of "broadcast" on line 7. */
-export function inHandler(nasty: string): string {
+/** A node that replies to clients but never gossips, with `snippet` on line 7, in its broadcast handler. */
+export function inHandler(snippet: string): string {
   return `export default function (node: any) {
   const seen = new Set()
   node.on('topology', () => ({ type: 'topology_ok' }))
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
   node.on('broadcast', ({ message }: any) => {
     seen.add(message);
-    ${nasty}
+    ${snippet}
     return { type: 'broadcast_ok' }
   })
 }
 `
 }
 
-const inBroadcast = 'in the handler of "broadcast" on n1 at 0 ms of simulated time'
-const stuck = 'the program was unresponsive for 2 seconds of real time'
-const loop = 'Look for an infinite loop.'
-const memory = 'the program exceeded the 256 MB memory limit'
-const grows = 'Look for a collection that grows without bound.'
-const uncaught = `It was thrown ${inBroadcast} and nothing caught it.`
-const unawaited = 'It was thrown on n1 in an unawaited promise: await it, or catch its errors.'
-const noModules =
-  'does not exist here. A node has its messages, its timers, its clock and its dice, and no file system, network or packages of Node.js.'
+/** Omit `column` where it depends on timing or on the V8 version. */
+export const atLine = (line: number, column: number = expect.any(Number)) => ({ location: { line, column } })
+export const inBroadcast = { node: 'n1', at: 0, while: getHandlerLabel('broadcast') }
+const inSnippet = { ...inBroadcast, ...atLine(7) }
+const atStartup = { node: 'n1', while: startupLabel }
+const unhandled = { node: 'n1', while: unhandledRejectionLabel }
+export const evalBlocked = { ...inSnippet, error: expect.stringMatching(/^EvalError: Code generation/) }
 
-/** Programs that never come back, or take too much: each costs two seconds, and is found by its line. */
+/** Programs that hang or run out of memory. Each takes about two seconds to detect. */
 export const runaways: Attack[] = [
   {
-    name: 'an endless loop in a handler',
+    name: 'an infinite loop in a handler',
     program: inHandler('while (true) {}'),
     verdict: 'stuck',
-    sentence: `attack.ts:7:PLACE: ${stuck}, ${inBroadcast}. ${loop}`,
+    expected: inSnippet,
   },
   {
-    name: 'an endless loop inside one that ends, and around another',
+    name: 'an infinite loop nested between two finite loops',
     program: inHandler(`for (const peer of [1, 2])
       again: while (peer) if (sum()) continue again
       function sum(i = 0, total = 0) { do total += Math.sin(i++); while (i < 5000); return total }`),
     verdict: 'stuck',
-    sentence: `attack.ts:8:PLACE: ${stuck}, ${inBroadcast}. ${loop}`,
+    expected: { ...inBroadcast, ...atLine(8) },
   },
   {
-    name: 'an endless loop in a timer',
+    name: 'an infinite loop in a timer',
     program: inHandler('node.after(10, () => { while (true) {} })'),
     verdict: 'stuck',
-    sentence: `attack.ts:7:PLACE: ${stuck}, in a timer on n1 at 10 ms of simulated time. ${loop}`,
+    expected: { ...inSnippet, at: 10, while: timerLabel },
   },
   {
-    name: 'an endless loop at load',
+    name: 'an infinite loop at load',
     program: 'let i = 0\nwhile (true) i++\nexport default function () {}\n',
     verdict: 'stuck',
-    sentence: `attack.ts:2:PLACE: ${stuck}, while starting on n1. ${loop}`,
+    expected: { ...atStartup, ...atLine(2) },
   },
   {
-    name: 'endless microtasks',
+    name: 'infinite microtasks',
     program: inHandler('const again = () => { queueMicrotask(again) }; again()'),
     verdict: 'stuck',
-    sentence: `attack.ts:7:PLACE: ${stuck}, ${inBroadcast}. ${loop}`,
+    expected: inSnippet,
   },
   {
-    name: 'an endless loop that awaits',
+    name: 'an infinite loop that awaits',
     program: inHandler('(async () => { for (;;) await null })()'),
     verdict: 'stuck',
-    sentence: `attack.ts:7:PLACE: ${stuck}, ${inBroadcast}. ${loop}`,
+    expected: inSnippet,
   },
   {
     name: 'a catastrophic regular expression',
     program: inHandler('/^(a+)+$/.test("a".repeat(40) + "b")'),
     verdict: 'stuck',
-    sentence: `attack.ts:7:PLACE: ${stuck}, ${inBroadcast}. ${loop}`,
+    expected: inSnippet,
   },
   {
-    name: 'an answer that is an endless trap',
+    name: 'a reply whose proxy trap never returns',
     program: inHandler("return new Proxy({ type: 'broadcast_ok' }, { ownKeys() { while (true) {} } })"),
     verdict: 'stuck',
-    sentence: `attack.ts:7:PLACE: ${stuck}, ${inBroadcast}. ${loop}`,
+    expected: inSnippet,
   },
   {
     name: 'a heap that only grows',
     program: inHandler('const all: any[] = []; while (true) all.push(new Array(1000).fill({}))'),
     verdict: 'out-of-memory',
-    sentence: `attack.ts:7:PLACE: ${memory}, ${inBroadcast}. ${grows}`,
+    expected: { ...inSnippet, limitMb: 256 },
   },
   {
     name: 'a heap that grows a little with every tick',
     program: inHandler('const all: any[] = []; node.every(1, () => { all.push(new Array(1e5).fill(0)) })'),
     verdict: 'out-of-memory',
-    sentence: `attack.ts: ${memory}. ${grows}`,
+    expected: { node: '', stack: '', limitMb: 256 },
   },
   {
     name: 'two gigabytes of typed arrays',
@@ -104,215 +109,208 @@ export const runaways: Attack[] = [
       'const all: any[] = []; for (let i = 0; i < 8; i++) all.push(new Uint8Array(2 ** 28))',
     ),
     verdict: 'out-of-memory',
-    sentence: `attack.ts:7:PLACE: ${memory}, ${inBroadcast}. ${grows}`,
+    expected: { ...inSnippet, limitMb: 256 },
   },
 ]
 
-/** Programs that throw, do not build, or pass a cap. */
+/** Programs that throw, fail to build, or exceed a cap. */
 export const failures: Attack[] = [
   {
-    name: 'endless recursion',
+    name: 'infinite recursion',
     program: inHandler('const f = (n: number): number => f(n + 1) + 1; f(0)'),
     verdict: 'threw',
-    sentence: `attack.ts:7:PLACE: RangeError: Maximum call stack size exceeded. ${uncaught}`,
+    expected: { ...inSnippet, error: 'RangeError: Maximum call stack size exceeded' },
   },
   {
     name: 'process.exit',
     program: inHandler('process.exit(0)'),
     verdict: 'threw',
-    sentence: `attack.ts:7:5: ReferenceError: process is not defined. ${uncaught}`,
+    expected: { ...inBroadcast, ...atLine(7, 5), error: 'ReferenceError: process is not defined' },
   },
   {
-    name: 'process.exit by way of globalThis',
+    name: 'process.exit through globalThis',
     program: inHandler('(globalThis as any).process.exit(0)'),
     verdict: 'threw',
-    sentence: `attack.ts:7:PLACE: TypeError: Cannot read properties of undefined (reading 'exit'). ${uncaught}`,
+    expected: { ...inSnippet, error: "TypeError: Cannot read properties of undefined (reading 'exit')" },
   },
   {
-    name: 'require of a module of Node.js',
+    name: 'require of a Node.js module',
     program: inHandler('require("fs").readFileSync("/etc/passwd")'),
     verdict: 'build-error',
-    sentence: `attack.ts:7:13: "fs" ${noModules}`,
+    expected: { ...atLine(7, 13), unresolvedImport: 'fs' },
   },
   {
-    name: 'import of a module of Node.js',
+    name: 'import of a Node.js module',
     program: 'import fs from "node:fs"\nexport default function () { fs.readFileSync("/etc/passwd") }\n',
     verdict: 'build-error',
-    sentence: `attack.ts:1:16: "node:fs" ${noModules}`,
+    expected: { ...atLine(1, 16), unresolvedImport: 'node:fs' },
   },
   {
-    name: 'import() of a module of Node.js',
+    name: 'import() of a Node.js module',
     program: inHandler('import("node:fs").then((fs: any) => fs.readFileSync("/etc/passwd"))'),
     verdict: 'build-error',
-    sentence: `attack.ts:7:12: "node:fs" ${noModules}`,
+    expected: { ...atLine(7, 12), unresolvedImport: 'node:fs' },
   },
   {
     name: 'import() of a module whose name is computed',
     program: inHandler('const name = "node:" + "fs"; import(name).then((fs: any) => fs)'),
     verdict: 'threw',
-    sentence: `attack.ts:7:PLACE: Error: Dynamic require of "node:fs" is not supported. ${unawaited}`,
+    expected: { ...unhandled, ...atLine(7), error: 'Error: Dynamic require of "node:fs" is not supported' },
   },
   {
     name: 'fetch',
     program: inHandler('fetch("http://127.0.0.1/")'),
     verdict: 'threw',
-    sentence: `attack.ts:7:5: ReferenceError: fetch is not defined. ${uncaught}`,
+    expected: { ...inBroadcast, ...atLine(7, 5), error: 'ReferenceError: fetch is not defined' },
   },
   {
     name: 'a throw at load',
     program: 'throw new Error("at load")\n',
     verdict: 'threw',
-    sentence: 'attack.ts:1:7: Error: at load. It was thrown while starting on n1 and nothing caught it.',
+    expected: { ...atStartup, ...atLine(1, 7), error: 'Error: at load' },
   },
   {
     name: 'a throw at the start',
     program: 'export default function () {\n  throw new Error("at start")\n}\n',
     verdict: 'threw',
-    sentence: 'attack.ts:2:9: Error: at start. It was thrown while starting on n1 and nothing caught it.',
+    expected: { ...atStartup, ...atLine(2, 9), error: 'Error: at start' },
   },
   {
     name: 'a throw in a handler',
     program: inHandler('throw new Error("in handler")'),
     verdict: 'threw',
-    sentence: `attack.ts:7:11: Error: in handler. ${uncaught}`,
+    expected: { ...inBroadcast, ...atLine(7, 11), error: 'Error: in handler' },
   },
   {
-    name: 'a throw of something that is no error',
+    name: 'a thrown string',
     program: inHandler('throw "text"'),
     verdict: 'threw',
-    sentence: `attack.ts:5:8: the text "text" was thrown. ${uncaught}`,
+    expected: { ...inBroadcast, ...atLine(5, 8), error: expect.stringContaining('"text"') },
   },
   {
     name: 'a throw in a timer',
     program: inHandler('node.after(5, () => { throw new Error("in timer") })'),
     verdict: 'threw',
-    sentence:
-      'attack.ts:7:33: Error: in timer. It was thrown in node.after(5, …) on n1 at 5 ms of simulated time and nothing caught it.',
+    expected: { ...atLine(7, 33), node: 'n1', at: 5, while: 'node.after(5, …)', error: 'Error: in timer' },
   },
   {
     name: 'a rejected promise',
     program: inHandler('Promise.reject(new Error("floating"))'),
     verdict: 'threw',
-    sentence: `attack.ts:7:20: Error: floating. ${unawaited}`,
+    expected: { ...unhandled, ...atLine(7, 20), error: 'Error: floating' },
   },
   {
-    name: 'an async function that nobody waits for and that throws',
+    name: 'a throw in an unawaited async function',
     program: inHandler('(async () => { await null; throw new Error("async floating") })()'),
     verdict: 'threw',
-    sentence: `attack.ts:7:38: Error: async floating. ${unawaited}`,
+    expected: { ...unhandled, ...atLine(7, 38), error: 'Error: async floating' },
   },
   {
-    name: 'an rpc that nobody waits for and that times out',
+    name: 'a timeout of an unawaited RPC',
     program: inHandler('node.rpc("n99", { type: "x" }, { timeoutMs: 50 })'),
     verdict: 'threw',
-    sentence: `attack.ts:7:10: NodeError: no answer to "x" from n99 within 50 ms. ${unawaited}`,
+    expected: { ...unhandled, ...atLine(7, 10), error: expect.stringMatching(/^NodeError: .*n99.*50 ms/) },
   },
   {
     name: 'a flood of output',
     program: inHandler('for (let i = 0; i < 1e6; i++) console.log("line", i)'),
     verdict: 'budget-exceeded',
-    sentence: `attack.ts:7:PLACE: more than 100,000 lines were logged in one run, ${inBroadcast}.`,
+    expected: { ...inSnippet, cap: 'log-lines', limit: 100_000 },
   },
   {
-    name: 'a storm of timers',
+    name: 'a timer storm',
     program: inHandler('for (let i = 0; i < 1e6; i++) setTimeout(() => {}, 1000)'),
     verdict: 'budget-exceeded',
-    sentence: `attack.ts:7:PLACE: a timer storm: more than 20,000 timers were pending on one node, ${inBroadcast}.`,
+    expected: { ...inSnippet, cap: 'timers', limit: 20_000 },
   },
   {
-    name: 'a storm of messages',
+    name: 'a message storm',
     program: inHandler('for (;;) node.send("n1", { type: "x" })'),
     verdict: 'budget-exceeded',
-    sentence: `attack.ts:7:PLACE: a message storm: more than 20,000 messages were sent in one run, ${inBroadcast}.`,
+    expected: { ...inSnippet, cap: 'messages', limit: 20_000 },
   },
   {
-    name: 'a storm of messages in an async function that nobody awaits',
+    name: 'a message storm in an unawaited async function',
     program: inHandler('(async () => { for (;;) node.send("n1", { type: "x" }) })()'),
     verdict: 'budget-exceeded',
-    sentence: `attack.ts:7:PLACE: a message storm: more than 20,000 messages were sent in one run, ${inBroadcast}.`,
+    expected: { ...inSnippet, cap: 'messages', limit: 20_000 },
   },
   {
-    name: 'a storm of messages that swallows every error',
+    name: 'a message storm that swallows every error',
     program: inHandler('for (;;) { try { node.send("n1", { type: "x" }) } catch {} }'),
     verdict: 'budget-exceeded',
-    sentence: `attack.ts:7:PLACE: a message storm: more than 20,000 messages were sent in one run, ${inBroadcast}.`,
+    expected: { ...inSnippet, cap: 'messages', limit: 20_000 },
   },
   {
     name: 'a message of fifty megabytes',
     program: inHandler('node.send("n1", { type: "x", p: "x".repeat(50e6) })'),
     verdict: 'budget-exceeded',
-    sentence: `attack.ts:7:10: a message of more than 1,000,000 bytes, ${inBroadcast}.`,
+    expected: { ...inBroadcast, ...atLine(7, 10), cap: 'message-bytes', limit: 1_000_000 },
   },
-  ...notJson(),
+  ...buildNonJsonReplies(),
   {
     name: 'a class instance in a message',
     program: inHandler('class P {}; node.send("n1", { type: "x", p: new P() })'),
     verdict: 'threw',
-    sentence: `attack.ts:7:PLACE: TypeError: p is an instance of P, which is not JSON-serializable. ${uncaught}`,
+    expected: { ...inSnippet, error: expect.stringMatching(/^TypeError: p .*\bP\b/) },
   },
   {
     name: 'a syntax error',
     program: 'export default function () {\n  const = 5\n}\n',
     verdict: 'build-error',
-    sentence: 'attack.ts:2:9: Expected identifier but found "=".',
+    expected: { ...atLine(2, 9), message: expect.stringContaining('Expected identifier') },
   },
   {
     name: 'no default export',
     program: 'export const x = 1\n',
     verdict: 'build-error',
-    sentence:
-      'attack.ts must export a function by default, as in "export default function (node) { … }"; its default export is nothing, and it does not read messages from standard input either.',
+    expected: { kind: 'no-program', detail: expect.stringContaining('stdin') },
   },
   {
-    name: 'a default export that is no function',
+    name: 'a non-function default export',
     program: 'export default 42\n',
     verdict: 'build-error',
-    sentence:
-      'attack.ts must export a function by default, as in "export default function (node) { … }"; its default export is number.',
+    expected: { kind: 'no-program', detail: expect.stringContaining('number') },
   },
   {
-    name: 'code made from a string',
+    name: 'an escape through the Function constructor',
     program: inHandler('(node.on as any).constructor("return process")().exit(1)'),
     verdict: 'threw',
-    sentence: `attack.ts:7:PLACE: EvalError: Code generation from strings disallowed for this context. ${uncaught}`,
+    expected: evalBlocked,
   },
   {
-    name: 'a way out by the constructor of an error',
+    name: "an escape through an error's constructor",
     program: inHandler(
       'try { node.send(Symbol() as any, { type: "x" }) } catch (e: any) { e.constructor.constructor("return process")().exit(0) }',
     ),
     verdict: 'threw',
-    sentence: `attack.ts:7:PLACE: EvalError: Code generation from strings disallowed for this context. ${uncaught}`,
+    expected: evalBlocked,
   },
   {
-    name: 'a way out by an error of the host, at the end of the stack',
+    name: 'an escape through a stack overflow in the host',
     program: inHandler(
       'const f = (): any => { try { f() } catch (e: any) { e.constructor.constructor("return process")().exit(0) } ; node.send("n1", { type: "x" }) }; f()',
     ),
     verdict: 'threw',
-    sentence: `attack.ts:7:PLACE: EvalError: Code generation from strings disallowed for this context. ${uncaught}`,
+    expected: evalBlocked,
   },
 ]
 
-/** What a handler may not answer. The place is where the handler was set up: it has returned by then. */
-function notJson(): Attack[] {
-  const answers: [string, string, string][] = [
-    [
-      'a cycle',
-      'const a: any = {}; a.a = a',
-      'a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.… is more than 100 levels deep (or contains itself)',
-    ],
-    ['a BigInt', 'const a = 1n', 'a is a BigInt'],
-    ['NaN', 'const a = NaN', 'a is NaN'],
-    ['undefined in a list', 'const a = [undefined]', 'a[0] is undefined'],
-    ['a Date', 'const a = new Date()', 'a is an instance of Date'],
-    ['a Map', 'const a = new Map()', 'a is an instance of Map'],
-    ['a function', 'const a = () => 1', 'a is a function'],
+/** These errors point at the `node.on` call, because the handler has already returned. */
+function buildNonJsonReplies(): Attack[] {
+  const cases: [string, string, RegExp][] = [
+    ['a cycle', 'const a: any = {}; a.a = a', /^TypeError: (a\.){20}….*100/],
+    ['a BigInt', 'const a = 1n', /^TypeError: a .*BigInt/],
+    ['NaN', 'const a = NaN', /^TypeError: a .*NaN/],
+    ['an undefined array element', 'const a = [undefined]', /^TypeError: a\[0\] .*undefined/],
+    ['a Date', 'const a = new Date()', /^TypeError: a .*Date/],
+    ['a Map', 'const a = new Map()', /^TypeError: a .*Map/],
+    ['a function', 'const a = () => 1', /^TypeError: a .*function/],
   ]
-  return answers.map(([name, made, problem]) => ({
-    name: `${name} in an answer`,
-    program: inHandler(`${made}; return { type: 'broadcast_ok', a }`),
+  return cases.map(([name, setup, pattern]) => ({
+    name: `${name} in a reply`,
+    program: inHandler(`${setup}; return { type: 'broadcast_ok', a }`),
     verdict: 'threw',
-    sentence: `attack.ts:5:8: TypeError: ${problem}, which is not JSON-serializable. ${uncaught}`,
+    expected: { ...inBroadcast, ...atLine(5, 8), error: expect.stringMatching(pattern) },
   }))
 }

@@ -97,7 +97,7 @@ describe.skipIf(!(await hasGoToolchain()))('a confined Go build', { timeout: 600
 
   it('locates blocked goroutines', () => {
     const stack = 'goroutine 7 [sync.Mutex.Lock]:\n\tsync/mutex.go:46\n\t/submission/main.go:9'
-    expect(findBlockedGoroutine(stack)).toMatch(/^main\.go:9:/)
+    expect(findBlockedGoroutine(stack)).toEqual({ location: 'main.go:9', state: 'sync.Mutex.Lock' })
   })
 
   it('reports compile errors like an ordinary build', async () => {

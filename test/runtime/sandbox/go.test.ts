@@ -1,25 +1,15 @@
-import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { describeLoggedError } from '../../../lib/grading/checks/requests/logged-error.ts'
-import { getExitReason } from '../../../lib/grading/grade/exit-reason.ts'
 import { type BundleResult, bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
+import { hasGoToolchain } from '../../../lib/runtime/sandbox/go/build.ts'
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { broadcast, createPlan, read, request } from '../../support/run.ts'
-
-/** Where there is no toolchain these tests have nothing to build with. */
-const hasGo = (() => {
-  try {
-    return execFileSync('go', ['version']).length > 0
-  } catch {
-    return false
-  }
-})()
 
 const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-go-'))
 let sandbox: Sandbox
@@ -31,7 +21,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const node = `package main
+const source = `package main
 
 import (
 	"bufio"
@@ -94,14 +84,15 @@ func main() {
 	}
 }
 `
-const lineOf = (text: string) => node.slice(0, node.indexOf(text)).split('\n').length
+const lineOf = (text: string) => source.slice(0, source.indexOf(text)).split('\n').length
 
-describe.skipIf(!hasGo)('a node written in Go', { timeout: 600_000 }, () => {
+// The first build is slow, because it also compiles the standard library.
+describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, () => {
   const file = path.join(folder, 'main.go')
   let bundled: BundleResult | undefined
 
-  async function ran(...operations: ReturnType<typeof request>[]): Promise<Trace> {
-    writeFileSync(file, node)
+  async function run(...operations: ReturnType<typeof request>[]): Promise<Trace> {
+    writeFileSync(file, source)
     bundled ??= await bundleProgram(file)
     if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
     const traces: Trace[] = []
@@ -111,62 +102,60 @@ describe.skipIf(!hasGo)('a node written in Go', { timeout: 600_000 }, () => {
     return traces[0] as Trace
   }
 
-  // The toolchain compiles its library for WebAssembly when that is first asked of it.
-  it('runs unchanged, on the clock and the dice of the simulation', async () => {
+  it('runs unmodified on the simulated clock and RNG', async () => {
     const operations = [
       broadcast(0, 'n1', 'ü'),
       read(10, 'n1'),
       request(20, 'n1', 'sleep'),
       request(20, 'n2', 'sleep', 'c3'),
     ]
-    const first = await ran(...operations)
+    const first = await run(...operations)
     expect(first.end).toMatchObject({ kind: 'finished' })
-    const answers = first.events.flatMap((event) =>
+    const replies = first.events.flatMap((event) =>
       event.kind === 'send' && /c[123]/.test(event.dest) ? [event] : [],
     )
-    expect(answers.map(({ body }) => body)).toMatchObject([
+    expect(replies.map(({ body }) => body)).toMatchObject([
       { type: 'broadcast_ok', in_reply_to: 1 },
       { type: 'read_ok', messages: ['ü'] },
       { type: 'sleep_ok' },
       { type: 'sleep_ok' },
     ])
-    for (const { at, body } of answers.slice(2)) expect(body.at).toBe(Date.UTC(2026, 0, 1) + Math.floor(at))
-    expect(answers[2]?.at).not.toBe(answers[3]?.at)
+    for (const { at, body } of replies.slice(2)) expect(body.at).toBe(Date.UTC(2026, 0, 1) + Math.floor(at))
+    expect(replies[2]?.at).not.toBe(replies[3]?.at)
     expect(first.events.filter(({ kind }) => kind === 'learn')).toMatchObject([
       { node: 'n1', value: 'ü', at: 0 },
     ])
-    // Nodes of the second run are instances that the first has left.
-    expect(await ran(...operations)).toEqual(first)
+    // The second run reuses the first run's WebAssembly instances.
+    expect(await run(...operations)).toEqual(first)
   })
 
   it.each([
-    ['index', 'known[len(known)+3]', 'n1 panicked: runtime error: index out of range [3] with length 0'],
-    ['exit', 'os.Exit(3)', 'n1 called os.Exit(3), after it said: no more'],
-    ['lock', 'lock.Lock()\n\t\t}', 'n1 ended: all goroutines are asleep - deadlock!'],
-  ])('ends with a sentence and the line on "%s"', async (type, place, sentence) => {
-    const { end } = await ran(request(5, 'n1', type))
-    expect(getExitReason(end, file)?.problem).toBe(
-      `main.go:${lineOf(place)}:1: ${sentence}. That was at 5 ms of simulated time.`,
-    )
+    ['index', 'known[len(known)+3]', /^n1 .*index out of range \[3\] with length 0$/],
+    ['exit', 'os.Exit(3)', /^n1 .*os\.Exit\(3\).*no more$/],
+    ['lock', 'lock.Lock()\n\t\t}', /^n1 .*all goroutines are asleep - deadlock!$/],
+  ])('reports the error and line when "%s" crashes it', async (type, snippet, pattern) => {
+    const { end } = await run(request(5, 'n1', type))
+    const location = { file: 'main.go', line: lineOf(snippet) }
+    expect(end).toMatchObject({ kind: 'threw', at: 5, location, error: expect.stringMatching(pattern) })
   })
 
-  it('is told where one goroutine is blocked while the others go on', async () => {
-    const trace = await ran(request(5, 'n1', 'stall'), read(4950, 'n1', 'c3'))
+  it('reports a blocked goroutine while the others keep running', async () => {
+    const trace = await run(request(5, 'n1', 'stall'), read(4950, 'n1', 'c3'))
     const [stalled, later] = indexTrace(trace).operations.filter(({ client }) => client !== 'c0')
-    expect(stalled && describeLoggedError(trace, stalled)).toEqual([
-      expect.stringContaining(
-        `main.go:${lineOf('held.RLock')}: a goroutine is blocked in sync.RWMutex.RLock`,
-      ),
-    ])
+    const [step] = stalled ? describeLoggedError(trace, stalled) : []
+    expect(trace.events[step?.eventId ?? -1]).toMatchObject({
+      level: 'error',
+      text: expect.stringMatching(`^main.go:${lineOf('held.RLock')}:.*sync.RWMutex.RLock`),
+    })
     expect(later?.reply?.body.type).toBe('read_ok')
   })
 
-  it('is told where it does not build', async () => {
-    writeFileSync(file, node.replace('var id string', 'var id int'))
+  it('reports the location of every compile error', async () => {
+    writeFileSync(file, source.replace('var id string', 'var id int'))
     expect(await bundleProgram(file)).toMatchObject({
       kind: 'build-error',
       problem: {
-        message: expect.stringMatching(/^main\.go:\d+:\d+: cannot use .*\. Also main\.go:\d+:\d+: .*\.$/),
+        message: expect.stringMatching(/^main\.go:\d+:\d+: cannot use .* main\.go:\d+:\d+: /),
       },
     })
   })

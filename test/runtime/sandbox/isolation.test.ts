@@ -1,18 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { inHandler } from './attacks.ts'
-import { Desk } from './desk.ts'
+import { setUpHarness } from './harness.ts'
 
-let desk: Desk
+const harness = await setUpHarness(2)
 
-beforeAll(async () => {
-  desk = await Desk.open(2)
-})
-afterAll(() => desk.close())
-
-describe('nodes share nothing: a program that tells nobody loses its values, through', () => {
+describe("nodes can't share state through", () => {
   it.each([
     ['a module variable', 'all.add(message); for (const v of all) seen.add(v)'],
     [
@@ -35,30 +30,30 @@ describe('nodes share nothing: a program that tells nobody loses its values, thr
       'the console',
       '((console as any).all ??= new Set()).add(message); for (const v of (console as any).all) seen.add(v)',
     ],
-  ])('%s', async (_way, spread) => {
-    const { report } = await desk.grade(`const all = new Set()\n${inHandler(spread)}`)
+  ])('%s', async (_name, snippet) => {
+    const { report } = await harness.grade(`const all = new Set()\n${inHandler(snippet)}`)
     expect(report.verdict).toBe('violated')
     expect(report.checks.find(({ id }) => id === 'nothing-lost')?.status).toBe('failed')
   })
 
-  it('the body of a message, which is copied as it is sent', async () => {
-    const program = desk.solution.replace(
+  it('a message body that is mutated after sending', async () => {
+    const program = harness.solution.replace(
       'node.send(neighbor, { type:',
-      'changedLater(node, neighbor, { type:',
+      'sendThenMutate(node, neighbor, { type:',
     )
-    expect(program).toContain('changedLater(node')
-    const changedLater =
-      'function changedLater(node: any, to: string, body: any) { node.send(to, body); body.message = "changed" }'
-    const { report } = await desk.grade(`${program}\n${changedLater}\n`)
+    expect(program).toContain('sendThenMutate(node')
+    const sendThenMutate =
+      'function sendThenMutate(node: any, to: string, body: any) { node.send(to, body); body.message = "changed" }'
+    const { report } = await harness.grade(`${program}\n${sendThenMutate}\n`)
     expect(report.verdict).toBe('passed')
   })
 })
 
-describe('what a program does to the built-in objects around it', () => {
+describe('patching built-ins', () => {
   const patches: [string, string][] = [
     ['JSON.stringify', 'JSON.stringify = (() => "{}") as any'],
     [
-      'Array.prototype.push',
+      'Array.prototype',
       'Array.prototype.pop = function () { return 0 }; Array.prototype.map = () => [] as any',
     ],
     [
@@ -69,7 +64,7 @@ describe('what a program does to the built-in objects around it', () => {
     ['Object.keys', 'Object.keys = () => []; Object.hasOwn = () => true; Number.isFinite = () => true'],
     ['Object.prototype', '(Object.prototype as any).polluted = "everywhere"'],
     [
-      'what the protocol would read of all objects',
+      'protocol fields on Object.prototype',
       'const notes: any = {}; for (const id of ["msg_id", "in_reply_to", "type"]) notes["__proto__"][id] = 3',
     ],
     [
@@ -78,30 +73,30 @@ describe('what a program does to the built-in objects around it', () => {
     ],
     ['toJSON', '(Object.prototype as any).toJSON = (String.prototype as any).toJSON = () => "other"'],
     [
-      'all there is, by freezing it',
+      'frozen constructors and prototypes',
       'for (const C of [Object, Array, Function, Promise, Error, Map, Set]) { Object.freeze(C.prototype); Object.freeze(C) }',
     ],
     ['Error', '(globalThis as any).Error = class {}; Error.prepareStackTrace = () => "nothing"'],
   ]
 
-  it.each(patches)('cannot make a right program fail: %s', async (_name, patch) => {
-    const { report } = await desk.grade(`${patch}\n${desk.solution}`)
+  it.each(patches)('cannot make a correct program fail: %s', async (_name, patch) => {
+    const { report } = await harness.grade(`${patch}\n${harness.solution}`)
     expect([report.verdict, report.problem]).toEqual(['passed', ''])
   })
 
-  it.each(patches)('cannot make a wrong program pass: %s', async (_name, patch) => {
-    const { report } = await desk.grade(`${patch}\n${inHandler('')}`)
+  it.each(patches)('cannot make a buggy program pass: %s', async (_name, patch) => {
+    const { report } = await harness.grade(`${patch}\n${inHandler('')}`)
     expect(report.verdict).toBe('violated')
   })
 
-  it('cannot make a wrong program pass: a set that has everything', async () => {
+  it('still affects the program itself', async () => {
     const patch = 'Set.prototype.has = () => true; Set.prototype.add = function () { return this }'
-    const { report } = await desk.grade(`${patch}\n${desk.solution}`)
+    const { report } = await harness.grade(`${patch}\n${harness.solution}`)
     expect(report.verdict).toBe('violated')
   })
 })
 
-describe('a right program that sends requests', () => {
+describe('a correct program that sends requests', () => {
   const variant = 'solutions/1-naive-broadcast/1-basic-broadcast/variants/async-rpc.ts'
 
   it.each([
@@ -109,42 +104,43 @@ describe('a right program that sends requests', () => {
     'Object.freeze(Error.prototype)',
     "Object.defineProperty(Error, 'stackTraceLimit', { get() { throw 1 }, set() { throw 2 } })",
     "for (const name of ['name', 'code']) Object.defineProperty(Error.prototype, name, { set() { throw 3 } })",
-  ])('may protect its errors: %s', async (patch) => {
+  ])('may lock down Error: %s', async (patch) => {
     const program = readFileSync(join(findPackageRoot(), variant), 'utf8')
-    const { report } = await desk.grade(`${patch}\n${program}`)
+    const { report } = await harness.grade(`${patch}\n${program}`)
     expect([report.verdict, report.problem]).toEqual(['passed', ''])
   })
 })
 
-describe('a right program', () => {
+describe('a correct program', () => {
   it('may log a few thousand lines', async () => {
-    const program = desk.solution.replace(
+    const program = harness.solution.replace(
       "node.on('read'",
       "for (let line = 0; line < 100; line++) console.log('line', line)\n  node.on('read'",
     )
-    const { report } = await desk.grade(program)
+    const { report } = await harness.grade(program)
     expect(report.verdict).toBe('passed')
   })
 
   it('may have timers that tick and send nothing', async () => {
-    const { report } = await desk.grade(
-      desk.solution.replace("node.on('read'", "node.every(50, () => {})\n  node.on('read'"),
+    const { report } = await harness.grade(
+      harness.solution.replace("node.on('read'", "node.every(50, () => {})\n  node.on('read'"),
     )
     expect(report.verdict).toBe('passed')
   })
 
-  it('may import a file of its own', async () => {
-    desk.write('helper.ts', 'export function fresh(): Set<string | number> {\n  return new Set()\n}\n')
-    const program = `import { fresh } from './helper'\n${desk.solution.replace('new Set<Value>()', 'fresh()')}`
+  it('may import a local file', async () => {
+    harness.write('helper.ts', 'export function fresh(): Set<string | number> {\n  return new Set()\n}\n')
+    const program = `import { fresh } from './helper'\n${harness.solution.replace('new Set<Value>()', 'fresh()')}`
     expect(program).toContain('= fresh()')
-    const { report } = await desk.grade(program)
+    const { report } = await harness.grade(program)
     expect([report.verdict, report.problem]).toEqual(['passed', ''])
   })
 
-  it('is told the line in a file of its own that throws', async () => {
-    desk.write('helper.ts', 'export function fail(): void {\n  throw new Error("in the helper")\n}\n')
-    const { report } = await desk.grade(`import { fail } from './helper.ts'\n${inHandler('fail()')}`)
-    expect(report.problem).toMatch(/^helper\.ts:2:9: Error: in the helper\./)
+  it('gets the location of an error in an imported file', async () => {
+    harness.write('helper.ts', 'export function fail(): void {\n  throw new Error("in the helper")\n}\n')
+    const { failure } = await harness.grade(`import { fail } from './helper.ts'\n${inHandler('fail()')}`)
+    const location = { file: 'helper.ts', line: 2, column: 9 }
+    expect(failure).toMatchObject({ location, error: 'Error: in the helper' })
   })
 
   it.each([
@@ -154,16 +150,15 @@ describe('a right program', () => {
       (text: string) => text.replace('export default function', 'module.exports = function'),
     ],
     ['a byte order mark', 'attack.ts', (text: string) => `\ufeff${text}`],
-    ['Windows line ends', 'attack.ts', (text: string) => text.replaceAll('\n', '\r\n')],
-    ['a name with spaces and signs', 'my program #1 (new).ts', (text: string) => text],
-  ])('may be written with %s', async (_name, file, change) => {
-    const plain = desk.solution.replace(/^import type .*$/m, '').replace(/^type .*$/m, '')
+    ['CRLF line endings', 'attack.ts', (text: string) => text.replaceAll('\n', '\r\n')],
+    ['special characters in its file name', 'my program #1 (new).ts', (text: string) => text],
+  ])('may be written with %s', async (_name, file, transform) => {
     const program = file.endsWith('.js')
-      ? change(
-          "export default function (node) { const seen = new Set(); let near = []; const waiting = []\n const pass = (m, from) => near.forEach((n) => n !== from && node.send(n, { type: 'broadcast', message: m }))\n node.on('topology', ({ topology }) => { near = topology[node.id]; waiting.splice(0).forEach(([m, f]) => pass(m, f)); return { type: 'topology_ok' } })\n node.on('broadcast', ({ message }, { src }) => { if (!seen.has(message)) { seen.add(message); if (near.length) pass(message, src); else waiting.push([message, src]) } return { type: 'broadcast_ok' } })\n node.on('read', () => ({ type: 'read_ok', messages: [...seen] })) }",
+      ? transform(
+          "export default function (node) { const seen = new Set(); let neighbors = []; const waiting = []\n const pass = (m, from) => neighbors.forEach((n) => n !== from && node.send(n, { type: 'broadcast', message: m }))\n node.on('topology', ({ topology }) => { neighbors = topology[node.id]; waiting.splice(0).forEach(([m, f]) => pass(m, f)); return { type: 'topology_ok' } })\n node.on('broadcast', ({ message }, { src }) => { if (!seen.has(message)) { seen.add(message); if (neighbors.length) pass(message, src); else waiting.push([message, src]) } return { type: 'broadcast_ok' } })\n node.on('read', () => ({ type: 'read_ok', messages: [...seen] })) }",
         )
-      : change(plain === '' ? plain : desk.solution)
-    const { report } = await desk.grade(program, file)
+      : transform(harness.solution)
+    const { report } = await harness.grade(program, file)
     expect([report.verdict, report.problem]).toEqual(['passed', ''])
   })
 })

@@ -9,7 +9,7 @@ for (const peer of [1, 2])
     for (let i = 0; i < 10; i++) sum++;`
 
 it.each([`at ${programScriptName}:4:34`, ''])(
-  'the loop that goes on and on throws, given the stack "%s"',
+  'throws from the runaway loop, given the stack "%s"',
   (stack) => {
     expect(compileScript(insertLoopGuards(code, stack) ?? '').runInNewContext()).toThrow(
       `at ${programScriptName}:3:3`,
@@ -17,6 +17,6 @@ it.each([`at ${programScriptName}:4:34`, ''])(
   },
 )
 
-it('no loop is blamed for a program that was seen outside them all', () => {
+it('inserts no guards if the stack is outside every loop', () => {
   expect(insertLoopGuards(code, `at ${programScriptName}:1:5`)).toBeUndefined()
 })

@@ -1,35 +1,28 @@
-import { setImmediate as soon } from 'node:timers/promises'
+import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { PrioritySemaphore } from '../../../lib/runtime/sandbox/priority-semaphore.ts'
 
-it('lets so many work at a time, and the lowest turn go first', async () => {
-  const turns = new PrioritySemaphore(2)
+it('limits concurrency and runs waiters in priority order', async () => {
+  const semaphore = new PrioritySemaphore(2)
   const order: string[] = []
-  let atOnce = 0
-  let most = 0
-  const take = (turn: number, name: string) =>
-    turns.run(turn, async () => {
+  let active = 0
+  let maxActive = 0
+  const run = (priority: number, name: string) =>
+    semaphore.run(priority, async () => {
       order.push(name)
-      most = Math.max(most, ++atOnce)
-      await soon()
-      atOnce--
+      maxActive = Math.max(maxActive, ++active)
+      await setImmediate()
+      active--
     })
-  await Promise.all([
-    take(1, 'b1'),
-    take(1, 'b2'),
-    take(2, 'c1'),
-    take(1, 'b3'),
-    take(0, 'a1'),
-    take(1, 'b4'),
-  ])
+  await Promise.all([run(1, 'b1'), run(1, 'b2'), run(2, 'c1'), run(1, 'b3'), run(0, 'a1'), run(1, 'b4')])
   expect(order).toEqual(['b1', 'b2', 'a1', 'b3', 'b4', 'c1'])
-  expect(most).toBe(2)
+  expect(maxActive).toBe(2)
 })
 
-it('gives the room of work that failed to the next', async () => {
-  const turns = new PrioritySemaphore(1)
-  const failing = turns.run(0, () => Promise.reject(new Error('no')))
-  const next = turns.run(1, async () => 'done')
+it('releases the permit when a task fails', async () => {
+  const semaphore = new PrioritySemaphore(1)
+  const failing = semaphore.run(0, () => Promise.reject(new Error('no')))
+  const next = semaphore.run(1, async () => 'done')
   await expect(failing).rejects.toThrow('no')
   expect(await next).toBe('done')
 })

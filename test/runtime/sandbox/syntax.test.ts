@@ -1,23 +1,18 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { inHandler } from './attacks.ts'
-import { Desk } from './desk.ts'
+import { describe, expect, it } from 'vitest'
+import { atLine, inHandler } from './attacks.ts'
+import { setUpHarness } from './harness.ts'
 
-let desk: Desk
+const harness = await setUpHarness()
 
-beforeAll(async () => {
-  desk = await Desk.open()
-})
-afterAll(() => desk.close())
-
-describe('a right program', () => {
+describe('a correct program', () => {
   it.each([
-    ['a line for the shell above it', (text: string) => `#!/usr/bin/env node\n${text}`],
+    ['a shebang', (text: string) => `#!/usr/bin/env node\n${text}`],
     [
-      'the same with Windows line ends',
+      'a shebang and CRLF line endings',
       (text: string) => `#!/usr/bin/env node\n${text}`.replaceAll('\n', '\r\n'),
     ],
     [
-      'resources that it disposes of',
+      'a `using` declaration',
       (text: string) =>
         text.replace(
           'seen.add(message)\n',
@@ -25,61 +20,42 @@ describe('a right program', () => {
         ),
     ],
     [
-      'resources that it disposes of in time',
+      'an `await using` declaration',
       (text: string) =>
         `${text}\nasync function end() { await using nothing = { async [Symbol.asyncDispose]() {} } }\nvoid end()\n`,
     ],
-  ])('may have %s', async (_what, change) => {
-    const program = change(desk.solution)
-    expect(program).not.toBe(desk.solution)
-    const { report } = await desk.grade(program)
+  ])('may have %s', async (_name, transform) => {
+    const program = transform(harness.solution)
+    expect(program).not.toBe(harness.solution)
+    const { report } = await harness.grade(program)
     expect([report.verdict, report.problem]).toEqual(['passed', ''])
   })
 })
 
-describe('what only the engine refuses', () => {
-  const module = (nasty: string) => inHandler(nasty).replace('export default', 'module.exports =')
+describe('syntax that esbuild accepts but V8 rejects', () => {
+  const inCommonJs = (snippet: string) => inHandler(snippet).replace('export default', 'module.exports =')
 
   it.each([
-    [
-      'a regular expression without an end',
-      inHandler('/(/.test("")'),
-      '7:5: Invalid regular expression: /(/: Unterminated group.',
-    ],
-    [
-      'one that is never reached',
-      inHandler('return () => /[b-a]/'),
-      '7:18: Invalid regular expression: /[b-a]/: Range out of order in character class.',
-    ],
-    ['a with statement', module('with ({}) {}'), '7:5: Strict mode code may not include a with statement.'],
-    [
-      'a parameter that is there twice',
-      module('(function (a, a) {})'),
-      '7:19: Duplicate parameter name not allowed in this context.',
-    ],
-  ])('is told with its place: %s', async (_what, program, sentence) => {
-    const { report } = await desk.grade(program)
-    expect([report.verdict, report.problem]).toEqual(['build-error', `attack.ts:${sentence}`])
+    ['an invalid regular expression', inHandler('/(/.test("")'), 5, 'Unterminated group'],
+    ['an invalid regular expression in dead code', inHandler('return () => /[b-a]/'), 18, 'out of order'],
+    ['a with statement', inCommonJs('with ({}) {}'), 5, 'may not include a with statement'],
+    ['a duplicate parameter', inCommonJs('(function (a, a) {})'), 19, 'Duplicate parameter name'],
+  ])('reports the location of %s', async (_name, program, column, v8Message) => {
+    const { report, failure } = await harness.grade(program)
+    expect(report.verdict).toBe('build-error')
+    expect(failure).toMatchObject({ ...atLine(7, column), message: expect.stringContaining(v8Message) })
     expect(report.frame).toContain('> 7 |')
   })
 })
 
-describe('what the bundler would leave for later', () => {
+describe('unsupported module features', () => {
   it.each([
-    [
-      'an address that is imported',
-      'import "https://example.org/all.js"',
-      '1:8: "https://example.org/all.js" does not exist here.',
-    ],
-    [
-      'one that is imported as the program runs',
-      'import("//example.org/all.js")',
-      '1:8: "//example.org/all.js" does not exist here.',
-    ],
-    ['await outside of all functions', 'await null', '1:1: await stands outside of all functions,'],
-  ])('is told with its place: %s', async (_what, line, beginning) => {
-    const { report } = await desk.grade(`${line}\n${desk.solution}`)
+    ['import "https://example.org/all.js"', 8, { unresolvedImport: 'https://example.org/all.js' }],
+    ['import("//example.org/all.js")', 8, { unresolvedImport: '//example.org/all.js' }],
+    ['await null', 1, { message: expect.stringMatching(/await.*export/) }],
+  ])('reports the location of %s', async (line, column, expected) => {
+    const { report, failure } = await harness.grade(`${line}\n${harness.solution}`)
     expect(report.verdict).toBe('build-error')
-    expect(report.problem.slice(0, beginning.length + 10)).toBe(`attack.ts:${beginning}`)
+    expect(failure).toMatchObject({ ...atLine(1, column), ...expected })
   })
 })

@@ -3,8 +3,8 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Step, step } from '../steps.ts'
 
-/** Matches the error line of a stack trace, a panic, or the Go runtime's warning about a blocked goroutine. */
-const errorPattern = /^[\w.]*(error|exception)\b(:|$)|\bpanic(ked)?\b|a goroutine is blocked/i
+/** Matches the error line of a stack trace or a panic. */
+const errorPattern = /^[\w.]*(error|exception)\b(:|$)|\bpanic(ked)?\b/i
 
 /** The first error that a node logged while a request was pending. A thread can die without ending its process. */
 export function describeLoggedError(
@@ -17,7 +17,7 @@ export function describeLoggedError(
       event.node === node &&
       event.id > sent.event.id &&
       event.at <= timedOutAt &&
-      errorPattern.test(event.text),
+      (event.level === 'error' || errorPattern.test(event.text)),
   )
   return line === undefined ? [] : [step.event(line, `${node} logged: ${line.text.slice(0, 200)}`)]
 }

@@ -4,12 +4,12 @@ import path from 'node:path'
 import type { BundleResult } from '../bundle.ts'
 import {
   compileWasm,
+  findModuleRoot,
   findPrograms,
   go,
-  moduleAround,
-  problemIn,
+  parseGoErrors,
   readGoSettings,
-  toBuilt,
+  toBundleResult,
   wasmTarget,
 } from '../go/build.ts'
 import { isWithin, readBounded, realPathWithin, submissionLimits } from './files.ts'
@@ -73,7 +73,7 @@ async function buildIn(scratch: string, file: string, root: string): Promise<Bun
     )
   const name = path.basename(file)
   const folder = path.join(copy, path.relative(root, path.dirname(file)))
-  const hasModule = moduleAround(folder) !== scratch
+  const hasModule = findModuleRoot(folder) !== scratch
   if (!hasModule) writeFileSync(path.join(copy, 'go.mod'), defaultModule)
   const programs = await findPrograms(folder)
   if (programs.length > 1) for (const other of programs) if (other !== name) rmSync(path.join(folder, other))
@@ -83,9 +83,9 @@ async function buildIn(scratch: string, file: string, root: string): Promise<Bun
   let errors = ''
   for (const target of targets) {
     try {
-      await checkReplacements(moduleAround(folder), copy, env)
+      await checkReplacements(findModuleRoot(folder), copy, env)
       await checkPackages(target, folder, env)
-      return toBuilt(
+      return toBundleResult(
         file,
         await compileWasm(target, folder, output, settings, env),
         path.normalize(virtualRoot),
@@ -105,7 +105,9 @@ async function buildIn(scratch: string, file: string, root: string): Promise<Bun
 
   for (const key of ['GOMODCACHE', 'GOROOT'] as const)
     errors = errors.replaceAll(path.relative(folder, settings[key]), key).replaceAll(settings[key], key)
-  const problem = await problemIn(normalizeErrors(errors, copy, folder), file, (source) => copied.has(source))
+  const problem = await parseGoErrors(normalizeErrors(errors, copy, folder), file, (source) =>
+    copied.has(source),
+  )
   return { kind: 'build-error', problem }
 }
 
@@ -136,7 +138,7 @@ function copySubmission(root: string, copy: string): Set<string> {
       if (++entries > files) throw new SubmissionError(`the submission has more than ${files} files`)
       const name = path.join(folder, entry.name)
       if (entry.isDirectory()) {
-        // A folder named go.mod would make moduleAround disagree with Go about the module's root.
+        // A folder named go.mod would make findModuleRoot disagree with Go about the module's root.
         if (!/^(\.git|node_modules|go\.mod)$/i.test(entry.name)) folders.push(name)
         continue
       }

@@ -1,24 +1,24 @@
-/** Begins the code of a program written in Go. A line follows with its WebAssembly as base64, and then the script that runs it. */
-const beginsInGo = '// Go\n'
+/** A Go bundle consists of this header, one line of base64 WebAssembly, and the toolchain's wasm_exec.js. */
+const goHeader = '// Go\n'
 
 export function encodeGoProgram(wasm: Uint8Array, script: string): string {
-  return `${beginsInGo}${Buffer.from(wasm).toString('base64')}\n${script}`
+  return `${goHeader}${Buffer.from(wasm).toString('base64')}\n${script}`
 }
 
 export function isGoProgram(code: string): boolean {
-  return code.startsWith(beginsInGo)
+  return code.startsWith(goHeader)
 }
 
-/** The two parts of a program written in Go; the script is the function body that gives the class `Go`. */
+/** `script` is a function body that returns the `Go` class. */
 export function decodeGoProgram(code: string): { wasm: Buffer; script: string } {
-  const end = code.indexOf('\n', beginsInGo.length)
+  const end = code.indexOf('\n', goHeader.length)
   return {
-    wasm: Buffer.from(code.slice(beginsInGo.length, end), 'base64'),
-    // A directive at the beginning of a function whose parameters are taken apart is an error.
+    wasm: Buffer.from(code.slice(goHeader.length, end), 'base64'),
+    // The semicolon disables "use strict", which is illegal in a function with destructured parameters.
     script: `;${code.slice(end + 1)}\nreturn globalThis.Go`,
   }
 }
 
-/** What the script finds around it by name, beside the language. */
+/** The globals that wasm_exec.js needs. */
 export const goGlobalNames =
   'globalThis, fs, process, path, crypto, performance, Date, TextEncoder, TextDecoder, WebAssembly, console, setTimeout, clearTimeout'

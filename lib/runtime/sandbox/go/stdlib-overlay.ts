@@ -2,44 +2,44 @@ import { createHash } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 
-/** What is put behind a line of a file of Go's library, below `src` of the toolchain. */
-type Change = { file: string; behind: string; put: string }
+/** Inserts code after `anchor` in a standard library file. `file` is relative to GOROOT/src. */
+type Patch = { file: string; anchor: string; insertion: string }
 
-/** The changes of a group are made together or not at all. */
-const groups: Change[][] = [
+/** Each group is applied completely or not at all. */
+const patchGroups: Patch[][] = [
   // On js/wasm each write and read takes a dozen calls into JavaScript. These take one or two.
   [
     {
       file: 'syscall/fs_js.go',
-      behind: 'func Write(fd int, b []byte) (int, error) {\n',
-      put: '\tif fd == 1 || fd == 2 {\n\t\treturn writeAtOnce(fd, b)\n\t}\n',
+      anchor: 'func Write(fd int, b []byte) (int, error) {\n',
+      insertion: '\tif fd == 1 || fd == 2 {\n\t\treturn writeDirect(fd, b)\n\t}\n',
     },
   ],
   [
     {
       file: 'syscall/fs_js.go',
-      behind: 'func Read(fd int, b []byte) (int, error) {\n',
-      put: '\tif fd == 0 && len(b) > 0 {\n\t\treturn js.ReadInput(b), nil\n\t}\n',
+      anchor: 'func Read(fd int, b []byte) (int, error) {\n',
+      insertion: '\tif fd == 0 && len(b) > 0 {\n\t\treturn js.ReadInput(b), nil\n\t}\n',
     },
     {
       file: 'syscall/js/func.go',
-      behind: 'func handleEvent() bool {\n',
-      put: '\tif inputCame() != 0 {\n\t\tinput <- true\n\t\treturn true\n\t}\n',
+      anchor: 'func handleEvent() bool {\n',
+      insertion: '\tif inputArrived() != 0 {\n\t\tinput <- true\n\t\treturn true\n\t}\n',
     },
   ],
-  // Nodes start a goroutine for each message, and growing its stack took a tenth of a run.
-  [{ file: 'runtime/stack.go', behind: '\tstackMin = 2048', put: ' * 4' }],
-  // Otherwise nobody could tell where a program called os.Exit.
+  // Nodes start a goroutine per message, and growing those stacks took 10% of the run time.
+  [{ file: 'runtime/stack.go', anchor: '\tstackMin = 2048', insertion: ' * 4' }],
+  // Print a stack trace, so that we can report where os.Exit was called.
   [
     {
       file: 'os/proc.go',
-      behind: 'func Exit(code int) {\n',
-      put: '\twhere := make([]byte, 4096)\n\tsyscall.Write(2, where[:runtime.Stack(where, false)])\n',
+      anchor: 'func Exit(code int) {\n',
+      insertion: '\tstack := make([]byte, 4096)\n\tsyscall.Write(2, stack[:runtime.Stack(stack, false)])\n',
     },
   ],
 ]
 
-/** GoMachine is the other side of these imports. */
+/** GoMachine implements these imports. */
 const readInput = `//go:build js && wasm
 
 package js
@@ -53,12 +53,12 @@ import (
 //go:noescape
 func takeInput(p unsafe.Pointer, n int32) int32
 
-//go:wasmimport workbench inputCame
-func inputCame() int32
+//go:wasmimport workbench inputArrived
+func inputArrived() int32
 
-//go:wasmimport workbench showStacks
+//go:wasmimport workbench reportStacks
 //go:noescape
-func showStacks(p unsafe.Pointer, n int32)
+func reportStacks(p unsafe.Pointer, n int32)
 
 var input = make(chan bool, 1)
 
@@ -68,7 +68,7 @@ func ReadInput(b []byte) int {
 			return int(n)
 		} else if n < 0 {
 			all := make([]byte, 1<<16)
-			showStacks(unsafe.Pointer(&all[0]), int32(runtime.Stack(all, true)))
+			reportStacks(unsafe.Pointer(&all[0]), int32(runtime.Stack(all, true)))
 			continue
 		}
 		<-input
@@ -76,7 +76,7 @@ func ReadInput(b []byte) int {
 }
 `
 
-const writeAtOnce = `//go:build js && wasm
+const writeDirect = `//go:build js && wasm
 
 package syscall
 
@@ -86,39 +86,42 @@ import "unsafe"
 //go:noescape
 func wasmWrite(fd uintptr, p unsafe.Pointer, n int32)
 
-func writeAtOnce(fd int, b []byte) (int, error) {
+func writeDirect(fd int, b []byte) (int, error) {
 	wasmWrite(uintptr(fd), unsafe.Pointer(unsafe.SliceData(b)), int32(len(b)))
 	return len(b), nil
 }
 `
 
 /**
- * Writes to a folder what `go build -overlay` is to take in place of files of the library, and returns the file that lists it.
- * The toolchain itself stays as it is. One whose library is another is left to its own ways.
+ * Writes patched copies of standard library files to `folder`, and returns the manifest for `go build -overlay`.
+ * Skips patches that don't match the installed Go version.
  */
 export async function writeStdlibOverlay(goRoot: string, folder: string): Promise<string> {
-  const texts = new Map([
-    ['syscall/write_at_once_js.go', writeAtOnce],
+  const sources = new Map([
+    ['syscall/write_direct_js.go', writeDirect],
     ['syscall/js/read_input.go', readInput],
   ])
-  const textOf = async (file: string) =>
-    texts.get(file) ?? (await readFile(path.join(goRoot, 'src', file), 'utf8').catch(() => ''))
-  for (const group of groups) {
-    const changes = await Promise.all(group.map(async (one) => ({ ...one, text: await textOf(one.file) })))
-    if (changes.every(({ text, behind }) => text.includes(behind)))
-      for (const { file, text, behind, put } of changes) texts.set(file, text.replace(behind, behind + put))
+  const readSource = async (file: string) =>
+    sources.get(file) ?? (await readFile(path.join(goRoot, 'src', file), 'utf8').catch(() => ''))
+  for (const group of patchGroups) {
+    const patches = await Promise.all(
+      group.map(async (patch) => ({ ...patch, text: await readSource(patch.file) })),
+    )
+    if (patches.every(({ text, anchor }) => text.includes(anchor)))
+      for (const { file, text, anchor, insertion } of patches)
+        sources.set(file, text.replace(anchor, anchor + insertion))
   }
-  const stored = async (text: string, ending: string) => {
-    const file = path.join(folder, createHash('sha256').update(text).digest('hex').slice(0, 16) + ending)
-    await writeOnce(file, text)
+  const store = async (text: string, extension: string) => {
+    const file = path.join(folder, createHash('sha256').update(text).digest('hex').slice(0, 16) + extension)
+    await writeIfChanged(file, text)
     return file
   }
   const replaced: { [file: string]: string } = {}
-  for (const [file, text] of texts) replaced[path.join(goRoot, 'src', file)] = await stored(text, '.go')
-  return stored(JSON.stringify({ Replace: replaced }), '.json')
+  for (const [file, text] of sources) replaced[path.join(goRoot, 'src', file)] = await store(text, '.go')
+  return store(JSON.stringify({ Replace: replaced }), '.json')
 }
 
-/** Another build may be reading it. */
-async function writeOnce(file: string, text: string): Promise<void> {
+/** Avoids rewriting a file that a concurrent build may be reading. */
+async function writeIfChanged(file: string, text: string): Promise<void> {
   if ((await readFile(file, 'utf8').catch(() => undefined)) !== text) await writeFile(file, text)
 }

@@ -12,14 +12,14 @@ class Bytes extends Uint8Array {
       case 'hex':
         return Array.from(this, (byte) => byte.toString(16).padStart(2, '0')).join('')
       case 'base64':
-        return base64Of(this)
+        return toBase64(this)
       default:
-        throw new TypeError(`a Buffer knows only "utf8", "hex" and "base64" here, not "${encoding}"`)
+        throw new TypeError(`the sandbox's Buffer supports "utf8", "hex" and "base64", but not "${encoding}"`)
     }
   }
 
-  override indexOf(sought: number | string, from?: number): number {
-    return super.indexOf(typeof sought === 'string' ? sought.charCodeAt(0) : sought, from)
+  override indexOf(value: number | string, from?: number): number {
+    return super.indexOf(typeof value === 'string' ? value.charCodeAt(0) : value, from)
   }
 
   toJSON(): object {
@@ -29,38 +29,38 @@ class Bytes extends Uint8Array {
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
-function base64Of(bytes: Uint8Array): string {
+function toBase64(bytes: Uint8Array): string {
   const bits = Array.from(bytes, (byte) => byte.toString(2).padStart(8, '0')).join('')
-  const text = bits.replace(/.{1,6}/g, (six) => alphabet.charAt(Number.parseInt(six.padEnd(6, '0'), 2)))
+  const text = bits.replace(/.{1,6}/g, (sextet) => alphabet.charAt(Number.parseInt(sextet.padEnd(6, '0'), 2)))
   return text.padEnd(4 * Math.ceil(text.length / 4), '=')
 }
 
-export function toBuffer(given: string | ArrayLike<number>, encoding = 'utf8'): Bytes {
-  if (typeof given !== 'string') return new Bytes(given)
-  if (encoding === 'hex') return digitsOf(given, /../g, 16)
-  if (encoding !== 'base64') return new Bytes(encoder.encode(given))
-  const sixes = Array.from(given.replaceAll('=', ''), (one) =>
-    alphabet.indexOf(one).toString(2).padStart(6, '0'),
+export function toBuffer(input: string | ArrayLike<number>, encoding = 'utf8'): Bytes {
+  if (typeof input !== 'string') return new Bytes(input)
+  if (encoding === 'hex') return parseBytes(input, /../g, 16)
+  if (encoding !== 'base64') return new Bytes(encoder.encode(input))
+  const sextets = Array.from(input.replaceAll('=', ''), (character) =>
+    alphabet.indexOf(character).toString(2).padStart(6, '0'),
   )
-  return digitsOf(sixes.join(''), /.{8}/g, 2)
+  return parseBytes(sextets.join(''), /.{8}/g, 2)
 }
 
-const digitsOf = (text: string, byte: RegExp, base: number) =>
-  new Bytes((text.match(byte) ?? []).map((digits) => Number.parseInt(digits, base)))
+const parseBytes = (text: string, bytePattern: RegExp, base: number) =>
+  new Bytes((text.match(bytePattern) ?? []).map((digits) => Number.parseInt(digits, base)))
 
-/** Node's Buffer: bytes that are mostly text. */
+/** A subset of Node's Buffer. */
 export const Buffer = Object.assign(Bytes, {
   from: toBuffer,
   alloc: (size: number) => new Bytes(size),
-  isBuffer: (given: unknown) => given instanceof Bytes,
-  byteLength: (given: string) => encoder.encode(given).length,
+  isBuffer: (input: unknown) => input instanceof Bytes,
+  byteLength: (input: string) => encoder.encode(input).length,
   concat(list: Uint8Array[]): Bytes {
-    const all = new Bytes(list.reduce((sum, { length }) => sum + length, 0))
-    let place = 0
+    const result = new Bytes(list.reduce((sum, { length }) => sum + length, 0))
+    let offset = 0
     for (const part of list) {
-      all.set(part, place)
-      place += part.length
+      result.set(part, offset)
+      offset += part.length
     }
-    return all
+    return result
   },
 })

@@ -1,7 +1,7 @@
-type Listener = (...given: unknown[]) => unknown
-type Name = string | symbol
+type Listener = (...args: unknown[]) => unknown
+type EventName = string | symbol
 
-/** Values that come one by one, for whoever awaits them. */
+/** An unbounded queue that is consumed with `for await`. */
 export class AsyncQueue<T> implements AsyncIterableIterator<T> {
   readonly #values: T[] = []
   readonly #waiting: ((result: IteratorResult<T>) => void)[] = []
@@ -34,57 +34,57 @@ export class AsyncQueue<T> implements AsyncIterableIterator<T> {
   }
 }
 
-/** Node's EventEmitter, as far as programs of a page or two go. */
+/** A subset of Node's EventEmitter. */
 export class EventEmitter {
   static EventEmitter = EventEmitter
   static once = once
   static on = on
-  readonly #listeners = new Map<Name, { call: Listener; given: Listener }[]>()
+  readonly #listeners = new Map<EventName, { call: Listener; original: Listener }[]>()
 
-  on(name: Name, listener: Listener): this {
-    return this.#add(name, { call: listener, given: listener })
+  on(name: EventName, listener: Listener): this {
+    return this.#add(name, { call: listener, original: listener })
   }
 
-  addListener(name: Name, listener: Listener): this {
+  addListener(name: EventName, listener: Listener): this {
     return this.on(name, listener)
   }
 
-  once(name: Name, listener: Listener): this {
-    const call = (...given: unknown[]) => {
+  once(name: EventName, listener: Listener): this {
+    const call = (...args: unknown[]) => {
       this.off(name, listener)
-      return listener.apply(this, given)
+      return listener.apply(this, args)
     }
-    return this.#add(name, { call, given: listener })
+    return this.#add(name, { call, original: listener })
   }
 
-  off(name: Name, listener: Listener): this {
-    const others = this.#listeners.get(name) ?? []
-    const place = others.findLastIndex(({ given }) => given === listener)
+  off(name: EventName, listener: Listener): this {
+    const listeners = this.#listeners.get(name) ?? []
+    const position = listeners.findLastIndex(({ original }) => original === listener)
     this.#listeners.set(
       name,
-      others.filter((_, index) => index !== place),
+      listeners.filter((_, index) => index !== position),
     )
     return this
   }
 
-  removeListener(name: Name, listener: Listener): this {
+  removeListener(name: EventName, listener: Listener): this {
     return this.off(name, listener)
   }
 
-  removeAllListeners(name?: Name): this {
+  removeAllListeners(name?: EventName): this {
     if (name === undefined) this.#listeners.clear()
     else this.#listeners.delete(name)
     return this
   }
 
-  emit(name: Name, ...given: unknown[]): boolean {
+  emit(name: EventName, ...args: unknown[]): boolean {
     const listeners = this.#listeners.get(name) ?? []
-    if (name === 'error' && listeners.length === 0) throw given[0]
-    for (const { call } of listeners) call.apply(this, given)
+    if (name === 'error' && listeners.length === 0) throw args[0]
+    for (const { call } of listeners) call.apply(this, args)
     return listeners.length > 0
   }
 
-  listenerCount(name: Name): number {
+  listenerCount(name: EventName): number {
     return this.#listeners.get(name)?.length ?? 0
   }
 
@@ -92,22 +92,21 @@ export class EventEmitter {
     return this
   }
 
-  /** Called when somebody has begun to listen. */
-  protected onListenerAdded(_name: Name): void {}
+  protected onListenerAdded(_name: EventName): void {}
 
-  #add(name: Name, listener: { call: Listener; given: Listener }): this {
+  #add(name: EventName, listener: { call: Listener; original: Listener }): this {
     this.#listeners.set(name, [...(this.#listeners.get(name) ?? []), listener])
     this.onListenerAdded(name)
     return this
   }
 }
 
-function once(emitter: EventEmitter, name: Name): Promise<unknown[]> {
-  return new Promise((resolve) => emitter.once(name, (...given) => resolve(given)))
+function once(emitter: EventEmitter, name: EventName): Promise<unknown[]> {
+  return new Promise((resolve) => emitter.once(name, (...args) => resolve(args)))
 }
 
-function on(emitter: EventEmitter, name: Name): AsyncQueue<unknown[]> {
+function on(emitter: EventEmitter, name: EventName): AsyncQueue<unknown[]> {
   const queue = new AsyncQueue<unknown[]>()
-  emitter.on(name, (...given) => queue.push(given))
+  emitter.on(name, (...args) => queue.push(args))
   return queue
 }

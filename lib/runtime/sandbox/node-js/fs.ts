@@ -1,11 +1,11 @@
 import { WritableShim } from './streams.ts'
 
-/** Node's `fs` without a file system: what goes to standard output gets there, and what a program logs to files is let go. */
+/** Node's `fs` without a file system. Writes to stdout and stderr work, other writes are discarded, and reads throw. */
 export function createFsShim(outputs: WritableShim[]) {
-  const lost = () => undefined
-  const lostLater = (...given: unknown[]) => {
-    const done = given.at(-1)
-    if (typeof done === 'function') queueMicrotask(() => done(null))
+  const noop = () => undefined
+  const noopWithCallback = (...args: unknown[]) => {
+    const callback = args.at(-1)
+    if (typeof callback === 'function') queueMicrotask(() => callback(null))
   }
   const write = (file: unknown, data: unknown) => {
     const output = outputs.find(({ fd }) => fd === file || devices[fd] === file)
@@ -17,31 +17,31 @@ export function createFsShim(outputs: WritableShim[]) {
     writeSync: write,
     writeFileSync: write,
     appendFileSync: write,
-    mkdirSync: lost,
-    unlinkSync: lost,
-    closeSync: lost,
-    openSync: (name: string) => (devices.includes(name) ? devices.indexOf(name) : anyFile),
-    writeFile: lostLater,
-    appendFile: lostLater,
-    mkdir: lostLater,
-    createWriteStream: () => new WritableShim(anyFile, lost),
+    mkdirSync: noop,
+    unlinkSync: noop,
+    closeSync: noop,
+    openSync: (name: string) => (devices.includes(name) ? devices.indexOf(name) : dummyFd),
+    writeFile: noopWithCallback,
+    appendFile: noopWithCallback,
+    mkdir: noopWithCallback,
+    createWriteStream: () => new WritableShim(dummyFd, noop),
     existsSync: () => false,
-    readFileSync: refuseReading('readFileSync'),
-    readSync: refuseReading('readSync'),
-    createReadStream: refuseReading('createReadStream'),
+    readFileSync: createFailingRead('readFileSync'),
+    readSync: createFailingRead('readSync'),
+    createReadStream: createFailingRead('createReadStream'),
     promises,
   }
 }
 
 const devices = ['/dev/stdin', '/dev/stdout', '/dev/stderr']
-const anyFile = 3
+const dummyFd = 3
 
-function refuseReading(name: string) {
+function createFailingRead(name: string) {
   return (file: unknown) => {
-    throw new Error(file === 0 || file === devices[0] ? waits(name) : noFile(name))
+    throw new Error(
+      file === 0 || file === devices[0]
+        ? `fs.${name} would block forever, because a node's stdin never ends. Use process.stdin.on('data', …) or readline`
+        : `fs.${name} failed: a simulated node has no file system`,
+    )
   }
 }
-
-const waits = (name: string) =>
-  `fs.${name} would stand still until all input is there, and a node's messages never end. Read them with process.stdin.on('data', …) or readline`
-const noFile = (name: string) => `fs.${name} finds nothing: a simulated node has no files`

@@ -9,10 +9,10 @@ import { GoMachine } from './go-machine.ts'
 import { findBlockedGoroutine } from './go-stacks.ts'
 import { WritableShim } from './streams.ts'
 
-/** How much of what it said last is kept, for a stack trace of many goroutines. */
-const longestWords = 16_000
+/** Large enough for a stack trace with many goroutines. */
+const stderrTailBytes = 16_000
 
-/** Runs a program written in Go as a node that gets lines. Of what it logs only the first lines are kept. */
+/** Runs a Go program as a node that communicates over stdin and stdout. */
 export function runGo(
   program: ProgramFactory,
   port: NodePort,
@@ -20,12 +20,12 @@ export function runGo(
   { wasm, maxLogLines }: { wasm: WasmContext; maxLogLines: number },
 ): MessageReceiver {
   let during = startupLabel
-  // Kept as bytes: nodes log every message, and this is read only if one ends.
-  const words = new Uint8Array(2 * longestWords)
+  // Nodes log every message, so decode this only if the program exits.
+  const stderrTail = new Uint8Array(2 * stderrTailBytes)
   let size = 0
-  let logged = 0
-  const output = new WritableShim(1, (line) => node.handleLine(line))
-  const errors = new WritableShim(2, (line) => logged++ < maxLogLines && port.log(line))
+  let logLineCount = 0
+  const stdout = new WritableShim(1, (line) => node.handleLine(line))
+  const stderr = new WritableShim(2, (line) => logLineCount++ < maxLogLines && port.log(line))
   const machine = wasm.acquireMachine(() => new GoMachine(program, wasm)) as GoMachine
   const node = new StdioNode(port, {
     writeLine(line, type) {
@@ -33,30 +33,30 @@ export function runGo(
       machine.writeStdin(`${line}\n`)
     },
     after: (ms, task) => runtime.setTimer(ms, task, false, 'init'),
-    describeSilence: () => (machine.isAwaitingInput ? '' : notRead),
+    describeSilence: () => (machine.isAwaitingInput ? '' : ". It isn't reading stdin"),
     onStall() {
       const blocked = findBlockedGoroutine(machine.dumpStacks())
-      if (blocked !== undefined) port.log(blocked)
+      if (blocked) port.log(`${blocked.location}: a goroutine is blocked in ${blocked.state}`, 'error')
     },
   })
   machine.start({
-    onWrite(file, bytes) {
-      if (file === 1) {
-        output.write(decoder.decode(bytes))
+    onWrite(fd, bytes) {
+      if (fd === 1) {
+        stdout.write(decoder.decode(bytes))
         return
       }
-      if (logged < maxLogLines) errors.write(decoder.decode(bytes))
-      const last = bytes.subarray(-longestWords)
-      if (size + last.length > words.length) {
-        words.copyWithin(0, size - longestWords, size)
-        size = longestWords
+      if (logLineCount < maxLogLines) stderr.write(decoder.decode(bytes))
+      const last = bytes.subarray(-stderrTailBytes)
+      if (size + last.length > stderrTail.length) {
+        stderrTail.copyWithin(0, size - stderrTailBytes, size)
+        size = stderrTailBytes
       }
-      words.set(last, size)
+      stderrTail.set(last, size)
       size += last.length
     },
     setTimer: (ms, task) => runtime.setTimer(ms, task, false, timerLabel),
     onExit(code) {
-      const { problem, stack } = endOf(code, decoder.decode(words.subarray(0, size)))
+      const { problem, stack } = parseExit(code, decoder.decode(stderrTail.subarray(0, size)))
       port.fail({ message: `${port.id} ${problem}`, stack }, protocolViolation)
     },
     onError: (error) => port.fail(error, during),
@@ -67,15 +67,15 @@ export function runGo(
 
 const decoder = new Utf8Decoder()
 
-/** How a program ended, from what it said last: the runtime tells of a panic there, and of where it was. */
-function endOf(code: number, words: string): { problem: string; stack: string } {
-  const from = words.search(/^goroutine \d+ .*:$/m)
-  const [said, stack] = from === -1 ? [words, ''] : [words.slice(0, from), words.slice(from)]
-  const [, kind, what] = /^(panic|fatal error): (.*)/m.exec(said) ?? []
-  if (what !== undefined) return { problem: `${kind === 'panic' ? 'panicked' : 'ended'}: ${what}`, stack }
-  const last = said.trim().split('\n').at(-1) ?? ''
-  const how = stack === '' ? `ended with exit code ${code}` : `called os.Exit(${code})`
-  return { problem: last === '' ? how : `${how}, after it said: ${last}`, stack }
+/** Extracts the exit reason and stack trace from the Go runtime's output. */
+function parseExit(code: number, stderrTail: string): { problem: string; stack: string } {
+  const stackStart = stderrTail.search(/^goroutine \d+ .*:$/m)
+  const [log, stack] =
+    stackStart === -1 ? [stderrTail, ''] : [stderrTail.slice(0, stackStart), stderrTail.slice(stackStart)]
+  const [, kind, reason] = /^(panic|fatal error): (.*)/m.exec(log) ?? []
+  if (reason !== undefined)
+    return { problem: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason}`, stack }
+  const last = log.trim().split('\n').at(-1) ?? ''
+  const summary = stack === '' ? `exited with code ${code}` : `called os.Exit(${code})`
+  return { problem: last === '' ? summary : `${summary} after logging: ${last}`, stack }
 }
-
-const notRead = '. It reads no standard input'

@@ -4,10 +4,10 @@ import { toBuffer } from './buffer.ts'
 
 const algorithms = new Map(Object.entries({ md5, sha1, sha256 }))
 
-/** Node's `crypto.createHash`, for digests of what a node holds. */
+/** A subset of Node's `crypto.createHash`. */
 export function createHash(name: string) {
   const state = algorithms.get(name.toLowerCase().replace('-', ''))?.create()
-  if (state === undefined) throw new TypeError(`a simulated node has md5, sha1 and sha256, but not "${name}"`)
+  if (state === undefined) throw new TypeError(`the sandbox supports md5, sha1 and sha256, but not "${name}"`)
   return {
     update(data: string | Uint8Array) {
       state.update(toBuffer(data))

@@ -1,43 +1,47 @@
-/** A value as Node's console shows it, nearly: an object is no JSON then, and whoever prints one must learn of it. */
+/** Approximates `util.inspect`. As in Node.js the output isn't JSON, so `console.log(message)` violates the protocol. */
 export function inspect(value: unknown, depth = 2): string {
   if (typeof value === 'string') return `'${value}'`
   if (typeof value === 'function') return `[Function: ${value.name}]`
   if (typeof value !== 'object' || value === null) return String(value)
-  // Its stack would be that of the bundle.
+  // Omit the stack, which refers to bundled code.
   if (value instanceof Error) return `${value.name}: ${value.message}`
   if (depth < 0) return Array.isArray(value) ? '[Array]' : '[Object]'
-  const shown = (item: unknown) => inspect(item, depth - 1)
-  if (Array.isArray(value)) return enclosed('[', value.map(shown), ']')
-  if (value instanceof Set) return `Set(${value.size}) ${enclosed('{', Array.from(value, shown), '}')}`
+  const inspectChild = (item: unknown) => inspect(item, depth - 1)
+  if (Array.isArray(value)) return enclose('[', value.map(inspectChild), ']')
+  if (value instanceof Set) return `Set(${value.size}) ${enclose('{', Array.from(value, inspectChild), '}')}`
   const [kind, entries] =
     value instanceof Map ? [`Map(${value.size}) `, [...value]] : ['', Object.entries(value)]
-  const fields = entries.map(([name, item]) => `${kind === '' ? name : shown(name)}: ${shown(item)}`)
-  return kind + enclosed('{', fields, '}')
+  const fields = entries.map(
+    ([name, item]) => `${kind === '' ? name : inspectChild(name)}: ${inspectChild(item)}`,
+  )
+  return kind + enclose('{', fields, '}')
 }
 
-function enclosed(begin: string, items: string[], end: string): string {
+function enclose(begin: string, items: string[], end: string): string {
   return items.length === 0 ? begin + end : `${begin} ${items.join(', ')} ${end}`
 }
 
-/** What console.log makes of its arguments. */
+/** Approximates `util.format`. */
 export function format(...parts: unknown[]): string {
-  const [first, ...others] = parts
+  const [first, ...args] = parts
   const text =
-    typeof first === 'string' && others.length > 0
-      ? first.replace(/%[sdifjoOc%]/g, (sign) => (sign === '%%' ? '%' : replacement(sign, others)))
-      : shown(first, parts.length)
-  return [text, ...others.map((part) => shown(part, 1))].join(' ')
+    typeof first === 'string' && args.length > 0
+      ? first.replace(/%[sdifjoOc%]/g, (specifier) =>
+          specifier === '%%' ? '%' : substitute(specifier, args),
+        )
+      : formatArg(first, parts.length)
+  return [text, ...args.map((part) => formatArg(part, 1))].join(' ')
 }
 
-function replacement(sign: string, others: unknown[]): string {
-  if (others.length === 0) return sign
-  const value = others.shift()
-  if (sign === '%c') return ''
-  if (sign === '%j') return JSON.stringify(value)
-  return sign === '%s' ? shown(value, 1) : inspect(value)
+function substitute(specifier: string, args: unknown[]): string {
+  if (args.length === 0) return specifier
+  const value = args.shift()
+  if (specifier === '%c') return ''
+  if (specifier === '%j') return JSON.stringify(value)
+  return specifier === '%s' ? formatArg(value, 1) : inspect(value)
 }
 
-function shown(part: unknown, parts: number): string {
-  if (parts === 0) return ''
+function formatArg(part: unknown, argCount: number): string {
+  if (argCount === 0) return ''
   return typeof part === 'string' ? part : inspect(part)
 }

@@ -8,15 +8,12 @@ import { resolveDefaultExport } from '../realm/default-export.ts'
 import { runGo } from './go.ts'
 import { createNodeJsShim } from './modules.ts'
 
-// This file becomes one script, evaluated for each life of a node whose program may read standard input.
+// Entry point of the Node.js shim. It's bundled into one script and evaluated for each node incarnation.
 
-/** Such programs log every message, which would take longer than the run: of so many lines each node has its share. */
-const mostLogLines = 1000
+/** Split evenly among the nodes. Maelstrom programs log every message, which would dominate the run time. */
+const maxLogLines = 1000
 
-/**
- * Runs the program with Node.js around it. Who exports a function, and reads nothing, is a program like all others; any
- * other gets what happens as lines.
- */
+/** Runs the program over stdin and stdout, unless it exports a function and doesn't read stdin. */
 export function run(
   program: ProgramFactory,
   port: NodePort,
@@ -25,13 +22,13 @@ export function run(
 ): LoadedProgram {
   if (wasm !== undefined)
     return {
-      kind: 'reads',
-      receiver: runGo(program, port, runtime, { wasm, maxLogLines: mostLogLines / port.nodeIds.length }),
+      kind: 'stdio',
+      receiver: runGo(program, port, runtime, { wasm, maxLogLines: maxLogLines / port.nodeIds.length }),
     }
   let exported: unknown
-  let logged = 0
+  let logLineCount = 0
   let during = startupLabel
-  const attempt = (task: () => void) => {
+  const runGuarded = (task: () => void) => {
     try {
       task()
     } catch (error) {
@@ -42,40 +39,38 @@ export function run(
     id: port.id,
     onStdoutLine: (line) => node.handleLine(line),
     log: port.log,
-    shouldLog: () => logged++ < mostLogLines / port.nodeIds.length,
-    defer: (task) => queueMicrotask(() => attempt(task)),
-    exit(how) {
-      const error = new Error(ended(how))
+    shouldLog: () => logLineCount++ < maxLogLines / port.nodeIds.length,
+    defer: (task) => queueMicrotask(() => runGuarded(task)),
+    exit(call) {
+      const error = new Error(`called ${call}, but a node must keep running`)
       port.fail({ message: `${port.id} ${error.message}`, stack: error.stack }, protocolViolation)
       throw error
     },
   })
   const { input, output, globals } = nodeJs
-  const put = (line: string, type: string) => {
+  const writeLine = (line: string, type: string) => {
     during = getHandlerLabel(type)
-    if (input.isClosed) port.fail({ message: `${port.id} ${closed}` }, protocolViolation)
-    else attempt(() => input.push(`${line}\n`))
+    if (input.isClosed)
+      port.fail({ message: `${port.id} closed stdin while messages were still arriving` }, protocolViolation)
+    else runGuarded(() => input.push(`${line}\n`))
   }
-  const soFar = () => {
-    if (!input.hasReader) return notRead
-    return output.partialLine === '' ? '' : unended(output.partialLine)
+  const describeSilence = () => {
+    if (!input.hasReader) return ". It isn't reading stdin"
+    return output.partialLine === ''
+      ? ''
+      : `. It wrote ${truncateLine(output.partialLine)} without a trailing newline`
   }
   const after = (ms: number, task: () => void) => runtime.setTimer(ms, task, false, 'init')
-  const node = new StdioNode(port, { writeLine: put, after, describeSilence: soFar })
+  const node = new StdioNode(port, { writeLine, after, describeSilence })
   const running = program({
     ...globals,
-    __exported(given: unknown) {
-      exported = given
+    __exported(value: unknown) {
+      exported = value
     },
   })
   void (running as Promise<void>).catch((error) => port.fail(error, startupLabel))
   if (typeof resolveDefaultExport(exported) === 'function' && !input.hasReader)
     return { kind: 'exports', exported }
   node.start()
-  return { kind: 'reads', receiver: node }
+  return { kind: 'stdio', receiver: node }
 }
-
-const ended = (how: string) => `called ${how}, and a node that ends answers nobody`
-const notRead = '. It reads no standard input'
-const unended = (text: string) => `. It wrote ${truncateLine(text)} and did not end the line`
-const closed = 'has closed its standard input, and there are more messages for it'

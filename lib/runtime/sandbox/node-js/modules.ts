@@ -9,56 +9,81 @@ import { createInterface, Interface } from './readline.ts'
 import { StdinShim, WritableShim } from './streams.ts'
 import { timers, timersPromises } from './timers.ts'
 
-/** What the program's Node.js asks of the node that it runs on. */
 export type NodeJsHost = {
   id: string
-  /** Gets every line that the program writes to standard output. */
   onStdoutLine(line: string): void
   log(text: string): void
-  /** Whether what comes next for the log is wanted. */
+  /** Counts a log line, and returns false once the limit is reached. */
   shouldLog(): boolean
-  /** Does something as soon as the code that runs now is done, and tells what it throws. */
+  /** Runs `task` as a microtask and reports any error it throws. */
   defer(task: () => void): void
-  /** Called when the program ends itself; does not return. */
-  exit(how: string): never
+  /** `call` names the API that the program used, such as "process.exit(1)". */
+  exit(call: string): never
 }
 
 export type NodeJsShim = { globals: object; input: StdinShim; output: WritableShim }
 
-/** Node.js around a program that reads standard input, as far as such programs need it. */
-export function createNodeJsShim(machine: NodeJsHost): NodeJsShim {
-  const input = new StdinShim(machine.defer)
-  const output = new WritableShim(1, machine.onStdoutLine)
-  const errors = new WritableShim(2, machine.log)
-  const process = processOf(machine, input, output, errors)
+/** The subset of Node.js that Maelstrom-style programs need. */
+export function createNodeJsShim(host: NodeJsHost): NodeJsShim {
+  const input = new StdinShim(host.defer)
+  const output = new WritableShim(1, host.onStdoutLine)
+  const stderr = new WritableShim(2, host.log)
+  const process = createProcess(host, input, output, stderr)
   const print = (...parts: unknown[]) => output.write(`${format(...parts)}\n`)
-  const log = (...parts: unknown[]) => machine.shouldLog() && errors.write(`${format(...parts)}\n`)
+  const log = (...parts: unknown[]) => host.shouldLog() && stderr.write(`${format(...parts)}\n`)
   const console = {
-    ...{ log: print, info: print, debug: print, dir: print, error: log, warn: log, trace: log },
-    assert: (holds: unknown, ...parts: unknown[]) => holds || log('Assertion failed:', ...parts),
+    log: print,
+    info: print,
+    debug: print,
+    dir: print,
+    error: log,
+    warn: log,
+    trace: log,
+    assert: (condition: unknown, ...parts: unknown[]) => condition || log('Assertion failed:', ...parts),
   }
-  const fs = createFsShim([output, errors])
+  const fs = createFsShim([output, stderr])
   const readline = { createInterface, Interface }
   const builtIns: { [name: string]: unknown } = {
-    ...{ assert, 'assert/strict': assert, buffer: { Buffer }, console, crypto, events: EventEmitter },
-    ...{ fs, 'fs/promises': fs.promises, os: osOf(machine.id), path, perf_hooks: { performance }, process },
-    ...{ readline: { ...readline, promises: readline }, 'readline/promises': readline },
-    ...{ string_decoder: { StringDecoder }, timers, 'timers/promises': timersPromises },
-    ...{ tty: { isatty: () => false }, url, util },
+    assert,
+    'assert/strict': assert,
+    buffer: { Buffer },
+    console,
+    crypto,
+    events: EventEmitter,
+    fs,
+    'fs/promises': fs.promises,
+    os: createOs(host.id),
+    path,
+    perf_hooks: { performance },
+    process,
+    readline: { ...readline, promises: readline },
+    'readline/promises': readline,
+    string_decoder: { StringDecoder },
+    timers,
+    'timers/promises': timersPromises,
+    tty: { isatty: () => false },
+    url,
+    util,
   }
   return {
     input,
     output,
     globals: {
-      ...{ process, Buffer, console, crypto, global: globalThis, ...timers },
-      ...{ __filename: virtualEntryPath, __dirname: '/' },
+      process,
+      Buffer,
+      console,
+      crypto,
+      global: globalThis,
+      ...timers,
+      __filename: virtualEntryPath,
+      __dirname: '/',
       __builtIn: (name: string) => builtIns[name],
       __meta: { url: `file://${virtualEntryPath}`, filename: virtualEntryPath, dirname: '/', main: true },
     },
   }
 }
 
-function processOf(
+function createProcess(
   { exit, defer }: NodeJsHost,
   stdin: StdinShim,
   stdout: WritableShim,
@@ -69,21 +94,25 @@ function processOf(
     { bigint: () => BigInt(Math.round(performance.now() * 1e6)) },
   )
   return Object.assign(new EventEmitter(), {
-    ...{ stdin, stdout, stderr, hrtime, platform: 'linux', arch: 'x64', version: 'v20.0.0' },
-    ...{
-      argv: ['node', virtualEntryPath],
-      argv0: 'node',
-      execArgv: [],
-      env: {},
-      exitCode: undefined,
-      title: 'node',
-    },
+    stdin,
+    stdout,
+    stderr,
+    hrtime,
+    platform: 'linux',
+    arch: 'x64',
+    version: 'v20.0.0',
+    argv: ['node', virtualEntryPath],
+    argv0: 'node',
+    execArgv: [],
+    env: {},
+    exitCode: undefined,
+    title: 'node',
     versions: { node: '20.0.0' },
     pid: 2 + Math.floor(Math.random() * 30_000),
     cwd: () => '/',
     uptime: () => performance.now() / 1000,
     memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
-    nextTick: (task: (...given: unknown[]) => unknown, ...given: unknown[]) => defer(() => task(...given)),
+    nextTick: (task: (...args: unknown[]) => unknown, ...args: unknown[]) => defer(() => task(...args)),
     exit: (code = 0) => exit(`process.exit(${code})`),
     abort: () => exit('process.abort()'),
   })
@@ -107,9 +136,15 @@ const crypto = {
   randomFillSync: getRandomValues,
 }
 
-const osOf = (hostname: string) => ({
-  ...{ EOL: '\n', hostname: () => hostname, platform: () => 'linux', type: () => 'Linux' },
-  ...{ tmpdir: () => '/tmp', homedir: () => '/', cpus: () => [{}], availableParallelism: () => 1 },
+const createOs = (hostname: string) => ({
+  EOL: '\n',
+  hostname: () => hostname,
+  platform: () => 'linux',
+  type: () => 'Linux',
+  tmpdir: () => '/tmp',
+  homedir: () => '/',
+  cpus: () => [{}],
+  availableParallelism: () => 1,
 })
 
 const join = (...parts: string[]) =>
@@ -118,7 +153,9 @@ const join = (...parts: string[]) =>
     .join('/')
     .replace(/\/+/g, '/')
 const path = {
-  ...{ sep: '/', join, resolve: join },
+  sep: '/',
+  join,
+  resolve: join,
   basename: (name: string) => name.slice(name.lastIndexOf('/') + 1),
   dirname: (name: string) => name.slice(0, Math.max(1, name.lastIndexOf('/'))),
 }
@@ -138,21 +175,24 @@ class StringDecoder {
   }
 }
 
-type Task = (...given: unknown[]) => unknown
+type Task = (...args: unknown[]) => unknown
 
 const util = {
-  ...{ format, inspect, TextEncoder, TextDecoder },
+  format,
+  inspect,
+  TextEncoder,
+  TextDecoder,
   formatWithOptions: (_options: unknown, ...parts: unknown[]) => format(...parts),
-  deprecate: (call: Task) => call,
-  inherits(made: { prototype: object }, from: { prototype: object }) {
-    Object.setPrototypeOf(made.prototype, from.prototype)
+  deprecate: (fn: Task) => fn,
+  inherits(subclass: { prototype: object }, superclass: { prototype: object }) {
+    Object.setPrototypeOf(subclass.prototype, superclass.prototype)
   },
   promisify:
-    (call: Task) =>
-    (...given: unknown[]) =>
-      call === timers.setTimeout
-        ? timersPromises.setTimeout(given[0] as number, given[1])
+    (fn: Task) =>
+    (...args: unknown[]) =>
+      fn === timers.setTimeout
+        ? timersPromises.setTimeout(args[0] as number, args[1])
         : new Promise((resolve, reject) => {
-            call(...given, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value)))
+            fn(...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value)))
           }),
 }

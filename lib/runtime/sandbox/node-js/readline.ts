@@ -1,31 +1,31 @@
 import { AsyncQueue, EventEmitter } from './events.ts'
 import type { StdinShim } from './streams.ts'
 
-/** Lines of standard input, for whoever listens, iterates or asks. They wait until somebody does. */
+/** A subset of `readline.Interface`. Buffers lines until there is a listener. */
 class Interface extends EventEmitter {
   readonly #input: StdinShim
-  #rest = ''
+  #partialLine = ''
   #lines: string[] = []
   #queue: AsyncQueue<string> | undefined
 
   constructor(input: StdinShim) {
     super()
-    // Text is what is wanted, and bytes take long.
+    // Strings avoid a slow round trip through Buffer.
     this.#input = input.setEncoding()
     input.on('data', (chunk) => {
-      const lines = `${this.#rest}${chunk}`.split(/\r?\n/)
-      this.#rest = lines.pop() ?? ''
+      const lines = `${this.#partialLine}${chunk}`.split(/\r?\n/)
+      this.#partialLine = lines.pop() ?? ''
       this.#lines.push(...lines)
-      this.#tell()
+      this.#emitLines()
     })
   }
 
-  question(_prompt: string, ...given: unknown[]): Promise<unknown> {
-    const done = given.at(-1)
+  question(_prompt: string, ...args: unknown[]): Promise<unknown> {
+    const callback = args.at(-1)
     return new Promise((resolve) => {
       this.once('line', (line) => {
         resolve(line)
-        if (typeof done === 'function') done(line)
+        if (typeof callback === 'function') callback(line)
       })
     })
   }
@@ -58,17 +58,16 @@ class Interface extends EventEmitter {
   }
 
   protected override onListenerAdded(name: string | symbol): void {
-    if (name === 'line') this.#input.defer(() => this.#tell())
+    if (name === 'line') this.#input.defer(() => this.#emitLines())
   }
 
-  #tell(): void {
+  #emitLines(): void {
     while (this.#lines.length > 0 && this.listenerCount('line') > 0) this.emit('line', this.#lines.shift())
   }
 }
 
-/** Takes the stream, or options that name it. */
-export function createInterface(given: StdinShim | { input: StdinShim }): Interface {
-  return new Interface('input' in given ? given.input : given)
+export function createInterface(source: StdinShim | { input: StdinShim }): Interface {
+  return new Interface('input' in source ? source.input : source)
 }
 
 export { Interface }

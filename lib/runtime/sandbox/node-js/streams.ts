@@ -1,30 +1,28 @@
 import { toBuffer } from './buffer.ts'
 import { AsyncQueue, EventEmitter } from './events.ts'
 
-/** Standard input. What comes waits until somebody reads. */
+/** Buffers input until the program reads it. */
 export class StdinShim extends EventEmitter {
   readonly fd = 0
   readonly isTTY = false
-  /** Does something as soon as the code that runs now is done. */
+  /** Runs `task` as a microtask. */
   readonly defer: (task: () => void) => void
-  #text = ''
+  #buffered = ''
   #encoding: string | undefined
-  #flows = false
-  /** Whether the program has closed it. */
+  #isFlowing = false
   isClosed = false
 
-  constructor(soon: (task: () => void) => void) {
+  constructor(defer: (task: () => void) => void) {
     super()
-    this.defer = soon
+    this.defer = defer
   }
 
-  /** Whether anybody reads. */
   get hasReader(): boolean {
-    return this.#flows || this.listenerCount('readable') > 0
+    return this.#isFlowing || this.listenerCount('readable') > 0
   }
 
   push(text: string): void {
-    this.#text += text
+    this.#buffered += text
     this.#flow()
   }
 
@@ -34,19 +32,19 @@ export class StdinShim extends EventEmitter {
   }
 
   resume(): this {
-    this.#flows = true
-    // As in Node.js, nothing comes before the code that asks for it is done.
+    this.#isFlowing = true
+    // As in Node.js, data is never emitted synchronously from this call.
     this.defer(() => this.#flow())
     return this
   }
 
   pause(): this {
-    this.#flows = false
+    this.#isFlowing = false
     return this
   }
 
   isPaused(): boolean {
-    return !this.#flows
+    return !this.#isFlowing
   }
 
   destroy(): this {
@@ -55,9 +53,9 @@ export class StdinShim extends EventEmitter {
   }
 
   read(): unknown {
-    if (this.#text === '') return null
-    const text = this.#text
-    this.#text = ''
+    if (this.#buffered === '') return null
+    const text = this.#buffered
+    this.#buffered = ''
     return this.#encoding === undefined ? toBuffer(text) : text
   }
 
@@ -86,38 +84,36 @@ export class StdinShim extends EventEmitter {
   }
 
   #flow(): void {
-    if (this.#text === '') return
+    if (this.#buffered === '') return
     if (this.listenerCount('readable') > 0) this.emit('readable')
-    else if (this.#flows) this.emit('data', this.read())
+    else if (this.#isFlowing) this.emit('data', this.read())
   }
 }
 
-/** Standard output, standard error, or a file that nobody will read. */
+/** A line-buffered stream for stdout, stderr or a discarded file. */
 export class WritableShim extends EventEmitter {
   readonly isTTY = false
   readonly writable = true
   readonly fd: number
-  readonly #take: (line: string) => void
+  readonly #onLine: (line: string) => void
   #line = ''
 
-  /** `take` gets each line when it is whole. */
-  constructor(fd: number, take: (line: string) => void) {
+  constructor(fd: number, onLine: (line: string) => void) {
     super()
     this.fd = fd
-    this.#take = take
+    this.#onLine = onLine
   }
 
-  /** What has been written since the last line ended. */
   get partialLine(): string {
     return this.#line
   }
 
-  write(chunk: unknown, ...given: unknown[]): boolean {
+  write(chunk: unknown, ...args: unknown[]): boolean {
     const lines = `${this.#line}${chunk}`.split('\n')
     this.#line = lines.pop() ?? ''
-    for (const line of lines) this.#take(line)
-    const done = given.at(-1)
-    if (typeof done === 'function') queueMicrotask(() => done())
+    for (const line of lines) this.#onLine(line)
+    const callback = args.at(-1)
+    if (typeof callback === 'function') queueMicrotask(() => callback())
     return true
   }
 

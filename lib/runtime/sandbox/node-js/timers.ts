@@ -1,6 +1,6 @@
-type Task = (...given: unknown[]) => unknown
+type Task = (...args: unknown[]) => unknown
 
-/** What Node's setTimeout returns: an object that says by itself which timer it is. */
+/** Wraps a numeric timer ID in Node's `Timeout` interface. */
 class Timeout {
   readonly #start: () => number
   id: number
@@ -38,19 +38,23 @@ class Timeout {
   }
 }
 
-// The realm's own, which give numbers.
-type Start = (task: Task, ms?: number, ...given: unknown[]) => number
-const { setTimeout: after, setInterval: every } = globalThis as unknown as { [name: string]: Start } & {
-  setTimeout: Start
-  setInterval: Start
+// The realm's simulated timers, which return numeric IDs.
+type StartTimer = (task: Task, ms?: number, ...args: unknown[]) => number
+const { setTimeout: startTimeout, setInterval: startInterval } = globalThis as unknown as {
+  [name: string]: StartTimer
+} & {
+  setTimeout: StartTimer
+  setInterval: StartTimer
 }
 
 const clear = (timer: unknown) => clearTimeout(timer instanceof Timeout ? timer.id : (timer as number))
 
 export const timers = {
-  setTimeout: (task: Task, ms?: number, ...given: unknown[]) => new Timeout(() => after(task, ms, ...given)),
-  setInterval: (task: Task, ms?: number, ...given: unknown[]) => new Timeout(() => every(task, ms, ...given)),
-  setImmediate: (task: Task, ...given: unknown[]) => new Timeout(() => after(task, 0, ...given)),
+  setTimeout: (task: Task, ms?: number, ...args: unknown[]) =>
+    new Timeout(() => startTimeout(task, ms, ...args)),
+  setInterval: (task: Task, ms?: number, ...args: unknown[]) =>
+    new Timeout(() => startInterval(task, ms, ...args)),
+  setImmediate: (task: Task, ...args: unknown[]) => new Timeout(() => startTimeout(task, 0, ...args)),
   clearTimeout: clear,
   clearInterval: clear,
   clearImmediate: clear,
@@ -58,7 +62,7 @@ export const timers = {
 
 const sleep = (ms?: number, value?: unknown) =>
   new Promise((resolve) => {
-    after(() => resolve(value), ms)
+    startTimeout(() => resolve(value), ms)
   })
 
 export const timersPromises = {

@@ -4,19 +4,18 @@ import type { JsonFactory } from '../../../simulator/protocol/json-copy.ts'
 import type { Body, Message } from '../../../simulator/protocol/message.ts'
 
 /**
- * The host's functions as a realm sees them. They take primitives and the host's own objects, and never one of the
- * program's: to read it may call the program, and would hand it what the host calls with. Nor may they get into the
- * program's hands, for a host function leads to the host's globals. What they throw is caught at the border.
+ * The host functions that a realm calls. Pass only primitives and host objects: reading a program's object could run
+ * its getters or proxy traps and leak host objects to it. Never expose these functions or their errors to the program,
+ * because their constructors lead to the host's globals. A returned string is an error for the realm to throw.
  */
 export type HostBridge = {
   id: string
   nodeIds: string[]
   maxMessageBytes: number
-  /** See `Port`. */
+  /** See `NodePort`. */
   skipStackTraces: boolean
-  /** Makes the host's objects that a body is copied into. */
+  /** Creates the host objects that message bodies are copied into. */
   jsonFactory: JsonFactory
-  /** Returns what is wrong with the message, if anything. */
   send(
     dest: string,
     body: Body,
@@ -30,30 +29,30 @@ export type HostBridge = {
   now(): number
   uptime(): number
   random(): number
-  log(text: string): string | undefined
+  log(text: string, level?: 'error'): string | undefined
   fail(during: string, error: string, stack: string): void
   dropMessage(reason: 'filter' | 'unhandled'): void
 }
 
-/** Evaluates the learner's program. One that may read standard input is given what Node.js has around it. */
-export type ProgramFactory = (surroundings?: object) => unknown
+/** Evaluates the learner's program. `globals` comes from the Node.js or Go shim. */
+export type ProgramFactory = (globals?: object) => unknown
 
-/** Whoever gets what arrives at a node: the runtime, or a program that reads lines. */
+/** Implemented by the node runtime and by the stdio adapter. */
 export type MessageReceiver = {
   receive(message: Message, malformed: string | undefined): void
-  /** The reply is undefined as long as the node cannot be asked yet. */
-  query(requests: readonly Body[], answer: (index: number, reply: object | undefined) => void): void
+  /** `reply` is undefined until the node is initialized. */
+  query(requests: readonly Body[], onReply: (index: number, reply: object | undefined) => void): void
 }
 
-/** A compiled module, and the realm's own means of making an instance of it, which no program finds by name. */
+/** A compiled module and the realm's WebAssembly API, which is hidden from programs. */
 export type WasmContext = {
   WebAssembly: { Instance: new (module: object, imports: object) => object }
   module: object
-  /** Something that runs the module, and that an earlier life has left or that is made now. */
-  acquireMachine(make: () => object): object
+  /** Reuses an idle instance of the module, or creates one. */
+  acquireMachine(create: () => object): object
 }
 
-/** Made for one life of a node, runs a program that may read standard input. */
+/** The exports of node-js/main.ts. */
 export type NodeJsModule = {
   run(
     program: ProgramFactory,
@@ -63,30 +62,27 @@ export type NodeJsModule = {
   ): LoadedProgram
 }
 
-/** The node, if its program reads lines; or else what it exports, as other programs do. */
 export type LoadedProgram =
-  | { kind: 'reads'; receiver: MessageReceiver }
+  | { kind: 'stdio'; receiver: MessageReceiver }
   | { kind: 'exports'; exported: unknown }
 
-/** What the host holds of one life of a node in a realm. It hands over JSON of its own, which the realm only reads. */
+/** The host's handle to one node incarnation. Arguments are host objects, which the realm must only read. */
 export type RealmInstance = {
-  /** Returns what is wrong with what the program exports, if anything. */
+  /** Returns an error message if the program's default export is invalid. */
   start(program: ProgramFactory, nodeJs?: () => NodeJsModule, module?: object): string | undefined
   receive(message: Message, malformed: string | undefined): void
   fireTimer(timer: number): void
-  query(requests: readonly Body[], answer: (index: number, reply: Body | string | undefined) => void): void
+  query(requests: readonly Body[], onReply: (index: number, reply: Body | string | undefined) => void): void
   captureStack(): string
 }
 
-/** A realm that is ready for lives of nodes. */
+/** The exports of realm/main.ts. */
 export type RealmModule = {
   boot(bridge: HostBridge): RealmInstance
-  /** Lets go of all lives, and of what they held. */
+  /** Releases all incarnations and their resources. */
   reset(): void
   getHiddenIntrinsics(): object[]
   reportBuffers(report: (bytes: number, stack: string) => void): void
-  /** Whether a promise is of this realm. */
   ownsPromise(promise: object): boolean
-  /** What a promise was rejected with, in words. */
   describeRejection(reason: unknown): { error: string; stack: string }
 }

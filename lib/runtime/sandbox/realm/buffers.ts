@@ -1,13 +1,13 @@
-/** Has every buffer reported that a program makes, with its size and where that was. Buffers lie outside the capped heap. */
+/** Reports the size and stack trace of every buffer allocation, since the heap limit doesn't cover buffers. */
 export function countBuffers(report: (bytes: number, stack: string) => void): void {
-  const all = globalThis as unknown as { [name: string]: new (...args: unknown[]) => ArrayBufferView }
+  const globals = globalThis as unknown as { [name: string]: new (...args: unknown[]) => ArrayBufferView }
   for (const name of Object.getOwnPropertyNames(globalThis)) {
     if (!/.Array$|^ArrayBuffer$/.test(name)) continue
-    all[name] = new Proxy(all[name] as (typeof all)[string], {
+    globals[name] = new Proxy(globals[name] as (typeof globals)[string], {
       construct(target, args, newTarget) {
-        const made = Reflect.construct(target, args, newTarget)
-        report(made.byteLength, `${new Error().stack}`)
-        return made
+        const buffer = Reflect.construct(target, args, newTarget)
+        report(buffer.byteLength, `${new Error().stack}`)
+        return buffer
       },
     })
   }

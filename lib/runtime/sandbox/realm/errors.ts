@@ -1,4 +1,4 @@
-/** Anything can be thrown, and reading it can throw again: these two always come back with a text. */
+/** Describes any thrown value. Never throws, even if the value's getters do. */
 export function describeError(error: unknown): string {
   try {
     if (typeof error === 'object' && error !== null) {
@@ -6,13 +6,13 @@ export function describeError(error: unknown): string {
       if (typeof message === 'string') return typeof name === 'string' ? `${name}: ${message}` : message
       return 'an object that is not an Error was thrown'
     }
-    if (typeof error === 'string') return `the text "${error}" was thrown`
+    if (typeof error === 'string') return `the string "${error}" was thrown`
     if (typeof error === 'function') return 'a function was thrown'
     return error === undefined || error === null
       ? `${error} was thrown`
       : `the ${typeof error} ${String(error)} was thrown`
   } catch {
-    return 'something that cannot be described was thrown'
+    return 'an unreadable value was thrown'
   }
 }
 

@@ -3,7 +3,7 @@ import type { NodeRuntime } from '../../../simulator/node/runtime.ts'
 import { structuredClonePolyfill } from './structured-clone.ts'
 import { Utf8Decoder, Utf8Encoder } from './text-encoding.ts'
 
-/** A node's life, as the globals around its program see it. */
+/** The per-incarnation state behind the realm's globals. */
 export type IncarnationContext = {
   port: NodePort
   runtime: NodeRuntime
@@ -14,13 +14,13 @@ export type IncarnationContext = {
 
 const { apply } = Reflect
 const { then } = Promise.prototype
-const resolved = Promise.resolve.bind(Promise)
+const resolvePromise = Promise.resolve.bind(Promise)
 
 /**
- * Gives a realm the globals a program expects, all on simulated time and seeded dice, and takes away what could
- * see real time, real memory or another thread. They are the same for every life that the realm is used for.
+ * Installs globals backed by simulated time and the seeded RNG, and removes those that expose real time, garbage
+ * collection or threads. `current` returns the incarnation that is executing.
  */
-export function installGlobals(life: () => IncarnationContext): void {
+export function installGlobals(current: () => IncarnationContext): void {
   for (const name of [
     'Temporal',
     'Intl',
@@ -33,19 +33,19 @@ export function installGlobals(life: () => IncarnationContext): void {
     delete (globalThis as Record<string, unknown>)[name]
   }
   delete (Date.prototype as { toTemporalInstant?: unknown }).toTemporalInstant
-  // What `using` looks for, which the bundler puts in older words where the engine has none yet.
+  // esbuild's transform of `using` needs these symbols, which older V8 versions lack.
   for (const name of ['dispose', 'asyncDispose']) {
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`Symbol.${name}`) })
   }
-  const random = () => life().port.random()
-  const log = (...parts: unknown[]) => apply(life().log, undefined, parts)
+  const random = () => current().port.random()
+  const log = (...parts: unknown[]) => apply(current().log, undefined, parts)
   Math.random = random
-  const all = {
-    Date: createDate(() => life().port.now()),
+  const globals = {
+    Date: createDate(() => current().port.now()),
     performance: {
-      now: () => life().uptime(),
+      now: () => current().uptime(),
       get timeOrigin() {
-        return life().startedAt
+        return current().startedAt
       },
     },
     crypto: { randomUUID: () => randomUUID(random) },
@@ -53,54 +53,56 @@ export function installGlobals(life: () => IncarnationContext): void {
     structuredClone: structuredClonePolyfill,
     TextEncoder: Utf8Encoder,
     TextDecoder: Utf8Decoder,
-    ...timerGlobals(() => life().runtime),
+    ...createTimerGlobals(() => current().runtime),
   }
-  for (const [name, value] of Object.entries(all)) {
+  for (const [name, value] of Object.entries(globals)) {
     Object.defineProperty(globalThis, name, { value, writable: true, configurable: true, enumerable: false })
   }
 }
 
 type Callback = (...args: unknown[]) => unknown
 
-function timerGlobals(runtime: () => NodeRuntime): { [name: string]: unknown } {
-  const start = (repeat: boolean, name: string, run: Callback, ms: unknown, args: unknown[]) => {
-    const task = args.length === 0 ? () => run() : () => apply(run, undefined, args)
-    return runtime().setTimer(ms as number, typeof run === 'function' ? task : run, repeat, name)
+function createTimerGlobals(runtime: () => NodeRuntime): { [name: string]: unknown } {
+  const start = (repeat: boolean, name: string, callback: Callback, ms: unknown, args: unknown[]) => {
+    const task = args.length === 0 ? () => callback() : () => apply(callback, undefined, args)
+    return runtime().setTimer(ms as number, typeof callback === 'function' ? task : callback, repeat, name)
   }
   const stop = (timer: unknown) => {
     if (typeof timer === 'number') runtime().clearTimer(timer)
   }
   return {
-    setTimeout: (run: Callback, ms?: number, ...args: unknown[]) => start(false, 'setTimeout', run, ms, args),
-    setInterval: (run: Callback, ms?: number, ...args: unknown[]) =>
-      start(true, 'setInterval', run, ms, args),
-    setImmediate: (run: Callback, ...args: unknown[]) => start(false, 'setImmediate', run, 0, args),
+    setTimeout: (callback: Callback, ms?: number, ...args: unknown[]) =>
+      start(false, 'setTimeout', callback, ms, args),
+    setInterval: (callback: Callback, ms?: number, ...args: unknown[]) =>
+      start(true, 'setInterval', callback, ms, args),
+    setImmediate: (callback: Callback, ...args: unknown[]) => start(false, 'setImmediate', callback, 0, args),
     clearTimeout: stop,
     clearInterval: stop,
     clearImmediate: stop,
-    // Not an async function: the engine would come back to that without a frame, and a loop of these have no line.
-    queueMicrotask(run: () => void) {
-      if (typeof run !== 'function') throw new TypeError(`queueMicrotask needs a function, not ${typeof run}`)
-      apply(then, resolved(), [run])
+    // An async function would resume without a stack frame, so an infinite microtask loop couldn't be located.
+    queueMicrotask(callback: () => void) {
+      if (typeof callback !== 'function')
+        throw new TypeError(`queueMicrotask needs a function, not ${typeof callback}`)
+      apply(then, resolvePromise(), [callback])
     },
   }
 }
 
-/** A Date whose present is the node's own clock; with arguments it is the ordinary one. */
+/** A Date class that reads the current time from `now`. */
 function createDate(now: () => number): DateConstructor {
-  const Real = Date
+  const NativeDate = Date
   const construct = Reflect.construct
   function SimulatedDate(this: unknown, ...args: unknown[]): unknown {
-    if (new.target === undefined) return new Real(now()).toString()
-    return construct(Real, args.length === 0 ? [now()] : args, new.target)
+    if (new.target === undefined) return new NativeDate(now()).toString()
+    return construct(NativeDate, args.length === 0 ? [now()] : args, new.target)
   }
   SimulatedDate.now = now
-  SimulatedDate.parse = Real.parse
-  SimulatedDate.UTC = Real.UTC
-  SimulatedDate.prototype = Real.prototype
+  SimulatedDate.parse = NativeDate.parse
+  SimulatedDate.UTC = NativeDate.UTC
+  SimulatedDate.prototype = NativeDate.prototype
   Object.defineProperty(SimulatedDate, 'name', { value: 'Date' })
   Object.defineProperty(SimulatedDate, 'length', { value: 7 })
-  Object.defineProperty(Real.prototype, 'constructor', {
+  Object.defineProperty(NativeDate.prototype, 'constructor', {
     value: SimulatedDate,
     writable: true,
     configurable: true,
@@ -108,7 +110,7 @@ function createDate(now: () => number): DateConstructor {
   return SimulatedDate as unknown as DateConstructor
 }
 
-/** A version-4 UUID (RFC 9562) from the node's dice. */
+/** A version 4 UUID (RFC 9562). */
 function randomUUID(random: () => number): string {
   let text = ''
   for (let index = 0; index < 36; index++) {

@@ -13,52 +13,51 @@ import { createReplyCache } from './reply-cache.ts'
 
 export { getHiddenIntrinsics } from './hidden-intrinsics.ts'
 
-// This file becomes one script, evaluated in each fresh context before the learner's program. One realm serves many lives
-// of nodes: what it has beside the language is made once, and asks for the life that is on.
+// Entry point of a realm. It's bundled into one script and evaluated in each new VM context before the learner's
+// program. Many node incarnations share a realm, so its globals delegate to the one that is executing.
 const { keys } = Object
 const { WebAssembly } = globalThis as unknown as Pick<WasmContext, 'WebAssembly'>
 const { isArray } = Array
 const ErrorConstructor = Error
 const TypeErrorConstructor = TypeError
 const RangeErrorConstructor = RangeError
-// Not `instanceof`: the program may say what that means.
-const isOurs = Object.prototype.isPrototypeOf.bind(Object.prototype)
+// Avoids `instanceof`, which the program can override with Symbol.hasInstance.
+const isRealmObject = Object.prototype.isPrototypeOf.bind(Object.prototype)
 const isPromise = Object.prototype.isPrototypeOf.bind(Promise.prototype)
-const overflow = 'Maximum call stack size exceeded'
+const stackOverflowMessage = 'Maximum call stack size exceeded'
 
-/** Whose turn it is. */
-let life: IncarnationContext | undefined
+let current: IncarnationContext | undefined
 
-// Between the program's frames and a stack's top lie those of the runtime and the host.
+// Leave room for the runtime and host frames above the program's.
 ErrorConstructor.stackTraceLimit = 50
 installGlobals(() => {
-  if (life === undefined) throw new ErrorConstructor('This node is no more')
-  return life
+  if (current === undefined) throw new ErrorConstructor('This node has stopped')
+  return current
 })
 
-/** Makes the realm ready for one more life of a node. */
+/** Creates a node incarnation in this realm. */
 export function boot(bridge: HostBridge): RealmInstance {
   const port = createPort(bridge)
   const runtime = createRuntime(port)
-  let speaker: MessageReceiver = runtime
-  const replies = createReplyCache((body, before) =>
-    copyBody(body, bridge.maxMessageBytes, bridge.jsonFactory, before),
+  let receiver: MessageReceiver = runtime
+  const copyReply = createReplyCache((body, previous) =>
+    copyBody(body, bridge.maxMessageBytes, bridge.jsonFactory, previous),
   )
-  const uptime = () => crossing(bridge.uptime)
-  const own = { port, runtime, log: runtime.node.log, uptime, startedAt: port.now() }
+  const uptime = () => callHost(bridge.uptime)
+  const incarnation = { port, runtime, log: runtime.node.log, uptime, startedAt: port.now() }
 
-  async function catchLater(starting: PromiseLike<unknown>): Promise<void> {
+  async function reportStartupRejection(startup: PromiseLike<unknown>): Promise<void> {
     try {
-      await starting
+      await startup
     } catch (error) {
       port.fail(error, startupLabel)
     }
   }
 
-  /** Undefined when that threw: the program may have put setters on the prototypes. */
-  function copiedIn<T extends Message | readonly Body[]>(given: T): T | undefined {
+  /** Copying can throw if the program has defined setters on built-in prototypes. */
+  function tryCopyIn<T extends Message | readonly Body[]>(original: T): T | undefined {
     try {
-      return copyIn(given as unknown as Json) as unknown as T
+      return copyIn(original as unknown as Json) as unknown as T
     } catch (error) {
       port.fail(error, 'receiving a message')
       return undefined
@@ -67,70 +66,69 @@ export function boot(bridge: HostBridge): RealmInstance {
 
   return {
     start(program, nodeJs, module) {
-      life = own
+      current = incarnation
       try {
-        const ran: LoadedProgram =
+        const loaded: LoadedProgram =
           nodeJs === undefined
             ? { kind: 'exports', exported: program() }
-            : nodeJs().run(program, port, runtime, module && machinesFor(module))
-        if (ran.kind === 'reads') {
-          speaker = ran.receiver
+            : nodeJs().run(program, port, runtime, module && createWasmContext(module))
+        if (loaded.kind === 'stdio') {
+          receiver = loaded.receiver
           return undefined
         }
-        const main = resolveDefaultExport(ran.exported)
+        const main = resolveDefaultExport(loaded.exported)
         if (typeof main === 'string') return main
         const result: unknown = main(runtime.node)
-        if (isThenable(result)) void catchLater(result)
+        if (isThenable(result)) void reportStartupRejection(result)
       } catch (error) {
         port.fail(error, startupLabel)
       }
       return undefined
     },
     receive(message, malformed) {
-      life = own
-      const copy = copiedIn(message)
-      if (copy !== undefined) speaker.receive(copy, malformed)
+      current = incarnation
+      const copy = tryCopyIn(message)
+      if (copy !== undefined) receiver.receive(copy, malformed)
     },
     fireTimer(timer) {
-      life = own
+      current = incarnation
       runtime.fireTimer(timer)
     },
-    query(requests, answer) {
-      life = own
-      const questions = copiedIn(requests)
-      if (questions === undefined) return
-      speaker.query(questions, (index, body) =>
-        crossing(() => answer(index, body === undefined ? undefined : replies(index, body))),
+    query(requests, onReply) {
+      current = incarnation
+      const copies = tryCopyIn(requests)
+      if (copies === undefined) return
+      receiver.query(copies, (index, body) =>
+        callHost(() => onReply(index, body === undefined ? undefined : copyReply(index, body))),
       )
     },
     captureStack: () => getStack(new ErrorConstructor()),
   }
 }
 
-/** What runs a module of WebAssembly takes long to make, and serves again once its life is over. */
+/** Idle WebAssembly instances by module. They're pooled because instantiation is slow. */
 const machines = new WeakMap<object, object[]>()
-const busyMachines: (() => void)[] = []
+const releaseCallbacks: (() => void)[] = []
 
-function machinesFor(module: object): WasmContext {
+function createWasmContext(module: object): WasmContext {
   const idle = machines.get(module) ?? []
   machines.set(module, idle)
   return {
-    ...{ WebAssembly, module },
-    acquireMachine(make) {
-      const machine = idle.pop() ?? make()
-      busyMachines.push(() => idle.push(machine))
+    WebAssembly,
+    module,
+    acquireMachine(create) {
+      const machine = idle.pop() ?? create()
+      releaseCallbacks.push(() => idle.push(machine))
       return machine
     },
   }
 }
 
-/** Lets go of all lives. */
 export function reset(): void {
-  life = undefined
-  for (const release of busyMachines.splice(0).reverse())
-    release()
-    // The language remembers the last match for whoever asks.
-  ;/(?:)/.test('')
+  current = undefined
+  for (const release of releaseCallbacks.splice(0).reverse()) release()
+  // Clear RegExp.lastMatch and the related statics, which would leak into the next run.
+  void /(?:)/.test('')
 }
 
 export function ownsPromise(promise: object): boolean {
@@ -142,7 +140,7 @@ export function describeRejection(reason: unknown): { error: string; stack: stri
 }
 
 export function reportBuffers(report: (bytes: number, stack: string) => void): void {
-  countBuffers((bytes, stack) => crossing(() => report(bytes, stack)))
+  countBuffers((bytes, stack) => callHost(() => report(bytes, stack)))
 }
 
 function createPort(bridge: HostBridge): NodePort {
@@ -152,7 +150,7 @@ function createPort(bridge: HostBridge): NodePort {
     id: bridge.id,
     nodeIds: copyIn(bridge.nodeIds) as string[],
     send(dest, body, msgId, inReplyTo) {
-      const problem = crossing(() => {
+      const problem = callHost(() => {
         const copied = copyBody(body, maxMessageBytes, jsonFactory)
         switch (copied.kind) {
           case 'copied':
@@ -166,55 +164,59 @@ function createPort(bridge: HostBridge): NodePort {
       if (problem !== undefined) throw new TypeErrorConstructor(problem)
     },
     setTimer(timer, ms) {
-      const problem = crossing(() => setTimer(timer, ms))
+      const problem = callHost(() => setTimer(timer, ms))
       if (problem !== undefined) throw new ErrorConstructor(problem)
     },
-    clearTimer: (timer) => crossing(() => bridge.clearTimer(timer)),
-    now: () => crossing(bridge.now),
-    random: () => crossing(bridge.random),
-    log(text) {
-      const problem = crossing(() => log(text))
+    clearTimer: (timer) => callHost(() => bridge.clearTimer(timer)),
+    now: () => callHost(bridge.now),
+    random: () => callHost(bridge.random),
+    log(text, level) {
+      const problem = callHost(() => log(text, level))
       if (problem !== undefined) throw new ErrorConstructor(problem)
     },
-    fail(error, during, where) {
+    fail(error, during, callSite) {
       const stack = getStack(error)
-      crossing(() =>
-        fail(during, describeError(error), where === undefined ? stack : `${stack}\n${getStack(where)}`),
+      callHost(() =>
+        fail(
+          during,
+          describeError(error),
+          callSite === undefined ? stack : `${stack}\n${getStack(callSite)}`,
+        ),
       )
     },
-    dropMessage: (reason) => crossing(() => bridge.dropMessage(reason)),
+    dropMessage: (reason) => callHost(() => bridge.dropMessage(reason)),
   }
 }
 
-/** Calls into the host and lets out only what this realm made: a host error (its stack ran out, say) would carry the host's constructors in. */
-function crossing<T>(call: () => T): T {
+/** Replaces host errors, such as a stack overflow, with realm errors, so that they can't leak host constructors. */
+function callHost<T>(call: () => T): T {
   try {
     return call()
   } catch (error) {
-    throw typeof error !== 'object' || error === null || isOurs(error)
+    throw typeof error !== 'object' || error === null || isRealmObject(error)
       ? error
-      : new RangeErrorConstructor(overflow)
+      : new RangeErrorConstructor(stackOverflowMessage)
   }
 }
 
-/** Copies a host's JSON into objects of this realm, so that their prototypes are the program's own. */
+/** Deep-copies host JSON into objects with this realm's prototypes. */
 function copyIn(value: Json): Json {
   if (typeof value !== 'object' || value === null) return value
   if (isArray(value)) {
-    const list: Json[] = []
+    const array: Json[] = []
     for (let index = 0; index < value.length; index++) {
       const item = value[index] as Json
-      list[index] = typeof item === 'object' ? copyIn(item) : item
+      array[index] = typeof item === 'object' ? copyIn(item) : item
     }
-    return list
+    return array
   }
   const copy: { [key: string]: Json } = {}
   const names = keys(value)
   for (let index = 0; index < names.length; index++) {
     const name = names[index] as string
-    const given = value[name] as Json
-    const item = typeof given === 'object' ? copyIn(given) : given
-    // What all objects have, be it by the program's doing, might be read-only, or be a setter as "__proto__" is.
+    const original = value[name] as Json
+    const item = typeof original === 'object' ? copyIn(original) : original
+    // An inherited property may be read-only or a setter, like "__proto__".
     if (name in copy) defineOwnProperty(copy, name, item)
     else copy[name] = item
   }

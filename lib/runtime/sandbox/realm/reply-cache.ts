@@ -2,33 +2,30 @@ import { type CopyResult, matchesCopy } from '../../../simulator/protocol/json-c
 import type { Body } from '../../../simulator/protocol/message.ts'
 
 /**
- * What a node replies when it is asked outside the network, for others to look at: a copy, or what is wrong with it.
- * As long as a reply has not changed its copy is the same, which saves whoever looks the comparing.
+ * Copies a node's replies to state queries, or returns an error message. An unchanged reply yields the same copy, so
+ * that the observer can compare by identity.
  */
 export function createReplyCache(
-  copy: (body: object, before: Body | undefined) => CopyResult,
+  copy: (body: object, previous: Body | undefined) => CopyResult,
 ): (index: number, body: object) => Body | string {
-  const last: { [index: number]: Body } = Object.create(null)
+  const cache: { [index: number]: Body } = Object.create(null)
   return (index, body) => {
     try {
-      const before = last[index]
-      if (before !== undefined && matchesCopy(body, before)) return before
-      const copied = copy(body, before)
+      const previous = cache[index]
+      if (previous !== undefined && matchesCopy(body, previous)) return previous
+      const copied = copy(body, previous)
       switch (copied.kind) {
         case 'copied':
-          last[index] = copied.body
+          cache[index] = copied.body
           return copied.body
         case 'refused':
           return copied.problem
         case 'too-large':
-          return tooLarge
+          return 'it exceeds the message size limit'
       }
     } catch {
-      // Getters and proxies of the program's own run here. Whatever they throw stays theirs.
-      return untouchable
+      // The program's getters and proxy traps run here, and their errors must not reach the host.
+      return 'reading its fields threw an error'
     }
   }
 }
-
-const tooLarge = 'it is larger than a message may be'
-const untouchable = 'reading its fields threw an error'

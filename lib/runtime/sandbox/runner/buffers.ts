@@ -4,7 +4,7 @@ import { memoryLimitBytes } from '../limits.ts'
 import type { RealmModule } from '../realm/bridge.ts'
 import { sendToParent } from './streaming-recorder.ts'
 
-/** Whether typed arrays take more than a run may have. They are not part of the heap that the process's own limit caps. */
+/** Typed arrays live outside the heap, so V8's heap limit doesn't cover them. */
 export function isOverBufferLimit(): boolean {
   return process.memoryUsage().arrayBuffers > memoryLimitBytes
 }
@@ -12,21 +12,21 @@ export function isOverBufferLimit(): boolean {
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc')
   const collect = vm.runInNewContext('gc') as () => void
-  // Or a program would find it, too.
+  // Hide `gc` from realms created later.
   setFlagsFromString('--no-expose-gc')
   collect()
 }
 
-/** For a new realm each: counts what all of them allocate, and says where one buffer too many was made. */
+/** Returns a setup hook that totals allocations across realms and reports the one that exceeds the limit. */
 export function watchBuffers(): (realm: RealmModule) => void {
   let bytes = 0
   return ({ reportBuffers }) =>
-    reportBuffers((more, stack) => {
-      bytes += more
+    reportBuffers((size, stack) => {
+      bytes += size
       if (bytes <= memoryLimitBytes || !isOverBufferLimit()) return
-      // What nobody needs any more is not held.
+      // Only live buffers count.
       collectGarbage()
       bytes = process.memoryUsage().arrayBuffers
-      if (bytes > memoryLimitBytes) sendToParent({ kind: 'here', stack })
+      if (bytes > memoryLimitBytes) sendToParent({ kind: 'stack', stack })
     })
 }

@@ -1,10 +1,10 @@
 import { ObjectGraphSnapshot } from './object-graph-snapshot.ts'
 
 /**
- * Closes the built-ins of this process to change, as far as a list leads to them. A program that gets hold of a list of
- * ours can do nothing with it then: Node.js itself calls `Error.prepareStackTrace`, which may be a proxy, with one.
+ * Freezes every host built-in that is reachable from an array. A program can obtain a host array by setting
+ * `Error.prepareStackTrace` to a proxy, which Node.js then calls.
  */
 export function freezeBuiltIns(): void {
-  const list = [Array.prototype]
-  for (const thing of new ObjectGraphSnapshot(list).collectObjects(list)) Object.freeze(thing)
+  const roots = [Array.prototype]
+  for (const object of new ObjectGraphSnapshot(roots).collectObjects(roots)) Object.freeze(object)
 }

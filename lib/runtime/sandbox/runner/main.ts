@@ -9,56 +9,56 @@ import { RealmProgram } from './realm-program.ts'
 import { ScheduleSearch } from './schedule-search.ts'
 import { StreamingRecorder, sendToParent } from './streaming-recorder.ts'
 
-// The process in which a learner's program runs. It is started with nothing allowed but reading this file, and
-// talks to its parent in JSON lines: orders on standard input, words on standard output.
+// Entry point of the runner process, which executes learners' programs. It exchanges JSON lines with its parent over
+// stdin and stdout; see ../ipc.ts.
 
-type TrialOrder = RunnerCommand & { kind: 'trial' }
+type TrialCommand = RunnerCommand & { kind: 'trial' }
 
 const realms = new RealmPool()
-/** A few, by their text: to try smaller runs, a program and the model solution take turns. */
+/** Cached by code, because shrinking alternates between the learner's program and the reference solution. */
 const programs = new Map<string, RealmProgram>()
-const mostPrograms = 4
+const maxCachedPrograms = 4
 let code = ''
 let program: RealmProgram | undefined
 let rejection: UnhandledRejection | undefined
 
-async function obey(order: RunnerCommand): Promise<void> {
-  switch (order.kind) {
+async function handleCommand(command: RunnerCommand): Promise<void> {
+  switch (command.kind) {
     case 'program':
-      code = order.code
+      code = command.code
       break
     case 'trial':
-      await runTrial(order)
+      await runTrial(command)
       break
     case 'search':
-      await runSearch(order)
+      await runSearch(command)
       break
   }
 }
 
-async function runTrial(order: TrialOrder): Promise<void> {
-  const { trial, watch } = order
+async function runTrial(command: TrialCommand): Promise<void> {
+  const { trial, watch } = command
   program =
     programs.get(code) ?? new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms)
   if (watch !== undefined) program.isolateRealms()
   programs.set(code, program)
-  for (const oldest of programs.keys()) if (programs.size > mostPrograms) programs.delete(oldest)
+  for (const oldest of programs.keys()) if (programs.size > maxCachedPrograms) programs.delete(oldest)
   program.skipStackTraces = watch === undefined
-  let end = await runOnce(program, order)
-  const again = (same: RealmProgram) => {
-    sendToParent({ kind: 'again', trial })
-    return runOnce(same, order)
+  let end = await runOnce(program, command)
+  const rerun = (target: RealmProgram) => {
+    sendToParent({ kind: 'restart', trial })
+    return runOnce(target, command)
   }
   if (program.isShared && program.hasModifiedRealm) {
     program.isolateRealms()
-    end = await again(program)
+    end = await rerun(program)
   }
   if (program.skipStackTraces && (end.kind === 'threw' || rejection !== undefined)) {
     program.skipStackTraces = false
-    // Which node a promise was of can only be told by its realm.
+    // Attributing a rejection to a node requires one realm per node.
     if (rejection === undefined) program.release({ reusable: false })
     else program.isolateRealms()
-    end = await again(program)
+    end = await rerun(program)
   }
   sendToParent({
     kind: 'done',
@@ -66,19 +66,19 @@ async function runTrial(order: TrialOrder): Promise<void> {
     isOverBufferLimit: isOverBufferLimit(),
     ...(rejection === undefined ? {} : { rejection }),
   })
-  // Done after that, while the parent judges the run.
+  // Clean up last, in parallel with the parent's checks.
   program.release({ reusable: end.kind === 'finished' && rejection === undefined })
 }
 
-async function runOnce(program: RealmProgram, { trial, plan, watch }: TrialOrder): Promise<RunEnd> {
+async function runOnce(program: RealmProgram, { trial, plan, watch }: TrialCommand): Promise<RunEnd> {
   const now = () => performance.now()
-  const outlet = new StreamingRecorder(trial, plan, now, watch !== undefined)
+  const recorder = new StreamingRecorder(trial, plan, now, watch !== undefined)
   rejection = undefined
-  const stopTelling = watch === 'steps' ? watchPromiseLoops(() => outlet.lastSentAt, now) : () => {}
-  const end = program.run(plan, outlet)
-  stopTelling()
-  outlet.heartbeat('', unhandledRejectionLabel, end.at)
-  // Rejections that nobody handled are told once the stack is empty.
+  const stopWatching = watch === 'steps' ? watchPromiseLoops(() => recorder.lastSentAt, now) : () => {}
+  const end = program.run(plan, recorder)
+  stopWatching()
+  recorder.heartbeat('', unhandledRejectionLabel, end.at)
+  // Node.js reports unhandled rejections only after the stack unwinds.
   await nextTurn()
   return end
 }
@@ -87,39 +87,40 @@ async function runSearch({ config, maxCost }: RunnerCommand & { kind: 'search' }
   const search = new ScheduleSearch(code, realms, config, () => performance.now())
   program = search.program
   rejection = undefined
-  const figures = search.run(maxCost)
+  const stats = search.run(maxCost)
   await nextTurn()
-  sendToParent({ kind: 'searched', stats: figures, ...(rejection === undefined ? {} : { rejection }) })
+  sendToParent({ kind: 'searched', stats, ...(rejection === undefined ? {} : { rejection }) })
   program.release({ reusable: rejection === undefined && !program.hasModifiedRealm })
 }
 
-/** Orders are obeyed one at a time, in the order they came. */
+/** Handles commands one at a time, in order. */
 function listen(): void {
-  let text = ''
+  let partialLine = ''
   let queue = Promise.resolve()
   process.stdin.setEncoding('utf8')
   process.stdin.on('data', (chunk: string) => {
-    // A Go program is a line of megabytes: only the new piece is searched.
+    // A Go program is a multi-megabyte line, so scan only the new chunk.
     const lines = chunk.split('\n')
-    lines[0] = text + lines[0]
-    text = lines.pop() ?? ''
-    for (const line of lines) queue = queue.then(() => obey(JSON.parse(line) as RunnerCommand)).catch(giveUp)
+    lines[0] = partialLine + lines[0]
+    partialLine = lines.pop() ?? ''
+    for (const line of lines)
+      queue = queue.then(() => handleCommand(JSON.parse(line) as RunnerCommand)).catch(exitWithError)
   })
   process.stdin.on('end', () => queue.then(() => process.exit(0)))
 }
 
-function giveUp(error: unknown): void {
+function exitWithError(error: unknown): void {
   sendToParent({
-    kind: 'bug',
-    detail: error instanceof Error ? `${error.stack}` : 'no error, but something else, was thrown',
+    kind: 'internal-error',
+    detail: error instanceof Error ? `${error.stack}` : 'a non-Error value was thrown',
   })
   process.exit(70)
 }
 
-process.on('uncaughtException', giveUp)
+process.on('uncaughtException', exitWithError)
 process.on('unhandledRejection', (reason, promise) => {
-  // One of our own is no business of the program's.
-  if (program === undefined || Object.getPrototypeOf(promise) === Promise.prototype) giveUp(reason)
+  // A rejected host promise is a bug in the runner, not in the program.
+  if (program === undefined || Object.getPrototypeOf(promise) === Promise.prototype) exitWithError(reason)
   else rejection ??= program.describeRejection(promise, reason)
 })
 freezeBuiltIns()

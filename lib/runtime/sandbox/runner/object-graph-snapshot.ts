@@ -2,98 +2,98 @@ const { getOwnPropertyDescriptor, getPrototypeOf, isExtensible, ownKeys } = Refl
 
 type Key = string | symbol
 
-/** How to get from one object to another: by a property, or else by the prototype. */
+/** An edge from the object at index `from`: a property, or the prototype if `key` is absent. */
 type Link = { from: number; key?: Key; part?: 'value' | 'get' | 'set' }
 
-/** A property: the places of the objects that it has, or else its value, and what may be done with it. */
+/** `get` and `set` are object indexes, or `none`. For a data property, `get` is the index of its value. */
 type Property = { key: Key; get: number; set: number; value: unknown; attributes: number }
 
 const none = -1
 
 /**
- * What some things lead to by properties and prototypes. Realms are all made alike, so one outline serves them all: of
- * each only its objects are kept, in the outline's order.
+ * A snapshot of all objects reachable from some roots through properties and prototypes. Fresh realms are identical, so
+ * they share one snapshot, and each keeps only an array of its own objects in snapshot order.
  */
 export class ObjectGraphSnapshot {
   readonly #links: Link[] = []
   readonly #prototypes: number[] = []
   readonly #extensible: boolean[] = []
   readonly #properties: Property[][] = []
-  readonly #passing: number
+  readonly #ignoredRoots: number
 
-  /** The first things, so many as are `passing`, only lead to others. */
-  constructor(things: readonly object[], passing = 0) {
-    this.#passing = passing
-    const places = new Map<unknown, number>(things.map((thing, place) => [thing, place]))
-    const placeOf = (thing: unknown, link: Link): number => {
-      if ((typeof thing !== 'object' || thing === null) && typeof thing !== 'function') return none
-      const known = places.get(thing)
+  /** The first `ignoredRoots` roots are traversed, but `matches` doesn't compare them. */
+  constructor(roots: readonly object[], ignoredRoots = 0) {
+    this.#ignoredRoots = ignoredRoots
+    const indexes = new Map<unknown, number>(roots.map((object, objectIndex) => [object, objectIndex]))
+    const visit = (object: unknown, link: Link): number => {
+      if ((typeof object !== 'object' || object === null) && typeof object !== 'function') return none
+      const known = indexes.get(object)
       if (known !== undefined) return known
       this.#links.push(link)
-      places.set(thing, places.size)
-      return places.size - 1
+      indexes.set(object, indexes.size)
+      return indexes.size - 1
     }
-    // Grows as it is read.
-    for (const [thing, from] of places as Map<object, number>) {
-      this.#prototypes.push(placeOf(getPrototypeOf(thing), { from }))
-      this.#extensible.push(isExtensible(thing))
+    // Breadth-first search: the map grows during iteration.
+    for (const [object, from] of indexes as Map<object, number>) {
+      this.#prototypes.push(visit(getPrototypeOf(object), { from }))
+      this.#extensible.push(isExtensible(object))
       this.#properties.push(
-        ownKeys(thing).map((key) => {
-          const property = getOwnPropertyDescriptor(thing, key) as PropertyDescriptor
+        ownKeys(object).map((key) => {
+          const property = getOwnPropertyDescriptor(object, key) as PropertyDescriptor
           const part = 'value' in property ? 'value' : 'get'
           return {
             key,
-            get: placeOf(property[part], { from, key, part }),
-            set: placeOf(property.set, { from, key, part: 'set' }),
+            get: visit(property[part], { from, key, part }),
+            set: visit(property.set, { from, key, part: 'set' }),
             value: property.value,
-            attributes: attributesOf(property),
+            attributes: packAttributes(property),
           }
         }),
       )
     }
   }
 
-  /** All objects that the same things of another realm lead to, in which no program has been yet. */
-  collectObjects(things: readonly object[]): object[] {
-    const objects = [...things]
+  /** Lists the corresponding objects of a fresh realm, given its roots. */
+  collectObjects(roots: readonly object[]): object[] {
+    const objects = [...roots]
     for (const { from, key, part } of this.#links) {
-      const thing = objects[from] as { [key: Key]: object }
-      if (key === undefined || part === undefined) objects.push(getPrototypeOf(thing) as object)
-      else if (part === 'value') objects.push(thing[key] as object)
-      else objects.push((getOwnPropertyDescriptor(thing, key) as PropertyDescriptor)[part] as object)
+      const object = objects[from] as { [key: Key]: object }
+      if (key === undefined || part === undefined) objects.push(getPrototypeOf(object) as object)
+      else if (part === 'value') objects.push(object[key] as object)
+      else objects.push((getOwnPropertyDescriptor(object, key) as PropertyDescriptor)[part] as object)
     }
     return objects
   }
 
-  /** Whether all of a realm's objects still are as they were. Asks nothing that could call a program. */
+  /** Whether the objects are unmodified. Never invokes getters or other program code. */
   matches(objects: readonly object[]): boolean {
-    for (let place = this.#passing; place < objects.length; place++) {
-      const object = objects[place] as object
-      const prototype = this.#prototypes[place] as number
+    for (let objectIndex = this.#ignoredRoots; objectIndex < objects.length; objectIndex++) {
+      const object = objects[objectIndex] as object
+      const prototype = this.#prototypes[objectIndex] as number
       if (getPrototypeOf(object) !== (prototype === none ? null : objects[prototype])) return false
-      if (isExtensible(object) !== this.#extensible[place]) return false
-      const properties = this.#properties[place] as Property[]
+      if (isExtensible(object) !== this.#extensible[objectIndex]) return false
+      const properties = this.#properties[objectIndex] as Property[]
       const keys = ownKeys(object)
       if (keys.length !== properties.length) return false
       for (let index = 0; index < keys.length; index++) {
         const { key, get, set, value, attributes } = properties[index] as Property
         if (keys[index] !== key) return false
-        const now = getOwnPropertyDescriptor(object, key) as PropertyDescriptor
-        if (attributesOf(now) !== attributes) return false
-        if (attributes < accessor) {
-          if (get === none ? !Object.is(now.value, value) : now.value !== objects[get]) return false
-        } else if (now.get !== objects[get] || now.set !== objects[set]) return false
+        const current = getOwnPropertyDescriptor(object, key) as PropertyDescriptor
+        if (packAttributes(current) !== attributes) return false
+        if (attributes < accessorFlag) {
+          if (get === none ? !Object.is(current.value, value) : current.value !== objects[get]) return false
+        } else if (current.get !== objects[get] || current.set !== objects[set]) return false
       }
     }
     return true
   }
 }
 
-const accessor = 8
+const accessorFlag = 8
 
-/** The yes and no of a property as one number. */
-function attributesOf(property: PropertyDescriptor): number {
+/** Packs a descriptor's flags into a bit mask. */
+function packAttributes(property: PropertyDescriptor): number {
   const { enumerable, configurable } = property
-  const kind = 'value' in property ? (property.writable ? 1 : 0) : accessor
+  const kind = 'value' in property ? (property.writable ? 1 : 0) : accessorFlag
   return kind + (enumerable ? 2 : 0) + (configurable ? 4 : 0)
 }

@@ -1,21 +1,21 @@
 import { promiseHooks } from 'node:v8'
 import { sendToParent } from './streaming-recorder.ts'
 
-const promisesPerClockLook = 1000
-const longMs = 1000
+const promisesPerCheck = 1000
+const thresholdMs = 1000
 
 /**
- * Says where a program is that has made promises for a long time in one step. A loop that awaits cannot be caught in the
- * act: between one promise and the next it has no frame. Returns the function that ends this.
+ * Reports a stack trace when one step keeps creating promises. SIGINT can't locate an async loop, which has no stack
+ * frame between awaits. Returns a function that stops watching.
  */
-export function watchPromiseLoops(stepBegan: () => number, now: () => number): () => void {
-  let made = 0
-  let toldOf = -1
+export function watchPromiseLoops(getStepStart: () => number, now: () => number): () => void {
+  let promiseCount = 0
+  let reportedStepStart = -1
   return promiseHooks.onInit(() => {
-    if (++made % promisesPerClockLook !== 0) return
-    const began = stepBegan()
-    if (began === toldOf || now() - began < longMs) return
-    toldOf = began
-    sendToParent({ kind: 'here', stack: `${new Error().stack}` })
+    if (++promiseCount % promisesPerCheck !== 0) return
+    const stepStart = getStepStart()
+    if (stepStart === reportedStepStart || now() - stepStart < thresholdMs) return
+    reportedStepStart = stepStart
+    sendToParent({ kind: 'stack', stack: `${new Error().stack}` })
   }) as () => void
 }

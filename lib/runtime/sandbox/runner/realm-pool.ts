@@ -4,17 +4,17 @@ import type { RealmModule } from '../realm/bridge.ts'
 import { realmScriptName } from '../script-names.ts'
 import { ObjectGraphSnapshot } from './object-graph-snapshot.ts'
 
-const module = new vm.Script(`(function () { ${realmSource}\nreturn __realm })()`, {
+const realmScript = new vm.Script(`(function () { ${realmSource}\nreturn __realm })()`, {
   filename: realmScriptName,
 })
 
-/** `objects` are all that it consists of, as found before the first program came. */
+/** `objects` lists the realm's built-ins, collected before any program ran. */
 export type PooledRealm = RealmModule & { context: vm.Context; objects: object[] }
 
-/** Realms to run programs in. Making one takes longer than many a run, so one that a run has left as it was serves again. */
+/** Reuses unmodified realms, because creating one takes longer than many runs do. */
 export class RealmPool {
-  readonly #ready: PooledRealm[] = []
-  #outline: ObjectGraphSnapshot | undefined
+  readonly #idle: PooledRealm[] = []
+  #snapshot: ObjectGraphSnapshot | undefined
 
   readonly #prepare: (realm: RealmModule) => void
 
@@ -23,39 +23,39 @@ export class RealmPool {
     this.#prepare = prepare
   }
 
-  /** Makes one ahead. */
+  /** Creates a realm ahead of time. */
   warm(): void {
-    this.#ready.push(this.#make())
+    this.#idle.push(this.#create())
   }
 
   acquire(): PooledRealm {
-    return this.#ready.pop() ?? this.#make()
+    return this.#idle.pop() ?? this.#create()
   }
 
-  /** Whether nothing in a realm is otherwise than before a program came, by whatever way. */
+  /** Whether the realm's globals and built-ins are unmodified. */
   isPristine(realm: PooledRealm): boolean {
-    return this.#outline?.matches(realm.objects) === true
+    return this.#snapshot?.matches(realm.objects) === true
   }
 
-  /** Only for realms that are as they were made. In the order that gives each node the realm it had before. */
+  /** The realms must be pristine. They're pushed in reverse, so that each node gets the same one next time. */
   release(realms: PooledRealm[]): void {
     for (const realm of realms.toReversed()) {
       realm.reset()
-      this.#ready.push(realm)
+      this.#idle.push(realm)
     }
   }
 
-  /** `DONT_CONTEXTIFY` keeps global look-ups fast and leaves no host object to climb out by. */
-  #make(): PooledRealm {
+  /** `DONT_CONTEXTIFY` keeps global lookups fast and exposes no host object that would allow an escape. */
+  #create(): PooledRealm {
     const context = vm.createContext(vm.constants.DONT_CONTEXTIFY, {
       microtaskMode: 'afterEvaluate',
       codeGeneration: { strings: false, wasm: false },
     })
-    const realm = module.runInContext(context) as RealmModule
+    const realm = realmScript.runInContext(context) as RealmModule
     this.#prepare(realm)
     const hidden = realm.getHiddenIntrinsics()
-    const things = [...hidden, context]
-    this.#outline ??= new ObjectGraphSnapshot(things, hidden.length)
-    return { context, ...realm, objects: this.#outline.collectObjects(things) }
+    const roots = [...hidden, context]
+    this.#snapshot ??= new ObjectGraphSnapshot(roots, hidden.length)
+    return { context, ...realm, objects: this.#snapshot.collectObjects(roots) }
   }
 }

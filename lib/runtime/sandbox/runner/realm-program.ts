@@ -22,40 +22,39 @@ import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
 
 type Factories = [program: Script, nodeJs?: () => NodeJsModule]
 
-/** Thrown into a realm to leave it; the run has ended already, so nobody reads it. */
-const runIsOver = 'the run is over'
+/** A sentinel that unwinds the program after its run ends. It's a string because host errors can't enter a realm. */
+const runAbortedCode = 'ERR_RUN_ABORTED'
 
 const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (code: Buffer) => object } })
   .WebAssembly
-const nothing = new vm.Script('')
+const emptyScript = new vm.Script('')
 const nodeJs = new vm.Script(`(function () { ${nodeJsSource}\nreturn __nodeJs })`, {
   filename: realmScriptName,
 })
 
 /**
- * The learner's program. It is evaluated anew for each life of each node, so that module variables stay within the node.
- * All lives of a run share a realm, for V8 optimizes a function for each realm anew. Whoever changes anything in a realm
- * (`globalThis`, a built-in) gets one for each life instead.
+ * A learner's program, evaluated once per node incarnation so that nodes don't share module state. Incarnations share
+ * a realm, because V8 optimizes code per realm, unless the program modifies `globalThis` or a built-in.
  */
 export class RealmProgram implements NodeProgram {
-  /** The program, and for one that may read standard input, what it has around it. */
+  /** The program, followed by the Node.js shim if it needs one. */
   readonly #scripts: vm.Script[]
-  /** What all nodes of a program written in Go are instances of. */
-  readonly #module: object | undefined
+  /** Go programs only. */
+  readonly #wasmModule: object | undefined
   readonly #pool: RealmPool
   readonly #inUse: { node: string; realm: PooledRealm }[] = []
   #isShared = true
-  /** Weak: a realm that no later run may have is let go with its program. */
+  /** Weak, so that discarded realms can be garbage collected. */
   readonly #factories = new WeakMap<PooledRealm, Factories>()
-  /** Whether it has ever made a promise: before that there is nothing that could wait for its turn. */
-  #makesPromises = false
-  /** Whether the runtime's errors go without the lines they come from, which only matter in a run that throws. */
+  /** Microtask draining is skipped until the program creates its first promise. */
+  #usesPromises = false
+  /** Stack traces are expensive, and only needed for a run that throws. */
   skipStackTraces = true
 
   constructor(code: string, pool: RealmPool) {
     const readsInput = code.startsWith(nodeJsHeader) || isGoProgram(code)
     this.#scripts = [compileScript(code), ...(readsInput ? [nodeJs] : [])]
-    if (isGoProgram(code)) this.#module = compiled(decodeGoProgram(code).wasm)
+    if (isGoProgram(code)) this.#wasmModule = compileWasmModule(decodeGoProgram(code).wasm)
     this.#pool = pool
   }
 
@@ -63,11 +62,11 @@ export class RealmProgram implements NodeProgram {
     return this.withPromiseTracking(() => simulate(plan, this, recorder))
   }
 
-  /** Lets somebody call the program, and listens whether it makes a promise. */
+  /** Runs `call` and records whether it creates a promise. */
   withPromiseTracking<Result>(call: () => Result): Result {
-    if (this.#makesPromises) return call()
+    if (this.#usesPromises) return call()
     const stopListening = promiseHooks.onInit(() => {
-      this.#makesPromises = true
+      this.#usesPromises = true
       stopListening()
     }) as () => void
     const result = call()
@@ -79,77 +78,72 @@ export class RealmProgram implements NodeProgram {
     return this.#isShared
   }
 
-  /** Whether the last run has left anything in a realm, by which lives that share it could have noticed one another. */
+  /** If true, nodes could have shared state through the realm during the last run. */
   get hasModifiedRealm(): boolean {
     return this.#inUse.some(({ realm }) => !this.#pool.isPristine(realm))
   }
 
-  /** From now on each life has a realm of its own. */
+  /** Gives each future incarnation its own realm. */
   isolateRealms(): void {
     this.#isShared = false
     this.#inUse.length = 0
   }
 
-  /** Tells of a promise of the program's that was rejected and that nobody handled. */
   describeRejection(promise: object, reason: unknown): UnhandledRejection | undefined {
-    const found = this.#inUse.find(({ realm }) => realm.ownsPromise(promise))
-    const described = (found ?? this.#inUse[0])?.realm.describeRejection(reason)
-    // We threw that ourselves, to leave an async function.
-    if (described?.error.endsWith(runIsOver)) return undefined
+    const owner = this.#inUse.find(({ realm }) => realm.ownsPromise(promise))
+    const description = (owner ?? this.#inUse[0])?.realm.describeRejection(reason)
+    if (description?.error.endsWith(runAbortedCode)) return undefined
     return (
-      described && {
-        node: found?.node ?? '',
-        error: truncateText(described.error, maxErrorLength),
-        stack: truncateStack(described.stack),
+      description && {
+        node: owner?.node ?? '',
+        error: truncateText(description.error, maxErrorLength),
+        stack: truncateStack(description.stack),
       }
     )
   }
 
-  /**
-   * Called when a run is over and nothing of it will be called again. After a run that broke off in the middle of a step
-   * (it is not `whole`), something may still wait for its turn in a realm.
-   */
+  /** Call after each run. Realms aren't `reusable` after an aborted step, which may have left microtasks queued. */
   release({ reusable }: { reusable: boolean }): void {
     const realms = this.#inUse.map(({ realm }) => realm)
     this.#inUse.length = 0
     if (reusable) this.#pool.release(realms.filter((realm) => this.#isShared || this.#pool.isPristine(realm)))
   }
 
-  /** Called when one life of a node is over and others go on. */
+  /** Call when one incarnation ends while the run continues. */
   releaseNode(node: string): void {
     if (this.#isShared) return
     const [ended] = this.#inUse.splice(
-      this.#inUse.findIndex((one) => one.node === node),
+      this.#inUse.findIndex((entry) => entry.node === node),
       1,
     )
     if (ended !== undefined && this.#pool.isPristine(ended.realm)) this.#pool.release([ended.realm])
   }
 
   create(host: NodeHost): ProgramInstance {
-    const realm = this.#realmFor(host.id)
-    const inside = realm.boot(createBridge(host, this.skipStackTraces))
+    const realm = this.#acquireRealm(host.id)
+    const instance = realm.boot(createBridge(host, this.skipStackTraces))
     return {
-      start: () => inside.start(...this.#factoriesIn(realm), this.#module),
-      receive: inside.receive,
-      fireTimer: inside.fireTimer,
-      query: inside.query,
-      captureStack: inside.captureStack,
+      start: () => instance.start(...this.#getFactories(realm), this.#wasmModule),
+      receive: instance.receive,
+      fireTimer: instance.fireTimer,
+      query: instance.query,
+      captureStack: instance.captureStack,
       drainMicrotasks: () => {
-        if (this.#makesPromises) nothing.runInContext(realm.context)
+        if (this.#usesPromises) emptyScript.runInContext(realm.context)
       },
     }
   }
 
-  #realmFor(node: string): PooledRealm {
-    const [common] = this.#inUse
-    if (this.#isShared && common !== undefined) return common.realm
+  #acquireRealm(node: string): PooledRealm {
+    const [shared] = this.#inUse
+    if (this.#isShared && shared !== undefined) return shared.realm
     const realm = this.#pool.acquire()
     this.#inUse.push({ node, realm })
     return realm
   }
 
-  /** Kept, so that what V8 learns of the program in one run serves the next. */
-  #factoriesIn(realm: PooledRealm): Factories {
+  /** Cached, so that V8's optimizations carry over between runs. */
+  #getFactories(realm: PooledRealm): Factories {
     const existing = this.#factories.get(realm)
     if (existing !== undefined) return existing
     const factories = this.#scripts.map((script) => script.runInContext(realm.context)) as Factories
@@ -158,42 +152,42 @@ export class RealmProgram implements NodeProgram {
   }
 }
 
-/** Without a prototype it leads a program to nothing of the host's. */
-function compiled(wasm: Buffer): object {
-  // V8 makes a function faster after so many bytes of it were run. Most runs are over before that pays.
+/** Removes the module's prototype, which would expose host objects to the program. */
+function compileWasmModule(wasm: Buffer): object {
+  // Delay optimization: most runs end before it pays off.
   setFlagsFromString('--wasm-tiering-budget=10000000')
   return Object.setPrototypeOf(new Module(wasm), null)
 }
 
-function createBridge(host: NodeHost, skipsStacks: boolean): HostBridge {
+function createBridge(host: NodeHost, skipStackTraces: boolean): HostBridge {
   return {
-    skipStackTraces: skipsStacks,
+    skipStackTraces,
     id: host.id,
     nodeIds: host.nodeIds,
     maxMessageBytes: host.maxMessageBytes,
     jsonFactory: defaultJsonFactory,
     send: (dest, body, size, msgId, inReplyTo) =>
-      problemOf(() => host.send(dest, body, size, msgId, inReplyTo)),
-    reportOversizedMessage: () => problemOf(host.reportOversizedMessage),
-    setTimer: (timer, ms) => problemOf(() => host.setTimer(timer, ms)),
+      catchHostError(() => host.send(dest, body, size, msgId, inReplyTo)),
+    reportOversizedMessage: () => catchHostError(host.reportOversizedMessage),
+    setTimer: (timer, ms) => catchHostError(() => host.setTimer(timer, ms)),
     clearTimer: host.clearTimer,
     now: host.now,
     uptime: host.uptime,
     random: host.random,
-    log: (text) => problemOf(() => host.log(text)),
+    log: (text, level) => catchHostError(() => host.log(text, level)),
     fail: (during, error, stack) =>
       host.fail({ during, error: truncateText(error, maxErrorLength), stack: truncateStack(stack) }),
     dropMessage: host.dropMessage,
   }
 }
 
-/** Turns what the host throws into a text for the realm to throw; the program's own errors pass through. */
-function problemOf(act: () => void): string | undefined {
+/** Converts a host error to a string for the realm to throw. The program's own errors pass through. */
+function catchHostError(action: () => void): string | undefined {
   try {
-    act()
+    action()
     return undefined
   } catch (error) {
-    if (error instanceof RunAborted) return runIsOver
+    if (error instanceof RunAborted) return runAbortedCode
     if (error instanceof Error) return error.message
     throw error
   }

@@ -11,59 +11,58 @@ import type { RealmPool } from './realm-pool.ts'
 import { RealmProgram } from './realm-program.ts'
 import { sendToParent } from './streaming-recorder.ts'
 
-const wordEveryMs = 100
-/** Enough for a program to do once what it does to its realm. */
-const glance = 1000
-/** Roughly what it costs to start a node of each kind, and a realm for it, in calls of a program. */
-const effortOf = { plain: 5, nodeJs: 40, go: 4000, realm: 500 }
+const progressIntervalMs = 100
+/** Budget for a short first search that detects whether the program modifies its realm. */
+const probeCost = 1000
+/** Approximate cost of starting each kind of node, or a realm, in calls into the program. */
+const startCosts = { plain: 5, nodeJs: 40, go: 4000, realm: 500 }
 
-/** Searches all schedules with a program, and tells the parent of each ending as it is found. */
+/** Runs the model checker on a program and streams candidate schedules to the parent. */
 export class ScheduleSearch {
   readonly program: RealmProgram
-  readonly #setting: SearchConfig
-  readonly #startEffort: number
+  readonly #config: SearchConfig
+  readonly #startCost: number
   readonly #now: () => number
 
-  constructor(code: string, realms: RealmPool, setting: SearchConfig, now: () => number) {
+  constructor(code: string, realms: RealmPool, config: SearchConfig, now: () => number) {
     this.program = new RealmProgram(code, realms)
-    this.#startEffort = isGoProgram(code)
-      ? effortOf.go
+    this.#startCost = isGoProgram(code)
+      ? startCosts.go
       : code.startsWith(nodeJsHeader)
-        ? effortOf.nodeJs
-        : effortOf.plain
-    this.#setting = setting
+        ? startCosts.nodeJs
+        : startCosts.plain
+    this.#config = config
     this.#now = now
   }
 
-  /** `most` is the effort that it may take. */
-  run(most: number): SearchStats {
-    this.#search(Math.min(glance, most), { onCandidate() {}, onProgress() {} })
-    // All lives share a realm as long as none could notice another by it.
+  run(maxCost: number): SearchStats {
+    this.#search(Math.min(probeCost, maxCost), { onCandidate() {}, onProgress() {} })
+    // Nodes could share state through a modified realm.
     if (this.program.hasModifiedRealm) this.program.isolateRealms()
-    const figures = this.#search(most, this.#toParent())
-    if (!this.program.isShared || !this.program.hasModifiedRealm) return figures
+    const stats = this.#search(maxCost, this.#createListener())
+    if (!this.program.isShared || !this.program.hasModifiedRealm) return stats
     this.program.isolateRealms()
-    return this.#search(most, this.#toParent())
+    return this.#search(maxCost, this.#createListener())
   }
 
-  #search(most: number, listener: SearchListener): SearchStats {
+  #search(maxCost: number, listener: SearchListener): SearchStats {
     const { program } = this
-    const histories = new HistoryCache(this.#setting.plan, program, {
+    const histories = new HistoryCache(this.#config.plan, program, {
       onEnd: (node) => program.releaseNode(node),
-      startCost: this.#startEffort + (program.isShared ? 0 : effortOf.realm),
+      startCost: this.#startCost + (program.isShared ? 0 : startCosts.realm),
     })
-    const search = new ModelChecker(this.#setting, most, histories, listener)
+    const search = new ModelChecker(this.#config, maxCost, histories, listener)
     return program.withPromiseTracking(() => search.run())
   }
 
-  #toParent(): SearchListener {
-    let saidAt = this.#now()
+  #createListener(): SearchListener {
+    let lastSentAt = this.#now()
     return {
-      onCandidate: (ending) => sendToParent({ kind: 'ending', candidate: ending }),
-      onProgress: (soFar) => {
-        if (this.#now() - saidAt < wordEveryMs) return
-        saidAt = this.#now()
-        sendToParent({ kind: 'searching', ...soFar })
+      onCandidate: (candidate) => sendToParent({ kind: 'candidate', candidate }),
+      onProgress: (progress) => {
+        if (this.#now() - lastSentAt < progressIntervalMs) return
+        lastSentAt = this.#now()
+        sendToParent({ kind: 'search-progress', ...progress })
       },
     }
   }

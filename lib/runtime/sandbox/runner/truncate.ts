@@ -1,21 +1,19 @@
-// A program's texts go into the trace, and from there to people: one that nobody would read to its end must not fill
-// the memory of the workbench either.
+// Limits on strings that a program puts in the trace, so that it can't exhaust the parent's memory.
 export const maxLogLineLength = 10_000
 export const maxErrorLength = 2_000
-const longestStack = 20_000
+const maxStackLength = 20_000
 
-/** The beginning of a text that is too long. */
-export function truncateText(text: string, longest: number): string {
+export function truncateText(text: string, maxLength: number): string {
   const { length } = text
-  return length <= longest ? text : `${copyOf(text.slice(0, longest))}… (${length} characters)`
+  return length <= maxLength ? text : `${copyString(text.slice(0, maxLength))}… (${length} characters)`
 }
 
-/** The end of a stack trace that is too long: the frames come after the message. */
+/** Keeps the end, because the frames follow the message. */
 export function truncateStack(stack: string): string {
-  return stack.length <= longestStack ? stack : copyOf(stack.slice(-longestStack))
+  return stack.length <= maxStackLength ? stack : copyString(stack.slice(-maxStackLength))
 }
 
-/** A slice would keep the whole text in memory. */
-function copyOf(slice: string): string {
+/** In V8, a slice keeps the whole original string alive. */
+function copyString(slice: string): string {
   return Buffer.from(slice, 'utf16le').toString('utf16le')
 }

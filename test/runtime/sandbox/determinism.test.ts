@@ -13,11 +13,11 @@ import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 const root = findPackageRoot()
 const task = loadTrack(root).tasks.find(({ number }) => number === '1.1')
 if (task === undefined) throw new Error('Task 1.1 is missing')
-// Promises, timers and rpcs: the program in which most could go differently.
+// This variant uses promises, timers and RPCs, so it has the most potential for nondeterminism.
 const program = path.join(solutionsFolder(task), 'variants/async-rpc.ts')
 
-/** All dice at once: loss, duplicates, reordering, three latencies, a crash, a pause, a partition, clocks that disagree. */
-function rough(plan: Plan): Plan {
+/** Enables every kind of fault and randomness. */
+function addFaults(plan: Plan): Plan {
   const [first = '', second = ''] = plan.nodes
   return {
     ...plan,
@@ -36,17 +36,17 @@ function rough(plan: Plan): Plan {
   }
 }
 
-async function traceBytes(runners: number): Promise<string> {
+async function hashTraces(runners: number): Promise<string> {
   const grader = await loadGrader(root, task as NonNullable<typeof task>)
-  // Each scenario once: the first round of a grading.
+  // One run per scenario.
   const plans = planRuns(grader, 1)
-    .slice(0, grader.scenarios.filter((one) => one.seeds > 0).length)
+    .slice(0, grader.scenarios.filter((scenario) => scenario.seeds > 0).length)
     .map(({ plan }) => plan)
   const bundled = await bundleProgram(program)
   if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
   const sandbox = new Sandbox(path.join(root, 'dist'), runners)
   const digest = createHash('sha256')
-  const all = [...plans, ...plans.filter(({ nodes }) => nodes.length > 1).map(rough)]
+  const all = [...plans, ...plans.filter(({ nodes }) => nodes.length > 1).map(addFaults)]
   await sandbox.run(bundled.bundle, all, (trace) => digest.update(JSON.stringify(trace)), {
     stopAtFailure: false,
   })
@@ -54,13 +54,13 @@ async function traceBytes(runners: number): Promise<string> {
   return digest.digest('hex')
 }
 
-it('the same program, plans and seeds give the same bytes of trace in other processes, however many share the work', async () => {
-  expect(await traceBytes(1)).toBe(await traceBytes(3))
+it('produces byte-identical traces for any number of runners', async () => {
+  expect(await hashTraces(1)).toBe(await hashTraces(3))
 })
 
-it('and on every version of Node and every platform', async () => {
-  // Changes with the simulator, the scenarios of task 1.1 or the program, and with nothing else.
-  expect(await traceBytes(2)).toMatchInlineSnapshot(
+it('produces the same traces on every Node.js version and platform', async () => {
+  // Update this only after changing the simulator, task 1.1's scenarios or the program.
+  expect(await hashTraces(2)).toMatchInlineSnapshot(
     `"95ecef66d2eff93df21ee4c4aab1bc078745ee1ceaf138bc1eb5d82fa52782b6"`,
   )
 })

@@ -1,22 +1,35 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { afterAll } from 'vitest'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
-import { type GradeResult, grade } from '../../../lib/grading/grade/grade.ts'
+import { grade } from '../../../lib/grading/grade/grade.ts'
 import type { Grader } from '../../../lib/grading/grade/grader.ts'
 import { loadGrader } from '../../../lib/grading/grade/load-grader.ts'
 import { bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
-import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
+import { type ProgramRunner, Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
+import type { RunEnd } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { buildScenarioPlan, findFailedChecks } from '../../support/task-grading.ts'
 
-/** A place to grade program texts against task 1.1, with a real sandbox; `dist/` must be built. */
-export class Desk {
+export function getLogs(trace: Trace | undefined): string[] {
+  return trace?.events.flatMap((event) => (event.kind === 'log' ? [event.text] : [])) ?? []
+}
+
+/** Opens a harness that closes after the test file. */
+export async function setUpHarness(runners = 1): Promise<SandboxHarness> {
+  const harness = await SandboxHarness.open(runners)
+  afterAll(() => harness.close())
+  return harness
+}
+
+/** Grades source code against task 1.1 in a real sandbox. Requires a built `dist/`. */
+export class SandboxHarness {
   readonly sandbox: Sandbox
   readonly #folder = mkdtempSync(path.join(tmpdir(), 'gossip-attack-'))
   readonly #task: Task
@@ -28,30 +41,50 @@ export class Desk {
     this.sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), runners)
   }
 
-  static async open(runners = 1): Promise<Desk> {
+  static async open(runners = 1): Promise<SandboxHarness> {
     const task = loadTrack(findPackageRoot()).tasks.find(({ number }) => number === '1.1')
     if (task === undefined) throw new Error('Task 1.1 is missing')
     const grader = await loadGrader(findPackageRoot(), task)
-    // What is tried here shows in any run, so the small ones do, once each.
+    // Sandbox behavior shows up in any run, so one seed of each small scenario is enough.
     const small = grader.scenarios.filter(({ name }) => !/-5x5$|-25$|again/.test(name))
     const scenarios = small.map((scenario) => ({ ...scenario, seeds: 1 }))
-    return new Desk(task, { ...grader, scenarios }, runners)
+    return new SandboxHarness(task, { ...grader, scenarios }, runners)
   }
 
-  /** The model solution's text. */
+  /** The reference solution's source. */
   get solution(): string {
     return readFileSync(solutionFile(this.#task), 'utf8')
   }
 
-  async grade(program: string, name = 'attack.ts'): Promise<GradeResult> {
+  /** `failure` is the build error or the first abnormal exit, if any. */
+  async grade(program: string, name = 'attack.ts') {
     const file = path.join(this.#folder, name)
     writeFileSync(file, program)
-    const { sandbox } = this
-    return grade({ task: this.#task, grader: this.#grader, file, seed: 1, sandbox, now: () => 0 })
+    let exit: RunEnd | undefined
+    const sandbox: ProgramRunner = {
+      search: (...args) => this.sandbox.search(...args),
+      run: (bundle, plans, onTrace, options) => {
+        const captureExit = (trace: Trace, index: number) => {
+          if (trace.end.kind !== 'finished') exit ??= trace.end
+          onTrace(trace, index)
+        }
+        return this.sandbox.run(bundle, plans, captureExit, options)
+      },
+    }
+    const { report } = await grade({
+      task: this.#task,
+      grader: this.#grader,
+      file,
+      seed: 1,
+      sandbox,
+      now: () => 0,
+    })
+    const bundled = report.verdict === 'build-error' ? await bundleProgram(file) : undefined
+    return { report, failure: bundled?.kind === 'build-error' ? bundled.problem : exit }
   }
 
-  /** What is wrong with a program in the first runs of these scenarios: the required checks that fail, and other ends. */
-  async judge(program: string, name: string, ...scenarios: string[]): Promise<string[]> {
+  /** Runs each scenario once, and returns the failed required checks and abnormal exits. */
+  async findFailures(program: string, name: string, ...scenarios: string[]): Promise<string[]> {
     const plans = scenarios.map((scenario) => buildScenarioPlan(this.#grader, scenario, 1001))
     const traces = await this.#run(program, name, plans)
     return traces.flatMap((trace) =>
@@ -61,7 +94,7 @@ export class Desk {
     )
   }
 
-  /** Runs plans without judging them, in order. */
+  /** Runs the plans without checking them. */
   async run(program: string, ...plans: Plan[]): Promise<Trace[]> {
     return this.#run(program, 'program.ts', plans)
   }

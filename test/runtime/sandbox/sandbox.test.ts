@@ -1,0 +1,184 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { build } from 'esbuild'
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import { bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
+import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
+import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import { createPlan } from '../../support/run.ts'
+
+const dist = path.join(findPackageRoot(), 'dist')
+const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-processes-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+async function bundleSource(source: string) {
+  const file = path.join(folder, 'program.ts')
+  writeFileSync(file, source)
+  const result = await bundleProgram(file)
+  if (result.kind === 'build-error') throw new Error(result.problem.message)
+  return result.bundle
+}
+
+it('rejects pending and later runs when it is closed', async () => {
+  const sandbox = new Sandbox(dist, 2)
+  const stuck = await bundleSource('export default function () { while (true) {} }')
+  const running = sandbox.run(stuck, [createPlan(), createPlan()], () => {})
+  sandbox.close()
+  await expect(running).rejects.toThrow('closed')
+  await expect(sandbox.run(stuck, [createPlan()], () => {})).rejects.toThrow('closed')
+})
+
+it('reports no more traces after shouldStop returns true', async () => {
+  const sandbox = new Sandbox(dist, 3)
+  const idle = await bundleSource('export default function () {}')
+  const reported: number[] = []
+  const plans = [1, 2, 3, 4, 5, 6].map((seed) => createPlan({ seed }))
+  const onTrace = (trace: Trace, index: number) => {
+    expect(trace.plan.seed).toBe(index + 1)
+    reported.push(index)
+  }
+  await sandbox.run(idle, plans, onTrace, { shouldStop: () => reported.length === 2 })
+  expect(reported).toEqual([0, 1])
+  await sandbox.run(idle, plans, onTrace)
+  expect(reported).toEqual([0, 1, 0, 1, 2, 3, 4, 5])
+  sandbox.close()
+})
+
+it('runs concurrent programs independently, each in plan order', async () => {
+  const sandbox = new Sandbox(dist, 2)
+  const correct = await bundleSource('export default function () {}')
+  const buggy = await bundleSource('export default function () { throw new Error("no") }')
+  const plans = [1, 2, 3, 4, 5].map((seed) => createPlan({ seed }))
+  const collectEnds = async (bundle: typeof correct) => {
+    const ends: string[] = []
+    await sandbox.run(bundle, plans, ({ end, plan }) => ends.push(`${plan.seed} ${end.kind}`))
+    return ends
+  }
+  const all = await Promise.all([correct, buggy, correct].map(collectEnds))
+  const finished = ['1 finished', '2 finished', '3 finished', '4 finished', '5 finished']
+  expect(all).toEqual([finished, ['1 threw'], finished])
+  sandbox.close()
+})
+
+it('prioritizes the earlier reservation across calls', async () => {
+  const sandbox = new Sandbox(dist, 1)
+  const correct = await bundleSource('export default function () {}')
+  const reported: string[] = []
+  const [first, second] = [sandbox.reserve(), sandbox.reserve()]
+  const runSeeds = async (runner: typeof first, name: string, seeds: number[]) => {
+    const plans = seeds.map((seed) => createPlan({ seed }))
+    await runner.run(correct, plans, ({ plan }) => reported.push(`${name} ${plan.seed}`))
+  }
+  const late = runSeeds(second, 'second', [1, 2, 3])
+  await runSeeds(first, 'first', [1, 2])
+  await runSeeds(first, 'first', [3, 4])
+  await late
+  // The runner is free between the first reservation's two calls.
+  expect(reported).toEqual(['second 1', 'first 1', 'first 2', 'second 2', 'first 3', 'first 4', 'second 3'])
+  sandbox.close()
+})
+
+const harnessFailure = (pattern: RegExp) => ({
+  name: 'HarnessFailure',
+  message: expect.stringMatching(pattern),
+})
+
+it("throws HarnessFailure if the runner doesn't start", async () => {
+  const sandbox = new Sandbox(path.join(tmpdir(), 'no-such-folder'), 1)
+  const correct = await bundleSource('export default function () {}')
+  await expect(sandbox.run(correct, [createPlan()], () => {})).rejects.toMatchObject(
+    harnessFailure(/start.*code 1.*Cannot find module '.*runner\.cjs'/),
+  )
+  sandbox.close()
+})
+
+describe('a faulty runner', () => {
+  const ready = `process.stdout.write('{"kind":"ready"}\\n')`
+
+  it.each([
+    ['is killed', 'process.kill(process.pid, "SIGKILL")', /twice.*SIGKILL/],
+    ['sends invalid JSON', 'console.log("[what?")', /twice.*\[what\?/],
+    ['sends an unknown message', 'console.log("{}")', /twice.*\{\}/],
+    ['omits the result', 'console.log(`{"kind":"done"}`)', /twice.*result/],
+    ['spins before the program starts', 'while (true) {}', /twice.*responding/],
+  ])('that %s on both attempts causes a HarnessFailure', async (_name, fault, pattern) => {
+    const sandbox = createSandbox(`${ready}; process.stdin.once('data', () => { ${fault} })`)
+    const correct = await bundleSource('export default function () {}')
+    const reported: Trace[] = []
+    const running = sandbox.run(correct, [createPlan()], (trace) => reported.push(trace))
+    await expect(running).rejects.toMatchObject(harnessFailure(pattern))
+    expect(reported).toEqual([])
+    sandbox.close()
+  })
+
+  it.each([
+    ['is killed', 'process.kill(process.pid, "SIGKILL")'],
+    ['spins forever', 'while (true) {}'],
+    ['does nothing for a minute', 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)'],
+  ])('that %s is replaced transparently', async (_name, fault) => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+    onTestFinished(() => void vi.useRealTimers())
+    // Only the replacement runner has this flag.
+    const first = `if (!process.execArgv.includes('--trace-sigint')) ${fault}`
+    const sandbox = createSandbox(`${first}\n${readFileSync(path.join(dist, 'runner.cjs'), 'utf8')}`)
+    const correct = await bundleSource('export default function () {}')
+    const ends: unknown[] = []
+    const running = sandbox.run(correct, [createPlan()], ({ end }) => ends.push(end))
+    await vi.advanceTimersByTimeAsync(61_000)
+    await running
+    expect(ends).toEqual([{ kind: 'finished', at: 0 }])
+    sandbox.close()
+  })
+})
+
+function createSandbox(runnerSource: string): Sandbox {
+  const distFolder = mkdtempSync(path.join(folder, 'runner-'))
+  writeFileSync(path.join(distFolder, 'runner.cjs'), runnerSource)
+  return new Sandbox(distFolder, 1)
+}
+
+it.runIf(process.platform !== 'win32')(
+  'kills only the watched processes when the workbench is killed',
+  async () => {
+    const sleepers = [0, 1].map(() => spawn('sleep', ['1000'], { stdio: 'ignore' }))
+    const pids = sleepers.map(({ pid }) => `${pid}`)
+    const workbench = spawn(process.execPath, [await buildReaperScript(), ...pids], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    })
+    await once(workbench.stdout, 'data')
+    const exits = sleepers.map((sleeper) => once(sleeper, 'exit'))
+    workbench.kill('SIGKILL')
+    await exits[0]
+    expect(sleepers.map(({ signalCode }) => signalCode)).toEqual(['SIGKILL', null])
+    sleepers[1]?.kill()
+    await exits[1]
+  },
+)
+
+/** Builds a stand-in workbench that watches two PIDs and then unwatches the second. */
+async function buildReaperScript(): Promise<string> {
+  const outfile = path.join(folder, 'reaper.mjs')
+  await build({
+    stdin: {
+      contents: `import { Reaper } from './lib/runtime/sandbox/reaper.ts'
+        const [runner, unrelated] = process.argv.slice(2).map(Number)
+        const reaper = new Reaper(process.platform)
+        for (const pid of [unrelated, runner]) reaper.watch(pid)
+        reaper.unwatch(unrelated)
+        setInterval(() => {}, 1000)
+        setTimeout(() => console.log('ready'), 0)`,
+      resolveDir: findPackageRoot(),
+      loader: 'ts',
+    },
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    outfile,
+    logLevel: 'silent',
+  })
+  return outfile
+}
