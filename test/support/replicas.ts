@@ -3,25 +3,27 @@ import type { Run } from '../../lib/grading/checks/run.ts'
 import type { MergeLawsSpec } from '../../lib/grading/checks/values/merge-laws.ts'
 import { buildIsolatedPlan } from '../../lib/grading/scenarios/isolated.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'
-import type { Body, Value } from '../../lib/simulator/protocol/message.ts'
+import type { Value } from '../../lib/simulator/protocol/message.ts'
 import type { ObserverConfig, Plan, PlanDraft } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { simulateProgram } from './run.ts'
 
-// Replicas of a state-based data type: a client merges another replica's state into this one's, which is a list of
-// values. What a `merge` does to the state is what the tests vary.
+// State-based replicas with correct and buggy merge functions, for testing the merge-law checks.
 
 export type MergeFunction = (mine: Value[], theirs: Value[]) => Value[]
 
-/** A replica that merges like this, and shows what it holds, or what `shows` makes of it. */
-function replica(merge: MergeFunction, shows: (held: Value[]) => Value[] = (held) => held): ProgramMain {
+/** `view` maps the replica's state to the elements that a read returns. */
+function createReplica(
+  merge: MergeFunction,
+  view: (state: Value[]) => Value[] = (state) => state,
+): ProgramMain {
   return (node: Node) => {
-    let held: Value[] = []
+    let state: Value[] = []
     node.on('merge', ({ elements }) => {
-      held = merge(held, elements)
+      state = merge(state, elements)
       return { type: 'merge_ok' }
     })
-    node.on('read', () => ({ type: 'read_ok', elements: [...new Set(shows(held))] }))
+    node.on('read', () => ({ type: 'read_ok', elements: [...new Set(view(state))] }))
   }
 }
 
@@ -33,14 +35,16 @@ export const mergeLaws: MergeLawsSpec = {
 
 const observe: ObserverConfig = { request: { type: 'read' }, reply: 'read_ok', field: 'elements' }
 
-function merging(elements: Value[]): Body {
-  return { type: 'merge', elements }
-}
-
-/** Each history is the lists that one replica merges, in turn. */
-export function buildMergePlan(histories: Value[][][], more: Partial<Plan> = {}): PlanDraft {
-  const told = histories.map((history) => history.map((elements) => ({ body: merging(elements) })))
-  return buildIsolatedPlan(told, { contract: { merge: { elements: 'values' }, read: {} }, observe }, more)
+/** `histories[i]` lists the states that replica `i` merges, in order. */
+export function buildMergePlan(histories: Value[][][], overrides: Partial<Plan> = {}): PlanDraft {
+  const requests = histories.map((history) =>
+    history.map((elements) => ({ body: { type: 'merge', elements } })),
+  )
+  return buildIsolatedPlan(
+    requests,
+    { contract: { merge: { elements: 'values' }, read: {} }, observe },
+    overrides,
+  )
 }
 
 export function runIsolated(main: ProgramMain, histories: Value[][][]): Run {
@@ -59,44 +63,44 @@ const union: MergeFunction = (mine, theirs) => [...new Set([...mine, ...theirs])
 
 const isTombstone = (value: Value) => String(value).startsWith('-')
 
-/** "+a" is there unless "-a" is, which is a tombstone and never there itself. */
-const withoutRemoved = (held: Value[]) =>
-  held.filter((value) => !isTombstone(value) && !held.includes(`-${String(value).slice(1)}`))
+/** "-a" is the tombstone for "+a". Hides tombstones and the elements that they remove. */
+const withoutRemoved = (state: Value[]) =>
+  state.filter((value) => !isTombstone(value) && !state.includes(`-${String(value).slice(1)}`))
 
-/** The same, but a tombstone goes when it has done its work. */
-const deleting: MergeFunction = (mine, theirs) => {
+/** Buggy: discards a tombstone as soon as it has removed its element. */
+const mergeAndDropTombstones: MergeFunction = (mine, theirs) => {
   const all = union(mine, theirs)
   return withoutRemoved(all).concat(
     all.filter((value) => isTombstone(value) && !all.includes(`+${String(value).slice(1)}`)),
   )
 }
 
-/** By the greatest value, as a register whose values are their own times. */
-const greatest: MergeFunction = (mine, theirs) => {
-  const [most] = [...mine, ...theirs].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? 1 : -1))
-  return most === undefined ? [] : [most]
+/** A max register, ordered by JSON encoding. */
+const keepMax: MergeFunction = (mine, theirs) => {
+  const [max] = [...mine, ...theirs].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? 1 : -1))
+  return max === undefined ? [] : [max]
 }
 
 export const correctReplicas: { [name: string]: ProgramMain } = {
-  'a union': replica(union),
-  'a union of reversed lists': replica((mine, theirs) => union([...theirs].reverse(), mine)),
-  'a union with tombstones': replica(union, withoutRemoved),
-  'the greatest': replica(greatest),
-  'nothing at all': replica(() => []),
+  'a union': createReplica(union),
+  'a union of reversed lists': createReplica((mine, theirs) => union([...theirs].reverse(), mine)),
+  'a union with tombstones': createReplica(union, withoutRemoved),
+  'a max register': createReplica(keepMax),
+  'an always-empty set': createReplica(() => []),
 }
 
 export const buggyReplicas: { [name: string]: ProgramMain } = {
-  'a deletion that is not remembered': replica(deleting, withoutRemoved),
-  'what came last': replica((_, theirs) => theirs),
-  'what came first': replica((mine, theirs) => (mine.length > 0 ? mine : theirs)),
-  'the first three': replica((mine, theirs) => union(mine, theirs).slice(0, 3)),
-  'the exclusive or': replica((mine, theirs) => [
+  'discarded tombstones': createReplica(mergeAndDropTombstones, withoutRemoved),
+  'last merge wins': createReplica((_, theirs) => theirs),
+  'first merge wins': createReplica((mine, theirs) => (mine.length > 0 ? mine : theirs)),
+  'a set capped at three elements': createReplica((mine, theirs) => union(mine, theirs).slice(0, 3)),
+  'a symmetric difference': createReplica((mine, theirs) => [
     ...mine.filter((value) => !theirs.includes(value)),
     ...theirs.filter((value) => !mine.includes(value)),
   ]),
-  'a count': replica(
+  'a count': createReplica(
     (mine, theirs) => [...mine, ...theirs],
-    (held) => [held.length],
+    (state) => [state.length],
   ),
-  'the larger of the two': replica((mine, theirs) => (theirs.length > mine.length ? theirs : mine)),
+  'larger state wins': createReplica((mine, theirs) => (theirs.length > mine.length ? theirs : mine)),
 }

@@ -7,7 +7,7 @@ export const contract: Contract = {
   read: {},
 }
 
-export const answers: ReplySchemas = {
+export const replySchemas: ReplySchemas = {
   add: { type: 'add_ok', fields: [] },
   merge: { type: 'merge_ok', fields: ['new_count'] },
   read: { type: 'read_ok', fields: ['elements'] },

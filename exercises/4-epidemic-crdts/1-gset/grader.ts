@@ -10,7 +10,7 @@ import {
   validReadsCheck,
 } from '../../shared-checks.ts'
 import { scheduleSearchCheck } from '../../shared-schedules.ts'
-import { answers, contract, workload } from './bounds.ts'
+import { contract, replySchemas, workload } from './bounds.ts'
 import { acksWithoutNumber } from './mistakes/acks-without-number.ts'
 import { intersection } from './mistakes/intersection.ts'
 import { listNotSet } from './mistakes/list-not-set.ts'
@@ -25,41 +25,40 @@ import { stringlyElements } from './mistakes/stringly-elements.ts'
 import { tellsOnce } from './mistakes/tells-once.ts'
 import { laws } from './scenarios/histories.ts'
 import { schedules } from './scenarios/schedules.ts'
-import { script } from './scenarios/talk.ts'
+import { script } from './scenarios/script.ts'
 import { scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const isolated = ['orders', 'handed-on']
-const clusters = everywhere.filter((name) => name !== 'talk' && !isolated.includes(name))
+const allScenarios = scenarios.map(({ name }) => name)
+const isolatedScenarios = ['orders', 'handed-on']
+const clusterScenarios = allScenarios.filter((name) => name !== 'talk' && !isolatedScenarios.includes(name))
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
-  availabilityCheck(everywhere, answers, replyWithinMs),
+  repliesCheck(allScenarios, replySchemas),
+  availabilityCheck(allScenarios, replySchemas, replyWithinMs),
   {
-    ...validReadsCheck(everywhere, workload),
+    ...validReadsCheck(allScenarios, workload),
     id: 'grows',
     name: 'Reads are true, nothing vanishes',
   },
-  mergeLawsCheck(isolated, laws),
+  mergeLawsCheck(isolatedScenarios, laws),
   scriptCheck(script),
-  noPhantomElementsCheck(everywhere, workload),
-  ackedWritesVisibleCheck(everywhere, workload),
+  noPhantomElementsCheck(allScenarios, workload),
+  ackedWritesVisibleCheck(allScenarios, workload),
   {
     id: 'new-count',
     name: 'new_count counts what was new',
-    scenarios: everywhere,
+    scenarios: allScenarios,
     evaluate: (run) => checkNewCount(run, workload),
   },
   {
     id: 'equal',
     name: 'After 5 s all nodes hold the same',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: (run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs),
   },
   scheduleSearchCheck,
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   listNotSet,
   replacesOnMerge,

@@ -23,69 +23,75 @@ import type { PartitionLinks, PlanDraft, Value } from '#trace'
 import { divergenceGoal, inFlightWritesScenario, messageLossGoal } from '../../shared-scenarios.ts'
 import { searchScenario, staleAckScenario } from '../../shared-schedules.ts'
 import { contract } from './bounds.ts'
-import { added, everyHistory, handedOn, isolatedUntil, merged } from './scenarios/histories.ts'
+import {
+  addRequest,
+  buildPermutedHistories,
+  buildStateTransferHistories,
+  durationsMs,
+  mergeRequest,
+} from './scenarios/histories.ts'
 import { schedules } from './scenarios/schedules.ts'
-import { script } from './scenarios/talk.ts'
+import { script } from './scenarios/script.ts'
 
-const shared = { contract, observe }
+const planBase = { contract, observe }
 
-/** Values handed in between two moments, at some of these nodes: one by an add, the next two by a merge, and so on. */
-function writes(
-  random: Rng,
+/** Writes the values at random times and nodes, alternating between adding one and merging two. */
+function randomWrites(
+  rng: Rng,
   values: Value[],
   from: number,
   to: number,
-  at: readonly string[] = nodes,
+  targets: readonly string[] = nodes,
 ): TimedRequest[] {
   const requests: TimedRequest[] = []
-  const left = [...values]
-  while (left.length > 0) {
-    const body = requests.length % 2 === 0 ? added(left.shift() as Value) : merged(left.splice(0, 2))
-    requests.push({ at: randInt(random, from, to), node: pickRandom(random, at), body })
+  const remaining = [...values]
+  while (remaining.length > 0) {
+    const body =
+      requests.length % 2 === 0
+        ? addRequest(remaining.shift() as Value)
+        : mergeRequest(remaining.splice(0, 2))
+    requests.push({ at: randInt(rng, from, to), node: pickRandom(rng, targets), body })
   }
   return requests
 }
 
-const cutMs = 8000
+const partitionMs = 8000
+
+/** Writes arrive faster than the minimum round trip of 10 ms, so some arrive while an ack is pending. */
+const burst = { from: 50, to: 1550, everyMs: 9 }
+
+/** Large enough to catch programs that gossip only their few newest elements. */
+const bulkMergeSize = 15
 
 /**
- * An answer to a message takes 10 ms at least. Whoever gossips once a second or more often waits for one while an
- * element comes in.
+ * Writes before, during and optionally after a partition. The first two nodes receive as many elements as the other
+ * three, so comparing set sizes can't detect that they diverged.
  */
-const busy = { from: 50, to: 1550, everyMs: 9 }
-
-/** In a cut somebody on either side merges so many at once: who tells only of the newest few does not tell of all. */
-const atOnce = 15
-
-/**
- * Cut for eight seconds, with writes before, meanwhile and, if need be, just after the heal. In a cut the first two of
- * the nodes take as many elements as all others: so where these are a side, both sides hold equally many.
- */
-function cutPlan(
-  random: Rng,
+function buildPartitionPlan(
+  rng: Rng,
   name: string,
-  linksOf: (order: string[]) => PartitionLinks,
-  after = 0,
+  getLinks: (order: string[]) => PartitionLinks,
+  writesAfterHeal = 0,
 ): PlanDraft {
-  const from = 1000 + randInt(random, 0, 299)
-  const to = from + cutMs
-  const order = toShuffled(random, nodes)
-  const values = randomDistinctValues(random, 18 + after)
+  const from = 1000 + randInt(rng, 0, 299)
+  const to = from + partitionMs
+  const order = toShuffled(rng, nodes)
+  const values = randomDistinctValues(rng, 18 + writesAfterHeal)
   const sides = [order.slice(0, 2), order.slice(2)]
   return buildReplicaPlan(contract, {
     requests: [
-      ...writes(random, values.slice(0, 6), 50, 900),
-      ...writes(random, values.slice(6, 12), from + 100, to - 200, sides[0]),
-      ...writes(random, values.slice(12, 18), from + 100, to - 200, sides[1]),
-      ...writes(random, values.slice(18), to + 50, to + 300),
+      ...randomWrites(rng, values.slice(0, 6), 50, 900),
+      ...randomWrites(rng, values.slice(6, 12), from + 100, to - 200, sides[0]),
+      ...randomWrites(rng, values.slice(12, 18), from + 100, to - 200, sides[1]),
+      ...randomWrites(rng, values.slice(18), to + 50, to + 300),
       ...sides.map((side) => ({
-        at: randInt(random, from + 100, to - 200),
-        node: pickRandom(random, side),
-        body: merged(randomDistinctValues(random, atOnce)),
+        at: randInt(rng, from + 100, to - 200),
+        node: pickRandom(rng, side),
+        body: mergeRequest(randomDistinctValues(rng, bulkMergeSize)),
       })),
     ],
-    lastAt: after === 0 ? to : to + 300,
-    faults: [{ kind: 'partition', name, from, to, links: linksOf(order) }],
+    lastAt: writesAfterHeal === 0 ? to : to + 300,
+    faults: [{ kind: 'partition', name, from, to, links: getLinks(order) }],
   })
 }
 
@@ -94,97 +100,97 @@ export const scenarios: Scenario[] = [
     name: 'talk',
     title: 'One node and one client.',
     seeds: 1,
-    plan: () => buildScriptPlan(script, shared),
+    plan: () => buildScriptPlan(script, planBase),
   },
   {
     name: 'orders',
-    title:
-      'Replicas that are cut off from each other are told the same, in every order and with repetitions.',
+    title: 'Isolated replicas receive the same updates in every order, with and without duplicates.',
     seeds: 1,
-    plan(random) {
-      const histories = everyHistory(random)
-      return buildIsolatedPlan(histories, shared, { caps: replicaCaps, until: isolatedUntil.orders })
+    plan(rng) {
+      const histories = buildPermutedHistories(rng)
+      return buildIsolatedPlan(histories, planBase, { caps: replicaCaps, until: durationsMs.orders })
     },
   },
   {
     name: 'handed-on',
-    title: 'Clients carry what replicas show to others that are cut off from them, in different orders.',
+    title: 'Clients copy state between isolated replicas in different orders.',
     seeds: 2,
-    plan(random) {
-      const histories = handedOn(random)
-      return buildIsolatedPlan(histories, shared, { caps: replicaCaps, until: isolatedUntil.handedOn })
+    plan(rng) {
+      const histories = buildStateTransferHistories(rng)
+      return buildIsolatedPlan(histories, planBase, { caps: replicaCaps, until: durationsMs.stateTransfer })
     },
   },
   {
     name: 'calm',
     title:
-      'Five replicas; elements of all sorts, some at two of them; a pause; then a number and a text that look like a text and a number of before.',
+      'Five replicas receive edge-case elements, some twice. Later writes differ from earlier ones only in type.',
     seeds: 1,
-    plan(random) {
-      // By the pause all know these, and whoever notes as text what others know takes the second for the first.
-      const [number = 0, text = 0] = randomDistinctValues(random, 2)
-      const pausedAt = 7000
+    plan(rng) {
+      // Catches programs that track their peers' elements as strings: after 1 has spread, they never send "1".
+      const [number = 0, text = 0] = randomDistinctValues(rng, 2)
+      const lateWriteAt = 7000
       return buildReplicaPlan(contract, {
         requests: [
-          ...writes(random, toShuffled(random, [...edgeCaseValues, number, String(text)]), 50, 900),
-          ...writes(random, toShuffled(random, edgeCaseValues).slice(0, 4), 50, 900),
-          { at: pausedAt, node: pickRandom(random, nodes), body: merged([String(number)]) },
-          { at: pausedAt, node: pickRandom(random, nodes), body: added(text) },
+          ...randomWrites(rng, toShuffled(rng, [...edgeCaseValues, number, String(text)]), 50, 900),
+          ...randomWrites(rng, toShuffled(rng, edgeCaseValues).slice(0, 4), 50, 900),
+          { at: lateWriteAt, node: pickRandom(rng, nodes), body: mergeRequest([String(number)]) },
+          { at: lateWriteAt, node: pickRandom(rng, nodes), body: addRequest(text) },
         ],
-        lastAt: pausedAt,
+        lastAt: lateWriteAt,
       })
     },
   },
   {
     name: 'busy',
-    title:
-      'Five replicas; one takes an element every 9 ms for a second and a half, and then nobody any more.',
+    title: 'Five replicas; one receives an element every 9 ms for 1.5 s.',
     seeds: 1,
-    plan(random) {
-      const node = pickRandom(random, nodes)
-      const times = evenlySpacedTimes(busy)
-      const values = randomDistinctValues(random, times.length)
-      const requests = times.map((at, index) => ({ at, node, body: added(values[index] as Value) }))
-      return buildReplicaPlan(contract, { requests, lastAt: busy.to })
+    plan(rng) {
+      const node = pickRandom(rng, nodes)
+      const times = evenlySpacedTimes(burst)
+      const values = randomDistinctValues(rng, times.length)
+      const requests = times.map((at, index) => ({ at, node, body: addRequest(values[index] as Value) }))
+      return buildReplicaPlan(contract, { requests, lastAt: burst.to })
     },
   },
   {
     name: 'lossy',
-    title: 'Five replicas; a fifth of all messages is lost, others come twice, late or out of order.',
+    title: 'Five replicas with 20% message loss, duplication and reordering.',
     seeds: 2,
-    plan: (random) =>
+    plan: (rng) =>
       buildReplicaPlan(contract, {
-        requests: writes(random, randomDistinctValues(random, 20), 50, 3000),
+        requests: randomWrites(rng, randomDistinctValues(rng, 20), 50, 3000),
         lastAt: 3000,
-        ...{ loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
+        loss: replicaLossRate,
+        duplicate: 0.1,
+        reorder: 0.2,
+        reorderMs: 200,
       }),
     coverageGoals: [messageLossGoal],
   },
   {
     name: 'halves',
-    title: 'Five replicas, cut in two for eight seconds; both sides take equally many elements.',
+    title: 'Five replicas, partitioned for 8 s; both sides receive the same number of elements.',
     seeds: 2,
-    plan: (random) => cutPlan(random, 'halves', partitionInHalf),
+    plan: (rng) => buildPartitionPlan(rng, 'halves', partitionInHalf),
     coverageGoals: [divergenceGoal],
   },
   {
     name: 'alone',
-    title:
-      'Five replicas, one of them cut off from the others for eight seconds; all take elements, then and just after.',
+    title: 'Five replicas, one isolated for 8 s; writes continue until just after the partition heals.',
     seeds: 1,
-    plan: (random) => cutPlan(random, 'alone', (order) => isolateNode(order, order[0] as string), 3),
+    plan: (rng) => buildPartitionPlan(rng, 'alone', (order) => isolateNode(order, order[0] as string), 3),
     coverageGoals: [divergenceGoal],
   },
   {
     name: 'ring',
-    title: 'Five replicas; for eight seconds each reaches two others only, and no two the same.',
+    title: 'Five replicas; for 8 s, each can reach only its two neighbors in a ring.',
     seeds: 1,
-    plan: (random) => cutPlan(random, 'ring', majoritiesRing),
+    plan: (rng) => buildPartitionPlan(rng, 'ring', majoritiesRing),
   },
   inFlightWritesScenario(({ nodes, writes, lastAt }) => {
-    const requests = writes.map(({ at, node, value }) => ({ at, node, body: added(value) }))
+    const requests = writes.map(({ at, node, value }) => ({ at, node, body: addRequest(value) }))
     return buildReplicaPlan(contract, { nodes, requests, lastAt })
   }),
-  staleAckScenario(schedules, added),
+  staleAckScenario(schedules, addRequest),
   searchScenario(schedules),
 ]

@@ -8,9 +8,9 @@ export const contract: Contract = {
   read: {},
 }
 
-export const answers: ReplySchemas = {
+export const replySchemas: ReplySchemas = {
   add: { type: 'add_ok', fields: [] },
-  // Whether there is anything to remove is judged by what the node showed.
+  // `checkRemoveReplies` decides whether the error is justified.
   remove: { type: 'remove_ok', fields: [], errors: [20] },
   merge: { type: 'merge_ok', fields: [] },
   read: { type: 'read_ok', fields: ['elements'] },

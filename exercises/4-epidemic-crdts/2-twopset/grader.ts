@@ -10,9 +10,9 @@ import {
   validReadsCheck,
 } from '../../shared-checks.ts'
 import { scheduleSearchCheck } from '../../shared-schedules.ts'
-import { answers, contract, workload } from './bounds.ts'
+import { contract, replySchemas, workload } from './bounds.ts'
 import { checkRemovedEverywhere, checkRemoveReplies, checkStaysRemoved } from './checks/removals.ts'
-import { actsAsTwoPhaseSet } from './checks/two-phase-set.ts'
+import { checkAgainstModel } from './checks/two-phase-set.ts'
 import { addWins } from './mistakes/add-wins.ts'
 import { dropsEarlyTombstones } from './mistakes/drops-early-tombstones.ts'
 import { neverGossips } from './mistakes/never-gossips.ts'
@@ -25,55 +25,54 @@ import { removesTwice } from './mistakes/removes-twice.ts'
 import { tombstonesNotMerged } from './mistakes/tombstones-not-merged.ts'
 import { laws } from './scenarios/histories.ts'
 import { schedules } from './scenarios/schedules.ts'
-import { script } from './scenarios/talk.ts'
+import { script } from './scenarios/script.ts'
 import { scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const isolated = ['orders', 'any-history']
-const clusters = everywhere.filter((name) => name !== 'talk' && !isolated.includes(name))
+const allScenarios = scenarios.map(({ name }) => name)
+const isolatedScenarios = ['orders', 'any-history']
+const clusterScenarios = allScenarios.filter((name) => name !== 'talk' && !isolatedScenarios.includes(name))
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, replySchemas),
   {
     id: 'removes',
     name: 'Only what is shown can be removed',
-    scenarios: everywhere,
+    scenarios: allScenarios,
     evaluate: (run) => checkRemoveReplies(run, workload),
   },
-  availabilityCheck(everywhere, answers, replyWithinMs),
-  validReadsCheck(everywhere, workload),
+  availabilityCheck(allScenarios, replySchemas, replyWithinMs),
+  validReadsCheck(allScenarios, workload),
   mergeLawsCheck(['orders'], laws),
   scriptCheck(script),
   {
     id: 'any-history',
     name: 'Random requests give the right set',
-    scenarios: isolated,
-    evaluate: actsAsTwoPhaseSet,
+    scenarios: isolatedScenarios,
+    evaluate: checkAgainstModel,
   },
-  noPhantomElementsCheck(everywhere, workload),
-  ackedWritesVisibleCheck(everywhere, workload),
+  noPhantomElementsCheck(allScenarios, workload),
+  ackedWritesVisibleCheck(allScenarios, workload),
   {
     id: 'stays-removed',
     name: 'What was removed stays away',
-    scenarios: everywhere,
+    scenarios: allScenarios,
     evaluate: (run) => checkStaysRemoved(run, workload),
   },
   {
     id: 'equal-removed',
     name: 'After 5 s removals are everywhere',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: (run) => checkRemovedEverywhere(run, workload, convergeWithinMs),
   },
   {
     id: 'equal-added',
     name: 'After 5 s additions are everywhere',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: (run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs),
   },
   scheduleSearchCheck,
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   plainDelete,
   addWins,

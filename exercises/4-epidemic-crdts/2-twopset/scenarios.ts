@@ -32,41 +32,47 @@ import type { Body, PartitionLinks, PlanDraft, Value } from '#trace'
 import { inFlightWritesScenario, messageLossGoal } from '../../shared-scenarios.ts'
 import { searchScenario, staleAckScenario } from '../../shared-schedules.ts'
 import { contract, workload } from './bounds.ts'
-import { added, anyHistory, everyHistory, longest, merged, removed } from './scenarios/histories.ts'
+import {
+  addRequest,
+  buildPermutedHistories,
+  buildRandomHistories,
+  historyLength,
+  mergeRequest,
+  removeRequest,
+} from './scenarios/histories.ts'
 import { schedules } from './scenarios/schedules.ts'
-import { script } from './scenarios/talk.ts'
+import { script } from './scenarios/script.ts'
 
-const shared = { contract, observe }
+const planBase = { contract, observe }
 
-/** The removals that clients had acknowledged, by key. */
-function acknowledgedRemovals(run: Run) {
+function findAckedRemovals(run: Run) {
   return [...getRemovalsByValue(run, workload)].flatMap(([key, removals]) =>
     removals.filter(isAcknowledged).map((removal) => ({ key, removal })),
   )
 }
 
-const removedInCut: CoverageGoal = {
-  name: 'an element is removed at one node while another, that is cut off from it, still shows it',
+const partitionedRemoveGoal: CoverageGoal = {
+  name: 'an element is removed on one side of a partition while the other side still has it',
   isMet(run) {
-    const knowing = getReplicaHistory(run)
-    return acknowledgedRemovals(run).some(({ key, removal: { node, reply, invokedAt, sent } }) => {
-      const cut = activePartitionAt(findPartitions(run), invokedAt)
+    const history = getReplicaHistory(run)
+    return findAckedRemovals(run).some(({ key, removal: { node, reply, invokedAt, sent } }) => {
+      const partition = activePartitionAt(findPartitions(run), invokedAt)
       const [arrival] = sent.deliveries
       return nodes.some(
         (other) =>
-          cut?.links.has(`${node}>${other}`) === true &&
+          partition?.links.has(`${node}>${other}`) === true &&
           reply !== undefined &&
           arrival !== undefined &&
-          knowing.hadValue(other, key, arrival),
+          history.hadValue(other, key, arrival),
       )
     })
   },
 }
 
-const removedElsewhere: CoverageGoal = {
-  name: 'an element is removed at another node than it was added at',
+const remoteRemoveGoal: CoverageGoal = {
+  name: 'an element is added on one node and removed on another',
   isMet: (run) =>
-    acknowledgedRemovals(run).some(({ key, removal }) =>
+    findAckedRemovals(run).some(({ key, removal }) =>
       run.index.operations.some(
         ({ request, node }) =>
           request.type === 'add' && JSON.stringify(request.element) === key && node !== removal.node,
@@ -74,55 +80,56 @@ const removedElsewhere: CoverageGoal = {
     ),
 }
 
-/** An update for each value, at a node drawn for it. */
-const updating =
+/** Creates a generator that schedules one request per value at a random time and node. */
+const createGenerator =
   (bodyOf: (value: Value, index: number) => Body) =>
-  (random: Rng, values: Value[], from: number, to: number, at: readonly string[] = nodes): TimedRequest[] =>
+  (rng: Rng, values: Value[], from: number, to: number, targets: readonly string[] = nodes): TimedRequest[] =>
     values.map((value, index) => ({
-      at: randInt(random, from, to),
-      node: pickRandom(random, at),
+      at: randInt(rng, from, to),
+      node: pickRandom(rng, targets),
       body: bodyOf(value, index),
     }))
 
-/** Two of three by an add, every third by a merge. */
-const adds = updating((value, index) => (index % 3 === 2 ? merged([value], []) : added(value)))
+const randomAdds = createGenerator((value, index) =>
+  index % 3 === 2 ? mergeRequest([value], []) : addRequest(value),
+)
 
-/** Three of four by a remove; a merge brings the tombstone alone. */
-const removes = updating((value, index) => (index % 4 === 3 ? merged([], [value]) : removed(value)))
+const randomRemoves = createGenerator((value, index) =>
+  index % 4 === 3 ? mergeRequest([], [value]) : removeRequest(value),
+)
 
-/** By then what was added first is everywhere. */
-const spreadAt = 1000 + convergeWithinMs
-const cutMs = 8000
+/** When the initial adds must have reached every node. */
+const replicatedAt = 1000 + convergeWithinMs
+const partitionMs = 8000
 
 /**
- * Sixteen elements are everywhere. Then a cut of eight seconds, in which each side removes five, one of them the same,
- * and adds again what the other has removed, and two elements of its own. After the heal clients have said all, but
- * for what `after` says.
+ * Replicates 16 elements, then partitions the cluster. Each side removes five (one in common), re-adds the five that
+ * the other side removed, and adds two new ones. Times in `afterHeal` are relative to the end of the partition.
  */
-function cutPlan(
-  random: Rng,
+function buildPartitionPlan(
+  rng: Rng,
   name: string,
-  linksOf: (order: string[]) => PartitionLinks,
-  after?: (values: Value[]) => TimedRequest[],
+  getLinks: (order: string[]) => PartitionLinks,
+  afterHeal?: (values: Value[]) => TimedRequest[],
 ): PlanDraft {
-  const from = spreadAt + randInt(random, 0, 299)
-  const to = from + cutMs
-  const order = toShuffled(random, nodes)
+  const from = replicatedAt + randInt(rng, 0, 299)
+  const to = from + partitionMs
+  const order = toShuffled(rng, nodes)
   const sides = [order.slice(0, 2), order.slice(2)] as const
-  const values = randomDistinctValues(random, 20)
-  const [common, one, other] = [values.slice(0, 16), values.slice(0, 5), values.slice(4, 9)]
+  const values = randomDistinctValues(rng, 20)
+  const [common, removedLeft, removedRight] = [values.slice(0, 16), values.slice(0, 5), values.slice(4, 9)]
   const [early, late] = [from + 100, to - 200]
   return buildReplicaPlan(contract, {
     requests: [
-      ...adds(random, common, 50, 900),
-      ...removes(random, one, early, early + 2000, sides[0]),
-      ...removes(random, other, early, early + 2000, sides[1]),
-      ...adds(random, [...other, ...values.slice(16, 18)], early + 2500, late, sides[0]),
-      ...adds(random, [...one, ...values.slice(18)], early + 2500, late, sides[1]),
-      ...(after?.(values) ?? []).map((request) => ({ ...request, at: to + request.at })),
+      ...randomAdds(rng, common, 50, 900),
+      ...randomRemoves(rng, removedLeft, early, early + 2000, sides[0]),
+      ...randomRemoves(rng, removedRight, early, early + 2000, sides[1]),
+      ...randomAdds(rng, [...removedRight, ...values.slice(16, 18)], early + 2500, late, sides[0]),
+      ...randomAdds(rng, [...removedLeft, ...values.slice(18)], early + 2500, late, sides[1]),
+      ...(afterHeal?.(values) ?? []).map((request) => ({ ...request, at: to + request.at })),
     ],
-    lastAt: after === undefined ? to : to + 600,
-    faults: [{ kind: 'partition', name, from, to, links: linksOf(order) }],
+    lastAt: afterHeal === undefined ? to : to + 600,
+    faults: [{ kind: 'partition', name, from, to, links: getLinks(order) }],
   })
 }
 
@@ -131,126 +138,125 @@ export const scenarios: Scenario[] = [
     name: 'talk',
     title: 'One node and one client.',
     seeds: 1,
-    plan: () => buildScriptPlan(script, shared),
+    plan: () => buildScriptPlan(script, planBase),
   },
   {
     name: 'orders',
-    title:
-      'Replicas that are cut off from each other are told the same, in every order and with repetitions.',
+    title: 'Isolated replicas receive the same updates in every order, with and without duplicates.',
     seeds: 1,
-    plan: (random) => buildIsolatedPlan(everyHistory(random), shared, { caps: replicaCaps, until: 600 }),
+    plan: (rng) =>
+      buildIsolatedPlan(buildPermutedHistories(rng), planBase, { caps: replicaCaps, until: 600 }),
   },
   {
     name: 'any-history',
-    title:
-      'Replicas that are cut off from each other are told to add, remove and merge a few elements, over and over.',
+    title: 'Isolated replicas receive random adds, removes and merges of a few elements.',
     seeds: 2,
-    plan(random) {
-      const histories = anyHistory(random)
-      const until = longest * replyWithinMs + 200
-      return buildIsolatedPlan(histories, shared, { caps: replicaCaps, until })
+    plan(rng) {
+      const histories = buildRandomHistories(rng)
+      const until = historyLength * replyWithinMs + 200
+      return buildIsolatedPlan(histories, planBase, { caps: replicaCaps, until })
     },
   },
   {
     name: 'calm',
     title:
-      'Five replicas; elements of all sorts are added, and some removed elsewhere; a tombstone comes first; then what is removed is to be removed elsewhere again.',
+      'Five replicas with edge-case elements, an early tombstone, and removes that are repeated on other nodes.',
     seeds: 1,
-    plan(random) {
-      const values = toShuffled(random, edgeCaseValues)
-      const [early = 0, ...others] = randomDistinctValues(random, 5)
-      const gone = [...values.slice(0, 4), ...others.slice(0, 2)]
-      const [first = '', second = ''] = toShuffled(random, nodes)
-      const brought = adds(random, [...values, ...others], 50, 900)
-      const removals = removes(random, gone, spreadAt, spreadAt + 200)
-      const elsewhere = ({ node }: TimedRequest) =>
+    plan(rng) {
+      const values = toShuffled(rng, edgeCaseValues)
+      const [removedBeforeAdd = 0, ...others] = randomDistinctValues(rng, 5)
+      const toRemove = [...values.slice(0, 4), ...others.slice(0, 2)]
+      const [first = '', second = ''] = toShuffled(rng, nodes)
+      const initialAdds = randomAdds(rng, [...values, ...others], 50, 900)
+      const removals = randomRemoves(rng, toRemove, replicatedAt, replicatedAt + 200)
+      const pickOtherNode = ({ node }: TimedRequest) =>
         pickRandom(
-          random,
+          rng,
           nodes.filter((other) => other !== node),
         )
-      const [kept, keptToo] = others.slice(2)
-      const allKnowAt = spreadAt + 710 + convergeWithinMs + 100
+      const remaining = others.slice(2)
+      const convergedAt = replicatedAt + 710 + convergeWithinMs + 100
       return buildReplicaPlan(contract, {
         requests: [
-          ...brought,
+          ...initialAdds,
           ...removals,
-          ...adds(random, gone.slice(0, 3), spreadAt + 300, spreadAt + 600),
-          { at: spreadAt + 700, node: first, body: merged([], [early]) },
-          { at: spreadAt + 710, node: second, body: added(early) },
-          // By now all know of it: what one has removed another cannot, but what one has added it can.
+          ...randomAdds(rng, toRemove.slice(0, 3), replicatedAt + 300, replicatedAt + 600),
+          { at: replicatedAt + 700, node: first, body: mergeRequest([], [removedBeforeAdd]) },
+          { at: replicatedAt + 710, node: second, body: addRequest(removedBeforeAdd) },
+          // After convergence, any node must reject a repeated remove and accept one for a remaining element.
           ...removals.map((removal, index) => ({
-            at: allKnowAt + 10 * index,
-            node: elsewhere(removal),
-            body: removed(gone[index] as Value),
+            at: convergedAt + 10 * index,
+            node: pickOtherNode(removal),
+            body: removeRequest(toRemove[index] as Value),
           })),
-          ...brought.slice(-2).map((add, index) => ({
-            at: allKnowAt + 100 + 10 * index,
-            node: elsewhere(add),
-            body: removed([kept, keptToo][index] as Value),
+          ...initialAdds.slice(-2).map((add, index) => ({
+            at: convergedAt + 100 + 10 * index,
+            node: pickOtherNode(add),
+            body: removeRequest(remaining[index] as Value),
           })),
         ],
-        lastAt: allKnowAt + 110,
+        lastAt: convergedAt + 110,
       })
     },
-    coverageGoals: [removedElsewhere],
+    coverageGoals: [remoteRemoveGoal],
   },
   {
     name: 'lossy',
-    title:
-      'Five replicas add and remove; a fifth of all messages is lost, others come twice, late or out of order.',
+    title: 'Five replicas add and remove elements under 20% message loss, duplication and reordering.',
     seeds: 2,
-    plan(random) {
-      const values = randomDistinctValues(random, 32)
-      const gone = values.slice(0, 20)
-      const [from, to] = [spreadAt, spreadAt + 2000]
+    plan(rng) {
+      const values = randomDistinctValues(rng, 32)
+      const toRemove = values.slice(0, 20)
+      const [from, to] = [replicatedAt, replicatedAt + 2000]
       return buildReplicaPlan(contract, {
         requests: [
-          ...adds(random, values.slice(0, 27), 50, 900),
-          ...removes(random, gone, from, to),
-          ...adds(random, [...values.slice(27), ...gone.slice(0, 4)], from, to),
-          // However many there are, of no tombstone may be forgotten.
-          ...adds(random, gone, to + 300, to + 900),
+          ...randomAdds(rng, values.slice(0, 27), 50, 900),
+          ...randomRemoves(rng, toRemove, from, to),
+          ...randomAdds(rng, [...values.slice(27), ...toRemove.slice(0, 4)], from, to),
+          // Re-adding every removed element catches programs that cap their tombstones.
+          ...randomAdds(rng, toRemove, to + 300, to + 900),
         ],
         lastAt: to + 900,
-        ...{ loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
+        loss: replicaLossRate,
+        duplicate: 0.1,
+        reorder: 0.2,
+        reorderMs: 200,
       })
     },
-    coverageGoals: [messageLossGoal, removedElsewhere],
+    coverageGoals: [messageLossGoal, remoteRemoveGoal],
   },
   {
     name: 'halves',
-    title:
-      'Five replicas, cut in two for eight seconds; each side removes, and adds what the other has removed.',
+    title: 'Five replicas, partitioned for 8 s; each side re-adds the elements that the other removed.',
     seeds: 2,
-    plan: (random) => cutPlan(random, 'halves', partitionInHalf),
-    coverageGoals: [removedInCut],
+    plan: (rng) => buildPartitionPlan(rng, 'halves', partitionInHalf),
+    coverageGoals: [partitionedRemoveGoal],
   },
   {
     name: 'alone',
-    title:
-      'Two of five replicas are cut off, from all others and from each other; clients go on after the heal.',
+    title: 'Five replicas, two of them fully isolated; updates continue after the partition heals.',
     seeds: 1,
-    plan: (random) =>
-      cutPlan(
-        random,
+    plan: (rng) =>
+      buildPartitionPlan(
+        rng,
         'alone',
         (order) => order.slice(0, 2).flatMap((node) => isolateNode(order, node)),
         (values) => [
-          { at: 100, node: 'n1', body: added(values[0] as Value) },
-          { at: 200, node: 'n2', body: removed(values[12] as Value) },
-          { at: 300, node: 'n3', body: merged([values[13] as Value], [values[14] as Value]) },
+          { at: 100, node: 'n1', body: addRequest(values[0] as Value) },
+          { at: 200, node: 'n2', body: removeRequest(values[12] as Value) },
+          { at: 300, node: 'n3', body: mergeRequest([values[13] as Value], [values[14] as Value]) },
         ],
       ),
-    coverageGoals: [removedInCut],
+    coverageGoals: [partitionedRemoveGoal],
   },
   inFlightWritesScenario(({ nodes, writes, lastAt }) => {
     const requests = writes.map(({ at, node, value, replaces }) => ({
       at,
       node,
-      body: replaces === undefined ? added(value) : removed(replaces),
+      body: replaces === undefined ? addRequest(value) : removeRequest(replaces),
     }))
     return buildReplicaPlan(contract, { nodes, requests, lastAt })
   }),
-  staleAckScenario(schedules, added),
+  staleAckScenario(schedules, addRequest),
   searchScenario(schedules),
 ]

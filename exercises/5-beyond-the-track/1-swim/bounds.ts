@@ -5,7 +5,7 @@ export const contract: Contract = { members: {} }
 
 const columns = ['node', 'state', 'incarnation']
 
-export const answers: ReplySchemas = {
+export const replySchemas: ReplySchemas = {
   members: { type: 'members_ok', fields: ['members'], items: { members: columns } },
 }
 
@@ -19,19 +19,19 @@ export const observe: ObserverConfig = {
 export const suspicionMs = 10_000
 
 /**
- * 1 s for the ping, 10 s of suspicion and 3 s to tell everybody leave 18 s. That none of 19 nodes pings the crashed one
- * in that time has a chance of (18/19)^(19·18), about 10⁻⁸.
+ * Allows 1 s for the ping, 10 s of suspicion, 3 s for dissemination and 18 s for some node to pick the crashed one.
+ * The probability that none of 19 nodes picks it in that time is (18/19)^(19·18), about 10⁻⁸.
  */
-export const droppedWithinMs = 32_000
+export const dropWithinMs = 32_000
 
-/** News reaches 20 nodes in about 3 s. A node then misses it for one more second with a chance below 0.15. */
-export const togetherWithinMs = 10_000
+/** An update reaches 20 nodes in about 3 s. After that, a node misses it with probability below 0.15 per second. */
+export const disseminateWithinMs = 10_000
 
-/** As above, after the few pings that it takes a node to hear that it was dropped and to deny it. */
-export const backWithinMs = 15_000
+/** Dissemination time, plus a few pings for a restarted node to learn that it was dropped and refute that. */
+export const rejoinWithinMs = 15_000
 
-/** Messages per node and second. A ping and its answer are 2. */
-export const mostLoad = 5
+/** Messages per node per second. A ping and its ack count as two. */
+export const maxLoad = 5
 
-/** The sender, the receiver, a node to ping and four pieces of news are 7. */
-export const mostNamed = 8
+/** Enough for the sender, the receiver, a ping target and four piggybacked updates. */
+export const maxNodesPerMessage = 8

@@ -1,10 +1,10 @@
 import type { Check, Grader, Mistake } from '#checks'
 import { repliesCheck } from '../../shared-checks.ts'
-import { answers, contract } from './bounds.ts'
-import { keepsTheLiving, onlyOwnersRaise, suspectsNobody } from './checks/accuracy.ts'
-import { dropsTheCrashed, dropsTogether, listsTheReturned } from './checks/deadlines.ts'
-import { listsAreSound } from './checks/lists.ts'
-import { loadIsLow, messagesAreSmall } from './checks/traffic.ts'
+import { contract, replySchemas } from './bounds.ts'
+import { checkIncarnations, checkNoFalseDrops, checkNoFalseSuspicions } from './checks/accuracy.ts'
+import { checkCrashDetected, checkDropPropagated, checkRejoin } from './checks/deadlines.ts'
+import { checkMembershipLists } from './checks/lists.ts'
+import { checkLoad, checkMessageSize } from './checks/traffic.ts'
 import { deniesWithOldNumber } from './mistakes/denies-with-old-number.ts'
 import { droppedIsFinal } from './mistakes/dropped-is-final.ts'
 import { dropsAtOnce } from './mistakes/drops-at-once.ts'
@@ -17,62 +17,72 @@ import { spreadsNoNews } from './mistakes/spreads-no-news.ts'
 import { scaling } from './scaling.ts'
 import { scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const crashes = ['lossy', 'crash']
+const allScenarios = scenarios.map(({ name }) => name)
+const crashScenarios = ['lossy', 'crash']
 
-/** These are about the whole group, which the chart shows at any size. With fewer nodes it's another run altogether. */
-const groupChecks: Check[] = [
-  { id: 'kept', name: 'Nobody who is up is dropped', scenarios: everywhere, evaluate: keepsTheLiving },
+/** These aren't shrunk: removing nodes changes the whole run, and the chart handles any cluster size. */
+const clusterChecks: Check[] = [
+  { id: 'kept', name: 'Nobody who is up is dropped', scenarios: allScenarios, evaluate: checkNoFalseDrops },
   {
     id: 'suspected',
     name: 'A bad link makes no suspect',
     scenarios: ['calm', 'bad-link'],
-    evaluate: suspectsNobody,
+    evaluate: checkNoFalseSuspicions,
   },
-  { id: 'dropped', name: 'A crashed node is dropped', scenarios: crashes, evaluate: dropsTheCrashed },
-  { id: 'together', name: 'Once one drops it, all do', scenarios: crashes, evaluate: dropsTogether },
+  {
+    id: 'dropped',
+    name: 'A crashed node is dropped',
+    scenarios: crashScenarios,
+    evaluate: checkCrashDetected,
+  },
+  {
+    id: 'together',
+    name: 'Once one drops it, all do',
+    scenarios: crashScenarios,
+    evaluate: checkDropPropagated,
+  },
   {
     id: 'back',
     name: 'A node that returns is listed',
     scenarios: ['join', 'crash'],
-    evaluate: listsTheReturned,
+    evaluate: checkRejoin,
   },
   {
     id: 'incarnations',
     name: 'Only you raise your number',
-    scenarios: everywhere,
+    scenarios: allScenarios,
     needsExactTiming: true,
-    evaluate: onlyOwnersRaise,
+    evaluate: checkIncarnations,
   },
   {
     id: 'load',
     name: 'At most 5 messages a second',
     scenarios: ['calm'],
     acceptsPartialRuns: true,
-    evaluate: loadIsLow,
+    evaluate: checkLoad,
   },
   {
     id: 'small',
     name: 'A message names at most 8 nodes',
     gold: true,
-    scenarios: ['calm', ...crashes],
-    evaluate: messagesAreSmall,
+    scenarios: ['calm', ...crashScenarios],
+    evaluate: checkMessageSize,
   },
 ]
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, replySchemas),
   {
     id: 'lists',
     name: 'Lists start with everybody',
     isPrerequisite: true,
-    scenarios: everywhere,
-    evaluate: listsAreSound,
+    scenarios: allScenarios,
+    evaluate: checkMembershipLists,
   },
-  ...groupChecks.map((check) => ({ ...check, shrinkable: false })),
+  ...clusterChecks.map((check) => ({ ...check, shrinkable: false })),
 ]
 
-/** In the order in which they are tried. Lists that are malformed prove none of them. */
+/** A malformed membership list rules out all of these diagnoses. */
 const mistakes = [
   heartbeatsToAll,
   spreadsNoNews,
@@ -86,13 +96,13 @@ const mistakes = [
 ].map(
   (mistake): Mistake => ({
     ...mistake,
-    isRefutedBy: (run) => listsAreSound(run).kind === 'fails' || mistake.isRefutedBy?.(run) === true,
+    isRefutedBy: (run) => checkMembershipLists(run).kind === 'fails' || mistake.isRefutedBy?.(run) === true,
   }),
 )
 
 const takeaways = [
-  "Why detection time doesn't grow: a larger group has more targets, but just as many more pingers. So each is pinged about once a second at any size, and only spreading the news takes longer. See it for your program: `npx workbench scale 5.1`",
-  'Why only the accused raises its number: a crashed node can\'t, so a higher number is its own word, and newer than the one that was suspected. Another node\'s "I saw it alive" could be older than the crash.',
+  "Why detection time doesn't grow: a larger cluster has more targets, but also more nodes pinging. Each node is pinged about once a second at any size, and only dissemination takes longer. Measure your program: `npx workbench scale 5.1`",
+  'Why only the suspect raises its incarnation: a crashed node can\'t, so a higher incarnation proves that it outlived the suspected one. Another node\'s "I saw it alive" could predate the crash.',
 ]
 
 const grader: Grader = {

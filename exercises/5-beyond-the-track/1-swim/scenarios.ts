@@ -10,69 +10,76 @@ import {
 } from '#scenarios'
 import type { Fault, PlanDraft } from '#trace'
 import { messageLossGoal } from '../../shared-scenarios.ts'
-import { backWithinMs, contract, droppedWithinMs, observe, suspicionMs } from './bounds.ts'
+import { contract, dropWithinMs, observe, rejoinWithinMs, suspicionMs } from './bounds.ts'
 
-/** A run that ends just after every node was asked for its list, at `readAt`. */
-export function group(size: number, readAt: number, faults: Fault[]): PlanDraft {
+/** Reads every node's membership list at `readAt`, then ends the run. */
+export function buildClusterPlan(size: number, readAt: number, faults: Fault[]): PlanDraft {
   const nodes = nodeIds(size)
   return buildPeriodicPlan(nodes, readAllNodes(readAt, nodes, 'members'), {
     latency: { kind: 'uniform', min: 10, max: 50 },
     chart: { kind: 'members' },
-    ...{ contract, observe, faults, until: readAt + 200 },
+    contract,
+    observe,
+    faults,
+    until: readAt + 200,
   })
 }
 
 const stallMs = 4000
-/** By then a suspicion that began in a stall has run out. */
-const stallOverMs = stallMs + suspicionMs + 1000
+/** Long enough for any suspicion caused by a stall to time out. */
+const stallSpacingMs = stallMs + suspicionMs + 1000
 
 export const scenarios: Scenario[] = [
-  { name: 'calm', title: '20 nodes, and nothing fails.', seeds: 1, plan: () => group(20, 15_000, []) },
+  { name: 'calm', title: '20 nodes, no faults.', seeds: 1, plan: () => buildClusterPlan(20, 15_000, []) },
   {
     name: 'bad-link',
-    title: "Eight nodes, two of which can't hear each other.",
+    title: 'Eight nodes with one broken link.',
     seeds: 2,
-    plan(random) {
-      const order = toShuffled(random, nodeIds(8))
+    plan(rng) {
+      const order = toShuffled(rng, nodeIds(8))
       const links = partitionBetween(order.slice(0, 1), order.slice(1, 2))
-      // That neither pings the other in both runs has a chance of (6/7)^116, about 2·10⁻⁸.
-      return group(8, 30_000, [{ kind: 'partition', name: 'one link', from: 0, to: 31_000, links }])
+      // The probability that no ping uses this link in either run is (6/7)^116, about 2·10⁻⁸.
+      return buildClusterPlan(8, 30_000, [
+        { kind: 'partition', name: 'one link', from: 0, to: 31_000, links },
+      ])
     },
   },
   {
     name: 'stall',
-    title: 'Twelve nodes; one stalls for 4 s, later another.',
+    title: 'Twelve nodes; two stall for 4 s each, at different times.',
     seeds: 2,
-    plan(random) {
-      const first = randInt(random, 2000, 3000)
-      const stalls = toShuffled(random, nodeIds(12))
+    plan(rng) {
+      const first = randInt(rng, 2000, 3000)
+      const stalls = toShuffled(rng, nodeIds(12))
         .slice(0, 2)
-        .map((node, place): Fault => {
-          const from = first + place * stallOverMs
+        .map((node, index): Fault => {
+          const from = first + index * stallSpacingMs
           return { kind: 'pause', node, from, to: from + stallMs }
         })
-      return group(12, first + 2 * stallOverMs, stalls)
+      return buildClusterPlan(12, first + 2 * stallSpacingMs, stalls)
     },
   },
   {
     name: 'join',
     title: 'Eight nodes; one is down from the start and joins at 25 s.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const restartAt = 25_000
-      return group(8, restartAt + backWithinMs, [
-        { kind: 'crash', node: pickRandom(random, nodeIds(8)), at: 0, restartAt },
+      return buildClusterPlan(8, restartAt + rejoinWithinMs, [
+        { kind: 'crash', node: pickRandom(rng, nodeIds(8)), at: 0, restartAt },
       ])
     },
   },
   {
     name: 'lossy',
-    title: 'Twelve nodes; 5 % of messages are lost, and one node crashes.',
+    title: 'Twelve nodes with 5% message loss; one crashes.',
     seeds: 2,
-    plan(random) {
-      const at = randInt(random, 2000, 5000)
+    plan(rng) {
+      const at = randInt(rng, 2000, 5000)
       return {
-        ...group(12, at + droppedWithinMs, [{ kind: 'crash', node: pickRandom(random, nodeIds(12)), at }]),
+        ...buildClusterPlan(12, at + dropWithinMs, [
+          { kind: 'crash', node: pickRandom(rng, nodeIds(12)), at },
+        ]),
         loss: 0.05,
       }
     },
@@ -80,13 +87,13 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'crash',
-    title: '20 nodes; one crashes and is back 35 s later.',
+    title: '20 nodes; one crashes and restarts 35 s later.',
     seeds: 2,
-    plan(random) {
-      const at = randInt(random, 2000, 6000)
+    plan(rng) {
+      const at = randInt(rng, 2000, 6000)
       const restartAt = at + 35_000
-      return group(20, restartAt + backWithinMs, [
-        { kind: 'crash', node: pickRandom(random, nodeIds(20)), at, restartAt },
+      return buildClusterPlan(20, restartAt + rejoinWithinMs, [
+        { kind: 'crash', node: pickRandom(rng, nodeIds(20)), at, restartAt },
       ])
     },
   },

@@ -3,18 +3,19 @@ import type { Contract } from '#trace'
 
 export const contract: Contract = { suspicion: { threshold: 'number', 'model?': 'string' } }
 
-export const answers: ReplySchemas = { suspicion: { type: 'suspicion_ok', fields: ['phi', 'suspects'] } }
+export const replySchemas: ReplySchemas = { suspicion: { type: 'suspicion_ok', fields: ['phi', 'suspects'] } }
 
 export const thresholds = [1, 3, 8]
 
-export const fewestGaps = 5
-export const mostGaps = 20
+/** The sample window for gaps between heartbeats. φ is 0 until there are `minGaps` samples. */
+export const minGaps = 5
+export const maxGaps = 20
 
-/** How far φ may be off: by this share, or by this amount, which allows for rounding to two decimals. */
-export const tolerance = { share: 0.02, amount: 0.011 }
+/** The allowed error in φ. The absolute tolerance permits rounding to two decimals. */
+export const tolerance = { relative: 0.02, absolute: 0.011 }
 
-/** The usual logistic approximation is 16 % off at 8. */
-export const normalModel = { tolerance: { share: 0.2, amount: 0.05 }, upTo: 8, leastDeviationMs: 100 }
+/** The tolerance is wider because the common logistic approximation is off by 16% at φ = 8. */
+export const normalModel = { tolerance: { relative: 0.2, absolute: 0.05 }, maxPhi: 8, minDeviationMs: 100 }
 
-/** Whole tables bring news about every 2.3 s among eight nodes; a node's own entry alone, every 7 s. */
-export const newsEveryMs = 4000
+/** With eight nodes, an entry updates about every 2.3 s if nodes gossip whole tables, and every 7 s if they don't. */
+export const maxUpdateIntervalMs = 4000

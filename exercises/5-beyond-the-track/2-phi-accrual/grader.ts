@@ -1,8 +1,8 @@
 import type { Check, Grader, Mistake } from '#checks'
 import { repliesCheck } from '../../shared-checks.ts'
-import { answers, contract } from './bounds.ts'
-import { beatsOnceASecond, entriesRise } from './checks/heartbeats.ts'
-import { newsIsPassedOn, normalPhiFits, phiFits, suspectsFit } from './checks/phi.ts'
+import { contract, replySchemas } from './bounds.ts'
+import { checkEntries, checkHeartbeatRate } from './checks/heartbeats.ts'
+import { checkNormalPhi, checkPhi, checkSuspects, checkUpdateInterval } from './checks/phi.ts'
 import { ignoresGeneration } from './mistakes/ignores-generation.ts'
 import { keepsAllGaps } from './mistakes/keeps-all-gaps.ts'
 import { naturalLogarithm } from './mistakes/natural-logarithm.ts'
@@ -14,37 +14,36 @@ import { scenarios } from './scenarios.ts'
 
 const required = scenarios.map(({ name }) => name).filter((name) => name !== 'normal')
 
-/** Nothing shrinks: the runs have no requests to leave out, and the first have only two or three nodes. */
+/** Shrinking is off: there are no requests to remove, and the first scenarios have only two or three nodes. */
 const checks: Check[] = [
-  repliesCheck(required, answers),
-  { id: 'pace', name: 'One heartbeat a second', scenarios: ['clock', 'calm'], evaluate: beatsOnceASecond },
+  repliesCheck(required, replySchemas),
+  { id: 'pace', name: 'One heartbeat a second', scenarios: ['clock', 'calm'], evaluate: checkHeartbeatRate },
   {
     id: 'entries',
     name: 'Your own entry keeps rising',
     isPrerequisite: true,
     scenarios: required,
-    evaluate: entriesRise,
+    evaluate: checkEntries,
   },
   {
     id: 'phi',
     name: 'φ fits the news that arrived',
     needsExactTiming: true,
     scenarios: required,
-    evaluate: phiFits,
+    evaluate: checkPhi,
   },
-  { id: 'suspects', name: 'Suspects are over the threshold', scenarios: required, evaluate: suspectsFit },
-  { id: 'passed-on', name: 'News is passed on', scenarios: ['calm'], evaluate: newsIsPassedOn },
+  { id: 'suspects', name: 'Suspects are over the threshold', scenarios: required, evaluate: checkSuspects },
+  { id: 'passed-on', name: 'News is passed on', scenarios: ['calm'], evaluate: checkUpdateInterval },
   {
     id: 'normal',
     name: "The paper's φ on request",
     gold: true,
     needsExactTiming: true,
     scenarios: ['normal'],
-    evaluate: normalPhiFits,
+    evaluate: checkNormalPhi,
   },
 ].map((check) => ({ ...check, shrinkable: false }))
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   naturalLogarithm,
   repeatsCountAsNews,

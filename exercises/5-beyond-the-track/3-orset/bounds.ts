@@ -3,9 +3,9 @@ import type { Contract } from '#trace'
 
 export const contract: Contract = { add: { element: 'value' }, remove: { element: 'value' }, read: {} }
 
-export const answers: ReplySchemas = {
+export const replySchemas: ReplySchemas = {
   add: { type: 'add_ok', fields: [] },
-  // Whether there is anything to remove is judged by what the node showed.
+  // `checkRemoveReplies` decides whether the error is justified.
   remove: { type: 'remove_ok', fields: [], errors: [20] },
   read: { type: 'read_ok', fields: ['elements'] },
 }
@@ -18,5 +18,5 @@ export const workload: SetWorkload = {
   remove: 'remove',
 }
 
-/** In the churn: how long messages may be at the end beside those of the beginning, in which every number has a digit less. */
-export const growth = { earlyUntil: 8000, lateFrom: 20_000, atMost: 1.5 }
+/** Limits the size of late messages relative to early ones. The slack allows counters to gain a digit. */
+export const growth = { earlyUntil: 8000, lateFrom: 20_000, maxRatio: 1.5 }

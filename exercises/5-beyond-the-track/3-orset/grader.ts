@@ -2,9 +2,9 @@ import type { Check, Grader, Mistake } from '#checks'
 import { replyWithinMs } from '#scenarios'
 import { checkRemoveReplies } from '../../4-epidemic-crdts/2-twopset/checks/removals.ts'
 import { availabilityCheck, repliesCheck, validReadsCheck } from '../../shared-checks.ts'
-import { answers, contract, workload } from './bounds.ts'
-import { messagesStayShort } from './checks/message-growth.ts'
-import { showsWhatIsLeft } from './checks/what-is-left.ts'
+import { contract, replySchemas, workload } from './bounds.ts'
+import { checkFinalState } from './checks/final-state.ts'
+import { checkMessageGrowth } from './checks/message-growth.ts'
 import { buriesOneTag } from './mistakes/buries-one-tag.ts'
 import { forgetsRemovals } from './mistakes/forgets-removals.ts'
 import { laterClockWins } from './mistakes/later-clock-wins.ts'
@@ -14,23 +14,23 @@ import { removesByName } from './mistakes/removes-by-name.ts'
 import { sameTagAgain } from './mistakes/same-tag-again.ts'
 import { scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
+const allScenarios = scenarios.map(({ name }) => name)
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
-  availabilityCheck(['cut'], answers, replyWithinMs),
-  validReadsCheck(everywhere, workload),
+  repliesCheck(allScenarios, replySchemas),
+  availabilityCheck(['cut'], replySchemas, replyWithinMs),
+  validReadsCheck(allScenarios, workload),
   {
     id: 'removes',
     name: 'Only what is shown can be removed',
-    scenarios: everywhere,
+    scenarios: allScenarios,
     evaluate: (run) => checkRemoveReplies(run, workload),
   },
   {
     id: 'left',
     name: 'After 5 s all show what is left',
-    scenarios: everywhere,
-    evaluate: showsWhatIsLeft,
+    scenarios: allScenarios,
+    evaluate: checkFinalState,
   },
   {
     id: 'short',
@@ -38,11 +38,10 @@ const checks: Check[] = [
     gold: true,
     scenarios: ['churn'],
     shrinkable: false,
-    evaluate: messagesStayShort,
+    evaluate: checkMessageGrowth,
   },
 ]
 
-/** In the order in which they are tried. */
 const mistakes: Mistake[] = [
   laterClockWins,
   mergesNumbersFirst,

@@ -17,103 +17,63 @@ import type { PlanDraft, Value } from '#trace'
 import { messageLossGoal } from '../../shared-scenarios.ts'
 import { contract } from './bounds.ts'
 
-type Kind = 'add' | 'remove'
+type UpdateKind = 'add' | 'remove'
 
-const ask = (at: number, node: string, type: Kind, element: Value): TimedRequest => ({
+const createRequest = (at: number, node: string, type: UpdateKind, element: Value): TimedRequest => ({
   at,
   node,
   body: { type, element },
 })
 
-/** What a node of either side does with an element while they are cut apart, one after the other. */
-type Story = { isThere: boolean; steps: ['A' | 'B', Kind][] }
+/** Updates to one element during a partition, in order. Nodes A and B are on opposite sides. */
+type Conflict = { startsPresent: boolean; steps: { side: 'A' | 'B'; kind: UpdateKind }[] }
 
-const stories: Story[] = [
-  { isThere: true, steps: [['A', 'remove']] },
-  {
-    isThere: true,
-    steps: [
-      ['A', 'remove'],
-      ['B', 'add'],
-    ],
-  },
-  {
-    isThere: true,
-    steps: [
-      ['B', 'add'],
-      ['A', 'remove'],
-    ],
-  },
-  {
-    isThere: true,
-    steps: [
-      ['A', 'remove'],
-      ['B', 'remove'],
-    ],
-  },
-  {
-    isThere: true,
-    steps: [
-      ['A', 'remove'],
-      ['A', 'add'],
-      ['B', 'remove'],
-    ],
-  },
-  {
-    isThere: true,
-    steps: [
-      ['A', 'remove'],
-      ['B', 'add'],
-      ['B', 'remove'],
-    ],
-  },
-  {
-    isThere: false,
-    steps: [
-      ['A', 'add'],
-      ['B', 'add'],
-      ['A', 'remove'],
-    ],
-  },
-  {
-    isThere: false,
-    steps: [
-      ['A', 'add'],
-      ['A', 'remove'],
-    ],
-  },
+const add = (side: 'A' | 'B') => ({ side, kind: 'add' as const })
+const remove = (side: 'A' | 'B') => ({ side, kind: 'remove' as const })
+
+const conflicts: Conflict[] = [
+  { startsPresent: true, steps: [remove('A')] },
+  { startsPresent: true, steps: [remove('A'), add('B')] },
+  { startsPresent: true, steps: [add('B'), remove('A')] },
+  { startsPresent: true, steps: [remove('A'), remove('B')] },
+  { startsPresent: true, steps: [remove('A'), add('A'), remove('B')] },
+  { startsPresent: true, steps: [remove('A'), add('B'), remove('B')] },
+  { startsPresent: false, steps: [add('A'), add('B'), remove('A')] },
+  { startsPresent: false, steps: [add('A'), remove('A')] },
 ]
 
-const cut = { from: 1000 + convergeWithinMs + 100, to: 1000 + convergeWithinMs + 8100 }
-const aheadMs = 60_000
+const partition = { from: 1000 + convergeWithinMs + 100, to: 1000 + convergeWithinMs + 8100 }
+const clockSkewMs = 60_000
 
-/** Each story twice, once with A on the one side and once on the other, whose clocks are a minute ahead. */
-function cutPlan(random: Rng): PlanDraft {
-  const order = toShuffled(random, nodes)
+/** Runs each conflict twice with the sides swapped, because one side's clocks are ahead. */
+function buildPartitionPlan(rng: Rng): PlanDraft {
+  const order = toShuffled(rng, nodes)
   const sides = [order.slice(0, 2), order.slice(2)] as const
-  const values = randomDistinctValues(random, 2 * stories.length)
-  const requests = [...stories, ...stories].flatMap(({ isThere, steps }, index) => {
+  const values = randomDistinctValues(rng, 2 * conflicts.length)
+  const requests = [...conflicts, ...conflicts].flatMap(({ startsPresent, steps }, index) => {
     const element = values[index] as number
-    const [one, other] = index < stories.length ? sides : [sides[1], sides[0]]
-    const at = { A: pickRandom(random, one), B: pickRandom(random, other) }
-    // Added on both sides at once, it is there by two additions.
-    const addedAt = randInt(random, 50, 900)
-    const before = isThere ? [at.A, at.B].map((node) => ask(addedAt, node, 'add', element)) : []
-    const meanwhile = steps.map(([who, kind], step) =>
-      ask(cut.from + 300 + 2000 * step + randInt(random, 0, 900), at[who], kind, element),
+    const [sideA, sideB] = index < conflicts.length ? sides : [sides[1], sides[0]]
+    const nodeOn = { A: pickRandom(rng, sideA), B: pickRandom(rng, sideB) }
+    // Adding the element on both sides at once gives it two tags.
+    const addedAt = randInt(rng, 50, 900)
+    const before = startsPresent
+      ? [nodeOn.A, nodeOn.B].map((node) => createRequest(addedAt, node, 'add', element))
+      : []
+    const during = steps.map(({ side, kind }, step) =>
+      createRequest(partition.from + 300 + 2000 * step + randInt(rng, 0, 900), nodeOn[side], kind, element),
     )
-    return [...before, ...meanwhile]
+    return [...before, ...during]
   })
   return buildReplicaPlan(contract, {
     requests,
-    lastAt: cut.to,
-    faults: [{ kind: 'partition', name: 'halves', ...cut, links: partitionInHalf(order) }],
-    skew: Object.fromEntries(sides[0].map((node) => [node, aheadMs])),
+    lastAt: partition.to,
+    faults: [{ kind: 'partition', name: 'halves', ...partition, links: partitionInHalf(order) }],
+    skew: Object.fromEntries(sides[0].map((node) => [node, clockSkewMs])),
   })
 }
 
-/** Added, removed, added and removed: so far an element may come, with time for all to hear of it in between. */
-const kinds: Kind[] = ['add', 'remove', 'add', 'remove']
+/** Each element goes through a prefix of these updates, with time to converge after each. */
+const lifecycle: UpdateKind[] = ['add', 'remove', 'add', 'remove']
 const stepMs = convergeWithinMs + 1000
 
 const churn = { from: 100, to: 24_100, everyMs: 500 }
@@ -122,24 +82,26 @@ export const scenarios: Scenario[] = [
   {
     name: 'cut',
     title:
-      'Five replicas, cut in two for eight seconds; both sides add and remove the same elements, and the clocks of one are a minute ahead.',
+      "Five replicas, partitioned for 8 s. Both sides update the same elements, and one side's clocks are a minute ahead.",
     seeds: 2,
-    plan: cutPlan,
+    plan: buildPartitionPlan,
   },
   {
     name: 'lossy',
     title:
-      'Five replicas; 30 elements are added and removed up to four times; a fifth of all messages is lost, others come twice or late.',
+      'Five replicas update 30 elements up to four times each, under 20% message loss, duplication and reordering.',
     seeds: 2,
-    plan(random) {
-      const requests = randomDistinctValues(random, 30).flatMap((element, index) => {
-        const first = pickRandom(random, nodes)
-        // Every other one is added again where it was added before.
+    plan(rng) {
+      const requests = randomDistinctValues(rng, 30).flatMap((element, index) => {
+        const first = pickRandom(rng, nodes)
+        // Even-numbered elements are re-added on the node that first added them.
         const nodeOf = (step: number) =>
-          step === 0 || (step === 2 && index % 2 === 0) ? first : pickRandom(random, nodes)
-        return kinds
-          .slice(0, 1 + (index % kinds.length))
-          .map((kind, step) => ask(50 + step * stepMs + randInt(random, 0, 900), nodeOf(step), kind, element))
+          step === 0 || (step === 2 && index % 2 === 0) ? first : pickRandom(rng, nodes)
+        return lifecycle
+          .slice(0, 1 + (index % lifecycle.length))
+          .map((kind, step) =>
+            createRequest(50 + step * stepMs + randInt(rng, 0, 900), nodeOf(step), kind, element),
+          )
       })
       const lastAt = Math.max(...requests.map(({ at }) => at))
       return buildReplicaPlan(contract, {
@@ -155,17 +117,17 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'churn',
-    title: 'Five replicas, five elements; each is removed and at once added again, twice a second.',
+    title: 'Five replicas, five elements; each is removed and immediately re-added twice a second.',
     seeds: 1,
-    plan(random) {
-      const values = randomDistinctValues(random, nodes.length)
+    plan(rng) {
+      const values = randomDistinctValues(rng, nodes.length)
       const requests = nodes.flatMap((node, index) => {
         const element = values[index] as number
-        const again = evenlySpacedTimes({ ...churn, from: churn.from + churn.everyMs }).flatMap((at) => [
-          ask(at + 20 * index, node, 'remove', element),
-          ask(at + 20 * index + 1, node, 'add', element),
+        const cycles = evenlySpacedTimes({ ...churn, from: churn.from + churn.everyMs }).flatMap((at) => [
+          createRequest(at + 20 * index, node, 'remove', element),
+          createRequest(at + 20 * index + 1, node, 'add', element),
         ])
-        return [ask(churn.from, node, 'add', element), ...again]
+        return [createRequest(churn.from, node, 'add', element), ...cycles]
       })
       return buildReplicaPlan(contract, { requests, lastAt: churn.to + 100 })
     },

@@ -18,70 +18,81 @@ import { buyerTimeoutMs, contract, observe } from './bounds.ts'
 
 const buy = { type: 'buy' }
 
-const left = (amount: number): ScriptStep => ({
+const expectLeft = (amount: number): ScriptStep => ({
   request: { type: 'left' },
   expect: { type: 'left_ok', left: amount },
 })
-const sold: ScriptStep = { request: buy, expect: { type: 'buy_ok' } }
-/** The text of an error is the learner's own. */
-const refused: ScriptStep = {
+const expectSale: ScriptStep = { request: buy, expect: { type: 'buy_ok' } }
+/** Checks only the error code; any error text is allowed. */
+const expectRejection: ScriptStep = {
   request: buy,
   expect: ({ type, code }) =>
-    type === 'error' && code === 22 ? undefined : 'all three seats are sold, so expected error 22',
+    type === 'error' && code === 22 ? undefined : 'expected error 22 because all three seats are sold',
 }
 
-/** Three seats and five buyers. */
 export const script: ScriptStep[] = [
   { request: { type: 'open', seats: 3 }, expect: { type: 'open_ok' } },
-  left(3),
-  sold,
-  left(2),
-  sold,
-  sold,
-  left(0),
-  refused,
-  refused,
-  left(0),
+  expectLeft(3),
+  expectSale,
+  expectLeft(2),
+  expectSale,
+  expectSale,
+  expectLeft(0),
+  expectRejection,
+  expectRejection,
+  expectLeft(0),
 ]
 
-/** Every node is told how many seats there are before anything else happens, and every buyer waits as long as buyers do. */
-function show(seats: number, buyers: TimedRequest[], more: Partial<Plan> = {}): PlanDraft {
-  const opening = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
-  const until = Math.max(...buyers.map(({ at }) => at)) + buyerTimeoutMs + 500
+/** Opens the sale on every node at time 0, then sends the purchase requests. */
+function buildSalePlan(seats: number, buys: TimedRequest[], overrides: Partial<Plan> = {}): PlanDraft {
+  const openRequests = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
+  const until = Math.max(...buys.map(({ at }) => at)) + buyerTimeoutMs + 500
   const chart = { kind: 'count', reply: 'buy_ok', limit: seats, caption: 'seats sold' } as const
-  const draft = buildPeriodicPlan(nodes, [...opening, ...buyers], {
+  const draft = buildPeriodicPlan(nodes, [...openRequests, ...buys], {
     contract,
     observe,
     chart,
     until,
-    ...more,
+    ...overrides,
   })
-  return { ...draft, operations: draft.operations.map((one) => ({ ...one, timeoutMs: buyerTimeoutMs })) }
+  return {
+    ...draft,
+    operations: draft.operations.map((operation) => ({ ...operation, timeoutMs: buyerTimeoutMs })),
+  }
 }
 
-/** One buyer after the other, at the node that is named for each moment. */
-function buyers(from: number, to: number, everyMs: number, nodeAt: (at: number) => string): TimedRequest[] {
+function scheduleBuys(
+  from: number,
+  to: number,
+  everyMs: number,
+  nodeAt: (at: number) => string,
+): TimedRequest[] {
   return evenlySpacedTimes({ from, to, everyMs }).map((at) => ({ at, node: nodeAt(at), body: buy }))
 }
 
-const cut = { from: 1000, to: 11_000 }
-/** Buyers come while the cut stands and for so long after it. */
-const afterMs = 4000
+const partition = { from: 1000, to: 11_000 }
+/** How long buyers keep arriving after the partition heals. */
+const afterHealMs = 4000
 
-/** Two nodes are cut off from the three others. Each of the doors has a queue of its own. */
-function cutShow(
-  random: Rng,
+/** Partitions two nodes from the other three. `pickSellers` chooses which nodes on each side receive buyers. */
+function buildPartitionPlan(
+  rng: Rng,
   seats: number,
-  doorsOf: (side: string[]) => string[],
+  pickSellers: (side: string[]) => string[],
   everyMs: number,
 ): PlanDraft {
-  const order = toShuffled(random, nodes)
-  const doors = [order.slice(0, 2), order.slice(2)].flatMap(doorsOf)
-  const queues = doors.flatMap((door) =>
-    buyers(cut.from + randInt(random, 50, 50 + everyMs), cut.to + afterMs, everyMs, () => door),
+  const order = toShuffled(rng, nodes)
+  const sellers = [order.slice(0, 2), order.slice(2)].flatMap(pickSellers)
+  const buys = sellers.flatMap((seller) =>
+    scheduleBuys(
+      partition.from + randInt(rng, 50, 50 + everyMs),
+      partition.to + afterHealMs,
+      everyMs,
+      () => seller,
+    ),
   )
-  return show(seats, queues, {
-    faults: [{ kind: 'partition', name: 'halves', ...cut, links: partitionInHalf(order) }],
+  return buildSalePlan(seats, buys, {
+    faults: [{ kind: 'partition', name: 'halves', ...partition, links: partitionInHalf(order) }],
   })
 }
 
@@ -94,54 +105,54 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'one-door',
-    title: 'Five nodes and 50 seats; all 200 buyers come to one node, one every 100 ms.',
+    title: 'Five nodes and 50 seats; all 200 buyers use one node, 100 ms apart.',
     seeds: 2,
-    plan(random) {
-      const door = pickRandom(random, nodes)
-      return show(
+    plan(rng) {
+      const seller = pickRandom(rng, nodes)
+      return buildSalePlan(
         50,
-        buyers(100, 20_000, 100, () => door),
+        scheduleBuys(100, 20_000, 100, () => seller),
       )
     },
   },
   {
     name: 'three-seats',
-    title: 'Five nodes and three seats; one buyer after the other, each at another node.',
+    title: 'Five nodes and three seats; buyers arrive one at a time, rotating through the nodes.',
     seeds: 2,
-    plan(random) {
-      const order = toShuffled(random, nodes)
-      // The one before has gone, whatever the answer was.
+    plan(rng) {
+      const order = toShuffled(rng, nodes)
+      // Longer than the timeout, so that purchases never overlap.
       const everyMs = buyerTimeoutMs + 200
-      return show(
+      return buildSalePlan(
         3,
-        buyers(100, 100 + 9 * everyMs, everyMs, (at) => order[Math.floor(at / everyMs) % 5] as string),
+        scheduleBuys(100, 100 + 9 * everyMs, everyMs, (at) => order[Math.floor(at / everyMs) % 5] as string),
       )
     },
   },
   {
     name: 'cut',
-    title: 'Five nodes and 52 seats, cut in two for ten seconds; buyers come to every node.',
+    title: 'Five nodes and 52 seats, partitioned for 10 s; buyers use every node.',
     seeds: 2,
-    plan: (random) => cutShow(random, 52, (side) => side, 300),
+    plan: (rng) => buildPartitionPlan(rng, 52, (side) => side, 300),
   },
   {
     name: 'cut-doors',
-    title: 'Five nodes and 50 seats, cut in two for ten seconds; on each side all buyers come to one node.',
+    title: 'Five nodes and 50 seats, partitioned for 10 s; buyers use one node on each side.',
     seeds: 2,
-    plan: (random) => cutShow(random, 50, (side) => side.slice(0, 1), 120),
+    plan: (rng) => buildPartitionPlan(rng, 50, (side) => side.slice(0, 1), 120),
   },
   {
     name: 'lossy',
     title:
-      'Five nodes and 100 seats; the crowd moves from node to node; a fifth of all messages is lost, others come twice or late.',
+      'Five nodes and 100 seats; demand moves between nodes, under 20% message loss, duplication and reordering.',
     seeds: 4,
-    plan(random) {
-      const order = toShuffled(random, nodes)
-      // Long enough for twice a node's share to be bought there.
-      const staysMs = 3000
-      return show(
+    plan(rng) {
+      const order = toShuffled(rng, nodes)
+      // Long enough for demand at each node to reach twice its share.
+      const msPerNode = 3000
+      return buildSalePlan(
         100,
-        buyers(100, 18_000, 75, (at) => order[Math.floor(at / staysMs) % 5] as string),
+        scheduleBuys(100, 18_000, 75, (at) => order[Math.floor(at / msPerNode) % 5] as string),
         { loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
       )
     },
@@ -150,15 +161,14 @@ export const scenarios: Scenario[] = [
   {
     name: 'rush',
     title:
-      'Five nodes and 60 seats; buyers rush to two nodes; half of all messages come twice, and half come late.',
-    // Seats move several times while a late message is on its way, so that it tells of an older state.
-    // Only about one run in three shows a program that believes it.
+      'Five nodes and 60 seats; a burst of buyers on two nodes, with 50% of messages duplicated and 50% delayed.',
+    // Only about one run in three catches a program that applies stale messages, so this needs many seeds.
     seeds: 14,
-    plan(random) {
-      const doors = toShuffled(random, nodes).slice(0, 2)
-      const from = randInt(random, 100, 600)
-      const queues = doors.flatMap((door) => buyers(from, from + 1800, 50, () => door))
-      return show(60, queues, { duplicate: 0.5, reorder: 0.5, reorderMs: 200 })
+    plan(rng) {
+      const sellers = toShuffled(rng, nodes).slice(0, 2)
+      const from = randInt(rng, 100, 600)
+      const buys = sellers.flatMap((seller) => scheduleBuys(from, from + 1800, 50, () => seller))
+      return buildSalePlan(60, buys, { duplicate: 0.5, reorder: 0.5, reorderMs: 200 })
     },
   },
 ]

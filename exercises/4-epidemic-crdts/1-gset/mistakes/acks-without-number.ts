@@ -3,13 +3,13 @@ import { containsValue, type SentMessage } from '#trace'
 
 export const acksWithoutNumber: Mistake = {
   slug: 'acks-without-number',
-  title: "An ack doesn't say what it confirms",
+  title: 'Acks have no sequence number',
   cause:
-    "An ack that comes late or twice looks like the ack of the next batch. If that batch was lost, it's never sent again.",
-  fix: 'Number the batches, send the number back in the ack, and ignore an ack with any other number. `node.rpc` does that for you.',
+    "A delayed or duplicated ack looks like the ack for the next batch. If that batch was lost, it's never resent.",
+  fix: 'Number the batches, echo the number in the ack, and ignore acks with any other number. `node.rpc` does this for you.',
   supersedes: ['tells-once', 'no-timer'],
   evidence,
-  // A program that also loses elements without a stale ack doesn't retry properly at all.
+  // Losing an element without a stale ack points to a more general retry bug.
   isRefutedBy: (run) => evidence(run) === undefined,
 }
 
@@ -32,13 +32,13 @@ function evidence(run: Run): string | undefined {
         !isBareAck(run, ack)
       )
         continue
-      return `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(at)}, and it was lost. At ${formatTime(arrival.at)} ${src} got ${formatValue(ack.event.body)}, which ${dest} had sent at ${formatTime(ack.event.at)} for an earlier message. ${src} never sent it ${formatValue(value)} again.`
+      return `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(at)}, and it was lost. At ${formatTime(arrival.at)}, ${src} received ${formatValue(ack.event.body)}, which ${dest} had sent at ${formatTime(ack.event.at)} for an earlier message. ${src} never retried.`
     }
   }
   return undefined
 }
 
-/** It goes back to the sender of the message in hand, and has nothing but a type. */
+/** A response with no field that identifies the message it acknowledges. */
 function isBareAck({ trace }: Run, { event }: SentMessage): boolean {
   const cause = trace.events[event.cause ?? -1]
   return (

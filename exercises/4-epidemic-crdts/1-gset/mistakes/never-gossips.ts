@@ -4,9 +4,9 @@ import { workload } from '../bounds.ts'
 
 export const neverGossips: Mistake = {
   slug: 'never-gossips',
-  title: 'Elements stay where they came in',
-  cause: 'The replica keeps elements and answers clients, but tells no other replica anything.',
-  fix: 'Set a timer when the program starts, node.every(200, …), and send your set to other replicas each time.',
+  title: 'No gossip',
+  cause: 'The replica serves clients but never sends its elements to other replicas.',
+  fix: 'Start a timer with node.every(200, …) and send your set to other replicas on each tick.',
   supersedes: ['no-timer', 'tells-once'],
   evidence: (run) => detectNoForwarding(run, workload),
   isRefutedBy: hasServerMessages,

@@ -3,10 +3,10 @@ import { detectMissingTimer, hasTimerSends } from '#mistakes'
 
 export const noTimer: Mistake = {
   slug: 'no-timer',
-  title: 'Nothing happens by itself',
+  title: 'No periodic gossip',
   cause:
-    'The replica gossips when something comes in, and only then. If that message is lost there is no other until somebody writes again.',
-  fix: 'Gossip by the clock: node.every(200, …) tells the set again and again, for ever.',
+    "The replica gossips only when it receives an update, so a lost message isn't resent until the next write.",
+  fix: 'Resend the set periodically with node.every(200, …).',
   evidence: (run) => detectMissingTimer(run, { fanout: 1, intervalMs: 1000 }),
   isRefutedBy: hasTimerSends,
 }

@@ -4,10 +4,10 @@ import { workload } from '../bounds.ts'
 
 export const passesOnKnown: Mistake = {
   slug: 'passes-on-known',
-  title: 'Every receipt is passed on',
+  title: 'Missing deduplication',
   cause:
-    'Whenever gossip comes the replica gossips in turn, whether or not there was anything new in it. Each message makes several, and the network drowns.',
-  fix: 'Gossip on a timer, or only when the merge has brought something new.',
+    'The replica forwards gossip even when it contains nothing new. Each message triggers several more, flooding the network.',
+  fix: 'Gossip on a timer, or only when a merge adds an element.',
   supersedes: ['no-timer'],
   evidence: (run) =>
     run.trace.end.kind === 'capped' ? detectMissingDeduplication(run, workload) : undefined,

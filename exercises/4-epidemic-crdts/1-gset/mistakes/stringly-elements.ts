@@ -4,8 +4,8 @@ import { workload } from '../bounds.ts'
 
 export const stringlyElements: Mistake = {
   slug: 'stringly-elements',
-  title: 'Numbers and strings are mixed up',
-  cause: 'Elements are kept as the keys of an object, or turned into text, so that 1 and "1" become one.',
-  fix: 'Keep them in a Set, which holds 1 and "1" apart, and send them on as they came.',
+  title: 'Numbers and strings are conflated',
+  cause: 'Elements are used as object keys or converted to strings, so 1 and "1" collide.',
+  fix: 'Use a Set, which distinguishes 1 from "1", and send elements unchanged.',
   evidence: (run) => detectTypeCoercion(run, workload),
 }

@@ -3,10 +3,9 @@ import { detectNoRetransmission } from '#mistakes'
 
 export const tellsOnce: Mistake = {
   slug: 'tells-once',
-  title: 'Each element is told once',
-  cause:
-    'After an element was sent the replica takes it for told. What was sent into a partition or was lost on the way is not sent again.',
-  fix: 'Send the whole set in every round. Telling somebody what he knows does no harm: a union is idempotent.',
+  title: 'No retransmission',
+  cause: 'The replica sends each element once, so it never recovers from a partition or a lost message.',
+  fix: 'Send the whole set in every round. Duplicates are harmless because union is idempotent.',
   supersedes: ['no-timer'],
   evidence: (run) => detectNoRetransmission(run, { requireDrop: true }),
 }

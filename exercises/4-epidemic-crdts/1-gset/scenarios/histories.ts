@@ -11,15 +11,13 @@ import {
 } from '#scenarios'
 import { type Body, type Value, valueKey } from '#trace'
 
-// What replicas that never hear of each other are told, so that the laws of merging show.
+export const addRequest = (element: Value): Body => ({ type: 'add', element })
+export const mergeRequest = (elements: Value[]): Body => ({ type: 'merge', elements })
 
-export const added = (element: Value): Body => ({ type: 'add', element })
-export const merged = (elements: Value[]): Body => ({ type: 'merge', elements })
-
-/** An element is the same whether it was added or merged. */
+/** Adding an element and merging it count as the same update. */
 export const laws: MergeLawsSpec = {
-  splitUpdate({ type, element, elements }, answer) {
-    if (answer.type !== `${type}_ok`) return undefined
+  splitUpdate({ type, element, elements }, reply) {
+    if (reply.type !== `${type}_ok`) return undefined
     if (type === 'add') return [valueKey(element ?? null)]
     return type === 'merge' ? (elements as Value[]).map(valueKey) : undefined
   },
@@ -27,48 +25,52 @@ export const laws: MergeLawsSpec = {
     `${type} ${JSON.stringify(type === 'add' ? element : elements)}`,
 }
 
-/** Four updates in all 24 orders, each order once as it is and once with something repeated. */
-export function everyHistory(random: Rng): HistoryRequest[][] {
-  const [a, b, c, d] = toShuffled(random, edgeCaseValues) as [Value, Value, Value, Value]
-  const updates = toShuffled(random, [added(a), merged([b]), merged([b, c]), merged([d, a])])
+/** Four updates in all 24 orders, each with and without a duplicate. */
+export function buildPermutedHistories(rng: Rng): HistoryRequest[][] {
+  const [a, b, c, d] = toShuffled(rng, edgeCaseValues) as [Value, Value, Value, Value]
+  const updates = toShuffled(rng, [
+    addRequest(a),
+    mergeRequest([b]),
+    mergeRequest([b, c]),
+    mergeRequest([d, a]),
+  ])
   const orders = permutations(updates)
-  return [...orders, ...orders.map((order) => withDuplicates(random, order, 1))].map((order) =>
-    order.map(told),
+  return [...orders, ...orders.map((order) => withDuplicates(rng, order, 1))].map((order) =>
+    order.map(toRequest),
   )
 }
 
-const told = (body: Body): HistoryRequest => ({ body })
+const toRequest = (body: Body): HistoryRequest => ({ body })
 
-/** Then what replicas show is handed on: by then they have been told all that clients tell them, however slowly. */
-const handedAt = [400, 2000] as const
+/** Start times of the two rounds of copying, late enough for slow replicas to finish earlier requests. */
+const copyTimes = [400, 2000] as const
 
-export const isolatedUntil = { orders: 600, handedOn: 2300 }
+export const durationsMs = { orders: 600, stateTransfer: 2300 }
 
 /**
- * Six replicas are told something, each a draw of its own; then three more are handed what all of these show, one list
- * after another, each in an order of its own and the first of them once more at the end. A tenth is handed what the
- * first of those three has made of it, at a stroke.
+ * Six source replicas receive random updates. Three more merge the sources' states in random order, repeating one.
+ * A tenth merges the combined state of the first of those three.
  */
-export function handedOn(random: Rng): HistoryRequest[][] {
+export function buildStateTransferHistories(rng: Rng): HistoryRequest[][] {
   const sources = Array.from({ length: 6 }, () => {
-    const values = toShuffled(random, edgeCaseValues)
-    return Array.from({ length: randInt(random, 1, 3) }, () =>
-      told(
-        random() < 0.5 ? added(pickRandom(random, values)) : merged(values.slice(0, randInt(random, 0, 3))),
+    const values = toShuffled(rng, edgeCaseValues)
+    return Array.from({ length: randInt(rng, 1, 3) }, () =>
+      toRequest(
+        rng() < 0.5 ? addRequest(pickRandom(rng, values)) : mergeRequest(values.slice(0, randInt(rng, 0, 3))),
       ),
     )
   })
-  const places = sources.map((_, place) => place)
-  const fed = [0, 1, 2].map(() => {
-    const order = toShuffled(random, places)
-    return [...order, order[0] as number].flatMap((place) => handing(place, handedAt[0]))
+  const sourceIndexes = sources.map((_, index) => index)
+  const targets = [0, 1, 2].map(() => {
+    const order = toShuffled(rng, sourceIndexes)
+    return [...order, order[0] as number].flatMap((index) => copyState(index, copyTimes[0]))
   })
-  return [...sources, ...fed, handing(sources.length, handedAt[1])]
+  return [...sources, ...targets, copyState(sources.length, copyTimes[1])]
 }
 
-function handing(of: number, at: number): HistoryRequest[] {
+function copyState(replicaIndex: number, at: number): HistoryRequest[] {
   return [
-    { body: { type: 'read' }, replicaIndex: of, at },
+    { body: { type: 'read' }, replicaIndex, at },
     { body: { type: 'merge' }, copies: { elements: 'elements' }, at },
   ]
 }

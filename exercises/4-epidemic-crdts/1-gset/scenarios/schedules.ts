@@ -1,6 +1,11 @@
 import { replicaSchedules } from '../../../shared-schedules.ts'
 import { contract } from '../bounds.ts'
-import { added, merged } from './histories.ts'
+import { addRequest, mergeRequest } from './histories.ts'
 
-/** A number, a list that names an element twice, and an element that is falsy. */
-export const schedules = replicaSchedules(contract, [added(7), merged(['b', 'b']), added(''), merged(['7'])])
+/** Covers a number, a duplicate within a merge, a falsy element and a numeric string. */
+export const schedules = replicaSchedules(contract, [
+  addRequest(7),
+  mergeRequest(['b', 'b']),
+  addRequest(''),
+  mergeRequest(['7']),
+])

@@ -1,14 +1,13 @@
 import {
-  activePartitionAt,
   customEncodingNote,
   describeReorderedRemoval,
   type Finding,
+  fail,
   findPartitions,
   findReorderedRemoval,
   formatList,
   formatOccurrences,
   formatTime,
-  formatType,
   formatValue,
   getRemovalsByValue,
   getReplicaHistory,
@@ -19,22 +18,23 @@ import {
   pluralize,
   type Run,
   type SetWorkload,
+  type Step,
+  step,
   usesCustomEncoding,
 } from '#checks'
 import {
-  type Body,
   containsValue,
   type EventOf,
   type Operation,
+  type SentMessage,
   type TraceEvent,
   type Value,
   valueKey,
 } from '#trace'
 
-/** Error 20: the key, here the element, does not exist. */
-const absent = 20
+const keyDoesNotExist = 20
 
-/** A client's removal of an element, whether the node showed it as the request came, and what it answered. */
+/** `wasVisible` says whether the element was in the node's set when the request arrived. */
 export type RemoveRequest = {
   operation: Operation
   value: Value
@@ -43,34 +43,35 @@ export type RemoveRequest = {
 }
 
 export function findRemoveRequests(run: Run, workload: SetWorkload): RemoveRequest[] {
-  // Nobody knows what a node shows that can't be read.
+  // Visibility is unknown if a read failed.
   if (run.trace.events.some(({ kind }) => kind === 'unreadable')) return []
-  const knowing = getReplicaHistory(run)
+  const history = getReplicaHistory(run)
   return run.index.operations.flatMap((operation): RemoveRequest[] => {
     const { request, sent, node } = operation
     const [arrival] = sent.deliveries
     if (request.type !== workload.remove || arrival === undefined) return []
     const value = request[workload.field] as Value
-    return [{ operation, value, arrival, wasVisible: knowing.hadValue(node, valueKey(value), arrival) }]
+    return [{ operation, value, arrival, wasVisible: history.hadValue(node, valueKey(value), arrival) }]
   })
 }
 
-/** What a node shows can be removed from it; what it does not show is answered with error 20. */
+/** A remove must succeed if the element is in the node's set, and fail with error 20 otherwise. */
 export function checkRemoveReplies(run: Run, workload: SetWorkload): Finding {
   for (const { operation, value, arrival, wasVisible } of findRemoveRequests(run, workload)) {
-    const { client, node, reply, request } = operation
-    const expected = wasVisible ? `"${request.type}_ok"` : `error ${absent}`
-    const asked = `At ${formatTime(arrival.at)} ${node} ${wasVisible ? 'showed' : 'did not show'} ${formatValue(value)}, and ${client} asked it to remove it. It should answer ${expected}`
-    // Between an arrival and an answer that is given later others may have their say.
+    const { node, reply } = operation
+    // If the reply was delayed, gossip may have changed the set in the meantime.
     if (reply === undefined || (reply.at > arrival.at && hasChanged(run, node, value, arrival))) continue
-    const { type, code, text } = reply.body
-    const isRefused = type === 'error' && code === absent
-    if (isRefused !== wasVisible) continue
-    return {
-      kind: 'fails',
+    const isRejected = reply.body.type === 'error' && reply.body.code === keyDoesNotExist
+    if (isRejected !== wasVisible) continue
+    return fail({
+      reason: wasVisible ? 'valid-remove-rejected' : 'invalid-remove-accepted',
+      message: wasVisible
+        ? `${node} had ${formatValue(value)}, so removing it should succeed.`
+        : `${node} didn't have ${formatValue(value)}, so removing it should fail with error ${keyDoesNotExist}.`,
       at: arrival.at,
-      message: `${asked}; it answered ${type === 'error' ? `error ${absent}: ${formatValue(text)}` : formatValue(type)}.`,
-    }
+      value,
+      steps: [step.requested(operation, value), step.replied(operation, value)],
+    })
   }
   return holds
 }
@@ -86,7 +87,7 @@ function hasChanged({ trace }: Run, node: string, value: Value, { id }: { id: nu
   )
 }
 
-/** A node that showed an element it should never show again; `gone` is what should have put an end to it. */
+/** A removed element that reappeared. `removalEvent` is its disappearance, or the ack of a merge with its tombstone. */
 export type Resurrection = {
   node: string
   value: Value
@@ -94,80 +95,84 @@ export type Resurrection = {
   removalEvent: TraceEvent
 }
 
-/** Elements that a node showed though it had stopped showing them, or had itself acknowledged that they are removed. */
 export function findResurrections(run: Run, workload: SetWorkload): Resurrection[] {
   const { trace, index } = run
-  const gone = new Map<string, TraceEvent>()
-  const acknowledged = new Map<number, string[]>()
+  const removalEvents = new Map<string, TraceEvent>()
+  const tombstonesByAck = new Map<number, string[]>()
   for (const [key, removals] of getRemovalsByValue(run, workload)) {
     for (const { reply, node, request } of removals.filter(isAcknowledged)) {
-      // What a client removes it has seen vanish; a merge may bring a tombstone of what is not there yet.
+      // A remove produces a `forget` event, but a merged tombstone may precede its element and produce none.
       if (request.type === workload.remove) continue
       const sent = index.sent.find(({ event }) => event.body === reply?.body)
-      const [told] = sent?.deliveries ?? []
-      if (told !== undefined)
-        acknowledged.set(told.id, [...(acknowledged.get(told.id) ?? []), `${node} ${key}`])
+      const [ack] = sent?.deliveries ?? []
+      if (ack !== undefined)
+        tombstonesByAck.set(ack.id, [...(tombstonesByAck.get(ack.id) ?? []), `${node} ${key}`])
     }
   }
-  const returns: Resurrection[] = []
+  const resurrections: Resurrection[] = []
   for (const event of trace.events) {
     if (event.kind === 'deliver') {
-      for (const key of acknowledged.get(event.id) ?? []) if (!gone.has(key)) gone.set(key, event)
+      for (const key of tombstonesByAck.get(event.id) ?? [])
+        if (!removalEvents.has(key)) removalEvents.set(key, event)
     } else if (event.kind === 'forget') {
       const key = `${event.node} ${valueKey(event.value)}`
-      if (!gone.has(key)) gone.set(key, event)
+      if (!removalEvents.has(key)) removalEvents.set(key, event)
     } else if (event.kind === 'learn') {
-      const before = gone.get(`${event.node} ${valueKey(event.value)}`)
-      if (before !== undefined)
-        returns.push({ node: event.node, value: event.value, reappearance: event, removalEvent: before })
+      const removalEvent = removalEvents.get(`${event.node} ${valueKey(event.value)}`)
+      if (removalEvent !== undefined)
+        resurrections.push({ node: event.node, value: event.value, reappearance: event, removalEvent })
     }
   }
-  return returns
+  return resurrections
 }
 
-/** What is removed at a node is removed for good: no node shows an element again. */
 export function checkStaysRemoved(run: Run, workload: SetWorkload): Finding {
-  const returns = findResurrections(run, workload)
-  const [first] = returns
+  const resurrections = findResurrections(run, workload)
+  const [first] = resurrections
   if (first === undefined) return holds
   const { node, value, reappearance, removalEvent } = first
   const others =
-    returns.length === 1 ? '' : ` (The same happened ${formatOccurrences(returns.length - 1)} more.)`
-  const since = removalEvent.kind === 'forget' ? 'no longer showed' : 'had acknowledged the removal of'
-  return {
-    kind: 'fails',
+    resurrections.length === 1 ? '' : ` This happened ${formatOccurrences(resurrections.length)}.`
+  return fail({
+    reason: removalEvent.kind === 'forget' ? 'element-resurrected' : 'tombstone-ignored',
+    message: `${formatValue(value)} appeared on ${node} after it was removed. Removal must be permanent.${others}`,
     at: reappearance.at,
-    message: `At ${formatTime(removalEvent.at)} ${node} ${since} ${formatValue(value)}; at ${formatTime(reappearance.at)} it showed it${removalEvent.kind === 'forget' ? ' again' : ''}. An element once removed never comes back.${others}`,
-    chain: broughtBack(run, first),
-  }
+    value,
+    steps: [
+      step.event(
+        removalEvent,
+        `${node} ${removalEvent.kind === 'forget' ? 'removed' : 'acknowledged a tombstone for'} ${formatValue(value)}.`,
+        value,
+      ),
+      ...explainResurrection(run, first),
+    ],
+  })
 }
 
-/** By whose message an element came back; undefined where no message did it. */
 export function findResurrectingMessage(
   { trace, index }: Run,
   { reappearance }: Resurrection,
-): { src: string; body: Body } | undefined {
+): SentMessage | undefined {
   const trigger = trace.events[reappearance.cause ?? -1]
-  const body = trigger?.kind === 'deliver' ? index.sent[trigger.message]?.event.body : undefined
-  return trigger?.kind === 'deliver' && body !== undefined ? { src: trigger.src, body } : undefined
+  return trigger?.kind === 'deliver' ? index.sent[trigger.message] : undefined
 }
 
-function broughtBack(run: Run, back: Resurrection): string[] {
-  const bringer = findResurrectingMessage(run, back)
-  if (bringer === undefined) return []
+function explainResurrection(run: Run, resurrection: Resurrection): Step[] {
+  const message = findResurrectingMessage(run, resurrection)
   return [
-    `It came back to ${back.node} at ${formatTime(back.reappearance.at)}, when it got ${formatType(bringer.body.type)} from ${bringer.src}: ${formatValue(bringer.body)}.`,
+    ...(message ? [step.received(message)] : []),
+    step.cause(step.stateChanged(resurrection.reappearance)),
   ]
 }
 
-type Kept = { value: Value; removal: Operation; ackAt: number; deadline: number; showing: string[] }
+type StaleElement = { value: Value; removal: Operation; ackAt: number; deadline: number; holders: string[] }
 
-/** So long after its removal was acknowledged, or after the last heal, no live node shows an element any more. */
+/** Every live node must drop an element within `withinMs` of its removal or the last heal, whichever is later. */
 export function checkRemovedEverywhere(run: Run, workload: SetWorkload, withinMs: number): Finding {
   const { trace, index } = run
   const healedAt = lastHealTime(findPartitions(run)) ?? 0
-  const knowing = getReplicaHistory(run)
-  const kept: Kept[] = []
+  const history = getReplicaHistory(run)
+  const stale: StaleElement[] = []
   let isAnyRemoved = false
   for (const [key, removals] of getRemovalsByValue(run, workload)) {
     const removal = removals.find(isAcknowledged)
@@ -175,57 +180,56 @@ export function checkRemovedEverywhere(run: Run, workload: SetWorkload, withinMs
     isAnyRemoved = true
     const deadline = Math.max(healedAt, removal.reply.at, trace.plan.calmAt ?? 0) + withinMs
     if (trace.plan.until < deadline) continue
-    const showing = [...index.liveNodes].filter((node) =>
-      knowing.spans(node, key).some(({ to }) => to === undefined || to.at > deadline),
+    const holders = [...index.liveNodes].filter((node) =>
+      history.spans(node, key).some(({ to }) => to === undefined || to.at > deadline),
     )
-    if (showing.length > 0)
-      kept.push({ value: parseValueKey(key), removal, ackAt: removal.reply.at, deadline, showing })
+    if (holders.length > 0)
+      stale.push({ value: parseValueKey(key), removal, ackAt: removal.reply.at, deadline, holders })
   }
-  const [first] = kept
-  if (first === undefined) return isAnyRemoved ? holds : { kind: 'idle', why: nothingRemoved }
-  const { value, removal, ackAt, deadline, showing } = first
-  const cut = activePartitionAt(findPartitions(run), ackAt)
-  const during = cut === undefined ? '' : `, while the partition "${cut.name}" stood`
-  const heal = healedAt === 0 ? '' : ` The last partition healed at ${formatTime(healedAt)}.`
-  const others = kept.length === 1 ? '' : ` (And ${pluralize(kept.length - 1, 'other element')} likewise.)`
-  return {
-    kind: 'fails',
+  const [first] = stale
+  if (first === undefined)
+    return isAnyRemoved ? holds : { kind: 'idle', why: 'Not checked: no removal was acknowledged.' }
+  const { value, removal, ackAt, deadline, holders } = first
+  const heal = trace.events.findLast((event) => event.kind === 'heal')
+  const others =
+    stale.length === 1 ? '' : ` This also affected ${pluralize(stale.length - 1, 'other element')}.`
+  return fail({
+    reason: 'removal-not-propagated',
+    message: `${formatValue(value)} should be gone from every node by ${formatTime(deadline)}, but ${formatList(holders)} still had it.${others}`,
     at: deadline,
-    message: `${removal.node} acknowledged the removal of ${formatValue(value)} at ${formatTime(ackAt)}${during}.${heal} From ${formatTime(deadline)} on no node should show it; ${formatList(showing)} did.${others}`,
-    chain: whyKept(run, workload, first, showing[0] ?? ''),
-  }
-}
-
-/** What a node that still shows an element was told of it after its removal. */
-function whyKept(run: Run, workload: SetWorkload, { value, removal, ackAt }: Kept, node: string): string[] {
-  const since = run.index.serverMessages.flatMap(({ event, deliveries }) => {
-    const [arrival] = deliveries
-    return event.dest === node && event.at >= ackAt && arrival !== undefined ? [event] : []
+    value,
+    actual: { nodes: holders, affectedValues: stale.length },
+    steps: [
+      step.requested(removal, value),
+      heal && heal.at > ackAt && step.fault(heal),
+      ...explainStaleElement(run, workload, first),
+    ],
   })
-  const naming = since.filter(({ body }) => containsValue(body, value))
-  const last = naming.at(-1)
-  const asked = `${removal.client} had it removed with ${formatType(removal.request.type)} at ${removal.node}.`
-  const returned = findResurrections(run, workload).findLast(
-    (one) => one.node === node && one.value === value,
+}
+
+function explainStaleElement(
+  run: Run,
+  workload: SetWorkload,
+  { value, removal, ackAt, deadline, holders }: StaleElement,
+): Step[] {
+  const [node = ''] = holders
+  const label = formatValue(value)
+  const resurrection = findResurrections(run, workload).findLast(
+    (found) => found.node === node && found.value === value,
   )
-  if (returned !== undefined) return [asked, ...broughtBack(run, returned)]
-  if (node === removal.node) return [asked]
-  if (since.length > 0 && usesCustomEncoding(run)) return [asked, customEncodingNote]
-  const overtaken = findReorderedRemoval(run, value, removal, node)
-  if (overtaken !== undefined) return [asked, describeReorderedRemoval(node, overtaken)]
-  return last === undefined
-    ? [asked, nothingNamed(since.length, node, value)]
-    : [
-        asked,
-        `After that ${pluralize(naming.length, 'message')} that reached ${node} named ${formatValue(value)}, the last ${formatType(last.body.type)} from ${last.src} at ${formatTime(last.at)}: ${formatValue(last.body)}.`,
-      ]
+  if (resurrection !== undefined) return explainResurrection(run, resurrection)
+  const notRemoved = step.missing(deadline, `${node} still hadn't removed ${label}.`, { node, value })
+  if (node === removal.node) return [step.replied(removal, value), notRemoved]
+  const received = run.index.serverMessages.filter(
+    ({ event, deliveries }) => event.dest === node && event.at >= ackAt && deliveries.length > 0,
+  )
+  if (received.length > 0 && usesCustomEncoding(run))
+    return [notRemoved, step.note(deadline, customEncodingNote)]
+  const reordered = findReorderedRemoval(run, value, removal, node)
+  if (reordered !== undefined) return describeReorderedRemoval(node, reordered)
+  const mentions = received.filter(({ event }) => containsValue(event.body, value))
+  const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
+  if (lastMention !== undefined) return [step.received(lastMention), notRemoved]
+  const text = `${removal.node}'s removal never reached ${node}: no message that arrived afterward mentioned ${label}.`
+  return [step.missing(deadline, text, { node: removal.node, link: { from: removal.node, to: node }, value })]
 }
-
-function nothingNamed(came: number, node: string, value: Value): string {
-  if (came === 0) return `No message reached ${node} after that.`
-  const which =
-    came === 1 ? 'The one message that reached' : `None of the ${pluralize(came, 'message')} that reached`
-  return `${which} ${node} after that ${came === 1 ? 'did not name' : 'named'} ${formatValue(value)}.`
-}
-
-const nothingRemoved = 'Not judged: no removal was acknowledged.'

@@ -1,15 +1,16 @@
 import {
   type Finding,
-  formatTime,
+  fail,
   formatValue,
   getReplicaHistory,
   holds,
   parseValueKeys,
   type Run,
+  step,
 } from '#checks'
 import { type Body, type Operation, type Value, valueKey } from '#trace'
 
-/** What was ever added and what was ever removed, as keys of values. An element is there when it is in the first alone. */
+/** The reference model. Elements are stored by `valueKey`. */
 class TwoPhaseSet {
   readonly added = new Set<string>()
   readonly removed = new Set<string>()
@@ -18,8 +19,7 @@ class TwoPhaseSet {
     return this.added.has(key) && !this.removed.has(key)
   }
 
-  /** Takes in an answered request, whatever it should have been answered. */
-  take({ type, element, add_set, remove_set }: Body): void {
+  apply({ type, element, add_set, remove_set }: Body): void {
     const key = valueKey(element ?? null)
     if (type === 'add') this.added.add(key)
     else if (type === 'remove' && this.has(key)) this.removed.add(key)
@@ -29,75 +29,63 @@ class TwoPhaseSet {
     }
   }
 
-  get shown(): string[] {
+  get keys(): string[] {
     return [...this.added].filter((key) => !this.removed.has(key))
   }
 }
 
-/** The request in a few words: what of it a reader needs. */
-export function twoPhaseTold({ type, element, add_set, remove_set }: Body, answer: Body): string {
+export function formatUpdate({ type, element, add_set, remove_set }: Body, reply: Body): string {
   if (type === 'merge') return `merge +${JSON.stringify(add_set)} -${JSON.stringify(remove_set)}`
-  const refused = answer.type === 'error' ? ` (error ${formatValue(answer.code)})` : ''
-  return `${type} ${JSON.stringify(element)}${refused}`
+  const error = reply.type === 'error' ? ` (error ${formatValue(reply.code)})` : ''
+  return `${type} ${JSON.stringify(element)}${error}`
 }
 
-/** How many of the requests before the wrong one are told. */
-const recent = 4
+const maxContextSteps = 4
 
-/**
- * Replicas that hear of clients alone show after every answer what a two-phase set shows that was asked the same, in
- * that order.
- */
-export function actsAsTwoPhaseSet(run: Run): Finding {
+/** Compares each isolated replica with the reference model after every update. */
+export function checkAgainstModel(run: Run): Finding {
   const { index } = run
   if (index.serverMessages.some(({ deliveries }) => deliveries.length > 0))
-    return { kind: 'idle', why: heardOfOthers }
-  const knowing = getReplicaHistory(run)
-  const answers = new Map(index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
-  const sets = new Map<string, TwoPhaseSet>()
-  const before = new Map<string, Operation[]>()
+    return { kind: 'idle', why: "Not checked: the replicas weren't isolated." }
+  const history = getReplicaHistory(run)
+  const deliveryByBody = new Map(index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
+  const models = new Map<string, TwoPhaseSet>()
+  const updatesByNode = new Map<string, Operation[]>()
   for (const operation of index.operations) {
     const { node, request, reply } = operation
-    const answered = reply && answers.get(reply.body)
-    if (!isUpdate(request) || reply === undefined || answered === undefined) continue
-    const set = sets.get(node) ?? new TwoPhaseSet()
-    sets.set(node, set)
-    const earlier = before.get(node) ?? []
-    before.set(node, [...earlier, operation])
-    set.take(request)
-    const shown = knowing.keysAt(node, answered)
-    const wrong = [
-      ...shown.filter((key) => !set.has(key)),
-      ...set.shown.filter((key) => !shown.includes(key)),
-    ]
-    if (wrong.length === 0) continue
-    return {
-      kind: 'fails',
+    const ack = reply && deliveryByBody.get(reply.body)
+    if (!isUpdate(request) || reply === undefined || ack === undefined) continue
+    const model = models.get(node) ?? new TwoPhaseSet()
+    models.set(node, model)
+    const earlier = updatesByNode.get(node) ?? []
+    updatesByNode.set(node, [...earlier, operation])
+    model.apply(request)
+    const expected = parseValueKeys(model.keys)
+    const actual = parseValueKeys(history.keysAt(node, ack))
+    const differences = [...actual, ...expected].filter(
+      (value) => actual.includes(value) !== expected.includes(value),
+    )
+    if (differences.length === 0) continue
+    const context = earlier
+      .filter((update) => mentionsAny(update.request, differences))
+      .slice(-maxContextSteps)
+    return fail({
+      reason: 'differs-from-model',
+      message: `After ${formatUpdate(request, reply.body)}, ${node} should have ${formatValue(expected)}, but it had ${formatValue(actual)}.`,
       at: reply.at,
-      message: `At ${formatTime(reply.at)} ${node} was asked to ${twoPhaseTold(request, reply.body)}. It should show ${formatValue(parseValueKeys(set.shown))} then; it showed ${formatValue(parseValueKeys(shown))}.`,
-      chain: earlier.flatMap(toldBefore(parseValueKeys(wrong))).slice(-recent),
-    }
+      value: differences[0],
+      expected,
+      actual,
+      steps: [...context, operation].map((update) => step.requested(update)),
+    })
   }
-  return sets.size > 0 ? holds : { kind: 'idle', why: nothingAnswered }
+  return models.size > 0 ? holds : { kind: 'idle', why: 'Not checked: no update got a reply.' }
 }
 
 function isUpdate({ type }: Body): boolean {
   return type === 'add' || type === 'remove' || type === 'merge'
 }
 
-/** The earlier requests that have to do with the elements that are shown and should not be, or the other way round. */
-function toldBefore(wrong: Value[]) {
-  return ({ node, request, reply, invokedAt }: Operation): string[] => {
-    const { element, add_set, remove_set } = request
-    const named = [element, ...listOf(add_set), ...listOf(remove_set)]
-    const isTelling = reply !== undefined && wrong.some((value) => named.includes(value))
-    return isTelling ? [`${node} took ${twoPhaseTold(request, reply.body)} at ${formatTime(invokedAt)}.`] : []
-  }
+function mentionsAny({ element, add_set, remove_set }: Body, values: Value[]): boolean {
+  return values.some((value) => [element, add_set, remove_set].flat().includes(value))
 }
-
-function listOf(field: unknown): Value[] {
-  return Array.isArray(field) ? field : []
-}
-
-const heardOfOthers = 'Not judged: replicas heard of each other, so that others had a say in what they show.'
-const nothingAnswered = 'Not judged: no update was answered.'

@@ -4,9 +4,9 @@ import { workload } from '../bounds.ts'
 
 export const neverGossips: Mistake = {
   slug: 'never-gossips',
-  title: 'Updates stay where they came in',
-  cause: 'The replica keeps its sets and answers clients, but tells no other replica anything.',
-  fix: 'Set a timer when the program starts, node.every(200, …), and send both sets to other replicas each time.',
+  title: 'No gossip',
+  cause: 'The replica serves clients but never sends its sets to other replicas.',
+  fix: 'Start a timer with node.every(200, …) and send both sets to other replicas on each tick.',
   supersedes: ['no-timer'],
   evidence: (run) => detectNoForwarding(run, workload),
   isRefutedBy: hasServerMessages,

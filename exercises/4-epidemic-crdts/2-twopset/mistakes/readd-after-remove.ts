@@ -1,18 +1,17 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
-import { broughtBackOnlyBy } from '../checks/meetings.ts'
+import { findRestoredOnlyBy } from '../checks/reinsertions.ts'
 
 export const readdAfterRemove: Mistake = {
   slug: 'readd-after-remove',
-  title: 'Adding it again brings a removed element back',
+  title: 'Add restores removed elements',
   cause:
-    'add takes the tombstone away, so the element is there again, on this replica. The others keep their tombstones, and when they gossip, it is gone once more.',
-  fix: 'Let add touch the added elements only. A tombstone is for ever; who needs to add and remove by turns needs another type of set.',
-  /** Where a client brings it once more, an element that was removed comes back by every add and by no merge. */
+    'add deletes the local tombstone. Other replicas keep theirs, so their gossip removes the element again.',
+  fix: 'Change only the add set in add. Tombstones are permanent; re-adding needs a different CRDT.',
   evidence(run) {
-    const difference = broughtBackOnlyBy(run, 'add', workload)
-    if (difference === undefined) return undefined
-    const { back, stayed } = difference
-    return `${formatValue(back.value)} was removed from ${back.node} at ${formatTime(back.goneAt)}. At ${formatTime(back.at)} a client added it again, and ${back.node} showed it. A "merge" that named ${formatValue(stayed.value)}, which was gone from ${stayed.node}, did not bring that back.`
+    const examples = findRestoredOnlyBy(run, 'add', workload)
+    if (examples === undefined) return undefined
+    const { restored, ignored } = examples
+    return `${restored.node} removed ${formatValue(restored.value)} at ${formatTime(restored.removedAt)}, and an "add" restored it at ${formatTime(restored.at)}. A "merge" didn't restore ${formatValue(ignored.value)} on ${ignored.node}.`
   },
 }

@@ -14,47 +14,49 @@ import { findRemoveRequests } from '../checks/removals.ts'
 
 export const removePoisonsUnseen: Mistake = {
   slug: 'remove-poisons-unseen',
-  title: 'Removing what is not there leaves a tombstone',
+  title: 'Removing an absent element leaves a tombstone',
   cause:
-    'The tombstone is set before, or without, a look at whether the element is there. The client is told that nothing was removed, and when the element is added later it never shows.',
-  fix: 'Look first: if the element is not there, throw node.error(20, …) and change nothing. Only then put it among the removed.',
+    'remove writes the tombstone without first checking that the element is present, so a later add has no effect.',
+  fix: 'Check first. If the element is absent, throw node.error(20, …) and change nothing.',
   supersedes: ['removes-anything', 'removes-twice'],
-  /** What a client tried to remove where it was not shown is not shown there when it is added later. */
   evidence(run) {
     const removes = findRemoveRequests(run, workload)
     const missing = findAckedWrites(run, workload, { removed: true }).filter(({ isVisible }) => !isVisible)
-    // Who does not show what no client had asked to remove errs in something else.
-    const asked = ({ value, operation }: AckedWrite) =>
-      removes.some((remove) => remove.value === value && remove.arrival.id < arrivalOf(operation)) ||
-      isMergedOut(run, workload, value)
-    if (!missing.every(asked)) return undefined
+    // Losing an element that no client tried to remove is a different bug.
+    const hasRemoveAttempt = ({ value, operation }: AckedWrite) =>
+      removes.some((remove) => remove.value === value && remove.arrival.id < getDeliveryId(operation)) ||
+      hasMergedTombstone(run, workload, value)
+    if (!missing.every(hasRemoveAttempt)) return undefined
     for (const { operation, value } of missing) {
       const { node, invokedAt } = operation
-      const ofValue = removes.filter((remove) => remove.value === value)
-      // Where it was rightly removed, anywhere, or merged in as removed, it should not be shown.
-      if (ofValue.some(({ wasVisible }) => wasVisible) || isMergedOut(run, workload, value)) continue
-      // Whoever takes 1 for "1" has removed the other.
-      const twin = coerceToOtherType(value)
-      if (twin !== undefined && run.index.operations.some(({ request }) => containsValue(request, twin)))
-        continue
-      const vain = ofValue.find(
-        (remove) => remove.operation.node === node && remove.arrival.id < arrivalOf(operation),
+      const attempts = removes.filter((remove) => remove.value === value)
+      // After a valid removal on any node, the element is supposed to be missing.
+      if (attempts.some(({ wasVisible }) => wasVisible) || hasMergedTombstone(run, workload, value)) continue
+      // A program that conflates 1 and "1" may have removed one in place of the other.
+      const coerced = coerceToOtherType(value)
+      if (
+        coerced !== undefined &&
+        run.index.operations.some(({ request }) => containsValue(request, coerced))
       )
-      if (vain === undefined) continue
-      const { reply } = vain.operation
-      const said =
+        continue
+      const earlyRemove = attempts.find(
+        (remove) => remove.operation.node === node && remove.arrival.id < getDeliveryId(operation),
+      )
+      if (earlyRemove === undefined) continue
+      const { reply } = earlyRemove.operation
+      const replyLabel =
         reply?.body.type === 'error' ? `error ${formatValue(reply.body.code)}` : formatValue(reply?.body.type)
-      return `At ${formatTime(vain.arrival.at)} ${node} did not show ${formatValue(value)}, and was asked to remove it; it answered ${said}. At ${formatTime(invokedAt)} ${formatValue(value)} was added there, acknowledged, and not shown.`
+      return `At ${formatTime(earlyRemove.arrival.at)}, ${node} received a remove for ${formatValue(value)}, which it didn't have, and replied ${replyLabel}. It acknowledged an add at ${formatTime(invokedAt)}, but the element didn't appear.`
     }
     return undefined
   },
 }
 
-function arrivalOf({ sent }: Operation): number {
+function getDeliveryId({ sent }: Operation): number {
   return sent.deliveries[0]?.id ?? 0
 }
 
-function isMergedOut({ index }: Run, { merge }: SetWorkload, value: unknown): boolean {
+function hasMergedTombstone({ index }: Run, { merge }: SetWorkload, value: unknown): boolean {
   return index.operations.some(({ request }) => {
     const list = request[merge?.tombstones ?? '']
     return Array.isArray(list) && list.some((other) => other === value)

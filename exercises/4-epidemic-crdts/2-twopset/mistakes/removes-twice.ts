@@ -1,19 +1,17 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
-import { wronglyRemoved } from '../checks/wrong-removals.ts'
+import { findInvalidRemoves, wasKnown } from '../checks/invalid-removes.ts'
 
 export const removesTwice: Mistake = {
   slug: 'removes-twice',
-  title: 'What is gone already can be removed again',
-  cause:
-    'Before a removal the node asks whether it has ever heard of the element, and not whether it is there: what was removed is still known.',
-  fix: 'An element is there when it is among the added and not among the removed. Let one function say so, and use it in read and in remove.',
-  /** What was there once can be removed again and again, and what was never there is refused. */
+  title: 'Removing an element twice succeeds',
+  cause: 'remove checks whether the element was ever added, not whether it is still present.',
+  fix: "An element is present if it's in the add set and not in the remove set. Use that test in both read and remove.",
   evidence(run) {
-    const { wrong, wasThere } = wronglyRemoved(run, workload)
-    const first = wrong.find(wasThere)
-    if (first === undefined || !wrong.every(wasThere)) return undefined
+    const removes = findInvalidRemoves(run, workload)
+    const [first] = removes
+    if (first === undefined || !removes.every((remove) => wasKnown(run, workload, remove))) return undefined
     const { operation, value, arrival } = first
-    return `At ${formatTime(arrival.at)} ${operation.node} did not show ${formatValue(value)} any more, and was asked to remove it; it answered "${operation.reply?.body.type}". What had never been there it refused to remove.`
+    return `${operation.node} no longer had ${formatValue(value)}, but acknowledged removing it at ${formatTime(arrival.at)}. It never did that for an unknown element.`
   },
 }

@@ -5,11 +5,9 @@ import { findRemoveRequests } from '../checks/removals.ts'
 
 export const tombstonesNotMerged: Mistake = {
   slug: 'tombstones-not-merged',
-  title: 'Removals stay where they were made',
-  cause:
-    'Tombstones are kept, but not gossiped, or not taken in by a merge. The node that removed an element never shows it again, and all others go on showing it.',
-  fix: 'The state is both sets. Send both in every message, and merge both: each by union.',
-  /** Elements are gone for good where a client removes them, and nowhere else: no message ever makes one vanish. */
+  title: 'Tombstones are not replicated',
+  cause: "Tombstones aren't gossiped, or merge ignores them, so a removal affects only one node.",
+  fix: 'Send both sets in every message, and merge each by union.',
   evidence(run) {
     const { trace, index } = run
     if (trace.end.kind !== 'finished') return undefined
@@ -28,7 +26,7 @@ export const tombstonesNotMerged: Mistake = {
       const holders = index.replicaState.get(JSON.stringify(value))?.holders
       if (!wasVisible || reply?.body.type === 'error' || holders === undefined || holders.has(node)) continue
       if (holders.size === 0) continue
-      return `${node} removed ${formatValue(value)} at ${formatTime(arrival.at)} and never showed it again; at the end ${formatList(trace.plan.nodes.filter((other) => holders.has(other)))} still ${holders.size === 1 ? 'does' : 'do'}. Adds were gossiped, but in the whole run no merge and no message of another node made any element vanish.`
+      return `${node} removed ${formatValue(value)} at ${formatTime(arrival.at)}, but ${formatList(trace.plan.nodes.filter((other) => holders.has(other)))} still had it at the end. Adds spread, but no merge or gossip ever removed an element.`
     }
     return undefined
   },

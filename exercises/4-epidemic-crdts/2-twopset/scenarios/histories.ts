@@ -10,23 +10,21 @@ import {
   withDuplicates,
 } from '#scenarios'
 import { type Body, type Value, valueKey } from '#trace'
-import { twoPhaseTold } from '../checks/two-phase-set.ts'
+import { formatUpdate } from '../checks/two-phase-set.ts'
 
-// What replicas that never hear of each other are told, so that the laws of merging show.
-
-export const added = (element: Value): Body => ({ type: 'add', element })
-export const removed = (element: Value): Body => ({ type: 'remove', element })
-export const merged = (add_set: Value[], remove_set: Value[]): Body => ({
+export const addRequest = (element: Value): Body => ({ type: 'add', element })
+export const removeRequest = (element: Value): Body => ({ type: 'remove', element })
+export const mergeRequest = (add_set: Value[], remove_set: Value[]): Body => ({
   type: 'merge',
   add_set,
   remove_set,
 })
 
-/** An element may be added or merged, and so may its tombstone: a removal that is refused leaves none. */
+/** Splits a request into adds (+) and tombstones (-). A rejected remove has no effect. */
 export const laws: MergeLawsSpec = {
-  splitUpdate({ type, element, add_set, remove_set }, answer) {
-    if (answer.type === 'error') return type === 'remove' ? [] : undefined
-    if (answer.type !== `${type}_ok`) return undefined
+  splitUpdate({ type, element, add_set, remove_set }, reply) {
+    if (reply.type === 'error') return type === 'remove' ? [] : undefined
+    if (reply.type !== `${type}_ok`) return undefined
     switch (type) {
       case 'add':
         return [`+${valueKey(element ?? null)}`]
@@ -41,34 +39,38 @@ export const laws: MergeLawsSpec = {
         return undefined
     }
   },
-  formatUpdate: twoPhaseTold,
+  formatUpdate,
 }
 
-/**
- * Four updates in all 24 orders, each order once as it is and once with something repeated. Tombstones come before
- * their elements, after them, and together with them.
- */
-export function everyHistory(random: Rng): HistoryRequest[][] {
-  const [a, b, c, d] = toShuffled(random, edgeCaseValues) as [Value, Value, Value, Value]
-  const updates = toShuffled(random, [added(a), merged([b, c], [a]), merged([c], [b]), merged([a, d], [d])])
+/** Four updates in all 24 orders, each with and without a duplicate. */
+export function buildPermutedHistories(rng: Rng): HistoryRequest[][] {
+  const [a, b, c, d] = toShuffled(rng, edgeCaseValues) as [Value, Value, Value, Value]
+  const updates = toShuffled(rng, [
+    addRequest(a),
+    mergeRequest([b, c], [a]),
+    mergeRequest([c], [b]),
+    mergeRequest([a, d], [d]),
+  ])
   const orders = permutations(updates)
-  return [...orders, ...orders.map((order) => withDuplicates(random, order, 1))].map((order) =>
+  return [...orders, ...orders.map((order) => withDuplicates(rng, order, 1))].map((order) =>
     order.map((body) => ({ body })),
   )
 }
 
-/** The longest history: so many requests, one every 10 ms, each of which may take its time. */
-export const longest = 14
+export const historyLength = 14
 
-/** Twelve replicas, each told what it may, of few elements, so that the same are added and removed again and again. */
-export function anyHistory(random: Rng): HistoryRequest[][] {
+/** Each replica draws from only four elements, so that its adds and removes often collide. */
+export function buildRandomHistories(rng: Rng): HistoryRequest[][] {
   return Array.from({ length: 12 }, () => {
-    const few = toShuffled(random, edgeCaseValues).slice(0, 4)
-    const some = () => few.filter(() => random() < 0.4)
-    return Array.from({ length: longest }, (): HistoryRequest => {
-      const kind = randInt(random, 0, 9)
-      if (kind < 4) return { body: added(pickRandom(random, few)) }
-      return { body: kind < 7 ? removed(pickRandom(random, few)) : merged(some(), some()) }
+    const elements = toShuffled(rng, edgeCaseValues).slice(0, 4)
+    const randomSubset = () => elements.filter(() => rng() < 0.4)
+    return Array.from({ length: historyLength }, (): HistoryRequest => {
+      const kind = randInt(rng, 0, 9)
+      if (kind < 4) return { body: addRequest(pickRandom(rng, elements)) }
+      return {
+        body:
+          kind < 7 ? removeRequest(pickRandom(rng, elements)) : mergeRequest(randomSubset(), randomSubset()),
+      }
     })
   })
 }

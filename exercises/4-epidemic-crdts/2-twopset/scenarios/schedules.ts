@@ -1,6 +1,11 @@
 import { replicaSchedules } from '../../../shared-schedules.ts'
 import { contract } from '../bounds.ts'
-import { added, removed } from './histories.ts'
+import { addRequest, removeRequest } from './histories.ts'
 
-/** All about one element: requests about different ones don't race. */
-export const schedules = replicaSchedules(contract, [added('x'), removed('x'), added('x'), removed('x')])
+/** Uses a single element, because updates to different elements don't conflict. */
+export const schedules = replicaSchedules(contract, [
+  addRequest('x'),
+  removeRequest('x'),
+  addRequest('x'),
+  removeRequest('x'),
+])

@@ -1,96 +1,87 @@
-import {
-  type Finding,
-  formatTime,
-  formatType,
-  getMemberHistory,
-  holds,
-  type MembershipEntry,
-  type Run,
-} from '#checks'
-import { allBeliefs, crashOf, denialOf, told } from './history.ts'
+import { type Finding, fail, getMemberHistory, holds, type MembershipEntry, type Run, step } from '#checks'
+import { describeChange, findCrash, findRefutation, getAllChanges } from './history.ts'
 
-// A message names the member first: the chart of the run is about the first node named.
+// These findings blame the observer. Their `value` is the affected member, which the membership chart follows.
 
-/** The first drop in which neither of the two nodes had ever crashed. */
-export function wrongDrop(run: Run): MembershipEntry | undefined {
-  const crash = crashOf(run)
-  return allBeliefs(run).find(
+/** The first drop where neither the observer nor the member had crashed. */
+export function findFalseDrop(run: Run): MembershipEntry | undefined {
+  const crash = findCrash(run)
+  return getAllChanges(run).find(
     ({ state, observer, member, at }) =>
       state === 'dropped' &&
       (crash === undefined || at < crash.at || ![observer, member].includes(crash.node)),
   )
 }
 
-export function keepsTheLiving(run: Run): Finding {
-  const drop = wrongDrop(run)
+export function checkNoFalseDrops(run: Run): Finding {
+  const drop = findFalseDrop(run)
   if (drop === undefined) return holds
   const { member, observer, incarnation, at } = drop
-  const stalls = run.trace.plan.faults.flatMap((fault) =>
-    fault.kind === 'pause' && fault.node === member && fault.from <= at
-      ? [`${member} stalled for ${formatTime(fault.to - fault.from)} at ${formatTime(fault.from)}.`]
-      : [],
-  )
+  const pauses = run.trace.events
+    .filter((event) => event.kind === 'pause' || event.kind === 'resume')
+    .filter((event) => event.node === member && event.at <= at)
   const suspicion = getMemberHistory(run, member).findLast(
-    (one) => one.observer === observer && one.state === 'suspect' && one.at <= at,
+    (entry) => entry.observer === observer && entry.state === 'suspect' && entry.at <= at,
   )
-  const steps = [suspicion, denialOf(run, member, incarnation), drop].filter((step) => step !== undefined)
-  return {
-    kind: 'fails',
+  const refutation = findRefutation(run, member, incarnation)
+  return fail({
+    reason: 'live-member-dropped',
+    message: `${observer} dropped ${member}, which hadn't crashed.`,
     at,
-    message: `${member} had not crashed, but ${observer} dropped it at ${formatTime(at)}.`,
-    chain: [...stalls, ...steps.sort((one, two) => one.at - two.at).map((step) => told(run, step))],
-  }
+    value: member,
+    steps: [
+      ...pauses.map(step.fault),
+      suspicion && describeChange(run, suspicion),
+      refutation && describeChange(run, refutation),
+      step.cause(describeChange(run, drop)),
+    ],
+  })
 }
 
-/** The first entry that isn't "alive", and the last message between the two that was lost before it. */
-export function firstDoubt(run: Run) {
-  const doubt = allBeliefs(run).find(({ state }) => state !== 'alive')
-  if (doubt === undefined) return undefined
+/** The first entry that isn't "alive", and the observer's last message to that member that a partition dropped. */
+export function findFirstSuspicion(run: Run) {
+  const suspicion = getAllChanges(run).find(({ state }) => state !== 'alive')
+  if (suspicion === undefined) return undefined
   const lost = run.index.serverMessages.findLast(
     ({ event, drops }) =>
-      event.src === doubt.observer &&
-      event.dest === doubt.member &&
-      event.at < doubt.at &&
+      event.src === suspicion.observer &&
+      event.dest === suspicion.member &&
+      event.at < suspicion.at &&
       drops[0]?.reason === 'cut',
   )
-  return { doubt, lost: lost?.event }
+  return { suspicion, lost }
 }
 
-export function suspectsNobody(run: Run): Finding {
-  const { doubt, lost } = firstDoubt(run) ?? {}
-  if (doubt === undefined) return holds
-  const { member, observer, state, at } = doubt
-  return {
-    kind: 'fails',
+export function checkNoFalseSuspicions(run: Run): Finding {
+  const { suspicion, lost } = findFirstSuspicion(run) ?? {}
+  if (suspicion === undefined) return holds
+  const { member, observer, state, at } = suspicion
+  return fail({
+    reason: 'reachable-member-suspected',
+    message: `${observer} ${state === 'suspect' ? 'suspected' : state} ${member}, although ${member} was running and other nodes could reach it.`,
     at,
-    message: `${member} was running and others could reach it, but ${observer} ${state === 'suspect' ? 'suspected' : state} it at ${formatTime(at)}.`,
-    chain: [
-      ...(lost
-        ? [
-            `${observer} sent ${formatType(lost.body.type)} to ${member} at ${formatTime(lost.at)}, over the link that is cut.`,
-          ]
-        : []),
-      told(run, doubt),
-    ],
-  }
+    value: member,
+    steps: [lost && step.sent(lost), describeChange(run, suspicion)],
+  })
 }
 
-/** The first entry with a number that its member hadn't reached. */
-export function madeUpNumber(run: Run): MembershipEntry | undefined {
-  return allBeliefs(run).find(
+/** The first entry whose incarnation is higher than the member's own. */
+export function findForgedIncarnation(run: Run): MembershipEntry | undefined {
+  return getAllChanges(run).find(
     ({ member, incarnation, at }) =>
-      incarnation > 0 && (denialOf(run, member, incarnation - 1)?.at ?? Number.POSITIVE_INFINITY) > at,
+      incarnation > 0 && (findRefutation(run, member, incarnation - 1)?.at ?? Number.POSITIVE_INFINITY) > at,
   )
 }
 
-export function onlyOwnersRaise(run: Run): Finding {
-  const belief = madeUpNumber(run)
-  if (belief === undefined) return holds
-  const { member, observer, incarnation, at } = belief
-  return {
-    kind: 'fails',
+export function checkIncarnations(run: Run): Finding {
+  const entry = findForgedIncarnation(run)
+  if (entry === undefined) return holds
+  const { member, observer, incarnation, at } = entry
+  return fail({
+    reason: 'incarnation-raised-by-peer',
+    message: `${observer} listed ${member} with incarnation ${incarnation} before ${member} did. Only a node itself may raise its incarnation.`,
     at,
-    message: `${member} had not reached incarnation ${incarnation} on its own list, but ${observer} listed it with that at ${formatTime(at)}.`,
-    chain: [told(run, belief)],
-  }
+    value: member,
+    steps: [describeChange(run, entry)],
+  })
 }

@@ -1,5 +1,6 @@
 import {
   type Finding,
+  fail,
   formatList,
   formatTime,
   getMemberHistory,
@@ -7,68 +8,93 @@ import {
   type MembershipEntry,
   membershipEntryAt,
   type Run,
+  type Step,
+  step,
 } from '#checks'
-import { backWithinMs, droppedWithinMs, togetherWithinMs } from '../bounds.ts'
-import { crashOf, survivors, told } from './history.ts'
+import { disseminateWithinMs, dropWithinMs, rejoinWithinMs } from '../bounds.ts'
+import { describeChange, findCrash, getSurvivors } from './history.ts'
 
-export function dropsTheCrashed(run: Run): Finding {
-  const crash = crashOf(run)
+export function checkCrashDetected(run: Run): Finding {
+  const crash = findCrash(run)
   if (crash === undefined) return holds
-  const since = `${crash.node} crashed at ${formatTime(crash.at)}`
-  return everyList(run, crash.node, 'off', since, crash.at + droppedWithinMs, crash.restartAt)
+  return checkAllLists(run, {
+    reason: 'crashed-member-listed',
+    member: crash.node,
+    expected: 'dropped',
+    trigger: describeLastEvent(run, 'crash', crash.node),
+    from: crash.at + dropWithinMs,
+    to: crash.restartAt,
+  })
 }
 
-export function dropsTogether(run: Run): Finding {
-  const crash = crashOf(run)
+export function checkDropPropagated(run: Run): Finding {
+  const crash = findCrash(run)
   const first =
     crash && getMemberHistory(run, crash.node).find(({ state, at }) => state === 'dropped' && at >= crash.at)
   if (crash === undefined || first === undefined)
-    return { kind: 'idle', why: 'Not judged: nobody dropped the crashed node.' }
-  const since = `${crash.node} was first dropped by ${first.observer} at ${formatTime(first.at)}`
-  return everyList(run, crash.node, 'off', since, first.at + togetherWithinMs, crash.restartAt)
+    return { kind: 'idle', why: 'Not checked: no node dropped the crashed node.' }
+  return checkAllLists(run, {
+    reason: 'drop-not-propagated',
+    member: crash.node,
+    expected: 'dropped',
+    trigger: describeChange(run, first),
+    from: first.at + disseminateWithinMs,
+    to: crash.restartAt,
+  })
 }
 
-export function listsTheReturned(run: Run): Finding {
-  const crash = crashOf(run)
+export function checkRejoin(run: Run): Finding {
+  const crash = findCrash(run)
   if (crash?.restartAt === undefined) return holds
-  return everyList(
-    run,
-    crash.node,
-    'on',
-    `${crash.node} came back at ${formatTime(crash.restartAt)}`,
-    crash.restartAt + backWithinMs,
-  )
+  return checkAllLists(run, {
+    reason: 'restarted-member-missing',
+    member: crash.node,
+    expected: 'listed',
+    trigger: describeLastEvent(run, 'start', crash.node),
+    from: crash.restartAt + rejoinWithinMs,
+  })
 }
 
-/** The member is on, or off, the list of every other node for all of this time. */
-function everyList(
-  run: Run,
-  member: string,
-  wanted: 'on' | 'off',
-  since: string,
-  from: number,
-  to = run.trace.plan.until,
-): Finding {
+function describeLastEvent({ trace }: Run, kind: 'crash' | 'start', node: string): Step | undefined {
+  const event = trace.events.findLast((event) => event.kind === kind && event.node === node)
+  return event?.kind === kind ? step.fault(event) : undefined
+}
+
+/** After `trigger`, every other node must have `member` in the `expected` state between `from` and `to`. */
+type Expectation = {
+  reason: string
+  member: string
+  expected: 'listed' | 'dropped'
+  trigger: Step | undefined
+  from: number
+  to?: number | undefined
+}
+
+function checkAllLists(run: Run, expectation: Expectation): Finding {
+  const { reason, member, expected, trigger, from, to = run.trace.plan.until } = expectation
   if (from >= to) return holds
-  const beliefs = getMemberHistory(run, member)
-  const isWrong = ({ state }: MembershipEntry) => (state === 'dropped') === (wanted === 'on')
-  const late = survivors(run)
-    .flatMap((holder) => membershipEntryAt(beliefs, holder, from) ?? [])
+  const history = getMemberHistory(run, member)
+  const isWrong = ({ state }: MembershipEntry) => (state === 'dropped') !== (expected === 'dropped')
+  const late = getSurvivors(run)
+    .flatMap((observer) => membershipEntryAt(history, observer, from) ?? [])
     .filter(isWrong)
-  const first = late[0] ?? beliefs.find((one) => from < one.at && one.at < to && isWrong(one))
+  const first = late[0] ?? history.find((entry) => from < entry.at && entry.at < to && isWrong(entry))
   if (first === undefined) return holds
   const at = Math.max(from, first.at)
-  const who = late.length === 0 ? first.observer : formatList(late.map(({ observer }) => observer))
-  const own = wanted === 'on' ? membershipEntryAt(beliefs, member, at) : undefined
-  return {
-    kind: 'fails',
+  const node = first.observer
+  const observers = late.length === 0 ? node : formatList(late.map(({ observer }) => observer))
+  const ownEntry = expected === 'listed' && membershipEntryAt(history, member, at)
+  const problem = expected === 'listed' ? "didn't list" : 'still listed'
+  return fail({
+    reason,
+    message: `${member} should be ${expected} by every node from ${formatTime(from)} on, but ${observers} ${problem} it.`,
     at,
-    message: `${since} and should be ${wanted} every list from ${formatTime(from)} on, but ${who} ${wanted === 'on' ? "didn't list" : 'listed'} it at ${formatTime(at)}.`,
-    chain: [
-      first.at === 0
-        ? `${first.observer} had not changed its entry for ${member} by ${formatTime(at)}.`
-        : told(run, first),
-      ...(own ? [`${member} had incarnation ${own.incarnation} on its own list at ${formatTime(at)}.`] : []),
+    value: member,
+    steps: [
+      trigger,
+      first.at > 0 && describeChange(run, first),
+      ownEntry && step.note(at, `${member}'s own incarnation was ${ownEntry.incarnation}.`, { node: member }),
+      step.missing(at, `${node} ${problem} ${member}.`, { node }),
     ],
-  }
+  })
 }

@@ -1,62 +1,66 @@
 import {
-  formatTime,
   formatType,
   getMemberHistory,
   type MembershipEntry,
   memoizePerRun,
   type Run,
+  type Step,
+  step,
 } from '#checks'
 import { containsValue, type Json, type SentMessage } from '#trace'
 
-/** No graded scenario has more than one. */
-export function crashOf({ trace }: Run) {
+/** Graded scenarios have at most one crash. */
+export function findCrash({ trace }: Run) {
   return trace.plan.faults.find((fault) => fault.kind === 'crash')
 }
 
-/** The nodes that never crash. */
-export function survivors(run: Run): string[] {
-  return run.trace.plan.nodes.filter((node) => node !== crashOf(run)?.node)
+export function getSurvivors(run: Run): string[] {
+  return run.trace.plan.nodes.filter((node) => node !== findCrash(run)?.node)
 }
 
-/** All changes to all lists, in order. */
-export const allBeliefs = memoizePerRun((run) =>
-  run.trace.plan.nodes.flatMap((member) => getMemberHistory(run, member)).sort((one, two) => one.at - two.at),
+/** Every change to any membership list, in time order. */
+export const getAllChanges = memoizePerRun((run) =>
+  run.trace.plan.nodes.flatMap((member) => getMemberHistory(run, member)).sort((a, b) => a.at - b.at),
 )
 
-/** When a node first showed a higher incarnation of its own than this. */
-export function denialOf(run: Run, node: string, above: number): MembershipEntry | undefined {
+/** The first time that `node` raised its own incarnation past `above`. */
+export function findRefutation(run: Run, node: string, above: number): MembershipEntry | undefined {
   return getMemberHistory(run, node).find(
     ({ observer, incarnation }) => observer === node && incarnation > above,
   )
 }
 
-/** The message that changed a list, if a message did. */
-export function messageBehind({ trace, index }: Run, { cause }: MembershipEntry): SentMessage | undefined {
+export function findTriggerMessage(
+  { trace, index }: Run,
+  { cause }: MembershipEntry,
+): SentMessage | undefined {
   const event = trace.events[cause ?? -1]
   return event?.kind === 'deliver' ? index.sent[event.message] : undefined
 }
 
-/** A change to a list as a step of an explanation. */
-export function told(run: Run, belief: MembershipEntry): string {
-  const { observer, member, state, incarnation, at } = belief
-  const message = messageBehind(run, belief)?.event
-  const why = message === undefined ? 'on a timer' : `on ${formatType(message.body.type)} from ${message.src}`
-  const whom = member === observer ? 'itself' : member
-  const what =
-    state === 'dropped' ? `dropped ${whom}` : `listed ${whom} as ${state} with incarnation ${incarnation}`
-  return `${observer} ${what} at ${formatTime(at)}, ${why}.`
+export function describeChange(run: Run, entry: MembershipEntry): Step {
+  const { observer, member, state, incarnation, event } = entry
+  const message = findTriggerMessage(run, entry)?.event
+  const trigger =
+    message === undefined
+      ? 'when a timer fired'
+      : `after ${formatType(message.body.type)} from ${message.src}`
+  const target = member === observer ? 'itself' : member
+  const action =
+    state === 'dropped' ? `dropped ${target}` : `listed ${target} as ${state} with incarnation ${incarnation}`
+  return step.event(event, `${observer} ${action} ${trigger}.`)
 }
 
-/** Whether a message has the word beside the node's name. Formats are free, so "no" proves nothing. */
-export function says(
+/** Whether a message pairs `node` with `value`. Programs choose their own formats, so this can miss a match. */
+export function mentionsPair(
   part: Json | SentMessage['event']['body'] | undefined,
   node: string,
-  word: string | number,
+  value: string | number,
 ): boolean {
   if (typeof part !== 'object' || part === null) return false
   const items = Object.values(part)
-  if (items.includes(node) && items.includes(word)) return true
+  if (items.includes(node) && items.includes(value)) return true
   return Object.entries(part).some(
-    ([key, item]) => (key === node && containsValue(item, word)) || says(item, node, word),
+    ([key, item]) => (key === node && containsValue(item, value)) || mentionsPair(item, node, value),
   )
 }

@@ -1,57 +1,74 @@
 import {
   type Finding,
-  formatTime,
+  fail,
   formatValue,
   getMemberHistory,
   holds,
   membershipEntryAt,
   parseMembershipEntry,
   type Run,
+  step,
 } from '#checks'
+import type { TraceEvent } from '#trace'
 
-/** Every list could be read, has only well-formed entries, and began with everybody. */
-export function listsAreSound(run: Run): Finding {
+/** Every membership list must be readable and well formed, and must initially contain all nodes. */
+export function checkMembershipLists(run: Run): Finding {
   const { events, plan } = run.trace
-  let listed = new Map<string, number>()
-  const doubled = new Map<string, Finding>()
+  const countsByObserver = new Map<string, Map<string, number>>()
+  const duplicates = new Map<string, Finding>()
   for (const event of events) {
-    if (event.kind === 'unreadable') return wrong(event, event.problem)
-    if (event.kind === 'crash')
-      listed = new Map([...listed].filter(([pair]) => !pair.startsWith(`${event.node} `)))
+    if (event.kind === 'unreadable') return failAt(event, 'unreadable-state', event.problem)
+    if (event.kind === 'crash') countsByObserver.delete(event.node)
     if (event.kind !== 'learn' && event.kind !== 'forget' && event.kind !== 'repeat') {
-      // While one answer is reported, the new entry stands beside the old one. Afterwards it mustn't.
-      for (const finding of doubled.values()) return finding
+      // An update is a `learn` followed by a `forget`, so a duplicate counts only if it outlasts those events.
+      for (const finding of duplicates.values()) return finding
       continue
     }
     const { member, state, incarnation } = parseMembershipEntry(event)
     if (!plan.nodes.includes(member))
-      return wrong(event, `the list has ${formatValue(member)}, which is not a node`)
+      return failAt(event, 'unknown-member', `${formatValue(member)} is not a node`)
     if (state !== 'alive' && state !== 'suspect')
-      return wrong(
+      return failAt(
         event,
-        `${member} is listed as ${formatValue(state)}. Only "alive" and "suspect" are listed; leave dropped nodes out`,
+        'invalid-member-state',
+        `${member} is ${formatValue(state)}. Use "alive" or "suspect", and omit dropped nodes`,
       )
     if (!Number.isInteger(incarnation))
-      return wrong(event, `the incarnation of ${member} is not a whole number`)
+      return failAt(event, 'invalid-incarnation', `${member}'s incarnation is not an integer`)
     const pair = `${event.node} ${member}`
-    const times = (listed.get(pair) ?? 0) + (event.kind === 'forget' ? -1 : 1)
-    listed.set(pair, times)
-    if (times > 1) doubled.set(pair, wrong(event, `${member} is listed twice`))
-    else doubled.delete(pair)
+    const counts = countsByObserver.get(event.node) ?? new Map<string, number>()
+    const count = (counts.get(member) ?? 0) + (event.kind === 'forget' ? -1 : 1)
+    countsByObserver.set(event.node, counts.set(member, count))
+    if (count > 1)
+      duplicates.set(pair, {
+        ...failAt(event, 'duplicate-member', `${member} is listed twice`),
+        value: member,
+      })
+    else duplicates.delete(pair)
   }
-  // In real time a node that is down from the start is never asked.
+  // Real-time runs never read the list of a node that is down from the start.
   const started = plan.nodes.filter(
     (node) => !plan.faults.some((fault) => fault.kind === 'crash' && fault.node === node && fault.at === 0),
   )
   for (const member of plan.nodes) {
     const node = started.find(
-      (holder) => membershipEntryAt(getMemberHistory(run, member), holder, 0) === undefined,
+      (observer) => membershipEntryAt(getMemberHistory(run, member), observer, 0) === undefined,
     )
-    if (node !== undefined) return wrong({ node, at: 0 }, `the list lacks ${member}`)
+    if (node === undefined) continue
+    return fail({
+      reason: 'initial-member-missing',
+      message: `${node}'s membership list should start with every node.`,
+      value: member,
+      steps: [step.missing(0, `${node} didn't list ${member}.`, { node })],
+    })
   }
   return holds
 }
 
-function wrong({ node, at }: { node: string; at: number }, problem: string): Finding {
-  return { kind: 'fails', at, message: `On ${node}, at ${formatTime(at)}: ${problem}.` }
+function failAt(event: TraceEvent & { node: string }, reason: string, problem: string) {
+  return fail({
+    reason,
+    message: `${event.node}'s membership list is invalid: ${problem}.`,
+    steps: [step.event(event, `The workbench read ${event.node}'s list.`)],
+  })
 }

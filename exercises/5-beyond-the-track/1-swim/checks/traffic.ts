@@ -1,26 +1,37 @@
-import { type Finding, formatNumber, formatTime, formatType, holds, pluralize, type Run } from '#checks'
-import { mostLoad, mostNamed } from '../bounds.ts'
+import { type Finding, fail, formatNumber, formatTime, holds, pluralize, type Run, step } from '#checks'
+import { maxLoad, maxNodesPerMessage } from '../bounds.ts'
 
-export function loadIsLow({ trace: { plan, end }, index }: Run): Finding {
+export function checkLoad({ trace: { plan, end }, index }: Run): Finding {
   const { length } = index.serverMessages
-  // A round at the very start and one at the very end both count.
+  // Round the duration up, because a program may send at both the start and the end of the run.
   const load = length / plan.nodes.length / Math.ceil(plan.until / 1000)
-  if (load <= mostLoad) return holds
-  return {
-    kind: 'fails',
-    message: `${pluralize(plan.nodes.length, 'node')} sent ${pluralize(length, 'message')} in ${formatTime(end.at)} while nothing failed: at least ${formatNumber(Math.floor(load * 10) / 10)} per node and second, where ${mostLoad} are allowed.`,
-  }
+  if (load <= maxLoad) return holds
+  const countSent = (node: string) => index.serverMessages.filter(({ event }) => event.src === node).length
+  const busiest = plan.nodes.reduce((a, b) => (countSent(b) > countSent(a) ? b : a))
+  return fail({
+    reason: 'load-too-high',
+    message: `${pluralize(plan.nodes.length, 'node')} sent ${pluralize(length, 'message')} in ${formatTime(end.at)} without any faults: at least ${formatNumber(Math.floor(load * 10) / 10)} per node per second. The limit is ${maxLoad}.`,
+    expected: maxLoad,
+    actual: load,
+    steps: [
+      step.note(end.at, `${busiest} had sent ${pluralize(countSent(busiest), 'message')}.`, {
+        node: busiest,
+      }),
+    ],
+  })
 }
 
-export function messagesAreSmall({ index }: Run): Finding {
-  for (const { event } of index.serverMessages) {
-    const named = new Set(JSON.stringify(event.body).match(/\bn\d+\b/g)).size
-    if (named <= mostNamed) continue
-    return {
-      kind: 'fails',
-      at: event.at,
-      message: `${event.src} sent ${formatType(event.body.type)} to ${event.dest} at ${formatTime(event.at)} that names ${named} nodes; the star allows ${mostNamed}.`,
-    }
+export function checkMessageSize({ index }: Run): Finding {
+  for (const sent of index.serverMessages) {
+    const nodeCount = new Set(JSON.stringify(sent.event.body).match(/\bn\d+\b/g)).size
+    if (nodeCount <= maxNodesPerMessage) continue
+    return fail({
+      reason: 'message-too-large',
+      message: `A message from ${sent.event.src} mentions ${nodeCount} nodes. The limit for the star is ${maxNodesPerMessage}.`,
+      expected: maxNodesPerMessage,
+      actual: nodeCount,
+      steps: [step.sent(sent)],
+    })
   }
   return holds
 }

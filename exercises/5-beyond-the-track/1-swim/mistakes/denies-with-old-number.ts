@@ -1,22 +1,23 @@
 import { formatTime, type Mistake } from '#checks'
-import { wrongDrop } from '../checks/accuracy.ts'
-import { denialOf, says } from '../checks/history.ts'
+import { findFalseDrop } from '../checks/accuracy.ts'
+import { findRefutation, mentionsPair } from '../checks/history.ts'
 
 export const deniesWithOldNumber: Mistake = {
   slug: 'denies-with-old-number',
   title: "A suspect doesn't raise its incarnation",
-  cause: 'With the same number "suspect" beats "alive", so nothing that the suspect says can clear it.',
-  fix: 'When you hear that you are suspected or dropped, set your incarnation to the one in that news plus 1, and spread "alive" with it.',
+  cause: 'At the same incarnation, "suspect" overrides "alive", so the refutation has no effect.',
+  fix: 'When an update says that you are suspected or dropped, take its incarnation plus 1 and gossip "alive" with that.',
   supersedes: ['returns-with-old-number'],
   evidence(run) {
-    const drop = wrongDrop(run)
-    if (drop === undefined || run.trace.plan.nodes.some((node) => denialOf(run, node, 0))) return undefined
+    const drop = findFalseDrop(run)
+    if (drop === undefined || run.trace.plan.nodes.some((node) => findRefutation(run, node, 0)))
+      return undefined
     const { member, observer, at } = drop
-    const heard = run.index.serverMessages.find(
+    const delivery = run.index.serverMessages.find(
       ({ event, deliveries }) =>
-        event.dest === member && deliveries.length > 0 && says(event.body, member, 'suspect'),
+        event.dest === member && deliveries.length > 0 && mentionsPair(event.body, member, 'suspect'),
     )?.deliveries[0]
-    if (heard === undefined || heard.at > at) return undefined
-    return `${member} heard from ${heard.src} at ${formatTime(heard.at)} that it was suspected, and stayed at incarnation 0. ${observer} dropped it at ${formatTime(at)}.`
+    if (delivery === undefined || delivery.at > at) return undefined
+    return `${member} learned from ${delivery.src} at ${formatTime(delivery.at)} that it was suspected, but stayed at incarnation 0. ${observer} dropped it at ${formatTime(at)}.`
   },
 }

@@ -1,29 +1,31 @@
 import { formatTime, getMemberHistory, type Mistake } from '#checks'
-import { crashOf, denialOf, says } from '../checks/history.ts'
+import { findCrash, findRefutation, mentionsPair } from '../checks/history.ts'
 
 export const droppedIsFinal: Mistake = {
   slug: 'dropped-is-final',
-  title: 'A dropped node can never return',
-  cause: 'News of a dropped node is ignored, even with a higher incarnation.',
-  fix: 'Compare incarnations first: a higher one wins, also against "dropped".',
-  /** A node that had dropped it got the higher number, and no node that had dropped it ever took it back. */
+  title: "A dropped node can't rejoin",
+  cause: 'Updates about a dropped node are ignored, even with a higher incarnation.',
+  fix: 'Compare incarnations first: a higher one overrides even "dropped".',
   evidence(run) {
-    const crash = crashOf(run)
+    const crash = findCrash(run)
     if (crash === undefined) return undefined
     const { node } = crash
-    const beliefs = getMemberHistory(run, node)
-    const drops = beliefs.filter(({ state, observer }) => state === 'dropped' && observer !== node)
-    if (drops.some((drop) => beliefs.some(({ observer, at }) => observer === drop.observer && at > drop.at)))
+    const history = getMemberHistory(run, node)
+    const drops = history.filter(({ state, observer }) => state === 'dropped' && observer !== node)
+    if (drops.some((drop) => history.some(({ observer, at }) => observer === drop.observer && at > drop.at)))
       return undefined
     for (const drop of drops) {
-      const denial = denialOf(run, node, drop.incarnation)
-      if (denial === undefined || denial.state !== 'alive' || denial.at < drop.at) continue
-      const heard = run.index.serverMessages.find(
+      const refutation = findRefutation(run, node, drop.incarnation)
+      if (refutation === undefined || refutation.state !== 'alive' || refutation.at < drop.at) continue
+      const delivery = run.index.serverMessages.find(
         ({ event: { src, dest, at, body } }) =>
-          src === node && dest === drop.observer && at >= denial.at && says(body, node, denial.incarnation),
+          src === node &&
+          dest === drop.observer &&
+          at >= refutation.at &&
+          mentionsPair(body, node, refutation.incarnation),
       )?.deliveries[0]
-      if (heard !== undefined)
-        return `${drop.observer} dropped ${node} with incarnation ${drop.incarnation}. ${node} came back and told it ${denial.incarnation} at ${formatTime(heard.at)}, and ${drop.observer} still left it out.`
+      if (delivery !== undefined)
+        return `${drop.observer} dropped ${node} at incarnation ${drop.incarnation}. It received incarnation ${refutation.incarnation} from the restarted ${node} at ${formatTime(delivery.at)}, but never listed it again.`
     }
     return undefined
   },

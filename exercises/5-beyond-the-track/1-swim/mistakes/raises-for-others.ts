@@ -1,25 +1,25 @@
 import { formatTime, type Mistake } from '#checks'
 import { containsValue } from '#trace'
-import { madeUpNumber } from '../checks/accuracy.ts'
-import { messageBehind, says } from '../checks/history.ts'
+import { findForgedIncarnation } from '../checks/accuracy.ts'
+import { findTriggerMessage, mentionsPair } from '../checks/history.ts'
 
 export const raisesForOthers: Mistake = {
   slug: 'raises-for-others',
-  title: "A node raises another's incarnation",
+  title: "A node raises a peer's incarnation",
   cause:
-    "A higher number should prove that its owner outlived the one that was suspected. Raised by somebody else it proves nothing, and can outbid the owner's denial.",
-  fix: "Keep another node's number as you heard it, whether you suspect it or get an answer from it. Tell the suspect, and let it raise its own.",
-  /** The number can't have come from its owner, who might just have left it off its own list. */
+    "A higher incarnation should prove that a node outlived the suspicion. If a peer raises it, it proves nothing and can override the node's refutation.",
+  fix: "Never change a peer's incarnation, whether you suspect it or get an ack. Notify the suspect and let it raise its own.",
   evidence(run) {
-    const belief = madeUpNumber(run)
-    if (belief === undefined) return undefined
-    const { observer, member, incarnation, at } = belief
-    const body = messageBehind(run, belief)?.event.body
-    const isOwn =
+    const entry = findForgedIncarnation(run)
+    if (entry === undefined) return undefined
+    const { observer, member, incarnation, at } = entry
+    const body = findTriggerMessage(run, entry)?.event.body
+    // The member might have gossiped this incarnation without listing it, which is a different bug.
+    const isRaisedByObserver =
       body === undefined
-        ? belief.state === 'suspect'
-        : says(body, member, incarnation - 1) && !containsValue(body, incarnation)
-    if (!isOwn) return undefined
+        ? entry.state === 'suspect'
+        : mentionsPair(body, member, incarnation - 1) && !containsValue(body, incarnation)
+    if (!isRaisedByObserver) return undefined
     return `${observer} was the first to list ${member} with incarnation ${incarnation}, at ${formatTime(at)}. ${member} itself had a lower one.`
   },
 }

@@ -1,17 +1,18 @@
 import { formatTime, type Mistake } from '#checks'
-import { listsTheReturned } from '../checks/deadlines.ts'
-import { crashOf, denialOf } from '../checks/history.ts'
+import { checkRejoin } from '../checks/deadlines.ts'
+import { findCrash, findRefutation } from '../checks/history.ts'
 
 export const returnsWithOldNumber: Mistake = {
   slug: 'returns-with-old-number',
-  title: 'A node that returns never denies being dropped',
+  title: "A restarted node doesn't refute being dropped",
   cause:
-    'It starts again at 0, which loses against "dropped". Either nobody tells it that it was dropped, or it ignores that.',
-  fix: 'Answer pings from dropped nodes too, and always include your entry for the receiver. Deny "dropped" just as you deny "suspect".',
+    'It restarts at incarnation 0, which "dropped" overrides. Either it never learns that it was dropped, or it ignores the update.',
+  fix: 'Reply to pings from dropped nodes too, and always include your entry for the receiver. Refute "dropped" the same way as "suspect".',
   evidence(run) {
-    const crash = crashOf(run)
+    const crash = findCrash(run)
     if (crash?.restartAt === undefined || run.trace.end.kind !== 'finished') return undefined
-    if (listsTheReturned(run).kind !== 'fails' || denialOf(run, crash.node, 0) !== undefined) return undefined
-    return `${crash.node} came back at ${formatTime(crash.restartAt)}. At ${formatTime(run.trace.end.at)} it was still dropped, and still had incarnation 0.`
+    if (checkRejoin(run).kind !== 'fails' || findRefutation(run, crash.node, 0) !== undefined)
+      return undefined
+    return `${crash.node} restarted at ${formatTime(crash.restartAt)}. At ${formatTime(run.trace.end.at)}, it was still dropped and at incarnation 0.`
   },
 }

@@ -1,27 +1,28 @@
 import { formatTime, type Mistake, type Run } from '#checks'
-import { togetherWithinMs } from '../bounds.ts'
-import { allBeliefs, crashOf, messageBehind } from '../checks/history.ts'
+import { disseminateWithinMs } from '../bounds.ts'
+import { findCrash, findTriggerMessage, getAllChanges } from '../checks/history.ts'
 
 export const spreadsNoNews: Mistake = {
   slug: 'spreads-no-news',
-  title: 'Each node has to find out for itself',
+  title: 'Membership updates are not gossiped',
   cause:
-    "Suspicions and drops aren't sent, or aren't taken in. A node notices a crash only when it happens to ping that very node, which takes longer the larger the group is.",
-  fix: 'Put your entries for other nodes into every ping and answer, and apply those that arrive if they are newer than yours.',
+    "Suspicions and drops aren't sent, or aren't applied. Each node detects a crash only by pinging the crashed node, which takes longer in a larger cluster.",
+  fix: 'Piggyback your entries on every ping and ack, and apply incoming entries that are newer than yours.',
   supersedes: ['returns-with-old-number', 'dropped-is-final'],
-  isRefutedBy: hasHearsay,
+  isRefutedBy: hasGossipedFailure,
   evidence(run) {
-    const drops = allBeliefs(run).filter(
-      ({ member, state }) => member === crashOf(run)?.node && state === 'dropped',
+    const drops = getAllChanges(run).filter(
+      ({ member, state }) => member === findCrash(run)?.node && state === 'dropped',
     )
     const [first, last] = [drops[0], drops.at(-1)]
-    if (!first || !last || last.at - first.at <= togetherWithinMs || hasHearsay(run)) return undefined
-    return `${first.observer} dropped ${first.member} at ${formatTime(first.at)}, and ${last.observer} not until ${formatTime(last.at)}. In the whole run no message made a node suspect or drop another.`
+    if (!first || !last || last.at - first.at <= disseminateWithinMs || hasGossipedFailure(run))
+      return undefined
+    return `${first.observer} dropped ${first.member} at ${formatTime(first.at)}, but ${last.observer} took until ${formatTime(last.at)}. No message ever made a node suspect or drop another.`
   },
 }
 
-function hasHearsay(run: Run): boolean {
-  return allBeliefs(run).some(
-    (belief) => belief.state !== 'alive' && messageBehind(run, belief) !== undefined,
+function hasGossipedFailure(run: Run): boolean {
+  return getAllChanges(run).some(
+    (entry) => entry.state !== 'alive' && findTriggerMessage(run, entry) !== undefined,
   )
 }

@@ -1,81 +1,98 @@
-import { type Finding, formatTime, formatValue, holds, pluralize, type Run } from '#checks'
+import { type Finding, fail, formatTime, formatValue, holds, pluralize, type Run, step } from '#checks'
 import type { Body, EventOf, Json } from '#trace'
 
 export type Entry = [generation: number, version: number]
 
-/** Positive if the first is newer. */
-export const compare = (one: Entry, two: Entry) => one[0] - two[0] || one[1] - two[1]
+/** Positive if `a` is newer than `b`. */
+export const compareEntries = (a: Entry, b: Entry) => a[0] - b[0] || a[1] - b[1]
 
-export function recordIn(given: Json | undefined): { [key: string]: Json } | undefined {
-  return typeof given === 'object' && given !== null && !Array.isArray(given) ? given : undefined
+export function asRecord(value: Json | undefined): { [key: string]: Json } | undefined {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : undefined
 }
 
-/** The table of a well-formed "heartbeats". */
-export function tableIn({ type, table }: Body): { [node: string]: Entry } | undefined {
-  const record = type === 'heartbeats' ? recordIn(table) : undefined
+/** Returns undefined unless the body is a well-formed "heartbeats" message. */
+export function parseTable({ type, table }: Body): { [node: string]: Entry } | undefined {
+  const record = type === 'heartbeats' ? asRecord(table) : undefined
   return record && Object.values(record).every(isEntry) ? (record as { [node: string]: Entry }) : undefined
 }
 
-function isEntry(given: Json): boolean {
-  return Array.isArray(given) && given.length === 2 && given.every((part) => typeof part === 'number')
+function isEntry(value: Json): boolean {
+  return Array.isArray(value) && value.length === 2 && value.every((part) => typeof part === 'number')
 }
 
-export function heartbeatsOf({ index }: Run): EventOf<'send'>[] {
+export function findHeartbeats({ index }: Run): EventOf<'send'>[] {
   return index.serverMessages.map(({ event }) => event).filter(({ body }) => body.type === 'heartbeats')
 }
 
-/** For runs without a crash. A tenth more or less allows for jitter. */
-export function beatsOnceASecond(run: Run): Finding {
+/** Allows 10% jitter. Assumes that no node crashes. */
+export function checkHeartbeatRate(run: Run): Finding {
   const { nodes, until } = run.trace.plan
-  const heartbeats = heartbeatsOf(run)
+  const heartbeats = findHeartbeats(run)
   const seconds = until / 1000
   for (const node of nodes) {
     const { length } = heartbeats.filter(({ src }) => src === node)
     if (Math.abs(length - seconds) <= seconds / 10) continue
-    return {
-      kind: 'fails',
-      message: `${node} sent ${pluralize(length, '"heartbeats" message')} in ${formatTime(until)}; expected about ${seconds}.`,
-    }
+    return fail({
+      reason: 'wrong-heartbeat-rate',
+      message: `${node} should send one heartbeat per second, or about ${seconds} in ${formatTime(until)}.`,
+      expected: seconds,
+      actual: length,
+      steps: [step.note(until, `${node} had sent ${pluralize(length, '"heartbeats" message')}.`, { node })],
+    })
   }
   return holds
 }
 
-export function entriesRise(run: Run): Finding {
+export function checkEntries(run: Run): Finding {
   const restarts = run.trace.events.filter((event) => event.kind === 'start').filter(({ again }) => again)
   const last = new Map<string, { entry: Entry; id: number }>()
-  for (const { src, dest, body, at, id } of heartbeatsOf(run)) {
-    const wrong = (problem: string): Finding => ({
-      kind: 'fails',
-      at,
-      message: `${src} sent "heartbeats" to ${dest} at ${formatTime(at)} ${problem}.`,
-    })
-    const table = tableIn(body)
+  for (const event of findHeartbeats(run)) {
+    const { src, dest, body, id } = event
+    const failWith = (reason: string, message: string) =>
+      fail({
+        reason,
+        message,
+        steps: [step.event(event, `${src} sent the table ${formatValue(body.table)} to ${dest}.`)],
+      })
+    const table = parseTable(body)
     if (table === undefined)
-      return wrong(
-        `whose "table" is not an object of [generation, version] pairs: ${formatValue(body.table)}`,
-      )
+      return failWith('malformed-table', '"table" must map node IDs to [generation, version] pairs.')
     const entry = table[src]
-    if (entry === undefined) return wrong('without an entry of its own')
-    const before = last.get(src)
+    if (entry === undefined)
+      return failWith('own-entry-missing', `${src}'s table must include its own entry.`)
+    const previous = last.get(src)
     last.set(src, { entry, id })
-    if (before !== undefined) {
-      const isRestart = restarts.some((start) => start.node === src && before.id < start.id && start.id < id)
-      const problem = stepProblem(before.entry, entry, isRestart)
-      if (problem !== undefined)
-        return wrong(`with ${formatValue(entry)} for itself, after ${formatValue(before.entry)}: ${problem}`)
+    if (previous !== undefined) {
+      const isRestart = restarts.some(
+        (start) => start.node === src && previous.id < start.id && start.id < id,
+      )
+      const reason = findBrokenRule(previous.entry, entry, isRestart)
+      if (reason !== undefined)
+        return failWith(
+          reason,
+          `${src}'s own entry went from ${formatValue(previous.entry)} to ${formatValue(entry)}. ${entryRules[reason]}`,
+        )
     }
-    for (const [node, given] of Object.entries(table)) {
-      const own = last.get(node)?.entry
-      if (own === undefined || compare(given, own) > 0)
-        return wrong(`with ${formatValue(given)} for ${node}, which ${node} had not sent`)
+    for (const [node, relayed] of Object.entries(table)) {
+      const original = last.get(node)?.entry
+      if (original === undefined || compareEntries(relayed, original) > 0)
+        return failWith(
+          'fabricated-entry',
+          `${src} sent ${formatValue(relayed)} for ${node}, but ${node} hadn't sent that entry.`,
+        )
     }
   }
   return holds
 }
 
-function stepProblem(before: Entry, entry: Entry, isRestart: boolean): string | undefined {
-  if (isRestart)
-    return entry[0] > before[0] ? undefined : 'it restarted in between, so the generation must be higher'
-  if (entry[0] !== before[0]) return "it didn't restart, so the generation must stay the same"
-  return entry[1] > before[1] ? undefined : 'the version must rise'
+const entryRules = {
+  'generation-not-increased': 'The generation must increase after a restart.',
+  'generation-changed': 'The generation must not change without a restart.',
+  'version-not-increased': 'The version must increase with every heartbeat.',
+}
+
+function findBrokenRule(previous: Entry, entry: Entry, isRestart: boolean) {
+  if (isRestart) return entry[0] > previous[0] ? undefined : 'generation-not-increased'
+  if (entry[0] !== previous[0]) return 'generation-changed'
+  return entry[1] > previous[1] ? undefined : 'version-not-increased'
 }

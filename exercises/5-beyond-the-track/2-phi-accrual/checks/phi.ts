@@ -1,115 +1,152 @@
-import { type Finding, formatNumber, formatTime, formatValue, holds, pluralize, type Run } from '#checks'
+import {
+  type Finding,
+  fail,
+  formatNumber,
+  formatTime,
+  formatValue,
+  holds,
+  pluralize,
+  type Run,
+  step,
+} from '#checks'
 import { gammaTail } from '#statistics'
-import { fewestGaps, newsEveryMs, normalModel, tolerance } from '../bounds.ts'
-import { recordIn } from './heartbeats.ts'
-import { mean, type Reading, type Rules, replay, rightReplay, rightRules } from './replay.ts'
+import { maxUpdateIntervalMs, minGaps, normalModel, tolerance } from '../bounds.ts'
+import { asRecord } from './heartbeats.ts'
+import { mean, type Reading, type Rules, referenceRules, replay, replayReference } from './replay.ts'
 
-export function phiFits(run: Run): Finding {
-  const wrong = rightReplay(run).readings.find((reading) => !fits(reading))
-  return wrong === undefined ? holds : failure(wrong)
+export function checkPhi(run: Run): Finding {
+  const wrong = replayReference(run).readings.find((reading) => !isWithinTolerance(reading))
+  return wrong === undefined ? holds : failReading(wrong)
 }
 
-/** Evidence for a mistake: some φ is wrong, and all are what one of these changes to the rules makes them. */
-export function explainedBy(run: Run, how: string, ...changes: Partial<Rules>[]): string | undefined {
-  const wrong = rightReplay(run).readings.find((reading) => !fits(reading))
+/** Returns evidence for a mistake if some φ is wrong, and one of the rule `changes` reproduces every reported φ. */
+export function detectRuleChange(
+  run: Run,
+  description: string,
+  ...changes: Partial<Rules>[]
+): string | undefined {
+  const wrong = replayReference(run).readings.find((reading) => !isWithinTolerance(reading))
   if (wrong === undefined) return undefined
   const isExplained = changes.some((change) =>
-    replay(run, { ...rightRules, ...change }).readings.every((one) => fits(one)),
+    replay(run, { ...referenceRules, ...change }).readings.every((reading) => isWithinTolerance(reading)),
   )
-  return isExplained ? `${mismatch(wrong)} Every φ in the run is what comes out if ${how}.` : undefined
+  return isExplained
+    ? `${describeMismatch(wrong)} Every φ in the run matches a detector where ${description}.`
+    : undefined
 }
 
-export function normalPhiFits(run: Run): Finding {
-  const { readings } = rightReplay(run)
+export function checkNormalPhi(run: Run): Finding {
+  const { readings } = replayReference(run)
   const unanswered = run.index.operations.find(({ reply }) => reply?.body.type !== 'suspicion_ok')
   if (unanswered !== undefined) {
-    const { node, reply, invokedAt: at } = unanswered
-    return {
-      kind: 'fails',
-      at,
-      message: `${node} was asked for the normal model at ${formatTime(at)}, and answered ${formatValue(reply?.body)}.`,
-    }
+    return fail({
+      reason: 'normal-model-unsupported',
+      message: `${unanswered.node} should reply "suspicion_ok" to a request for the normal model.`,
+      at: unanswered.invokedAt,
+      steps: [step.requested(unanswered), step.replied(unanswered)],
+    })
   }
   for (const reading of readings) {
-    const given =
-      typeof reading.given === 'number' ? Math.min(reading.given, normalModel.upTo) : reading.given
-    // "The standard deviation" may divide by n or by n − 1.
+    const actual =
+      typeof reading.actual === 'number' ? Math.min(reading.actual, normalModel.maxPhi) : reading.actual
+    // Accept both the population and the sample standard deviation.
     const allowed = [normalPhi(reading, 0), normalPhi(reading, 1)]
-    if (!allowed.some((expected) => fits({ given, expected }, normalModel.tolerance)))
-      return failure({ ...reading, expected: allowed[0] })
+    if (!allowed.some((expected) => isWithinTolerance({ actual, expected }, normalModel.tolerance)))
+      return failReading({ ...reading, expected: allowed[0] })
   }
   return holds
 }
 
-function normalPhi({ heard, at, expected }: Reading, correction: 0 | 1): number | undefined {
-  if (heard === undefined || heard.gaps.length < fewestGaps) return expected
-  const usual = mean(heard.gaps)
-  const squares = heard.gaps.reduce((sum, gap) => sum + (gap - usual) ** 2, 0)
+function normalPhi({ peerState, at, expected }: Reading, correction: 0 | 1): number | undefined {
+  if (peerState === undefined || peerState.gaps.length < minGaps) return expected
+  const meanGap = mean(peerState.gaps)
+  const squares = peerState.gaps.reduce((sum, gap) => sum + (gap - meanGap) ** 2, 0)
   const deviation = Math.max(
-    normalModel.leastDeviationMs,
-    Math.sqrt(squares / (heard.gaps.length - correction)),
+    normalModel.minDeviationMs,
+    Math.sqrt(squares / (peerState.gaps.length - correction)),
   )
-  const z = (at - heard.at - usual) / deviation
+  const z = (at - peerState.at - meanGap) / deviation
   const tail = gammaTail(0.5, (z * z) / 2) / 2
-  return Math.min(normalModel.upTo, -Math.log10(z > 0 ? tail : 1 - tail))
+  return Math.min(normalModel.maxPhi, -Math.log10(z > 0 ? tail : 1 - tail))
 }
 
-export function suspectsFit({ index, trace }: Run): Finding {
-  for (const { node, request, reply } of index.operations) {
+export function checkSuspects({ index, trace }: Run): Finding {
+  for (const operation of index.operations) {
+    const { node, request, reply } = operation
     if (reply?.body.type !== 'suspicion_ok') continue
     const { suspects } = reply.body
-    const phi = recordIn(reply.body.phi) ?? {}
-    const over = (peer: string) => Number(phi[peer] ?? 0) - Number(request.threshold)
-    const expected = trace.plan.nodes.filter((peer) => over(peer) > 0)
-    // A φ that was rounded to the threshold may have been over it.
-    const listed = Array.isArray(suspects) ? suspects.filter((peer) => over(String(peer)) !== 0) : undefined
+    const phi = asRecord(reply.body.phi) ?? {}
+    const excess = (peer: string) => Number(phi[peer] ?? 0) - Number(request.threshold)
+    const expected = trace.plan.nodes.filter((peer) => excess(peer) > 0)
+    // A φ equal to the threshold may have been rounded down, so accept either result.
+    const listed = Array.isArray(suspects) ? suspects.filter((peer) => excess(String(peer)) !== 0) : undefined
     if (listed?.length === expected.length && expected.every((peer) => listed.includes(peer))) continue
-    return {
-      kind: 'fails',
+    return fail({
+      reason: 'wrong-suspects',
+      message: `Given its own φ values and threshold ${formatValue(request.threshold)}, ${node} should suspect ${formatValue(expected)}, but it reported ${formatValue(suspects)}.`,
       at: reply.at,
-      message: `The suspects should be ${formatValue(expected)} by ${node}'s own φ and threshold ${formatValue(request.threshold)} at ${formatTime(reply.at)}, but it answered ${formatValue(suspects)}.`,
-    }
+      value:
+        expected.find((peer) => !listed?.includes(peer)) ??
+        trace.plan.nodes.find((peer) => excess(peer) < 0 && listed?.includes(peer)),
+      expected,
+      actual: suspects,
+      steps: [step.requested(operation), step.replied(operation)],
+    })
   }
   return holds
 }
 
-export function newsIsPassedOn(run: Run): Finding {
+export function checkUpdateInterval(run: Run): Finding {
   const { nodes, until } = run.trace.plan
-  const { news } = rightReplay(run)
-  const everyMs = (until * nodes.length * (nodes.length - 1)) / news
-  if (everyMs <= newsEveryMs) return holds
-  const seen = news === 0 ? 'never did' : `did every ${formatTime(everyMs)}`
-  return {
-    kind: 'fails',
-    message: `News of one node should reach another every ${formatTime(newsEveryMs)} on average, and ${seen}.`,
-  }
+  const { updateCount } = replayReference(run)
+  const intervalMs = (until * nodes.length * (nodes.length - 1)) / updateCount
+  if (intervalMs <= maxUpdateIntervalMs) return holds
+  const observed = updateCount === 0 ? 'none arrived' : `it took ${formatTime(intervalMs)}`
+  const [node = ''] = nodes
+  const lastSent = run.index.serverMessages.at(-1)
+  return fail({
+    reason: 'updates-too-rare',
+    message: `On average, a node should receive a newer entry for each peer every ${formatTime(maxUpdateIntervalMs)}, but ${observed}.`,
+    steps: [lastSent ? step.sent(lastSent) : step.missing(until, `${node} sent no heartbeats.`, { node })],
+  })
 }
 
-/** A φ of 0 for a node that one hasn't heard of does no harm. */
-function fits(
-  { given, expected }: Pick<Reading, 'given' | 'expected'>,
-  { share, amount } = tolerance,
+/** An unknown peer may be omitted or reported as 0. */
+function isWithinTolerance(
+  { actual, expected }: Pick<Reading, 'actual' | 'expected'>,
+  { relative, absolute } = tolerance,
 ): boolean {
-  if (expected === undefined) return given === undefined || given === 0
-  return typeof given === 'number' && Math.abs(given - expected) <= Math.max(amount, share * expected)
+  if (expected === undefined) return actual === undefined || actual === 0
+  return typeof actual === 'number' && Math.abs(actual - expected) <= Math.max(absolute, relative * expected)
 }
 
-/** The peer is named first: the chart of the run is about the first node named. */
-function mismatch({ node, peer, at, given, expected }: Reading): string {
-  const said = typeof given === 'number' ? formatNumber(given) : formatValue(given)
-  return `φ of ${peer} should be ${expected === undefined ? 'left out' : formatNumber(expected)} on ${node} at ${formatTime(at)}, but it answered ${said}.`
+function formatPhi(phi: Reading['actual']): string {
+  return typeof phi === 'number' ? formatNumber(phi) : formatValue(phi)
 }
 
-function failure(reading: Reading): Finding {
-  const { node, peer, at, heard } = reading
-  if (heard === undefined) return { kind: 'fails', at, message: mismatch(reading) }
-  const { gaps, entry, from } = heard
-  const usual =
-    gaps.length < fewestGaps ? `fewer than ${fewestGaps}` : `with a mean of ${formatTime(mean(gaps))}`
-  const chain = [
-    `${node} got its last news of ${peer}, ${formatValue(entry)}, from ${from} at ${formatTime(heard.at)}.`,
-    `${node} should then hold ${pluralize(gaps.length, 'gap')} of that generation, ${usual}.`,
-    `${node} was asked ${formatTime(at - heard.at)} later, at ${formatTime(at)}.`,
-  ]
-  return { kind: 'fails', at, message: mismatch(reading), chain }
+function describeMismatch({ node, peer, at, actual, expected }: Reading): string {
+  return `At ${formatTime(at)}, ${node}'s φ for ${peer} should be ${expected === undefined ? 'omitted' : formatNumber(expected)}, but it reported ${formatPhi(actual)}.`
+}
+
+/** Blames the node that computed φ. The finding's `value` is the peer, which the chart follows. */
+function failReading(reading: Reading): Finding {
+  const { node, peer, at, peerState, reply, expected, actual } = reading
+  const gaps = peerState?.gaps ?? []
+  const summary = gaps.length < minGaps ? `fewer than ${minGaps}` : `with a mean of ${formatTime(mean(gaps))}`
+  const silence = peerState ? ` after ${formatTime(at - peerState.at)} of silence` : ''
+  return fail({
+    reason: 'wrong-phi',
+    message: describeMismatch(reading),
+    value: peer,
+    expected,
+    actual,
+    steps: [
+      peerState &&
+        step.event(
+          peerState.delivery,
+          `${node} received ${formatValue(peerState.entry)} for ${peer} from ${peerState.delivery.src}. That makes ${pluralize(gaps.length, 'gap')} in this generation, ${summary}.`,
+        ),
+      step.cause(step.event(reply, `${node} reported ${formatPhi(actual)} for ${peer}${silence}.`)),
+    ],
+  })
 }

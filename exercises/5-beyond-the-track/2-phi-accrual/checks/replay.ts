@@ -1,76 +1,85 @@
 import { memoizePerRun, type Run } from '#checks'
-import type { Json } from '#trace'
-import { fewestGaps, mostGaps } from '../bounds.ts'
-import { compare, type Entry, recordIn, tableIn } from './heartbeats.ts'
+import type { EventOf, Json } from '#trace'
+import { maxGaps, minGaps } from '../bounds.ts'
+import { asRecord, compareEntries, type Entry, parseTable } from './heartbeats.ts'
 
-/** How a detector works. A known mistake is these rules with one of them changed. */
+/** The failure detector's parameters. Known mistakes are modeled by overriding them. */
 export type Rules = {
-  isNews(entry: Entry, held: Entry): boolean
+  isNewer(entry: Entry, stored: Entry): boolean
   resetsGaps: boolean
   usesWallClock: boolean
-  mostGaps: number
+  maxGaps: number
   divisor: number
 }
 
-export const rightRules: Rules = {
-  isNews: (entry, held) => compare(entry, held) > 0,
+export const referenceRules: Rules = {
+  isNewer: (entry, stored) => compareEntries(entry, stored) > 0,
   resetsGaps: true,
   usesWallClock: false,
-  mostGaps,
+  maxGaps,
   divisor: Math.LN10,
 }
 
-/** The last news of a peer: what it was, who brought it and when, and the gaps up to it, in ms. */
-type Heard = { entry: Entry; from: string; at: number; gaps: number[] }
+/** A peer's newest entry, its arrival, and the gaps between earlier updates in ms. */
+type PeerState = { entry: Entry; delivery: EventOf<'deliver'>; at: number; gaps: number[] }
 
-/** One φ in one answer, beside what the rules make it. `heard` and `expected` are missing for an unknown peer. */
+/** A reported φ and its expected value. `peerState` and `expected` are undefined for an unknown peer. */
 export type Reading = {
   node: string
   peer: string
   at: number
-  given: Json | undefined
-  heard: Heard | undefined
+  reply: EventOf<'send'>
+  actual: Json | undefined
+  peerState: PeerState | undefined
   expected: number | undefined
 }
 
-export const mean = (numbers: number[]) => numbers.reduce((sum, one) => sum + one, 0) / numbers.length
+export const mean = (numbers: number[]) => numbers.reduce((sum, value) => sum + value, 0) / numbers.length
 
-/** Runs a detector on the tables that reached each node. `news` counts what was news, over all pairs. */
-export function replay({ trace, index }: Run, rules: Rules): { readings: Reading[]; news: number } {
-  const known = new Map<string, Map<string, Heard>>()
-  const ahead = new Map<string, number>()
+/** Runs a model detector on the tables that each node received. `updateCount` totals the accepted entries. */
+export function replay({ trace, index }: Run, rules: Rules): { readings: Reading[]; updateCount: number } {
+  const tables = new Map<string, Map<string, PeerState>>()
+  const clockOffsets = new Map<string, number>()
   const readings: Reading[] = []
-  let news = 0
+  let updateCount = 0
   for (const event of trace.events) {
-    if (event.kind === 'start') known.set(event.node, new Map())
-    if (event.kind === 'clock' && rules.usesWallClock) ahead.set(event.node, event.stepMs)
+    if (event.kind === 'start') tables.set(event.node, new Map())
+    if (event.kind === 'clock' && rules.usesWallClock) clockOffsets.set(event.node, event.stepMs)
     if (event.kind === 'deliver') {
       const body = index.sent[event.message]?.event.body
-      const at = event.at + (ahead.get(event.dest) ?? 0)
-      for (const [peer, entry] of Object.entries((body && tableIn(body)) ?? {})) {
-        const held = known.get(event.dest)?.get(peer)
-        if (peer === event.dest || (held !== undefined && !rules.isNews(entry, held.entry))) continue
-        const isFirst = held === undefined || (rules.resetsGaps && entry[0] > held.entry[0])
-        const gaps = isFirst ? [] : [...held.gaps, at - held.at].slice(-rules.mostGaps)
-        const newest = held !== undefined && compare(held.entry, entry) > 0 ? held.entry : entry
-        known.get(event.dest)?.set(peer, { entry: newest, from: event.src, at, gaps })
-        news++
+      const at = event.at + (clockOffsets.get(event.dest) ?? 0)
+      for (const [peer, entry] of Object.entries((body && parseTable(body)) ?? {})) {
+        const stored = tables.get(event.dest)?.get(peer)
+        if (peer === event.dest || (stored !== undefined && !rules.isNewer(entry, stored.entry))) continue
+        const isFirst = stored === undefined || (rules.resetsGaps && entry[0] > stored.entry[0])
+        const gaps = isFirst ? [] : [...stored.gaps, at - stored.at].slice(-rules.maxGaps)
+        const newest = stored !== undefined && compareEntries(stored.entry, entry) > 0 ? stored.entry : entry
+        tables.get(event.dest)?.set(peer, { entry: newest, delivery: event, at, gaps })
+        updateCount++
       }
     }
     if (event.kind === 'send' && event.body.type === 'suspicion_ok') {
       const { src: node, at } = event
       for (const peer of trace.plan.nodes) {
-        const heard = known.get(node)?.get(peer)
-        const expected = heard && phiOf(heard, at + (ahead.get(node) ?? 0), rules)
-        readings.push({ node, peer, at, heard, expected, given: recordIn(event.body.phi)?.[peer] })
+        const peerState = tables.get(node)?.get(peer)
+        const expected = peerState && computePhi(peerState, at + (clockOffsets.get(node) ?? 0), rules)
+        readings.push({
+          node,
+          peer,
+          at,
+          reply: event,
+          peerState,
+          expected,
+          actual: asRecord(event.body.phi)?.[peer],
+        })
       }
     }
   }
-  return { readings, news }
+  return { readings, updateCount }
 }
 
-export const rightReplay = memoizePerRun((run) => replay(run, rightRules))
+export const replayReference = memoizePerRun((run) => replay(run, referenceRules))
 
-function phiOf({ at, gaps }: Heard, now: number, { divisor }: Rules): number {
-  return gaps.length < fewestGaps ? 0 : (now - at) / (mean(gaps) * divisor)
+function computePhi({ at, gaps }: PeerState, now: number, { divisor }: Rules): number {
+  return gaps.length < minGaps ? 0 : (now - at) / (mean(gaps) * divisor)
 }

@@ -1,18 +1,18 @@
 import type { Mistake } from '#checks'
-import { compare } from '../checks/heartbeats.ts'
-import { explainedBy } from '../checks/phi.ts'
+import { compareEntries } from '../checks/heartbeats.ts'
+import { detectRuleChange } from '../checks/phi.ts'
 
 export const repeatsCountAsNews: Mistake = {
   slug: 'repeats-count-as-news',
-  title: 'An old entry counts as a sign of life',
-  cause: "Others keep repeating a crashed node's last entry. If that resets the silence, its φ never climbs.",
-  fix: 'Note the time and a gap only for an entry that is strictly higher than the one you hold.',
+  title: 'Stale entries count as heartbeats',
+  cause: "Peers keep relaying a crashed node's last entry. If that counts as a heartbeat, its φ never rises.",
+  fix: 'Record the time and a gap only for an entry that is strictly newer than yours.',
   evidence: (run) =>
-    explainedBy(
+    detectRuleChange(
       run,
-      'an entry that was already known counts as news',
-      { isNews: (entry, held) => compare(entry, held) >= 0 },
-      { isNews: (entry, held) => entry[0] >= held[0] },
-      { isNews: () => true },
+      'a repeated entry counts as a heartbeat',
+      { isNewer: (entry, stored) => compareEntries(entry, stored) >= 0 },
+      { isNewer: (entry, stored) => entry[0] >= stored[0] },
+      { isNewer: () => true },
     ),
 }

@@ -1,10 +1,10 @@
 import type { Mistake } from '#checks'
-import { explainedBy } from '../checks/phi.ts'
+import { detectRuleChange } from '../checks/phi.ts'
 
 export const wallClockGaps: Mistake = {
   slug: 'wall-clock-gaps',
   title: 'Silence is measured by the wall clock',
   cause: 'When the clock jumps, every peer seems to have been silent for that long.',
   fix: 'Measure t and the gaps with the now() of `performance`, which never jumps. Use node.now() only for the generation.',
-  evidence: (run) => explainedBy(run, "the clock's jump counts as time that passed", { usesWallClock: true }),
+  evidence: (run) => detectRuleChange(run, 'a clock jump counts as elapsed time', { usesWallClock: true }),
 }

@@ -1,18 +1,24 @@
-import { type Finding, formatNumber, formatTime, holds, type Run } from '#checks'
+import { type Finding, fail, formatNumber, formatTime, holds, type Run, step } from '#checks'
 import { envelopeBytes, type SentMessage } from '#trace'
 import { growth } from '../bounds.ts'
 
-/** With as many elements as at first, messages are about as long as at first, however many removals there were. */
-export function messagesStayShort({ index }: Run): Finding {
-  const { earlyUntil, lateFrom, atMost } = growth
-  const longest = (sent: SentMessage[]) =>
-    Math.max(0, ...sent.map(({ event: { src, dest, body } }) => envelopeBytes(src, dest, body)))
-  const early = longest(index.serverMessages.filter(({ event }) => event.at < earlyUntil))
-  const late = longest(index.serverMessages.filter(({ event }) => event.at >= lateFrom))
-  if (late <= atMost * early) return holds
-  return {
-    kind: 'fails',
-    at: lateFrom,
-    message: `Until ${formatTime(earlyUntil)} the longest message had ${formatNumber(early)} bytes, and from ${formatTime(lateFrom)} on ${formatNumber(late)}: more than ${atMost} times as many, for the same five elements.`,
-  }
+/** Message size must depend on the number of elements, not on the number of past removals. */
+export function checkMessageGrowth({ index }: Run): Finding {
+  const { earlyUntil, lateFrom, maxRatio } = growth
+  const sizeOf = ({ event: { src, dest, body } }: SentMessage) => envelopeBytes(src, dest, body)
+  const earlyBytes = Math.max(
+    0,
+    ...index.serverMessages.filter(({ event }) => event.at < earlyUntil).map(sizeOf),
+  )
+  const late = index.serverMessages.filter(({ event }) => event.at >= lateFrom)
+  const lateBytes = Math.max(0, ...late.map(sizeOf))
+  if (lateBytes <= maxRatio * earlyBytes) return holds
+  const largest = late.find((sent) => sizeOf(sent) === lateBytes)
+  return fail({
+    reason: 'messages-grow',
+    message: `The largest message grew from ${formatNumber(earlyBytes)} bytes before ${formatTime(earlyUntil)} to ${formatNumber(lateBytes)} after ${formatTime(lateFrom)}, for the same five elements. The limit is ${maxRatio} times the original size.`,
+    expected: maxRatio * earlyBytes,
+    actual: lateBytes,
+    steps: [largest && step.sent(largest)],
+  })
 }

@@ -2,7 +2,7 @@ import { findPartitions, getReplicaHistory, memoizePerRun, type Run } from '#che
 import { convergeWithinMs } from '#scenarios'
 import { type EventOf, type Value, valueKey } from '#trace'
 
-/** An addition or a removal that a node acknowledged, when it came to the node. */
+/** An acknowledged add or remove. `at` is when it reached the node. */
 export type Update = {
   kind: 'add' | 'remove'
   value: Value
@@ -12,8 +12,8 @@ export type Update = {
   arrival: EventOf<'deliver'>
 }
 
-/** All of them in the order they came. */
-export const updatesOf = memoizePerRun(({ index }: Run): Update[] =>
+/** All updates, in arrival order. */
+export const findUpdates = memoizePerRun(({ index }: Run): Update[] =>
   index.operations
     .flatMap(({ request, node, sent }): Update[] => {
       const [arrival] = sent.deliveries
@@ -23,53 +23,52 @@ export const updatesOf = memoizePerRun(({ index }: Run): Update[] =>
       const value = element as Value
       return [{ kind: type, value, key: valueKey(value), node, at: arrival.at, arrival }]
     })
-    .sort((one, other) => one.arrival.id - other.arrival.id),
+    .sort((a, b) => a.arrival.id - b.arrival.id),
 )
 
-/** Those of each element, by key. */
-export function updatesByKey(run: Run): Map<string, Update[]> {
+export function groupUpdatesByKey(run: Run): Map<string, Update[]> {
   const byKey = new Map<string, Update[]>()
-  for (const update of updatesOf(run)) byKey.set(update.key, [...(byKey.get(update.key) ?? []), update])
+  for (const update of findUpdates(run)) byKey.set(update.key, [...(byKey.get(update.key) ?? []), update])
   return byKey
 }
 
-/** Whether the node of a removal had heard of an addition by then; undefined where it may or may not have. */
-export function hadHeard(run: Run, removal: Update, addition: Update): boolean | undefined {
-  if (removal.node === addition.node) return addition.arrival.id < removal.arrival.id
-  if (removal.at <= addition.at) return false
-  const cut = findPartitions(run).find(({ links }) => links.has(`${addition.node}>${removal.node}`))
-  const [from, to] = cut === undefined ? [removal.at, removal.at] : [cut.from, cut.to]
-  if (from <= addition.at && removal.at <= to && cut !== undefined) return false
-  const free = Math.max(Math.min(from, removal.at) - addition.at, removal.at - Math.max(to, addition.at))
-  return free >= convergeWithinMs ? true : undefined
+/** Whether `update`'s node had observed `prior` when `update` arrived. Undefined if that depends on gossip timing. */
+export function hadObserved(run: Run, update: Update, prior: Update): boolean | undefined {
+  if (update.node === prior.node) return prior.arrival.id < update.arrival.id
+  if (update.at <= prior.at) return false
+  const partition = findPartitions(run).find(({ links }) => links.has(`${prior.node}>${update.node}`))
+  const [from, to] = partition === undefined ? [update.at, update.at] : [partition.from, partition.to]
+  if (from <= prior.at && update.at <= to && partition !== undefined) return false
+  const connectedMs = Math.max(Math.min(from, update.at) - prior.at, update.at - Math.max(to, prior.at))
+  return connectedMs >= convergeWithinMs ? true : undefined
 }
 
-/** What must become of an element: an addition stays unless somebody who had heard of it removed the element. */
-export function fateOf(run: Run, updates: Update[]): 'there' | 'gone' | undefined {
+/** An element survives if some add wasn't observed by any remove. Undefined if either result is valid. */
+export function getExpectedState(run: Run, updates: Update[]): 'present' | 'absent' | undefined {
   const removals = updates.filter(({ kind }) => kind === 'remove')
-  const fates = updates
+  const states = updates
     .filter(({ kind }) => kind === 'add')
     .map((addition) => {
-      const heard = removals.map((removal) => hadHeard(run, removal, addition))
-      if (heard.includes(true)) return 'gone'
-      return heard.includes(undefined) ? undefined : 'there'
+      const observed = removals.map((removal) => hadObserved(run, removal, addition))
+      if (observed.includes(true)) return 'absent'
+      return observed.includes(undefined) ? undefined : 'present'
     })
-  if (fates.includes('there')) return 'there'
-  return fates.includes(undefined) ? undefined : 'gone'
+  if (states.includes('present')) return 'present'
+  return states.includes(undefined) ? undefined : 'absent'
 }
 
-/** Whether its node showed the element when it had taken the update in. */
-export function showsAfter(run: Run, { node, key, arrival }: Update): boolean {
+/** Whether the element was in the node's set right after the node handled the update. */
+export function isVisibleAfter(run: Run, { node, key, arrival }: Update): boolean {
   const { events } = run.trace
   let { id } = arrival
   while (events[id + 1]?.cause === arrival.id) id++
   return getReplicaHistory(run).hadValue(node, key, { id })
 }
 
-export function showedBefore(run: Run, { node, key, arrival }: Update): boolean {
+export function wasVisibleBefore(run: Run, { node, key, arrival }: Update): boolean {
   return getReplicaHistory(run).hadValue(node, key, arrival)
 }
 
-export function holdersOf({ index }: Run, key: string): ReadonlySet<string> {
+export function getFinalHolders({ index }: Run, key: string): ReadonlySet<string> {
   return index.replicaState.get(key)?.holders ?? new Set()
 }

@@ -1,26 +1,29 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { isClient } from '#trace'
-import { fateOf, updatesOf } from '../checks/updates.ts'
+import { findUpdates, getExpectedState } from '../checks/updates.ts'
 
 export const forgetsRemovals: Mistake = {
   slug: 'forgets-removals',
-  title: 'Nothing remembers a removal',
-  cause:
-    'The removed element is deleted. Another replica still has it, and tells of it; to a set without a memory of the removal that is news.',
-  fix: 'Keep for each node the highest number of its additions that you have seen. An addition that you lack though you have seen its number was removed: leave it out.',
+  title: 'Removals are not recorded',
+  cause: 'remove only deletes the element. When another replica gossips it, it looks like a new add.',
+  fix: "Keep a version vector: the highest add counter seen from each node. If the vector includes a tag that you don't have, that tag was removed, so ignore it.",
   supersedes: ['removes-by-name'],
-  /** A node removed an element that was never added again, and a message of another brought it back. */
   evidence(run) {
-    const updates = updatesOf(run)
+    const updates = findUpdates(run)
     for (const event of run.trace.events) {
       if (event.kind !== 'learn') continue
       const cause = run.trace.events[event.cause ?? -1]
       if (cause?.kind !== 'deliver' || isClient(cause.src)) continue
-      const all = updates.filter(({ value }) => value === event.value)
-      const own = all.filter(({ arrival }) => arrival.id < event.id)
-      const removal = own.findLast(({ kind, node }) => kind === 'remove' && node === event.node)
-      if (removal === undefined || own.at(-1) !== removal || fateOf(run, all) !== 'gone') continue
-      return `${event.node} removed ${formatValue(event.value)} at ${formatTime(removal.at)}, and nobody added it after that. At ${formatTime(event.at)} a "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src} brought it back.`
+      const elementUpdates = updates.filter(({ value }) => value === event.value)
+      const earlier = elementUpdates.filter(({ arrival }) => arrival.id < event.id)
+      const removal = earlier.findLast(({ kind, node }) => kind === 'remove' && node === event.node)
+      if (
+        removal === undefined ||
+        earlier.at(-1) !== removal ||
+        getExpectedState(run, elementUpdates) !== 'absent'
+      )
+        continue
+      return `${event.node} removed ${formatValue(event.value)} at ${formatTime(removal.at)}, and no client added it again. At ${formatTime(event.at)}, a "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src} restored it.`
     }
     return undefined
   },

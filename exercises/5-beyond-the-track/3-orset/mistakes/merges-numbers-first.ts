@@ -1,29 +1,28 @@
 import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { containsValue } from '#trace'
-import { updatesOf } from '../checks/updates.ts'
+import { findUpdates } from '../checks/updates.ts'
 
 export const mergesNumbersFirst: Mistake = {
   slug: 'merges-numbers-first',
-  title: 'What is new is taken for removed',
+  title: 'Version vectors are merged too early',
   cause:
-    'The numbers seen are merged before the elements are compared. After that every addition of the other has a number that was seen, and what was seen and is not here counts as removed.',
-  fix: 'Compare the elements first, by the numbers seen until then. Merge the numbers last.',
+    'The vectors are merged before the elements are compared. Every incoming tag then looks already seen, and therefore removed.',
+  fix: 'Compare elements using the old vector, and merge the vectors last.',
   supersedes: ['removes-by-name', 'removed-for-good'],
-  /** Nodes told others of elements, and in the whole run nobody ever took one from another. */
   evidence(run) {
     const { events } = run.trace
-    const hasTaken = events.some((event) => {
+    const hasStoredGossip = events.some((event) => {
       const cause = event.kind === 'learn' ? events[event.cause ?? -1] : undefined
       return cause?.kind === 'deliver' && run.trace.plan.nodes.includes(cause.src)
     })
-    const add = updatesOf(run).find(({ kind }) => kind === 'add')
-    if (hasTaken || add === undefined) return undefined
-    const told = run.index.serverMessages.filter(
+    const add = findUpdates(run).find(({ kind }) => kind === 'add')
+    if (hasStoredGossip || add === undefined) return undefined
+    const delivered = run.index.serverMessages.filter(
       ({ event, deliveries }) =>
         event.src === add.node && deliveries.length > 0 && containsValue(event.body, add.value),
     )
-    const [first] = told
+    const [first] = delivered
     if (first === undefined) return undefined
-    return `${add.node} had ${formatValue(add.value)} from ${formatTime(add.at)} on, and told of it in ${pluralize(told.length, 'message')} that arrived, first to ${first.event.dest}. In the whole run no node came to show an element because of what another told it.`
+    return `${add.node} added ${formatValue(add.value)} at ${formatTime(add.at)} and delivered it in ${pluralize(delivered.length, 'message')}, first to ${first.event.dest}. No node ever stored an element from gossip.`
   },
 }

@@ -1,16 +1,15 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { isClient } from '#trace'
-import { hadHeard, showedBefore, updatesByKey } from '../checks/updates.ts'
+import { groupUpdatesByKey, hadObserved, wasVisibleBefore } from '../checks/updates.ts'
 
 export const removesByName: Mistake = {
   slug: 'removes-by-name',
-  title: 'A removal takes away what the remover never saw',
+  title: 'Remove deletes concurrent adds',
   cause:
-    'Nodes tell each other which element to remove, and each drops it as it finds it: also an addition that the remover had never heard of.',
-  fix: 'Let a removal name the additions that it takes away. Whoever has another one keeps the element.',
-  /** A message made an element vanish that had to stay, from the node that had added it. */
+    'Nodes gossip which element to remove, so receivers also delete adds that the remove never observed.',
+  fix: 'Have each remove list the tags that it observed. Any other tag keeps the element in the set.',
   evidence(run) {
-    const byKey = updatesByKey(run)
+    const byKey = groupUpdatesByKey(run)
     for (const event of run.trace.events) {
       if (event.kind !== 'forget') continue
       const cause = run.trace.events[event.cause ?? -1]
@@ -19,11 +18,11 @@ export const removesByName: Mistake = {
       const add = updates.findLast(
         ({ kind, node, arrival }) => kind === 'add' && node === event.node && arrival.id < event.id,
       )
-      // A node that already showed the element may have ignored the addition, which is another mistake.
-      if (add === undefined || showedBefore(run, add)) continue
+      // A node that already had the element may have ignored the add, which is a different mistake.
+      if (add === undefined || wasVisibleBefore(run, add)) continue
       const removals = updates.filter(({ kind }) => kind === 'remove')
-      if (!removals.every((removal) => hadHeard(run, removal, add) === false)) continue
-      return `${event.node} had added ${formatValue(event.value)} at ${formatTime(add.at)}. At ${formatTime(event.at)} a "${run.index.sent[cause.message]?.event.body.type}" came from ${cause.src}, and ${event.node} dropped it, though nobody who had heard of that addition had removed it.`
+      if (!removals.every((removal) => hadObserved(run, removal, add) === false)) continue
+      return `${event.node} added ${formatValue(event.value)} at ${formatTime(add.at)} and deleted it at ${formatTime(event.at)}, after a "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src}. No remove had observed that add.`
     }
     return undefined
   },

@@ -1,5 +1,6 @@
 import {
   type Finding,
+  fail,
   findPartitions,
   formatList,
   formatTime,
@@ -7,125 +8,148 @@ import {
   type PartitionInterval,
   pluralize,
   type Run,
+  type Step,
+  step,
 } from '#checks'
 import { evenShares } from '../bounds.ts'
-import { type BuyRequest, countSeats, findBuyRequests, findSales, seatsLeftAt, sum } from './seats.ts'
+import {
+  type BuyRequest,
+  countSeats,
+  findBuyRequests,
+  findSales,
+  formatSeatCounts,
+  seatsLeftAt,
+  sum,
+} from './seats.ts'
 
-/** Never more seats are sold than there are. */
-export function neverOversells(run: Run): Finding {
+export function checkNoOverselling(run: Run): Finding {
   const [seats, sales] = [countSeats(run), findSales(run)]
-  const first = sales[seats]
-  if (first === undefined) return holds
-  const { node, client, repliedAt } = first
-  const before = sales.slice(0, seats)
-  return {
-    kind: 'fails',
-    at: repliedAt,
-    message: `There were ${pluralize(seats, 'seat')}, and ${sales.length} were sold. One too many was the one that ${node} sold to ${client} at ${formatTime(repliedAt)}.`,
-    chain: [
-      soldBy(before, run.trace.plan.nodes),
-      ...findPartitions(run)
-        .filter(({ from, to }) => from <= repliedAt && repliedAt < to)
-        .map(
-          ({ from, to }) => `From ${formatTime(from)} to ${formatTime(to)} a cut kept the two sides apart.`,
-        ),
+  const excessSale = sales[seats]
+  if (excessSale === undefined) return holds
+  const { repliedAt } = excessSale
+  const validSales = sales.slice(0, seats)
+  const salesByNode = new Map(
+    run.trace.plan.nodes.map((node) => [node, validSales.filter((sale) => sale.node === node).length]),
+  )
+  return fail({
+    reason: 'oversold',
+    message: `The nodes sold ${pluralize(sales.length, 'seat')}, but there were only ${seats}.`,
+    expected: seats,
+    actual: sales.length,
+    steps: [
+      describePartitionAt(run, repliedAt),
+      step.note(validSales.at(-1)?.repliedAt ?? 0, `All seats were sold: ${formatSeatCounts(salesByNode)}.`),
+      step.requested(excessSale),
+      step.replied(excessSale),
     ],
-  }
-}
-
-/** "Sold before it: n1 10, n2 12 and n3 30." */
-function soldBy(sales: BuyRequest[], nodes: readonly string[]): string {
-  const parts = nodes.flatMap((node) => {
-    const own = sales.filter((sale) => sale.node === node).length
-    return own === 0 ? [] : [`${node} ${own}`]
   })
-  return `Sold before it: ${parts.length === 0 ? 'none' : formatList(parts, parts.length)}.`
 }
 
-/** In a network that is whole, whoever comes while nobody else is being served gets a seat if there is one. */
-export function refusesNobody(run: Run): Finding {
+function describePartitionAt({ trace }: Run, at: number): Step | undefined {
+  const latest = trace.events.findLast(
+    (event) => (event.kind === 'cut' || event.kind === 'heal') && event.at <= at,
+  )
+  return latest?.kind === 'cut' ? step.fault(latest) : undefined
+}
+
+/** Without faults or concurrent buyers, a purchase must succeed while any seat is unsold. */
+export function checkNoFalseRejections(run: Run): Finding {
   const [seats, buys, sales] = [countSeats(run), findBuyRequests(run), findSales(run)]
-  const isAlone = (buy: BuyRequest) =>
+  const isUncontended = (buy: BuyRequest) =>
     buys.every(
       (other) => other === buy || other.repliedAt <= buy.invokedAt || other.invokedAt >= buy.repliedAt,
     )
   for (const buy of buys) {
     const sold = sales.filter(({ repliedAt }) => repliedAt < buy.repliedAt).length
-    if (buy.outcome !== 'refused' || sold >= seats || !isAlone(buy)) continue
-    const refusal = buy.sent.reply?.event ?? run.trace.end
-    const left = 'id' in refusal ? seatsLeftAt(run, refusal) : new Map<string, number>()
-    const others = [...left].filter(([, amount]) => amount > 0).map(([node, amount]) => `${node} ${amount}`)
-    return {
-      kind: 'fails',
-      at: buy.repliedAt,
-      message: `${buy.client} came to ${buy.node} at ${formatTime(buy.invokedAt)} and was refused at ${formatTime(buy.repliedAt)}, though only ${sold} of ${pluralize(seats, 'seat')} ${sold === 1 ? 'was' : 'were'} sold.`,
-      chain:
-        others.length === 0
-          ? []
-          : [`Left to sell had then, by their own word: ${formatList(others, others.length)}.`],
-    }
+    if (buy.outcome !== 'refused' || sold >= seats || !isUncontended(buy)) continue
+    const reply = buy.sent.reply?.event
+    return fail({
+      reason: 'rejected-with-seats-left',
+      message: `${buy.node} rejected ${buy.client} with only ${sold} of ${pluralize(seats, 'seat')} sold.`,
+      steps: [
+        step.requested(buy),
+        step.replied(buy),
+        reply && step.note(reply.at, `Seats left: ${formatSeatCounts(seatsLeftAt(run, reply))}.`),
+      ],
+    })
   }
   return holds
 }
 
-/** Where buyers keep coming, no seat stays empty. */
-export function sellsOut(run: Run): Finding {
+/** Given enough buyers, every seat must eventually be sold. */
+export function checkSoldOut(run: Run): Finding {
   const [seats, sales] = [countSeats(run), findSales(run)]
   const buys = findBuyRequests(run)
   if (sales.length >= Math.min(seats, buys.length)) return holds
   const left = seatsLeftAt(run, { id: Number.POSITIVE_INFINITY })
-  const last = sales.at(-1)
-  const since = buys.filter(({ invokedAt }) => invokedAt > (last?.repliedAt ?? 0)).length
-  const still = sum(left.values())
-  return {
-    kind: 'fails',
-    at: last?.repliedAt ?? 0,
-    message: `Only ${sales.length} of ${pluralize(seats, 'seat')} were sold${last === undefined ? '' : `, the last at ${formatTime(last.repliedAt)}`}. After that ${pluralize(since, 'buyer')} came in vain.`,
-    chain: [
-      still === 0
-        ? `At the end no node had a seat left to sell: ${pluralize(seats - sales.length, 'seat')} got lost on the way.`
-        : `At the end the nodes had left: ${formatList(
-            [...left].map(([node, amount]) => `${node} ${amount}`),
-            left.size,
-          )}.`,
+  const lastSale = sales.at(-1)
+  const at = lastSale?.repliedAt ?? 0
+  const unserved = buys.filter(({ outcome }) => outcome !== 'sold')
+  const laterBuys = unserved.filter(({ invokedAt }) => invokedAt > at)
+  const example = laterBuys[0] ?? unserved.at(-1)
+  const areSeatsLost = sum(left.values()) === 0
+  const summary = areSeatsLost
+    ? `No node had any seats left: transfers lost ${pluralize(seats - sales.length, 'seat')}.`
+    : `Seats left: ${formatSeatCounts(left)}.`
+  return fail({
+    reason: areSeatsLost ? 'seats-lost' : 'seats-unsold',
+    message: `The nodes sold only ${sales.length} of ${pluralize(seats, 'seat')}, then turned away ${pluralize(laterBuys.length, 'buyer')}.`,
+    at,
+    expected: seats,
+    actual: sales.length,
+    steps: [
+      lastSale && step.replied(lastSale),
+      example && step.cause(step.replied(example)),
+      step.note(run.trace.end.at, summary),
     ],
-  }
+  })
 }
 
-/** What the nodes of a side must sell while a cut stands: their even shares, as far as as many buyers come. */
-export function sidesSell(run: Run, due: 'where buyers come' | 'all'): Finding {
+/**
+ * Each side of a partition must sell its even share, given enough buyers. With `per-node`, a node's share only has to
+ * serve its own buyers. With `pooled`, it has to serve buyers anywhere on its side.
+ */
+export function checkPartitionSales(run: Run, mode: 'per-node' | 'pooled'): Finding {
   const { nodes } = run.trace.plan
   const seats = countSeats(run)
   const shares = evenShares(seats, nodes)
-  for (const cut of findPartitions(run)) {
-    const buys = findBuyRequests(run).filter(({ invokedAt }) => cut.from <= invokedAt && invokedAt < cut.to)
-    for (const side of sidesOf(cut, nodes)) {
-      const own = buys.filter(({ node }) => side.includes(node))
-      const owed = side.map((node) => {
-        const came = own.filter((buy) => buy.node === node).length
+  for (const partition of findPartitions(run)) {
+    const buys = findBuyRequests(run).filter(
+      ({ invokedAt }) => partition.from <= invokedAt && invokedAt < partition.to,
+    )
+    for (const side of findSides(partition, nodes)) {
+      const sideBuys = buys.filter(({ node }) => side.includes(node))
+      const quotas = side.map((node) => {
+        const demand = sideBuys.filter((buy) => buy.node === node).length
         const share = shares.get(node) ?? 0
-        return due === 'all' ? share : Math.min(share, came)
+        return mode === 'pooled' ? share : Math.min(share, demand)
       })
-      const expected = Math.min(sum(owed), own.length)
-      const sold = own.filter(({ outcome, repliedAt }) => outcome === 'sold' && repliedAt < cut.to).length
+      const expected = Math.min(sum(quotas), sideBuys.length)
+      const sold = sideBuys.filter(
+        ({ outcome, repliedAt }) => outcome === 'sold' && repliedAt < partition.to,
+      ).length
       if (sold >= expected) continue
-      const refused = own.find(({ outcome }) => outcome === 'refused')
-      return {
-        kind: 'fails',
-        at: refused?.repliedAt ?? cut.from,
-        message: `From ${formatTime(cut.from)} to ${formatTime(cut.to)} ${formatList(side)} were cut off from the others, and ${pluralize(own.length, 'buyer')} came to them. They sold ${sold} of the ${expected} seats that were theirs to sell.`,
-        chain:
-          refused === undefined
-            ? []
-            : [`${refused.client} was refused by ${refused.node} at ${formatTime(refused.repliedAt)}.`],
-      }
+      const rejected = sideBuys.find(({ outcome }) => outcome === 'refused')
+      const example = rejected ?? sideBuys.find(({ repliedAt }) => repliedAt >= partition.to)
+      return fail({
+        reason: 'share-unsold-in-partition',
+        message: `While partitioned from ${formatTime(partition.from)} to ${formatTime(partition.to)}, ${formatList(side)} had ${pluralize(sideBuys.length, 'buyer')} but sold only ${sold} of their ${expected} seats.`,
+        at: rejected?.repliedAt ?? partition.from,
+        expected,
+        actual: sold,
+        steps: [
+          describePartitionAt(run, partition.from),
+          example && step.requested(example),
+          example && step.replied(example),
+        ],
+      })
     }
   }
   return holds
 }
 
-/** The groups of nodes that a cut leaves connected. */
-function sidesOf({ links }: PartitionInterval, nodes: readonly string[]): string[][] {
+/** The groups of nodes that stay connected during a partition. */
+function findSides({ links }: PartitionInterval, nodes: readonly string[]): string[][] {
   const sides: string[][] = []
   for (const node of nodes) {
     const side = sides.find(([first]) => !links.has(`${first}>${node}`))

@@ -3,33 +3,31 @@ import { countSeats, findSales, findTransfers, seatsLeftAt, sum } from '../check
 
 export const countsEachGift: Mistake = {
   slug: 'counts-each-gift',
-  title: 'A gift is a plain message',
+  title: 'Transfers are not idempotent',
   cause:
-    'Rights to sell are sent as "so many for you", and added by whoever gets the message. The network may deliver it twice, and then the seats are there twice; or lose it, and then nobody has them.',
-  fix: 'Say how many you have given that node in all. It is a number that only grows: told twice it is the same, and lost once it can be told again.',
-  evidence: (run) => countedTwice(run) ?? lostForGood(run),
+    'Seats are transferred as increments, so a duplicated message creates seats and a lost message destroys them.',
+  fix: "Send the total that you have ever granted to that node. It only grows, so it's safe to resend.",
+  evidence: (run) => detectDuplicatedTransfer(run) ?? detectLostTransfer(run),
 }
 
-/** A message that was delivered twice, and each time the node had more to sell. */
-function countedTwice(run: Run): string | undefined {
+function detectDuplicatedTransfer(run: Run): string | undefined {
   const gains = new Map<number, { at: number; amount: number; left: number }>()
   for (const { node, at, cause, amount, left } of findTransfers(run)) {
     if (cause.kind !== 'deliver' || amount <= 0) continue
     const first = gains.get(cause.message)
-    // What is set, and not added, is the same after both.
+    // An assignment, unlike an increment, would leave the same balance both times.
     if (first !== undefined && first.amount === amount && first.left !== left)
-      return `A "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src} brought ${node} ${pluralize(first.amount, 'seat')} at ${formatTime(first.at)}. The network delivered it again at ${formatTime(at)}, and ${node} had ${amount} more.`
+      return `A "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src} gave ${node} ${pluralize(first.amount, 'seat')} at ${formatTime(first.at)}. A duplicate arrived at ${formatTime(at)} and added ${amount} more.`
     gains.set(cause.message, { at, amount, left })
   }
   return undefined
 }
 
-/** A node gave seats away in a message that was dropped, and at the end so many are missing. */
-function lostForGood(run: Run): string | undefined {
-  const held = sum(seatsLeftAt(run, { id: Number.POSITIVE_INFINITY }).values())
-  const missing = countSeats(run) - findSales(run).length - held
-  // A lost answer to a forwarded sale costs a seat too. It's only a gift if such messages add to what a node has left.
-  const giftTypes = new Set(
+function detectLostTransfer(run: Run): string | undefined {
+  const unsold = sum(seatsLeftAt(run, { id: Number.POSITIVE_INFINITY }).values())
+  const missing = countSeats(run) - findSales(run).length - unsold
+  // A lost reply to a forwarded purchase also loses a seat, so consider only message types that raise a balance.
+  const transferTypes = new Set(
     findTransfers(run).flatMap(({ cause, before, left }) =>
       cause.kind === 'deliver' && left > before ? [run.index.sent[cause.message]?.event.body.type] : [],
     ),
@@ -40,8 +38,8 @@ function lostForGood(run: Run): string | undefined {
       ({ event, deliveries, drops }) =>
         event.src === node && event.cause === cause.id && deliveries.length === 0 && drops.length > 0,
     )
-    if (lost === undefined || !giftTypes.has(lost.event.body.type)) continue
-    return `${node} gave ${pluralize(-amount, 'seat')} away at ${formatTime(at)}, in a "${lost.event.body.type}" to ${lost.event.dest} that the network dropped. At the end ${pluralize(missing, 'seat')} had neither been sold nor ${missing === 1 ? 'was' : 'were'} with any node.`
+    if (lost === undefined || !transferTypes.has(lost.event.body.type)) continue
+    return `${node} transferred ${pluralize(-amount, 'seat')} to ${lost.event.dest} at ${formatTime(at)}, but the network dropped the "${lost.event.body.type}". The run ended with ${pluralize(missing, 'seat')} unaccounted for.`
   }
   return undefined
 }

@@ -1,34 +1,37 @@
 import { formatTime, type Mistake, pluralize, type Run } from '#checks'
 import type { TraceEvent } from '#trace'
-import { findBuyRequests, findTransfers, getArrival } from '../checks/seats.ts'
+import { findBuyRequests, findTransfers } from '../checks/seats.ts'
 
 export const refusesThenAsks: Mistake = {
   slug: 'refuses-then-asks',
-  title: 'The buyer is refused before the others are asked',
+  title: 'Buyers are rejected before peers reply',
   cause:
-    'A node that has none left refuses at once, and only then asks the others. What they give comes when the buyer has gone; it serves the next one, if there is one.',
-  fix: 'Ask first and wait for what comes: a buyer stays for 1 s. An async handler may await node.rpc before it answers.',
+    'A node with no seats rejects the buyer and then asks its peers. Their seats arrive too late for that buyer.',
+  fix: 'Ask first and wait for the replies: a buyer waits 1 s. An async handler can await node.rpc before replying.',
   supersedes: ['shares-stay'],
-  /** Seats came in answer to what the node asked because of a buyer that it refused in the same step. */
   evidence(run) {
     for (const buy of findBuyRequests(run)) {
-      const arrival = getArrival(buy)
-      const refusal = buy.sent.reply?.event
-      if (buy.outcome !== 'refused' || arrival === undefined || refusal?.cause !== arrival.id) continue
+      const [arrival] = buy.sent.deliveries
+      const rejection = buy.sent.reply?.event
+      if (buy.outcome !== 'refused' || arrival === undefined || rejection?.cause !== arrival.id) continue
       const gain = findTransfers(run).find(
         ({ node, amount, at, cause }) =>
-          node === buy.node && amount > 0 && at > refusal.at && comesFrom(run, cause, arrival.id),
+          node === buy.node && amount > 0 && at > rejection.at && isCausedBy(run, cause, arrival.id),
       )
       if (gain === undefined) continue
-      return `${buy.client} came to ${buy.node} at ${formatTime(buy.invokedAt)} and was refused at once. ${buy.node} asked the others in the same moment, and at ${formatTime(gain.at)} it had ${pluralize(gain.amount, 'seat')}.`
+      return `${buy.node} immediately rejected ${buy.client} at ${formatTime(buy.invokedAt)} while asking its peers for seats. It received ${pluralize(gain.amount, 'seat')} at ${formatTime(gain.at)}.`
     }
     return undefined
   },
 }
 
-function comesFrom({ trace }: Run, event: TraceEvent, origin: number): boolean {
-  for (let one: TraceEvent | undefined = event; one !== undefined; one = trace.events[one.cause ?? -1]) {
-    if (one.id === origin) return true
+function isCausedBy({ trace }: Run, event: TraceEvent, originId: number): boolean {
+  for (
+    let current: TraceEvent | undefined = event;
+    current !== undefined;
+    current = trace.events[current.cause ?? -1]
+  ) {
+    if (current.id === originId) return true
   }
   return false
 }

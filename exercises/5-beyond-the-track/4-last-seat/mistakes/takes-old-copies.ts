@@ -3,25 +3,24 @@ import { countSeats, findSales, findTransfers } from '../checks/seats.ts'
 
 export const takesOldCopies: Mistake = {
   slug: 'takes-old-copies',
-  title: 'An older copy replaces a newer one',
+  title: 'Stale state overwrites newer state',
   cause:
-    'Nodes tell each other how many seats each has, and whatever comes last is taken for true, also what others remember of the node itself. An older copy brings back what it has sold or given away since.',
-  fix: 'Let only the node itself change what is said of it, and merge by rule, not by arrival: of two counts that only grow the greater is the newer.',
+    "Nodes gossip balances and the last message wins, even for the receiver's own balance. A stale copy restores seats that were sold or transferred.",
+  fix: 'Let each node update only its own counters. Make them grow-only, and merge by taking the maximum.',
   supersedes: ['counts-each-gift'],
-  /** A node has sold or given some away, and a message from another sets it back to what it had before. */
   evidence(run) {
     const seats = countSeats(run)
     if (findSales(run).length <= seats) return undefined
     const transfers = findTransfers(run)
     for (const { node, at, cause, amount, left, before, claimed } of transfers) {
       if (cause.kind !== 'deliver' || amount <= 0 || claimed <= seats) continue
-      // A real gift is taken off the giver's own in the step in which it is sent.
+      // A real transfer reduces the sender's balance in the handler that sends it.
       const sent = run.index.sent[cause.message]
-      const isGift = transfers.some(
+      const isRealTransfer = transfers.some(
         (other) => other.node === cause.src && other.amount < 0 && other.cause.id === sent?.event.cause,
       )
-      if (isGift || sent === undefined) continue
-      return `${node} had ${pluralize(before, 'seat')} left. At ${formatTime(at)} a "${sent.event.body.type}" came from ${cause.src}, which gave none away, and ${node} had ${left}: what it had sold or given away was its own again.`
+      if (isRealTransfer || sent === undefined) continue
+      return `At ${formatTime(at)}, a "${sent.event.body.type}" from ${cause.src} took ${node} from ${pluralize(before, 'seat')} to ${left}, although ${cause.src} hadn't transferred any.`
     }
     return undefined
   },

@@ -1,16 +1,20 @@
 import { expect, it } from 'vitest'
-import { listsAreSound } from '../../../../exercises/5-beyond-the-track/1-swim/checks/lists.ts'
-import { messagesAreSmall } from '../../../../exercises/5-beyond-the-track/1-swim/checks/traffic.ts'
+import { checkNoFalseDrops } from '../../../../exercises/5-beyond-the-track/1-swim/checks/accuracy.ts'
+import { checkMembershipLists } from '../../../../exercises/5-beyond-the-track/1-swim/checks/lists.ts'
+import { checkMessageSize } from '../../../../exercises/5-beyond-the-track/1-swim/checks/traffic.ts'
 import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader.ts'
+import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import dropsAtOnce from '../../../../solutions/5-beyond-the-track/1-swim/mistakes/drops-at-once.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
 
 const alive = (node: string) => ({ node, state: 'alive', incarnation: 0 })
 type Entry = ReturnType<typeof alive>
 
-/** Sends nothing, and lists what the function makes of the full list at each second. */
-const listing = (list: (all: Entry[], at: number) => Entry[]) => (node: Node) => {
+/** A node that sends nothing and reports `list` as its members. The timer makes the observer read it every second. */
+const createProgram = (list: (all: Entry[], at: number) => Entry[]) => (node: Node) => {
   node.every(1000, () => {})
   const start = node.now()
   node.on('members', () => ({
@@ -19,15 +23,28 @@ const listing = (list: (all: Entry[], at: number) => Entry[]) => (node: Node) =>
   }))
 }
 
-it.each<[string, (all: Entry[]) => Entry[]]>([
-  ['lacks n1', (all) => all.slice(1)],
-  ['n1 is listed twice', (all) => [...all, alive('n1')]],
-  ['n2 is listed twice', (all) => [...all, { ...alive('n2'), state: 'suspect' }]],
-  ['leave dropped nodes out', (all) => all.map((one) => ({ ...one, state: 'dead' }))],
-])('says of a malformed list: %s', (problem, list) => {
-  expect(listsAreSound(runPlan(listing(list), buildScenarioPlan(grader, 'join')))).toMatchObject({
-    message: expect.stringContaining(problem),
+it.each<[string, string | undefined, (all: Entry[]) => Entry[]]>([
+  ['initial-member-missing', 'n1', (all) => all.slice(1)],
+  ['duplicate-member', 'n1', (all) => [...all, alive('n1')]],
+  ['duplicate-member', 'n2', (all) => [...all, { ...alive('n2'), state: 'suspect' }]],
+  ['invalid-member-state', undefined, (all) => all.map((entry) => ({ ...entry, state: 'dead' }))],
+])('rejects a malformed list with %s', (reason, member, list) => {
+  const finding = expectFailure(
+    checkMembershipLists(runPlan(createProgram(list), buildScenarioPlan(grader, 'join'))),
+  )
+  expect([finding.reason, finding.value]).toEqual([reason, member])
+})
+
+it('blames the observer that dropped a paused member', () => {
+  const run = runPlan(dropsAtOnce, {
+    ...buildScenarioPlan(grader, 'stall'),
+    faults: [{ kind: 'pause', node: 'n3', from: 2000, to: 6000 }],
   })
+  const { reason, value, steps } = expectFailure(checkNoFalseDrops(run))
+  const drop = run.trace.events.find((event) => event.kind === 'forget')
+  expect([reason, value]).toEqual(['live-member-dropped', 'n3'])
+  expect(drop?.node).not.toBe('n3')
+  expect(findCauseStep(steps)).toMatchObject({ eventId: drop?.id, node: drop?.node })
 })
 
 it.each<[string, (at: number) => boolean, string[]]>([
@@ -35,23 +52,24 @@ it.each<[string, (at: number) => boolean, string[]]>([
   ['a second late', (at) => at >= 35_000, ['dropped']],
   ['before it crashed', (at) => at >= 1000, ['kept']],
   ['and listed again', (at) => at >= 14_000 && at < 36_000, ['dropped', 'together']],
-])('judges a crashed node that is dropped %s, and guesses no mistake', (_, isDropped, failed) => {
-  const ran = runPlan(
-    listing((all, at) => all.slice(isDropped(at) ? 1 : 0)),
+])('grades a crashed node that is dropped %s, without a diagnosis', (_, isDropped, failed) => {
+  const run = runPlan(
+    createProgram((all, at) => all.slice(isDropped(at) ? 1 : 0)),
     {
       ...buildScenarioPlan(grader, 'lossy'),
       faults: [{ kind: 'crash', node: 'n1', at: 2000 }],
       until: 40_000,
     },
   )
-  expect(findFailedChecks(grader, ran)).toEqual(failed)
-  expect(detectMistakes(grader, ran)).toEqual([])
+  expect(findFailedChecks(grader, run)).toEqual(failed)
+  expect(detectMistakes(grader, run)).toEqual([])
 })
 
 it.each([
   [8, 'holds'],
   [9, 'fails'],
-])('with %i names in a message the star %s', (amount, kind) => {
-  const naming = (node: Node) => node.send('n1', { type: 'ping', news: node.nodeIds.slice(0, amount).join() })
-  expect(messagesAreSmall(runPlan(naming, buildScenarioPlan(grader, 'calm'))).kind).toBe(kind)
+])('with %i node IDs in a message, the size check %s', (count, kind) => {
+  const program = (node: Node) =>
+    node.send('n1', { type: 'ping', updates: node.nodeIds.slice(0, count).join() })
+  expect(checkMessageSize(runPlan(program, buildScenarioPlan(grader, 'calm'))).kind).toBe(kind)
 })

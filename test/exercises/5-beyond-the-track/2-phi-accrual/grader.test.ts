@@ -1,15 +1,19 @@
 import { expect, it } from 'vitest'
-import { entriesRise } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/heartbeats.ts'
-import { rightReplay } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/replay.ts'
+import { checkEntries } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/heartbeats.ts'
+import { checkPhi } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/phi.ts'
+import { replayReference } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/replay.ts'
 import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader.ts'
+import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import outageIsAGap from '../../../../solutions/5-beyond-the-track/2-phi-accrual/mistakes/outage-is-a-gap.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
 
-type EntryOf = (startedAt: number, now: number) => number[]
+type EntryFactory = (startedAt: number, now: number) => number[]
 
-/** Two nodes with a gap of exactly 1 s; n2 is down from 10.5 s to 30 s. Each always answers a φ of 2 and no suspects. */
-function runWith(entry: EntryOf) {
+/** Two nodes send a heartbeat every second, and always report φ = 2 and no suspects. */
+function runWith(entry: EntryFactory) {
   const program = (node: Node) => {
     const [startedAt, peer] = [node.now(), node.peers[0] as string]
     node.every(1000, () =>
@@ -26,31 +30,41 @@ function runWith(entry: EntryOf) {
   })
 }
 
-const ran = runWith((startedAt, now) => [startedAt, now])
+const run = runWith((startedAt, now) => [startedAt, now])
 
 it.each([
   ['with four gaps', 5510, 0],
   ['with five gaps', 6510, 0.217],
-  ['after 18.5 gaps of silence', 28_510, 8.034],
+  ['after 18.5 s of silence', 28_510, 8.034],
   ['in a new generation', 31_510, 0],
-  ['without the outage among the gaps', 36_510, 0.217],
-])('works out φ %s', (_, moment, phi) => {
-  const reading = rightReplay(ran).readings.find(
-    ({ node, peer, at }) => node === 'n1' && peer === 'n2' && at === moment,
+  ['excluding the outage from the gaps', 36_510, 0.217],
+])('computes φ %s', (_, time, phi) => {
+  const reading = replayReference(run).readings.find(
+    ({ node, peer, at }) => node === 'n1' && peer === 'n2' && at === time,
   )
   expect(reading?.expected).toBeCloseTo(phi, 3)
 })
 
-it('refuses made-up answers, and guesses no mistake', () => {
-  expect(findFailedChecks(grader, ran)).toEqual(['phi', 'suspects'])
-  expect(detectMistakes(grader, ran)).toEqual([])
+it('blames the node that miscalculated φ, not the peer that restarted', () => {
+  const outage = runPlan(outageIsAGap, {
+    ...buildScenarioPlan(grader, 'pair'),
+    faults: run.trace.plan.faults,
+  })
+  const { reason, value, steps } = expectFailure(checkPhi(outage))
+  expect([reason, value]).toEqual(['wrong-phi', 'n2'])
+  expect(findCauseStep(steps)).toMatchObject({ kind: 'send', node: 'n1' })
 })
 
-it.each<[string, EntryOf]>([
-  ['the generation must be higher', (_, now) => [1, now]],
-  ['the generation must stay the same', (_, now) => [now, 1]],
-  ['the version must rise', (startedAt) => [startedAt, 1]],
-  ['[generation, version] pairs', (_, now) => [now]],
-])('says of a wrong entry: %s', (problem, entry) => {
-  expect(entriesRise(runWith(entry))).toMatchObject({ message: expect.stringContaining(problem) })
+it('fails hard-coded replies without a diagnosis', () => {
+  expect(findFailedChecks(grader, run)).toEqual(['phi', 'suspects'])
+  expect(detectMistakes(grader, run)).toEqual([])
+})
+
+it.each<[string, EntryFactory]>([
+  ['generation-not-increased', (_, now) => [1, now]],
+  ['generation-changed', (_, now) => [now, 1]],
+  ['version-not-increased', (startedAt) => [startedAt, 1]],
+  ['malformed-table', (_, now) => [now]],
+])('rejects an invalid entry with %s', (reason, entry) => {
+  expect(checkEntries(runWith(entry))).toMatchObject({ reason })
 })

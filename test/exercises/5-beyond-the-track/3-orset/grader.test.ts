@@ -13,11 +13,11 @@ import {
 
 testScenarios(grader, { 'the solution': solution })
 
-it('what was added on the other side of a cut is missed where a removal takes it away', () => {
+it('catches a remove that deletes a concurrent add across a partition', () => {
   expect(findFailedChecks(grader, runPlan(removesByName, buildScenarioPlan(grader, 'cut')))).toEqual(['left'])
   expect(diagnoseProgram(grader, ['cut'], removesByName)).toEqual(['removes-by-name'])
 })
 
-it('who can add again what others added, and not what it added itself, uses a name twice', () => {
+it('diagnoses tag reuse when a node cannot re-add its own elements', () => {
   expect(diagnoseProgram(grader, ['lossy'], sameTag)).toEqual(['same-tag-again'])
 })

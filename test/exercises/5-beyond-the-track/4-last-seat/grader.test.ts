@@ -14,13 +14,13 @@ import {
 
 testScenarios(grader, { 'a ledger': ledger })
 
-it('the stub sells one seat after the other, until a cut shows what it lacks', () => {
+it('passes the stub with a single seller, but catches it overselling in a partition', () => {
   expect(findFailedChecks(grader, runPlan(stub, buildScenarioPlan(grader, 'one-door')))).toEqual([])
   expect(findFailedChecks(grader, runPlan(stub, buildScenarioPlan(grader, 'cut')))).toEqual(['oversold'])
   expect(diagnoseProgram(grader, ['cut'], stub)).toEqual(['sells-the-whole'])
 })
 
-it('shares that stay where they are do for a cut, and not for a crowd at one door', () => {
+it('passes fixed shares in a partition, but fails them when all buyers use one node', () => {
   expect(findFailedChecks(grader, runPlan(sharesStay, buildScenarioPlan(grader, 'cut')))).toEqual([])
   expect(findFailedChecks(grader, runPlan(sharesStay, buildScenarioPlan(grader, 'one-door')))).toEqual([
     'refused',
@@ -29,6 +29,6 @@ it('shares that stay where they are do for a cut, and not for a crowd at one doo
   expect(diagnoseProgram(grader, ['one-door'], sharesStay)).toEqual(['shares-stay'])
 })
 
-it('a lost answer to a forwarded sale is not taken for a lost gift', () => {
+it('does not mistake a lost reply to a forwarded purchase for a lost transfer', () => {
   expect(diagnoseProgram(grader, ['cut', 'lossy'], oneOwner)).toEqual(['one-owner'])
 })

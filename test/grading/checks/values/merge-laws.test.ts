@@ -63,7 +63,7 @@ describe('arbitrary updates in every order, with duplicates', () => {
 })
 
 describe('a violation', () => {
-  const keepLastUpdate = buggyReplicas['what came last'] as ProgramMain
+  const keepLastUpdate = buggyReplicas['last merge wins'] as ProgramMain
 
   it('of commutativity includes both states and their updates', () => {
     const updates = [['x', 'y'], ['z']]
@@ -127,7 +127,7 @@ describe('the check is skipped', () => {
   })
 
   it('when no two replicas got the same updates', () => {
-    expect(checkHistories(buggyReplicas['what came last'] as ProgramMain, [[[1]], [[2]]]).kind).toBe('idle')
+    expect(checkHistories(buggyReplicas['last merge wins'] as ProgramMain, [[[1]], [[2]]]).kind).toBe('idle')
   })
 })
 

@@ -16,19 +16,19 @@ import { buildScenarioPlan } from '../support/task-grading.ts'
 
 const tasks = allTasks(loadTrack(findPackageRoot()))
 const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
-const folder = mkdtempSync(path.join(tmpdir(), 'slips-'))
+const folder = mkdtempSync(path.join(tmpdir(), 'mutations-'))
 
 afterAll(async () => {
   await sandbox.close()
   rmSync(folder, { recursive: true })
 })
 
-async function load(number: string) {
-  const task = tasks.find((one) => one.number === number)
+async function loadTask(number: string) {
+  const task = tasks.find((candidate) => candidate.number === number)
   if (task === undefined) throw new Error(`no task ${number}`)
   const { default: grader } = (await import(path.join(task.folder, 'grader.ts'))) as { default: Grader }
-  /** Judges one of the task's programs with a piece of its text replaced. */
-  const judgeEdited = async (file: string, from: string, to: string, runs: string) => {
+  /** Grades one of the task's programs after replacing `from` with `to` in its source. */
+  const gradeMutant = async (file: string, from: string, to: string, runs: string) => {
     const source = readFileSync(path.join(solutionsFolder(task), file), 'utf8')
     expect(source).toContain(from)
     const edited = path.join(folder, path.basename(file))
@@ -44,14 +44,14 @@ async function load(number: string) {
     expect(traces.map(({ end }) => end.kind)).toEqual(plans.map(() => 'finished'))
     return traces.map((trace) => evaluateRun(grader, { trace, index: indexTrace(trace) }))
   }
-  return { grader, judgeEdited }
+  return { grader, gradeMutant }
 }
 
-/** Runs are scenarios, each with seed 1001 unless another follows a colon. */
-type Slip = [task: string, falseName: string, file: string, from: string, to: string, runs: string]
+/** `runs` is a space-separated list of `scenario` or `scenario:seed`. The default seed is 1001. */
+type Mutation = [task: string, wrongSlug: string, file: string, from: string, to: string, runs: string]
 
-// biome-ignore format: a table reads best with one row a line
-const slips: Slip[] = [
+// biome-ignore format: one row per line
+const mutations: Mutation[] = [
   ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
   ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
   ['1.5', 'push-only-to-one-side', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'line-in-two'],
@@ -81,17 +81,20 @@ const slips: Slip[] = [
   ['4.5', 'keys-in-an-object', 'solution.ts', "on('bench_read', ({ key }) => {", "on('bench_read', ({ typo: key }) => {", 'talk'],
 ]
 
-describe('a right program with one slip', () => {
-  it.each(slips)('fails %s, and is not called %s', async (task, falseName, file, from, to, runs) => {
-    const { grader, judgeEdited } = await load(task)
-    const judgements = await judgeEdited(file, from, to, runs)
-    expect(grader.mistakes.map(({ slug }) => slug)).toContain(falseName)
-    expect(judgements.some(({ findings }) => findings.some(isRequiredFailure))).toBe(true)
-    expect(diagnose(grader, judgements).map(({ slug }) => slug)).not.toContain(falseName)
-  })
+describe('a program with an injected bug', () => {
+  it.each(mutations)(
+    'fails %s without being misdiagnosed as %s',
+    async (task, wrongSlug, file, from, to, runs) => {
+      const { grader, gradeMutant } = await loadTask(task)
+      const evaluations = await gradeMutant(file, from, to, runs)
+      expect(grader.mistakes.map(({ slug }) => slug)).toContain(wrongSlug)
+      expect(evaluations.some(({ findings }) => findings.some(isRequiredFailure))).toBe(true)
+      expect(diagnose(grader, evaluations).map(({ slug }) => slug)).not.toContain(wrongSlug)
+    },
+  )
 })
 
-// biome-ignore format: as above
+// biome-ignore format: one row per line
 const races: [task: string, check: string, file: string, from: string, to: string, runs: string][] = [
   ['4.1', 'equal', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
   ['4.3', 'equal', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
@@ -100,27 +103,32 @@ const races: [task: string, check: string, file: string, from: string, to: strin
 ]
 
 it.each(races)(
-  'an old message that undoes a newer update fails %s',
+  'a stale message that undoes a newer update fails %s',
   async (task, id, file, from, to, runs) => {
-    const judgements = await (await load(task)).judgeEdited(file, from, to, runs)
-    const failures = judgements.flatMap(({ findings }) => findings.filter(isRequiredFailure))
+    const evaluations = await (await loadTask(task)).gradeMutant(file, from, to, runs)
+    const failures = evaluations.flatMap(({ findings }) => findings.filter(isRequiredFailure))
     expect(failures.map(({ check }) => check.id)).toContain(id)
   },
 )
 
-describe('what is no slip', () => {
-  it('4.4 lets a read show a write that is not acknowledged yet', async () => {
-    const { judgeEdited } = await load('4.4')
-    const late = `const late = (type, handle) => node.on(type, (body, message) => {
-      const answer = handle(body, message)
-      node.after(2, () => node.reply(message, answer))
-    }); late('vv_write'`
-    const [judged] = await judgeEdited('variants/plain.js', "node.on('vv_write'", late, 'behind-lww')
-    expect(judged?.findings.filter(isRequiredFailure)).toEqual([])
+describe('valid behavior', () => {
+  it('4.4 allows a read to return an unacknowledged write', async () => {
+    const { gradeMutant } = await loadTask('4.4')
+    const delayedHandler = `const onWithDelay = (type, handle) => node.on(type, (body, message) => {
+      const reply = handle(body, message)
+      node.after(2, () => node.reply(message, reply))
+    }); onWithDelay('vv_write'`
+    const [evaluation] = await gradeMutant(
+      'variants/plain.js',
+      "node.on('vv_write'",
+      delayedHandler,
+      'behind-lww',
+    )
+    expect(evaluation?.findings.filter(isRequiredFailure)).toEqual([])
   })
 
-  it('1.3 has room in every run for 18 forwards a second, each with its answer', async () => {
-    const { grader } = await load('1.3')
+  it("1.3's message caps allow 18 forwards per node per second, plus replies", async () => {
+    const { grader } = await loadTask('1.3')
     for (const { name } of grader.scenarios) {
       const { nodes, until, caps } = buildScenarioPlan(grader, name)
       expect({ ...defaultCaps, ...caps }.messages, name).toBeGreaterThan(

@@ -1,18 +1,18 @@
 import type { ScriptStep } from '#checks'
 import type { Value } from '#trace'
-import { added, merged } from './histories.ts'
+import { addRequest, mergeRequest } from './histories.ts'
 
-const add = (element: Value): ScriptStep => ({ request: added(element), expect: { type: 'add_ok' } })
+const add = (element: Value): ScriptStep => ({ request: addRequest(element), expect: { type: 'add_ok' } })
 const read = (elements: Value[]): ScriptStep => ({
   request: { type: 'read' },
   expect: { type: 'read_ok', elements },
 })
 const merge = (elements: Value[], count: number): ScriptStep => ({
-  request: merged(elements),
+  request: mergeRequest(elements),
   expect: { type: 'merge_ok', new_count: count },
 })
 
-/** One node, one client. Lists overlap with what the node holds, in part, in full, not at all, and with themselves. */
+/** The merges cover partial, full and no overlap with the node's set, as well as duplicates. */
 export const script: ScriptStep[] = [
   read([]),
   merge([], 0),

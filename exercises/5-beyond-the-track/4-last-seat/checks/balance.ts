@@ -1,0 +1,30 @@
+import { type Finding, fail, holds, pluralize, type Run, step } from '#checks'
+import { findTransfers } from './seats.ts'
+
+/** A "left" request must get a valid reply and have no side effects. */
+export function checkBalanceReadable({ trace }: Run): Finding {
+  const first = trace.events.find((event) => event.kind === 'unreadable')
+  if (first === undefined) return holds
+  return fail({
+    reason: 'unreadable-state',
+    message: `Couldn't read ${first.node}'s state: ${first.problem}.`,
+    steps: [step.event(first, `The workbench sent "left" to ${first.node}.`)],
+  })
+}
+
+/** A negative balance means that a node sold or transferred seats that it doesn't own. */
+export function checkNoNegativeBalance(run: Run): Finding {
+  const transfer = findTransfers(run).find(({ left }) => left < 0)
+  if (transfer === undefined) return holds
+  const { node, at, cause, before, left } = transfer
+  const sent = cause.kind === 'deliver' ? run.index.sent[cause.message]?.event : undefined
+  return fail({
+    reason: 'negative-balance',
+    message: `${node} had ${left} seats left. The count must never be negative.`,
+    actual: left,
+    steps: [
+      sent && step.event(sent, `${sent.src} sent "${sent.body.type}" to ${node}.`),
+      step.note(at, `${node} went from ${pluralize(before, 'seat')} to ${left}.`, { node }),
+    ],
+  })
+}
