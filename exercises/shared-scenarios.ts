@@ -1,5 +1,5 @@
 import { type CoverageGoal, findPartitions, lastHealTime, type Scenario, type ScriptStep } from '#checks'
-import { broadcastObserver, buildScriptPlan, evenlySpacedTimes } from '#scenarios'
+import { broadcastObserver, buildScriptPlan, evenlySpacedTimes, replicaLossRate } from '#scenarios'
 import type { Contract, Plan, PlanDraft } from '#trace'
 
 export const singleNodeScenario = (
@@ -60,3 +60,5 @@ export const inFlightWritesScenario = (
     return { ...draft, latency: { kind: 'constant', ms: 20 } }
   },
 })
+
+export const lossyNetwork = { loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 }

@@ -15,12 +15,16 @@ import {
   randInt,
   randomDistinctValues,
   replicaCaps,
-  replicaLossRate,
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
 import type { PartitionLinks, PlanDraft, Value } from '#trace'
-import { divergenceGoal, inFlightWritesScenario, messageLossGoal } from '../../shared-scenarios.ts'
+import {
+  divergenceGoal,
+  inFlightWritesScenario,
+  lossyNetwork,
+  messageLossGoal,
+} from '../../shared-scenarios.ts'
 import { searchScenario, staleAckScenario } from '../../shared-schedules.ts'
 import { contract } from './bounds.ts'
 import {
@@ -160,10 +164,7 @@ export const scenarios: Scenario[] = [
       buildReplicaPlan(contract, {
         requests: randomWrites(rng, randomDistinctValues(rng, 20), 50, 3000),
         lastAt: 3000,
-        loss: replicaLossRate,
-        duplicate: 0.1,
-        reorder: 0.2,
-        reorderMs: 200,
+        ...lossyNetwork,
       }),
     coverageGoals: [messageLossGoal],
   },

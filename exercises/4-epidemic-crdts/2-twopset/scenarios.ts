@@ -23,13 +23,12 @@ import {
   randInt,
   randomDistinctValues,
   replicaCaps,
-  replicaLossRate,
   replyWithinMs,
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
 import type { Body, PartitionLinks, PlanDraft, Value } from '#trace'
-import { inFlightWritesScenario, messageLossGoal } from '../../shared-scenarios.ts'
+import { inFlightWritesScenario, lossyNetwork, messageLossGoal } from '../../shared-scenarios.ts'
 import { searchScenario, staleAckScenario } from '../../shared-schedules.ts'
 import { contract, workload } from './bounds.ts'
 import {
@@ -217,10 +216,7 @@ export const scenarios: Scenario[] = [
           ...randomAdds(rng, toRemove, to + 300, to + 900),
         ],
         lastAt: to + 900,
-        loss: replicaLossRate,
-        duplicate: 0.1,
-        reorder: 0.2,
-        reorderMs: 200,
+        ...lossyNetwork,
       })
     },
     coverageGoals: [messageLossGoal, remoteRemoveGoal],

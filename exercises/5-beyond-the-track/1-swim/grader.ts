@@ -41,12 +41,7 @@ const clusterChecks: Check[] = [
     scenarios: crashScenarios,
     evaluate: checkDropPropagated,
   },
-  {
-    id: 'back',
-    name: 'A node that returns is listed',
-    scenarios: ['join', 'crash'],
-    evaluate: checkRejoin,
-  },
+  { id: 'back', name: 'A node that returns is listed', scenarios: ['join', 'crash'], evaluate: checkRejoin },
   {
     id: 'incarnations',
     name: 'Only you raise your number',

@@ -26,12 +26,7 @@ const checks: Check[] = [
     scenarios: allScenarios,
     evaluate: (run) => checkRemoveReplies(run, workload),
   },
-  {
-    id: 'left',
-    name: 'After 5 s all show what is left',
-    scenarios: allScenarios,
-    evaluate: checkFinalState,
-  },
+  { id: 'left', name: 'After 5 s all show what is left', scenarios: allScenarios, evaluate: checkFinalState },
   {
     id: 'short',
     name: 'Old removals cost nothing',

@@ -9,12 +9,11 @@ import {
   type Rng,
   randInt,
   randomDistinctValues,
-  replicaLossRate,
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
 import type { PlanDraft, Value } from '#trace'
-import { messageLossGoal } from '../../shared-scenarios.ts'
+import { lossyNetwork, messageLossGoal } from '../../shared-scenarios.ts'
 import { contract } from './bounds.ts'
 
 type UpdateKind = 'add' | 'remove'
@@ -104,14 +103,7 @@ export const scenarios: Scenario[] = [
           )
       })
       const lastAt = Math.max(...requests.map(({ at }) => at))
-      return buildReplicaPlan(contract, {
-        requests,
-        lastAt,
-        loss: replicaLossRate,
-        duplicate: 0.1,
-        reorder: 0.2,
-        reorderMs: 200,
-      })
+      return buildReplicaPlan(contract, { requests, lastAt, ...lossyNetwork })
     },
     coverageGoals: [messageLossGoal],
   },

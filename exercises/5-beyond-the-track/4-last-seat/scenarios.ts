@@ -8,12 +8,11 @@ import {
   pickRandom,
   type Rng,
   randInt,
-  replicaLossRate,
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
 import type { Plan, PlanDraft } from '#trace'
-import { messageLossGoal } from '../../shared-scenarios.ts'
+import { lossyNetwork, messageLossGoal } from '../../shared-scenarios.ts'
 import { buyerTimeoutMs, contract, observe } from './bounds.ts'
 
 const buy = { type: 'buy' }
@@ -153,7 +152,7 @@ export const scenarios: Scenario[] = [
       return buildSalePlan(
         100,
         scheduleBuys(100, 18_000, 75, (at) => order[Math.floor(at / msPerNode) % 5] as string),
-        { loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 },
+        lossyNetwork,
       )
     },
     coverageGoals: [messageLossGoal],

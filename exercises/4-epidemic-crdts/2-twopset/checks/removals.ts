@@ -212,7 +212,7 @@ function explainStaleElement(
   workload: SetWorkload,
   { value, removal, ackAt, deadline, holders }: StaleElement,
 ): Step[] {
-  const [node = ''] = holders
+  const node = holders.includes(removal.node) ? removal.node : (holders[0] ?? '')
   const label = formatValue(value)
   const resurrection = findResurrections(run, workload).findLast(
     (found) => found.node === node && found.value === value,

@@ -6,7 +6,6 @@ import {
   getReplicaHistory,
   type Mistake,
   type Run,
-  type SetWorkload,
 } from '#checks'
 import type { TraceEvent } from '#trace'
 import { workload } from '../bounds.ts'
@@ -26,7 +25,7 @@ export const dropsEarlyTombstones: Mistake = {
     // If only 0 and "" are affected, the bug is a truthiness test.
     if (resurrections.every(({ value }) => !value)) return undefined
     // Ignoring all merged tombstones is a different mistake.
-    if (!run.trace.events.some((event) => event.kind === 'forget' && isCausedByMerge(run, event, workload)))
+    if (!run.trace.events.some((event) => event.kind === 'forget' && isCausedByMerge(run, event)))
       return undefined
     const { node, value, removalEvent, reappearance } = first
     const message = findResurrectingMessage(run, first)?.event
@@ -37,23 +36,16 @@ export const dropsEarlyTombstones: Mistake = {
   isRefutedBy(run) {
     const history = getReplicaHistory(run)
     return [...getRemovalsByValue(run, workload)].some(([key, removals]) =>
-      removals.some(
-        ({
-          node,
-          request,
-          sent: {
-            deliveries: [arrival],
-          },
-        }) =>
-          request.type !== workload.remove &&
-          arrival !== undefined &&
-          history.spans(node, key).some(({ from, to }) => from.id < arrival.id && to === undefined),
-      ),
+      removals.some(({ node, request, sent }) => {
+        const [arrival] = sent.deliveries
+        if (request.type === workload.remove || arrival === undefined) return false
+        return history.spans(node, key).some(({ from, to }) => from.id < arrival.id && to === undefined)
+      }),
     )
   },
 }
 
-function isCausedByMerge({ trace, index }: Run, { cause }: TraceEvent, { remove }: SetWorkload): boolean {
+function isCausedByMerge({ trace, index }: Run, { cause }: TraceEvent): boolean {
   const trigger = trace.events[cause ?? -1]
-  return trigger?.kind === 'deliver' && index.sent[trigger.message]?.event.body.type !== remove
+  return trigger?.kind === 'deliver' && index.sent[trigger.message]?.event.body.type !== workload.remove
 }

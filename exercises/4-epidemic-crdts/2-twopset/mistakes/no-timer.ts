@@ -1,11 +1,1 @@
-import type { Mistake } from '#checks'
-import { detectMissingTimer, hasTimerSends } from '#mistakes'
-
-export const noTimer: Mistake = {
-  slug: 'no-timer',
-  title: 'No periodic gossip',
-  cause: 'The replica gossips only when it receives an update, so dropped messages are never resent.',
-  fix: 'Resend both sets periodically with node.every(200, …).',
-  evidence: (run) => detectMissingTimer(run, { fanout: 1, intervalMs: 1000 }),
-  isRefutedBy: hasTimerSends,
-}
+export { noTimer } from '../../1-gset/mistakes/no-timer.ts'

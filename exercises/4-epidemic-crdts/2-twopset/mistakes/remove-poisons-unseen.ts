@@ -6,7 +6,6 @@ import {
   formatValue,
   type Mistake,
   type Run,
-  type SetWorkload,
 } from '#checks'
 import { containsValue, type Operation } from '#trace'
 import { workload } from '../bounds.ts'
@@ -25,13 +24,13 @@ export const removePoisonsUnseen: Mistake = {
     // Losing an element that no client tried to remove is a different bug.
     const hasRemoveAttempt = ({ value, operation }: AckedWrite) =>
       removes.some((remove) => remove.value === value && remove.arrival.id < getDeliveryId(operation)) ||
-      hasMergedTombstone(run, workload, value)
+      hasMergedTombstone(run, value)
     if (!missing.every(hasRemoveAttempt)) return undefined
     for (const { operation, value } of missing) {
       const { node, invokedAt } = operation
       const attempts = removes.filter((remove) => remove.value === value)
       // After a valid removal on any node, the element is supposed to be missing.
-      if (attempts.some(({ wasVisible }) => wasVisible) || hasMergedTombstone(run, workload, value)) continue
+      if (attempts.some(({ wasVisible }) => wasVisible) || hasMergedTombstone(run, value)) continue
       // A program that conflates 1 and "1" may have removed one in place of the other.
       const coerced = coerceToOtherType(value)
       if (
@@ -56,9 +55,9 @@ function getDeliveryId({ sent }: Operation): number {
   return sent.deliveries[0]?.id ?? 0
 }
 
-function hasMergedTombstone({ index }: Run, { merge }: SetWorkload, value: unknown): boolean {
+function hasMergedTombstone({ index }: Run, value: unknown): boolean {
   return index.operations.some(({ request }) => {
-    const list = request[merge?.tombstones ?? '']
+    const list = request[workload.merge?.tombstones ?? '']
     return Array.isArray(list) && list.some((other) => other === value)
   })
 }

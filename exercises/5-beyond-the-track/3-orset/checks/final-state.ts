@@ -9,8 +9,8 @@ export function checkFinalState(run: Run): Finding {
     const holders = getFinalHolders(run, key)
     const shouldBePresent = expected === 'present'
     const wrongNodes = plan.nodes.filter((node) => holders.has(node) !== shouldBePresent)
-    const [node] = wrongNodes
     const last = updates.at(-1)
+    const node = wrongNodes.find((id) => id === last?.node) ?? wrongNodes[0]
     if (expected === undefined || node === undefined || last === undefined) continue
     const { value, at } = last
     const label = formatValue(value)

@@ -133,7 +133,7 @@ export function checkPartitionSales(run: Run, mode: 'per-node' | 'pooled'): Find
       const example = rejected ?? sideBuys.find(({ repliedAt }) => repliedAt >= partition.to)
       return fail({
         reason: 'share-unsold-in-partition',
-        message: `While partitioned from ${formatTime(partition.from)} to ${formatTime(partition.to)}, ${formatList(side)} had ${pluralize(sideBuys.length, 'buyer')} but sold only ${sold} of their ${expected} seats.`,
+        message: `While partitioned from ${formatTime(partition.from)} to ${formatTime(partition.to)}, ${formatList(side)} had ${pluralize(sideBuys.length, 'buyer')} but sold ${sold} of the expected ${pluralize(expected, 'seat')}.`,
         at: rejected?.repliedAt ?? partition.from,
         expected,
         actual: sold,

@@ -16,11 +16,7 @@ export const findBuyRequests = memoizePerRun(({ index }: Run): BuyRequest[] =>
       const reply = operation.sent.reply?.event
       const repliedAt = reply?.at ?? Number.POSITIVE_INFINITY
       if (reply === undefined) return { ...operation, outcome: 'open', repliedAt }
-      return {
-        ...operation,
-        outcome: reply.body.type === 'buy_ok' ? 'sold' : 'refused',
-        repliedAt,
-      }
+      return { ...operation, outcome: reply.body.type === 'buy_ok' ? 'sold' : 'refused', repliedAt }
     }),
 )
 

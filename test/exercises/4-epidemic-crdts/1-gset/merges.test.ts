@@ -7,7 +7,7 @@ import { checkNewCount, findMerges } from '../../../../lib/grading/checks/values
 import { checkNoLostValues, checkNoPhantoms } from '../../../../lib/grading/checks/values/set-workload.ts'
 import { elementsObserver as observe } from '../../../../lib/grading/scenarios/replicas.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
-import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { Body, Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
@@ -46,18 +46,9 @@ function createGSet({ merges = union, counts, gossips }: SetOptions = {}) {
   }
 }
 
-const add = (at: number, element: Value): PlannedOperation => ({
-  at,
-  client: `c${at}`,
-  node: 'n1',
-  body: { type: 'add', element },
-})
-const merge = (at: number, ...elements: Value[]): PlannedOperation => ({
-  at,
-  client: `c${at}`,
-  node: 'n1',
-  body: { type: 'merge', elements },
-})
+const request = (at: number, body: Body): PlannedOperation => ({ at, client: `c${at}`, node: 'n1', body })
+const add = (at: number, element: Value) => request(at, { type: 'add', element })
+const merge = (at: number, ...elements: Value[]) => request(at, { type: 'merge', elements })
 
 const defaultOperations = [add(10, 'x'), merge(20, 'x', 'y'), merge(30, 'z', 'z'), merge(40, 0, '')]
 

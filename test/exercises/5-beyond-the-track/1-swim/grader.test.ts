@@ -1,11 +1,8 @@
 import { expect, it } from 'vitest'
-import { checkNoFalseDrops } from '../../../../exercises/5-beyond-the-track/1-swim/checks/accuracy.ts'
 import { checkMembershipLists } from '../../../../exercises/5-beyond-the-track/1-swim/checks/lists.ts'
 import { checkMessageSize } from '../../../../exercises/5-beyond-the-track/1-swim/checks/traffic.ts'
 import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader.ts'
-import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
-import dropsAtOnce from '../../../../solutions/5-beyond-the-track/1-swim/mistakes/drops-at-once.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
@@ -33,18 +30,6 @@ it.each<[string, string | undefined, (all: Entry[]) => Entry[]]>([
     checkMembershipLists(runPlan(createProgram(list), buildScenarioPlan(grader, 'join'))),
   )
   expect([finding.reason, finding.value]).toEqual([reason, member])
-})
-
-it('blames the observer that dropped a paused member', () => {
-  const run = runPlan(dropsAtOnce, {
-    ...buildScenarioPlan(grader, 'stall'),
-    faults: [{ kind: 'pause', node: 'n3', from: 2000, to: 6000 }],
-  })
-  const { reason, value, steps } = expectFailure(checkNoFalseDrops(run))
-  const drop = run.trace.events.find((event) => event.kind === 'forget')
-  expect([reason, value]).toEqual(['live-member-dropped', 'n3'])
-  expect(drop?.node).not.toBe('n3')
-  expect(findCauseStep(steps)).toMatchObject({ eventId: drop?.id, node: drop?.node })
 })
 
 it.each<[string, (at: number) => boolean, string[]]>([

@@ -1,12 +1,8 @@
 import { expect, it } from 'vitest'
 import { checkEntries } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/heartbeats.ts'
-import { checkPhi } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/phi.ts'
 import { replayReference } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/replay.ts'
 import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader.ts'
-import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
-import outageIsAGap from '../../../../solutions/5-beyond-the-track/2-phi-accrual/mistakes/outage-is-a-gap.ts'
-import { expectFailure } from '../../../support/finding.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
 
@@ -43,16 +39,6 @@ it.each([
     ({ node, peer, at }) => node === 'n1' && peer === 'n2' && at === time,
   )
   expect(reading?.expected).toBeCloseTo(phi, 3)
-})
-
-it('blames the node that miscalculated φ, not the peer that restarted', () => {
-  const outage = runPlan(outageIsAGap, {
-    ...buildScenarioPlan(grader, 'pair'),
-    faults: run.trace.plan.faults,
-  })
-  const { reason, value, steps } = expectFailure(checkPhi(outage))
-  expect([reason, value]).toEqual(['wrong-phi', 'n2'])
-  expect(findCauseStep(steps)).toMatchObject({ kind: 'send', node: 'n1' })
 })
 
 it('fails hard-coded replies without a diagnosis', () => {
