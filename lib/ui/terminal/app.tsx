@@ -2,6 +2,7 @@ import { Box, Text } from 'ink'
 import { Footer } from './components/footer.tsx'
 import { FanoutScreen } from './fanout/screen.tsx'
 import { HelpScreen } from './help/screen.tsx'
+import { HintsScreen } from './hints/screen.tsx'
 import { useKeys } from './hooks/use-keys.ts'
 import { SessionContext, useSessionState } from './hooks/use-session.ts'
 import { type Theme, ThemeContext } from './hooks/use-theme.ts'
@@ -29,11 +30,16 @@ const screens = {
 
 const minSize = { columns: 40, rows: 12 }
 
+function pickScreen({ isHelpOpen, hintLevel, screen }: AppState) {
+  if (isHelpOpen) return HelpScreen
+  return hintLevel === undefined ? screens[screen] : HintsScreen
+}
+
 export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
   const state = useSessionState(session)
   const { columns, rows } = useWindowSize()
   useKeys(session.press, session.paste)
-  const CurrentScreen = state.isHelpOpen ? HelpScreen : screens[state.screen]
+  const CurrentScreen = pickScreen(state)
   return (
     <SessionContext value={session}>
       <ThemeContext value={theme}>

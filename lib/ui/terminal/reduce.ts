@@ -18,6 +18,8 @@ export type AppAction =
   | { kind: 'resize'; size: TerminalSize }
   | { kind: 'notice'; text: string }
   | { kind: 'help'; open: boolean }
+  | { kind: 'hint-select'; level: number | undefined }
+  | { kind: 'hint-step'; by: 1 | -1 }
   | TrackAction
   | { kind: 'open'; task: TaskState }
   /** To the details of the task, or back to its overview. */
@@ -50,6 +52,12 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return { ...state, notice: action.text }
     case 'help':
       return { ...state, isHelpOpen: action.open }
+    case 'hint-select':
+      return { ...state, hintLevel: action.level }
+    case 'hint-step': {
+      const hintLevel = (state.hintLevel ?? 0) + action.by
+      return state.task?.hints[hintLevel - 1] ? { ...state, hintLevel } : state
+    }
     case 'select':
     case 'select-task':
     case 'search':
@@ -60,13 +68,15 @@ export function reduce(state: AppState, action: AppAction): AppState {
     case 'open':
       return {
         ...state,
-        ...{ screen: 'task', task: action.task, run: runOf(state, action.task) },
+        screen: 'task',
+        task: action.task,
+        run: runOf(state, action.task),
         track: { ...state.track, searching: false },
       }
     case 'details':
       return {
         ...state,
-        task: state.task && { ...state.task, isDetailed: !state.task.isDetailed, scroll: 0 },
+        task: state.task && { ...state.task, isDetailed: !state.task.isDetailed },
       }
     case 'back':
       if (state.screen === 'order') return { ...state, screen: state.order?.from ?? 'track' }
@@ -143,7 +153,12 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return { ...state, task: state.task && { ...state.task, watching: action.on } }
     case 'grade':
       if (state.task === undefined) return state
-      return { ...state, screen: 'run', run: startRun(state.task.task.number, action.at, state.run?.viewer) }
+      return {
+        ...state,
+        screen: 'run',
+        hintLevel: undefined,
+        run: startRun(state.task.task.number, action.at, state.run?.viewer),
+      }
     default:
       return { ...state, run: state.run && reduceRun(state.run, action) }
   }

@@ -94,10 +94,9 @@ async function edit(
 ): Promise<void> {
   try {
     const isChanged = await services.openEditor(file, line)
-    const { screen, task } = session.state
-    // A result on the screen is of an older program now. Where the file is watched, the change is heard of anyway.
-    if (isChanged && screen === 'run' && task?.watching === false) session.press('r')
-    else session.say(edited)
+    if (!isChanged) session.say('The file is unchanged. Press g to grade it.')
+    // In watch mode, saving the file has already started grading.
+    else if (!session.state.task?.watching) session.grade()
   } catch (error) {
     session.say(errorSentence(error))
   }
@@ -147,4 +146,3 @@ function listen(
 }
 
 const widestReport = 100
-const edited = 'Back from the editor; g grades your program.'

@@ -1,15 +1,15 @@
 import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
-import { pickNextHint } from '../../course/track/next-hint.ts'
 import type { Task } from '../../course/track/task.ts'
+import type { TaskSections } from '../../course/track/task-sections.ts'
 import type { Report } from '../../grading/grade/report.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import { errorSentence } from './error-sentence.ts'
+import { chooseHint, isHintRevealed, isSpoiler } from './hints/state.ts'
 import { keymapOf } from './keys/current-keymap.ts'
 import { bindingFor, type Intent, type KeyBinding, type KeyName, whyDisabled } from './keys/keymap.ts'
 import { createRacing } from './lww/racing.ts'
 import { type AppAction, reduce } from './reduce.ts'
-import { listFailedChecks } from './run/failures.ts'
 import { createGrading } from './run/grading.ts'
 import { isAnimating, isShrinking } from './run/reduce.ts'
 import type { LastGradingResult, TuiServices } from './services.ts'
@@ -31,6 +31,9 @@ export type TuiSession = {
   /** `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text. */
   readonly events: EventEmitter<{ change: []; input: []; scroll: [Stride] }>
   readonly lastReport: Report | undefined
+  previewTask(task: Task): TaskSections | undefined
+  /** Grades the open task, canceling any grading in progress. */
+  grade(): void
   press(key: KeyName): void
   /** Takes text where text is typed; nowhere does it stand for keys. */
   paste(text: string): void
@@ -106,8 +109,12 @@ export function createSession(
         kind: 'open',
         task: {
           task,
-          ...{ file: services.fileOf(task), text: services.textOf(task), hints: services.hintsOf(task) },
-          ...{ progress: services.progressOf(task), isDetailed: false, watching: false, scroll: 0 },
+          file: services.fileOf(task),
+          text: services.textOf(task),
+          hints: services.hintsOf(task),
+          progress: services.progressOf(task),
+          isDetailed: false,
+          watching: false,
         },
       }),
     )
@@ -148,18 +155,19 @@ export function createSession(
   }
 
   function showHint(): void {
-    if (state.task === undefined) return
-    const { task, progress, hints } = state.task
-    const level = pickNextHint(hints, progress.hints, listFailedChecks(state.run))?.level ?? 1
-    const seen = [...new Set([...progress.hints, level])]
-    if (seen.length > progress.hints.length) {
-      attempt(() =>
-        Promise.resolve(services.recordHint(task, level)).catch((error: unknown) =>
-          say(errorSentence(error)),
-        ),
-      )
-      dispatch({ kind: 'progress', entries: state.track.entries, task: { ...progress, hints: seen } })
-    }
+    const hint = chooseHint(state)
+    dispatch({ kind: 'hint-select', level: hint?.level })
+    if (hint && !isSpoiler(hint)) revealHint()
+  }
+
+  function revealHint(): void {
+    const { task, track, hintLevel } = state
+    if (task === undefined || hintLevel === undefined || isHintRevealed(state)) return
+    const progress = { ...task.progress, hints: [...task.progress.hints, hintLevel] }
+    attempt(() =>
+      Promise.resolve(services.recordHint(task.task, hintLevel)).catch((error) => say(errorSentence(error))),
+    )
+    dispatch({ kind: 'progress', entries: track.entries, task: progress })
   }
 
   function edit(): void {
@@ -218,6 +226,8 @@ export function createSession(
         return
       case 'hint':
         return showHint()
+      case 'hint-reveal':
+        return revealHint()
       case 'edit':
         return edit()
       case 'watch':
@@ -239,6 +249,8 @@ export function createSession(
     get lastReport() {
       return grading.lastReport && following.latest(grading.lastReport)
     },
+    previewTask: (task) => attempt(() => services.textOf(task)),
+    grade: () => act({ kind: 'grade' }),
     press(key) {
       events.emit('input')
       if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: interrupted })

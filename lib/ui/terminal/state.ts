@@ -13,6 +13,8 @@ export type AppState = {
   size: TerminalSize
   screen: 'track' | 'task' | 'run' | 'fanout' | 'lww' | 'order' | 'study'
   isHelpOpen: boolean
+  /** The hint that is open over the task or run screen. */
+  hintLevel: number | undefined
   /** A sentence about the last key, until the next one. */
   notice: string
   track: TrackState
@@ -44,12 +46,14 @@ export function initialState(
   subtracks: Subtrack[],
   entries: TrackEntry[],
 ): AppState {
-  const counted = excludeOptionalTasks(entries)
-  const first = counted.find(({ status }) => status !== 'passed') ?? counted[0]
+  const isNewUser = entries.every(({ status }) => status === 'new')
+  const candidates = isNewUser ? entries : excludeOptionalTasks(entries)
+  const first = candidates.find(({ status }) => status !== 'passed') ?? candidates[0]
   return {
     ...given,
     screen: 'track',
     isHelpOpen: false,
+    hintLevel: undefined,
     notice: '',
     track: { subtracks, entries, selected: first?.task.number ?? '', query: '', searching: false },
     task: undefined,

@@ -1,5 +1,6 @@
 import { fanoutKeys, guessKeys } from '../fanout/keys.ts'
 import { helpKeys } from '../help/keys.ts'
+import { hintKeys } from '../hints/keys.ts'
 import { lwwKeys } from '../lww/keys.ts'
 import { orderKeys } from '../order/keys.ts'
 import { getRunKeymap } from '../run/keys.ts'
@@ -17,6 +18,7 @@ export function keymapOf(state: AppState): Keymap {
 /** The keys that the list of keys is about: those of the screen below it. */
 export function keymapBelow(state: AppState): Keymap {
   const { screen, track, study, fanout } = state
+  if (state.hintLevel !== undefined) return hintKeys
   switch (screen) {
     case 'track':
       return track.searching ? searchKeys : trackKeys

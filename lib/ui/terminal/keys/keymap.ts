@@ -11,7 +11,7 @@ export type Intent = Request | Exclude<AppAction, { kind: Request['kind'] }>
 
 type Request =
   | { kind: 'select' | 'scroll' | 'study-select'; by: Stride }
-  | { kind: 'open' | 'back' | 'quit' }
+  | { kind: 'hint-reveal' | 'open' | 'back' | 'quit' }
   | { kind: 'grade' | 'explore' | 'hint' | 'edit' | 'watch' }
   /** Asks about the run that is looked at, or else about the last one. */
   | { kind: 'order' }

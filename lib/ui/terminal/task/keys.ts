@@ -8,27 +8,23 @@ export const grade: KeyBinding = {
   label: 'grade',
   help: 'Grade your program',
   intent: { kind: 'grade' },
-  enabled: (state) => !isGrading(state) || 'It is being graded already; r starts again, esc stops it.',
+  enabled: (state) => !isGrading(state) || 'Grading is in progress. Press r to restart or esc to stop.',
 }
 
 export const reRun: KeyBinding = {
   keys: ['r'],
-  help: 'Grade it again, from the beginning if it is being graded',
+  help: 'Restart grading',
   intent: { kind: 'grade' },
 }
 
 export const hint: KeyBinding = {
   keys: ['h'],
   label: 'hint',
-  help: 'Show a hint: first those about what failed, then the others',
+  help: 'Open the hints, starting with the failed checks',
   intent: { kind: 'hint' },
-  enabled: ({ task, screen, run }) => {
+  enabled: ({ task, run }) => {
     if (task === undefined || task.hints.length === 0) return 'This task has no hints.'
-    if (screen === 'run' && run?.outcome.kind === 'running') return 'Hints come after the result.'
-    // They are shown beside the run, also when all of them have been seen.
-    if (screen === 'run') return true
-    const { hints } = task.progress
-    return hints.length < task.hints.length || `All ${task.hints.length} hints are shown, below the text.`
+    return run?.outcome.kind !== 'running' || 'Hints are available when grading finishes.'
   },
 }
 
@@ -38,7 +34,7 @@ export const edit: KeyBinding = {
     const line = lineToEdit(state)
     return line === undefined ? 'edit' : `edit line ${line}`
   },
-  help: 'Open your program in $EDITOR, at the line that ended it if one did, and come back',
+  help: 'Open your program in $EDITOR, then grade it if it changed',
   intent: { kind: 'edit' },
   enabled: ({ noEditor }) => noEditor ?? true,
 }
@@ -46,33 +42,34 @@ export const edit: KeyBinding = {
 export const watch: KeyBinding = {
   keys: ['w'],
   label: 'watch',
-  help: 'Grade whenever the file changes, or stop doing so',
+  help: 'Toggle watch mode, which grades on every save',
   intent: { kind: 'watch' },
 }
 
 const details: KeyBinding = {
   keys: ['tab'],
   label: ({ task }) => (task?.isDetailed ? 'overview' : 'details'),
-  help: 'Read what each check enforces, and why all this matters, or go back to the overview',
+  help: 'Switch between the overview and the full specification',
   intent: { kind: 'details' },
 }
 
 export const taskKeys: Keymap = {
   bindings: [
-    grade,
-    details,
-    hint,
     edit,
-    watch,
-    reRun,
+    grade,
     {
       keys: ['enter'],
+      label: 'result',
       help: 'Show the last result',
       intent: { kind: 'show-run' },
-      enabled: ({ run }) => run !== undefined || 'There is no result yet; g grades your program.',
+      enabled: ({ run }) => run !== undefined || 'No result yet. Press g to grade your program.',
     },
-    askOrder,
+    details,
+    hint,
     back,
+    watch,
+    reRun,
+    askOrder,
     quit,
     help,
     ...scrolling,
@@ -80,7 +77,7 @@ export const taskKeys: Keymap = {
   ],
 }
 
-/** Where the program came to grief by its own code, that is where the editor opens. */
+/** The line of the build error or crash, if there was one. */
 export function lineToEdit({ run }: AppState): number | undefined {
   return run?.outcome.kind === 'graded' ? run.outcome.report.line : undefined
 }

@@ -3,13 +3,13 @@ import { help, interrupt, quit } from '../keys/shared-bindings.ts'
 import { askOrder } from '../order/keys.ts'
 import { selectedEntry } from './state.ts'
 
-const moving: KeyBinding[] = [
-  { keys: ['down', 'j'], help: 'Go to the next task', intent: { kind: 'select', by: 'line-down' } },
-  { keys: ['up', 'k'], help: 'Go to the task before', intent: { kind: 'select', by: 'line-up' } },
-  { keys: ['page-down'], help: 'Go a page down', intent: { kind: 'select', by: 'page-down' } },
-  { keys: ['page-up'], help: 'Go a page up', intent: { kind: 'select', by: 'page-up' } },
-  { keys: ['home'], help: 'Go to the first task', intent: { kind: 'select', by: 'first' } },
-  { keys: ['end'], help: 'Go to the last task', intent: { kind: 'select', by: 'last' } },
+const navigation: KeyBinding[] = [
+  { keys: ['down', 'j'], help: 'Select the next task', intent: { kind: 'select', by: 'line-down' } },
+  { keys: ['up', 'k'], help: 'Select the previous task', intent: { kind: 'select', by: 'line-up' } },
+  { keys: ['page-down'], help: 'Move down a page', intent: { kind: 'select', by: 'page-down' } },
+  { keys: ['page-up'], help: 'Move up a page', intent: { kind: 'select', by: 'page-up' } },
+  { keys: ['home'], help: 'Select the first task', intent: { kind: 'select', by: 'first' } },
+  { keys: ['end'], help: 'Select the last task', intent: { kind: 'select', by: 'last' } },
 ]
 
 const open: KeyBinding = {
@@ -23,12 +23,13 @@ const open: KeyBinding = {
 export const trackKeys: Keymap = {
   bindings: [
     open,
-    ...moving,
+    ...navigation,
+    { keys: ['/'], label: 'search', help: 'Search the tasks', intent: { kind: 'search' } },
     { keys: ['f'], label: 'fanout', help: 'Open the fanout calculator', intent: { kind: 'fanout' } },
     {
       keys: ['l'],
       label: 'lost write',
-      help: 'Watch, step by step, how the last writer wins and a write is lost',
+      help: 'Step through how last-writer-wins loses a write',
       intent: { kind: 'lww' },
     },
     {
@@ -38,12 +39,12 @@ export const trackKeys: Keymap = {
       intent: { kind: 'study' },
     },
     askOrder,
-    { keys: ['/'], label: 'search', help: 'Search the tasks', intent: { kind: 'search' } },
     {
       keys: ['esc'],
-      help: 'Show all tasks again',
+      label: 'clear',
+      help: 'Clear the search',
       intent: { kind: 'search-end' },
-      enabled: ({ track }) => track.query !== '' || 'All tasks are shown.',
+      enabled: ({ track }) => track.query !== '' || 'There is no search to clear.',
     },
     quit,
     help,
@@ -56,13 +57,13 @@ export const searchKeys: Keymap = {
     open,
     {
       keys: ['esc'],
-      label: 'all tasks',
-      help: 'Show all tasks again',
+      label: 'clear search',
+      help: 'Clear the search',
       intent: { kind: 'search-end' },
     },
-    { keys: ['down'], help: 'Go to the next task', intent: { kind: 'select', by: 'line-down' } },
-    { keys: ['up'], help: 'Go to the task before', intent: { kind: 'select', by: 'line-up' } },
-    { keys: ['backspace'], help: 'Take the last letter away', intent: { kind: 'search-erase' } },
+    { keys: ['down'], help: 'Select the next task', intent: { kind: 'select', by: 'line-down' } },
+    { keys: ['up'], help: 'Select the previous task', intent: { kind: 'select', by: 'line-up' } },
+    { keys: ['backspace'], help: 'Delete the last character', intent: { kind: 'search-erase' } },
     interrupt,
   ],
   typed: (text) => ({ kind: 'search-type', text }),

@@ -1,7 +1,81 @@
+import { Box, Text } from 'ink'
+import { isOptional } from '../../../course/track/task.ts'
+import { pluralize } from '../../text/text.ts'
+import { excludeOptionalTasks, formatTrackSummary, type TrackEntry } from '../../text/track-text.ts'
+import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
+import { SearchField, SelectList } from '../components/select-list.tsx'
+import { type Theme, useTheme } from '../hooks/use-theme.ts'
 import type { AppState } from '../state.ts'
+import { TaskPreview } from './preview.tsx'
+import { selectedEntry, type TrackState, visibleEntries } from './state.ts'
 
-// LEGACY placeholder: port screen.ts here, then delete it.
-export function TrackScreen({ state }: { state: AppState }) {
-  return <Screen title={state.screen}>{null}</Screen>
+/** Fits the longest task title. */
+const listWidth = 70
+
+export function TrackScreen({ state: { track, size, isScreenReader } }: { state: AppState }) {
+  const theme = useTheme()
+  const entry = selectedEntry(track)
+  const isWide = size.columns >= 110
+  const progress = isScreenReader
+    ? formatTrackSummary(track.entries)
+    : formatProgress(track.entries, size.columns >= 64, theme)
+  const title = track.query === '' ? 'Tasks' : `${pluralize(visibleEntries(track).length, 'task')} found`
+  return (
+    <Screen title="Gossip Workbench" status={progress}>
+      <Box flexGrow={1} flexDirection={isWide ? 'row' : 'column'}>
+        <Pane title={title} isFocused {...(isWide && entry && { width: listWidth })}>
+          {(track.searching || track.query !== '') && (
+            <SearchField query={track.query} isFocused={track.searching} />
+          )}
+          {!entry && <Text>No task's number, title or level matches. Press esc to clear the search.</Text>}
+          {entry && (isScreenReader ? <Text>{describeEntry(entry)}</Text> : <TaskList track={track} />)}
+        </Pane>
+        {entry && size.rows >= 20 && <TaskPreview task={entry.task} isCompact={!isWide || isScreenReader} />}
+      </Box>
+    </Screen>
+  )
+}
+
+function TaskList({ track }: { track: TrackState }) {
+  const { paint, symbols } = useTheme()
+  const glyphs = { new: ' ', started: paint('warn', symbols.bullet), passed: paint('good', symbols.passed) }
+  const rows = visibleEntries(track).flatMap(({ task, status, stars }, index, entries) => {
+    const badge = status === 'started' ? paint('warn', 'started') : paint('gold', symbols.star.repeat(stars))
+    const row = {
+      number: task.number,
+      text: `${glyphs[status]} ${task.number} ${task.title} ${badge}`.trimEnd(),
+    }
+    if (entries[index - 1]?.task.subtrack.number === task.subtrack.number) return [row]
+    const heading =
+      paint('title', task.subtrack.title) + (isOptional(task) ? paint('quiet', ' (optional)') : '')
+    return [{ number: '', text: heading }, row]
+  })
+  return (
+    <SelectList
+      items={rows.map(({ text }) => text)}
+      selected={rows.findIndex(({ number }) => number === track.selected)}
+    />
+  )
+}
+
+/** Screen readers announce only the selection, instead of repeating the list after every key. */
+function describeEntry({ task, status, stars }: TrackEntry): string {
+  return `${task.number} ${task.title}, ${status}${stars > 0 ? `, ${pluralize(stars, 'star')}` : ''}; in ${task.subtrack.title}`
+}
+
+function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols }: Theme): string {
+  const required = excludeOptionalTasks(entries)
+  const passed = required.filter(({ status }) => status === 'passed').length
+  const stars = required.reduce((sum, entry) => sum + entry.stars, 0)
+  const bar =
+    paint('good', symbols.bar.done.repeat(passed)) +
+    paint('quiet', symbols.bar.left.repeat(required.length - passed))
+  return [
+    hasBar && bar,
+    `${passed} of ${required.length} passed`,
+    stars > 0 && paint('gold', `${symbols.star} ${stars}`),
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

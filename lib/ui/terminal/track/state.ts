@@ -1,14 +1,13 @@
 import type { Subtrack } from '../../../course/track/task.ts'
 import type { TrackEntry } from '../../text/track-text.ts'
 
-/** The list of tasks: which are shown, and where the cursor is. */
 export type TrackState = {
   subtracks: Subtrack[]
   entries: TrackEntry[]
-  /** Number of the task that the cursor is on. */
+  /** The selected task's number. */
   selected: string
   query: string
-  /** Whether letters go into the query. */
+  /** Whether the search field has focus. */
   searching: boolean
 }
 
@@ -35,7 +34,7 @@ export function reduceTrack(track: TrackState, action: TrackAction): TrackState 
   }
 }
 
-/** Moves the cursor among the tasks that are visible; one that is not moves to the first that is. */
+/** Falls back to the first match if the search hides the selected task. */
 function select(track: TrackState, by: number): TrackState {
   const visible = visibleEntries(track)
   const index = visible.findIndex(({ task }) => task.number === track.selected)
@@ -43,7 +42,7 @@ function select(track: TrackState, by: number): TrackState {
   return { ...track, selected: visible[next]?.task.number ?? track.selected }
 }
 
-/** The tasks that the query leaves over: all its words are in the number, slug, title or level. */
+/** The tasks that match every word of the query. */
 export function visibleEntries({ entries, query }: TrackState): TrackEntry[] {
   const words = query.toLowerCase().split(/\s+/)
   return entries.filter(({ task }) => {

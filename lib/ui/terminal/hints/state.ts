@@ -1,0 +1,27 @@
+import { pickNextHint } from '../../../course/track/next-hint.ts'
+import type { Hint } from '../../../course/track/task-text.ts'
+import { listFailedChecks } from '../run/failures.ts'
+import type { AppState } from '../state.ts'
+
+const minSpoilerLines = 10
+
+/** A hint gives the solution away if it has a long listing, or code that isn't about a specific check. */
+export function isSpoiler({ text, checks }: Hint): boolean {
+  const listings = Array.from(text.matchAll(/^```ts\n(.*?)\n```/gms), ([, code = '']) => code)
+  return listings.some((code) => checks.length === 0 || code.split('\n').length >= minSpoilerLines)
+}
+
+export function isHintRevealed({ task, hintLevel }: AppState): boolean {
+  return task?.progress.hints.some((level) => level === hintLevel) ?? false
+}
+
+/** Reopening the hints doesn't use up a new one, unless it's the first about the current failure. */
+export function chooseHint({ task, run, hintLevel }: AppState): Hint | undefined {
+  if (!task) return undefined
+  const failed = listFailedChecks(run)
+  const next = pickNextHint(task.hints, task.progress.hints, failed)
+  if (hintLevel !== undefined) return next
+  const seen = task.progress.hints.flatMap((level) => task.hints[level - 1] ?? [])
+  const isRelevant = ({ checks }: Hint) => checks.some((id) => id === failed[0]?.id)
+  return seen.findLast(isRelevant) ?? (next && isRelevant(next) ? next : (seen.at(-1) ?? next))
+}

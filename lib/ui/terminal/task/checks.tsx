@@ -1,0 +1,58 @@
+import { Box, Text } from 'ink'
+import type { CheckDescription } from '../../../course/track/task-sections.ts'
+import type { CheckResult, Report } from '../../../grading/grade/report.ts'
+import { type Theme, useTheme } from '../hooks/use-theme.ts'
+
+type CheckListProps = { checks: CheckDescription[]; report?: Report | undefined }
+
+/** Each check with its last result. */
+export function CheckList({ checks, report }: CheckListProps) {
+  const theme = useTheme()
+  return (
+    <Box flexDirection="column">
+      {checks.map(({ name, gold }) => {
+        const status = report?.checks.find((check) => check.name === name)?.status
+        return (
+          <Box
+            key={name}
+            columnGap={1}
+            aria-label={[name, gold && 'optional', status].filter(Boolean).join(', ')}
+          >
+            <Box flexShrink={0}>
+              <Text>{getGlyph(status, gold, theme)}</Text>
+            </Box>
+            <Text>{status === 'failed' && !gold ? theme.paint('bad', name) : name}</Text>
+          </Box>
+        )
+      })}
+    </Box>
+  )
+}
+
+/** Two columns, which stack if they don't fit side by side. */
+export function CheckColumns({ checks, report }: CheckListProps) {
+  const half = Math.ceil(checks.length / 2)
+  return (
+    <Box flexWrap="wrap" columnGap={2}>
+      <CheckList checks={checks.slice(0, half)} report={report} />
+      <CheckList checks={checks.slice(half)} report={report} />
+    </Box>
+  )
+}
+
+export function summarizeChecks(report: Report | undefined, { paint, symbols }: Theme): string {
+  if (!report) return 'not graded yet'
+  if (report.verdict === 'passed') return paint('good', `${symbols.passed} passed`)
+  const required = report.checks.filter((check) => check.required)
+  const failed = required.filter(({ status }) => status === 'failed')
+  const problem = report.verdict === 'build-error' ? 'build failed' : 'program crashed'
+  const summary = report.verdict === 'violated' ? `${failed.length} of ${required.length} failed` : problem
+  return paint('bad', `${symbols.failed} ${summary}`)
+}
+
+function getGlyph(status: CheckResult['status'] | undefined, isGold: boolean, { paint, symbols }: Theme) {
+  if (isGold) return paint('gold', status === 'passed' ? symbols.star : symbols.noStar)
+  if (status === 'passed') return paint('good', symbols.passed)
+  if (status === 'failed') return paint('bad', symbols.failed)
+  return status === 'skipped' ? symbols.skipped : symbols.empty
+}

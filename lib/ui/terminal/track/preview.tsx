@@ -1,0 +1,37 @@
+import { Box, Text } from 'ink'
+import { useContext, useMemo } from 'react'
+import type { Task } from '../../../course/track/task.ts'
+import { Markdown } from '../components/markdown.tsx'
+import { Pane } from '../components/pane.tsx'
+import { ScrollView } from '../components/scroll-view.tsx'
+import { SessionContext } from '../hooks/use-session.ts'
+import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
+import { CheckList } from '../task/checks.tsx'
+
+/** The selected task's goal and, unless it's compact, its checks. */
+export function TaskPreview({ task, isCompact }: { task: Task; isCompact: boolean }) {
+  const theme = useTheme()
+  const { columns } = useWindowSize()
+  const session = useContext(SessionContext)
+  const text = useMemo(() => session?.previewTask(task), [session, task])
+  if (!text) return null
+  const [goal = ''] = text.overview.trim().split('\n\n')
+  const tags = [task.number, task.level, task.builds.length > 0 && `builds on ${task.builds.join(', ')}`]
+  return (
+    <Pane title={tags.filter(Boolean).join(theme.symbols.separator)} {...(isCompact && { height: 6 })}>
+      <ScrollView isActive={false}>
+        {isCompact ? (
+          <Markdown text={goal} />
+        ) : (
+          <Box flexDirection="column" rowGap={1}>
+            <Text>{theme.paint('title', task.title)}</Text>
+            <Markdown text={columns >= 150 ? text.overview : goal} />
+            <Text>{theme.paint('strong', 'Checks')}</Text>
+            <CheckList checks={text.checks} />
+          </Box>
+        )}
+      </ScrollView>
+    </Pane>
+  )
+}
