@@ -1,6 +1,47 @@
+import { Box, Text } from 'ink'
 import type { NetworkView } from '../../text/network/network.ts'
+import { blockGap } from '../../text/propagation/layout.ts'
+import type { TableCursor } from '../../text/propagation/model.ts'
+import { buildRoundsView } from '../../text/propagation/rounds-view.ts'
+import { buildPropagationView, type PropagationView } from '../../text/propagation/view.ts'
+import { Lines } from '../components/lines.tsx'
+import { Table } from '../components/table.tsx'
+import { useBoxSize } from '../hooks/use-box-size.ts'
+import { useTheme } from '../hooks/use-theme.ts'
 
-// Placeholder: the `table` helper's version replaces this whole file.
-export const hasPropagation = (network: NetworkView) => network.propagation.values.length > 0
-export const hasRounds = (_network: NetworkView) => false
-export const PropagationTable = (_props: Record<string, unknown>) => null
+export { hasRounds } from '../../text/propagation/rounds.ts'
+export { hasPropagation } from '../../text/propagation/view.ts'
+
+type PropagationTableProps = TableCursor & { network: NetworkView; mode?: 'nodes' | 'rounds' }
+
+/** Fills its parent with the state of a run at time `at`: one row per node, or one per gossip round. */
+export function PropagationTable({ network, mode = 'nodes', ...cursor }: PropagationTableProps) {
+  const theme = useTheme()
+  const [ref, size] = useBoxSize()
+  const buildView = mode === 'rounds' ? buildRoundsView : buildPropagationView
+  return (
+    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
+      {size.width > 0 && <TableView {...buildView(network, cursor, { ...theme, ...size })} />}
+    </Box>
+  )
+}
+
+export function TableView({ summary, overflow, blocks, notes }: PropagationView) {
+  const { paint } = useTheme()
+  return (
+    <Box flexDirection="column" flexShrink={0}>
+      <Box columnGap={overflow ? 2 : 0}>
+        <Box flexGrow={1} flexBasis={0}>
+          <Text wrap="truncate">{paint('strong', summary)}</Text>
+        </Box>
+        <Text wrap="truncate">{paint('accent', overflow)}</Text>
+      </Box>
+      <Box columnGap={blockGap}>
+        {Array.from(blocks.entries(), ([position, block]) => (
+          <Table key={position} {...block} />
+        ))}
+      </Box>
+      <Lines lines={notes} />
+    </Box>
+  )
+}

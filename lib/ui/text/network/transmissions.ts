@@ -37,7 +37,7 @@ export function listTransmissions(
 }
 
 /** The value to look for in message bodies. For a store entry, that's the stored value rather than its ID. */
-function toPayloadValue({ value, record }: PropagatedValue): Value {
+export function toPayloadValue({ value, record }: Pick<PropagatedValue, 'value' | 'record'>): Value {
   const stored = record?.value
   return typeof stored === 'string' || typeof stored === 'number' ? stored : value
 }

@@ -1,0 +1,116 @@
+import type { NetworkView } from '../network/network.ts'
+import type { Tone } from '../paint.ts'
+import type { RenderOptions } from '../render-options.ts'
+import type { TableColumn, TableData } from '../table.ts'
+import { truncate } from '../text.ts'
+import { isGlyphOnly, styleCell } from './cells.ts'
+import { type PropagationLayout, sumWidths } from './layout.ts'
+import type { PropagationModel, TableCursor } from './model.ts'
+import { healthAt } from './propagation.ts'
+import type { NodeRow } from './rows.ts'
+import { countTraffic } from './traffic.ts'
+
+type BlockContext = RenderOptions & {
+  network: NetworkView
+  model: PropagationModel
+  layout: PropagationLayout
+  cursor: TableCursor
+}
+
+/** One of the side-by-side tables. The last one ends with the column totals of all nodes. */
+export function buildBlock(rows: NodeRow[], isLast: boolean, context: BlockContext): TableData {
+  const { labelWidth, counters } = context.layout
+  const body = rows.map((row) =>
+    typeof row === 'string'
+      ? [formatNodeLabel(row, context), ...formatCells(row, context), ...formatCounters(row, context)]
+      : row,
+  )
+  return {
+    columns: [{ heading: 'node', width: labelWidth }, ...buildHeadings(context), ...counters],
+    rows: isLast ? [...body, formatColumnTotals(context)] : body,
+    gap: 0,
+  }
+}
+
+function buildHeadings({
+  layout: { columns, density },
+  model,
+  cursor,
+  symbols,
+}: BlockContext): TableColumn[] {
+  if (!isGlyphOnly(density))
+    return columns.map(({ heading, width }) => ({
+      heading: ` ${truncate(heading, width - 2, symbols.ellipsis)}`,
+      width,
+    }))
+
+  // Labels don't fit above single glyphs, so a ruler numbers the columns and points at the selected one.
+  const width = sumWidths(columns)
+  const cellWidth = width / columns.length
+  const selected =
+    cursor.node === undefined ? -1 : columns.findIndex(({ index }) => index === model.focusColumn)
+  let ruler = ''
+  for (const [position, { index }] of columns.entries()) {
+    const offset = position * cellWidth
+    const tick = `${model.noun === 'member' ? 'n' : '#'}${index + 1}`
+    const limit = position < selected ? selected * cellWidth : width
+    if (position === selected) ruler = ruler.padEnd(offset) + symbols.network.arrowheads.down
+    else if (index % (10 / cellWidth) === 0 && offset + tick.length <= limit)
+      ruler = ruler.padEnd(offset) + tick
+  }
+  return [{ heading: ruler, width }]
+}
+
+function formatNodeLabel(node: string, { network, cursor, layout, paint, symbols }: BlockContext): string {
+  const health = healthAt(network.propagation, node, cursor.at)
+  const name = node === cursor.node ? paint('title', isGlyphOnly(layout.density) ? `[${node}]` : node) : node
+  return health === 'up' ? name : `${name} ${paint('bad', symbols.network[health])}`
+}
+
+function formatCells(
+  node: string,
+  { model, layout: { columns, density }, cursor, paint, symbols }: BlockContext,
+): string[] {
+  const cells = columns.map(({ index, width }) => ({
+    ...styleCell(model.getCell(node, index), { density, since: cursor.since, width: width - 2, symbols }),
+    isSelected: node === cursor.node && index === model.focusColumn,
+  }))
+  if (!isGlyphOnly(density))
+    return cells.map(({ text, tone, isSelected }) =>
+      isSelected ? paint('selected', `[${text}]`) : ` ${paint(tone, text)}`,
+    )
+
+  // Ink's render time grows with the number of escape sequences, so neighbors of one color share them.
+  const spans: { tone: Tone; text: string }[] = []
+  for (const cell of cells) {
+    const tone = cell.isSelected ? 'selected' : cell.tone
+    const text = density === 'spaced' ? `${cell.text} ` : cell.text
+    const last = spans.at(-1)
+    if (last?.tone === tone) last.text += text
+    else spans.push({ tone, text })
+  }
+  return [spans.map(({ tone, text }) => paint(tone, text)).join('')]
+}
+
+function formatCounters(node: string, { network, model, layout, cursor }: BlockContext): string[] {
+  const count = model.columns.filter((_, column) => model.isUpToDate(node, column)).length
+  const total = `${count}/${model.columns.length}`
+  if (layout.counters.length <= 1) return [total]
+  const { sent, duplicates } = countTraffic(network, node, cursor.at)
+  return [total, String(sent), String(duplicates)]
+}
+
+function formatColumnTotals({ network, model, layout, paint, symbols }: BlockContext): string[] {
+  const { nodes } = network.propagation
+  const label = paint('strong', model.totals.column)
+  const totals = layout.columns.map(({ index, width }) => {
+    const count = nodes.filter((node) => model.isUpToDate(node, index)).length
+    if (isGlyphOnly(layout.density)) {
+      const bar = symbols.levels[Math.floor((count / nodes.length) * (symbols.levels.length - 1))] ?? ''
+      return (count === 0 ? '' : bar).padEnd(width)
+    }
+    const fraction = ` ${count}/${nodes.length}`
+    return paint('strong', fraction.length <= width ? fraction : ` ${count}`)
+  })
+  return isGlyphOnly(layout.density) ? [label, paint('accent', totals.join(''))] : [label, ...totals]
+}

@@ -1,0 +1,51 @@
+import type { PropagatedValue } from './propagation.ts'
+
+/** The clock and the selection. Cells that changed after `since` are new. Times are simulated ms. */
+export type TableCursor = {
+  at: number
+  since: number
+  node?: string | undefined
+  value?: PropagatedValue | undefined
+}
+
+export type CellState =
+  | 'origin'
+  | 'present'
+  | 'absent'
+  | 'in flight'
+  | 'dropped'
+  | 'removed'
+  | 'lost'
+  | 'siblings'
+  | 'stale'
+  | 'alive'
+  | 'suspect'
+  | 'down'
+
+export type PropagationCell = {
+  state: CellState
+  /** Follows the glyph. Defaults to the name of the state. */
+  text?: string
+  /** Follows the glyph in a narrow column. */
+  shortText?: string
+  changedAt?: number
+}
+
+/** The propagation table at one instant. Cells are computed on demand, because a large run shows few of them. */
+export type PropagationModel = {
+  /** What each column stands for. */
+  noun: 'value' | 'key' | 'member'
+  /** The widths fit every `text` and `shortText` of the run, so the table doesn't shift during playback. */
+  columns: { label: string; textWidth: number; shortTextWidth: number }[]
+  /** The selected column, or else the one to keep in view. */
+  focusColumn: number
+  summary: string
+  legend: CellState[]
+  /** Explains `shortText` in the legend. */
+  shortTextLegend?: string
+  /** Headings for the number of up-to-date cells in each row and in each column. */
+  totals: { row: string; column: string }
+  isUpToDate(node: string, column: number): boolean
+  getCell(node: string, column: number): PropagationCell
+  describeCell(node: string, column: number, arrow: string): string
+}

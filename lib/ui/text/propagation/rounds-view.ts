@@ -1,0 +1,83 @@
+import type { NetworkView } from '../network/network.ts'
+import type { Canvas } from '../render-options.ts'
+import type { TableColumn } from '../table.ts'
+import { formatDuration, truncate, wrap } from '../text.ts'
+import type { TableCursor } from './model.ts'
+import { formatValueLabel } from './propagation.ts'
+import { detectSchedule, listRounds } from './rounds.ts'
+import { formatOverflow, type PropagationView, sliceAround } from './view.ts'
+
+/** The width of all columns except the bar, with their full headings. */
+const numbersWidth = 54
+const maxBarWidth = 40
+const minHeightForNotes = 10
+
+/** One row per gossip round of the selected value. Rounds after the clock show only the prediction. */
+export function buildRoundsView(network: NetworkView, cursor: TableCursor, canvas: Canvas): PropagationView {
+  const { width, height, paint, symbols } = canvas
+  const { nodes, values } = network.propagation
+  const value = cursor.value ?? values[0]
+  if (value === undefined) return { summary: 'No values written', overflow: '', blocks: [], notes: [] }
+  const rounds = listRounds(network, value)
+  const hasPrediction = rounds[0]?.predicted !== undefined
+  const isNarrow = width < numbersWidth
+  const barWidth = Math.min(maxBarWidth, width - numbersWidth)
+  const count = (times: number[]) => times.filter((time) => time <= cursor.at).length
+  const current = rounds.findLastIndex(({ arrivals, sends }) => count(arrivals) + count(sends) > 0)
+
+  const headings = {
+    round: 'round',
+    reached: 'reached',
+    ...(barWidth >= 8 && { bar: ' '.repeat(barWidth) }),
+    ...(hasPrediction && { predicted: isNarrow ? 'model' : 'predicted' }),
+    ...(!isNarrow && { added: 'new' }),
+    messages: isNarrow ? 'msgs' : 'messages',
+    duplicates: isNarrow ? 'dups' : 'duplicates',
+  }
+  let reached = 0
+  const rows = rounds.map(({ arrivals, sends, duplicates, predicted }, round) => {
+    reached += count(arrivals)
+    const tone = arrivals.some((time) => cursor.since < time && time <= cursor.at) ? 'fresh' : 'good'
+    const cells: Record<string, string> = {
+      round: round === current ? paint('title', `${symbols.pointer} ${round}`) : String(round),
+      predicted: paint('accent', predicted?.toFixed(1) ?? ''),
+      ...(round <= current && {
+        reached: paint(tone, `${reached}/${nodes.length}`),
+        bar: paint(
+          tone,
+          ''.padEnd(Math.ceil((reached / nodes.length) * barWidth), symbols.span).padEnd(barWidth),
+        ),
+        added: `+${count(arrivals)}`,
+        messages: String(count(sends)),
+        duplicates: String(count(duplicates)),
+      }),
+    }
+    return Object.keys(headings).map((column) => cells[column] ?? '')
+  })
+
+  const notes = height < minHeightForNotes ? [] : ['', ...wrap(describeModel(network, hasPrediction), width)]
+  const { before, visible, after } = sliceAround(rows, current, Math.max(1, height - notes.length - 2))
+  const columns = Object.values(headings).map((heading): TableColumn => ({ heading, align: 'right' }))
+  return {
+    summary: `Value ${truncate(formatValueLabel(value), 20, symbols.ellipsis)} reached ${reached} of ${nodes.length} nodes`,
+    overflow: formatOverflow(
+      'round',
+      [symbols.arrows.up, before.length],
+      [symbols.arrows.down, after.length],
+    ),
+    blocks: [{ columns, rows: visible }],
+    notes,
+  }
+}
+
+function describeModel(network: NetworkView, hasPrediction: boolean): string {
+  const { intervalMs, fanout } = detectSchedule(network) ?? {}
+  const round = `A round is ${intervalMs === undefined ? 'one hop' : formatDuration(intervalMs)}.`
+  if (!hasPrediction)
+    return `${round} A prediction needs a fixed fanout, a full mesh and no partitions or crashes.`
+  const { loss } = network.trace.plan
+  const params = `fanout ${fanout}${loss ? ` and ${Math.round(loss * 100)}% loss` : ''}`
+  return intervalMs === undefined
+    ? `${round} The prediction is the mean reach if each node forwards once with ${params}.`
+    : `${round} The prediction is the mean reach of synchronous push gossip with ${params}. Pulling or forwarding on receipt is faster.`
+}

@@ -1,0 +1,42 @@
+import type { NetworkView } from '../network/network.ts'
+import { formatShortTime } from './describe.ts'
+
+/** A node ID, or the line between two sides of a partition. */
+export type NodeRow = string | { divider: string }
+
+const maxSides = 3
+
+/** Groups the nodes by side during a partition. If it has no clear sides, one divider goes above all the nodes. */
+export function listNodeRows({ propagation: { nodes }, partitions }: NetworkView, at: number): NodeRow[] {
+  const active = partitions.filter(({ from, to }) => from <= at && at < to)
+  const newest = active.at(-1)
+  if (newest === undefined) return nodes
+  const sides = findComponents(
+    nodes,
+    (a, b) => !active.some(({ links }) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
+  )
+  const since = `since ${formatShortTime(newest.from)}`
+  if (sides.length === 1) return [{ divider: `partial partition ${since}` }, ...nodes]
+  if (sides.length > maxSides) return [{ divider: `${sides.length}-way partition ${since}` }, ...nodes]
+  return sides.flatMap((side) => [{ divider: `partitioned ${since}` }, ...side]).slice(1)
+}
+
+/** An upper bound for the whole run, so that the layout doesn't change when a partition starts. */
+export function countMaxRows({ propagation, partitions }: NetworkView): number {
+  return propagation.nodes.length + (partitions.length > 0 ? maxSides - 1 : 0)
+}
+
+function findComponents(nodes: string[], areConnected: (a: string, b: string) => boolean): string[][] {
+  const unvisited = new Set(nodes)
+  const components: string[][] = []
+  for (const start of unvisited) {
+    const component = new Set([start])
+    for (const node of component) {
+      unvisited.delete(node)
+      for (const other of unvisited)
+        if (!component.has(other) && areConnected(node, other)) component.add(other)
+    }
+    components.push(nodes.filter((node) => component.has(node)))
+  }
+  return components
+}

@@ -1,0 +1,92 @@
+import stringWidth from 'string-width'
+import type { NetworkView } from '../network/network.ts'
+import { pluralize, sanitize } from '../text.ts'
+import { describeDelivery, getOriginTime } from './describe.ts'
+import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
+import { type PropagatedValue, presenceAt } from './propagation.ts'
+
+const maxValueWidth = 14
+
+/** For key-value stores: one column per key. A cell is stale if another node holds a write that was made later. */
+export function buildStoreModel(
+  network: NetworkView,
+  { at, value: selected }: TableCursor,
+): PropagationModel {
+  const { nodes, values } = network.propagation
+  const { observe } = network.trace.plan
+  const hasSiblings = observe !== undefined && 'each' in observe
+  const keys = [...new Set(values.map(getKey))].map((key) => {
+    const writes = values
+      .filter((write) => getKey(write) === key)
+      .sort((a, b) => getOriginTime(a) - getOriginTime(b))
+    const latest = writes.findLast((write) => nodes.some((node) => presenceAt(write, node, at)))
+    return { key, writes, latest }
+  })
+  const listHeld = (node: string, column: number) =>
+    keys[column]?.writes.filter((write) => presenceAt(write, node, at)) ?? []
+
+  function isUpToDate(node: string, column: number): boolean {
+    const latest = keys[column]?.latest
+    return latest !== undefined && presenceAt(latest, node, at) !== undefined
+  }
+
+  function getCell(node: string, column: number): PropagationCell {
+    const held = listHeld(node, column)
+    if (held.length === 0) return { state: 'absent' }
+    const intervals = held.flatMap((write) => presenceAt(write, node, at) ?? [])
+    const text = held.map(formatStored).join(' | ')
+    const cell = { text, shortText: text, changedAt: Math.max(...intervals.map(({ from }) => from)) }
+    if (!isUpToDate(node, column)) return { ...cell, state: 'stale', text: `${text} stale` }
+    if (held.length > 1) return { ...cell, state: 'siblings' }
+    return { ...cell, state: intervals[0]?.hops === 0 ? 'origin' : 'present' }
+  }
+
+  function describeCell(node: string, column: number, arrow: string): string {
+    const held = listHeld(node, column)
+    const latest = keys[column]?.latest
+    if (latest === undefined) return 'no node has a value.'
+    const delivery = describeDelivery(network, latest, { node, at, arrow })
+    if (held.length === 1 && held[0] === latest) return `${formatStored(latest)}, ${delivery}`
+    const contents = `${held.length > 1 ? 'siblings ' : ''}${held.map(formatStored).join(', ') || 'no value'}`
+    return `${contents}. The latest write is ${formatStored(latest)}: ${delivery}`
+  }
+
+  const written = keys.filter(({ latest }) => latest)
+  const agreed = written.filter(({ writes }) =>
+    writes.every((write) => new Set(nodes.map((node) => !presenceAt(write, node, at))).size === 1),
+  )
+  return {
+    noun: 'key',
+    columns: keys.map(({ key, writes }) => {
+      const widest = Math.min(
+        maxValueWidth,
+        Math.max(...writes.map((write) => stringWidth(formatStored(write)))),
+      )
+      const width = hasSiblings ? Math.min(writes.length, 3) * (widest + 3) - 3 : widest
+      return {
+        label: sanitize(JSON.stringify(key)),
+        textWidth: width + ' stale'.length,
+        shortTextWidth: width,
+      }
+    }),
+    focusColumn: Math.max(
+      0,
+      keys.findIndex(({ key }) => selected && key === getKey(selected)),
+    ),
+    summary:
+      written.length === 0
+        ? 'No keys written yet'
+        : `All nodes agree on ${agreed.length} of ${pluralize(written.length, 'key')}`,
+    legend: hasSiblings
+      ? ['origin', 'present', 'siblings', 'stale', 'absent']
+      : ['origin', 'present', 'stale', 'absent'],
+    totals: { row: 'latest', column: 'reach' },
+    isUpToDate,
+    getCell,
+    describeCell,
+  }
+}
+
+const getKey = ({ record }: PropagatedValue) => String(record?.key)
+
+const formatStored = ({ record }: PropagatedValue) => sanitize(JSON.stringify(record?.value ?? null))

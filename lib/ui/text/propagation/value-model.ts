@@ -1,0 +1,83 @@
+import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
+import type { NetworkView } from '../network/network.ts'
+import { pluralize } from '../text.ts'
+import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from './describe.ts'
+import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
+import { formatValueLabel, type PropagatedValue, presenceAt, valuesAt } from './propagation.ts'
+import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './traffic.ts'
+
+/** For broadcasts and sets: one column per value. */
+export function buildValueModel(
+  network: NetworkView,
+  { at, value: selected }: TableCursor,
+): PropagationModel {
+  const { nodes, values } = network.propagation
+  const written = valuesAt(network.propagation, at)
+  const undeliveredByNode = new Map<string, SentMessage[]>()
+  const getValue = (column: number) => values[column] as PropagatedValue
+
+  function listUndelivered(node: string): SentMessage[] {
+    const messages =
+      undeliveredByNode.get(node) ??
+      listInbound(network, node, at).filter((message) => deliveryStatusAt(message, at) !== 'delivered')
+    undeliveredByNode.set(node, messages)
+    return messages
+  }
+
+  function getCell(node: string, column: number): PropagationCell {
+    const value = getValue(column)
+    const interval = presenceAt(value, node, at)
+    if (interval?.hops === 0) return { state: 'origin', changedAt: interval.from }
+    if (interval) {
+      const latency = interval.from - getOriginTime(value)
+      return {
+        state: 'present',
+        text: formatShortTime(latency),
+        shortText: latency < 999.5 ? String(Math.round(latency)) : `${Math.round(latency / 1000)}s`,
+        changedAt: interval.from,
+      }
+    }
+    const removal = findRemoval(network, value, node, at)
+    if (removal) return { state: removal.state, changedAt: removal.at }
+    const attempt = listUndelivered(node).findLast((message) => carriesValue(network, message, value))
+    if (attempt === undefined) return { state: 'absent' }
+    return { state: deliveryStatusAt(attempt, at) === 'dropped' ? 'dropped' : 'in flight' }
+  }
+
+  function summarize(): string {
+    if (written.length === 0) return 'No values written yet'
+    if (supportsRemoval(network)) {
+      const agreed = written.filter(
+        (value) => new Set(nodes.map((node) => !presenceAt(value, node, at))).size === 1,
+      )
+      return `All nodes agree on ${agreed.length} of ${pluralize(written.length, 'value')}`
+    }
+    const complete = nodes.filter((node) => written.every((value) => presenceAt(value, node, at)))
+    const verb = complete.length === 1 ? 'has' : 'have'
+    return `${complete.length} of ${nodes.length} nodes ${verb} every value${written.length < values.length ? ' so far' : ''}`
+  }
+
+  return {
+    noun: 'value',
+    columns: values.map((value) => ({
+      label: formatValueLabel(value),
+      textWidth: 'in flight'.length,
+      shortTextWidth: 3,
+    })),
+    focusColumn: Math.max(0, selected ? values.indexOf(selected) : written.length - 1),
+    summary: summarize(),
+    legend: [
+      'origin',
+      'present',
+      'in flight',
+      'dropped',
+      supportsRemoval(network) ? 'removed' : 'lost',
+      'absent',
+    ],
+    shortTextLegend: 'ms',
+    totals: { row: 'has', column: 'reach' },
+    isUpToDate: (node, column) => presenceAt(getValue(column), node, at) !== undefined,
+    getCell,
+    describeCell: (node, column, arrow) => describeDelivery(network, getValue(column), { node, at, arrow }),
+  }
+}
