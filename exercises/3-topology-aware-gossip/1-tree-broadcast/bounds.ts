@@ -1,2 +1,2 @@
-/** How many neighbours a node of the tree may have. */
-export const mostNeighbours = 8
+/** The maximum degree of a node in the tree. */
+export const maxNeighbors = 8

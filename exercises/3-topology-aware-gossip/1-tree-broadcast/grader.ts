@@ -14,9 +14,9 @@ import {
   repliesCheck,
   singleNodeValuesCheck,
 } from '../../shared-checks.ts'
-import { mostNeighbours } from './bounds.ts'
-import { alongNamedEdges, countsAgree, oneCopyEach } from './checks/copies.ts'
-import { asymmetricNeighbours } from './mistakes/asymmetric-neighbours.ts'
+import { maxNeighbors } from './bounds.ts'
+import { checkMessageCount, checkOneCopyPerNode, checkTreeEdgesOnly } from './checks/copies.ts'
+import { asymmetricNeighbors } from './mistakes/asymmetric-neighbours.ts'
 import { beyondTheList } from './mistakes/beyond-the-list.ts'
 import { chain } from './mistakes/chain.ts'
 import { countsValues } from './mistakes/counts-values.ts'
@@ -29,68 +29,68 @@ import { rootOnlyOrigin } from './mistakes/root-only-origin.ts'
 import { sendsToItself } from './mistakes/sends-to-itself.ts'
 import { star } from './mistakes/star.ts'
 import { treePerOrigin } from './mistakes/tree-per-origin.ts'
-import { answers, contract, scenarios, script } from './scenarios.ts'
+import { contract, replySchemas, scenarios, script } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'one-node')
-/** 0 or "" in a message need not be the value: it may be a count of hops. */
-const counted = clusters.filter((name) => name !== 'odd-values')
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = allScenarios.filter((name) => name !== 'one-node')
+/** Copies of 0 or "" can't be counted reliably: a 0 in a message might be a hop count. */
+const countableScenarios = clusterScenarios.filter((name) => name !== 'odd-values')
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, replySchemas),
   singleNodeValuesCheck(script),
-  readYourWritesCheck(everywhere, workload),
+  readYourWritesCheck(allScenarios, workload),
   {
     id: 'tree',
     name: 'The neighbours make one tree',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: checkSpanningTree,
   },
   {
     id: 'degree',
-    name: `No node has more than ${mostNeighbours} neighbours`,
-    scenarios: clusters,
+    name: `No node has more than ${maxNeighbors} neighbours`,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => checkMaxDegree(run, mostNeighbours),
+    evaluate: (run) => checkMaxDegree(run, maxNeighbors),
   },
   {
     id: 'path',
     name: 'No way is longer than 4 · ⌈log₂ n⌉',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: checkDiameter,
   },
   {
     id: 'copies',
     name: 'Each node gets one copy of a value',
-    scenarios: counted,
+    scenarios: countableScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => oneCopyEach(run, workload),
+    evaluate: (run) => checkOneCopyPerNode(run, workload),
   },
   {
     id: 'edges',
     name: 'Values keep to the tree',
-    scenarios: counted,
+    scenarios: countableScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => alongNamedEdges(run, workload),
+    evaluate: (run) => checkTreeEdgesOnly(run, workload),
   },
   {
     id: 'count',
     name: 'message_count counts copies sent',
-    scenarios: counted,
-    evaluate: (run) => countsAgree(run, workload),
+    scenarios: countableScenarios,
+    evaluate: (run) => checkMessageCount(run, workload),
   },
-  noLostValuesCheck(everywhere, workload),
-  noPhantomValuesCheck(everywhere, workload),
+  noLostValuesCheck(allScenarios, workload),
+  noPhantomValuesCheck(allScenarios, workload),
 ]
 
-/** In the order in which they are tried. */
+/** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
   keepsToTopology,
   beyondTheList,
   sendsToItself,
-  asymmetricNeighbours,
+  asymmetricNeighbors,
   cyclicOverlay,
   star,
   chain,

@@ -6,22 +6,22 @@ import {
   repliesCheck,
   singleNodeValuesCheck,
 } from '../../shared-checks.ts'
-import { answers, contract, mostNeighbours, reachedWithinMs } from './bounds.ts'
-import { ackCountsAgree } from './checks/ack-counts.ts'
-import { acknowledgesInTime } from './checks/acks-in-time.ts'
-import { boundedFallback, oncePerEdgeWhileNothingFails, settlesForGood } from './checks/fallback-cost.ts'
-import { caughtUpAfterReturn, reachesTheLiving } from './checks/reaches-the-living.ts'
-import { learnsInPlainSight } from './checks/values-as-themselves.ts'
+import { contract, deliveryDeadlineMs, maxNeighbors, replySchemas } from './bounds.ts'
+import { checkAckCounts } from './checks/ack-counts.ts'
+import { checkAcksInTime } from './checks/acks-in-time.ts'
+import { checkCatchUp, checkLiveNodesReached } from './checks/delivery-deadlines.ts'
+import { checkFallbackCost, checkFaultFreeCost, checkResendsStop } from './checks/fallback-cost.ts'
+import { checkValuesUnencoded } from './checks/unencoded-values.ts'
 import { acksMissing } from './mistakes/acks-missing.ts'
 import { acksOnlyNew } from './mistakes/acks-only-new.ts'
-import { countsNeighbours } from './mistakes/counts-neighbours.ts'
+import { countsNeighbors } from './mistakes/counts-neighbours.ts'
 import { fallbackLeavesSomeOut } from './mistakes/fallback-leaves-some-out.ts'
 import { fallbackOnlyToDeadChild } from './mistakes/fallback-only-to-dead-child.ts'
 import { fallbackStopsAtChildren } from './mistakes/fallback-stops-at-children.ts'
 import { forwardsTheFallback } from './mistakes/forwards-the-fallback.ts'
 import { mixesUpTwins } from './mistakes/mixes-up-twins.ts'
 import { neverForgives } from './mistakes/never-forgives.ts'
-import { oneWaitPerNeighbour } from './mistakes/one-wait-per-neighbour.ts'
+import { oneWaitPerNeighbor } from './mistakes/one-wait-per-neighbour.ts'
 import { pendingKeepsTimedOut } from './mistakes/pending-keeps-timed-out.ts'
 import { resendsForever } from './mistakes/resends-forever.ts'
 import { slowCountsAsDeadTwice } from './mistakes/slow-counts-as-dead-twice.ts'
@@ -30,83 +30,83 @@ import { timeoutNeverFires } from './mistakes/timeout-never-fires.ts'
 import { trustsTheAck } from './mistakes/trusts-the-ack.ts'
 import { scenarios, script } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'one-node')
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = allScenarios.filter((name) => name !== 'one-node')
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, replySchemas),
   singleNodeValuesCheck(script),
-  readYourWritesCheck(everywhere, workload),
+  readYourWritesCheck(allScenarios, workload),
   {
     id: 'tree',
     name: 'The tree stays, whoever fails',
-    scenarios: clusters,
-    evaluate: (run) => checkBalancedTree(run, mostNeighbours),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkBalancedTree(run, maxNeighbors),
   },
   {
     id: 'acks',
     name: 'Values are acknowledged in 500 ms',
-    scenarios: clusters,
-    evaluate: (run) => acknowledgesInTime(run, workload),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkAcksInTime(run, workload),
   },
   {
     id: 'in-plain-sight',
     name: 'Values travel as themselves',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => learnsInPlainSight(run, workload),
+    evaluate: (run) => checkValuesUnencoded(run, workload),
   },
   {
     id: 'cost',
     name: 'n − 1 messages, 2n per silent node',
     needsExactTiming: true,
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate(run) {
-      const undisturbed = oncePerEdgeWhileNothingFails(run, workload)
-      return undisturbed.kind === 'fails' ? undisturbed : boundedFallback(run, workload)
+      const faultFree = checkFaultFreeCost(run, workload)
+      return faultFree.kind === 'fails' ? faultFree : checkFallbackCost(run, workload)
     },
   },
   {
     id: 'reached',
     name: 'After 2 s all living nodes have it',
-    scenarios: clusters,
-    evaluate: (run) => reachesTheLiving(run, workload, reachedWithinMs),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkLiveNodesReached(run, workload, deliveryDeadlineMs),
   },
   {
     id: 'settled',
     name: 'After 2 s nobody sends it again',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => settlesForGood(run, workload, reachedWithinMs),
+    evaluate: (run) => checkResendsStop(run, workload, deliveryDeadlineMs),
   },
   {
     id: 'counts',
     name: 'The counts say what happened',
     needsExactTiming: true,
-    scenarios: clusters,
-    evaluate: (run) => ackCountsAgree(run, workload),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkAckCounts(run, workload),
   },
-  noPhantomValuesCheck(everywhere, workload),
+  noPhantomValuesCheck(allScenarios, workload),
   {
     id: 'caught-up',
     name: 'Who comes back learns old values',
     gold: true,
     scenarios: ['comes-back'],
-    evaluate: (run) => caughtUpAfterReturn(run, workload, reachedWithinMs),
+    evaluate: (run) => checkCatchUp(run, workload, deliveryDeadlineMs),
   },
 ]
 
-/** In the order in which they are tried. */
+/** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
   acksMissing,
   mixesUpTwins,
-  oneWaitPerNeighbour,
+  oneWaitPerNeighbor,
   resendsForever,
   slowCountsAsDeadTwice,
   timedOutAddsUp,
   neverForgives,
-  countsNeighbours,
+  countsNeighbors,
   timeoutNeverFires,
   fallbackOnlyToDeadChild,
   fallbackStopsAtChildren,

@@ -10,9 +10,14 @@ import {
 import type { Fault } from '#trace'
 import { singleNodeScenario } from '../../shared-scenarios.ts'
 import { contract } from './bounds.ts'
-import { failurePlan, type Story, tens, told } from './scenarios/story.ts'
+import {
+  buildBroadcasts,
+  buildFailurePlan,
+  type FailureWorkload,
+  randomMultipleOf10,
+} from './scenarios/failure-plan.ts'
 
-const nothingWaits: ScriptStep[] = [
+const expectZeroCounters: ScriptStep[] = [
   {
     request: { type: 'check_acks' },
     expect: { type: 'check_acks_ok', pending: 0, timed_out: 0, direct_sent: 0 },
@@ -24,89 +29,90 @@ const nothingWaits: ScriptStep[] = [
   { request: { type: 'tree_info' }, expect: { type: 'tree_info_ok', neighbors: [], message_count: 0 } },
 ]
 
-export const script: ScriptStep[] = [...nothingWaits, ...buildStorageScript(0), ...nothingWaits]
+export const script: ScriptStep[] = [...expectZeroCounters, ...buildStorageScript(0), ...expectZeroCounters]
 
-/** With ten nodes and at most eight neighbours there is a node between others beside the root, whatever the tree. */
-const few = 10
-const many = 15
+/** With ten nodes and at most eight neighbors each, every tree has an internal node besides the root. */
+const smallCluster = 10
+const largeCluster = 15
 
-/** The seeds of a grading count up, so each of the nodes has its turn in any ten of them. */
-function inTurn(seed: number, nodes: string[]): string {
-  return nodes[seed % nodes.length] as string
+/** Seeds are consecutive, so n runs make each of n nodes the victim once. */
+function pickVictim(rng: Rng, seed: number, nodes: string[]): { victim: string; others: string[] } {
+  const victim = nodes[seed % nodes.length] as string
+  return { victim, others: toShuffled(rng, nodes).filter((node) => node !== victim) }
 }
 
-/** The victim, and the others in random order. */
-function cast(random: Rng, seed: number, nodes: string[]): { victim: string; others: string[] } {
-  const victim = inTurn(seed, nodes)
-  return { victim, others: toShuffled(random, nodes).filter((node) => node !== victim) }
-}
+type WorkloadBuilder = (rng: Rng, nodes: string[], seed: number) => FailureWorkload
 
-type Telling = (random: Rng, nodes: string[], seed: number) => Story
-
-function scenario(name: string, title: string, seeds: number, size: number, tell: Telling): Scenario {
+function defineScenario(
+  name: string,
+  title: string,
+  seeds: number,
+  size: number,
+  buildWorkload: WorkloadBuilder,
+): Scenario {
   return {
     name,
     title,
     seeds,
-    plan(random, seed) {
+    plan(rng, seed) {
       const nodes = nodeIds(size)
-      return failurePlan(random, nodes, tell(random, nodes, seed))
+      return buildFailurePlan(rng, nodes, buildWorkload(rng, nodes, seed))
     },
   }
 }
 
 export const scenarios: Scenario[] = [
   singleNodeScenario(script, contract),
-  scenario('pair', 'Two nodes, of which one is down, and clients that talk to the other.', 1, 2, (random) => {
-    const [value, other] = randomDistinctValues(random, 2)
+  defineScenario('pair', 'Two nodes. One is down, and clients use the other.', 1, 2, (rng) => {
+    const [value, second] = randomDistinctValues(rng, 2)
     return {
-      values: told(
+      values: buildBroadcasts(
         [1100, 'n1', value],
-        // It waits for 483 ms when it is looked at, and then for 983.
-        [1120, 'n1', other],
+        // Successive `check_acks` calls see this value at ages 483 ms and 983 ms.
+        [1120, 'n1', second],
         [1300, 'n1', String(value)],
         [1340, 'n1', value],
         [1400, 'n1', 'toString'],
-        [1420, 'n1', String(other)],
+        [1420, 'n1', String(second)],
       ),
       faults: [{ kind: 'crash', node: 'n2', at: 1050 }],
       lingerMs: 2500,
     }
   }),
-  scenario(
+  defineScenario(
     'no-faults',
-    'Fifteen nodes and nothing that fails; values from many of them, some of them odd, one of them twice.',
+    '15 nodes and no faults. Broadcasts from many nodes include edge-case values and a duplicate.',
     2,
-    many,
-    (random, nodes) => {
-      const from = toShuffled(random, nodes)
-      const [a, b, c, d] = randomDistinctValues(random, 4)
+    largeCluster,
+    (rng, nodes) => {
+      const origins = toShuffled(rng, nodes)
+      const [a, b, c, d] = randomDistinctValues(rng, 4)
       return {
-        values: told(
-          [1100, from[0], a],
-          [1110, from[1], b],
-          [1400, from[2], String(a)],
-          [1550, from[3], '__proto__'],
-          [1570, from[3], 'constructor'],
-          [1580, from[4], c],
-          [1590, from[5], d],
-          // It is known everywhere by then.
-          [2000, from[6], a],
+        values: buildBroadcasts(
+          [1100, origins[0], a],
+          [1110, origins[1], b],
+          [1400, origins[2], String(a)],
+          [1550, origins[3], '__proto__'],
+          [1570, origins[3], 'constructor'],
+          [1580, origins[4], c],
+          [1590, origins[5], d],
+          // A duplicate, after every node has the value.
+          [2000, origins[6], a],
         ),
         lingerMs: 2000,
       }
     },
   ),
-  scenario(
+  defineScenario(
     'hiccup',
-    'Ten nodes, one of which stands still for 150 ms: too short a time to be taken for dead.',
+    'Ten nodes. One pauses for 150 ms, which is too short to cause a timeout.',
     2,
-    few,
-    (random, nodes, seed) => {
-      const { victim, others } = cast(random, seed, nodes)
-      const values = randomDistinctValues(random, 3)
+    smallCluster,
+    (rng, nodes, seed) => {
+      const { victim, others } = pickVictim(rng, seed, nodes)
+      const values = randomDistinctValues(rng, 3)
       return {
-        values: told(
+        values: buildBroadcasts(
           [1510, others[0], values[0]],
           [1560, others[1], values[1]],
           [1570, others[2], values[2]],
@@ -116,22 +122,22 @@ export const scenarios: Scenario[] = [
       }
     },
   ),
-  scenario(
+  defineScenario(
     'one-dies',
-    'Ten nodes, one of which crashes while a value is on its way. More values follow.',
-    few,
-    few,
-    (random, nodes, seed) => {
-      const { victim, others } = cast(random, seed, nodes)
-      const [a, b, c, d, e, f, g] = randomDistinctValues(random, 7)
-      const at = 2000 + tens(random, 0, 490)
+    'Ten nodes. One crashes while a value is in flight, and more broadcasts follow.',
+    smallCluster,
+    smallCluster,
+    (rng, nodes, seed) => {
+      const { victim, others } = pickVictim(rng, seed, nodes)
+      const [a, b, c, d, e, f, g] = randomDistinctValues(rng, 7)
+      const at = 2000 + randomMultipleOf10(rng, 0, 490)
       return {
-        values: told(
+        values: buildBroadcasts(
           [1100, others[0], a],
-          [at - tens(random, 10, 40), others[1], b],
+          [at - randomMultipleOf10(rng, 10, 40), others[1], b],
           [at + 300, others[2], c],
           [at + 310, others[2], String(c)],
-          // What a fallback costs depends on which side of the victim a value starts, so they start on all sides.
+          // The fallback's cost depends on the origin's position relative to the victim, so vary the origin.
           [at + 600, others[4], e],
           [at + 700, others[5], f],
           [at + 800, others[6], g],
@@ -141,50 +147,50 @@ export const scenarios: Scenario[] = [
       }
     },
   ),
-  scenario('two-die', 'Fifteen nodes, two of which crash at the same moment.', 3, many, (random, nodes) => {
-    const [one = '', other = '', ...others] = toShuffled(random, nodes)
-    const [a, b, c] = randomDistinctValues(random, 3)
-    const at = 2000 + tens(random, 0, 490)
+  defineScenario('two-die', '15 nodes. Two crash at the same time.', 3, largeCluster, (rng, nodes) => {
+    const [first = '', second = '', ...others] = toShuffled(rng, nodes)
+    const [a, b, c] = randomDistinctValues(rng, 3)
+    const at = 2000 + randomMultipleOf10(rng, 0, 490)
     const crash = (node: string): Fault => ({ kind: 'crash', node, at: at + 5 })
     return {
-      values: told(
-        [at - tens(random, 10, 40), others[0], a],
+      values: buildBroadcasts(
+        [at - randomMultipleOf10(rng, 10, 40), others[0], a],
         [at + 300, others[1], b],
         [at + 700, others[2], c],
       ),
-      faults: [crash(one), crash(other)],
+      faults: [crash(first), crash(second)],
     }
   }),
-  scenario(
+  defineScenario(
     'dies-after-ack',
-    'Ten nodes, one of which acknowledges a value and crashes before anything else leaves it.',
-    few,
-    few,
-    (random, nodes, seed) => {
-      const { victim, others } = cast(random, seed, nodes)
-      const [a, b, c] = randomDistinctValues(random, 3)
+    'Ten nodes. One acks a value and crashes before sending anything else.',
+    smallCluster,
+    smallCluster,
+    (rng, nodes, seed) => {
+      const { victim, others } = pickVictim(rng, seed, nodes)
+      const [a, b, c] = randomDistinctValues(rng, 3)
       return {
-        values: told(
+        values: buildBroadcasts(
           [1100, others[0], a],
-          [2000 + tens(random, 0, 490), others[1], b],
-          [3000 + tens(random, 0, 490), others[2], c],
+          [2000 + randomMultipleOf10(rng, 0, 490), others[1], b],
+          [3000 + randomMultipleOf10(rng, 0, 490), others[2], c],
         ),
         faults: [{ kind: 'crash-after-sending', node: victim, type: 'broadcast_ack', from: 1900 }],
       }
     },
   ),
-  scenario(
+  defineScenario(
     'slow',
-    'Ten nodes, one of which stands still for 1.8 s and then goes on as if nothing had been.',
+    'Ten nodes. One pauses for 1.8 s and then resumes.',
     4,
-    few,
-    (random, nodes, seed) => {
-      const { victim, others } = cast(random, seed, nodes)
-      const [a, b, c] = randomDistinctValues(random, 3)
+    smallCluster,
+    (rng, nodes, seed) => {
+      const { victim, others } = pickVictim(rng, seed, nodes)
+      const [a, b, c] = randomDistinctValues(rng, 3)
       return {
-        values: told(
-          [2000 + tens(random, 20, 200), others[0], a],
-          [2000 + tens(random, 220, 400), others[1], b],
+        values: buildBroadcasts(
+          [2000 + randomMultipleOf10(rng, 20, 200), others[0], a],
+          [2000 + randomMultipleOf10(rng, 220, 400), others[1], b],
           [4500, others[2], c],
         ),
         faults: [{ kind: 'pause', node: victim, from: 2000, to: 3800 }],
@@ -192,21 +198,21 @@ export const scenarios: Scenario[] = [
       }
     },
   ),
-  scenario(
+  defineScenario(
     'comes-back',
-    'Ten nodes, one of which crashes and comes back two seconds later, with nothing remembered.',
+    'Ten nodes. One crashes and restarts 2 s later with empty state.',
     5,
-    few,
-    (random, nodes, seed) => {
-      const { victim, others } = cast(random, 3 * seed, nodes)
-      const [a, b, c, d, e] = randomDistinctValues(random, 5)
+    smallCluster,
+    (rng, nodes, seed) => {
+      const { victim, others } = pickVictim(rng, 3 * seed, nodes)
+      const [a, b, c, d, e] = randomDistinctValues(rng, 5)
       return {
-        values: told(
+        values: buildBroadcasts(
           [1100, others[0], a],
           [2400, others[1], b],
-          [5500, pickRandom(random, others), c],
+          [5500, pickRandom(rng, others), c],
           [5600, victim, d],
-          [5700, pickRandom(random, others), e],
+          [5700, pickRandom(rng, others), e],
         ),
         faults: [{ kind: 'crash', node: victim, at: 2205, restartAt: 4205 }],
         lingerMs: 3000,

@@ -1,9 +1,9 @@
 import type { ReplySchemas } from '#checks'
 import { broadcastContract, broadcastReplySchemas } from '#scenarios'
 import type { Contract } from '#trace'
-import type { Allowance } from './checks/hybrid-cost.ts'
+import type { MessageBudget } from './checks/hybrid-cost.ts'
 
-// The numbers that the task text promises.
+// These limits must match task.md.
 
 export const contract: Contract = {
   ...broadcastContract,
@@ -11,8 +11,8 @@ export const contract: Contract = {
   hybrid_stats: {},
 }
 
-/** `delivery_info` is judged by itself: error 20 is a right answer to it. */
-export const answers: ReplySchemas = {
+/** `delivery_info` is checked separately, because error 20 is a valid reply to it. */
+export const replySchemas: ReplySchemas = {
   ...broadcastReplySchemas,
   hybrid_stats: {
     type: 'hybrid_stats_ok',
@@ -20,20 +20,20 @@ export const answers: ReplySchemas = {
   },
 }
 
-/** Every message between nodes takes so long: a tree of 25 nodes about as long as a round, so that gossip can race it. */
+/** Link latency. Crossing a 25-node tree takes about one gossip round, so gossip can race the tree. */
 export const hopMs = 25
 
-/** So long after the last value or heal everybody has everything. */
+/** The convergence deadline, measured from the last broadcast or heal. */
 export const repairMs = 15_000
 
-/** With nothing failing, the share of arrivals that are by the tree. */
+/** The minimum fraction of first arrivals that must come via the tree in a fault-free run. */
 export const treeShare = 0.95
 
-/** With nothing failing, how many messages may say that they are the tree's, by n − 1 a value. */
+/** The limit on tree messages per value in a fault-free run, as a multiple of n − 1. */
 export const treeFactor = 1.5
 
-/** What tree and gossip together may send, answers apart. */
-export const allowance: Allowance = { trees: 1.5, perNode: 2, everyMs: 200 }
+/** Covers both tree and gossip messages, excluding replies. */
+export const messageBudget: MessageBudget = { treeFactor: 1.5, perNode: 2, everyMs: 200 }
 
-/** How many times the tree's the bytes of values may be for the star. */
-export const lazyFactor = 1.2
+/** The payload limit for the gold star, as a multiple of the bytes that the tree alone needs. */
+export const payloadFactor = 1.2

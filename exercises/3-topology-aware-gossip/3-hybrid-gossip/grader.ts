@@ -14,10 +14,25 @@ import {
   readYourWritesCheck,
   singleNodeValuesCheck,
 } from '../../shared-checks.ts'
-import { allowance, answers, contract, hopMs, lazyFactor, repairMs, treeFactor, treeShare } from './bounds.ts'
-import { deliveriesAgree, deliveriesAnswered } from './checks/delivery-info.ts'
-import { arrivesByTree, costsLittle, fastAsTree, payloadWithin, treeIsTree } from './checks/hybrid-cost.ts'
-import { hybridStatsAgree } from './checks/hybrid-stats.ts'
+import {
+  contract,
+  hopMs,
+  messageBudget,
+  payloadFactor,
+  repairMs,
+  replySchemas,
+  treeFactor,
+  treeShare,
+} from './bounds.ts'
+import { checkDeliveryInfo, checkDeliveryInfoReplies } from './checks/delivery-info.ts'
+import {
+  checkMessageBudget,
+  checkPayloadBytes,
+  checkTreeLatency,
+  checkTreeMessageCount,
+  checkTreeShare,
+} from './checks/hybrid-cost.ts'
+import { checkHybridStats } from './checks/hybrid-stats.ts'
 import { alwaysSaysTree } from './mistakes/always-says-tree.ts'
 import { countsEveryArrival } from './mistakes/counts-every-arrival.ts'
 import { givesUpOnPeers } from './mistakes/gives-up-on-peers.ts'
@@ -31,84 +46,84 @@ import { ownValuesLeftOut } from './mistakes/own-values-left-out.ts'
 import { stopsTelling } from './mistakes/stops-telling.ts'
 import { treeOnly } from './mistakes/tree-only.ts'
 import { unnamedTree } from './mistakes/unnamed-tree.ts'
-import { glance, scenarios, script } from './scenarios.ts'
+import { buildComparisonPlan, scenarios, script } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'one-node')
-const failing = ['crash-7', 'loss-25', 'cut-10']
-const calm = everywhere.filter((name) => !failing.includes(name))
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = allScenarios.filter((name) => name !== 'one-node')
+const faultScenarios = ['crash-7', 'loss-25', 'cut-10']
+const faultFreeScenarios = allScenarios.filter((name) => !faultScenarios.includes(name))
 
 const checks: Check[] = [
   {
     id: 'answers',
     name: 'Every request gets its answer',
-    scenarios: everywhere,
+    scenarios: allScenarios,
     evaluate(run) {
-      const answered = checkReplies(run, answers)
-      return answered.kind === 'fails' ? answered : deliveriesAnswered(run)
+      const finding = checkReplies(run, replySchemas)
+      return finding.kind === 'fails' ? finding : checkDeliveryInfoReplies(run)
     },
   },
   singleNodeValuesCheck(script),
-  readYourWritesCheck(everywhere, workload),
-  noLostValuesCheck(calm, workload),
+  readYourWritesCheck(allScenarios, workload),
+  noLostValuesCheck(faultFreeScenarios, workload),
   {
     id: 'speed',
     name: 'Values arrive as fast as in a tree',
     scenarios: ['three', 'long-values', 'calm-25'],
-    evaluate: (run) => fastAsTree(run, workload, hopMs),
+    evaluate: (run) => checkTreeLatency(run, workload, hopMs),
   },
   {
     id: 'share',
     name: '95 % of values come by the tree',
     scenarios: ['long-values', 'calm-25'],
     evaluate(run) {
-      const arrived = arrivesByTree(run, workload, treeShare)
-      return arrived.kind === 'holds' ? treeIsTree(run, workload, treeFactor) : arrived
+      const finding = checkTreeShare(run, workload, treeShare)
+      return finding.kind === 'holds' ? checkTreeMessageCount(run, workload, treeFactor) : finding
     },
   },
   {
     id: 'repaired',
     name: 'Faults are repaired within 15 s',
-    scenarios: failing,
+    scenarios: faultScenarios,
     slackMs: 250,
     evaluate(run) {
-      const known = run.trace.plan.faults.some(({ kind }) => kind === 'partition')
+      const finding = run.trace.plan.faults.some(({ kind }) => kind === 'partition')
         ? checkAckedValuesAfterHeal(run, workload, repairMs)
         : checkConvergenceDeadline(run, workload, repairMs)
-      return known.kind === 'fails' ? known : checkNoLostValues(run, workload)
+      return finding.kind === 'fails' ? finding : checkNoLostValues(run, workload)
     },
   },
   {
     id: 'delivery',
     name: 'delivery_info says how a value came',
-    scenarios: clusters,
-    evaluate: deliveriesAgree,
+    scenarios: clusterScenarios,
+    evaluate: checkDeliveryInfo,
   },
   {
     id: 'stats',
     name: 'hybrid_stats counts both ways',
-    scenarios: clusters,
-    evaluate: hybridStatsAgree,
+    scenarios: clusterScenarios,
+    evaluate: checkHybridStats,
   },
   {
     id: 'cost',
     name: 'All forwards stay within budget',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     shrinkable: false,
     acceptsPartialRuns: true,
-    evaluate: (run) => costsLittle(run, workload, allowance),
+    evaluate: (run) => checkMessageBudget(run, workload, messageBudget),
   },
-  noPhantomValuesCheck(everywhere, workload),
+  noPhantomValuesCheck(allScenarios, workload),
   {
     id: 'lazy',
     name: 'Gossip sends no value needlessly',
     gold: true,
     scenarios: ['long-values'],
-    evaluate: (run) => payloadWithin(run, workload, lazyFactor),
+    evaluate: (run) => checkPayloadBytes(run, workload, payloadFactor),
   },
 ]
 
-/** In the order in which they are tried. */
+/** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
   gossipOnly,
   treeOnly,
@@ -132,7 +147,7 @@ const grader: Grader = {
   scenarios,
   checks,
   mistakes,
-  references: { plan: glance, programs: ['tree', 'gossip', 'hybrid'], limits: [] },
+  references: { plan: buildComparisonPlan, programs: ['tree', 'gossip', 'hybrid'], limits: [] },
 }
 
 export default grader

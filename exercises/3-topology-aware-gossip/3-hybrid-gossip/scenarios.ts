@@ -1,9 +1,9 @@
 import { activePartitionAt, findPartitions, type Run, type Scenario, type ScriptStep } from '#checks'
 import {
-  edgeCaseValues as awkward,
   broadcastRequest,
   broadcastStep,
   buildPeriodicPlan,
+  edgeCaseValues,
   fullMeshTopology,
   gridTopology,
   lineTopology,
@@ -26,53 +26,52 @@ import { contract, hopMs, repairMs } from './bounds.ts'
 
 const caps = { messages: 40_000, bytes: 60_000_000 }
 
-/** The topology comes at 0 ms; from here on values do. */
-const firstAt = 1000
-/** So long the first value has the network to itself. */
-const aloneMs = 1000
-/** The last questions are answered from memory, and every second of gossip is dear. */
+const startAt = 1000
+/** The gap after the first broadcast, which protocols like Plumtree use to build their tree. */
+const warmUpMs = 1000
+/** Kept short: the final requests need no communication, and gossip is expensive to simulate. */
 const lingerMs = 1100
 
-const ownValue = (value: Value): ScriptStep => ({
+const expectClientValue = (value: Value): ScriptStep => ({
   request: { type: 'delivery_info', value },
   expect: { type: 'delivery_info_ok', value, delivered_via: 'tree', hops: 0 },
 })
-const unknown = (value: Value): ScriptStep => ({
+const expectNotFound = (value: Value): ScriptStep => ({
   request: { type: 'delivery_info', value },
   expect: ({ type, code }) =>
     type === 'error' && code === 20
       ? undefined
-      : 'the node does not know this value, so it should be error 20',
+      : "expected error 20, because the node doesn't have this value",
 })
-const stats = (known: number): ScriptStep => ({
+const expectStats = (count: number): ScriptStep => ({
   request: { type: 'hybrid_stats' },
-  expect: { type: 'hybrid_stats_ok', tree_deliveries: known, gossip_deliveries: 0, total: known },
+  expect: { type: 'hybrid_stats_ok', tree_deliveries: count, gossip_deliveries: 0, total: count },
 })
 
-/** With a node that has nobody to talk to: all it knows it has from clients. */
+/** Runs on a single node, so every value comes from a client. */
 export const script: ScriptStep[] = [
-  stats(0),
-  unknown(7),
-  ...awkward.flatMap((message, index): ScriptStep[] => [
-    unknown(message),
-    { request: { type: 'broadcast', message }, expect: { type: 'broadcast_ok' } },
-    ownValue(message),
-    stats(index + 1),
+  expectStats(0),
+  expectNotFound(7),
+  ...edgeCaseValues.flatMap((message, index): ScriptStep[] => [
+    expectNotFound(message),
+    broadcastStep(message),
+    expectClientValue(message),
+    expectStats(index + 1),
   ]),
-  // The same value again changes nothing.
+  // A duplicate must not change the stats.
   broadcastStep(''),
-  stats(awkward.length),
-  readStep(awkward),
-  unknown('constructor '),
+  expectStats(edgeCaseValues.length),
+  readStep(edgeCaseValues),
+  expectNotFound('constructor '),
 ]
 
-function asking(at: number, node: string, value: Value): TimedRequest {
+function requestDeliveryInfo(at: number, node: string, value: Value): TimedRequest {
   return { at, node, body: { type: 'delivery_info', value } }
 }
 
-const statsOf = (at: number, nodes: readonly string[]) => readAllNodes(at, nodes, 'hybrid_stats')
+const requestStats = (at: number, nodes: readonly string[]) => readAllNodes(at, nodes, 'hybrid_stats')
 
-type Story = {
+type Workload = {
   topology: Topology
   values: TimedRequest[]
   faults?: Fault[]
@@ -81,26 +80,26 @@ type Story = {
   down?: string[]
 }
 
-/** Statistics before anything happens, questions at random moments, and at the end everything of everybody. */
-function planOf(random: Rng, story: Story): PlanDraft {
-  const { topology, values, faults = [], loss, finalAt, down = [] } = story
+/** Adds queries before and during the broadcasts, and finally queries every live node about every value. */
+function buildPlan(rng: Rng, workload: Workload): PlanDraft {
+  const { topology, values, faults = [], loss, finalAt, down = [] } = workload
   const nodes = Object.keys(topology)
   const up = nodes.filter((node) => !down.includes(node))
-  const all = [...new Set(values.map(({ body }) => body.message as Value))]
+  const distinctValues = [...new Set(values.map(({ body }) => body.message as Value))]
   const from = Math.min(...values.map(({ at }) => at))
   const to = Math.max(...values.map(({ at }) => at))
-  const onTheWay = Array.from({ length: 24 }, () => randInt(random, from, to + 100)).flatMap((at, index) =>
+  const probes = Array.from({ length: 24 }, () => randInt(rng, from, to + 100)).flatMap((at, index) =>
     index % 2 === 0
-      ? statsOf(at, [pickRandom(random, up)])
-      : [asking(at, pickRandom(random, up), pickRandom(random, all))],
+      ? requestStats(at, [pickRandom(rng, up)])
+      : [requestDeliveryInfo(at, pickRandom(rng, up), pickRandom(rng, distinctValues))],
   )
   const requests = [
-    ...statsOf(firstAt - 50, nodes),
-    asking(firstAt - 40, pickRandom(random, nodes), pickRandom(random, all)),
+    ...requestStats(startAt - 50, nodes),
+    requestDeliveryInfo(startAt - 40, pickRandom(rng, nodes), pickRandom(rng, distinctValues)),
     ...values,
-    ...onTheWay,
-    ...statsOf(finalAt, up),
-    ...all.flatMap((value) => up.map((node) => asking(finalAt, node, value))),
+    ...probes,
+    ...requestStats(finalAt, up),
+    ...distinctValues.flatMap((value) => up.map((node) => requestDeliveryInfo(finalAt, node, value))),
     ...readAllNodes(finalAt, up),
   ]
   return buildPeriodicPlan(nodes, requests, {
@@ -114,39 +113,43 @@ function planOf(random: Rng, story: Story): PlanDraft {
   })
 }
 
-/** Some of these values once more, when everybody has them. */
-function repeats(random: Rng, nodes: readonly string[], values: TimedRequest[], at: number): TimedRequest[] {
+/** Rebroadcasts the first two values. */
+function buildDuplicates(
+  rng: Rng,
+  nodes: readonly string[],
+  values: TimedRequest[],
+  at: number,
+): TimedRequest[] {
   const [first, second] = values as [TimedRequest, TimedRequest]
   return [
     { ...first, at },
-    { ...(second ?? first), at: at + 30, node: pickRandom(random, nodes) },
+    { ...(second ?? first), at: at + 30, node: pickRandom(rng, nodes) },
   ]
 }
 
-/** The nodes in another order than that of their names. */
-function reordered(random: Rng, topology: Topology): Topology {
-  return Object.fromEntries(toShuffled(random, Object.keys(topology)).map((id) => [id, topology[id] ?? []]))
+function shuffleNodeOrder(rng: Rng, topology: Topology): Topology {
+  return Object.fromEntries(toShuffled(rng, Object.keys(topology)).map((id) => [id, topology[id] ?? []]))
 }
 
-/** Values that are long, so that the rest of a message weighs little. */
-function longValues(random: Rng, count: number): string[] {
-  return randomDistinctValues(random, count).map((number) => `${number} `.repeat(40))
+/** Long values make the rest of a message negligible in size. */
+function randomLongValues(rng: Rng, count: number): string[] {
+  return randomDistinctValues(rng, count).map((number) => `${number} `.repeat(40))
 }
 
-/** Twenty-five nodes and as many requests a second, to set programs side by side. */
-export function glance(random: Rng): PlanDraft {
+/** The workload for comparing a program with the reference implementations. */
+export function buildComparisonPlan(rng: Rng): PlanDraft {
   const topology = gridTopology(5)
   const nodes = Object.keys(topology)
-  const values = randomBroadcasts(random, nodes, { count: 20, from: firstAt, everyMs: 100 })
+  const values = randomBroadcasts(rng, nodes, { count: 20, from: startAt, everyMs: 100 })
   const reads = values.map(
-    ({ at }): TimedRequest => ({ at: at + 50, node: pickRandom(random, nodes), body: { type: 'read' } }),
+    ({ at }): TimedRequest => ({ at: at + 50, node: pickRandom(rng, nodes), body: { type: 'read' } }),
   )
   return buildPeriodicPlan(nodes, [...values, ...reads], {
     contract,
     caps,
     topology,
     latency: { kind: 'constant', ms: hopMs },
-    until: firstAt + 5000,
+    until: startAt + 5000,
   })
 }
 
@@ -154,88 +157,86 @@ export const scenarios: Scenario[] = [
   singleNodeScenario(script, contract, { caps, until: 30_000 }),
   {
     name: 'three',
-    title: 'Three nodes in a row; a value from each, and nothing fails.',
+    title: 'Three nodes in a line, with one broadcast each and no faults.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const topology = lineTopology(3)
       const nodes = Object.keys(topology)
       const values = nodes.flatMap((node, index) =>
-        randomBroadcasts(random, [node], { count: 1, from: firstAt + 300 * index, everyMs: 0 }),
+        randomBroadcasts(rng, [node], { count: 1, from: startAt + 300 * index, everyMs: 0 }),
       )
-      const again = repeats(random, nodes, values, firstAt + 1500)
-      return planOf(random, { topology, values: [...values, ...again], finalAt: firstAt + 3500 })
+      const duplicates = buildDuplicates(rng, nodes, values, startAt + 1500)
+      return buildPlan(rng, { topology, values: [...values, ...duplicates], finalAt: startAt + 3500 })
     },
   },
   {
     name: 'odd-values',
-    title: 'Four nodes; values such as 0, "" and "__proto__" from all of them, and nothing fails.',
+    title: 'Four nodes broadcast edge-case values such as 0, "" and "__proto__", with no faults.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const topology = fullMeshTopology(4)
-      const values = toShuffled(random, awkward).map((message, index) =>
-        broadcastRequest(firstAt + 40 * index, `n${1 + (index % 4)}`, message),
+      const values = toShuffled(rng, edgeCaseValues).map((message, index) =>
+        broadcastRequest(startAt + 40 * index, `n${1 + (index % 4)}`, message),
       )
-      return planOf(random, { topology, values, finalAt: firstAt + 2500 })
+      return buildPlan(rng, { topology, values, finalAt: startAt + 2500 })
     },
   },
   {
     name: 'calm-25',
-    title:
-      'Twenty-five nodes, on the map a square grid; twenty-three values, most of them 50 ms apart, and nothing fails.',
+    title: '25 nodes in a grid topology, with 23 broadcasts, mostly 50 ms apart, and no faults.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const topology = gridTopology(5)
       const nodes = Object.keys(topology)
-      // Alone on its way the first value can show a network that grows its tree where it should be.
-      const first = randomBroadcasts(random, nodes, { count: 1, from: firstAt, everyMs: 0 })
+      const first = randomBroadcasts(rng, nodes, { count: 1, from: startAt, everyMs: 0 })
       const values = [
         ...first,
-        ...randomBroadcasts(random, nodes, { count: 19, from: firstAt + aloneMs, everyMs: 50 }),
+        ...randomBroadcasts(rng, nodes, { count: 19, from: startAt + warmUpMs, everyMs: 50 }),
       ]
-      const twin = broadcastRequest(
-        firstAt + aloneMs + 1000,
-        pickRandom(random, nodes),
+      const numericString = broadcastRequest(
+        startAt + warmUpMs + 1000,
+        pickRandom(rng, nodes),
         String(first[0]?.body.message),
       )
-      const again = repeats(random, nodes, values, firstAt + aloneMs + 1500)
-      return planOf(random, {
+      const duplicates = buildDuplicates(rng, nodes, values, startAt + warmUpMs + 1500)
+      return buildPlan(rng, {
         topology,
-        values: [...values, twin, ...again],
-        finalAt: firstAt + aloneMs + 3500,
+        values: [...values, numericString, ...duplicates],
+        finalAt: startAt + warmUpMs + 3500,
       })
     },
   },
   {
     name: 'long-values',
-    title: 'Ten nodes, named in no order; twenty-one values of some hundred letters each, and nothing fails.',
+    title: 'Ten shuffled nodes, with 21 values of a few hundred characters each and no faults.',
     seeds: 1,
-    plan(random) {
-      const topology = reordered(random, ringTopology(10))
-      // As in calm-25, the first value is less than 5 % of all: it may come before there is a tree.
-      const values = longValues(random, 21).map((message, index) => {
-        const at = index === 0 ? firstAt : firstAt + aloneMs + 60 * index
-        return broadcastRequest(at, pickRandom(random, Object.keys(topology)), message)
+    plan(rng) {
+      const topology = shuffleNodeOrder(rng, ringTopology(10))
+      // The first value may spread before there is a tree, so it must be less than 5% of the total.
+      const values = randomLongValues(rng, 21).map((message, index) => {
+        const at = index === 0 ? startAt : startAt + warmUpMs + 60 * index
+        return broadcastRequest(at, pickRandom(rng, Object.keys(topology)), message)
       })
-      return planOf(random, { topology, values, finalAt: firstAt + aloneMs + 3500 })
+      return buildPlan(rng, { topology, values, finalAt: startAt + warmUpMs + 3500 })
     },
   },
   {
     name: 'crash-7',
     title:
-      'Seven nodes. Two of them crash for good, others in each run; the rest take values before, meanwhile and after.',
-    // Four runs crash each node once at least, so that an inner node of the tree is among them, whatever the tree.
+      'Seven nodes. A different pair crashes permanently in each run, with broadcasts before, during and after.',
+    // Four runs crash every node at least once, so any tree loses an internal node.
     seeds: 4,
-    plan(random, seed) {
+    plan(rng, seed) {
       const topology = fullMeshTopology(7)
       const nodes = nodeIds(7)
-      const down = [0, 1].map((more) => nodes[(2 * (seed % 4) + more) % 7] as string)
+      const down = [0, 1].map((offset) => nodes[(2 * (seed % 4) + offset) % 7] as string)
       const up = nodes.filter((node) => !down.includes(node))
       const before = nodes.flatMap((node, index) =>
-        randomBroadcasts(random, [node], { count: 1, from: firstAt + 40 * index, everyMs: 0 }),
+        randomBroadcasts(rng, [node], { count: 1, from: startAt + 40 * index, everyMs: 0 }),
       )
-      const after = randomBroadcasts(random, up, { count: 12, from: 2950, everyMs: 100 })
+      const after = randomBroadcasts(rng, up, { count: 12, from: 2950, everyMs: 100 })
       const faults = down.map((node, index): Fault => ({ kind: 'crash', node, at: 3000 + 500 * index }))
-      return planOf(random, {
+      return buildPlan(rng, {
         topology,
         values: [...before, ...after],
         faults,
@@ -246,16 +247,16 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'loss-25',
-    title: 'Twenty-five nodes; a tenth of all messages between them is lost.',
+    title: '25 nodes with 10% message loss.',
     seeds: 1,
-    plan(random) {
-      const topology = reordered(random, lineTopology(25))
-      const values = randomBroadcasts(random, Object.keys(topology), {
+    plan(rng) {
+      const topology = shuffleNodeOrder(rng, lineTopology(25))
+      const values = randomBroadcasts(rng, Object.keys(topology), {
         count: 15,
-        from: firstAt,
+        from: startAt,
         everyMs: 70,
       })
-      return planOf(random, { topology, values, loss: 0.1, finalAt: firstAt + 980 + repairMs + 200 })
+      return buildPlan(rng, { topology, values, loss: 0.1, finalAt: startAt + 980 + repairMs + 200 })
     },
     coverageGoals: [
       {
@@ -268,26 +269,25 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'cut-10',
-    title: 'Ten nodes, cut in two for twelve seconds while both sides take many values.',
-    // Long enough that who strikes off whom it could not reach has nobody left on the other side, and with more values
-    // than gossip that offers only the latest ones brings across.
+    title: 'Ten nodes, partitioned in half for 12 s while both sides accept many broadcasts.',
+    // Long enough to expose programs that evict unreachable peers or gossip only their most recent values.
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const topology = fullMeshTopology(10)
-      const order = toShuffled(random, Object.keys(topology))
+      const order = toShuffled(rng, Object.keys(topology))
       const sides = [order.slice(0, 5), order.slice(5)]
-      const values = randomDistinctValues(random, 34).map((message, index) =>
-        broadcastRequest(1700 + 350 * index, pickRandom(random, sides[index % 2] as string[]), message),
+      const values = randomDistinctValues(rng, 34).map((message, index) =>
+        broadcastRequest(1700 + 350 * index, pickRandom(rng, sides[index % 2] as string[]), message),
       )
       const to = 14_000
       const faults: Fault[] = [
         { kind: 'partition', name: 'two halves', from: 2000, to, links: partitionInHalf(order) },
       ]
-      return planOf(random, { topology, values, faults, finalAt: to + repairMs + 200 })
+      return buildPlan(rng, { topology, values, faults, finalAt: to + repairMs + 200 })
     },
     coverageGoals: [
       {
-        name: 'a value is acknowledged while the partition stands',
+        name: 'a broadcast is acknowledged during the partition',
         isMet: (run) =>
           run.index.operations.some(
             ({ request, reply }) =>

@@ -1,10 +1,10 @@
 import type { Check, Grader, Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { noPhantomValuesCheck, repliesCheck, scriptCheck, validReadsCheck } from '../../shared-checks.ts'
-import { countsDrops } from './checks/block-counts.ts'
-import { statusTellsBlocks } from './checks/block-status.ts'
-import { hearsNothingFromBlocked, sendsNothingToBlocked } from './checks/blocked-messages.ts'
-import { groupsAgree } from './checks/reachable-groups.ts'
+import { checkPartitionStatus } from './checks/block-status.ts'
+import { checkIncomingBlocked, checkOutgoingBlocked } from './checks/blocked-messages.ts'
+import { checkDropCount } from './checks/drop-count.ts'
+import { checkGroupConvergence } from './checks/reachable-groups.ts'
 import { addsInsteadOfReplaces } from './mistakes/adds-instead-of-replaces.ts'
 import { answersLetThrough } from './mistakes/answers-let-through.ts'
 import { blocksClients } from './mistakes/blocks-clients.ts'
@@ -19,62 +19,62 @@ import { idleInPartition } from './mistakes/idle-in-partition.ts'
 import { keptForLater } from './mistakes/kept-for-later.ts'
 import { noMergeAfterHeal } from './mistakes/no-merge-after-heal.ts'
 import { tellsTheOthers } from './mistakes/tells-the-others.ts'
-import { answers, contract, equalWithinMs } from './scenarios/orders.ts'
-import { script } from './scenarios/talk.ts'
+import { contract, convergenceMs, replySchemas } from './scenarios/requests.ts'
+import { script } from './scenarios/script.ts'
 import { scenarios } from './scenarios.ts'
 
-const everywhere = scenarios.map(({ name }) => name)
-const clusters = everywhere.filter((name) => name !== 'talk')
+const allScenarios = scenarios.map(({ name }) => name)
+const clusterScenarios = allScenarios.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
-  repliesCheck(everywhere, answers),
+  repliesCheck(allScenarios, replySchemas),
   scriptCheck(script),
-  validReadsCheck(everywhere, workload),
+  validReadsCheck(allScenarios, workload),
   {
     id: 'status',
     name: 'The status tells the last list',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: statusTellsBlocks,
+    evaluate: checkPartitionStatus,
   },
   {
     id: 'not-sent',
     name: 'A blocked peer is sent nothing',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: sendsNothingToBlocked,
+    evaluate: checkOutgoingBlocked,
   },
   {
     id: 'not-heard',
     name: "A blocked peer isn't heard",
     needsExactTiming: true,
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: hearsNothingFromBlocked,
+    evaluate: checkIncomingBlocked,
   },
   {
     id: 'dropped',
     name: 'Every dropped message counts once',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: countsDrops,
+    evaluate: checkDropCount,
   },
   {
     id: 'groups',
     name: 'Both sides go on gossiping',
     scenarios: ['two-groups', 'deaf-and-mute', 'replaced'],
-    evaluate: (run) => groupsAgree(run, workload, equalWithinMs, 'parts'),
+    evaluate: (run) => checkGroupConvergence(run, workload, convergenceMs, 'partitions'),
   },
   {
     id: 'merged',
     name: 'After the heal all know everything',
-    scenarios: clusters,
-    evaluate: (run) => groupsAgree(run, workload, equalWithinMs, 'whole'),
+    scenarios: clusterScenarios,
+    evaluate: (run) => checkGroupConvergence(run, workload, convergenceMs, 'cluster'),
   },
-  noPhantomValuesCheck(everywhere, workload),
+  noPhantomValuesCheck(allScenarios, workload),
 ]
 
-/** In the order in which they are tried. */
+/** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
   tellsTheOthers,
   blocksClients,

@@ -2,29 +2,29 @@ import { findTreeInfos, formatTime, formatValue, type Mistake } from '#checks'
 
 export const beyondTheList: Mistake = {
   slug: 'beyond-the-list',
-  title: 'Nodes reckon with neighbours that do not exist',
+  title: 'Child index out of bounds',
   explainsCrashes: true,
   cause:
-    'The places of the children are calculated (2i + 1 and 2i + 2, say), and for the last nodes they lie beyond the end of the list. Nobody looks whether there is such a node.',
-  fix: 'Take a child only if its place is smaller than node.nodeIds.length.',
+    'For the last nodes, the child indexes (such as 2i + 1 and 2i + 2) are past the end of the node list, and there is no bounds check.',
+  fix: 'Include a child only if its index is less than node.nodeIds.length.',
   supersedes: ['asymmetric-neighbours'],
-  /** A node names or writes to nodes that do not exist, and are not n0, which is what who counts from 0 takes for the first. */
   evidence(run) {
     const { nodes } = run.trace.plan
-    const known = new Set<unknown>(nodes)
-    const named = findTreeInfos(run).flatMap(({ neighbors }) => (Array.isArray(neighbors) ? neighbors : []))
-    const written = run.index.serverMessages.map(({ event }) => event.dest)
-    if ([...named, ...written].includes('n0')) return undefined
+    const validIds = new Set<unknown>(nodes)
+    const reported = findTreeInfos(run).flatMap(({ neighbors }) =>
+      Array.isArray(neighbors) ? neighbors : [],
+    )
+    const destinations = run.index.serverMessages.map(({ event }) => event.dest)
+    // Using n0 is a different bug: assuming that node IDs start at 0.
+    if ([...reported, ...destinations].includes('n0')) return undefined
     for (const { node, at, neighbors } of findTreeInfos(run)) {
-      const stranger = Array.isArray(neighbors) ? neighbors.find((id) => !known.has(id)) : undefined
-      if (stranger !== undefined)
-        return `At ${formatTime(at)} ${node} named ${formatValue(stranger)} as its neighbour, ${nobody}`
+      const unknownId = Array.isArray(neighbors) ? neighbors.find((id) => !validIds.has(id)) : undefined
+      if (unknownId !== undefined)
+        return `At ${formatTime(at)}, ${node} listed ${formatValue(unknownId)} as a neighbor, but that node doesn't exist.`
     }
-    const lost = run.index.serverMessages.find(({ event }) => !known.has(event.dest))
-    if (lost === undefined) return undefined
-    const { src, dest, at } = lost.event
-    return `At ${formatTime(at)} ${src} sent a message to ${formatValue(dest)}, ${nobody}`
+    const misaddressed = run.index.serverMessages.find(({ event }) => !validIds.has(event.dest))
+    if (misaddressed === undefined) return undefined
+    const { src, dest, at } = misaddressed.event
+    return `At ${formatTime(at)}, ${src} sent a message to ${formatValue(dest)}, but that node doesn't exist.`
   },
 }
-
-const nobody = 'and the network has no node of that name.'

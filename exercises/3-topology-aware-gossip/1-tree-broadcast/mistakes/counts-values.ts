@@ -1,44 +1,41 @@
 import { findTreeInfos, formatTime, getReplicaHistory, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { copiesOf } from '../checks/copies.ts'
+import { findCopies } from '../checks/copies.ts'
 
 export const countsValues: Mistake = {
   slug: 'counts-values',
   title: 'message_count counts values instead of copies',
   cause:
-    'The count goes up by one for a value, to however many neighbours it was sent, or is the number of values that the node knows or has got.',
-  fix: 'Add one for every message with a value in it, beside the node.send or node.rpc that sends it.',
-  /** Wherever `message_count` is wrong it is the number of values, forwarded, known or got, and not of the copies sent. */
+    'The counter increases once per value regardless of how many neighbors it was sent to, or it counts the values stored or received.',
+  fix: 'Increment the counter next to each node.send or node.rpc call that sends a value.',
+  /** Every `message_count` in the run matches the same misinterpretation: values forwarded, stored or received. */
   evidence(run) {
-    if (run.trace.plan.nodes.length < leastNodes) return undefined
-    const all = copiesOf(run, workload)
-    const knowing = getReplicaHistory(run)
-    const readings = { forwarded: true, known: true, got: true }
-    let told: { node: string; at: number; said: number; copies: number } | undefined
-    for (const { node, at, arrivalEventId, messageCount: said } of findTreeInfos(run)) {
-      const its = all.filter(({ sent }) => sent.event.src === node && sent.event.id < arrivalEventId)
-      if (typeof said !== 'number') return undefined
-      if (said !== new Set(its.map(({ key }) => key)).size) readings.forwarded = false
-      if (said !== knowing.keysAt(node, { id: arrivalEventId }).length) readings.known = false
-      const got = all.filter(
+    if (run.trace.plan.nodes.length < minNodes) return undefined
+    const allCopies = findCopies(run, workload)
+    const history = getReplicaHistory(run)
+    const matches = { forwarded: true, stored: true, received: true }
+    let mismatch: { node: string; at: number; messageCount: number; copies: number } | undefined
+    for (const { node, at, arrivalEventId, messageCount } of findTreeInfos(run)) {
+      const sentCopies = allCopies.filter(
+        ({ sent }) => sent.event.src === node && sent.event.id < arrivalEventId,
+      )
+      if (typeof messageCount !== 'number') return undefined
+      if (messageCount !== new Set(sentCopies.map(({ key }) => key)).size) matches.forwarded = false
+      if (messageCount !== history.keysAt(node, { id: arrivalEventId }).length) matches.stored = false
+      const received = allCopies.filter(
         ({ sent: { event, deliveries } }) =>
           event.dest === node && (deliveries[0]?.id ?? arrivalEventId) < arrivalEventId,
       )
-      if (said !== got.length) readings.got = false
-      if (said !== its.length && told === undefined) told = { node, at, said, copies: its.length }
+      if (messageCount !== received.length) matches.received = false
+      if (messageCount !== sentCopies.length && mismatch === undefined)
+        mismatch = { node, at, messageCount, copies: sentCopies.length }
     }
-    const reading = (['forwarded', 'known', 'got'] as const).find((name) => readings[name])
-    if (told === undefined || reading === undefined) return undefined
-    const { node, at, said, copies } = told
-    return `At ${formatTime(at)} ${node} gave its message_count as ${said}, and had sent ${pluralize(copies, 'copy', 'copies')}. In all answers of this run it is the number of values that ${whose[reading]}, each counted once.`
+    const interpretation = (['forwarded', 'stored', 'received'] as const).find((name) => matches[name])
+    if (mismatch === undefined || interpretation === undefined) return undefined
+    const { node, at, messageCount, copies } = mismatch
+    return `At ${formatTime(at)}, ${node} reported message_count: ${messageCount} after sending ${pluralize(copies, 'copy', 'copies')}. Every reply in this run gives the number of distinct values the node had ${interpretation}.`
   },
 }
 
-/** Two nodes send each other as many copies as they have values, so that hardly any count is telling. */
-const leastNodes = 3
-
-const whose = {
-  forwarded: 'a node has forwarded',
-  known: 'a node knows',
-  got: 'other nodes have sent to a node',
-}
+/** With two nodes, the number of copies equals the number of values. */
+const minNodes = 3

@@ -8,41 +8,40 @@ import {
   type Mistake,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { copiesOf } from '../checks/copies.ts'
+import { findCopies } from '../checks/copies.ts'
 
 export const cyclicOverlay: Mistake = {
   slug: 'cyclic-overlay',
   title: 'The overlay has a cycle',
   cause:
-    'Nodes have more edges among them than a tree has, n − 1: a ring, say, or a tree with short cuts. A value then comes to some node from two sides.',
-  fix: 'Give every node but one exactly one parent, which stands before it in the list. That is n − 1 edges, and they cannot close a cycle.',
-  /** Nodes agree about their edges, the edges close a cycle, and so a value came to a node from two sides. */
+    'The overlay has more than the n − 1 edges of a tree, as in a ring or a tree with shortcuts. Some node then receives a value over two paths.',
+  fix: "Give every node except the root exactly one parent that precedes it in the list. Those n − 1 edges can't form a cycle.",
   evidence(run) {
     if (checkSymmetric(run).kind !== 'holds') return undefined
-    const way = cycleIn(getReportedNeighbors(run))
-    if (way === undefined) return undefined
-    const copies = copiesOf(run, workload)
+    const cycle = findCycle(getReportedNeighbors(run))
+    if (cycle === undefined) return undefined
+    const copies = findCopies(run, workload)
     for (const [key, [write]] of getWritesByValue(run, workload)) {
-      const tellers = new Map<string, { src: string; at: number }>()
-      for (const { key: its, value, sent } of copies) {
+      const lastSendTo = new Map<string, { src: string; at: number }>()
+      for (const { key: copyKey, value, sent } of copies) {
         const { src, dest, at } = sent.event
-        if (its !== key) continue
-        const before = tellers.get(dest)
-        if (before !== undefined && before.src !== src)
-          return `The nodes name the edges of a cycle: ${[...way, way[0]].join('–')}. ${formatValue(value)}, broadcast at ${write?.node}, was sent to ${dest} by ${before.src} at ${formatTime(before.at)} and by ${src} at ${formatTime(at)}.`
-        tellers.set(dest, { src, at })
+        if (copyKey !== key) continue
+        const previous = lastSendTo.get(dest)
+        if (previous !== undefined && previous.src !== src)
+          return `The reported edges form the cycle ${[...cycle, cycle[0]].join('–')}. After ${formatValue(value)} was broadcast to ${write?.node}, both ${previous.src} (at ${formatTime(previous.at)}) and ${src} (at ${formatTime(at)}) sent it to ${dest}.`
+        lastSendTo.set(dest, { src, at })
       }
     }
     return undefined
   },
 }
 
-function cycleIn(named: Map<string, string[]>): string[] | undefined {
+function findCycle(overlay: Map<string, string[]>): string[] | undefined {
   const forest = new Forest()
-  for (const [node, neighbours] of named) {
-    for (const other of neighbours) {
-      const way = other === node ? undefined : forest.add(node, other)
-      if (way !== undefined) return way
+  for (const [node, neighbors] of overlay) {
+    for (const other of neighbors) {
+      const cycle = other === node ? undefined : forest.add(node, other)
+      if (cycle !== undefined) return cycle
     }
   }
   return undefined

@@ -1,35 +1,35 @@
 import { formatValue, getWritesByValue, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { copiesOf } from '../checks/copies.ts'
+import { findCopies } from '../checks/copies.ts'
 
 export const directToAll: Mistake = {
   slug: 'direct-to-all',
-  title: 'Whoever has a value from a client sends it to everybody',
+  title: 'The origin sends directly to every node',
   cause:
-    'The node at which a value starts sends it to all others, and nobody passes it on. Each gets one copy; but a node has as many neighbours as there are others, whatever tree_info says.',
-  fix: 'Send to the neighbours in the tree only, and let each node pass a new value on to its own neighbours, except the one it came from.',
+    'The origin sends the value to all other nodes, and none of them forwards it. Each gets one copy, but the origin effectively has n − 1 neighbors, regardless of what tree_info reports.',
+  fix: 'Send only to tree neighbors, and have each node forward a new value to all its neighbors except the sender.',
   supersedes: ['star'],
-  /** Every copy of every value was sent by the node that the client had given it to, and there were several such nodes. */
+  /** Only origins sent copies, and at least two different origins sent a value to every other node. */
   evidence(run) {
-    const { length: nodes } = run.trace.plan.nodes
+    const { length: nodeCount } = run.trace.plan.nodes
     const writes = getWritesByValue(run, workload)
-    const copies = copiesOf(run, workload)
-    if (nodes < leastNodes || copies.some(({ key, sent }) => writes.get(key)?.[0]?.node !== sent.event.src))
+    const copies = findCopies(run, workload)
+    if (nodeCount < minNodes || copies.some(({ key, sent }) => writes.get(key)?.[0]?.node !== sent.event.src))
       return undefined
-    const complete = [...writes].filter(
+    const sentToAll = [...writes].filter(
       ([key]) =>
         new Set(copies.filter((copy) => copy.key === key).map(({ sent }) => sent.event.dest)).size ===
-        nodes - 1,
+        nodeCount - 1,
     )
-    const [one, other] = complete.map(([key, [write]]) => ({
+    const [first, second] = sentToAll.map(([key, [write]]) => ({
       write,
       value: run.index.replicaState.get(key)?.value,
     }))
-    const origins = new Set(complete.map(([, [write]]) => write?.node))
-    if (one === undefined || other === undefined || origins.size < 2) return undefined
-    return `${one.write?.node} sent ${formatValue(one.value)} to all ${nodes - 1} others itself, and ${other.write?.node} so ${formatValue(other.value)}. Of ${pluralize(copies.length, 'copy', 'copies')} in this run no node passed one on.`
+    const origins = new Set(sentToAll.map(([, [write]]) => write?.node))
+    if (first === undefined || second === undefined || origins.size < 2) return undefined
+    return `${first.write?.node} sent ${formatValue(first.value)} directly to all ${nodeCount - 1} other nodes, and ${second.write?.node} did the same with ${formatValue(second.value)}. None of the ${pluralize(copies.length, 'copy', 'copies')} in this run was forwarded.`
   },
 }
 
-/** In smaller networks a tree may well have a node that is everybody's neighbour. */
-const leastNodes = 4
+/** In a smaller cluster, every tree has a node that is adjacent to all the others. */
+const minNodes = 4

@@ -1,33 +1,32 @@
 import { checkAcyclic, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { copiesOf } from '../checks/copies.ts'
+import { findCopies } from '../checks/copies.ts'
 
 export const duplicateCopies: Mistake = {
   slug: 'duplicate-copies',
-  title: 'A value crosses an edge more than once',
+  title: 'Missing deduplication',
   cause:
-    'A node sends on a value that it has sent before. In a tree nothing comes round, so it seems as if nobody had to look; but a client may broadcast a value a second time.',
-  fix: 'Send a value on only when it is new to the node, and remember it at once.',
-  /** The edges are a tree's, and when a message came a node sent a value to a neighbour that it had sent it to before. */
+    'A node forwards a value it has already sent. A tree has no cycles, so deduplication may seem unnecessary, but a client can broadcast the same value twice.',
+  fix: 'Forward a value only if it is new to the node, and store it immediately.',
   evidence(run) {
     if (checkAcyclic(run).kind !== 'holds') return undefined
-    const all = copiesOf(run, workload)
-    const sent = new Map<string, { at: number; text: string }>()
-    for (const { key, value, sent: message } of all) {
-      const { src, dest, at, cause } = message.event
+    const copies = findCopies(run, workload)
+    const firstSentAt = new Map<string, number>()
+    for (const { key, value, sent } of copies) {
+      const { src, dest, at, cause } = sent.event
       const link = `${src} ${dest} ${key}`
-      const before = sent.get(link)
-      if (before === undefined) {
-        sent.set(link, { at, text: `${src} sent ${formatValue(value)} to ${dest}` })
+      const firstAt = firstSentAt.get(link)
+      if (firstAt === undefined) {
+        firstSentAt.set(link, at)
         continue
       }
       const trigger = run.trace.events[cause ?? -1]
-      // Who repeats by a timer waits for an answer, and too short: another mistake.
+      // A resend triggered by a timer is a different bug: a retry timeout that is too short.
       if (trigger?.kind !== 'deliver') continue
-      const copies = all.filter(
+      const count = copies.filter(
         (copy) => copy.key === key && copy.sent.event.src === src && copy.sent.event.dest === dest,
       ).length
-      return `${before.text} at ${formatTime(before.at)}, and again at ${formatTime(at)}, when a message from ${trigger.src} had come: ${pluralize(copies, 'copy', 'copies')} in all over one edge.`
+      return `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(firstAt)}, and again at ${formatTime(at)} after a message from ${trigger.src}. That edge carried ${pluralize(count, 'copy', 'copies')} in total.`
     }
     return undefined
   },

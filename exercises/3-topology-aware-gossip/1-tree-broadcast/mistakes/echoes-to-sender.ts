@@ -4,9 +4,8 @@ import { broadcastWorkload as workload } from '#scenarios'
 
 export const echoesToSender: Mistake = {
   slug: 'echoes-to-sender',
-  title: 'Values go back where they came from',
-  cause:
-    'A node passes a value to its neighbours in the tree, and the one that had just sent it is among them.',
-  fix: "Leave out the sender, not the node at which the value started: it is src, on the handler's second parameter.",
+  title: 'Values are echoed to the sender',
+  cause: 'A node forwards a value to all its tree neighbors, including the one that just sent it.',
+  fix: "Skip the sender, not the value's origin. The sender is src in the handler's second parameter.",
   evidence: (run) => detectEchoToSender(run, workload),
 }

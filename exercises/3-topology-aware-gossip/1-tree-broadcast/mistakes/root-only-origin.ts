@@ -7,31 +7,30 @@ import {
   type Mistake,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { copiesOf } from '../checks/copies.ts'
+import { findCopies } from '../checks/copies.ts'
 
 export const rootOnlyOrigin: Mistake = {
   slug: 'root-only-origin',
   title: 'Values flow down the tree and never up',
   cause:
-    'A node passes values to its children only. What starts at the root reaches everybody; what starts at a leaf stays there.',
-  fix: 'Send to every neighbour in the tree, the parent among them, but for the one that the value came from.',
-  /** Values cross every edge in one direction only, and one that a client gave a node stayed on that side. */
+    'Nodes forward values only to their children. A value that starts at the root reaches every node, but one that starts at a leaf stays there.',
+  fix: 'Send to every tree neighbor except the sender, including the parent.',
   evidence(run) {
     if (checkSymmetric(run).kind !== 'holds') return undefined
-    const named = getReportedNeighbors(run)
-    const crossed = new Map<string, { src: string; dest: string; at: number; text: string }>()
-    for (const { value, sent } of copiesOf(run, workload)) {
+    const overlay = getReportedNeighbors(run)
+    const firstSendByLink = new Map<string, { src: string; dest: string; at: number; valueLabel: string }>()
+    for (const { value, sent } of findCopies(run, workload)) {
       const { src, dest, at } = sent.event
-      if (crossed.has(`${dest} ${src}`)) return undefined
-      if (!crossed.has(`${src} ${dest}`))
-        crossed.set(`${src} ${dest}`, { src, dest, at, text: formatValue(value) })
+      if (firstSendByLink.has(`${dest} ${src}`)) return undefined
+      if (!firstSendByLink.has(`${src} ${dest}`))
+        firstSendByLink.set(`${src} ${dest}`, { src, dest, at, valueLabel: formatValue(value) })
     }
-    for (const { src: above, dest: below, at, text } of crossed.values()) {
-      if (!named.get(below)?.includes(above)) continue
+    for (const { src: parent, dest: child, at, valueLabel } of firstSendByLink.values()) {
+      if (!overlay.get(child)?.includes(parent)) continue
       for (const [key, [write]] of getWritesByValue(run, workload)) {
-        const known = run.index.replicaState.get(key)
-        if (write?.node !== below || known === undefined || known.learned.has(above)) continue
-        return `${above} sent ${text} to ${below} at ${formatTime(at)}, and ${below} never sent ${above} anything: ${formatValue(known.value)}, which a client gave ${below} at ${formatTime(write.invokedAt)}, never came to ${above}. In the whole run no edge carried values in both directions.`
+        const replicas = run.index.replicaState.get(key)
+        if (write?.node !== child || replicas === undefined || replicas.learned.has(parent)) continue
+        return `${parent} sent ${valueLabel} to ${child} at ${formatTime(at)}, but never received ${formatValue(replicas.value)}, which was broadcast to ${child} at ${formatTime(write.invokedAt)}. No edge carried values in both directions.`
       }
     }
     return undefined

@@ -3,9 +3,9 @@ import { detectMessageToSelf } from '#mistakes'
 
 export const sendsToItself: Mistake = {
   slug: 'sends-to-itself',
-  title: 'A node is its own neighbour',
+  title: 'A node is its own neighbor',
   cause:
-    'A node counts itself among its neighbours. Often that comes from taking 2i and 2i + 1 for the children of place i: counted from 0, place 0 is then its own child.',
-  fix: 'Counting from 0, the children of place i are 2i + 1 and 2i + 2, and the parent is ⌊(i − 1) / 2⌋.',
+    'A node lists itself as a neighbor. This often comes from using 2i and 2i + 1 as the children of index i, which makes index 0 its own child.',
+  fix: 'With zero-based indexes, the children of i are 2i + 1 and 2i + 2, and the parent is ⌊(i − 1) / 2⌋.',
   evidence: detectMessageToSelf,
 }

@@ -4,9 +4,9 @@ import { broadcastWorkload as workload } from '#scenarios'
 
 export const treePerOrigin: Mistake = {
   slug: 'tree-per-origin',
-  title: 'Each origin has a tree of its own',
+  title: 'A different tree for each origin',
   cause:
-    'The tree is reckoned from the node at which a value starts, so values from different nodes cross different edges, and tree_info cannot name them.',
-  fix: 'One tree serves all values. Wherever one starts, it goes up as well as down.',
+    "The tree is computed from each value's origin, so different values use different edges and tree_info can't describe them all.",
+  fix: 'Use one tree for all values, and forward them both up and down from the origin.',
   evidence: (run) => detectTreePerOrigin(run, workload),
 }

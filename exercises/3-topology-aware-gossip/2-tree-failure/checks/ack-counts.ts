@@ -1,100 +1,104 @@
 import {
   type Finding,
-  formatList,
+  fail,
   formatNumber,
   formatTime,
-  formatType,
   formatValue,
   getReplicaHistory,
   holds,
-  pluralize,
   type Run,
   type SetWorkload,
+  type Step,
+  step,
+  type Violation,
 } from '#checks'
-import type { EventOf } from '#trace'
-import { isTimedOut, patienceMs, treeTalkOf, type Wait } from './ack-waits.ts'
-import { answersWithValues, type Delivery } from './deliveries.ts'
-import { startsIn } from './outages.ts'
+import type { Body, EventOf, Operation } from '#trace'
+import { type AckWait, ackTimeoutMs, getTreeTraffic, isTimedOut } from './ack-waits.ts'
+import { createStartLookup } from './outages.ts'
+import { findRepliesWithValues, type ValueMessage } from './value-messages.ts'
 
-/** A client's `check_acks` or `failure_stats`, answered. */
-type Count = {
+/** A node's reply to `check_acks` or `failure_stats`. */
+type CounterReply = {
+  operation: Operation
   node: string
-  client: string
   at: number
+  /** The delivery of the request. */
   arrival: EventOf<'deliver'>
-  /** The id of the event by which the answer left. */
-  answeredId: number
-  body: { [field: string]: unknown }
+  replyEventId: number
+  body: Body
 }
 
-/** What a field of the answer may be. Where it may be two things, both are right. */
-type Range = { least: number; most: number }
+/** The acceptable values of a counter, inclusive. */
+type Range = { min: number; max: number }
 
-/** `check_acks` and `failure_stats` tell what the trace counted on that node since it started. */
-export function ackCountsAgree(run: Run, workload: SetWorkload): Finding {
-  const { waits, repeats, ...talk } = treeTalkOf(run, workload)
-  const starts = startsIn(run)
-  const answers = answersWithValues(run, workload)
-  const direct = [...talk.direct.filter(({ sent }) => !sent.isReply), ...answers]
-  const optional = new Set([...repeats, ...answers, ...caughtUp(run, direct)])
-  const checks = countsOf(run, 'check_acks')
+/** The counters in `check_acks` and `failure_stats` must match the trace since the node last started. */
+export function checkAckCounts(run: Run, workload: SetWorkload): Finding {
+  const { waits, retries, ...traffic } = getTreeTraffic(run, workload)
+  const findLastStart = createStartLookup(run)
+  const replies = findRepliesWithValues(run, workload)
+  const direct = [...traffic.direct.filter(({ sent }) => !sent.isReply), ...replies]
+  const optional = new Set([...retries, ...replies, ...findCatchUpMessages(run, direct)])
+  const ackChecks = findCounterReplies(run, 'check_acks')
   const reported = new Map<string, number>()
-  for (const asked of [...checks, ...countsOf(run, 'failure_stats')].sort(byAnswer)) {
-    const { node, at, answeredId, body, arrival } = asked
-    const from = starts(node, arrival.id)?.id ?? 0
-    const its = waits.filter(({ send }) => send.src === node && send.id > from && send.id < answeredId)
-    const sent = direct.filter(
-      ({ sent: { event } }) => event.src === node && event.id > from && event.id < answeredId,
+  for (const reply of [...ackChecks, ...findCounterReplies(run, 'failure_stats')].sort(compareReplyOrder)) {
+    const { node, at, replyEventId, body, arrival } = reply
+    const startId = findLastStart(node, arrival.id)?.id ?? 0
+    const nodeWaits = waits.filter(
+      ({ send }) => send.src === node && send.id > startId && send.id < replyEventId,
     )
-    const directly = (among: Delivery[]): Range => ({
-      least: among.filter((delivery) => !optional.has(delivery)).length,
-      most: among.length,
+    const sent = direct.filter(
+      ({ sent: { event } }) => event.src === node && event.id > startId && event.id < replyEventId,
+    )
+    const getDirectRange = (messages: ValueMessage[]): Range => ({
+      min: messages.filter((delivery) => !optional.has(delivery)).length,
+      max: messages.length,
     })
     if (body.type === 'check_acks_ok') {
-      const open = its.filter(({ ack }) => ack === undefined || ack.id > answeredId)
-      const life = `${node} ${from}`
-      const over = its.filter((wait) => isTimedOut(wait, at)).length - (reported.get(life) ?? 0)
-      reported.set(life, (reported.get(life) ?? 0) + Number(body.timed_out))
-      const inCall = direct.filter(({ sent: { event } }) => isOfCall(event, asked))
-      const problem =
-        differs(asked, 'pending', body.pending, waiting(open, at)) ??
-        differs(asked, 'timed_out', body.timed_out, { least: 0, most: over })
-      if (problem !== undefined) return { ...problem, chain: tellWaits(its, at) }
-      const other = differs(asked, 'direct_sent', body.direct_sent, directly(inCall))
-      if (other !== undefined) return { ...other, chain: tellDirect(inCall) }
+      const unacked = nodeWaits.filter(({ ack }) => ack === undefined || ack.id > replyEventId)
+      const incarnation = `${node} ${startId}`
+      const timeouts =
+        nodeWaits.filter((wait) => isTimedOut(wait, at)).length - (reported.get(incarnation) ?? 0)
+      reported.set(incarnation, (reported.get(incarnation) ?? 0) + Number(body.timed_out))
+      const sentByCall = direct.filter(({ sent: { event } }) => isSentWhileHandling(event, reply))
+      const violation =
+        checkCounter(reply, 'pending', getPendingRange(unacked, at), () => describeWaits(nodeWaits, at)) ??
+        checkCounter(reply, 'timed_out', { min: 0, max: timeouts }, () => describeWaits(nodeWaits, at)) ??
+        checkCounter(reply, 'direct_sent', getDirectRange(sentByCall), () => describeDirectSends(sentByCall))
+      if (violation !== undefined) return violation
     } else {
-      const problem = differs(asked, 'total_failures', body.total_failures, failures(its, asked, checks))
-      if (problem !== undefined) return { ...problem, chain: tellWaits(its, at) }
-      const other = differs(asked, 'direct_deliveries', body.direct_deliveries, directly(sent))
-      if (other !== undefined) return { ...other, chain: tellDirect(sent) }
+      const violation =
+        checkCounter(reply, 'total_failures', getFailureRange(nodeWaits, reply, ackChecks), () =>
+          describeWaits(nodeWaits, at),
+        ) ?? checkCounter(reply, 'direct_deliveries', getDirectRange(sent), () => describeDirectSends(sent))
+      if (violation !== undefined) return violation
     }
   }
-  return addsUp(run)
+  return checkTotalsGrowth(run)
 }
 
-/** Every answered request of one of these two types, in the order of asking. */
-export function countsOf({ index }: Run, type: 'check_acks' | 'failure_stats'): Count[] {
-  return index.operations.flatMap(({ request, node, client, sent, reply }): Count[] => {
+export function findCounterReplies({ index }: Run, type: 'check_acks' | 'failure_stats'): CounterReply[] {
+  return index.operations.flatMap((operation): CounterReply[] => {
+    const { request, node, sent, reply } = operation
     const [arrival] = sent.deliveries
     if (request.type !== type || reply?.body.type !== `${type}_ok` || arrival === undefined) return []
-    const answeredId = sent.reply?.event.id ?? arrival.id
-    return [{ node, client, at: reply.at, arrival, answeredId, body: reply.body }]
+    const replyEventId = sent.reply?.event.id ?? arrival.id
+    return [{ operation, node, at: reply.at, arrival, replyEventId, body: reply.body }]
   })
 }
 
-/** Between two `failure_stats` the totals grow by what the one `check_acks` between them reported. */
-function addsUp({ index: facts, trace }: Run): Finding {
-  for (const [index, check] of facts.operations.entries()) {
-    const same = (offset: number) => {
-      const other = facts.operations[index + offset]
-      const isNext =
+/** When `check_acks` is the only event between two `failure_stats`, the totals must grow by the amounts it reported. */
+function checkTotalsGrowth({ index: { operations }, trace }: Run): Finding {
+  for (const [index, check] of operations.entries()) {
+    const getAdjacentStats = (offset: number) => {
+      const other = operations[index + offset]
+      const isSamePoll =
         other?.node === check.node && other.client === check.client && other.reply?.at === check.reply?.at
-      return isNext && other.reply?.body.type === 'failure_stats_ok' ? other : undefined
+      return isSamePoll && other.reply?.body.type === 'failure_stats_ok' ? other : undefined
     }
-    const [before, after] = [same(-1), same(1)]
+    const [before, after] = [getAdjacentStats(-1), getAdjacentStats(1)]
     if (check.reply?.body.type !== 'check_acks_ok' || before === undefined || after === undefined) continue
     const [from, to] = [before.sent.deliveries[0]?.id ?? 0, after.sent.deliveries[0]?.id ?? 0]
-    const isAlone = !trace.events.some(
+    const isUninterrupted = !trace.events.some(
       (event) =>
         event.id > from &&
         event.id < to &&
@@ -102,114 +106,114 @@ function addsUp({ index: facts, trace }: Run): Finding {
           ? event.node === check.node
           : event.kind === 'deliver' && event.dest === check.node && event.src !== check.client),
     )
-    if (!isAlone) continue
+    if (!isUninterrupted) continue
     for (const [field, total] of [
       ['timed_out', 'total_failures'],
       ['direct_sent', 'direct_deliveries'],
     ] as const) {
-      const grown = Number(after.reply?.body[total]) - Number(before.reply?.body[total])
-      const said = Number(check.reply.body[field])
-      if (grown === said) continue
-      return {
-        kind: 'fails',
+      const growth = Number(after.reply?.body[total]) - Number(before.reply?.body[total])
+      const reported = Number(check.reply.body[field])
+      if (growth === reported) continue
+      return fail({
+        reason: 'inconsistent-totals',
+        message: `${check.node}'s "check_acks" reported ${field}: ${reported}, so ${total} should have grown by ${reported}, but it grew by ${growth}.`,
         at: check.reply.at,
-        message: `At ${formatTime(check.reply.at)} ${check.node} was asked "failure_stats", then "check_acks", then "failure_stats" again, with nothing in between. Its ${total} went from ${formatValue(before.reply?.body[total])} to ${formatValue(after.reply?.body[total])}, and "check_acks" said ${field}: ${formatValue(check.reply.body[field])}. The one should have grown by the other.`,
-      }
+        expected: reported,
+        actual: growth,
+        steps: [step.replied(before), step.cause(step.replied(check)), step.replied(after)],
+      })
     }
   }
   return holds
 }
 
-/** The direct messages to nodes that had come back empty: a node may count them as its fallback or not. */
-function caughtUp(run: Run, direct: Delivery[]): Set<Delivery> {
-  const knowing = getReplicaHistory(run)
-  const starts = startsIn(run)
+/** Direct messages that help a restarted node catch up. Counting them is optional. */
+function findCatchUpMessages(run: Run, direct: ValueMessage[]): Set<ValueMessage> {
+  const history = getReplicaHistory(run)
+  const findLastStart = createStartLookup(run)
   return new Set(
     direct.filter(({ sent: { event }, keys }) => {
-      const back = starts(event.dest, event.id)
-      return back?.again === true && keys.some((key) => knowing.hadValue(event.src, key, back))
+      const start = findLastStart(event.dest, event.id)
+      return start?.again === true && keys.some((key) => history.hadValue(event.src, key, start))
     }),
   )
 }
 
-function waiting(open: Wait[], at: number): Range {
-  const least = open.filter(({ send }) => at - send.at < patienceMs).length
-  return { least, most: open.filter(({ send }) => at - send.at <= patienceMs).length }
+function getPendingRange(unacked: AckWait[], at: number): Range {
+  const min = unacked.filter(({ send }) => at - send.at < ackTimeoutMs).length
+  return { min, max: unacked.filter(({ send }) => at - send.at <= ackTimeoutMs).length }
 }
 
-/** What a timer notices at once, the next `check_acks` notices at the latest; an acknowledgement may come between. */
-function failures(its: Wait[], { node, arrival, answeredId, at }: Count, checks: Count[]): Range {
-  const before = checks.filter((check) => check.node === node && check.answeredId < arrival.id)
-  const isNoticed = (wait: Wait) =>
-    before.some((check) => check.at > wait.due && (wait.ack === undefined || wait.ack.id > check.arrival.id))
-  const over = its.filter((wait) => isTimedOut(wait, at) && wait.send.id < answeredId)
-  return { least: over.filter(isNoticed).length, most: over.length }
-}
-
-/** Whether a message was sent in the course of answering this request. */
-function isOfCall({ id, src, cause }: EventOf<'send'>, { node, arrival, answeredId }: Count): boolean {
-  return src === node && (cause === arrival.id || (id > arrival.id && id < answeredId))
-}
-
-function differs(
-  { node, at, body }: Count,
-  field: Field,
-  said: unknown,
-  { least, most }: Range,
-): (Finding & { kind: 'fails' }) | undefined {
-  if (typeof said === 'number' && Number.isInteger(said) && said >= least && said <= most) return undefined
-  const type = String(body.type).replace(/_ok$/, '')
-  const expected =
-    least === most
-      ? formatNumber(least)
-      : least === 0
-        ? `at most ${formatNumber(most)}`
-        : `${formatNumber(least)} to ${formatNumber(most)}`
-  return {
-    kind: 'fails',
-    at,
-    message: `At ${formatTime(at)} ${node} answered "${type}" with ${field}: ${formatValue(said as never)}. Expected ${expected}: ${meaning[field]}.`,
-  }
-}
-
-type Field = 'pending' | 'timed_out' | 'direct_sent' | 'total_failures' | 'direct_deliveries'
-
-const meaning: { [field in Field]: string } = {
-  pending: `the values sent to a tree neighbour less than ${patienceMs} ms ago and not acknowledged yet, each neighbour by itself`,
-  timed_out: `the values, each neighbour by itself, whose ${patienceMs} ms were over and which no earlier call had reported`,
-  direct_sent: 'the messages that this call sent to bring a value to a node directly',
-  total_failures: `the values, each neighbour by itself, that were not acknowledged within ${patienceMs} ms since the node started`,
-  direct_deliveries:
-    'the messages by which the node has brought a value to another directly, not along the tree, since it started',
-}
-
-/** A few waits of a node, and how each went: the last ones, and the last few that failed. */
-function tellWaits(its: Wait[], at: number): string[] {
-  const failed = its.filter((wait) => isTimedOut(wait, at)).slice(-3)
-  const shown = its
-    .filter((wait, index) => failed.includes(wait) || index >= its.length - 4)
-    .map(({ node, neighbour, value, send, ack, due }) => {
-      const sent = `${node} sent ${formatValue(value)} to ${neighbour} at ${formatTime(send.at)}`
-      if (ack !== undefined && ack.at <= at)
-        return `${sent}; the acknowledgement came at ${formatTime(ack.at)}.`
-      return `${sent}; by ${formatTime(at)}, ${formatTime(at - send.at)} later, no acknowledgement had come${at >= due ? ': that is a failure' : ''}.`
-    })
-  const left = its.length - shown.length
-  return left > 0 ? [`${pluralize(left, 'earlier value')} left out.`, ...shown] : shown
-}
-
-/** The last few messages that count as direct. */
-function tellDirect(direct: Delivery[]): string[] {
-  const shown = direct
-    .slice(-4)
-    .map(
-      ({ sent: { event }, values }) =>
-        `${event.src} sent ${formatList(values.map(formatValue), 3)} directly to ${event.dest} at ${formatTime(event.at)}, in ${formatType(event.body.type)}.`,
+/** A node may count a timeout as soon as it expires, and must by the next `check_acks` unless the ack arrives first. */
+function getFailureRange(
+  nodeWaits: AckWait[],
+  { node, arrival, replyEventId, at }: CounterReply,
+  ackChecks: CounterReply[],
+): Range {
+  const before = ackChecks.filter((check) => check.node === node && check.replyEventId < arrival.id)
+  const isNoticed = (wait: AckWait) =>
+    before.some(
+      (check) => check.at > wait.timeoutAt && (wait.ack === undefined || wait.ack.id > check.arrival.id),
     )
-  const left = direct.length - shown.length
-  return left > 0 ? [`${pluralize(left, 'earlier message')} left out.`, ...shown] : shown
+  const timeouts = nodeWaits.filter((wait) => isTimedOut(wait, at) && wait.send.id < replyEventId)
+  return { min: timeouts.filter(isNoticed).length, max: timeouts.length }
 }
 
-function byAnswer(one: Count, two: Count): number {
-  return one.answeredId - two.answeredId
+function isSentWhileHandling(
+  { id, src, cause }: EventOf<'send'>,
+  { node, arrival, replyEventId }: CounterReply,
+): boolean {
+  return src === node && (cause === arrival.id || (id > arrival.id && id < replyEventId))
+}
+
+function checkCounter(
+  { operation, node, at, body }: CounterReply,
+  field: keyof typeof counterDefinitions,
+  { min, max }: Range,
+  explain: () => Step[],
+): Violation | undefined {
+  const actual = body[field]
+  if (typeof actual === 'number' && Number.isInteger(actual) && actual >= min && actual <= max)
+    return undefined
+  const range = min === max ? formatNumber(min) : `${formatNumber(min)} to ${formatNumber(max)}`
+  return fail({
+    reason: 'wrong-counter',
+    message: `${node} reported ${field}: ${formatValue(actual)}, expected ${range}. It counts ${counterDefinitions[field]}.`,
+    at,
+    expected: { field, min, max },
+    actual,
+    steps: [...explain(), step.cause(step.replied(operation))],
+  })
+}
+
+const counterDefinitions = {
+  pending: `the unacked (value, neighbor) pairs sent less than ${ackTimeoutMs} ms ago`,
+  timed_out: `the (value, neighbor) pairs that passed the ${ackTimeoutMs} ms timeout and weren't reported by an earlier call`,
+  direct_sent: 'the direct messages that this call sent',
+  total_failures: `the (value, neighbor) pairs not acked within ${ackTimeoutMs} ms, since the node started`,
+  direct_deliveries: 'the messages sent directly instead of along the tree, since the node started',
+}
+
+/** Describes the most recent waits and the most recent timeouts. */
+function describeWaits(waits: AckWait[], at: number): Step[] {
+  const timedOut = waits.filter((wait) => isTimedOut(wait, at)).slice(-3)
+  return [...new Set([...timedOut, ...waits.slice(-4)])].map(
+    ({ node, neighbor, value, send, ack, timeoutAt }) => {
+      const outcome =
+        ack !== undefined && ack.at <= at
+          ? `arrived at ${formatTime(ack.at)}`
+          : at >= timeoutAt
+            ? `timed out at ${formatTime(timeoutAt)}`
+            : 'was still pending'
+      return step.event(send, `${node} sent ${formatValue(value)} to ${neighbor}. The ack ${outcome}.`, value)
+    },
+  )
+}
+
+function describeDirectSends(direct: ValueMessage[]): Step[] {
+  return direct.slice(-4).map(({ sent, values }) => ({ ...step.sent(sent), value: values[0] }))
+}
+
+function compareReplyOrder(a: CounterReply, b: CounterReply): number {
+  return a.replyEventId - b.replyEventId
 }

@@ -1,5 +1,6 @@
 import {
   type Finding,
+  fail,
   formatTime,
   formatValue,
   holds,
@@ -7,49 +8,52 @@ import {
   type Run,
   runEndTime,
   type SetWorkload,
+  type Step,
+  step,
 } from '#checks'
-import { patienceMs, treeTalkOf, type Wait } from './ack-waits.ts'
-import { failuresOf } from './outages.ts'
+import { type AckWait, ackTimeoutMs, getTreeTraffic } from './ack-waits.ts'
+import { findFailures } from './outages.ts'
 
-/** While no node fails, a value that came along the tree is acknowledged to the neighbour it came from in time. */
-export function acknowledgesInTime(run: Run, workload: SetWorkload): Finding {
-  const { waits } = treeTalkOf(run, workload)
-  const failures = failuresOf(run)
-  const judged = waits.filter(
-    ({ send, due }) => due < runEndTime(run) && !failures.some(({ from, to }) => from <= due && to > send.at),
+/** While all nodes are healthy, every tree send must be acked before its timeout. */
+export function checkAcksInTime(run: Run, workload: SetWorkload): Finding {
+  const { waits } = getTreeTraffic(run, workload)
+  const failures = findFailures(run)
+  const faultFreeWaits = waits.filter(
+    ({ send, timeoutAt }) =>
+      timeoutAt < runEndTime(run) && !failures.some(({ from, to }) => from <= timeoutAt && to > send.at),
   )
-  if (judged.length === 0) return { kind: 'idle', why: notSent }
-  const silent = judged.filter(({ ack, due }) => ack === undefined || ack.at > due)
-  const [first] = silent
+  if (faultFreeWaits.length === 0)
+    return { kind: 'idle', why: 'Not checked: no value was sent along the tree.' }
+  const overdue = faultFreeWaits.filter(({ ack, timeoutAt }) => ack === undefined || ack.at > timeoutAt)
+  const [first] = overdue
   if (first === undefined) return holds
-  const others = silent.length === 1 ? '' : ` (And ${pluralize(silent.length - 1, 'other time')} likewise.)`
-  const { node, neighbour, value, send, ack, due } = first
-  const instead =
-    ack === undefined
-      ? `no "broadcast_ack" with "message": ${formatValue(value)} came back from ${neighbour}`
-      : `the "broadcast_ack" came at ${formatTime(ack.at)}`
-  return {
-    kind: 'fails',
-    at: due,
-    message: `${node} sent ${formatValue(value)} along the tree to ${neighbour} at ${formatTime(send.at)}, and no node failed. It should have had the acknowledgement by ${formatTime(due)}, ${formatTime(patienceMs)} later; ${instead}.${others}`,
-    chain: tellArrival(run, first),
-  }
+  const { node, neighbor, value, send, ack, timeoutAt } = first
+  return fail({
+    reason: ack === undefined ? 'missing-ack' : 'late-ack',
+    message: `${neighbor} didn't ack ${formatValue(value)} within ${formatTime(ackTimeoutMs)}, although no node failed. The run had ${pluralize(overdue.length, 'missing or late ack')}.`,
+    at: timeoutAt,
+    value,
+    steps: [
+      step.event(send, `${node} sent ${formatValue(value)} along the tree to ${neighbor}.`, value),
+      ...explainAck(run, first),
+    ],
+  })
 }
 
-function tellArrival({ index }: Run, { node, neighbour, value, arrival }: Wait): string[] {
-  if (arrival === undefined) return []
-  const arrived = `The value reached ${neighbour} at ${formatTime(arrival.at)}.`
-  const later = index.serverMessages.filter(
-    ({ event }) => event.src === neighbour && event.dest === node && event.id > arrival.id,
+function explainAck({ index }: Run, { node, neighbor, value, send, arrival, ack }: AckWait): Step[] {
+  if (arrival === undefined) return [step.note(send.at, 'The message never arrived.')]
+  const lateAck = ack && index.sent[ack.message]
+  if (lateAck) return [step.cause(step.sent(lateAck)), step.received(lateAck)]
+  // The neighbor's next ack may show a wrong field name or value.
+  const nextAck = index.serverMessages.find(
+    ({ event: { src, dest, id, body } }) =>
+      src === neighbor && dest === node && id > arrival.id && body.type === 'broadcast_ack',
   )
-  const acks = later.filter(({ event }) => event.body.type === 'broadcast_ack')
-  const [wrong] = acks
-  if (later.length === 0) return [arrived, `${neighbour} sent ${node} nothing after that.`]
-  if (wrong === undefined) return [arrived, `${neighbour} sent ${node} no "broadcast_ack" after that.`]
-  return [
-    arrived,
-    `The next "broadcast_ack" from ${neighbour} to ${node} was ${formatValue(wrong.event.body)}, at ${formatTime(wrong.event.at)}. It should say "message": ${formatValue(value)}.`,
-  ]
+  const text = `${neighbor} received it but never sent a "broadcast_ack" with "message": ${formatValue(value)}.`
+  const missing = step.missing(arrival.at, text, {
+    node: neighbor,
+    link: { from: neighbor, to: node },
+    value,
+  })
+  return nextAck ? [missing, step.sent(nextAck)] : [missing]
 }
-
-const notSent = 'Not judged: no value was sent along the tree.'

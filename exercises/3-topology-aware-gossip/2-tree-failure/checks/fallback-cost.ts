@@ -1,10 +1,10 @@
 import {
   type Finding,
+  fail,
   formatList,
   formatNumber,
   formatOccurrences,
   formatTime,
-  formatType,
   formatValue,
   getReplicaHistory,
   getReportedNeighbors,
@@ -14,160 +14,164 @@ import {
   type Run,
   runEndTime,
   type SetWorkload,
+  type Step,
+  step,
 } from '#checks'
 import { type Operation, type Value, valueKey } from '#trace'
-import { isTimedOut, treeTalkOf } from './ack-waits.ts'
-import { type Delivery, deliveriesOf } from './deliveries.ts'
-import { failuresOf, type Outage, outagesOf, startsIn } from './outages.ts'
-import { settledBy } from './reaches-the-living.ts'
+import { getTreeTraffic, isTimedOut } from './ack-waits.ts'
+import { getClusterDeadline } from './delivery-deadlines.ts'
+import { createStartLookup, describeOutages, findFailures, findOutages } from './outages.ts'
+import { findValueMessages, type ValueMessage } from './value-messages.ts'
 
-/** A value's first write, everything that brought it to a node, and the nodes that were silent for it. */
-type Spread = { value: Value; key: string; write: Operation; brought: Delivery[]; silent: string[] }
+/** A value's first write, the messages that carried it, and the nodes that failed or timed out while it spread. */
+type Propagation = {
+  value: Value
+  key: string
+  write: Operation
+  messages: ValueMessage[]
+  unresponsive: string[]
+}
 
-/** A value for which no node was silent crosses each edge of the tree once, and goes no other way: n − 1 messages. */
-export function oncePerEdgeWhileNothingFails(run: Run, workload: SetWorkload): Finding {
-  const neighbours = getReportedNeighbors(run)
-  const { length: nodes } = run.trace.plan.nodes
-  for (const { value, write, brought, silent } of spreadsOf(run, workload)) {
-    if (silent.length > 0) continue
-    const from = `${write.client} broadcast ${formatValue(value)} at ${write.node} at ${formatTime(write.invokedAt)}, and no node failed from then on.`
-    const off = brought.find(
-      ({ sent: { event } }) => neighbours.get(event.src)?.includes(event.dest) === false,
+/** Without failures, a value must cross each tree edge once and no other link, for n − 1 messages. */
+export function checkFaultFreeCost(run: Run, workload: SetWorkload): Finding {
+  const neighbors = getReportedNeighbors(run)
+  const { length: nodeCount } = run.trace.plan.nodes
+  for (const { value, write, messages, unresponsive } of findPropagations(run, workload)) {
+    if (unresponsive.length > 0) continue
+    const offTree = messages.find(
+      ({ sent: { event } }) => neighbors.get(event.src)?.includes(event.dest) === false,
     )
-    if (off !== undefined) {
-      const { src, dest, at, body } = off.sent.event
-      return {
-        kind: 'fails',
-        at,
-        message: `${from} At ${formatTime(at)} ${src} sent it to ${dest}, in ${formatType(body.type)}. By its "tree_info" ${src} has ${formatList(neighbours.get(src) ?? [], 8)} for neighbours in the tree, and while nothing fails values go along the tree only.`,
-      }
+    if (offTree !== undefined) {
+      const { src, dest } = offTree.sent.event
+      return fail({
+        reason: 'off-tree-edge',
+        message: `No node failed after ${formatValue(value)} was broadcast, so it should have followed the tree. ${dest} isn't among ${src}'s tree neighbors (${formatList(neighbors.get(src) ?? [], 8)}).`,
+        value,
+        steps: [step.requested(write, value), step.sent(offTree.sent, value)],
+      })
     }
-    const extra = brought[nodes - 1]
+    const extra = messages[nodeCount - 1]
     if (extra === undefined) continue
-    return {
-      kind: 'fails',
+    return fail({
+      reason: 'too-many-messages',
+      message: `${formatValue(value)} was sent ${formatOccurrences(messages.length)}, although no node failed. Expected n − 1 = ${formatNumber(nodeCount - 1)}, once per tree edge.`,
       at: extra.sent.event.at,
-      message: `${from} It was sent ${formatOccurrences(brought.length)} between nodes. It takes ${formatNumber(nodes - 1)}: n − 1 for ${pluralize(nodes, 'node')}, one for each edge of the tree.`,
-      chain: [...secondOf(brought), ...types(brought)],
-    }
+      value,
+      expected: nodeCount - 1,
+      actual: messages.length,
+      steps: [
+        step.requested(write, value),
+        ...(findDuplicatePair(messages) ?? [extra]).map(({ sent }) => step.sent(sent, value)),
+        describeTypes(messages),
+      ],
+    })
   }
   return holds
 }
 
-/** Beyond the n − 1 a value is sent at most 2n times for each node that was silent for it. */
-export function boundedFallback(run: Run, workload: SetWorkload): Finding {
-  const { length: nodes } = run.trace.plan.nodes
-  for (const { value, brought, silent } of spreadsOf(run, workload)) {
-    const limit = nodes - 1 + 2 * nodes * silent.length
-    const extra = brought[limit]
-    if (silent.length === 0 || extra === undefined) continue
-    return {
-      kind: 'fails',
+/** The fallback may add at most 2n messages per value for each unresponsive node. */
+export function checkFallbackCost(run: Run, workload: SetWorkload): Finding {
+  const { length: nodeCount } = run.trace.plan.nodes
+  for (const { value, messages, unresponsive } of findPropagations(run, workload)) {
+    const limit = nodeCount - 1 + 2 * nodeCount * unresponsive.length
+    const extra = messages[limit]
+    if (unresponsive.length === 0 || extra === undefined) continue
+    const senders = formatCounts(messages.map(({ sent }) => sent.event.src))
+    return fail({
+      reason: 'fallback-over-budget',
+      message: `${formatValue(value)} was sent ${formatOccurrences(messages.length)}. The limit for ${pluralize(nodeCount, 'node')} is ${formatNumber(limit)}: n − 1, plus 2n per unresponsive node (${formatList(unresponsive)}).`,
       at: extra.sent.event.at,
-      message: `${formatValue(value)} was sent ${formatOccurrences(brought.length)} between nodes. With ${pluralize(nodes, 'node')}, of which ${formatList(silent)} ${silent.length === 1 ? 'was' : 'were'} silent, ${formatNumber(limit)} are allowed: n − 1, and 2n for each silent node.`,
-      chain: [...busiest(brought), ...types(brought)],
-    }
+      value,
+      expected: limit,
+      actual: messages.length,
+      steps: [
+        step.sent(extra.sent, value),
+        step.note(
+          extra.sent.event.at,
+          `That exceeded the limit. Total sends by node: ${formatList(senders)}.`,
+        ),
+        describeTypes(messages),
+      ],
+    })
   }
   return holds
 }
 
-/** Once a value is settled, nobody sends it to a node that has it, or to one that is down. */
-export function settlesForGood(run: Run, workload: SetWorkload, withinMs: number): Finding {
-  const knowing = getReplicaHistory(run)
-  const outages = outagesOf(run)
-  const starts = startsIn(run)
-  for (const { value, key, write, brought } of spreadsOf(run, workload)) {
-    const by = settledBy(run, write, withinMs)
-    for (const { sent } of brought) {
-      const { src, dest, at, id, body } = sent.event
-      if (at <= by) continue
-      const back = starts(dest, id)
-      if (back?.again === true && at - back.at <= withinMs) continue
+/** After its delivery deadline, a value must not be sent to a node that already has it or is down. */
+export function checkResendsStop(run: Run, workload: SetWorkload, withinMs: number): Finding {
+  const history = getReplicaHistory(run)
+  const outages = findOutages(run)
+  const findLastStart = createStartLookup(run)
+  for (const { value, key, write, messages } of findPropagations(run, workload)) {
+    const deadline = getClusterDeadline(run, write, withinMs)
+    for (const { sent } of messages) {
+      const { src, dest, at, id } = sent.event
+      if (at <= deadline) continue
+      const start = findLastStart(dest, id)
+      if (start?.again === true && at - start.at <= withinMs) continue
       const isDown = outages.some(
         ({ kind, node, from, to }) => kind === 'down' && node === dest && from <= at && to > at,
       )
-      if (!isDown && !knowing.hadValue(dest, key, sent.event)) continue
-      const times = brought.filter(({ sent: { event } }) => event.src === src && event.dest === dest)
-      return {
-        kind: 'fails',
+      if (!isDown && !history.hadValue(dest, key, sent.event)) continue
+      const sends = messages.filter(({ sent: { event } }) => event.src === src && event.dest === dest)
+      return fail({
+        reason: isDown ? 'resent-to-crashed-node' : 'resent-known-value',
+        message: `${src} should have stopped sending ${formatValue(value)} to ${dest} by ${formatTime(deadline)}, because ${dest} ${isDown ? 'was down' : 'already had it'}. It sent it ${formatOccurrences(sends.length)} in total.`,
         at,
-        message: `${write.client} broadcast ${formatValue(value)} at ${write.node} at ${formatTime(write.invokedAt)}. ${whatHappened(outages, write, at)} After ${formatTime(by)} it is sent to no node that has it or is down. At ${formatTime(at)} ${src} sent it to ${dest} once more, in ${formatType(body.type)}, though ${dest} ${isDown ? 'was down' : 'knew it'}.`,
-        chain: [
-          `${src} sent it to ${dest} ${formatOccurrences(times.length)}: at ${formatList(
-            times.map((one) => formatTime(one.sent.event.at)),
-            5,
-          )}.`,
+        value,
+        steps: [
+          step.requested(write, value),
+          ...describeOutages(run, at),
+          step.cause(step.sent(sent, value)),
         ],
-      }
+      })
     }
   }
   return holds
 }
 
-/** The last failure before a moment, as a sentence. */
-function whatHappened(outages: Outage[], { invokedAt }: Operation, at: number): string {
-  const last = outages.findLast(({ from, to }) => from < at && to > invokedAt)
-  if (last === undefined) return 'No node failed after that.'
-  const { kind, node, from, to } = last
-  if (kind === 'still') return `${node} stood still from ${formatTime(from)} to ${formatTime(to)}.`
-  const back = to <= at ? ` and came back at ${formatTime(to)}` : ''
-  return `${node} crashed at ${formatTime(from)}${back}.`
-}
-
-function spreadsOf(run: Run, workload: SetWorkload): Spread[] {
-  const all = deliveriesOf(run, workload)
-  const { waits } = treeTalkOf(run, workload)
-  const failures = failuresOf(run)
-  return [...getWritesByValue(run, workload).values()].flatMap(([write]): Spread[] => {
+function findPropagations(run: Run, workload: SetWorkload): Propagation[] {
+  const allMessages = findValueMessages(run, workload)
+  const { waits } = getTreeTraffic(run, workload)
+  const failures = findFailures(run)
+  return [...getWritesByValue(run, workload).values()].flatMap(([write]): Propagation[] => {
     if (write === undefined) return []
     const value = write.request[workload.field] as Value
     const key = valueKey(value)
-    const silent = new Set([
+    const unresponsive = new Set([
       ...failures.filter(({ to }) => to > write.invokedAt).map(({ node }) => node),
       ...waits
         .filter((wait) => wait.key === key && isTimedOut(wait, runEndTime(run)))
-        .map(({ neighbour }) => neighbour),
+        .map(({ neighbor }) => neighbor),
     ])
-    const brought = all.filter(({ keys }) => keys.includes(key))
-    return [{ value, key, write, brought, silent: [...silent].sort() }]
+    const messages = allMessages.filter(({ keys }) => keys.includes(key))
+    return [{ value, key, write, messages, unresponsive: [...unresponsive].sort() }]
   })
 }
 
-/** The first node that was sent the value twice. */
-function secondOf(brought: Delivery[]): string[] {
-  const told = new Map<string, Delivery>()
-  for (const delivery of brought) {
-    const { src, dest, at, body } = delivery.sent.event
-    const before = told.get(dest)?.sent.event
-    if (before !== undefined)
-      return [
-        `${before.src} sent it to ${dest} at ${formatTime(before.at)}; ${before.src === src ? 'it did so again' : `${src} did so too`} at ${formatTime(at)}, in ${formatType(body.type)}.`,
-      ]
-    told.set(dest, delivery)
+/** The first two messages with the same destination. */
+function findDuplicatePair(messages: ValueMessage[]): ValueMessage[] | undefined {
+  const firstByDest = new Map<string, ValueMessage>()
+  for (const message of messages) {
+    const first = firstByDest.get(message.sent.event.dest)
+    if (first !== undefined) return [first, message]
+    firstByDest.set(message.sent.event.dest, message)
   }
-  return []
+  return undefined
 }
 
-/** Who sent a value most often. */
-function busiest(brought: Delivery[]): string[] {
-  const senders = new Map<string, number>()
-  for (const { sent } of brought) senders.set(sent.event.src, (senders.get(sent.event.src) ?? 0) + 1)
-  const most = [...senders].sort(([, a], [, b]) => b - a).slice(0, 3)
-  return [
-    `Most often it was sent by ${formatList(most.map(([node, times]) => `${node}, ${formatOccurrences(times)}`))}.`,
-  ]
+function describeTypes(messages: ValueMessage[]): Step | undefined {
+  const types = formatCounts(messages.map(({ sent }) => `"${sent.event.body.type}"`))
+  if (types.length < 2) return undefined
+  const text = `Total sends by type: ${formatList(types)}. Every message containing the value counts, except replies, types ending in "_ack", and receipts to a node that had it first.`
+  return step.note(messages.at(-1)?.sent.event.at ?? 0, text)
 }
 
-/** What sorts of message brought a value, where there are several. */
-function types(brought: Delivery[]): string[] {
-  const counted = new Map<string, number>()
-  for (const { sent } of brought)
-    counted.set(sent.event.body.type, (counted.get(sent.event.body.type) ?? 0) + 1)
-  if (counted.size < 2) return []
-  return [
-    `They were ${formatList([...counted].map(([type, times]) => `${formatNumber(times)} × "${type}"`))}. ${whatCounts}`,
-  ]
+/** Most frequent first: ["n1 (12)", "n2 (3)"]. */
+function formatCounts(labels: string[]): string[] {
+  const counts = new Map<string, number>()
+  for (const label of labels) counts.set(label, (counts.get(label) ?? 0) + 1)
+  return [...counts]
+    .sort(([, a], [, b]) => b - a)
+    .map(([label, count]) => `${label} (${formatNumber(count)})`)
 }
-
-const whatCounts =
-  'Every message counts in which the value stands, but answers, types that end in "_ack", and receipts to a node that had it first.'

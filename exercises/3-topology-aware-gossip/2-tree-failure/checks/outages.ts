@@ -1,16 +1,16 @@
-import type { Run } from '#checks'
-import type { EventOf, TraceEvent } from '#trace'
+import { type Run, type Step, step } from '#checks'
+import type { EventOf } from '#trace'
 
-/** A time in which a node did nothing: it was down, or it stood still. `to` is infinite where that never ended. */
-export type Outage = { kind: 'down' | 'still'; node: string; from: number; to: number; began: TraceEvent }
+/** An interval in which a node was down or paused. `to` is infinite if it never recovered. */
+export type Outage = { kind: 'down' | 'paused'; node: string; from: number; to: number }
 
-/** Every outage of a run, in the order they began. */
-export function outagesOf({ trace }: Run): Outage[] {
+/** In order of start time. */
+export function findOutages({ trace }: Run): Outage[] {
   const outages: Outage[] = []
   const open = new Map<string, Outage>()
-  const begin = (kind: Outage['kind'], began: EventOf<'crash'> | EventOf<'pause'>) => {
-    const outage = { kind, node: began.node, from: began.at, to: Number.POSITIVE_INFINITY, began }
-    open.set(`${kind} ${began.node}`, outage)
+  const begin = (kind: Outage['kind'], { node, at }: EventOf<'crash' | 'pause'>) => {
+    const outage = { kind, node, from: at, to: Number.POSITIVE_INFINITY }
+    open.set(`${kind} ${node}`, outage)
     outages.push(outage)
   }
   const end = (kind: Outage['kind'], { node, at }: { node: string; at: number }) => {
@@ -20,23 +20,37 @@ export function outagesOf({ trace }: Run): Outage[] {
   }
   for (const event of trace.events) {
     if (event.kind === 'crash') begin('down', event)
-    else if (event.kind === 'pause') begin('still', event)
-    else if (event.kind === 'resume') end('still', event)
+    else if (event.kind === 'pause') begin('paused', event)
+    else if (event.kind === 'resume') end('paused', event)
     else if (event.kind === 'start' && event.again) end('down', event)
   }
   return outages
 }
 
-/** A node that stands still for less than this answers in time, and nothing has failed. */
-const hiccupMs = 300
+/** A node that pauses for no longer than this can still ack in time. */
+const maxHarmlessPauseMs = 300
 
-/** The outages that others notice. */
-export function failuresOf(run: Run): Outage[] {
-  return outagesOf(run).filter(({ kind, from, to }) => kind === 'down' || to - from > hiccupMs)
+/** Crashes, and pauses that are long enough to cause a timeout. */
+export function findFailures(run: Run): Outage[] {
+  return findOutages(run).filter(({ kind, from, to }) => kind === 'down' || to - from > maxHarmlessPauseMs)
 }
 
-/** For a node and an event's id: when the node had started for the last time by then. */
-export function startsIn({ trace }: Run): (node: string, before: number) => EventOf<'start'> | undefined {
+export function describeOutages({ trace }: Run, until: number): Step[] {
+  return trace.events.flatMap((event) => {
+    if (event.at >= until) return []
+    if (event.kind === 'crash' && event.cause !== undefined)
+      return step.event(event, `${event.node} crashed right after sending its ack.`)
+    if (event.kind === 'start') return event.again ? step.fault(event) : []
+    return event.kind === 'crash' || event.kind === 'pause' || event.kind === 'resume'
+      ? step.fault(event)
+      : []
+  })
+}
+
+/** Returns a function that finds a node's most recent start before an event. */
+export function createStartLookup({
+  trace,
+}: Run): (node: string, eventId: number) => EventOf<'start'> | undefined {
   const starts = trace.events.filter((event): event is EventOf<'start'> => event.kind === 'start')
-  return (node, before) => starts.findLast((start) => start.node === node && start.id < before)
+  return (node, eventId) => starts.findLast((start) => start.node === node && start.id < eventId)
 }

@@ -1,21 +1,20 @@
 import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { treeTalkOf } from '../checks/ack-waits.ts'
+import { getTreeTraffic } from '../checks/ack-waits.ts'
 
 export const acksMissing: Mistake = {
   slug: 'acks-missing',
-  title: 'Nobody acknowledges anything',
+  title: 'Missing acks',
   cause:
-    'A value that comes from a node is stored and sent on, and no "broadcast_ack" goes back. Every neighbour then looks dead to the one before it.',
-  fix: 'When a value comes from a node, send { type: "broadcast_ack", message } to src: at once, or when all behind you have answered. A client gets "broadcast_ok" and nothing else.',
+    'Nodes store and forward a value without sending "broadcast_ack", so every neighbor looks dead to the sender.',
+  fix: 'When a node sends you a value, send { type: "broadcast_ack", message } to src, either immediately or once your subtree has acked. Clients get only "broadcast_ok".',
   supersedes: ['timeout-never-fires', 'resends-forever'],
-  /** Values came along the tree, and in the whole run no node sent a `broadcast_ack`. */
   evidence(run) {
     if (hasAcks(run)) return undefined
-    const came = treeTalkOf(run, workload).waits.filter(({ arrival }) => arrival !== undefined)
-    const [first] = came
+    const delivered = getTreeTraffic(run, workload).waits.filter(({ arrival }) => arrival !== undefined)
+    const [first] = delivered
     if (first?.arrival === undefined) return undefined
-    return `${first.neighbour} got ${formatValue(first.value)} from ${first.node} at ${formatTime(first.arrival.at)} and sent no "broadcast_ack" back. ${pluralize(came.length, 'value')} came along the tree to some node, and none was acknowledged in the whole run.`
+    return `${first.neighbor} received ${formatValue(first.value)} from ${first.node} at ${formatTime(first.arrival.at)} and sent no "broadcast_ack". The tree delivered ${pluralize(delivered.length, 'value')} in this run without a single ack.`
   },
   isRefutedBy: hasAcks,
 }

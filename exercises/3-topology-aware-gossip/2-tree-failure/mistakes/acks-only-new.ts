@@ -1,41 +1,40 @@
 import { formatTime, formatValue, getReplicaHistory, type Mistake, runEndTime } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { treeTalkOf } from '../checks/ack-waits.ts'
-import { repeatsLists } from '../checks/deliveries.ts'
-import { failuresOf } from '../checks/outages.ts'
+import { getTreeTraffic } from '../checks/ack-waits.ts'
+import { findFailures } from '../checks/outages.ts'
+import { usesAntiEntropy } from '../checks/value-messages.ts'
 
 export const acksOnlyNew: Mistake = {
   slug: 'acks-only-new',
-  title: 'A known value is not acknowledged',
+  title: "Duplicates aren't acked",
   cause:
-    'The handler returns early when it knows the value, before the acknowledgement. Whoever sent it waits, takes the node for dead and delivers to everybody behind it.',
-  fix: 'Where the handler returns early because it knows the value, acknowledge it before. Leave the acknowledgement of new values as it is.',
-  /** A node acknowledges what is new to it, and says nothing to what it knows already. */
+    'For a known value, the handler returns before sending the ack. The sender times out and falls back to direct delivery for the whole subtree.',
+  fix: 'Ack a duplicate before returning early. Leave the acks for new values unchanged.',
   evidence(run) {
-    if (repeatsLists(run, workload)) return undefined
-    const { waits } = treeTalkOf(run, workload)
-    const knowing = getReplicaHistory(run)
-    const failures = failuresOf(run)
+    if (usesAntiEntropy(run, workload)) return undefined
+    const { waits } = getTreeTraffic(run, workload)
+    const history = getReplicaHistory(run)
+    const failures = findFailures(run)
     const until = runEndTime(run)
-    const isNew = ({ neighbour, key, arrival }: (typeof waits)[number]) =>
-      arrival !== undefined && !knowing.hadValue(neighbour, key, arrival)
-    // Other types of message go to other handlers.
-    const acked = new Set(
+    const isNew = ({ neighbor, key, arrival }: (typeof waits)[number]) =>
+      arrival !== undefined && !history.hadValue(neighbor, key, arrival)
+    // Compare only messages of the same type, since each type has its own handler.
+    const ackedTypes = new Set(
       waits.filter((wait) => isNew(wait) && wait.ack !== undefined).map(({ send }) => send.body.type),
     )
-    const silent = waits.find((wait) => {
-      const { neighbour, arrival, ack, send, due } = wait
-      if (arrival === undefined || ack !== undefined || isNew(wait) || due > until) return false
-      // An acknowledgement to a node that is down never arrives.
+    const unacked = waits.find((wait) => {
+      const { neighbor, arrival, ack, send, timeoutAt } = wait
+      if (arrival === undefined || ack !== undefined || isNew(wait) || timeoutAt > until) return false
+      // An outage at either end would also explain the missing ack.
       return (
-        acked.has(send.body.type) &&
+        ackedTypes.has(send.body.type) &&
         !failures.some(
-          ({ node, from, to }) => [wait.node, neighbour].includes(node) && from <= due && to > send.at,
+          ({ node, from, to }) => [wait.node, neighbor].includes(node) && from <= timeoutAt && to > send.at,
         )
       )
     })
-    if (silent?.arrival === undefined) return undefined
-    const { node, neighbour, value, arrival } = silent
-    return `${node} sent ${formatValue(value)} along the tree to ${neighbour}, which knew it when it came at ${formatTime(arrival.at)}. ${neighbour} sent no "broadcast_ack" back; what is new it does acknowledge.`
+    if (unacked?.arrival === undefined) return undefined
+    const { node, neighbor, value, arrival } = unacked
+    return `${neighbor} already had ${formatValue(value)} when it arrived from ${node} at ${formatTime(arrival.at)}, and sent no "broadcast_ack". New values are acked.`
   },
 }

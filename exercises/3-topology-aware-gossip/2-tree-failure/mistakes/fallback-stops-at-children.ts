@@ -1,24 +1,25 @@
 import { formatList, getReportedNeighbors, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { shortfallsIn, tell } from '../checks/fallback-shortfalls.ts'
+import { describeTimeout, findFallbackGaps } from '../checks/fallback-gaps.ts'
 
 export const fallbackStopsAtChildren: Mistake = {
   slug: 'fallback-stops-at-children',
-  title: 'The fallback reaches the next row only',
+  title: 'The fallback goes only one level deep',
   cause:
-    "After the time-out the value is sent directly to the silent node's other neighbours, and these do not send it on. Whoever is further behind hears nothing.",
-  fix: "Send directly to every node of the silent neighbour's side, however deep. Or let those who get it directly send it on, but not to the silent node.",
+    "After the timeout, the value goes directly to the unresponsive node's other neighbors, which don't forward it. Deeper nodes receive nothing.",
+  fix: 'Send directly to every node on that side of the tree, at any depth. Alternatively, have the recipients forward the value, skipping the unresponsive node.',
   supersedes: ['fallback-leaves-some-out', 'trusts-the-ack'],
-  /** After a time-out the value went to the silent neighbour's own neighbours, and no further. */
   evidence(run) {
-    const neighbours = getReportedNeighbors(run)
-    const found = shortfallsIn(run, workload).find(({ wait, told }) => {
-      const next = (neighbours.get(wait.neighbour) ?? []).filter((id) => id !== wait.node)
-      const others = told.filter((id) => id !== wait.neighbour)
-      return others.length > 0 && others.length === next.length && others.every((id) => next.includes(id))
+    const neighbors = getReportedNeighbors(run)
+    const gap = findFallbackGaps(run, workload).find(({ wait, targets }) => {
+      const children = (neighbors.get(wait.neighbor) ?? []).filter((id) => id !== wait.node)
+      const others = targets.filter((id) => id !== wait.neighbor)
+      return (
+        others.length > 0 && others.length === children.length && others.every((id) => children.includes(id))
+      )
     })
-    if (found === undefined) return undefined
-    const { wait, told, left } = found
-    return `${tell(wait)} ${wait.node} then sent it directly to ${formatList(told)}, and to nobody else. ${formatList(left)}, further behind ${wait.neighbour}, ${left.length === 1 ? 'was' : 'were'} never sent it.`
+    if (gap === undefined) return undefined
+    const { wait, targets, skipped } = gap
+    return `${describeTimeout(wait)} ${wait.node} then sent it directly only to ${formatList(targets)}. No node sent it to ${formatList(skipped)}, deeper in ${wait.neighbor}'s subtree.`
   },
 }

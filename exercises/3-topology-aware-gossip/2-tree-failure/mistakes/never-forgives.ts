@@ -1,52 +1,58 @@
 import { formatTime, formatValue, getWritesByValue, type Mistake, runEndTime } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { isTimedOut, patienceMs, treeTalkOf } from '../checks/ack-waits.ts'
-import { failuresOf } from '../checks/outages.ts'
+import { ackTimeoutMs, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
+import { findFailures } from '../checks/outages.ts'
 
 export const neverForgives: Mistake = {
   slug: 'never-forgives',
-  title: 'Whoever was silent once is given up for good',
+  title: 'One timeout evicts a neighbor permanently',
   cause:
-    'A neighbour whose time was over is put on a list of dead ones, or taken out of the neighbours. It was slow, or it came back, and nothing goes there along the tree any more.',
-  fix: 'Send every new value along the tree to every neighbour, and give each 500 ms anew. Then one that is back is found without any word about it.',
+    'After a timeout, the neighbor is marked dead or removed from the neighbor list. If it was only slow, or it restarts, it never gets tree messages again.',
+  fix: 'Send every new value to every tree neighbor, each time with a fresh 500 ms timeout. A recovered neighbor then rejoins automatically.',
   supersedes: ['counts-neighbours'],
-  /** A neighbour that was silent once is never sent anything along the tree again, not even when it is back. */
   evidence(run) {
-    const { waits } = treeTalkOf(run, workload)
-    const failures = failuresOf(run)
+    const { waits } = getTreeTraffic(run, workload)
+    const failures = findFailures(run)
     const until = runEndTime(run)
     for (const wait of waits) {
-      const { node, neighbour, due } = wait
+      const { node, neighbor, timeoutAt } = wait
       if (wait.ack !== undefined || !isTimedOut(wait, until)) continue
-      const back = failures.findLast((failure) => failure.node === neighbour && failure.to < until)?.to
-      if (back === undefined || back < due || failures.some(({ from }) => from > back)) continue
+      const recoveredAt = failures.findLast((failure) => failure.node === neighbor && failure.to < until)?.to
+      if (
+        recoveredAt === undefined ||
+        recoveredAt < timeoutAt ||
+        failures.some(({ from }) => from > recoveredAt)
+      )
+        continue
       for (const [key, [write]] of getWritesByValue(run, workload)) {
-        if (write === undefined || write.invokedAt < back) continue
+        if (write === undefined || write.invokedAt < recoveredAt) continue
         const learned = run.index.replicaState.get(key)?.learned.get(node)
-        const teacher = run.trace.events[learned?.cause ?? -1]
-        if (learned === undefined || (teacher?.kind === 'deliver' && teacher.src === neighbour)) continue
-        const isSentOn = run.index.serverMessages.some(
+        const trigger = run.trace.events[learned?.cause ?? -1]
+        if (learned === undefined || (trigger?.kind === 'deliver' && trigger.src === neighbor)) continue
+        const sentToOthers = run.index.serverMessages.some(
           ({ event }) =>
-            event.src === node && event.id >= (teacher?.id ?? learned.id) && event.dest !== neighbour,
+            event.src === node && event.id >= (trigger?.id ?? learned.id) && event.dest !== neighbor,
         )
-        const isTold = waits.some(
-          (other) => other.node === node && other.neighbour === neighbour && other.key === key,
+        const sentToNeighbor = waits.some(
+          (other) => other.node === node && other.neighbor === neighbor && other.key === key,
         )
-        if (isTold || !isSentOn) continue
-        return `${neighbour} left ${formatValue(wait.value)} from ${node} without an acknowledgement and went on at ${formatTime(back)}. ${formatValue(write.request[workload.field])}, broadcast at ${formatTime(write.invokedAt)}, came to ${node} at ${formatTime(learned.at)}, and ${node} did not send it along the tree to ${neighbour}.`
+        if (sentToNeighbor || !sentToOthers) continue
+        return `${neighbor} failed to ack ${formatValue(wait.value)} from ${node}, then recovered at ${formatTime(recoveredAt)}. ${node} received ${formatValue(write.request[workload.field])} at ${formatTime(learned.at)} (broadcast at ${formatTime(write.invokedAt)}) and didn't forward it to ${neighbor}.`
       }
     }
     return undefined
   },
-  /** A neighbour that had been silent for long was sent another value along the tree. */
+  /** A node sent a neighbor another value long after that neighbor timed out. */
   isRefutedBy(run) {
-    const { waits } = treeTalkOf(run, workload)
+    const { waits } = getTreeTraffic(run, workload)
     return waits.some(
-      ({ node, neighbour, ack, due }) =>
+      ({ node, neighbor, ack, timeoutAt }) =>
         ack === undefined &&
         waits.some(
           (later) =>
-            later.node === node && later.neighbour === neighbour && later.send.at > due + 2 * patienceMs,
+            later.node === node &&
+            later.neighbor === neighbor &&
+            later.send.at > timeoutAt + 2 * ackTimeoutMs,
         ),
     )
   },

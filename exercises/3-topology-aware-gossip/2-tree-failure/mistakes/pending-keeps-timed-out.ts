@@ -1,36 +1,36 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { countsOf } from '../checks/ack-counts.ts'
-import { isTimedOut, patienceMs, treeTalkOf } from '../checks/ack-waits.ts'
+import { findCounterReplies } from '../checks/ack-counts.ts'
+import { ackTimeoutMs, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
 export const pendingKeepsTimedOut: Mistake = {
   slug: 'pending-keeps-timed-out',
-  title: 'pending counts what has timed out',
-  cause: 'After its time-out a value is marked as dealt with, and stays among those that wait.',
-  fix: 'Take it out: pending is what still waits after the call.',
-  /** What has timed out is still counted as pending, though the node has acted on it; so it is in every answer of the run. */
+  title: 'pending includes timed-out values',
+  cause: 'A value that times out is marked as handled but stays in the pending set.',
+  fix: 'Remove it. pending counts only the acks still awaited after the call.',
+  /** Every `pending` in the run equals the number of unacked sends, including ones that already triggered a fallback. */
   evidence(run) {
-    const { waits, direct } = treeTalkOf(run, workload)
-    let seen: string | undefined
-    for (const { node, at, body, answeredId } of countsOf(run, 'check_acks')) {
-      const open = waits.filter(
-        ({ node: own, send, ack }) =>
-          own === node && send.id < answeredId && (ack === undefined || ack.id > answeredId),
+    const { waits, direct } = getTreeTraffic(run, workload)
+    let evidence: string | undefined
+    for (const { node, at, body, replyEventId } of findCounterReplies(run, 'check_acks')) {
+      const unacked = waits.filter(
+        ({ node: sender, send, ack }) =>
+          sender === node && send.id < replyEventId && (ack === undefined || ack.id > replyEventId),
       )
-      if (open.some(({ send }) => at - send.at === patienceMs)) continue
-      if (body.pending !== open.length) return undefined
-      const first = open.find((wait) => isTimedOut(wait, at))
-      const acted = direct.some(
+      if (unacked.some(({ send }) => at - send.at === ackTimeoutMs)) continue
+      if (body.pending !== unacked.length) return undefined
+      const first = unacked.find((wait) => isTimedOut(wait, at))
+      const didFallBack = direct.some(
         ({ keys, sent: { event } }) =>
-          event.src === node && first !== undefined && keys.includes(first.key) && event.id < answeredId,
+          event.src === node && first !== undefined && keys.includes(first.key) && event.id < replyEventId,
       )
-      // A node that reports no failure may not have noticed the time-out.
-      const noticed = countsOf(run, 'failure_stats').some(
+      // A node that reports no failures may not have noticed the timeout.
+      const noticed = findCounterReplies(run, 'failure_stats').some(
         (stats) => stats.node === node && stats.body.total_failures !== 0,
       )
-      if (first === undefined || !acted || !noticed) continue
-      seen ??= `${node} sent ${formatValue(first.value)} to ${first.neighbour} at ${formatTime(first.send.at)}; its time was over at ${formatTime(first.due)}, and ${node} sent it directly. At ${formatTime(at)} "check_acks" still counted it: pending: ${formatValue(body.pending as never)}.`
+      if (first === undefined || !didFallBack || !noticed) continue
+      evidence ??= `${node} sent ${formatValue(first.value)} to ${first.neighbor} at ${formatTime(first.send.at)}, timed out at ${formatTime(first.timeoutAt)} and fell back. At ${formatTime(at)}, "check_acks" still included it in pending: ${body.pending}.`
     }
-    return seen
+    return evidence
   },
 }

@@ -1,33 +1,37 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
+import { formatTime, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { countsOf } from '../checks/ack-counts.ts'
-import { isTimedOut, treeTalkOf } from '../checks/ack-waits.ts'
-import { startsIn } from '../checks/outages.ts'
+import { findCounterReplies } from '../checks/ack-counts.ts'
+import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
+import { createStartLookup } from '../checks/outages.ts'
 
 export const timedOutAddsUp: Mistake = {
   slug: 'timed-out-adds-up',
-  title: 'timed_out is a total',
+  title: 'timed_out is cumulative',
   cause:
-    'check_acks answers with a counter that is never set back, so what one call found is told by all later ones.',
-  fix: 'Count in a variable of the handler, beginning at 0 in each call, and add it to the totals of failure_stats.',
-  /** `check_acks` said the same number of time-outs again though nothing new had timed out. */
+    'check_acks reports a counter that is never reset, so each call includes the timeouts from earlier calls.',
+  fix: 'Count in a local variable that starts at 0 on each call, then add it to the failure_stats totals.',
   evidence(run) {
-    const { waits } = treeTalkOf(run, workload)
-    const starts = startsIn(run)
-    const checks = countsOf(run, 'check_acks')
-    for (const [index, { node, at, body, arrival }] of checks.entries()) {
-      const before = checks.slice(0, index).findLast((check) => check.node === node)
-      if (before === undefined || Number(body.timed_out) < 1) continue
-      const from = starts(node, arrival.id)?.id ?? 0
-      const over = (by: number) =>
-        waits.filter((wait) => wait.node === node && wait.send.id > from && isTimedOut(wait, by)).length
-      if (over(at) !== over(before.at) || over(at) === 0 || body.timed_out !== over(at)) continue
-      // A total never falls.
-      const falls = checks
+    const { waits } = getTreeTraffic(run, workload)
+    const findLastStart = createStartLookup(run)
+    const ackChecks = findCounterReplies(run, 'check_acks')
+    for (const [index, { node, at, body, arrival }] of ackChecks.entries()) {
+      const previous = ackChecks.slice(0, index).findLast((check) => check.node === node)
+      if (previous === undefined || Number(body.timed_out) < 1) continue
+      const startId = findLastStart(node, arrival.id)?.id ?? 0
+      const countTimeouts = (until: number) =>
+        waits.filter((wait) => wait.node === node && wait.send.id > startId && isTimedOut(wait, until)).length
+      if (
+        countTimeouts(at) !== countTimeouts(previous.at) ||
+        countTimeouts(at) === 0 ||
+        body.timed_out !== countTimeouts(at)
+      )
+        continue
+      // A cumulative counter never decreases.
+      const decreases = ackChecks
         .slice(index)
-        .some((later) => later.node === node && Number(later.body.timed_out) < over(at))
-      if (before.arrival.id < from || falls) continue
-      return `At ${formatTime(before.at)} and at ${formatTime(at)} ${node} was asked "check_acks", and nothing timed out in between. The second time it said timed_out: ${formatValue(body.timed_out as never)} all the same, the number of all time-outs since it started.`
+        .some((later) => later.node === node && Number(later.body.timed_out) < countTimeouts(at))
+      if (previous.arrival.id < startId || decreases) continue
+      return `${node} received "check_acks" at ${formatTime(previous.at)} and ${formatTime(at)}, with no timeouts in between. The second reply still had timed_out: ${body.timed_out}, the total since the node started.`
     }
     return undefined
   },

@@ -1,38 +1,36 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { countsOf } from '../checks/ack-counts.ts'
-import { isTimedOut, patienceMs, treeTalkOf } from '../checks/ack-waits.ts'
+import { findCounterReplies } from '../checks/ack-counts.ts'
+import { ackTimeoutMs, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
 export const timeoutNeverFires: Mistake = {
   slug: 'timeout-never-fires',
-  title: 'Silence has no consequence',
+  title: 'The ack timeout never fires',
   cause:
-    'What waits for an acknowledgement is not kept, or nobody ever looks how long it has waited. Or the time is compared wrongly: a moment is stored where a duration is meant, or set anew at each look.',
-  fix: 'Remember node.now() when a value is sent to a neighbour. In check_acks, or on a timer, act on what is 500 ms old or older.',
+    "Pending acks aren't tracked, or their age is never checked. The comparison may also be wrong: a timestamp is used as a duration, or is reset on every check.",
+  fix: 'Record node.now() when sending a value to a neighbor. In check_acks or on a timer, handle every entry that is at least 500 ms old.',
   supersedes: ['trusts-the-ack'],
-  /**
-   * Long after a neighbour's time was over a node had counted no failure, and it never sent anything directly. Of what
-   * it had sent that neighbour this was the last, so nothing later can have taken its place.
-   */
+  /** Considers only the last send to each neighbor, because a different bug could have overwritten earlier ones. */
   evidence(run) {
-    const { waits, direct } = treeTalkOf(run, workload)
+    const { waits, direct } = getTreeTraffic(run, workload)
     for (const wait of waits) {
       if (wait.ack !== undefined || direct.some(({ sent: { event } }) => event.src === wait.node)) continue
-      const stats = countsOf(run, 'failure_stats').find(
-        ({ node, at }) => node === wait.node && isTimedOut(wait, at - 2 * patienceMs),
+      const stats = findCounterReplies(run, 'failure_stats').find(
+        ({ node, at }) => node === wait.node && isTimedOut(wait, at - 2 * ackTimeoutMs),
       )
       if (stats === undefined || stats.body.total_failures !== 0) continue
       const isLast = !waits.some(
-        ({ node, neighbour, send }) =>
+        ({ node, neighbor, send }) =>
           node === wait.node &&
-          neighbour === wait.neighbour &&
+          neighbor === wait.neighbor &&
           send.id > wait.send.id &&
-          send.id < stats.answeredId,
+          send.id < stats.replyEventId,
       )
       if (!isLast) continue
-      return `${wait.node} sent ${formatValue(wait.value)} to ${wait.neighbour} at ${formatTime(wait.send.at)}, and no acknowledgement ever came. At ${formatTime(stats.at)} its "failure_stats" still said total_failures: 0, and in the whole run it sent nothing directly.`
+      return `${wait.node} sent ${formatValue(wait.value)} to ${wait.neighbor} at ${formatTime(wait.send.at)} and never got an ack. At ${formatTime(stats.at)}, it still reported total_failures: 0, and it never sent a direct message.`
     }
     return undefined
   },
-  isRefutedBy: (run) => countsOf(run, 'failure_stats').some(({ body }) => Number(body.total_failures) > 0),
+  isRefutedBy: (run) =>
+    findCounterReplies(run, 'failure_stats').some(({ body }) => Number(body.total_failures) > 0),
 }

@@ -1,43 +1,39 @@
 import { formatList, formatTime, formatValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { isTimedOut, treeTalkOf } from '../checks/ack-waits.ts'
-import { sideOf } from '../checks/tree-side.ts'
+import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
+import { findSubtree } from '../checks/subtree.ts'
 
 export const trustsTheAck: Mistake = {
   slug: 'trusts-the-ack',
-  title: 'An acknowledgement is taken for more than it says',
+  title: 'Premature ack',
   cause:
-    'A node acknowledges a value when it arrives and crashes before it has sent it on. The neighbour has its acknowledgement and looks no further, so all behind the dead node hear nothing.',
-  fix: "Acknowledge only when everybody behind you has. Or check by other means that they have it: a receipt from every node to the one at which the value started, or a pulse by which a neighbour's death is noticed after its acknowledgement too.",
-  /**
-   * A node got its acknowledgement out and crashed, and nobody sent the value to those behind it, though what was not
-   * acknowledged did go past a silent neighbour.
-   */
+    "A node acks a value on arrival and crashes before forwarding it. The sender considers it delivered, so the crashed node's subtree never receives it.",
+  fix: 'Ack only after your whole subtree has acked. Or confirm delivery another way: have every node send a receipt to the origin, or use heartbeats to detect a neighbor that crashes after acking.',
   evidence(run) {
-    const { waits, direct } = treeTalkOf(run, workload)
+    const { waits, direct } = getTreeTraffic(run, workload)
     const { lastInvokedAt } = run.index
-    const isIgnored = waits.some(
+    const ignoresTimeouts = waits.some(
       (wait) =>
         run.index.liveNodes.has(wait.node) &&
         isTimedOut(wait, lastInvokedAt) &&
         !direct.some(({ keys, sent }) => keys.includes(wait.key) && sent.event.src === wait.node),
     )
-    // Who does nothing about a silence has another mistake.
-    if (isIgnored) return undefined
+    // Ignoring timeouts altogether is diagnosed separately.
+    if (ignoresTimeouts) return undefined
     for (const crash of run.trace.events) {
       if (crash.kind !== 'crash' || crash.cause === undefined) continue
-      for (const { node, neighbour, value, key, ack } of waits) {
-        if (neighbour !== crash.node || ack === undefined) continue
-        const sentBy = run.index.sent[ack.message]?.event
-        if (sentBy?.id !== crash.cause) continue
-        const lost = [...sideOf(run, neighbour, node)].filter(
+      for (const { node, neighbor, value, key, ack } of waits) {
+        if (neighbor !== crash.node || ack === undefined) continue
+        const ackSend = run.index.sent[ack.message]?.event
+        if (ackSend?.id !== crash.cause) continue
+        const skipped = [...findSubtree(run, neighbor, node)].filter(
           (other) =>
-            other !== neighbour &&
+            other !== neighbor &&
             run.index.replicaState.get(key)?.learned.has(other) !== true &&
             !direct.some((delivery) => delivery.keys.includes(key) && delivery.sent.event.dest === other),
         )
-        if (lost.length === 0) continue
-        return `${neighbour} acknowledged ${formatValue(value)} to ${node} at ${formatTime(sentBy.at)} and crashed before it had sent it on. ${node} had the acknowledgement at ${formatTime(ack.at)}; ${formatList(lost)}, behind ${neighbour}, ${lost.length === 1 ? 'was' : 'were'} never sent ${formatValue(value)}.`
+        if (skipped.length === 0) continue
+        return `${neighbor} acked ${formatValue(value)} at ${formatTime(ackSend.at)} and crashed before forwarding it. ${node} received the ack at ${formatTime(ack.at)}, and no node sent the value to ${formatList(skipped)}, behind ${neighbor}.`
       }
     }
     return undefined

@@ -3,78 +3,94 @@ import {
   type Finding,
   type FirstArrival,
   type FirstArrivals,
+  fail,
   findFirstArrivals,
-  formatTime,
   formatType,
   formatValue,
   getPropagationPath,
   holds,
   type Run,
+  type Step,
+  step,
 } from '#checks'
-import { type Operation, valueKey, withoutIds } from '#trace'
+import { type Operation, type Value, valueKey, withoutIds } from '#trace'
 
-/** Maelstrom's error code for what there is not. */
-const unknownCode = 20
+/** Maelstrom's key-does-not-exist error. */
+const notFoundCode = 20
 
-/** `delivery_info` tells how a value came to the node for the first time, and answers error 20 for one it does not know. */
-export function deliveriesAgree(run: Run): Finding {
+/** `delivery_info` must describe a value's first arrival, or return error 20 for an unknown value. */
+export function checkDeliveryInfo(run: Run): Finding {
   const arrivals = findFirstArrivals(run)
-  for (const asked of deliveryInfosOf(run)) {
-    const { operation, arrivedId, answeredId, at } = asked
-    const { node, client, request, reply } = operation
+  for (const { operation, requestEventId, replyEventId, at } of findDeliveryQueries(run)) {
+    const { node, request, reply } = operation
     const key = valueKey(request.value ?? null)
     const learned = run.index.replicaState.get(key)?.learned.get(node)
-    const question = `At ${formatTime(at)} ${client} asked ${node} for the "delivery_info" of ${formatValue(request.value)}`
-    const fails = (text: string, chain: string[] = []): Finding => ({
-      kind: 'fails',
-      at,
-      message: `${question}. ${text}`,
-      chain,
-    })
+    const value = request.value as Value
+    const label = formatValue(value)
+    const replyStep = step.cause(step.replied(operation, value))
     const { body } = reply
     const isError = body.type === 'error'
-    const couldKnow = learned !== undefined && learned.id < answeredId
-    const knew = learned !== undefined && learned.id < arrivedId
-    if (isError && body.code === unknownCode && !knew) continue
-    if (!couldKnow)
-      return fails(
-        `It did not know that value, and should have answered error ${unknownCode}; it answered ${formatValue(withoutIds(body))}.`,
-      )
+    const knownAtReply = learned !== undefined && learned.id < replyEventId
+    const knownAtRequest = learned !== undefined && learned.id < requestEventId
+    if (isError && body.code === notFoundCode && !knownAtRequest) continue
+    if (!knownAtReply) {
+      const message = `${node} didn't have ${label}, so "delivery_info" should have returned error ${notFoundCode}.`
+      return fail({ reason: 'info-for-unknown-value', message, at, value, steps: [replyStep] })
+    }
     const arrival = arrivals.get(`${node} ${key}`)
     if (arrival === undefined) {
-      return fails(
-        `It had shown the value since ${formatTime(learned.at)}, though no message with the value in it as itself had come to it.`,
-      )
+      const message = `${node} stored ${label} without receiving it unencoded, so its "delivery_info" can't be verified.`
+      return fail({
+        reason: 'encoded-value',
+        message,
+        at,
+        value,
+        steps: [step.stateChanged(learned), replyStep],
+      })
+    }
+    if (isError) {
+      const message = `${node} had ${label}, but "delivery_info" returned error ${formatValue(body.code)}.`
+      return fail({
+        reason: 'error-for-known-value',
+        message,
+        at,
+        value,
+        steps: [step.stateChanged(learned), replyStep],
+      })
     }
     const { via, hops } = arrival
-    if (isError)
-      return fails(
-        `It had known the value since ${formatTime(learned.at)}, and answered error ${formatValue(body.code)}.`,
-      )
     const expected = { type: 'delivery_info_ok', value: request.value, delivered_via: via, hops }
     const fields = Object.keys(expected) as (keyof typeof expected)[]
-    const wrong = fields.find((field) => body[field] !== expected[field])
-    const extra = Object.keys(withoutIds(body)).find((field) => !Object.hasOwn(expected, field))
-    if (wrong === undefined && extra === undefined) continue
-    const answered =
-      wrong === undefined
-        ? `Its answer has a field "${extra}" that is not documented: ${formatValue(withoutIds(body))}`
-        : `It answered ${wrong}: ${formatValue(body[wrong])}, and it is ${formatValue(expected[wrong])}`
-    return fails(`${answered}.`, wayTold(arrivals, arrival))
+    const wrongField = fields.find((field) => body[field] !== expected[field])
+    if (wrongField !== undefined) {
+      return fail({
+        reason: 'wrong-delivery-info',
+        message: `${node}'s "delivery_info" for ${label} had ${wrongField}: ${formatValue(body[wrongField])}, expected ${formatValue(expected[wrongField])}.`,
+        at,
+        value,
+        expected: expected[wrongField],
+        actual: body[wrongField],
+        steps: [...describePath(arrivals, arrival), replyStep],
+      })
+    }
+    const extraField = Object.keys(withoutIds(body)).find((field) => !Object.hasOwn(expected, field))
+    if (extraField === undefined) continue
+    const message = `${node}'s "delivery_info" reply has an undocumented field, "${extraField}".`
+    return fail({ reason: 'unexpected-field', message, at, value, actual: extraField, steps: [replyStep] })
   }
   return holds
 }
 
-/** An answered question for a value's delivery; the ids are those of the events by which it came and was answered. */
-export type DeliveryAsked = {
+/** A `delivery_info` request that got a reply. */
+type DeliveryQuery = {
   operation: Operation & { reply: NonNullable<Operation['reply']> }
   at: number
-  arrivedId: number
-  answeredId: number
+  requestEventId: number
+  replyEventId: number
 }
 
-export function deliveryInfosOf(run: Run): DeliveryAsked[] {
-  return run.index.operations.flatMap((operation): DeliveryAsked[] => {
+export function findDeliveryQueries(run: Run): DeliveryQuery[] {
+  return run.index.operations.flatMap((operation): DeliveryQuery[] => {
     const { request, reply, sent } = operation
     const [arrival] = sent.deliveries
     if (request.type !== 'delivery_info' || reply === undefined || arrival === undefined) return []
@@ -82,37 +98,38 @@ export function deliveryInfosOf(run: Run): DeliveryAsked[] {
       {
         operation: { ...operation, reply },
         at: arrival.at,
-        arrivedId: arrival.id,
-        answeredId: sent.reply?.event.id ?? arrival.id,
+        requestEventId: arrival.id,
+        replyEventId: sent.reply?.event.id ?? arrival.id,
       },
     ]
   })
 }
 
-/** The delivery requests that a node could have answered and did not. */
-export function deliveriesAnswered(run: Run): Finding {
-  const silent = run.index.operations.find(
+export function checkDeliveryInfoReplies(run: Run): Finding {
+  const unanswered = run.index.operations.find(
     (operation) =>
       operation.request.type === 'delivery_info' &&
       operation.reply === undefined &&
       couldReply(run, operation),
   )
-  if (silent === undefined) return holds
-  const { client, node, request, invokedAt } = silent
-  return {
-    kind: 'fails',
-    at: invokedAt,
-    message: `${client} asked ${node} for the "delivery_info" of ${formatValue(request.value)} at ${formatTime(invokedAt)}, and got no answer.`,
-  }
+  if (unanswered === undefined) return holds
+  return fail({
+    reason: 'no-reply',
+    message: `${unanswered.node} never replied to "delivery_info" for ${formatValue(unanswered.request.value)}.`,
+    at: unanswered.invokedAt,
+    steps: [step.requested(unanswered), step.replied(unanswered)],
+  })
 }
 
-/** How a value came to a node, a step a sentence: the last few steps. */
-function wayTold(arrivals: FirstArrivals, arrival: FirstArrival): string[] {
-  const way = getPropagationPath(arrivals, arrival)
-  const told = way.map(({ node, from, type, delivery, hops }) =>
-    from === undefined
-      ? `${delivery.src} gave ${node} ${formatValue(arrival.value)} at ${formatTime(delivery.at)}: 0 hops.`
-      : `${node} first got it from ${from} at ${formatTime(delivery.at)}, in ${formatType(type)}: hop ${hops}.`,
-  )
-  return told.length <= 5 ? told : [told[0] as string, ...told.slice(-4)]
+/** Describes the origin and the last four hops. */
+function describePath(arrivals: FirstArrivals, arrival: FirstArrival): Step[] {
+  return getPropagationPath(arrivals, arrival)
+    .filter(({ hops }) => hops === 0 || hops > arrival.hops - 4)
+    .map(({ node, value, type, delivery, hops }) =>
+      step.event(
+        delivery,
+        `${node} first received it from ${delivery.src}, in ${formatType(type)} (hop ${hops}).`,
+        value,
+      ),
+    )
 }

@@ -1,40 +1,46 @@
-import { type Finding, findFirstArrivals, formatTime, formatValue, holds, pluralize, type Run } from '#checks'
+import { type Finding, fail, findFirstArrivals, formatValue, holds, pluralize, type Run, step } from '#checks'
 
-/** What a node should say of the values that it knows: how many came by the tree, how many by gossip. */
 type Counts = { tree_deliveries: number; gossip_deliveries: number; total: number }
 
-/** `hybrid_stats` counts the values that the node knew when it was asked, or when it answered, by how they came first. */
-export function hybridStatsAgree(run: Run): Finding {
+/** `hybrid_stats` must count stored values by how they first arrived, as of either the request or the reply. */
+export function checkHybridStats(run: Run): Finding {
   const byNode = new Map<string, { id: number; at: number; isTree: boolean }[]>()
   for (const { node, learnEvent, via } of findFirstArrivals(run).values()) {
-    const its = byNode.get(node) ?? []
-    byNode.set(node, its)
-    its.push({ id: learnEvent.id, at: learnEvent.at, isTree: via === 'tree' })
+    const arrivals = byNode.get(node) ?? []
+    byNode.set(node, arrivals)
+    arrivals.push({ id: learnEvent.id, at: learnEvent.at, isTree: via === 'tree' })
   }
-  for (const { request, reply, node, client, sent } of run.index.operations) {
+  for (const operation of run.index.operations) {
+    const { request, reply, node, sent } = operation
     const [arrival] = sent.deliveries
     if (request.type !== 'hybrid_stats' || reply?.body.type !== 'hybrid_stats_ok') continue
     if (arrival === undefined) continue
-    const its = byNode.get(node) ?? []
-    const asked = countsOf(its.filter(({ id }) => id < arrival.id))
-    const answered = countsOf(its.filter(({ id, at }) => id < arrival.id || at < reply.at))
+    const arrivals = byNode.get(node) ?? []
+    const atRequest = countArrivals(arrivals.filter(({ id }) => id < arrival.id))
+    const atReply = countArrivals(arrivals.filter(({ id, at }) => id < arrival.id || at < reply.at))
     const fields = ['tree_deliveries', 'gossip_deliveries', 'total'] as const
     const matches = (counts: Counts) => fields.every((field) => reply.body[field] === counts[field])
-    if (matches(asked) || matches(answered)) continue
-    const wrong = fields.find((field) => reply.body[field] !== asked[field]) ?? 'total'
-    return {
-      kind: 'fails',
+    if (matches(atRequest) || matches(atReply)) continue
+    const wrongField = fields.find((field) => reply.body[field] !== atRequest[field]) ?? 'total'
+    return fail({
+      reason: 'wrong-hybrid-stats',
+      message: `${node}'s "hybrid_stats" had ${wrongField}: ${formatValue(reply.body[wrongField])}, expected ${atRequest[wrongField]}.`,
       at: arrival.at,
-      message: `At ${formatTime(arrival.at)} ${client} asked ${node} for its "hybrid_stats". It answered ${wrong}: ${formatValue(reply.body[wrong])}, and it is ${asked[wrong]}.`,
-      chain: [
-        `By then ${node} knew ${pluralize(asked.total, 'value')}; ${asked.tree_deliveries} had come by the tree first, its own clients’ among them, and ${asked.gossip_deliveries} by gossip.`,
+      expected: { [wrongField]: atRequest[wrongField] },
+      actual: reply.body[wrongField],
+      steps: [
+        step.note(
+          arrival.at,
+          `${node} had ${pluralize(atRequest.total, 'value')}: ${atRequest.tree_deliveries} first arrived via the tree or from clients, and ${atRequest.gossip_deliveries} via gossip.`,
+        ),
+        step.replied(operation),
       ],
-    }
+    })
   }
   return holds
 }
 
-function countsOf(arrivals: { isTree: boolean }[]): Counts {
+function countArrivals(arrivals: { isTree: boolean }[]): Counts {
   const tree = arrivals.filter(({ isTree }) => isTree).length
   return { tree_deliveries: tree, gossip_deliveries: arrivals.length - tree, total: arrivals.length }
 }

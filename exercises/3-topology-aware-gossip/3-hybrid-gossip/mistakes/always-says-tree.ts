@@ -1,20 +1,19 @@
 import { formatAllOf, formatTime, formatType, formatValue, type Mistake, treeMessageType } from '#checks'
-import { toldIn } from '../checks/told-ways.ts'
+import { findRouteReports } from '../checks/route-reports.ts'
 
 export const alwaysSaysTree: Mistake = {
   slug: 'always-says-tree',
-  title: 'Everything came by the tree, it is said',
-  cause: 'Nodes do not remember how a value came, or note "tree" on both ways.',
-  fix: 'Store the way with the value: "gossip" in the handler of whatever is no "tree_broadcast".',
-  /** Values came by gossip, and of all values all nodes say that they came by the tree. */
+  title: 'delivered_via is always "tree"',
+  cause: 'Nodes don\'t record how a value arrived, or record "tree" in both handlers.',
+  fix: 'Store the route with each value. Use "gossip" for any node-to-node message other than "tree_broadcast".',
   evidence(run) {
-    const told = toldIn(run)
-    const gossip = told.filter(({ arrival }) => arrival.via === 'gossip')
+    const reports = findRouteReports(run)
+    const gossip = reports.filter(({ arrival }) => arrival.via === 'gossip')
     const [first] = gossip
-    if (first === undefined || told.some(({ via }) => via !== 'tree')) return undefined
-    // Where no message has the tree's type, it may be the type that is wrong.
-    if (!told.some(({ arrival }) => arrival.type === treeMessageType)) return undefined
+    if (first === undefined || reports.some(({ via }) => via !== 'tree')) return undefined
+    // If no value arrived in a tree message, the bug may be the message type instead.
+    if (!reports.some(({ arrival }) => arrival.type === treeMessageType)) return undefined
     const { arrival, at } = first
-    return `${arrival.node} first got ${formatValue(arrival.value)} from ${arrival.from} at ${formatTime(arrival.delivery.at)}, in ${formatType(arrival.type)}. At ${formatTime(at)} it said "tree", as all nodes did in ${formatAllOf(told.length, 'answer')}, ${gossip.length} of them about values that had come by gossip.`
+    return `${arrival.node} first received ${formatValue(arrival.value)} from ${arrival.from} at ${formatTime(arrival.delivery.at)}, in ${formatType(arrival.type)}, but reported "tree" at ${formatTime(at)}. So did ${formatAllOf(reports.length, 'reply', 'replies')}, including ${gossip.length} about gossiped values.`
   },
 }

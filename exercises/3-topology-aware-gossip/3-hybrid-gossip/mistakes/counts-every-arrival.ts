@@ -1,34 +1,37 @@
 import { findValuesInBody, formatTime, getWrittenValues, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isClient } from '#trace'
-import { type Told, toldIn } from '../checks/told-totals.ts'
+import { findTotalReports, type TotalReport } from '../checks/total-reports.ts'
 
 export const countsEveryArrival: Mistake = {
   slug: 'counts-every-arrival',
-  title: 'What comes again counts again',
-  cause: 'A delivery is counted before anybody looks whether the value is new.',
-  fix: 'Count a value once, when it is new; or count the stored values when you are asked.',
-  /** Every `total` is the number of times that values had come to the node, those that came again among them. */
+  title: 'Duplicates count as deliveries',
+  cause: 'The node counts a delivery before checking whether the value is new.',
+  fix: 'Count a value only when it is new, or count the stored values on each request.',
+  /** Every reported `total` equals the number of values received, including duplicates. */
   evidence(run) {
-    const told = toldIn(run)
-    const wrong = told.find(({ said, known }) => said > known)
-    if (wrong === undefined) return undefined
+    const reports = findTotalReports(run)
+    const mismatch = reports.find(({ reported, stored }) => reported > stored)
+    if (mismatch === undefined) return undefined
     const values = getWrittenValues(run, workload)
-    const came = new Map<string, { id: number; amount: number }[]>()
+    const arrivalsByNode = new Map<string, { id: number; count: number }[]>()
     for (const { event, deliveries } of run.index.sent) {
-      // Of clients' requests only those that bring a value count, and answers to clients come to no node.
+      // Other client requests, such as `delivery_info`, mention a value without delivering it.
       if (isClient(event.src) && event.body.type !== workload.write) continue
-      const amount = findValuesInBody(event.body, values).size
-      for (const { id, dest } of amount === 0 ? [] : deliveries) {
-        const its = came.get(dest) ?? []
-        came.set(dest, its)
-        its.push({ id, amount })
+      const count = findValuesInBody(event.body, values).size
+      for (const { id, dest } of count === 0 ? [] : deliveries) {
+        const arrivals = arrivalsByNode.get(dest) ?? []
+        arrivalsByNode.set(dest, arrivals)
+        arrivals.push({ id, count })
       }
     }
-    const timesAt = ({ node, askedId }: Told) =>
-      (came.get(node) ?? []).reduce((sum, { id, amount }) => (id < askedId ? sum + amount : sum), 0)
-    if (told.some((one) => one.said !== timesAt(one))) return undefined
-    const { node, at, said, known } = wrong
-    return `At ${formatTime(at)} ${node} gave its total as ${said}. It knew ${pluralize(known, 'value')}, and ${said} times one had come, known or new; so it is in all answers of this run.`
+    const countArrivals = ({ node, requestEventId }: TotalReport) =>
+      (arrivalsByNode.get(node) ?? []).reduce(
+        (sum, { id, count }) => (id < requestEventId ? sum + count : sum),
+        0,
+      )
+    if (reports.some((report) => report.reported !== countArrivals(report))) return undefined
+    const { node, at, reported, stored } = mismatch
+    return `At ${formatTime(at)}, ${node} had ${pluralize(stored, 'value')} but reported total: ${reported}. Every total in this run equals the number of arrivals, including duplicates.`
   },
 }

@@ -3,10 +3,10 @@ import { detectEvictedPeers } from '#mistakes'
 
 export const givesUpOnPeers: Mistake = {
   slug: 'gives-up-on-peers',
-  title: 'Who did not answer is struck off for good',
+  title: 'Unresponsive peers are evicted permanently',
   cause:
-    'A peer that left a request without an answer is taken for dead and never drawn again. It may have been behind a partition; when that heals, each side has struck off the other.',
-  fix: 'Ask again later, however often a peer was silent: a round to a dead one costs a message, and a peer that is back is found by nothing else.',
+    'A peer that misses a reply is considered dead and never picked again. By the time a partition heals, each side has evicted the other.',
+  fix: 'Keep trying unresponsive peers. Gossiping to a dead peer costs one message, and it is the only way to discover that the peer has recovered.',
   supersedes: ['gossips-along-tree'],
   evidence: detectEvictedPeers,
 }

@@ -1,36 +1,36 @@
-import { type FirstArrival, findFirstArrivals, formatAllOf, type Mistake, type Run } from '#checks'
-import { sentence, toldIn } from '../checks/told-hops.ts'
+import {
+  type FirstArrival,
+  findFirstArrivals,
+  formatAllOf,
+  getPropagationPath,
+  type Mistake,
+  type Run,
+} from '#checks'
+import { describeHopReport, findHopReports } from '../checks/hop-reports.ts'
 
 export const gossipForgetsHops: Mistake = {
   slug: 'gossip-forgets-hops',
-  title: 'Gossip carries no hops',
+  title: 'Gossip loses the hop count',
   cause:
-    'What comes by gossip is given a number of hops of its own, such as 1, or that of the node that sent it. A value that comes by gossip has made all the hops before.',
-  fix: 'Let each value in gossip travel with the hops of the node that tells it, and add one.',
-  /** Hops are right for what came by the tree, and for what came by gossip one and the same number, or one too few. */
+    "A gossiped value gets a fixed hop count, such as 1, or the sender's count. The count should cover the whole path from the origin.",
+  fix: "Gossip each value with the sender's hop count, and add one on receipt.",
+  /** Hop counts are correct for tree deliveries, but constant or one too low for gossip deliveries. */
   evidence(run) {
-    const told = toldIn(run)
-    const tree = told.filter(({ arrival }) => arrival.via === 'tree')
-    const gossip = told.filter(({ arrival }) => arrival.via === 'gossip')
-    const wrong = gossip.find(({ arrival, hops }) => hops !== arrival.hops)
-    if (wrong === undefined || tree.length === 0) return undefined
-    // What goes on along the tree after gossip brought it counts on from the wrong number.
-    if (tree.some(({ arrival, hops }) => hops !== arrival.hops && isAllTree(run, arrival))) return undefined
-    const isConstant = gossip.every(({ hops }) => hops === wrong.hops)
-    const isOneShort = gossip.every(({ arrival, hops }) => hops === arrival.hops - 1)
-    if (!isConstant && !isOneShort) return undefined
-    const said = isConstant ? wrong.hops : 'one too few'
-    return `${sentence(wrong)} In ${formatAllOf(gossip.length, 'answer')} of this run about values that came by gossip it is ${said}; for those that came by the tree it is right.`
+    const reports = findHopReports(run)
+    const tree = reports.filter(({ arrival }) => arrival.via === 'tree')
+    const gossip = reports.filter(({ arrival }) => arrival.via === 'gossip')
+    const mismatch = gossip.find(({ arrival, hops }) => hops !== arrival.hops)
+    if (mismatch === undefined || tree.length === 0) return undefined
+    // A tree delivery downstream of a gossip delivery inherits the wrong count.
+    if (tree.some(({ arrival, hops }) => hops !== arrival.hops && isTreeOnlyPath(run, arrival)))
+      return undefined
+    const isConstant = gossip.every(({ hops }) => hops === mismatch.hops)
+    const isOffByOne = gossip.every(({ arrival, hops }) => hops === arrival.hops - 1)
+    if (!isConstant && !isOffByOne) return undefined
+    return `${describeHopReport(mismatch)} The count is ${isConstant ? mismatch.hops : 'one too low'} in ${formatAllOf(gossip.length, 'reply', 'replies')} about gossiped values, but correct for tree deliveries.`
   },
 }
 
-function isAllTree(run: Run, arrival: FirstArrival): boolean {
-  const arrivals = findFirstArrivals(run)
-  for (
-    let at: FirstArrival | undefined = arrival;
-    at !== undefined;
-    at = arrivals.get(`${at.from} ${at.key}`)
-  )
-    if (at.via === 'gossip') return false
-  return true
+function isTreeOnlyPath(run: Run, arrival: FirstArrival): boolean {
+  return getPropagationPath(findFirstArrivals(run), arrival).every(({ via }) => via === 'tree')
 }

@@ -9,15 +9,14 @@ import {
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, valueKey } from '#trace'
-import { missingFrom } from '../checks/missing-from.ts'
+import { findNodesMissingValue } from '../checks/missing-value.ts'
 
 export const gossipsAlongTree: Mistake = {
   slug: 'gossips-along-tree',
-  title: 'Gossip goes along the tree too',
+  title: 'Gossip uses only tree edges',
   cause:
-    'A round tells a neighbour in the tree. Where a node has crashed, both ways end at the same place: whoever is behind it hears of nothing.',
-  fix: 'Let a round draw from node.peers, all other nodes.',
-  /** Everything that nodes sent each other went along the edges of one tree, and somebody lacks a value. */
+    'Gossip rounds pick only tree neighbors. A crashed node then blocks both the tree and gossip, and the nodes behind it receive nothing.',
+  fix: 'Pick gossip targets from node.peers, which lists all other nodes.',
   evidence(run) {
     const forest = new Forest()
     const forwards = run.index.serverMessages.filter(isForward)
@@ -26,14 +25,14 @@ export const gossipsAlongTree: Mistake = {
     if (first === undefined || run.trace.plan.nodes.length < 4) return undefined
     if (forwards.some(({ event }) => forest.add(event.src, event.dest) !== undefined)) return undefined
     for (const value of getWrittenValues(run, workload)) {
-      const missing = missingFrom(run, valueKey(value))
+      const missing = findNodesMissingValue(run, valueKey(value))
       if (missing.length === 0) continue
-      const told = [
+      const targets = [
         ...new Set(
           gossip.filter(({ event }) => event.src === first.event.src).map(({ event }) => event.dest),
         ),
       ]
-      return `All ${pluralize(gossip.length, 'message')} of gossip went along the same edges as the tree's: ${first.event.src} told ${formatList(told)} and nobody else. At the end ${formatList(missing)} ${missing.length === 1 ? 'lacks' : 'lack'} ${formatValue(value)}.`
+      return `All ${pluralize(gossip.length, 'gossip message')} followed tree edges. For example, ${first.event.src} gossiped only to ${formatList(targets)}. ${formatList(missing)} never received ${formatValue(value)}.`
     }
     return undefined
   },

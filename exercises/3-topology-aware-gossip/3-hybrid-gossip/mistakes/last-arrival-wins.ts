@@ -9,39 +9,38 @@ import {
   treeMessageType,
 } from '#checks'
 import type { EventOf } from '#trace'
-import { toldIn } from '../checks/told-ways.ts'
+import { findRouteReports } from '../checks/route-reports.ts'
 
 export const lastArrivalWins: Mistake = {
   slug: 'last-arrival-wins',
   title: 'A later arrival overwrites the first',
-  cause: 'How a value came is stored whenever it comes, and it comes again and again.',
-  fix: 'Look whether the value is known before anything is stored. The first arrival decides.',
-  /** Where nodes say "gossip" of a value that came by the tree, or from a client, gossip had brought it again since. */
+  cause: "The node updates a value's delivery info on every arrival, including duplicates.",
+  fix: 'Check whether the value is known before storing anything. Only the first arrival counts.',
+  /** Every wrong `delivered_via` matches a duplicate that arrived later. */
   evidence(run) {
-    const told = toldIn(run)
-    const wrong = told.filter(({ arrival, via }) => via !== arrival.via)
-    let sentence: string | undefined
-    for (const { arrival, via, at, askedId } of wrong) {
-      const later = arrivalsAfter(run, arrival, askedId).findLast(
+    const reports = findRouteReports(run)
+    const mismatches = reports.filter(({ arrival, via }) => via !== arrival.via)
+    let evidence: string | undefined
+    for (const { arrival, via, at, requestEventId } of mismatches) {
+      const later = findDuplicates(run, arrival, requestEventId).findLast(
         (event) =>
           (run.index.sent[event.message]?.event.body.type === treeMessageType ? 'tree' : 'gossip') === via,
       )
       if (later === undefined) return undefined
-      const first = arrival.from === undefined ? `a client, ${arrival.delivery.src}` : arrival.from
-      sentence ??= `${arrival.node} first got ${formatValue(arrival.value)} from ${first} at ${formatTime(arrival.delivery.at)}, by "${arrival.via}". At ${formatTime(later.at)} ${later.src} sent it once more, in ${formatType(run.index.sent[later.message]?.event.body.type)}, and asked at ${formatTime(at)} it said "${via}".`
+      evidence ??= `${arrival.node} first received ${formatValue(arrival.value)} from ${arrival.delivery.src} at ${formatTime(arrival.delivery.at)}, via "${arrival.via}". A duplicate arrived from ${later.src} at ${formatTime(later.at)}, in ${formatType(run.index.sent[later.message]?.event.body.type)}. At ${formatTime(at)}, it reported "${via}".`
     }
-    return sentence
+    return evidence
   },
 }
 
-/** The messages from nodes that brought a value to a node that had it, until it was asked. */
-function arrivalsAfter(
+/** Deliveries of the same value between its first arrival and the `delivery_info` request. */
+function findDuplicates(
   run: Run,
   { node, value, delivery }: FirstArrival,
-  askedId: number,
+  requestEventId: number,
 ): EventOf<'deliver'>[] {
-  const only = new Set([value])
+  const values = new Set([value])
   return run.index.serverMessages
-    .filter(({ event }) => event.dest === node && findValuesInBody(event.body, only).size > 0)
-    .flatMap(({ deliveries }) => deliveries.filter(({ id }) => id > delivery.id && id < askedId))
+    .filter(({ event }) => event.dest === node && findValuesInBody(event.body, values).size > 0)
+    .flatMap(({ deliveries }) => deliveries.filter(({ id }) => id > delivery.id && id < requestEventId))
 }

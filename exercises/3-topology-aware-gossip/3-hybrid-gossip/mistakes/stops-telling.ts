@@ -13,39 +13,38 @@ import {
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, type SentMessage, type Value, valueKey } from '#trace'
-import { missingFrom } from '../checks/missing-from.ts'
+import { findNodesMissingValue } from '../checks/missing-value.ts'
 
 export const stopsTelling: Mistake = {
   slug: 'stops-telling',
-  title: 'Gossip tells a value for a while and then no more',
+  title: 'Old values are no longer gossiped',
   cause:
-    'A round leaves out what it has told before, or what is no longer young. Whoever missed it then, by a lost message, a partition or a crash on the way, never gets it.',
-  fix: 'Leave nothing out for ever: tell all that is settled, or let the peer say what it lacks.',
+    'Gossip rounds skip values that are old or were already sent. A node that missed one because of message loss, a partition or a crash never receives it.',
+  fix: 'Never exclude a value permanently. Gossip every value the tree has had time to deliver, or let the peer request the ones it is missing.',
   supersedes: ['gossips-along-tree'],
-  /** A value was told by gossip of a node's own accord, somebody still lacks it, and nobody has told it for long. */
   evidence(run) {
     const until = runEndTime(run)
     const values = getWrittenValues(run, workload)
-    const last = new Map<string, { value: Value; sent: SentMessage; times: number }>()
+    const lastGossip = new Map<string, { value: Value; sent: SentMessage; times: number }>()
     for (const sent of run.index.serverMessages) {
       const { type } = sent.event.body
       if (type === treeMessageType || !isForward(sent)) continue
       for (const value of findValuesInBody(sent.event.body, values)) {
-        // Values that are sent to whoever asks for them may be wanted by nobody.
+        // In a pull protocol, a value may go unsent simply because no node requested it.
         if (getSendTrigger(run, sent).kind !== 'timer') return undefined
         const key = valueKey(value)
-        last.set(key, { value, sent, times: (last.get(key)?.times ?? 0) + 1 })
+        lastGossip.set(key, { value, sent, times: (lastGossip.get(key)?.times ?? 0) + 1 })
       }
     }
-    for (const [key, { value, sent, times }] of last) {
-      const missing = missingFrom(run, key)
+    for (const [key, { value, sent, times }] of lastGossip) {
+      const missing = findNodesMissingValue(run, key)
       const { src, dest, at, body } = sent.event
-      if (missing.length === 0 || at > until - silentMs) continue
-      return `${formatValue(value)} was told by gossip ${formatOccurrences(times)}, the last time at ${formatTime(at)} by ${src} to ${dest}, in ${formatType(body.type)}. The run went on until ${formatTime(until)}, and ${formatList(missing)} never got it.`
+      if (missing.length === 0 || at > until - abandonedAfterMs) continue
+      return `${formatValue(value)} was gossiped ${formatOccurrences(times)}, last from ${src} to ${dest} at ${formatTime(at)}, in ${formatType(body.type)}. The run continued until ${formatTime(until)}, and ${formatList(missing)} never received it.`
     }
     return undefined
   },
 }
 
-/** So long nobody told a value before it may be said that nobody tells it any more. */
-const silentMs = 5000
+/** A value that hasn't been gossiped for this long is considered abandoned. */
+const abandonedAfterMs = 5000

@@ -4,15 +4,14 @@ import { isForward } from '#trace'
 
 export const treeOnly: Mistake = {
   slug: 'tree-only',
-  title: 'There is no repair',
+  title: 'A tree without gossip repair',
   cause:
-    'A value is sent along the tree once, and nobody looks whether it came. A lost message, a crashed node or a partition leaves everybody behind it without.',
-  fix: 'Every so often let a node tell a random peer what it has long known, by its ids or the values themselves, and let the peer take what it lacks.',
-  /** All that nodes say to each other is along the tree, each value once, and somebody is left without one. */
+    'Each value is sent along the tree once, with no check that it arrived. After a lost message, crash or partition, the whole subtree misses it.',
+  fix: 'Periodically send a random peer your older values, or their IDs, so that it can fill in the ones it is missing.',
   evidence(run) {
-    const others = run.index.serverMessages
+    const hasGossip = run.index.serverMessages
       .filter(isForward)
       .some(({ event }) => event.body.type !== treeMessageType)
-    return others ? undefined : detectNoRetransmission(run)
+    return hasGossip ? undefined : detectNoRetransmission(run)
   },
 }

@@ -1,150 +1,132 @@
 import {
   type Finding,
+  fail,
+  formatOccurrences,
   formatTime,
   formatType,
   formatValue,
   holds,
+  pluralize,
   type ReplicaHistory,
   type Run,
+  step,
 } from '#checks'
 import { containsValue, type EventOf, isClient, type SentMessage, valueKey } from '#trace'
-import { Blocks, type Order } from './blocks.ts'
+import { type BlockCommand, BlocklistHistory } from './blocklist-history.ts'
 
-// What passes between a node and a peer that it was told to block. The node's own list counts, not the peer's.
+// Blocking is one-sided: each node is checked against its own blocklist, regardless of the peer's.
 
-/** A message that a node sent to a peer which it blocked. */
-export type Leak = { sent: SentMessage; order: Order }
+type BlockedSend = { sent: SentMessage; command: BlockCommand }
 
-/** A message that came from a peer which the node blocked. */
-export type Refused = { sent: SentMessage; delivery: EventOf<'deliver'>; order: Order }
+/** A message from a blocked peer, which the receiver should drop. */
+export type BlockedArrival = { sent: SentMessage; delivery: EventOf<'deliver'>; command: BlockCommand }
 
-/** Something that a node learned from a peer which it blocked; `playedAt` where it was kept until later. */
-export type Heard = Refused & { learn: EventOf<'learn'> }
+type LeakedValue = BlockedArrival & { learn: EventOf<'learn'> }
 
-export function sentToBlocked(run: Run, blocks = new Blocks(run)): Leak[] {
+export function findBlockedSends(run: Run, blocklists = new BlocklistHistory(run)): BlockedSend[] {
   return run.index.serverMessages.flatMap((sent) => {
     const { src, dest, id } = sent.event
-    const order = blocks.at(src, id).sure.has(dest) ? blocks.orderAt(src, id) : undefined
-    return order === undefined ? [] : [{ sent, order }]
+    const command = blocklists.at(src, id).definitely.has(dest) ? blocklists.commandAt(src, id) : undefined
+    return command === undefined ? [] : [{ sent, command }]
   })
 }
 
-/** In the order they came. */
-export function cameFromBlocked(run: Run, blocks = new Blocks(run)): Refused[] {
-  const came = run.index.serverMessages.flatMap((sent) =>
+/** In order of arrival. */
+export function findBlockedArrivals(run: Run, blocklists = new BlocklistHistory(run)): BlockedArrival[] {
+  const arrivals = run.index.serverMessages.flatMap((sent) =>
     sent.deliveries.flatMap((delivery) => {
       const { src, dest, id } = delivery
-      const order = blocks.at(dest, id).sure.has(src) ? blocks.orderAt(dest, id) : undefined
-      return order === undefined ? [] : [{ sent, delivery, order }]
+      const command = blocklists.at(dest, id).definitely.has(src) ? blocklists.commandAt(dest, id) : undefined
+      return command === undefined ? [] : [{ sent, delivery, command }]
     }),
   )
-  return came.sort((a, b) => a.delivery.id - b.delivery.id)
+  return arrivals.sort((a, b) => a.delivery.id - b.delivery.id)
 }
 
-/**
- * What was learned from a blocked peer: in the step in which its message came, or later, where a value came in such
- * messages and in no other.
- */
-export function heardFromBlocked(run: Run, blocks = new Blocks(run)): Heard[] {
-  const refused = cameFromBlocked(run, blocks)
-  const byDelivery = new Map(refused.map((one) => [one.delivery.id, one]))
-  const heard: Heard[] = []
+/** Finds values that a node learned from a blocked peer, either on delivery or later with no other possible source. */
+export function findLeakedValues(run: Run, blocklists = new BlocklistHistory(run)): LeakedValue[] {
+  const blockedArrivals = findBlockedArrivals(run, blocklists)
+  const byDelivery = new Map(blockedArrivals.map((arrival) => [arrival.delivery.id, arrival]))
+  const accepted: LeakedValue[] = []
   for (const event of run.trace.events) {
     if (event.kind !== 'learn') continue
     const source =
       byDelivery.get(event.cause ?? -1) ??
-      refused.find(
+      blockedArrivals.find(
         ({ sent, delivery }) =>
           delivery.dest === event.node &&
           delivery.id < event.id &&
           containsValue(sent.event.body, event.value),
       )
     if (source === undefined) continue
-    if (source.delivery.id === event.cause || !cameProperly(run, blocks, event))
-      heard.push({ ...source, learn: event })
+    if (source.delivery.id === event.cause || !hasUnblockedSource(run, blocklists, event))
+      accepted.push({ ...source, learn: event })
   }
-  return heard
+  return accepted
 }
 
-/** Whether a value had come from a client, or from a node that was not, or not for certain, blocked. */
-function cameProperly(
+/** Whether the node had received the value from a client, or from a peer that wasn't definitely blocked. */
+function hasUnblockedSource(
   { index }: Run,
-  blocks: Blocks,
-  { node, value, id: before }: EventOf<'learn'>,
+  blocklists: BlocklistHistory,
+  { node, value, id: learnId }: EventOf<'learn'>,
 ): boolean {
   return index.sent.some(
     ({ event, deliveries }) =>
       event.dest === node &&
       containsValue(event.body, value) &&
       deliveries.some(
-        ({ id }) => id < before && (isClient(event.src) || !blocks.at(node, id).sure.has(event.src)),
+        ({ id }) =>
+          id < learnId && (isClient(event.src) || !blocklists.at(node, id).definitely.has(event.src)),
       ),
   )
 }
 
-/** Whether a node refused it: by its filter; or it told something new, and that did not become known. */
-export function wasRefused(run: Run, knowing: ReplicaHistory, { sent, delivery }: Refused): boolean {
+/** Whether the node's filter rejected the message, or the node ignored a new value in it. */
+export function wasRejected(run: Run, history: ReplicaHistory, { sent, delivery }: BlockedArrival): boolean {
   if (sent.drops.some(({ reason }) => reason === 'filter')) return true
-  return [...knowing.keysInMessage(sent.event.body)].some(
+  return [...history.keysInMessage(sent.event.body)].some(
     (key) =>
-      !knowing.hadValue(delivery.dest, key, delivery) &&
+      !history.hadValue(delivery.dest, key, delivery) &&
       !run.trace.events.some(
         (event) => event.kind === 'learn' && event.cause === delivery.id && valueKey(event.value) === key,
       ),
   )
 }
 
-/** While a node blocks a peer it sends it nothing, not even an answer. */
-export function sendsNothingToBlocked(run: Run): Finding {
-  const [first, ...others] = sentToBlocked(run)
+export function checkOutgoingBlocked(run: Run): Finding {
+  const [first, ...others] = findBlockedSends(run)
   if (first === undefined) return holds
   const { event, isReply } = first.sent
-  const { src, dest, at } = event
-  const request = isReply ? run.trace.events[event.cause ?? -1] : undefined
-  const asked = request?.kind === 'deliver' ? run.index.sent[request.message] : undefined
-  const chain = [toldTo(first.order)]
-  if (asked !== undefined && asked.event.src === dest) {
-    chain.push(
-      `At ${formatTime(request?.at ?? at)} ${formatType(asked.event.body.type)} came from ${dest}; this answers it.`,
-    )
-  } else if (isReply) {
-    chain.push(`It answers a request that had come before.`)
-  }
-  if (others.length > 0) chain.push(`In this run that happened ${others.length + 1} times.`)
-  return {
-    kind: 'fails',
-    at,
-    message: `At ${formatTime(at)} ${src} sent ${dest} ${formatType(event.body.type)} though it was to block ${dest}. A blocked peer is sent nothing, no answer either.`,
-    chain,
-  }
-}
-
-/** While a node blocks a peer it learns nothing from it. */
-export function hearsNothingFromBlocked(run: Run): Finding {
-  const [first, ...others] = heardFromBlocked(run)
-  if (first === undefined) return holds
-  const { sent, delivery, learn, order } = first
-  const what = sent.isReply ? 'the answer' : 'a'
-  const later = learn.cause === delivery.id ? '' : `, kept until ${formatTime(learn.at)}`
-  const more = new Set(others.map(({ learn: { node, value } }) => `${node} ${valueKey(value)}`)).size
-  return {
-    kind: 'fails',
-    at: learn.at,
-    message: `At ${formatTime(delivery.at)} ${what} "${sent.event.body.type}" from ${delivery.src} came to ${delivery.dest}, which was to block ${delivery.src}. It should be as if it had never come; ${delivery.dest} learned ${formatValue(learn.value)} from it${later}.`,
-    chain: [
-      toldTo(order),
-      `${delivery.src} had sent it at ${formatTime(sent.event.at)}.`,
-      ...(sent.isReply ? [answersToo] : []),
-      ...(more > 0 ? [`In this run that happened ${more + 1} times.`] : []),
+  const { src, dest } = event
+  const trigger = isReply ? run.trace.events[event.cause ?? -1] : undefined
+  const request = trigger?.kind === 'deliver' ? run.index.sent[trigger.message] : undefined
+  return fail({
+    reason: isReply ? 'replied-to-blocked-peer' : 'sent-to-blocked-peer',
+    message: `${src} sent ${formatType(event.body.type)} to ${dest} while blocking it. Blocked peers should get nothing, not even replies, but were sent ${pluralize(others.length + 1, 'message')}.`,
+    steps: [
+      step.requested(first.command.operation),
+      request?.event.src === dest && step.received(request),
+      step.sent(first.sent),
     ],
-  }
+  })
 }
 
-/** The order that a node acts on, as a sentence. */
-export function toldTo({ node, list, operation }: Order): string {
+export function checkIncomingBlocked(run: Run): Finding {
+  const [first, ...others] = findLeakedValues(run)
+  if (first === undefined) return holds
+  const { sent, delivery, learn, command } = first
+  const count = 1 + new Set(others.map(({ learn: { node, value } }) => `${node} ${valueKey(value)}`)).size
+  const hint = sent.isReply ? ' Replies count too, and node.filter sees them before node.rpc does.' : ''
+  return fail({
+    reason: learn.cause === delivery.id ? 'accepted-blocked-message' : 'buffered-blocked-message',
+    message: `${delivery.dest} learned ${formatValue(learn.value)} from blocked peer ${delivery.src} instead of dropping the message. This happened ${formatOccurrences(count)} in the run.${hint}`,
+    value: learn.value,
+    steps: [step.requested(command.operation), step.cause(step.received(sent)), step.stateChanged(learn)],
+  })
+}
+
+export function describeCommand({ node, list, operation }: BlockCommand): string {
   const { client, invokedAt } = operation
-  return `At ${formatTime(invokedAt)} ${client} told ${node} to block ${list.join(', ')}, and ${node} acknowledged it.`
+  return `At ${formatTime(invokedAt)}, ${client} told ${node} to block ${list.join(', ')}.`
 }
-
-const answersToo =
-  'An answer to a request of your own is a message too: node.filter sees it before node.rpc does.'

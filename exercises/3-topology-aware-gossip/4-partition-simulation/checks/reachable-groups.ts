@@ -2,59 +2,73 @@ import {
   customEncodingNote,
   explainMissingValue,
   type Finding,
+  fail,
+  findSendsTo,
   formatList,
-  formatOccurrences,
   formatTime,
   formatValue,
+  getLearnEvents,
   getWritesByValue,
   holds,
   pluralize,
   type Run,
   runEndTime,
   type SetWorkload,
+  type Step,
+  step,
   usesCustomEncoding,
 } from '#checks'
-import { containsValue, type Operation, type Value, valueKey } from '#trace'
-import { Blocks } from './blocks.ts'
+import type { Operation, Value } from '#trace'
+import { BlocklistHistory } from './blocklist-history.ts'
 
-/** Nodes of which none blocks another, and which nobody else can reach, from one moment to another. */
-export type Group = { nodes: string[]; from: number; to: number; isWhole: boolean }
+/** Nodes that can all reach each other directly, and no other node, for an interval. */
+type Group = { nodes: string[]; from: number; to: number; isWholeCluster: boolean }
 
-/**
- * The groups of a run in which everybody reaches everybody directly, between one order and the next. `isWhole` is a
- * group of all nodes.
- */
-export function groupsOf(run: Run, blocks = new Blocks(run)): Group[] {
+/** Finds the groups in each interval between consecutive `partition` or `heal` commands. */
+export function findGroups(run: Run, blocklists = new BlocklistHistory(run)): Group[] {
   const { events, plan } = run.trace
-  const orders = blocks.orders()
-  const last = runEndTime(run)
+  const commands = blocklists.commands()
+  const endAt = runEndTime(run)
   const groups: Group[] = []
-  for (const [index, order] of [undefined, ...orders].entries()) {
-    const settled = Math.max(order?.settled ?? 0, ...orders.slice(0, index).map((one) => one.settled))
-    const from = order === undefined ? 0 : (events[settled]?.at ?? Number.POSITIVE_INFINITY)
-    const next = orders[index]
-    const to = next === undefined ? last : (events[next.came]?.at ?? last)
-    if (from < to) groups.push(...groupsAt(plan.nodes, blocks, next?.came ?? events.length, { from, to }))
+  for (const [index, command] of [undefined, ...commands].entries()) {
+    const ackEventId = Math.max(
+      command?.ackEventId ?? 0,
+      ...commands.slice(0, index).map((earlier) => earlier.ackEventId),
+    )
+    const from = command === undefined ? 0 : (events[ackEventId]?.at ?? Number.POSITIVE_INFINITY)
+    const next = commands[index]
+    const to = next === undefined ? endAt : (events[next.arrivalEventId]?.at ?? endAt)
+    if (from < to)
+      groups.push(
+        ...findGroupsBefore(plan.nodes, blocklists, next?.arrivalEventId ?? events.length, { from, to }),
+      )
   }
   return groups
 }
 
-function groupsAt(nodes: string[], blocks: Blocks, id: number, span: { from: number; to: number }): Group[] {
-  const reach = new Map(
+function findGroupsBefore(
+  nodes: string[],
+  blocklists: BlocklistHistory,
+  eventId: number,
+  span: { from: number; to: number },
+): Group[] {
+  const reachable = new Map(
     nodes.map((node) => {
       const reaches = (other: string) =>
-        !blocks.at(node, id - 1).perhaps.has(other) && !blocks.at(other, id - 1).perhaps.has(node)
+        !blocklists.at(node, eventId - 1).possibly.has(other) &&
+        !blocklists.at(other, eventId - 1).possibly.has(node)
       return [node, nodes.filter((other) => other === node || reaches(other))]
     }),
   )
-  const isGroup = (members: string[]) => members.every((node) => String(reach.get(node)) === String(members))
-  const distinct = new Map([...reach.values()].map((members) => [String(members), members]))
+  const isGroup = (members: string[]) =>
+    members.every((node) => String(reachable.get(node)) === String(members))
+  const distinct = new Map([...reachable.values()].map((members) => [String(members), members]))
   return [...distinct.values()]
     .filter((members) => members.length > 1 && isGroup(members))
-    .map((members) => ({ ...span, nodes: members, isWhole: members.length === nodes.length }))
+    .map((members) => ({ ...span, nodes: members, isWholeCluster: members.length === nodes.length }))
 }
 
-type Late = {
+type LateValue = {
   value: Value
   write: Operation
   group: Group
@@ -63,41 +77,43 @@ type Late = {
   missing: string[]
 }
 
-/**
- * What is acknowledged by one of a group, or known to one of it, is known to all of it so long after that, or after the
- * group came to be. `which` says whether groups of some nodes are looked at, or those of all.
- */
-export function groupsAgree(
+/** A value that one member stored or acked must reach its whole group within `withinMs`. Time before the group formed doesn't count. */
+export function checkGroupConvergence(
   run: Run,
   workload: SetWorkload,
   withinMs: number,
-  which: 'parts' | 'whole',
+  scope: 'partitions' | 'cluster',
 ): Finding {
-  const groups = groupsOf(run).filter(
-    ({ isWhole, from, to }) => isWhole === (which === 'whole') && to - from > withinMs,
+  const groups = findGroups(run).filter(
+    ({ isWholeCluster, from, to }) => isWholeCluster === (scope === 'cluster') && to - from > withinMs,
   )
-  const late = groups.flatMap((group) => lateIn(run, workload, withinMs, group))
+  const late = groups.flatMap((group) => findLateValues(run, workload, withinMs, group))
   const [first] = late
   if (first === undefined) return holds
-  const { value, write, group, since, deadline, missing } = first
-  const others = late.length === 1 ? '' : ` (And ${pluralize(late.length - 1, 'other value')} likewise.)`
-  return {
-    kind: 'fails',
+  const { value, group, since, deadline, missing } = first
+  const members = group.isWholeCluster ? 'all nodes' : formatList(group.nodes)
+  return fail({
+    reason: group.isWholeCluster ? 'cluster-not-converged' : 'group-not-converged',
+    message: `${formatList(missing)} didn't receive ${formatValue(value)} by ${formatTime(deadline)}, although a reachable node had it from ${formatTime(since)}. ${pluralize(late.length, 'value')} missed the ${formatTime(withinMs)} deadline.`,
     at: deadline,
-    message: `${howItCame(run, value, write, group, since)} ${standing(run, group)} By ${formatTime(deadline)} ${group.nodes.length === 2 ? 'both' : 'all of them'} should know it, and ${formatList(missing)} did not.${others}`,
-    chain: why(run, first),
-  }
+    value,
+    actual: { missing },
+    steps: [
+      step.note(group.from, `From here on, ${members} could reach each other.`),
+      ...explainLateValue(run, first),
+    ],
+  })
 }
 
-function lateIn(run: Run, workload: SetWorkload, withinMs: number, group: Group): Late[] {
+function findLateValues(run: Run, workload: SetWorkload, withinMs: number, group: Group): LateValue[] {
   return [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
     const write = operations[0] as Operation
     const learned = run.index.replicaState.get(key)?.learned
-    const known = group.nodes.flatMap((node) => learned?.get(node)?.at ?? [])
-    const acknowledged = operations.flatMap(({ node, reply }) =>
+    const learnTimes = group.nodes.flatMap((node) => learned?.get(node)?.at ?? [])
+    const ackTimes = operations.flatMap(({ node, reply }) =>
       group.nodes.includes(node) && reply?.body.type === `${workload.write}_ok` ? reply.at : [],
     )
-    const since = Math.max(Math.min(...known, ...acknowledged), group.from)
+    const since = Math.max(Math.min(...learnTimes, ...ackTimes), group.from)
     const deadline = since + withinMs
     if (deadline >= group.to) return []
     const missing = group.nodes.filter((node) => (learned?.get(node)?.at ?? deadline + 1) > deadline)
@@ -106,42 +122,23 @@ function lateIn(run: Run, workload: SetWorkload, withinMs: number, group: Group)
   })
 }
 
-/** Where a value stopped, if it did; else when it came at last. */
-function why(run: Run, { value, write, missing, deadline }: Late): string[] {
-  const learned = run.index.replicaState.get(valueKey(value))?.learned
-  const never = missing.filter((node) => !learned?.has(node))
-  if (never.length > 0) return explainMissingValue(run, value, never, write)
-  const [node = ''] = missing
-  const sends = run.index.serverMessages.filter(
-    ({ event }) => event.dest === node && event.at <= deadline && containsValue(event.body, value),
+function explainLateValue(run: Run, { value, write, group, missing, since, deadline }: LateValue): Step[] {
+  const learned = getLearnEvents(run, value)
+  const holder = [...learned.keys()].find((node) => group.nodes.includes(node) && !missing.includes(node))
+  const [node] = missing
+  if (holder === undefined || node === undefined) return explainMissingValue(run, value, missing, write)
+  // Only sends within the group matter. Across a block, not sending is correct.
+  const sends = findSendsTo(run, value, node).filter(
+    ({ event: { src, at } }) => group.nodes.includes(src) && at >= group.from && at <= deadline,
   )
-  const came = learned?.get(node)
-  const unsent = usesCustomEncoding(run) ? customEncodingNote : `Until then nobody had sent it to ${node}.`
-  return [
-    sends.length === 0
-      ? unsent
-      : `Until then it had been sent to ${node} ${formatOccurrences(sends.length)}, and ${node} had not taken it.`,
-    ...(came === undefined ? [] : [`${node} learned it at ${formatTime(came.at)}.`]),
-  ]
-}
-
-function howItCame(run: Run, value: Value, write: Operation, group: Group, since: number): string {
-  const at = write.reply?.at ?? write.invokedAt
-  const came = `${write.client} brought ${formatValue(value)} to ${write.node} at ${formatTime(at)}.`
-  if (group.nodes.includes(write.node) || since === group.from) return came
-  const knower = group.nodes.find((node) =>
-    run.trace.events.some(
-      (event) => event.kind === 'learn' && event.node === node && event.value === value && event.at === since,
-    ),
-  )
-  return `${came} At ${formatTime(since)} ${knower ?? 'one of them'} learned it.`
-}
-
-function standing({ trace }: Run, { nodes, from, isWhole }: Group): string {
-  const all = isWhole
-    ? nodes.length === 2
-      ? 'both nodes'
-      : `all ${trace.plan.nodes.length} nodes`
-    : formatList(nodes)
-  return `From ${formatTime(from)} on ${all} could reach each other.`
+  const lastSend = sends.at(-1)
+  const steps = [step.requested(write, value)]
+  if (lastSend !== undefined) steps.push(step.cause(step.sent(lastSend, value)))
+  else if (usesCustomEncoding(run)) steps.push(step.note(deadline, customEncodingNote, { node }))
+  else {
+    const text = `${holder} had ${formatValue(value)}, but no reachable node sent it to ${node} before the deadline.`
+    steps.push(step.missing(since, text, { node: holder, link: { from: holder, to: node }, value }))
+  }
+  const learn = learned.get(node)
+  return learn === undefined ? steps : [...steps, step.stateChanged(learn)]
 }

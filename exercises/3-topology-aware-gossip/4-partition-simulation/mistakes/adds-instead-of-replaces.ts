@@ -1,34 +1,33 @@
 import { formatList, formatTime, formatValue, type Mistake } from '#checks'
-import { statusesOf } from '../checks/block-status.ts'
-import { Blocks } from '../checks/blocks.ts'
-import { laterMs, ordersBefore } from '../checks/settled-orders.ts'
+import { findAckedCommands, gracePeriodMs } from '../checks/acked-commands.ts'
+import { findStatusReplies } from '../checks/block-status.ts'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const addsInsteadOfReplaces: Mistake = {
   slug: 'adds-instead-of-replaces',
-  title: 'Lists add up',
-  cause: 'A new list is added to the names that are blocked already, so that only a heal frees anybody.',
-  fix: 'Let the list of a "partition" take the place of the one before: blocked = new Set(body.blocked).',
+  title: 'Blocklists accumulate',
+  cause: 'Each new list is added to the peers already blocked, so only a heal unblocks them.',
+  fix: 'Replace the list on every "partition": blocked = new Set(body.blocked).',
   supersedes: ['empty-list-ignored'],
-  /** A status that shows a node's last list together with one before it, long after the last came. */
   evidence(run) {
-    const blocks = new Blocks(run)
-    for (const status of statusesOf(run)) {
-      const before = ordersBefore(blocks, status)
-      const order = before.at(-1)
-      const said = status.blocked
-      if (order === undefined || order.list.length === 0 || !Array.isArray(said)) continue
-      if (status.at < order.operation.invokedAt + laterMs) continue
-      const kept = said.filter((name) => !order.list.includes(name as string)) as string[]
-      const sinceHeal = before.slice(before.findLastIndex(({ kind }) => kind === 'heal') + 1, -1)
-      const from = sinceHeal.findLast(({ list }) => kept.some((name) => list.includes(name)))
-      const isUnion = order.list.every((name) => said.includes(name))
+    const blocklists = new BlocklistHistory(run)
+    for (const status of findStatusReplies(run)) {
+      const commands = findAckedCommands(blocklists, status)
+      const command = commands.at(-1)
+      const reported = status.blocked
+      if (command === undefined || command.list.length === 0 || !Array.isArray(reported)) continue
+      if (status.at < command.operation.invokedAt + gracePeriodMs) continue
+      const stale = reported.filter((name) => !command.list.includes(name as string)) as string[]
+      const sinceHeal = commands.slice(commands.findLastIndex(({ kind }) => kind === 'heal') + 1, -1)
+      const earlier = sinceHeal.findLast(({ list }) => stale.some((name) => list.includes(name)))
+      const isUnion = command.list.every((name) => reported.includes(name))
       if (
-        from === undefined ||
+        earlier === undefined ||
         !isUnion ||
-        !kept.every((name) => sinceHeal.some(({ list }) => list.includes(name)))
+        !stale.every((name) => sinceHeal.some(({ list }) => list.includes(name)))
       )
         continue
-      return `${status.node} was told at ${formatTime(from.operation.invokedAt)} to block ${formatList(from.list)} and at ${formatTime(order.operation.invokedAt)} to block ${formatList(order.list)}. At ${formatTime(status.at)} it said that it blocks ${formatValue(said)}: ${formatList(kept)} too.`
+      return `${status.node} was told to block ${formatList(earlier.list)} at ${formatTime(earlier.operation.invokedAt)}, then ${formatList(command.list)} at ${formatTime(command.operation.invokedAt)}. At ${formatTime(status.at)}, it reported ${formatValue(reported)}, which still includes ${formatList(stale)}.`
     }
     return undefined
   },

@@ -1,28 +1,30 @@
 import { formatTime, formatType, formatValue, getReplicaHistory, type Mistake } from '#checks'
-import { cameFromBlocked, heardFromBlocked, wasRefused } from '../checks/blocked-messages.ts'
-import { Blocks } from '../checks/blocks.ts'
+import { findBlockedArrivals, findLeakedValues, wasRejected } from '../checks/blocked-messages.ts'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const answersLetThrough: Mistake = {
   slug: 'answers-let-through',
-  title: 'Answers come through the block',
+  title: 'RPC replies bypass the blocklist',
   cause:
-    'The handlers look at the list, and what node.rpc brings back does not. An answer to a request that went out before the order is still under way when it comes.',
-  fix: 'Refuse in node.filter, which sees answers as well; or look at the list again when the answer is there.',
-  /** A node that refuses what blocked peers send it, and takes their answers to what it had asked before. */
+    "The handlers check the blocklist, but the code that awaits node.rpc doesn't. A reply can still be in flight when its sender is blocked.",
+  fix: 'Reject messages in node.filter, which also sees replies, or check the blocklist again when the reply arrives.',
   evidence(run) {
-    const blocks = new Blocks(run)
-    const heard = heardFromBlocked(run, blocks).filter(({ delivery, learn }) => learn.cause === delivery.id)
-    const [first] = heard
-    if (first === undefined || heard.some(({ sent }) => !sent.isReply)) return undefined
-    const knowing = getReplicaHistory(run)
-    const refused = cameFromBlocked(run, blocks).find(
-      (one) => !one.sent.isReply && wasRefused(run, knowing, one),
+    const blocklists = new BlocklistHistory(run)
+    const accepted = findLeakedValues(run, blocklists).filter(
+      ({ delivery, learn }) => learn.cause === delivery.id,
     )
-    if (refused === undefined) return undefined
-    const { sent, delivery, learn, order } = first
+    const [first] = accepted
+    if (first === undefined || accepted.some(({ sent }) => !sent.isReply)) return undefined
+    const history = getReplicaHistory(run)
+    const rejected = findBlockedArrivals(run, blocklists).find(
+      (arrival) => !arrival.sent.isReply && wasRejected(run, history, arrival),
+    )
+    if (rejected === undefined) return undefined
+    const { sent, delivery, learn, command } = first
     const { src, dest } = delivery
-    const asked = run.index.serverMessages.find(({ reply }) => reply === sent)
-    const before = asked === undefined ? '' : `At ${formatTime(asked.event.at)} ${dest} asked ${src}. `
-    return `${before}At ${formatTime(order.operation.invokedAt)} ${dest} was told to block ${src}; at ${formatTime(delivery.at)} the answer came, ${formatType(sent.event.body.type)}, and ${dest} learned ${formatValue(learn.value)} from it. The "${refused.sent.event.body.type}" that came to ${refused.delivery.dest} from ${refused.delivery.src} at ${formatTime(refused.delivery.at)} was refused.`
+    const request = run.index.serverMessages.find(({ reply }) => reply === sent)
+    const prefix =
+      request === undefined ? '' : `${dest} sent ${src} a request at ${formatTime(request.event.at)}. `
+    return `${prefix}${dest} was told to block ${src} at ${formatTime(command.operation.invokedAt)}, but learned ${formatValue(learn.value)} from its "${sent.event.body.type}" reply at ${formatTime(delivery.at)}. In contrast, ${rejected.delivery.dest} rejected ${formatType(rejected.sent.event.body.type)} from ${rejected.delivery.src} at ${formatTime(rejected.delivery.at)}.`
   },
 }

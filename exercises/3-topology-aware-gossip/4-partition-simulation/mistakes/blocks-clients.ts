@@ -1,36 +1,35 @@
 import { formatList, formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { isClient } from '#trace'
-import { Blocks } from '../checks/blocks.ts'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const blocksClients: Mistake = {
   slug: 'blocks-clients',
   title: 'Clients are blocked too',
   cause:
-    'The block refuses clients: the filter lets through only what it knows, or a handler answers an error while the node is cut off.',
-  fix: 'Refuse a message only if its sender stands in the list. A node that is cut off serves its clients as ever.',
-  /** A client's request that a node refused, by its filter or by an error, while it blocked others. */
+    'The node rejects clients during a partition. Either its filter accepts only known peers, or a handler returns an error.',
+  fix: 'Reject a message only if its sender is on the blocklist. A partitioned node must keep serving clients.',
   evidence(run) {
-    const blocks = new Blocks(run)
+    const blocklists = new BlocklistHistory(run)
     for (const { client, node, request, sent, reply } of run.index.operations) {
       const [arrival] = sent.deliveries
       if (arrival === undefined || !isClient(client)) continue
-      const list = [...blocks.at(node, arrival.id).sure]
+      const list = [...blocklists.at(node, arrival.id).definitely]
       if (list.length === 0) continue
-      const asked = `While it was to block ${formatList(list)}, ${node} got the "${request.type}" of ${client} at ${formatTime(arrival.at)}`
+      const prefix = `While blocking ${formatList(list)}, ${node} received "${request.type}" from ${client} at ${formatTime(arrival.at)}`
       if (sent.drops.some(({ reason }) => reason === 'filter'))
-        return `${asked}. Its own node.filter refused it, so ${client} had no answer.`
-      if (reply?.body.type === 'error' && isServedOtherwise(run, blocks, request.type))
-        return `${asked} and answered error ${formatValue(reply.body.code)}. While it blocked nobody, such a request was served.`
+        return `${prefix}. Its node.filter rejected the request, so ${client} got no reply.`
+      if (reply?.body.type === 'error' && succeedsWhenUnblocked(run, blocklists, request.type))
+        return `${prefix} and returned error ${formatValue(reply.body.code)}. The same request type succeeded when no peer was blocked.`
     }
     return undefined
   },
 }
 
-function isServedOtherwise({ index }: Run, blocks: Blocks, type: string): boolean {
+function succeedsWhenUnblocked({ index }: Run, blocklists: BlocklistHistory, type: string): boolean {
   return index.operations.some(
     ({ node, request, sent, reply }) =>
       request.type === type &&
       reply?.body.type === `${type}_ok` &&
-      blocks.at(node, sent.deliveries[0]?.id ?? 0).perhaps.size === 0,
+      blocklists.at(node, sent.deliveries[0]?.id ?? 0).possibly.size === 0,
   )
 }

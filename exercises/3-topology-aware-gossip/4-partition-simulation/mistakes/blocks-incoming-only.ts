@@ -1,34 +1,35 @@
 import { formatTime, formatType, getReplicaHistory, type Mistake } from '#checks'
+import { gracePeriodMs } from '../checks/acked-commands.ts'
 import {
-  cameFromBlocked,
-  heardFromBlocked,
-  sentToBlocked,
-  toldTo,
-  wasRefused,
+  describeCommand,
+  findBlockedArrivals,
+  findBlockedSends,
+  findLeakedValues,
+  wasRejected,
 } from '../checks/blocked-messages.ts'
-import { Blocks } from '../checks/blocks.ts'
-import { laterMs } from '../checks/settled-orders.ts'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const blocksIncomingOnly: Mistake = {
   slug: 'blocks-incoming-only',
-  title: 'Only what comes in is blocked',
-  cause: 'What comes from blocked peers is refused, but the node goes on sending to them.',
-  fix: 'Let all that you send pass through one function that looks at the list first.',
-  /** A node that refuses what comes from blocked peers, and goes on sending to them under the same order. */
+  title: 'Only incoming messages are blocked',
+  cause: 'The node rejects messages from blocked peers but keeps sending to them.',
+  fix: 'Route every send through one function that checks the blocklist.',
   evidence(run) {
-    const blocks = new Blocks(run)
-    const leaks = sentToBlocked(run, blocks).filter(
-      ({ sent, order }) => !sent.isReply && sent.event.at > order.operation.invokedAt + laterMs,
+    const blocklists = new BlocklistHistory(run)
+    const leaks = findBlockedSends(run, blocklists).filter(
+      ({ sent, command }) => !sent.isReply && sent.event.at > command.operation.invokedAt + gracePeriodMs,
     )
     const [first] = leaks
-    if (first === undefined || heardFromBlocked(run, blocks).length > 0) return undefined
-    const knowing = getReplicaHistory(run)
-    const stillRefused = cameFromBlocked(run, blocks).some(
-      (one) =>
-        one.order === first.order && one.delivery.id > first.sent.event.id && wasRefused(run, knowing, one),
+    if (first === undefined || findLeakedValues(run, blocklists).length > 0) return undefined
+    const history = getReplicaHistory(run)
+    const stillRejectsIncoming = findBlockedArrivals(run, blocklists).some(
+      (arrival) =>
+        arrival.command === first.command &&
+        arrival.delivery.id > first.sent.event.id &&
+        wasRejected(run, history, arrival),
     )
-    if (!stillRefused) return undefined
+    if (!stillRejectsIncoming) return undefined
     const { src, dest, at, body } = first.sent.event
-    return `${toldTo(first.order)} Nothing that came from a blocked peer was taken in this run. But at ${formatTime(at)} ${src} sent ${dest} ${formatType(body.type)}.`
+    return `${describeCommand(first.command)} No message from a blocked peer was accepted, but ${src} sent ${formatType(body.type)} to ${dest} at ${formatTime(at)}.`
   },
 }

@@ -1,31 +1,32 @@
 import { formatTime, formatType, formatValue, type Mistake } from '#checks'
-import { statusesOf, statusTellsBlocks } from '../checks/block-status.ts'
-import { heardFromBlocked, sentToBlocked, toldTo } from '../checks/blocked-messages.ts'
-import { Blocks } from '../checks/blocks.ts'
-import { laterMs } from '../checks/settled-orders.ts'
+import { gracePeriodMs } from '../checks/acked-commands.ts'
+import { checkPartitionStatus, findStatusReplies } from '../checks/block-status.ts'
+import { describeCommand, findBlockedSends, findLeakedValues } from '../checks/blocked-messages.ts'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const blocksNothing: Mistake = {
   slug: 'blocks-nothing',
-  title: 'The list is kept, and changes nothing',
-  cause:
-    'The node stores the list and tells it in its status. What it sends and takes in does not depend on it.',
-  fix: 'Look at the list in two places: in node.filter, which sees all that comes in, and in one function that all you send passes through.',
+  title: "The blocklist isn't enforced",
+  cause: 'The node stores and reports the blocklist, but ignores it when sending and receiving.',
+  fix: 'Check the blocklist in two places: in node.filter for incoming messages, and in one function that every send goes through.',
   supersedes: ['counts-sends-only'],
-  /** A list that is told and changes nothing: what goes to blocked peers goes, what comes is taken, nothing is counted. */
   evidence(run) {
-    if (statusTellsBlocks(run).kind === 'fails' || statusesOf(run).some(({ dropped }) => dropped !== 0))
+    if (
+      checkPartitionStatus(run).kind === 'fails' ||
+      findStatusReplies(run).some(({ dropped }) => dropped !== 0)
+    )
       return undefined
-    const blocks = new Blocks(run)
-    const [leak] = sentToBlocked(run, blocks).filter(
-      ({ sent, order }) => !sent.isReply && sent.event.at > order.operation.invokedAt + laterMs,
+    const blocklists = new BlocklistHistory(run)
+    const [leak] = findBlockedSends(run, blocklists).filter(
+      ({ sent, command }) => !sent.isReply && sent.event.at > command.operation.invokedAt + gracePeriodMs,
     )
-    const heard = heardFromBlocked(run, blocks).find(
-      ({ sent, delivery, learn, order }) =>
-        !sent.isReply && learn.cause === delivery.id && order.operation === leak?.order.operation,
+    const accepted = findLeakedValues(run, blocklists).find(
+      ({ sent, delivery, learn, command }) =>
+        !sent.isReply && learn.cause === delivery.id && command.operation === leak?.command.operation,
     )
-    if (leak === undefined || heard === undefined) return undefined
+    if (leak === undefined || accepted === undefined) return undefined
     const { src, dest, at, body } = leak.sent.event
-    const { delivery, learn } = heard
-    return `${toldTo(leak.order)} At ${formatTime(at)} ${src} sent ${dest} ${formatType(body.type)}, and at ${formatTime(delivery.at)} it learned ${formatValue(learn.value)} from ${delivery.src}.`
+    const { delivery, learn } = accepted
+    return `${describeCommand(leak.command)} ${src} still sent ${formatType(body.type)} to ${dest} at ${formatTime(at)}, and learned ${formatValue(learn.value)} from ${delivery.src} at ${formatTime(delivery.at)}.`
   },
 }

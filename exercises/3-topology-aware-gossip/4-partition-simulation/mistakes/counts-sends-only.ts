@@ -1,30 +1,25 @@
 import { formatTime, formatType, formatValue, type Mistake, pluralize } from '#checks'
-import { stretchesOf } from '../checks/block-counts.ts'
-import { Blocks } from '../checks/blocks.ts'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { findStatusIntervals } from '../checks/drop-count.ts'
 
 export const countsSendsOnly: Mistake = {
   slug: 'counts-sends-only',
-  title: 'Refused arrivals are not counted',
-  cause: 'A send that is given up is counted, or nothing is; what is refused as it comes in is not.',
-  fix: 'Add 1 in the filter too, for every message that it refuses.',
-  /** A count that does not grow though messages from blocked peers came; no order came meanwhile, and none was under way. */
+  title: "Incoming drops aren't counted",
+  cause:
+    'messages_dropped counts only suppressed sends, or nothing at all. It misses rejected incoming messages.',
+  fix: 'Also increment the counter in the filter, once per rejected message.',
   evidence(run) {
-    const blocks = new Blocks(run)
-    for (const { node, before, after, grew, refused, isOrdered } of stretchesOf(run, blocks)) {
-      const request = refused.find(
-        ({ sent, delivery }) => !sent.isReply && blocks.listsAt(node, delivery.id).length === 1,
+    const blocklists = new BlocklistHistory(run)
+    for (const { node, before, after, growth, blockedArrivals, hasCommand } of findStatusIntervals(
+      run,
+      blocklists,
+    )) {
+      const request = blockedArrivals.find(
+        ({ sent, delivery }) => !sent.isReply && blocklists.listsAt(node, delivery.id).length === 1,
       )
-      if (grew !== 0 || isOrdered || request === undefined) continue
+      if (growth !== 0 || hasCommand || request === undefined) continue
       const { sent, delivery } = request
-      const others =
-        refused.length === 1
-          ? ''
-          : ` and ${pluralize(refused.length - 1, 'other message')} from blocked peers`
-      const from =
-        before === undefined
-          ? ''
-          : `At ${formatTime(before.at)} ${node} answered "messages_dropped": ${formatValue(before.dropped)}. `
-      return `${from}At ${formatTime(delivery.at)} ${formatType(sent.event.body.type)} from ${delivery.src}, which ${node} blocked, came to it${others}. At ${formatTime(after.at)} the count was ${formatValue(after.dropped)}${before === undefined ? '' : ' as before'}.`
+      return `Between ${formatTime(before?.at ?? 0)} and ${formatTime(after.at)}, ${node}'s messages_dropped stayed at ${formatValue(after.dropped)}. It received ${pluralize(blockedArrivals.length, 'message')} from blocked peers, including ${formatType(sent.event.body.type)} from ${delivery.src} at ${formatTime(delivery.at)}.`
     }
     return undefined
   },

@@ -1,22 +1,21 @@
 import { formatList, formatTime, formatType, formatValue, type Mistake, pluralize } from '#checks'
-import { sendsGivenUp, stretchesOf } from '../checks/block-counts.ts'
-import { Blocks } from '../checks/blocks.ts'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { findStatusIntervals, inferSuppressedSends } from '../checks/drop-count.ts'
 
 export const countsSendsTwice: Mistake = {
   slug: 'counts-sends-twice',
-  title: 'A send given up counts twice',
-  cause: 'One send is counted in two places, where it is decided and where it is given up.',
-  fix: 'Count in one place only: in the function that all sends pass through.',
+  title: 'Suppressed sends are counted twice',
+  cause: 'The counter is incremented both where the node decides to send and where it suppresses the send.',
+  fix: 'Count only in the function that every send goes through.',
   needsExactTiming: true,
-  /** A count that grew by twice as many sends as were given up. */
   evidence(run) {
-    const blocks = new Blocks(run)
-    for (const stretch of stretchesOf(run, blocks)) {
-      const { node, before, after, grew } = stretch
-      const given = sendsGivenUp(run, blocks, stretch)
-      if (given === undefined || grew !== 2 * given.most) continue
-      const { request, told, each, blocked, most } = given
-      return `At ${formatTime(request.event.at)} ${formatType(request.event.body.type)} came to ${node}, which blocked ${formatList(blocked)}. It sent ${formatList(told)} ${pluralize(each, 'message')} each, so ${pluralize(most, 'send')} to ${formatList(blocked)} ${most === 1 ? 'was' : 'were'} given up. "messages_dropped" was ${formatValue(before?.dropped)} just before and ${formatValue(after.dropped)} just after.`
+    const blocklists = new BlocklistHistory(run)
+    for (const interval of findStatusIntervals(run, blocklists)) {
+      const { node, before, after, growth } = interval
+      const suppressed = inferSuppressedSends(run, blocklists, interval)
+      if (suppressed === undefined || growth !== 2 * suppressed.maxCount) continue
+      const { request, recipients, sendsPerPeer, blocked, maxCount } = suppressed
+      return `At ${formatTime(request.event.at)}, ${node} received ${formatType(request.event.body.type)} and sent ${pluralize(sendsPerPeer, 'message')} each to ${formatList(recipients)}, so it suppressed ${pluralize(maxCount, 'send')} to ${formatList(blocked)}. messages_dropped went from ${formatValue(before?.dropped)} to ${formatValue(after.dropped)}.`
     }
     return undefined
   },

@@ -1,20 +1,24 @@
 import { formatTime, formatType, formatValue, type Mistake } from '#checks'
-import { stretchesOf } from '../checks/block-counts.ts'
-import { Blocks } from '../checks/blocks.ts'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { findStatusIntervals } from '../checks/drop-count.ts'
 
 export const dropCountResetByHeal: Mistake = {
   slug: 'drop-count-reset-by-heal',
-  title: 'The count begins anew',
-  cause: 'A "heal" or a "partition" sets the count of dropped messages back.',
-  fix: 'Set it to 0 once, as the node starts, and let it only grow after that.',
-  /** A count of dropped messages that begins anew with an order. */
+  title: 'The drop counter is reset',
+  cause: 'The "heal" or "partition" handler resets messages_dropped.',
+  fix: 'Set the counter to 0 once at startup, and only increment it after that.',
   evidence(run) {
-    const blocks = new Blocks(run)
-    for (const { node, before, after, grew } of stretchesOf(run, blocks)) {
-      if (before === undefined || grew >= 0) continue
-      const order = blocks.orders(node).find(({ came }) => before.came < came && came < after.came)
-      if (order === undefined) continue
-      return `At ${formatTime(before.at)} ${node} answered "messages_dropped": ${formatValue(before.dropped)}. At ${formatTime(order.operation.invokedAt)} it got ${formatType(order.kind)}, and at ${formatTime(after.at)} the count was ${formatValue(after.dropped)}.`
+    const blocklists = new BlocklistHistory(run)
+    for (const { node, before, after, growth } of findStatusIntervals(run, blocklists)) {
+      if (before === undefined || growth >= 0) continue
+      const command = blocklists
+        .commands(node)
+        .find(
+          ({ arrivalEventId }) =>
+            before.arrivalEventId < arrivalEventId && arrivalEventId < after.arrivalEventId,
+        )
+      if (command === undefined) continue
+      return `${node} reported messages_dropped: ${formatValue(before.dropped)} at ${formatTime(before.at)}, received ${formatType(command.kind)} at ${formatTime(command.operation.invokedAt)}, and reported ${formatValue(after.dropped)} at ${formatTime(after.at)}.`
     }
     return undefined
   },

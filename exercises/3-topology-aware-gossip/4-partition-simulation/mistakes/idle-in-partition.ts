@@ -1,34 +1,35 @@
 import { formatList, formatTime, type Mistake } from '#checks'
-import { statusesOf } from '../checks/block-status.ts'
-import { groupsOf } from '../checks/reachable-groups.ts'
-import { equalWithinMs } from '../scenarios/orders.ts'
+import { findStatusReplies } from '../checks/block-status.ts'
+import { findGroups } from '../checks/reachable-groups.ts'
+import { convergenceMs } from '../scenarios/requests.ts'
 
 export const idleInPartition: Mistake = {
   slug: 'idle-in-partition',
-  title: 'Gossip stops while anybody is blocked',
+  title: 'Gossip stops during a partition',
   cause:
-    'While its list is not empty the node also stops talking to peers that are not on it, so values no longer spread in its own group.',
-  fix: 'Leave out only the peers in the list. With the others go on as before.',
-  /** Nodes of one group, with others blocked, that say nothing to each other until the block is lifted. */
+    "While any peer is blocked, the node also stops sending to unblocked peers, so values don't spread on its own side.",
+  fix: 'Skip only the blocked peers, and keep gossiping with the rest.',
   evidence(run) {
     const { serverMessages } = run.index
-    const groups = groupsOf(run).filter(({ from, to, isWhole }) => !isWhole && to - from > equalWithinMs)
+    const groups = findGroups(run).filter(
+      ({ from, to, isWholeCluster }) => !isWholeCluster && to - from > convergenceMs,
+    )
     for (const { nodes, from, to } of groups) {
-      const isTalk = ({ event }: (typeof serverMessages)[number]) =>
+      const isGroupTraffic = ({ event }: (typeof serverMessages)[number]) =>
         nodes.includes(event.src) && nodes.includes(event.dest) && event.at > from && event.at < to
-      const talksLater = serverMessages.some(
+      const resumesLater = serverMessages.some(
         ({ event }) => event.at > to && nodes.includes(event.src) && nodes.includes(event.dest),
       )
-      // A node that still blocks whom it should not has another fault.
-      const isConfused = statusesOf(run).some(
+      // Blocking the wrong peers is diagnosed separately.
+      const blocksOwnGroup = findStatusReplies(run).some(
         ({ node, at, blocked }) =>
           nodes.includes(node) &&
           at > from &&
           at < to &&
           nodes.some((name) => [blocked].flat().includes(name)),
       )
-      if (serverMessages.some(isTalk) || !talksLater || isConfused) continue
-      return `From ${formatTime(from)} to ${formatTime(to)} ${formatList(nodes)} blocked other nodes but not each other. In all that time none of them sent another of them a message; afterwards they did.`
+      if (serverMessages.some(isGroupTraffic) || !resumesLater || blocksOwnGroup) continue
+      return `From ${formatTime(from)} to ${formatTime(to)}, ${formatList(nodes)} blocked other nodes but not each other. They exchanged no messages until that ended.`
     }
     return undefined
   },

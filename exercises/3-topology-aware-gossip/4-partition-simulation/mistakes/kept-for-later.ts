@@ -1,21 +1,20 @@
 import { formatTime, formatType, formatValue, type Mistake } from '#checks'
 import { isClient } from '#trace'
-import { heardFromBlocked } from '../checks/blocked-messages.ts'
+import { findLeakedValues } from '../checks/blocked-messages.ts'
 
 export const keptForLater: Mistake = {
   slug: 'kept-for-later',
-  title: 'What was refused is taken in later',
+  title: 'Blocked messages are buffered',
   cause:
-    'What blocked peers send is put aside and handled after the heal. In a partition it would have been gone.',
-  fix: 'Throw it away. What was missed comes back because the nodes compare what they know once they can.',
-  /** A node that keeps what blocked peers send, and takes it in once it is told to block them no longer. */
+    'The node queues messages from blocked peers and handles them after the heal. A real partition would have lost them.',
+  fix: 'Discard them. Nodes recover missed values by comparing state after the heal.',
   evidence(run) {
-    for (const { sent, delivery, learn } of heardFromBlocked(run)) {
+    for (const { sent, delivery, learn } of findLeakedValues(run)) {
       const cause = run.trace.events[learn.cause ?? -1]
       if (cause?.kind !== 'deliver' || !isClient(cause.src)) continue
       const { body } = run.index.sent[cause.message]?.event ?? {}
       if (body?.type !== 'heal' && body?.type !== 'partition') continue
-      return `At ${formatTime(delivery.at)} ${formatType(sent.event.body.type)} with ${formatValue(learn.value)} came to ${delivery.dest} from ${delivery.src}, which it blocked. At ${formatTime(learn.at)}, as the "${body.type}" came and before anybody else told it, ${delivery.dest} knew ${formatValue(learn.value)}.`
+      return `At ${formatTime(delivery.at)}, ${delivery.dest} received ${formatValue(learn.value)} in ${formatType(sent.event.body.type)} from blocked peer ${delivery.src}. It stored the value while handling "${body.type}" at ${formatTime(learn.at)}, before any unblocked node had sent it.`
     }
     return undefined
   },

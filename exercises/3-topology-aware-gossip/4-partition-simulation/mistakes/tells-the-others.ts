@@ -1,30 +1,32 @@
 import { formatTime, formatType, formatValue, type Mistake } from '#checks'
 import { isClient } from '#trace'
-import { statusesOf } from '../checks/block-status.ts'
-import { Blocks } from '../checks/blocks.ts'
+import { findStatusReplies } from '../checks/block-status.ts'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const tellsTheOthers: Mistake = {
   slug: 'tells-the-others',
-  title: 'The blocked peer is told, and blocks as well',
+  title: 'The block is propagated to the peer',
   cause:
-    'The node passes the order on, so that both sides block each other. A node blocks whom a client told it to block, and nobody else; a partition in one direction could not be made otherwise.',
-  fix: 'Keep the list on the node that got it, and tell no other node of it.',
+    'The node notifies the blocked peer, which blocks it in return. Nodes must block only the peers that a client lists, or one-sided blocks would be impossible.',
+  fix: 'Keep the blocklist local to the node that received it.',
   supersedes: ['adds-instead-of-replaces', 'blocks-nothing', 'blocks-incoming-only', 'counts-sends-only'],
-  /** An order that a node passed on, so that a peer blocks it too. */
   evidence(run) {
-    const blocks = new Blocks(run)
-    for (const { node: peer, at, came, blocked } of statusesOf(run)) {
-      const lists = blocks.listsAt(peer, came)
+    const blocklists = new BlocklistHistory(run)
+    for (const { node: peer, at, arrivalEventId, blocked } of findStatusReplies(run)) {
+      const lists = blocklists.listsAt(peer, arrivalEventId)
       if (!Array.isArray(blocked) || lists.length !== 1) continue
       for (const node of blocked as string[]) {
-        const order = blocks.orderAt(node, came)
-        if (lists[0]?.includes(node) || !order?.list.includes(peer)) continue
+        const command = blocklists.commandAt(node, arrivalEventId)
+        if (lists[0]?.includes(node) || !command?.list.includes(peer)) continue
         const message = run.index.serverMessages.find(
           ({ event }) =>
-            event.src === node && event.dest === peer && event.cause === order.came && !isClient(event.dest),
+            event.src === node &&
+            event.dest === peer &&
+            event.cause === command.arrivalEventId &&
+            !isClient(event.dest),
         )
         if (message === undefined) continue
-        return `At ${formatTime(order.operation.invokedAt)} ${node} was told to block ${peer}, and sent ${peer} ${formatType(message.event.body.type)}. At ${formatTime(at)} ${peer} said that it blocks ${formatValue(blocked)}; no client had told it to block ${node}.`
+        return `At ${formatTime(command.operation.invokedAt)}, ${node} was told to block ${peer} and sent it ${formatType(message.event.body.type)}. At ${formatTime(at)}, ${peer} reported blocked: ${formatValue(blocked)}, although no client had told it to block ${node}.`
       }
     }
     return undefined

@@ -4,20 +4,20 @@ import solution from '../../../../solutions/3-topology-aware-gossip/1-tree-broad
 import batching from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/variants/invited-batches.ts'
 import { diagnoseProgram, loadBuggyPrograms } from '../../../support/task-grading.ts'
 
-const wrong = await loadBuggyPrograms('3-topology-aware-gossip/1-tree-broadcast')
+const getBuggyProgram = await loadBuggyPrograms('3-topology-aware-gossip/1-tree-broadcast')
 
-/** Those with many nodes: what a program does there tells it from the others. */
+/** The mistakes can be told apart only in large clusters. */
 const scenarios = ['grid-25', 'line-25', 'star-100']
 
-describe('evidence of mistakes in a tree of one’s own', () => {
-  it.each(grader.mistakes.map(({ slug }) => slug))('names the program that makes this one: %s', (slug) => {
-    expect(diagnoseProgram(grader, scenarios, wrong(slug))).toContain(slug)
+describe('tree broadcast diagnosis', () => {
+  it.each(grader.mistakes.map(({ slug }) => slug))('detects %s', (slug) => {
+    expect(diagnoseProgram(grader, scenarios, getBuggyProgram(slug))).toContain(slug)
   })
 
   it.each([
-    ['callbacks', solution],
-    ['a class, a tree by invitation, and batches', batching],
-  ])('finds nothing in a right program: %s', (_, main) => {
+    ['the reference solution', solution],
+    ['the batching variant', batching],
+  ])('detects no mistakes in %s', (_, main) => {
     expect(diagnoseProgram(grader, scenarios, main)).toEqual([])
   })
 })

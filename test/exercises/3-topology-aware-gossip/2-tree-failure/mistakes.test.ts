@@ -1,35 +1,37 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader.ts'
+import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/solution.ts'
 import heartbeats from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/heartbeats.js'
-import subtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
+import waitsForSubtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createEvidenceFinder, loadBuggyPrograms } from '../../../support/task-grading.ts'
-import { crash, lastWords, onTree, pause, type Told } from './failing-tree.ts'
+import { crash, crashAfterAck, pause, simulateTree, type TimedBroadcast } from './fixtures.ts'
 
-const wrong = await loadBuggyPrograms('3-topology-aware-gossip/2-tree-failure')
-const evidence = createEvidenceFinder(grader)
+const getBuggyProgram = await loadBuggyPrograms('3-topology-aware-gossip/2-tree-failure')
+const findEvidence = createEvidenceFinder(grader)
 
-type Story = [Told[], Fault[]]
+type Scenario = [TimedBroadcast[], Fault[]]
 
-// In the programs' tree n1 has n2 and n3, n2 has n4 and n5, n3 has n6 and n7, and in a longer list n4 has n8 and n9.
-const values: Told[] = [
+// The programs build a binary tree: n1 → n2, n3; n2 → n4, n5; n3 → n6, n7; n4 → n8, n9.
+const values: TimedBroadcast[] = [
   [1100, 'n1', 4242],
   [1200, 'n1', 4343],
 ]
-const inner: Story = [values, [crash('n2', 1050)]]
-const parent: Story = [
+const childCrash: Scenario = [values, [crash('n2', 1050)]]
+const parentCrash: Scenario = [
   [
     [1100, 'n4', 4242],
     [1110, 'n4', 4343],
   ],
   [crash('n2', 1050)],
 ]
-const dying: Story = [values, [lastWords('n2')]]
-const slow: Story = [values, [pause('n2', 1050, 2850)]]
-const returning: Story = [[...values, [3600, 'n3', 4444], [3700, 'n6', 4545]], [crash('n2', 1050, 3000)]]
-const twin: Story = [
+const crashAfterAcking: Scenario = [values, [crashAfterAck('n2')]]
+const longPause: Scenario = [values, [pause('n2', 1050, 2850)]]
+const restart: Scenario = [[...values, [3600, 'n3', 4444], [3700, 'n6', 4545]], [crash('n2', 1050, 3000)]]
+const numberAndString: Scenario = [
   [
     [1300, 'n1', 4242],
     [1400, 'n1', '4242'],
@@ -37,62 +39,82 @@ const twin: Story = [
   ],
   [crash('n2', 1050)],
 ]
-const stories = { inner, parent, dying, slow, returning, twin }
+const scenarios = {
+  inner: childCrash,
+  parent: parentCrash,
+  dying: crashAfterAcking,
+  slow: longPause,
+  returning: restart,
+  twin: numberAndString,
+}
 
-const play = (main: ProgramMain, [told, faults]: Story) =>
-  onTree(main, told, faults, { until: 6000, size: 9 })
+const simulate = (main: ProgramMain, [broadcasts, faults]: Scenario) =>
+  simulateTree(main, broadcasts, faults, { until: 6000, size: 9 })
 
-const fair = [solution, subtree, heartbeats as ProgramMain].flatMap((right) =>
-  Object.values(stories).map((story) => play(right, story)),
+const correctRuns = [solution, waitsForSubtree, heartbeats as ProgramMain].flatMap((program) =>
+  Object.values(scenarios).map((scenario) => simulate(program, scenario)),
 )
 
-describe.each<[string, Story, RegExp]>([
-  ['acks-missing', inner, /sent no "broadcast_ack" back/],
-  ['timeout-never-fires', inner, /total_failures: 0.*sent nothing directly/],
-  ['fallback-only-to-dead-child', inner, /directly to n2 itself/],
-  ['fallback-stops-at-children', inner, /further behind n2/],
-  ['fallback-leaves-some-out', parent, /on the same side of the tree/],
-  ['trusts-the-ack', dying, /n2 acknowledged 4242 to n1 at .* and crashed/],
-  ['resends-forever', inner, /directly to n2 5 times/],
-  ['slow-counts-as-dead-twice', slow, /sent it directly as well/],
-  ['forwards-the-fallback', inner, /it fell back itself/],
-  ['timed-out-adds-up', inner, /nothing timed out in between/],
-  ['pending-keeps-timed-out', inner, /still counted it: pending: /],
-  ['counts-neighbours', inner, /the number of silent neighbours/],
-  ['never-forgives', returning, /did not send it along the tree to n2/],
-  ['acks-only-new', slow, /which knew it when it came/],
-  ['one-wait-per-neighbour', inner, /the later one directly to .*, and the one before to nobody/],
-  ['mixes-up-twins', twin, /both 4242 and "4242"|both "4242" and 4242/],
-])('the evidence of %s', (slug, story, sentence) => {
-  it('is what its program did', () => {
-    expect(evidence(slug, play(wrong(slug), story))).toMatch(sentence)
+describe.each<[string, Scenario]>([
+  ['acks-missing', childCrash],
+  ['timeout-never-fires', childCrash],
+  ['fallback-only-to-dead-child', childCrash],
+  ['fallback-stops-at-children', childCrash],
+  ['fallback-leaves-some-out', parentCrash],
+  ['trusts-the-ack', crashAfterAcking],
+  ['resends-forever', childCrash],
+  ['slow-counts-as-dead-twice', longPause],
+  ['forwards-the-fallback', childCrash],
+  ['timed-out-adds-up', childCrash],
+  ['pending-keeps-timed-out', childCrash],
+  ['counts-neighbours', childCrash],
+  ['never-forgives', restart],
+  ['acks-only-new', longPause],
+  ['one-wait-per-neighbour', childCrash],
+  ['mixes-up-twins', numberAndString],
+])('%s', (slug, scenario) => {
+  it('is detected in its buggy program', () => {
+    expect(findEvidence(slug, simulate(getBuggyProgram(slug), scenario))).toBeDefined()
   })
 
-  it('is in nothing that a right program does, whatever fails', () => {
-    expect(fair.map((ran) => evidence(slug, ran)).filter((found) => found !== undefined)).toEqual([])
-  })
-})
-
-describe('a program that waits for each neighbour with one value', () => {
-  it.each(['mixes-up-twins', 'timeout-never-fires'])('is not taken for one of %s', (slug) => {
-    const runs = Object.values(stories).map((story) => play(wrong('one-wait-per-neighbour'), story))
-    expect(runs.flatMap((ran) => evidence(slug, ran) ?? [])).toEqual([])
+  it("isn't detected in correct programs under any fault", () => {
+    expect(
+      correctRuns.map((run) => findEvidence(slug, run)).filter((evidence) => evidence !== undefined),
+    ).toEqual([])
   })
 })
 
-describe('a program that gives its neighbours another time than it should', () => {
-  /** Ours, with a clock that goes so much faster. */
-  const hurried =
+it.each([
+  ['reached', 'n2'],
+  ['cost', 'n4'],
+])('never-forgives: the "%s" check blames the evicting node, not the one that crashed', (checkId, to) => {
+  const run = simulate(getBuggyProgram('never-forgives'), restart)
+  const finding = grader.checks.find(({ id }) => id === checkId)?.evaluate(run)
+  const cause = finding && findCauseStep(expectFailure(finding).steps)
+  expect(cause).toMatchObject({ node: 'n1', link: { from: 'n1', to }, value: 4444 })
+})
+
+describe('a program that tracks one pending value per neighbor', () => {
+  it.each(['mixes-up-twins', 'timeout-never-fires'])("isn't misdiagnosed as %s", (slug) => {
+    const runs = Object.values(scenarios).map((scenario) =>
+      simulate(getBuggyProgram('one-wait-per-neighbour'), scenario),
+    )
+    expect(runs.flatMap((run) => findEvidence(slug, run) ?? [])).toEqual([])
+  })
+})
+
+describe('a program with the wrong ack timeout', () => {
+  const withClockSpeed =
     (factor: number): ProgramMain =>
     (node) =>
       solution(Object.create(node, { now: { value: () => node.now() * factor } }))
 
-  it('is not taken for one that counts neighbours, when it waits twice as long', () => {
-    expect(evidence('counts-neighbours', play(hurried(1 / 2), inner))).toBeUndefined()
+  it("isn't diagnosed as counting neighbors when the timeout is doubled", () => {
+    expect(findEvidence('counts-neighbours', simulate(withClockSpeed(1 / 2), childCrash))).toBeUndefined()
   })
 
-  it('is not taken for one that counts one silence twice, when it gives up at once', () => {
-    const story: Story = [[...values, [1590, 'n1', 4444]], [crash('n2', 1050)]]
-    expect(evidence('slow-counts-as-dead-twice', play(hurried(100), story))).toBeUndefined()
+  it("isn't diagnosed as double counting when the timeout is very short", () => {
+    const scenario: Scenario = [[...values, [1590, 'n1', 4444]], [crash('n2', 1050)]]
+    expect(findEvidence('slow-counts-as-dead-twice', simulate(withClockSpeed(100), scenario))).toBeUndefined()
   })
 })

@@ -1,81 +1,84 @@
 import { describe, expect, it } from 'vitest'
 import {
-  hearsNothingFromBlocked,
-  sendsNothingToBlocked,
+  checkIncomingBlocked,
+  checkOutgoingBlocked,
 } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocked-messages.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
-import { cutOff, heal, oneBlocksOne, ordered, partition, twoGroups, value } from './cut-off.ts'
+import { broadcast, createProgram, heal, oneBlocksOne, partition, simulate, twoGroups } from './fixtures.ts'
 
-const deafToNobody = cutOff({ accepts: () => true })
-const muteToNobody = cutOff({ sends: ({ node }, peer, body) => node.send(peer, body) })
+const acceptsAll = createProgram({ accepts: () => true })
+const sendsToAll = createProgram({ send: ({ node }, peer, body) => node.send(peer, body) })
 
-describe('nothing crosses a block', () => {
+describe('the blocking checks pass', () => {
   it.each([
     ['one node blocks another', oneBlocksOne],
     ['two groups block each other', twoGroups],
-  ])('when the program has two doors and %s', (_name, operations) => {
-    const ran = ordered(cutOff(), operations)
-    expect(sendsNothingToBlocked(ran)).toEqual({ kind: 'holds' })
-    expect(hearsNothingFromBlocked(ran)).toEqual({ kind: 'holds' })
+  ])('when the program filters both directions and %s', (_name, operations) => {
+    const run = simulate(createProgram(), operations)
+    expect(checkOutgoingBlocked(run)).toEqual({ kind: 'holds' })
+    expect(checkIncomingBlocked(run)).toEqual({ kind: 'holds' })
   })
 
-  it('when the blocked peer listens to what had been sent before', () => {
-    const ran = ordered(cutOff(), [value(1000, 'n1', 4711), partition(1000.5, 'n1', 'n2'), heal(3000, 'n1')])
-    expect(ran.index.replicaState.get('4711')?.learned.get('n2')?.at).toBe(1010)
-    expect(sendsNothingToBlocked(ran)).toEqual({ kind: 'holds' })
+  it('when a message sent before the block arrives after it', () => {
+    const run = simulate(createProgram(), [
+      broadcast(1000, 'n1', 4711),
+      partition(1000.5, 'n1', 'n2'),
+      heal(3000, 'n1'),
+    ])
+    expect(run.index.replicaState.get('4711')?.learned.get('n2')?.at).toBe(1010)
+    expect(checkOutgoingBlocked(run)).toEqual({ kind: 'holds' })
   })
 
-  it('when a value comes from a blocked peer, is refused, and comes from another', () => {
-    const ran = ordered(cutOff(), [partition(1000.5, 'n1', 'n2'), value(1500, 'n2', 4711)])
-    expect(ran.index.replicaState.get('4711')?.learned.has('n1')).toBe(true)
-    expect(hearsNothingFromBlocked(ran)).toEqual({ kind: 'holds' })
+  it('when a value rejected from a blocked peer also arrives from another peer', () => {
+    const run = simulate(createProgram(), [partition(1000.5, 'n1', 'n2'), broadcast(1500, 'n2', 4711)])
+    expect(run.index.replicaState.get('4711')?.learned.has('n1')).toBe(true)
+    expect(checkIncomingBlocked(run)).toEqual({ kind: 'holds' })
   })
 })
 
-describe('something crosses a block', () => {
-  it('when a node goes on sending, and the order is told', () => {
-    expect(expectFailure(sendsNothingToBlocked(ordered(muteToNobody, oneBlocksOne)))).toMatchObject({
-      at: 1000.3,
-      message:
-        'At 1 s n1 sent n2 a "state" though it was to block n2. A blocked peer is sent nothing, no answer either.',
+describe('the blocking checks fail', () => {
+  it('when a node keeps sending to a blocked peer', () => {
+    expect(expectFailure(checkOutgoingBlocked(simulate(sendsToAll, oneBlocksOne)))).toMatchObject({
+      reason: 'sent-to-blocked-peer',
+      steps: [{ at: 1000.2 }, { at: 1000.3, link: { from: 'n1', to: 'n2' } }],
     })
   })
 
-  it('when a node answers, and the question is told', () => {
-    const answering = (node: Node) => {
-      cutOff({ accepts: () => true })(node)
+  it('when a node replies to a blocked peer', () => {
+    const repliesToAll = (node: Node) => {
+      createProgram({ accepts: () => true })(node)
       node.on('ask', () => ({ type: 'ask_ok' }))
       if (node.id === 'n2') node.after(1100, () => void node.rpc('n1', { type: 'ask' }).catch(() => {}))
     }
-    expect(expectFailure(sendsNothingToBlocked(ordered(answering, oneBlocksOne))).chain).toContain(
-      'At 1.11 s an "ask" came from n2; this answers it.',
-    )
-  })
-
-  it('when a node learns from what comes', () => {
-    expect(expectFailure(hearsNothingFromBlocked(ordered(deafToNobody, oneBlocksOne)))).toMatchObject({
-      at: 1510,
-      message:
-        'At 1.51 s a "state" from n2 came to n1, which was to block n2. It should be as if it had never come; n1 learned 1002 from it.',
+    expect(checkOutgoingBlocked(simulate(repliesToAll, oneBlocksOne))).toMatchObject({
+      reason: 'replied-to-blocked-peer',
+      steps: [{ node: 'n1' }, { at: 1110, link: { from: 'n2' } }, { link: { from: 'n1', to: 'n2' } }],
     })
   })
 
-  it('when a node learns later what came', () => {
-    const waiting: number[][] = []
-    const keeping = cutOff({
-      accepts(self, { src, body }) {
-        if (!self.blocked.has(src)) return true
-        waiting.push(body.messages)
+  it('when a node stores a value from a blocked peer', () => {
+    expect(expectFailure(checkIncomingBlocked(simulate(acceptsAll, oneBlocksOne)))).toMatchObject({
+      reason: 'accepted-blocked-message',
+      at: 1510,
+      value: 1002,
+    })
+  })
+
+  it('when a node buffers a blocked message until the heal', () => {
+    const buffer: number[][] = []
+    const buffersMessages = createProgram({
+      accepts(state, { src, body }) {
+        if (!state.blocked.has(src)) return true
+        buffer.push(body.messages)
         return false
       },
       onHeal: ({ seen, node }) => {
-        if (node.id === 'n1') for (const message of waiting.flat()) seen.add(message)
+        if (node.id === 'n1') for (const message of buffer.flat()) seen.add(message)
       },
     })
-    const apart = [partition(1000, 'n1', 'n2', 'n3'), value(1500, 'n2', 4711), heal(3000.5, 'n1')]
-    expect(expectFailure(hearsNothingFromBlocked(ordered(keeping, apart))).message).toContain(
-      'n1 learned 4711 from it, kept until 3 s',
-    )
+    const operations = [partition(1000, 'n1', 'n2', 'n3'), broadcast(1500, 'n2', 4711), heal(3000.5, 'n1')]
+    const finding = checkIncomingBlocked(simulate(buffersMessages, operations))
+    expect(finding).toMatchObject({ reason: 'buffered-blocked-message', at: 3000.5, value: 4711 })
   })
 })

@@ -5,18 +5,14 @@ import type { Fault, Plan, PlannedOperation } from '../../../../lib/simulator/tr
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
-/** When, at which node, which value. */
-export type Told = [number, string, Value]
+export type TimedBroadcast = [at: number, node: string, value: Value]
 
-/**
- * Runs a program that acknowledges: seven nodes, each asked for its place in the tree at 1,000 ms and `check_acks`
- * every 500 ms from 1,103 ms on, every second time between two `failure_stats`.
- */
-export function onTree(
+/** Runs a program while polling `tree_info`, `check_acks` and `failure_stats` like the task's scenarios do. */
+export function simulateTree(
   main: ProgramMain,
-  values: Told[],
+  values: TimedBroadcast[],
   faults: Fault[] = [],
-  { until = 5000, size = 7, ...more }: Partial<Plan> & { size?: number } = {},
+  { until = 5000, size = 7, ...overrides }: Partial<Plan> & { size?: number } = {},
 ): Run {
   const [check, stats] = [{ type: 'check_acks' }, { type: 'failure_stats' }]
   return simulateProgram(main, {
@@ -35,7 +31,7 @@ export function onTree(
       { from: 1000, everyMs: until, rounds: [[{ type: 'tree_info' }]] },
       { from: 1103, everyMs: 500, rounds: [[check], [stats, check, stats]] },
     ],
-    ...more,
+    ...overrides,
   })
 }
 
@@ -44,7 +40,7 @@ export const crash = (node: string, at: number, restartAt?: number): Fault =>
 
 export const pause = (node: string, from: number, to: number): Fault => ({ kind: 'pause', node, from, to })
 
-export const lastWords = (node: string, from = 1000): Fault => ({
+export const crashAfterAck = (node: string, from = 1000): Fault => ({
   kind: 'crash-after-sending',
   node,
   type: 'broadcast_ack',

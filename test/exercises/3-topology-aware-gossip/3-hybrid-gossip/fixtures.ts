@@ -5,12 +5,11 @@ import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/pla
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { broadcast, request, simulateProgram } from '../../../support/run.ts'
 
-/** So many nodes 10 ms apart; what is left open is as `run` has it. */
-export function hybridRun(
+export function simulateHybrid(
   main: ProgramMain,
   size: number,
   operations: PlannedOperation[],
-  more: Partial<Plan> = {},
+  overrides: Partial<Plan> = {},
 ) {
   const contract = {
     topology: { topology: 'topology' as const },
@@ -19,15 +18,15 @@ export function hybridRun(
     delivery_info: { value: 'value' as const },
     hybrid_stats: {},
   }
-  return simulateProgram(main, { nodes: nodeIds(size), contract, operations, until: 5000, ...more })
+  return simulateProgram(main, { nodes: nodeIds(size), contract, operations, until: 5000, ...overrides })
 }
 
-export function deliveryAsked(at: number, node: string, value: Value, client = 'c8'): PlannedOperation {
+export function requestDeliveryInfo(at: number, node: string, value: Value, client = 'c8'): PlannedOperation {
   return { at, client, node, body: { type: 'delivery_info', value } }
 }
 
-/** A value at each of so many nodes, and at 4 s everything asked of everybody. */
-export function everything(size: number): PlannedOperation[] {
+/** Broadcasts one value per node. At 4 s, queries every node for its stats and each value's delivery info. */
+export function buildFullWorkload(size: number): PlannedOperation[] {
   const nodes = nodeIds(size)
   const values = nodes.map((node, index) => broadcast(100 + 40 * index, node, 4000 + index, `c1${index}`))
   return [
@@ -35,27 +34,27 @@ export function everything(size: number): PlannedOperation[] {
     ...values,
     ...nodes.map((node, index) => request(4000, node, 'hybrid_stats', `c3${index}`)),
     ...nodes.flatMap((node, index) =>
-      nodes.map((_, other) => deliveryAsked(4000, node, 4000 + other, `c4${index}0${other}`)),
+      nodes.map((_, other) => requestDeliveryInfo(4000, node, 4000 + other, `c4${index}0${other}`)),
     ),
   ]
 }
 
-/** Nodes in a row, each passing on what is new; what they answer is told. */
-export function row(answers: {
-  /** The type of the messages in which values travel. */
+/** Forwards new values along a chain. `info` and `stats` supply the replies to `delivery_info` and `hybrid_stats`. */
+export function createChainProgram(options: {
+  /** The message type for forwarded values. */
   type?: string
   info?: (node: Node, value: Value) => { [field: string]: unknown } | undefined
   stats?: (node: Node, known: number) => { [field: string]: unknown }
 }): ProgramMain {
   return (node: Node) => {
     const known = new Set<Value>()
-    const { type = 'tree_broadcast', info, stats } = answers
-    const place = node.nodeIds.indexOf(node.id)
-    const neighbours = [place - 1, place + 1].flatMap((other) => node.nodeIds[other] ?? [])
+    const { type = 'tree_broadcast', info, stats } = options
+    const index = node.nodeIds.indexOf(node.id)
+    const neighbors = [index - 1, index + 1].flatMap((other) => node.nodeIds[other] ?? [])
     const learn = (value: Value, from: string) => {
       if (known.has(value)) return
       known.add(value)
-      for (const other of neighbours) if (other !== from) node.send(other, { type, message: value })
+      for (const other of neighbors) if (other !== from) node.send(other, { type, message: value })
     }
     node.on('broadcast', ({ message }, { src }) => {
       learn(message, src)
@@ -63,9 +62,9 @@ export function row(answers: {
     })
     node.on(type, ({ message }, { src }) => learn(message, src))
     node.on('delivery_info', ({ value }) => {
-      const told = info?.(node, value)
-      if (told === undefined) throw node.error(20)
-      return { type: 'delivery_info_ok', value, ...told }
+      const fields = info?.(node, value)
+      if (fields === undefined) throw node.error(20)
+      return { type: 'delivery_info_ok', value, ...fields }
     })
     node.on('hybrid_stats', () => ({ type: 'hybrid_stats_ok', ...stats?.(node, known.size) }))
     node.on('read', () => ({ type: 'read_ok', messages: [...known] }))

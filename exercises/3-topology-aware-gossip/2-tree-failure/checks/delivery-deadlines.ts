@@ -1,0 +1,113 @@
+import {
+  explainMissingValue,
+  type Finding,
+  fail,
+  formatList,
+  formatTime,
+  formatValue,
+  getReplicaHistory,
+  getWritesByValue,
+  holds,
+  type Run,
+  runEndTime,
+  type SetWorkload,
+} from '#checks'
+import type { Operation, Value } from '#trace'
+import { explainTreePath } from './explain-tree-path.ts'
+import { describeOutages, findOutages, type Outage } from './outages.ts'
+
+type LateValue = { value: Value; write: Operation; deadline: number; missing: string[] }
+
+/** Every acknowledged value must reach every node that stayed up, by that node's deadline. */
+export function checkLiveNodesReached(run: Run, workload: SetWorkload, withinMs: number): Finding {
+  const outages = findOutages(run)
+  const late = findLateValue(run, workload, (node, write) => {
+    const deadline = getNodeDeadline(outages, write, withinMs, node)
+    const wasDown = outages.some(
+      (outage) =>
+        outage.kind === 'down' &&
+        outage.node === node &&
+        outage.to > write.invokedAt &&
+        outage.from <= deadline,
+    )
+    return wasDown ? undefined : deadline
+  })
+  if (late === undefined) return holds
+  const { value, write, deadline, missing } = late
+  return fail({
+    reason: 'live-node-missed-value',
+    message: `${formatList(missing)} didn't have ${formatValue(value)} at ${formatTime(deadline)}. It should reach every live node within ${formatTime(withinMs)} of the broadcast or of a later failure.`,
+    at: deadline,
+    value,
+    actual: { missing },
+    steps: [...describeOutages(run, deadline), ...explainTreePath(run, workload, value, missing, write)],
+  })
+}
+
+/** A restarted node must recover all previously acknowledged values within `withinMs`. */
+export function checkCatchUp(run: Run, workload: SetWorkload, withinMs: number): Finding {
+  const restarts = findOutages(run).filter(({ kind, to }) => kind === 'down' && to < runEndTime(run))
+  if (restarts.length === 0) return { kind: 'idle', why: 'Not checked: no node restarted.' }
+  const late = findLateValue(run, workload, (node, write) => {
+    const last = restarts.findLast((outage) => outage.node === node && outage.to > write.invokedAt)
+    return last && last.to + withinMs
+  })
+  if (late === undefined) return holds
+  const { value, write, deadline, missing } = late
+  return fail({
+    reason: 'no-catch-up',
+    message: `${formatList(missing)} restarted at ${formatTime(deadline - withinMs)} and should have caught up within ${formatTime(withinMs)}, but still didn't have ${formatValue(value)}.`,
+    at: deadline,
+    value,
+    actual: { missing },
+    steps: explainMissingValue(run, value, missing, write),
+  })
+}
+
+/** The time by which every node must have the written value. */
+export function getClusterDeadline(run: Run, write: Operation, withinMs: number): number {
+  const outages = findOutages(run)
+  return Math.max(...run.trace.plan.nodes.map((node) => getNodeDeadline(outages, write, withinMs, node)))
+}
+
+/** Each outage before the deadline restarts the countdown. For a paused node, it restarts when that node resumes. */
+function getNodeDeadline(
+  outages: Outage[],
+  { invokedAt }: Operation,
+  withinMs: number,
+  node: string,
+): number {
+  let deadline = invokedAt + withinMs
+  for (const outage of outages) {
+    if (outage.from > deadline || outage.to <= invokedAt) continue
+    const start = outage.kind === 'paused' && outage.node === node ? outage.to : outage.from
+    deadline = Math.max(deadline, start + withinMs)
+  }
+  return deadline
+}
+
+/** `getDeadline` returns undefined for nodes that are exempt. */
+function findLateValue(
+  run: Run,
+  workload: SetWorkload,
+  getDeadline: (node: string, write: Operation) => number | undefined,
+): LateValue | undefined {
+  const history = getReplicaHistory(run)
+  for (const [key, writes] of getWritesByValue(run, workload)) {
+    const write = writes.find(({ reply }) => reply?.body.type === `${workload.write}_ok`)
+    if (write === undefined) continue
+    const late = run.trace.plan.nodes.flatMap((node) => {
+      const deadline = getDeadline(node, write)
+      if (deadline === undefined || deadline > runEndTime(run)) return []
+      const hasValue = history
+        .spans(node, key)
+        .some(({ from, to }) => from.at <= deadline && (to === undefined || to.at > deadline))
+      return hasValue ? [] : [{ node, deadline }]
+    })
+    const [first] = late
+    if (first === undefined) continue
+    const missing = late.filter(({ deadline }) => deadline === first.deadline).map(({ node }) => node)
+    return { value: write.request[workload.field] as Value, write, deadline: first.deadline, missing }
+  }
+  return undefined
+}

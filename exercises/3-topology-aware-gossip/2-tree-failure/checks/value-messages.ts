@@ -1,0 +1,74 @@
+import { findPayloadValues, getWrittenValues, type Run, type SetWorkload } from '#checks'
+import { type SentMessage, type Value, valueKey } from '#trace'
+
+export type ValueMessage = { sent: SentMessage; values: Value[]; keys: string[] }
+
+/**
+ * Finds the node-to-node messages that deliver values, in send order. Replies, `*_ack` messages and receipts (messages
+ * to a node that had the value first) only mention values. They count only if some node learned a value from that type.
+ */
+export function findValueMessages(run: Run, workload: SetWorkload): ValueMessage[] {
+  const values = getWrittenValues(run, workload)
+  const deliveryTypes = findDeliveryTypes(run)
+  return run.index.serverMessages.flatMap((sent): ValueMessage[] => {
+    const isDeliveryType = deliveryTypes.has(sent.event.body.type)
+    if ((sent.isReply || isAck(sent)) && !isDeliveryType) return []
+    const payload = findPayloadValues(sent.event.body, values).filter(
+      (value) => isDeliveryType || !didReceiverLearnFirst(run, sent, value),
+    )
+    return payload.length === 0
+      ? []
+      : [{ sent, values: payload, keys: payload.map((value) => valueKey(value)) }]
+  })
+}
+
+/** Replies that contain values. Counting them as direct deliveries is optional. */
+export function findRepliesWithValues(run: Run, workload: SetWorkload): ValueMessage[] {
+  const values = getWrittenValues(run, workload)
+  return run.index.serverMessages.flatMap((sent): ValueMessage[] => {
+    if (!sent.isReply || isAck(sent)) return []
+    const payload = findPayloadValues(sent.event.body, values)
+    return payload.length === 0
+      ? []
+      : [{ sent, values: payload, keys: payload.map((value) => valueKey(value)) }]
+  })
+}
+
+/**
+ * Whether a node repeatedly sent a peer the same value in array payloads, as periodic anti-entropy does. Tree sends
+ * and fallback sends can't be told apart in such a run.
+ */
+export function usesAntiEntropy(run: Run, workload: SetWorkload): boolean {
+  const seen = new Set<string>()
+  for (const { sent, keys } of findValueMessages(run, workload)) {
+    const { src, dest, body } = sent.event
+    if (!Object.values(body).some((field) => Array.isArray(field))) continue
+    for (const key of keys) {
+      const sendKey = `${src} ${dest} ${body.type} ${key}`
+      if (seen.has(sendKey)) return true
+      seen.add(sendKey)
+    }
+  }
+  return false
+}
+
+function didReceiverLearnFirst({ index }: Run, { event: { src, dest } }: SentMessage, value: Value): boolean {
+  const learned = index.replicaState.get(valueKey(value))?.learned
+  const [atReceiver, atSender] = [learned?.get(dest), learned?.get(src)]
+  return atReceiver !== undefined && atSender !== undefined && atReceiver.id < atSender.id
+}
+
+function isAck({ event }: SentMessage): boolean {
+  return event.body.type.endsWith('_ack')
+}
+
+/** The message types from which some node learned a value. */
+function findDeliveryTypes({ trace, index }: Run): Set<string> {
+  const types = new Set<string>()
+  for (const event of trace.events) {
+    const cause = event.kind === 'learn' ? trace.events[event.cause ?? -1] : undefined
+    const type = cause?.kind === 'deliver' ? index.sent[cause.message]?.event.body.type : undefined
+    if (type !== undefined) types.add(type)
+  }
+  return types
+}

@@ -1,0 +1,82 @@
+import type { Run } from '#checks'
+import type { Operation } from '#trace'
+
+/**
+ * A client request that replaces a node's blocklist. Between its arrival and its ack, either the old or the new list
+ * may apply.
+ */
+export type BlockCommand = {
+  node: string
+  kind: 'partition' | 'heal'
+  list: string[]
+  operation: Operation
+  arrivalEventId: number
+  /** Infinite if the node didn't ack the command before the next one arrived. */
+  ackEventId: number
+}
+
+/** The two sets differ only while a command is awaiting its ack. */
+type BlockedPeers = { definitely: ReadonlySet<string>; possibly: ReadonlySet<string> }
+
+/** Each node's expected blocklist over time, derived from the `partition` and `heal` requests in a run. */
+export class BlocklistHistory {
+  readonly #commands = new Map<string, BlockCommand[]>()
+  readonly #cache = new Map<string, BlockedPeers>()
+
+  constructor({ trace, index }: Run) {
+    for (const node of trace.plan.nodes) this.#commands.set(node, [])
+    for (const operation of index.operations) {
+      const { request, node, sent } = operation
+      const { reply } = sent
+      const [arrival] = sent.deliveries
+      if ((request.type !== 'partition' && request.type !== 'heal') || arrival === undefined) continue
+      const list = request.type === 'heal' ? [] : [...new Set(request.blocked as string[])].sort()
+      const ackEventId =
+        reply?.event.body.type === `${request.type}_ok` ? reply.event.id : Number.POSITIVE_INFINITY
+      this.#commands
+        .get(node)
+        ?.push({ node, kind: request.type, list, operation, arrivalEventId: arrival.id, ackEventId })
+    }
+    for (const commands of this.#commands.values()) {
+      for (const [index, command] of commands.entries()) {
+        const next = commands[index + 1]
+        if (next !== undefined && next.arrivalEventId < command.ackEventId)
+          command.ackEventId = Number.POSITIVE_INFINITY
+      }
+    }
+  }
+
+  /** The commands sent to one node, or to all nodes, in order of arrival. */
+  commands(node?: string): BlockCommand[] {
+    if (node !== undefined) return this.#commands.get(node) ?? []
+    return [...this.#commands.values()].flat().sort((a, b) => a.arrivalEventId - b.arrivalEventId)
+  }
+
+  /** The last command that the node had acked as of an event. */
+  commandAt(node: string, eventId: number): BlockCommand | undefined {
+    return this.commands(node).findLast(({ ackEventId }) => ackEventId <= eventId)
+  }
+
+  /** The blocklists that are valid as of an event. There are several while a command is awaiting its ack. */
+  listsAt(node: string, eventId: number): string[][] {
+    const commands = this.commands(node)
+    const first = commands.findLastIndex(({ ackEventId }) => ackEventId <= eventId)
+    const candidates = commands
+      .slice(Math.max(first, 0))
+      .filter(({ arrivalEventId }) => arrivalEventId <= eventId)
+    const lists = candidates.map(({ list }) => list)
+    return first < 0 ? [[], ...lists] : lists
+  }
+
+  at(node: string, eventId: number): BlockedPeers {
+    const lists = this.listsAt(node, eventId)
+    const key = JSON.stringify(lists)
+    const cached = this.#cache.get(key)
+    if (cached !== undefined) return cached
+    const [first = [], ...others] = lists
+    const definitely = new Set(first.filter((name) => others.every((list) => list.includes(name))))
+    const state = { definitely, possibly: new Set(lists.flat()) }
+    this.#cache.set(key, state)
+    return state
+  }
+}

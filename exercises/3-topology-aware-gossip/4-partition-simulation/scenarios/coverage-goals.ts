@@ -1,0 +1,24 @@
+import type { CoverageGoal, Run } from '#checks'
+import { BlocklistHistory } from '../checks/blocklist-history.ts'
+
+/** Ensures that the heal requires a two-way merge. Any program that enforces its blocklist meets this goal. */
+export const divergedBeforeHeal: CoverageGoal = {
+  name: 'when the partition heals, two nodes each have a value that the other is missing',
+  isMet(run) {
+    const healedAt = findFinalHealTime(run)
+    const holderSets = [...run.index.replicaState.values()].map(
+      ({ learned }) => new Set([...learned].filter(([, { at }]) => at < healedAt).map(([node]) => node)),
+    )
+    const isAheadOf = (node: string, other: string) =>
+      holderSets.some((nodes) => nodes.has(node) && !nodes.has(other))
+    const { nodes } = run.trace.plan
+    return nodes.some((node) => nodes.some((other) => isAheadOf(node, other) && isAheadOf(other, node)))
+  },
+}
+
+/** The time of the first command after the last non-empty blocklist. */
+function findFinalHealTime(run: Run): number {
+  const commands = new BlocklistHistory(run).commands()
+  const lastBlock = commands.findLastIndex(({ list }) => list.length > 0)
+  return commands[lastBlock + 1]?.operation.invokedAt ?? 0
+}

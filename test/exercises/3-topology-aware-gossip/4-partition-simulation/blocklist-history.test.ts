@@ -1,0 +1,59 @@
+import { describe, expect, it } from 'vitest'
+import { BlocklistHistory } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocklist-history.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import { createProgram, heal, partition, simulate } from './fixtures.ts'
+
+const commands = [partition(1000, 'n1', 'n3', 'n2', 'n3'), partition(2000, 'n1', 'n3'), heal(3000, 'n1')]
+
+/** The first event at or after this time. */
+const eventAt = ({ trace }: Run, at: number) =>
+  trace.events.find((event) => event.at >= at)?.id ?? trace.events.length
+
+function blockedAt(run: Run, at: number): { definitely: string[]; possibly: string[] } {
+  const { definitely, possibly } = new BlocklistHistory(run).at('n1', eventAt(run, at))
+  return { definitely: [...definitely], possibly: [...possibly] }
+}
+
+describe('BlocklistHistory', () => {
+  const run = simulate(createProgram(), commands)
+
+  it('is empty before the first command', () => {
+    expect(blockedAt(run, 999)).toEqual({ definitely: [], possibly: [] })
+  })
+
+  it('holds the latest list, sorted and deduplicated', () => {
+    expect(blockedAt(run, 1001)).toEqual({ definitely: ['n2', 'n3'], possibly: ['n2', 'n3'] })
+    expect(blockedAt(run, 2001)).toEqual({ definitely: ['n3'], possibly: ['n3'] })
+    expect(blockedAt(run, 3001)).toEqual({ definitely: [], possibly: [] })
+  })
+
+  it('tracks each node separately', () => {
+    expect(new BlocklistHistory(run).commands('n2')).toEqual([])
+  })
+
+  it('allows either list until a command is acked', () => {
+    const acksLate = (node: Node) => {
+      createProgram()(node)
+      node.on('partition', (_body, message) => {
+        node.after(100, () => node.reply(message, { type: 'partition_ok' }))
+      })
+    }
+    const slow = simulate(acksLate, commands.slice(0, 2))
+    expect(blockedAt(slow, 1050)).toEqual({ definitely: [], possibly: ['n2', 'n3'] })
+    expect(blockedAt(slow, 1100.1)).toEqual({ definitely: ['n2', 'n3'], possibly: ['n2', 'n3'] })
+    expect(blockedAt(slow, 2050)).toEqual({ definitely: ['n3'], possibly: ['n2', 'n3'] })
+  })
+
+  it('ignores a late ack for a superseded command', () => {
+    const acksLate = (node: Node) => {
+      createProgram()(node)
+      node.on('partition', (_body, message) => {
+        node.after(300, () => node.reply(message, { type: 'partition_ok' }))
+      })
+    }
+    const overtaken = simulate(acksLate, [partition(1000, 'n1', 'n2', 'n3'), partition(1200, 'n1', 'n3')])
+    expect(blockedAt(overtaken, 1400)).toEqual({ definitely: [], possibly: ['n2', 'n3'] })
+    expect(blockedAt(overtaken, 1501)).toEqual({ definitely: ['n3'], possibly: ['n3'] })
+  })
+})

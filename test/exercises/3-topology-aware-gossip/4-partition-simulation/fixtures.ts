@@ -1,0 +1,131 @@
+import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Body, Message, Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { simulateProgram } from '../../../support/run.ts'
+
+export type NodeState = {
+  node: Node
+  seen: Set<Value>
+  blocked: Set<string>
+  dropped: number
+}
+
+/** Overrides for injecting bugs. The defaults are correct. */
+export type ProgramOverrides = {
+  accepts?: (state: NodeState, message: Message) => boolean
+  send?: (state: NodeState, peer: string, body: Body) => void
+  onPartition?: (state: NodeState, blocked: string[]) => void
+  onHeal?: (state: NodeState) => void
+  reportBlocked?: (state: NodeState) => unknown
+  skipsGossip?: (state: NodeState) => boolean
+  /** Runs last, so it can add or replace handlers. */
+  setup?: (state: NodeState) => void
+}
+
+/** Sends its full state to all unblocked peers every 400 ms and on each broadcast. */
+export function createProgram(overrides: ProgramOverrides = {}): ProgramMain {
+  return (node) => {
+    const state: NodeState = { node, seen: new Set(), blocked: new Set(), dropped: 0 }
+    const accepts = overrides.accepts ?? acceptUnlessBlocked
+    const send = overrides.send ?? sendUnlessBlocked
+    const gossip = () => {
+      if (overrides.skipsGossip?.(state)) return
+      for (const peer of node.peers) send(state, peer, { type: 'state', messages: [...state.seen] })
+    }
+    node.filter((message) => accepts(state, message))
+    node.on('partition', ({ blocked }) => {
+      if (overrides.onPartition === undefined) state.blocked = new Set(blocked)
+      else overrides.onPartition(state, blocked)
+      return { type: 'partition_ok' }
+    })
+    node.on('heal', () => {
+      state.blocked = new Set()
+      overrides.onHeal?.(state)
+      return { type: 'heal_ok' }
+    })
+    node.on('partition_status', () => ({
+      type: 'partition_status_ok',
+      blocked: overrides.reportBlocked?.(state) ?? [...state.blocked].sort(),
+      is_partitioned: state.blocked.size > 0,
+      messages_dropped: state.dropped,
+    }))
+    node.on('state', ({ messages }: { messages: Value[] }) => {
+      for (const message of messages) state.seen.add(message)
+    })
+    node.on('broadcast', ({ message }) => {
+      state.seen.add(message)
+      gossip()
+      return { type: 'broadcast_ok' }
+    })
+    node.on('read', () => ({ type: 'read_ok', messages: [...state.seen] }))
+    node.every(400, gossip)
+    overrides.setup?.(state)
+  }
+}
+
+export function acceptUnlessBlocked(state: NodeState, { src }: { src: string }): boolean {
+  if (!state.node.peers.includes(src) || !state.blocked.has(src)) return true
+  state.dropped++
+  return false
+}
+
+export function sendUnlessBlocked(state: NodeState, peer: string, body: Body): void {
+  if (state.blocked.has(peer)) state.dropped++
+  else state.node.send(peer, body)
+}
+
+let client = 0
+
+export function partition(at: number, node: string, ...blocked: string[]): PlannedOperation {
+  return { at, client: `c${++client}`, node, body: { type: 'partition', blocked } }
+}
+
+export function heal(at: number, node: string): PlannedOperation {
+  return { at, client: `c${++client}`, node, body: { type: 'heal' } }
+}
+
+export function status(at: number, node: string): PlannedOperation {
+  return { at, client: `c${++client}`, node, body: { type: 'partition_status' } }
+}
+
+export function broadcast(at: number, node: string, message: Value): PlannedOperation {
+  return { at, client: `c${++client}`, node, body: { type: 'broadcast', message } }
+}
+
+export function simulate(
+  main: ProgramMain,
+  operations: PlannedOperation[],
+  planOverrides: Partial<Plan> = {},
+): Run {
+  return simulateProgram(main, { nodes: ['n1', 'n2', 'n3'], operations, ...planOverrides })
+}
+
+/** n1 blocks n2, but not vice versa. Each receives one broadcast during the block. */
+export const oneBlocksOne: PlannedOperation[] = [
+  status(1000.1, 'n1'),
+  partition(1000.2, 'n1', 'n2'),
+  status(1000.3, 'n1'),
+  broadcast(1000.3, 'n1', 1001),
+  status(1000.3, 'n1'),
+  broadcast(1500, 'n2', 1002),
+  status(1600, 'n1'),
+  status(2000.5, 'n1'),
+  heal(3000.5, 'n1'),
+  status(3000.6, 'n1'),
+  status(4000.5, 'n1'),
+]
+
+/** n1 is partitioned from n2 and n3 for 5 s. Each side receives one broadcast. */
+export const twoGroups: PlannedOperation[] = [
+  partition(1000.1, 'n1', 'n2', 'n3'),
+  partition(1000.1, 'n2', 'n1'),
+  partition(1000.1, 'n3', 'n1'),
+  broadcast(1500.1, 'n1', 1001),
+  broadcast(1500.1, 'n2', 1002),
+  status(2000.1, 'n2'),
+  heal(6000.1, 'n1'),
+  heal(6000.1, 'n2'),
+  heal(6000.1, 'n3'),
+]
