@@ -97,7 +97,14 @@ export {
 export { findValueForwards, getWrittenValues, type ValueForward } from './values/forwarded-values.ts'
 export { checkMergeLaws, type MergeLawsSpec } from './values/merge-laws.ts'
 export { checkNewCount, findMerges, type MergeRequest, parseValueKeys } from './values/merges.ts'
-export { describeDeliveryOutcome, describeOtherValues, explainMissingValue } from './values/missing-values.ts'
+export {
+  describeArrival,
+  describeDeliveryOutcome,
+  describeOtherValues,
+  explainMissingValue,
+  findSendsTo,
+  getLearnEvents,
+} from './values/missing-values.ts'
 export { checkReadYourWrites } from './values/read-your-writes.ts'
 export { checkReads } from './values/reads.ts'
 export { getReplicaHistory, ReplicaHistory } from './values/replica-history.ts'

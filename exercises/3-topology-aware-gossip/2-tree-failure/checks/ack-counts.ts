@@ -40,7 +40,8 @@ export function checkAckCounts(run: Run, workload: SetWorkload): Finding {
   const optional = new Set([...retries, ...replies, ...findCatchUpMessages(run, direct)])
   const ackChecks = findCounterReplies(run, 'check_acks')
   const reported = new Map<string, number>()
-  for (const reply of [...ackChecks, ...findCounterReplies(run, 'failure_stats')].sort(compareReplyOrder)) {
+  const allReplies = [...ackChecks, ...findCounterReplies(run, 'failure_stats')]
+  for (const reply of allReplies.sort((a, b) => a.replyEventId - b.replyEventId)) {
     const { node, at, replyEventId, body, arrival } = reply
     const startId = findLastStart(node, arrival.id)?.id ?? 0
     const nodeWaits = waits.filter(
@@ -212,8 +213,4 @@ function describeWaits(waits: AckWait[], at: number): Step[] {
 
 function describeDirectSends(direct: ValueMessage[]): Step[] {
   return direct.slice(-4).map(({ sent, values }) => ({ ...step.sent(sent), value: values[0] }))
-}
-
-function compareReplyOrder(a: CounterReply, b: CounterReply): number {
-  return a.replyEventId - b.replyEventId
 }

@@ -35,9 +35,7 @@ const cache = new WeakMap<Run, TreeTraffic>()
  * Programs choose their own types, so we infer them by following values outward from their origins.
  */
 export function getTreeTraffic(run: Run, workload: SetWorkload): TreeTraffic {
-  const cached = cache.get(run)
-  if (cached !== undefined) return cached
-  const traffic = classifyTraffic(run, workload)
+  const traffic = cache.get(run) ?? classifyTraffic(run, workload)
   cache.set(run, traffic)
   return traffic
 }
@@ -122,6 +120,17 @@ function groupAcks(run: Run): Map<string, EventOf<'deliver'>[]> {
 function createIncarnationLookup(run: Run): (node: string, eventId: number) => string {
   const findLastStart = createStartLookup(run)
   return (node, eventId) => `${node}@${findLastStart(node, eventId)?.id ?? ''}`
+}
+
+/** A node's tree sends that had no ack as of an event, including those that had timed out. */
+export function findUnacked(waits: AckWait[], node: string, eventId: number): AckWait[] {
+  return waits.filter(({ send, ack }) => send.src === node && send.id < eventId && (!ack || ack.id > eventId))
+}
+
+export function findDirectSends(direct: ValueMessage[], node: string, key: string): EventOf<'send'>[] {
+  return direct.flatMap(({ keys, sent: { event } }) =>
+    event.src === node && keys.includes(key) ? event : [],
+  )
 }
 
 export function isTimedOut({ ack, timeoutAt }: AckWait, at: number): boolean {

@@ -40,7 +40,7 @@ export function checkLiveNodesReached(run: Run, workload: SetWorkload, withinMs:
     at: deadline,
     value,
     actual: { missing },
-    steps: [...describeOutages(run, deadline), ...explainTreePath(run, workload, value, missing, write)],
+    steps: [...explainTreePath(run, workload, value, missing, write), ...describeOutages(run, deadline)],
   })
 }
 

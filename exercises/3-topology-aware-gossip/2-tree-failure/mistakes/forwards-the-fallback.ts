@@ -1,6 +1,6 @@
 import { formatList, formatTime, formatValue, type Mistake, pluralize, runEndTime } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
+import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { findOutages } from '../checks/outages.ts'
 
 export const forwardsTheFallback: Mistake = {
@@ -22,12 +22,11 @@ export const forwardsTheFallback: Mistake = {
         ({ node, from, to }) => node === wait.neighbor && from <= wait.send.at && to > wait.send.at,
       )
       if (firstFallback === undefined || !isDown) continue
-      const secondFallback = direct.filter(
-        ({ sent: { event }, keys }) =>
-          event.src === wait.node && keys.includes(wait.key) && event.at >= wait.timeoutAt,
+      const secondFallback = findDirectSends(direct, wait.node, wait.key).filter(
+        ({ at }) => at >= wait.timeoutAt,
       )
       if (secondFallback.length === 0) continue
-      return `${firstFallback.sent.event.src} sent ${formatValue(wait.value)} directly to ${wait.node}. At ${formatTime(wait.send.at)}, ${wait.node} forwarded it to ${wait.neighbor}, which was down. It then timed out and sent ${pluralize(secondFallback.length, 'more message')}, to ${formatList(secondFallback.map(({ sent }) => sent.event.dest))}.`
+      return `${firstFallback.sent.event.src} sent ${formatValue(wait.value)} directly to ${wait.node}. At ${formatTime(wait.send.at)}, ${wait.node} forwarded it to ${wait.neighbor}, which was down. It then timed out and sent ${pluralize(secondFallback.length, 'more message')}, to ${formatList(secondFallback.map(({ dest }) => dest))}.`
     }
     return undefined
   },

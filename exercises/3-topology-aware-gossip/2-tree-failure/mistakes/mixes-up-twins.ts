@@ -1,7 +1,7 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
-import { ackTimeoutMs, getTreeTraffic } from '../checks/ack-waits.ts'
+import { ackTimeoutMs, findUnacked, getTreeTraffic } from '../checks/ack-waits.ts'
 
 export const mixesUpTwins: Mistake = {
   slug: 'mixes-up-twins',
@@ -15,13 +15,7 @@ export const mixesUpTwins: Mistake = {
     const { waits } = getTreeTraffic(run, workload)
     let evidence: string | undefined
     for (const { node, at, body, replyEventId } of findCounterReplies(run, 'check_acks')) {
-      const unacked = waits.filter(
-        ({ node: sender, send, ack }) =>
-          sender === node &&
-          send.id < replyEventId &&
-          at - send.at < ackTimeoutMs &&
-          (ack === undefined || ack.id > replyEventId),
-      )
+      const unacked = findUnacked(waits, node, replyEventId).filter(({ send }) => at - send.at < ackTimeoutMs)
       const byStringKey = new Map(unacked.map((wait) => [`${wait.neighbor} ${wait.value}`, wait]))
       if (typeof body.pending === 'number' && body.pending < byStringKey.size) return undefined
       const neighbors = new Set(unacked.map(({ neighbor }) => neighbor))

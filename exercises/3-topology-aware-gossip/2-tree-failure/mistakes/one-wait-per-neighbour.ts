@@ -1,7 +1,7 @@
 import { formatList, formatTime, formatValue, type Mistake, runEndTime } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
-import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
+import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
 export const oneWaitPerNeighbor: Mistake = {
   slug: 'one-wait-per-neighbour',
@@ -15,9 +15,7 @@ export const oneWaitPerNeighbor: Mistake = {
     const { waits, direct } = getTreeTraffic(run, workload)
     const timeouts = waits.filter((wait) => wait.ack === undefined && isTimedOut(wait, runEndTime(run)))
     const getFallbackTargets = (from: string, key: string) =>
-      direct
-        .filter(({ keys, sent: { event } }) => event.src === from && keys.includes(key))
-        .map(({ sent: { event } }) => event.dest)
+      findDirectSends(direct, from, key).map(({ dest }) => dest)
     for (const earlier of timeouts) {
       const { node, neighbor, value, key, send, timeoutAt } = earlier
       if (getFallbackTargets(node, key).length > 0 || !run.index.liveNodes.has(node)) continue
@@ -48,8 +46,7 @@ export const oneWaitPerNeighbor: Mistake = {
     )
       return true
     const withFallback = waits.filter(
-      ({ node, key, ack }) =>
-        ack === undefined && direct.some(({ keys, sent }) => sent.event.src === node && keys.includes(key)),
+      ({ node, key, ack }) => ack === undefined && findDirectSends(direct, node, key).length > 0,
     )
     return (
       run.trace.plan.nodes.length === 2 &&

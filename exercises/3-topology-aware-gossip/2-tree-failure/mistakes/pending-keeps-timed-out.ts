@@ -1,7 +1,13 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
-import { ackTimeoutMs, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
+import {
+  ackTimeoutMs,
+  findDirectSends,
+  findUnacked,
+  getTreeTraffic,
+  isTimedOut,
+} from '../checks/ack-waits.ts'
 
 export const pendingKeepsTimedOut: Mistake = {
   slug: 'pending-keeps-timed-out',
@@ -13,17 +19,12 @@ export const pendingKeepsTimedOut: Mistake = {
     const { waits, direct } = getTreeTraffic(run, workload)
     let evidence: string | undefined
     for (const { node, at, body, replyEventId } of findCounterReplies(run, 'check_acks')) {
-      const unacked = waits.filter(
-        ({ node: sender, send, ack }) =>
-          sender === node && send.id < replyEventId && (ack === undefined || ack.id > replyEventId),
-      )
+      const unacked = findUnacked(waits, node, replyEventId)
       if (unacked.some(({ send }) => at - send.at === ackTimeoutMs)) continue
       if (body.pending !== unacked.length) return undefined
       const first = unacked.find((wait) => isTimedOut(wait, at))
-      const didFallBack = direct.some(
-        ({ keys, sent: { event } }) =>
-          event.src === node && first !== undefined && keys.includes(first.key) && event.id < replyEventId,
-      )
+      const didFallBack =
+        first && findDirectSends(direct, node, first.key).some(({ id }) => id < replyEventId)
       // A node that reports no failures may not have noticed the timeout.
       const noticed = findCounterReplies(run, 'failure_stats').some(
         (stats) => stats.node === node && stats.body.total_failures !== 0,

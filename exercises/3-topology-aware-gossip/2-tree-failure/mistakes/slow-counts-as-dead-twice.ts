@@ -1,7 +1,7 @@
 import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
-import { ackTimeoutMs, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
+import { ackTimeoutMs, findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
 export const slowCountsAsDeadTwice: Mistake = {
   slug: 'slow-counts-as-dead-twice',
@@ -19,12 +19,8 @@ export const slowCountsAsDeadTwice: Mistake = {
         (wait) => wait.node === node && wait.send.id < replyEventId && isTimedOut(wait, at),
       )
       const resent = timeouts.filter(({ key, neighbor }) =>
-        direct.some(
-          ({ keys, sent: { event } }) =>
-            event.src === node &&
-            event.dest === neighbor &&
-            keys.includes(key) &&
-            event.at + ackTimeoutMs <= at,
+        findDirectSends(direct, node, key).some(
+          (send) => send.dest === neighbor && send.at + ackTimeoutMs <= at,
         ),
       )
       const total = Number(body.total_failures)

@@ -66,6 +66,7 @@ export function checkTreeLatency(run: Run, workload: SetWorkload, hopMs: number)
     )
     const [first] = late
     if (first === undefined) continue
+    const sender = findFirstArrivals(run).get(`${first} ${key}`)?.from ?? first
     const { value } = replicas
     const learn = replicas.learned.get(first)
     return fail({
@@ -76,7 +77,7 @@ export function checkTreeLatency(run: Run, workload: SetWorkload, hopMs: number)
       expected: hops * hopMs,
       actual: learn && learn.at - broadcastAt,
       steps: learn
-        ? [step.requested(write, value), describeArrival(run, learn)]
+        ? [step.requested(write, value), { ...describeArrival(run, learn), node: sender }]
         : explainMissingValue(run, value, [first], write),
     })
   }

@@ -7,8 +7,8 @@ export const gracePeriodMs = 500
 /** The commands that a node received before a status request. Empty unless it had acked all of them. */
 export function findAckedCommands(
   blocklists: BlocklistHistory,
-  { node, arrivalEventId }: StatusReply,
+  { node, arrivalId }: StatusReply,
 ): BlockCommand[] {
-  const commands = blocklists.commands(node).filter((command) => command.arrivalEventId < arrivalEventId)
-  return commands.every(({ ackEventId }) => ackEventId < arrivalEventId) ? commands : []
+  const commands = blocklists.commands(node).filter((command) => command.arrivalId < arrivalId)
+  return commands.every(({ ackId }) => ackId < arrivalId) ? commands : []
 }

@@ -8,7 +8,7 @@ export type StatusReply = {
   node: string
   /** When the request arrived. */
   at: number
-  arrivalEventId: number
+  arrivalId: number
   blocked: Json | undefined
   dropped: Json | undefined
 }
@@ -21,20 +21,20 @@ export function findStatusReplies({ index }: Run): StatusReply[] {
     if (request.type !== 'partition_status' || reply?.body.type !== 'partition_status_ok') return []
     if (arrival === undefined) return []
     const { blocked, messages_dropped: dropped } = reply.body
-    return [{ operation, node, at: arrival.at, arrivalEventId: arrival.id, blocked, dropped }]
+    return [{ operation, node, at: arrival.at, arrivalId: arrival.id, blocked, dropped }]
   })
-  return statuses.sort((a, b) => a.arrivalEventId - b.arrivalEventId)
+  return statuses.sort((a, b) => a.arrivalId - b.arrivalId)
 }
 
 /** `partition_status` must list the currently blocked peers once each, in any order, and set `is_partitioned` to match. */
 export function checkPartitionStatus(run: Run): Finding {
   const blocklists = new BlocklistHistory(run)
-  for (const { operation, node, at, arrivalEventId, blocked } of findStatusReplies(run)) {
-    const lists = blocklists.listsAt(node, arrivalEventId)
+  for (const { operation, node, at, arrivalId, blocked } of findStatusReplies(run)) {
+    const lists = blocklists.listsAt(node, arrivalId)
     const reported = Array.isArray(blocked) ? blocked.toSorted() : blocked
     const match = lists.find((list) => JSON.stringify(list) === JSON.stringify(reported))
     const [expected = []] = lists
-    const command = blocklists.commandAt(node, arrivalEventId)
+    const command = blocklists.commandAt(node, arrivalId)
     const steps = [
       command
         ? step.requested(command.operation)

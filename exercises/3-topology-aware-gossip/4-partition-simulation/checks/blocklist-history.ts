@@ -10,9 +10,9 @@ export type BlockCommand = {
   kind: 'partition' | 'heal'
   list: string[]
   operation: Operation
-  arrivalEventId: number
+  arrivalId: number
   /** Infinite if the node didn't ack the command before the next one arrived. */
-  ackEventId: number
+  ackId: number
 }
 
 /** The two sets differ only while a command is awaiting its ack. */
@@ -31,17 +31,16 @@ export class BlocklistHistory {
       const [arrival] = sent.deliveries
       if ((request.type !== 'partition' && request.type !== 'heal') || arrival === undefined) continue
       const list = request.type === 'heal' ? [] : [...new Set(request.blocked as string[])].sort()
-      const ackEventId =
+      const ackId =
         reply?.event.body.type === `${request.type}_ok` ? reply.event.id : Number.POSITIVE_INFINITY
       this.#commands
         .get(node)
-        ?.push({ node, kind: request.type, list, operation, arrivalEventId: arrival.id, ackEventId })
+        ?.push({ node, kind: request.type, list, operation, arrivalId: arrival.id, ackId })
     }
     for (const commands of this.#commands.values()) {
       for (const [index, command] of commands.entries()) {
         const next = commands[index + 1]
-        if (next !== undefined && next.arrivalEventId < command.ackEventId)
-          command.ackEventId = Number.POSITIVE_INFINITY
+        if (next !== undefined && next.arrivalId < command.ackId) command.ackId = Number.POSITIVE_INFINITY
       }
     }
   }
@@ -49,21 +48,19 @@ export class BlocklistHistory {
   /** The commands sent to one node, or to all nodes, in order of arrival. */
   commands(node?: string): BlockCommand[] {
     if (node !== undefined) return this.#commands.get(node) ?? []
-    return [...this.#commands.values()].flat().sort((a, b) => a.arrivalEventId - b.arrivalEventId)
+    return [...this.#commands.values()].flat().sort((a, b) => a.arrivalId - b.arrivalId)
   }
 
   /** The last command that the node had acked as of an event. */
   commandAt(node: string, eventId: number): BlockCommand | undefined {
-    return this.commands(node).findLast(({ ackEventId }) => ackEventId <= eventId)
+    return this.commands(node).findLast(({ ackId }) => ackId <= eventId)
   }
 
   /** The blocklists that are valid as of an event. There are several while a command is awaiting its ack. */
   listsAt(node: string, eventId: number): string[][] {
     const commands = this.commands(node)
-    const first = commands.findLastIndex(({ ackEventId }) => ackEventId <= eventId)
-    const candidates = commands
-      .slice(Math.max(first, 0))
-      .filter(({ arrivalEventId }) => arrivalEventId <= eventId)
+    const first = commands.findLastIndex(({ ackId }) => ackId <= eventId)
+    const candidates = commands.slice(Math.max(first, 0)).filter(({ arrivalId }) => arrivalId <= eventId)
     const lists = candidates.map(({ list }) => list)
     return first < 0 ? [[], ...lists] : lists
   }

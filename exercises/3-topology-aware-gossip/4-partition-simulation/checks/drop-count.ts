@@ -47,19 +47,19 @@ export function findStatusIntervals(run: Run, blocklists = new BlocklistHistory(
     const events = findDeliveriesAndTimers(run, node)
     return nodeStatuses.flatMap((after, index) => {
       const before = nodeStatuses[index - 1]
-      const from = before?.arrivalEventId ?? -1
+      const from = before?.arrivalId ?? -1
       const [start, end] = [before === undefined ? 0 : before.dropped, after.dropped]
       if (typeof start !== 'number' || typeof end !== 'number') return []
-      const intervalEvents = events.filter(({ id }) => from < id && id < after.arrivalEventId)
+      const intervalEvents = events.filter(({ id }) => from < id && id < after.arrivalId)
       const arrivals = blockedArrivals.filter(
-        ({ delivery }) => delivery.dest === node && from < delivery.id && delivery.id < after.arrivalEventId,
+        ({ delivery }) => delivery.dest === node && from < delivery.id && delivery.id < after.arrivalId,
       )
       const clientRequests = intervalEvents.filter(
         ({ sent }) => sent !== undefined && isClient(sent.event.src),
       )
       const commands = blocklists
         .commands(node)
-        .filter((command) => from < command.arrivalEventId && command.arrivalEventId < after.arrivalEventId)
+        .filter((command) => from < command.arrivalId && command.arrivalId < after.arrivalId)
       const interval: StatusInterval = {
         node,
         before,
@@ -67,11 +67,11 @@ export function findStatusIntervals(run: Run, blocklists = new BlocklistHistory(
         growth: end - start,
         blockedArrivals: arrivals,
         hasCommand: commands.length > 0,
-        isUnblocked: commands.length === 0 && blocklists.at(node, after.arrivalEventId).possibly.size === 0,
+        isUnblocked: commands.length === 0 && blocklists.at(node, after.arrivalId).possibly.size === 0,
         blocked: run.trace.plan.nodes.filter(
           (peer) =>
             peer !== node &&
-            (blocklists.at(node, after.arrivalEventId).possibly.has(peer) ||
+            (blocklists.at(node, after.arrivalId).possibly.has(peer) ||
               blocklists.at(node, Math.max(from, 0)).possibly.has(peer) ||
               commands.some(({ list }) => list.includes(peer))),
         ),
@@ -191,23 +191,22 @@ export function inferSuppressedSends(
   if (before?.at !== after.at || request === undefined || requests.length > 1) return undefined
   if (hasOtherEvents || blockedArrivals.length > 0 || request.event.body.type !== 'broadcast')
     return undefined
-  const command = blocklists.commandAt(node, before.arrivalEventId)
+  const command = blocklists.commandAt(node, before.arrivalId)
   const learnedSince = run.trace.events.some(
-    ({ kind, id, ...event }) =>
-      kind === 'learn' &&
-      'node' in event &&
+    (event) =>
+      event.kind === 'learn' &&
       event.node === node &&
-      id > (command?.arrivalEventId ?? 0) &&
-      id < before.arrivalEventId,
+      event.id > (command?.arrivalId ?? 0) &&
+      event.id < before.arrivalId,
   )
   const others = run.trace.plan.nodes.filter((name) => name !== node)
-  const { definitely, possibly } = blocklists.at(node, before.arrivalEventId)
+  const { definitely, possibly } = blocklists.at(node, before.arrivalId)
   const blocked = others.filter((name) => possibly.has(name))
   const recipients = others.filter((name) => !possibly.has(name))
   if (command === undefined || learnedSince || recipients.length < 2 || definitely.size !== possibly.size)
     return undefined
   const sent = run.index.serverMessages.filter(
-    ({ event }) => event.src === node && before.arrivalEventId < event.id && event.id < after.arrivalEventId,
+    ({ event }) => event.src === node && before.arrivalId < event.id && event.id < after.arrivalId,
   )
   const counts = recipients.map((name) => sent.filter(({ event }) => event.dest === name).length)
   const [sendsPerPeer = 0] = counts

@@ -31,17 +31,12 @@ export function findGroups(run: Run, blocklists = new BlocklistHistory(run)): Gr
   const endAt = runEndTime(run)
   const groups: Group[] = []
   for (const [index, command] of [undefined, ...commands].entries()) {
-    const ackEventId = Math.max(
-      command?.ackEventId ?? 0,
-      ...commands.slice(0, index).map((earlier) => earlier.ackEventId),
-    )
-    const from = command === undefined ? 0 : (events[ackEventId]?.at ?? Number.POSITIVE_INFINITY)
+    const ackId = Math.max(command?.ackId ?? 0, ...commands.slice(0, index).map((earlier) => earlier.ackId))
+    const from = command === undefined ? 0 : (events[ackId]?.at ?? Number.POSITIVE_INFINITY)
     const next = commands[index]
-    const to = next === undefined ? endAt : (events[next.arrivalEventId]?.at ?? endAt)
+    const to = next === undefined ? endAt : (events[next.arrivalId]?.at ?? endAt)
     if (from < to)
-      groups.push(
-        ...findGroupsBefore(plan.nodes, blocklists, next?.arrivalEventId ?? events.length, { from, to }),
-      )
+      groups.push(...findGroupsBefore(plan.nodes, blocklists, next?.arrivalId ?? events.length, { from, to }))
   }
   return groups
 }
@@ -133,12 +128,14 @@ function explainLateValue(run: Run, { value, write, group, missing, since, deadl
   )
   const lastSend = sends.at(-1)
   const steps = [step.requested(write, value)]
-  if (lastSend !== undefined) steps.push(step.cause(step.sent(lastSend, value)))
+  if (lastSend !== undefined) steps.push(step.sent(lastSend, value))
   else if (usesCustomEncoding(run)) steps.push(step.note(deadline, customEncodingNote, { node }))
   else {
     const text = `${holder} had ${formatValue(value)}, but no reachable node sent it to ${node} before the deadline.`
     steps.push(step.missing(since, text, { node: holder, link: { from: holder, to: node }, value }))
   }
+  const delivery = lastSend?.deliveries.find(({ at }) => at <= deadline) ?? lastSend?.drops[0]
+  if (delivery) steps.push(step.cause({ ...step.event(delivery, `${node} didn't store it.`, value), node }))
   const learn = learned.get(node)
   return learn === undefined ? steps : [...steps, step.stateChanged(learn)]
 }

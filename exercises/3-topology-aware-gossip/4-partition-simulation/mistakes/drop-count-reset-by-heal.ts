@@ -13,10 +13,7 @@ export const dropCountResetByHeal: Mistake = {
       if (before === undefined || growth >= 0) continue
       const command = blocklists
         .commands(node)
-        .find(
-          ({ arrivalEventId }) =>
-            before.arrivalEventId < arrivalEventId && arrivalEventId < after.arrivalEventId,
-        )
+        .find(({ arrivalId }) => before.arrivalId < arrivalId && arrivalId < after.arrivalId)
       if (command === undefined) continue
       return `${node} reported messages_dropped: ${formatValue(before.dropped)} at ${formatTime(before.at)}, received ${formatType(command.kind)} at ${formatTime(command.operation.invokedAt)}, and reported ${formatValue(after.dropped)} at ${formatTime(after.at)}.`
     }

@@ -12,17 +12,17 @@ export const tellsTheOthers: Mistake = {
   supersedes: ['adds-instead-of-replaces', 'blocks-nothing', 'blocks-incoming-only', 'counts-sends-only'],
   evidence(run) {
     const blocklists = new BlocklistHistory(run)
-    for (const { node: peer, at, arrivalEventId, blocked } of findStatusReplies(run)) {
-      const lists = blocklists.listsAt(peer, arrivalEventId)
+    for (const { node: peer, at, arrivalId, blocked } of findStatusReplies(run)) {
+      const lists = blocklists.listsAt(peer, arrivalId)
       if (!Array.isArray(blocked) || lists.length !== 1) continue
       for (const node of blocked as string[]) {
-        const command = blocklists.commandAt(node, arrivalEventId)
+        const command = blocklists.commandAt(node, arrivalId)
         if (lists[0]?.includes(node) || !command?.list.includes(peer)) continue
         const message = run.index.serverMessages.find(
           ({ event }) =>
             event.src === node &&
             event.dest === peer &&
-            event.cause === command.arrivalEventId &&
+            event.cause === command.arrivalId &&
             !isClient(event.dest),
         )
         if (message === undefined) continue

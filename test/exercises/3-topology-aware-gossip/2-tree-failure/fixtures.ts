@@ -1,9 +1,9 @@
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
-import type { Fault, Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import type { Fault, Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { simulateProgram } from '../../../support/run.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 
 export type TimedBroadcast = [at: number, node: string, value: Value]
 
@@ -19,14 +19,7 @@ export function simulateTree(
     nodes: nodeIds(size),
     faults,
     until,
-    operations: values.map(
-      ([at, node, message], index): PlannedOperation => ({
-        at,
-        client: `c${index + 1}`,
-        node,
-        body: { type: 'broadcast', message },
-      }),
-    ),
+    operations: values.map(([at, node, value], index) => broadcast(at, node, value, `c${index + 1}`)),
     polls: [
       { from: 1000, everyMs: until, rounds: [[{ type: 'tree_info' }]] },
       { from: 1103, everyMs: 500, rounds: [[check], [stats, check, stats]] },

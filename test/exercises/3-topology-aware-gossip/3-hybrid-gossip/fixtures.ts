@@ -1,3 +1,4 @@
+import { contract } from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/bounds.ts'
 import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
@@ -11,13 +12,6 @@ export function simulateHybrid(
   operations: PlannedOperation[],
   overrides: Partial<Plan> = {},
 ) {
-  const contract = {
-    topology: { topology: 'topology' as const },
-    broadcast: { message: 'value' as const },
-    read: {},
-    delivery_info: { value: 'value' as const },
-    hybrid_stats: {},
-  }
   return simulateProgram(main, { nodes: nodeIds(size), contract, operations, until: 5000, ...overrides })
 }
 

@@ -5,10 +5,19 @@ import {
 } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocked-messages.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
-import { broadcast, createProgram, heal, oneBlocksOne, partition, simulate, twoGroups } from './fixtures.ts'
+import {
+  broadcast,
+  bugs,
+  createProgram,
+  heal,
+  oneBlocksOne,
+  partition,
+  simulate,
+  twoGroups,
+} from './fixtures.ts'
 
-const acceptsAll = createProgram({ accepts: () => true })
-const sendsToAll = createProgram({ send: ({ node }, peer, body) => node.send(peer, body) })
+const acceptsAll = createProgram(bugs.acceptsAll)
+const sendsToAll = createProgram(bugs.sendsToAll)
 
 describe('the blocking checks pass', () => {
   it.each([
@@ -66,19 +75,8 @@ describe('the blocking checks fail', () => {
   })
 
   it('when a node buffers a blocked message until the heal', () => {
-    const buffer: number[][] = []
-    const buffersMessages = createProgram({
-      accepts(state, { src, body }) {
-        if (!state.blocked.has(src)) return true
-        buffer.push(body.messages)
-        return false
-      },
-      onHeal: ({ seen, node }) => {
-        if (node.id === 'n1') for (const message of buffer.flat()) seen.add(message)
-      },
-    })
     const operations = [partition(1000, 'n1', 'n2', 'n3'), broadcast(1500, 'n2', 4711), heal(3000.5, 'n1')]
-    const finding = checkIncomingBlocked(simulate(buffersMessages, operations))
+    const finding = checkIncomingBlocked(simulate(createProgram(bugs.buffersUntilHeal), operations))
     expect(finding).toMatchObject({ reason: 'buffered-blocked-message', at: 3000.5, value: 4711 })
   })
 })

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { checkDropCount } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/drop-count.ts'
 import {
+  bugs,
   createProgram,
   oneBlocksOne,
   type ProgramOverrides,
@@ -29,15 +30,11 @@ describe('checkDropCount accepts', () => {
 
 describe('checkDropCount rejects a counter that', () => {
   it('omits incoming messages', () => {
-    const accepts: ProgramOverrides['accepts'] = ({ blocked }, { src }) => !blocked.has(src)
-    expect(check({ accepts })).toMatchObject({ reason: 'incoming-drops-uncounted' })
+    expect(check(bugs.countsSendsOnly)).toMatchObject({ reason: 'incoming-drops-uncounted' })
   })
 
   it('decreases', () => {
-    const onHeal = (state: { dropped: number }) => {
-      state.dropped = 0
-    }
-    expect(check({ onHeal })).toMatchObject({ reason: 'drop-count-decreased' })
+    expect(check(bugs.resetsCount)).toMatchObject({ reason: 'drop-count-decreased' })
   })
 
   it("doesn't start at 0", () => {
@@ -56,11 +53,11 @@ describe('checkDropCount rejects a counter that', () => {
   })
 
   it('counts a send twice', () => {
-    const send: ProgramOverrides['send'] = (state, peer, body) => {
-      if (state.blocked.has(peer)) state.dropped++
-      sendUnlessBlocked(state, peer, body)
-    }
-    expect(check({ send })).toMatchObject({ reason: 'sends-overcounted', expected: 1, actual: 2 })
+    expect(check(bugs.countsSendsTwice)).toMatchObject({
+      reason: 'sends-overcounted',
+      expected: 1,
+      actual: 2,
+    })
   })
 
   it('grows every millisecond', () => {

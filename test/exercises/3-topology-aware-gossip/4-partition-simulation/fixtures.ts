@@ -5,12 +5,7 @@ import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/pla
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
-export type NodeState = {
-  node: Node
-  seen: Set<Value>
-  blocked: Set<string>
-  dropped: number
-}
+type NodeState = { node: Node; seen: Set<Value>; blocked: Set<string>; dropped: number; buffer: Value[] }
 
 /** Overrides for injecting bugs. The defaults are correct. */
 export type ProgramOverrides = {
@@ -27,7 +22,7 @@ export type ProgramOverrides = {
 /** Sends its full state to all unblocked peers every 400 ms and on each broadcast. */
 export function createProgram(overrides: ProgramOverrides = {}): ProgramMain {
   return (node) => {
-    const state: NodeState = { node, seen: new Set(), blocked: new Set(), dropped: 0 }
+    const state: NodeState = { node, seen: new Set(), blocked: new Set(), dropped: 0, buffer: [] }
     const accepts = overrides.accepts ?? acceptUnlessBlocked
     const send = overrides.send ?? sendUnlessBlocked
     const gossip = () => {
@@ -75,6 +70,33 @@ export function sendUnlessBlocked(state: NodeState, peer: string, body: Body): v
   if (state.blocked.has(peer)) state.dropped++
   else state.node.send(peer, body)
 }
+
+/** Bugs that several test files inject. */
+export const bugs = {
+  acceptsAll: { accepts: () => true },
+  sendsToAll: { send: ({ node }, peer, body) => node.send(peer, body) },
+  countsSendsOnly: { accepts: ({ blocked }, { src }) => !blocked.has(src) },
+  countsSendsTwice: {
+    send(state, peer, body) {
+      if (state.blocked.has(peer)) state.dropped++
+      sendUnlessBlocked(state, peer, body)
+    },
+  },
+  resetsCount: {
+    onHeal(state) {
+      state.dropped = 0
+    },
+  },
+  buffersUntilHeal: {
+    accepts(state, message) {
+      if (state.blocked.has(message.src)) state.buffer.push(...message.body.messages)
+      return acceptUnlessBlocked(state, message)
+    },
+    onHeal({ seen, buffer }) {
+      for (const value of buffer) seen.add(value)
+    },
+  },
+} satisfies Record<string, ProgramOverrides>
 
 let client = 0
 

@@ -45,7 +45,7 @@ testScenarios(
 
 it('the slow-link scenario starts a block while a message is in flight', () => {
   const blockedArrivals = findBlockedArrivals(simulateProgram(quick, buildScenarioPlan(grader, 'under-way')))
-  expect(blockedArrivals.some(({ sent, command }) => sent.event.id < command.arrivalEventId)).toBe(true)
+  expect(blockedArrivals.some(({ sent, command }) => sent.event.id < command.arrivalId)).toBe(true)
 })
 
 it('one-blocks-one has an interval in which suppressed sends can be inferred', () => {

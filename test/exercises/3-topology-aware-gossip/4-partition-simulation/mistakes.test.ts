@@ -7,13 +7,12 @@ import { createEvidenceFinder } from '../../../support/task-grading.ts'
 import {
   acceptUnlessBlocked,
   broadcast,
+  bugs,
   createProgram,
   heal,
-  type NodeState,
   oneBlocksOne,
   type ProgramOverrides,
   partition,
-  sendUnlessBlocked,
   simulate,
   status,
   twoGroups,
@@ -35,20 +34,6 @@ const isolatedNode = [
   broadcast(1500, 'n2', 4711),
   heal(3000.5, 'n1'),
 ]
-
-const bufferUntilHeal = (): ProgramOverrides => {
-  const buffers = new Map<NodeState, Value[]>()
-  return {
-    accepts(state, message) {
-      const isAccepted = acceptUnlessBlocked(state, message)
-      if (!isAccepted) buffers.set(state, [...(buffers.get(state) ?? []), ...message.body.messages])
-      return isAccepted
-    },
-    onHeal(state) {
-      for (const message of buffers.get(state) ?? []) state.seen.add(message)
-    },
-  }
-}
 
 /** Forwards each value once, with no anti-entropy. */
 const sendsOnce = (node: Node) => {
@@ -74,87 +59,41 @@ const mutual = createProgram({
   },
 })
 
+const rejectsClients: ProgramOverrides = {
+  accepts: (state, message) =>
+    acceptUnlessBlocked(state, message) &&
+    (state.blocked.size === 0 || state.node.peers.includes(message.src)),
+}
+const accumulatesLists: ProgramOverrides = {
+  onPartition(state, blocked) {
+    for (const peer of blocked) state.blocked.add(peer)
+  },
+}
+const ignoresEmptyList: ProgramOverrides = {
+  onPartition(state, blocked) {
+    if (blocked.length > 0) state.blocked = new Set(blocked)
+  },
+}
+
+const simulateBug = (bug: ProgramOverrides, operations = isolatedNode) =>
+  simulate(createProgram(bug), operations, fourNodes)
+
 /** A run that exhibits each mistake. */
 const runs: { [slug: string]: () => Run } = {
   'tells-the-others': () => simulate(mutual, [partition(1000, 'n1', 'n2'), status(1500, 'n2')], fourNodes),
   'blocks-clients': () =>
-    simulate(
-      createProgram({
-        accepts: (state, message) =>
-          acceptUnlessBlocked(state, message) &&
-          (state.blocked.size === 0 || state.node.peers.includes(message.src)),
-      }),
-      [status(500, 'n1'), partition(1000, 'n1', 'n2'), status(1500, 'n1')],
-      fourNodes,
-    ),
-  'adds-instead-of-replaces': () =>
-    simulate(
-      createProgram({
-        onPartition: (state, blocked) => {
-          for (const peer of blocked) state.blocked.add(peer)
-        },
-      }),
-      changingLists.slice(0, 4),
-      fourNodes,
-    ),
-  'empty-list-ignored': () =>
-    simulate(
-      createProgram({
-        onPartition: (state, blocked) => {
-          if (blocked.length > 0) state.blocked = new Set(blocked)
-        },
-      }),
-      changingLists,
-      fourNodes,
-    ),
-  'drop-count-reset-by-heal': () =>
-    simulate(
-      createProgram({
-        onHeal: (state) => {
-          state.dropped = 0
-        },
-      }),
-      oneBlocksOne,
-      fourNodes,
-    ),
-  'blocks-outgoing-only': () => simulate(createProgram({ accepts: () => true }), isolatedNode, fourNodes),
-  'blocks-incoming-only': () =>
-    simulate(
-      createProgram({ send: ({ node }, peer, body) => node.send(peer, body) }),
-      isolatedNode,
-      fourNodes,
-    ),
-  'blocks-nothing': () =>
-    simulate(
-      createProgram({ accepts: () => true, send: ({ node }, peer, body) => node.send(peer, body) }),
-      isolatedNode,
-      fourNodes,
-    ),
-  'kept-for-later': () => simulate(createProgram(bufferUntilHeal()), isolatedNode, fourNodes),
-  'counts-sends-twice': () =>
-    simulate(
-      createProgram({
-        send(state, peer, body) {
-          if (state.blocked.has(peer)) state.dropped++
-          sendUnlessBlocked(state, peer, body)
-        },
-      }),
-      oneBlocksOne,
-      fourNodes,
-    ),
+    simulateBug(rejectsClients, [status(500, 'n1'), partition(1000, 'n1', 'n2'), status(1500, 'n1')]),
+  'adds-instead-of-replaces': () => simulateBug(accumulatesLists, changingLists.slice(0, 4)),
+  'empty-list-ignored': () => simulateBug(ignoresEmptyList, changingLists),
+  'drop-count-reset-by-heal': () => simulateBug(bugs.resetsCount, oneBlocksOne),
+  'blocks-outgoing-only': () => simulateBug(bugs.acceptsAll),
+  'blocks-incoming-only': () => simulateBug(bugs.sendsToAll),
+  'blocks-nothing': () => simulateBug({ ...bugs.acceptsAll, ...bugs.sendsToAll }),
+  'kept-for-later': () => simulateBug(bugs.buffersUntilHeal),
+  'counts-sends-twice': () => simulateBug(bugs.countsSendsTwice, oneBlocksOne),
+  // The extra status interval falls between gossip rounds, so it contains only n2's incoming message.
   'counts-sends-only': () =>
-    simulate(
-      createProgram({
-        accepts: ({ blocked, node }, { src }) => !blocked.has(src) || !node.peers.includes(src),
-      }),
-      [
-        ...oneBlocksOne,
-        // This interval falls between gossip rounds, so it contains only n2's incoming message.
-        status(1500.1, 'n1'),
-        status(1511, 'n1'),
-      ],
-      fourNodes,
-    ),
+    simulateBug(bugs.countsSendsOnly, [...oneBlocksOne, status(1500.1, 'n1'), status(1511, 'n1')]),
   'idle-in-partition': () =>
     simulate(createProgram({ skipsGossip: ({ blocked }) => blocked.size > 0 }), twoGroups),
   'no-merge-after-heal': () =>
@@ -195,4 +134,13 @@ describe('a program that resends old values once, on heal', () => {
       findEvidence('no-merge-after-heal', simulate(resendsOnHeal, [...operations, heal(3000, 'n1')])),
     ).toBeUndefined()
   })
+})
+
+it.each([
+  ['empty-list-ignored', 'n4'],
+  ['adds-instead-of-replaces', 'n3'],
+  ['tells-the-others', 'me_too'],
+  ['kept-for-later', '4711'],
+])('the evidence for %s cites %s from the run', (slug, detail) => {
+  expect(findEvidence(slug, (runs[slug] as () => Run)())).toContain(detail)
 })
