@@ -9,7 +9,7 @@ const layers = ['cli', 'ui', 'demos', 'grading', 'course', 'theory', 'runtime', 
 /** Further limits: these folders may import only from the listed ones, and from themselves. */
 const allowedImports: Record<string, string[]> = {
   'simulator/protocol': [],
-  'simulator/node': ['simulator/protocol'],
+  'simulator/node': ['simulator/protocol', 'simulator/trace/event'],
   'simulator/trace': ['simulator/protocol'],
   theory: ['simulator/random', 'simulator/protocol'],
   course: ['simulator/protocol'],

@@ -1,6 +1,6 @@
 import type { Finding, Violation } from '../../lib/grading/checks/finding.ts'
 
 export function expectFailure(finding: Finding): Violation {
-  if (finding.kind === 'fails') return finding as Violation // LEGACY cast
+  if (finding.kind === 'fails') return finding
   throw new Error('Expected the check to fail, but it passed')
 }

@@ -7,19 +7,6 @@ export type Finding =
   /** The run never reached the situation that the check tests. `why` is shown to the learner. */
   | { kind: 'idle'; why: string }
   | Violation
-  | {
-      kind: 'fails'
-      message: string
-      at?: number
-      chain?: string[]
-      isMisshapen?: boolean
-      reason?: undefined
-      steps?: undefined
-      value?: undefined
-      isMalformed?: undefined
-      expected?: undefined
-      actual?: undefined
-    } // LEGACY
 
 export type Violation = {
   kind: 'fails'
@@ -38,8 +25,6 @@ export type Violation = {
   steps: Step[]
   /** A reply has the wrong shape, so the later checks, which read its contents, are skipped. */
   isMalformed?: boolean | undefined
-  chain?: undefined
-  isMisshapen?: undefined // LEGACY
 }
 
 export const holds: Finding = { kind: 'holds' }

@@ -1,5 +1,5 @@
 import type { RunSize } from '../../simulator/trace/plan.ts'
-import type { Finding } from '../checks/finding.ts'
+import type { Finding, Violation } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
 import { toFailureDetails } from './failure-details.ts'
 import type { Check, Grader, Mistake } from './grader.ts'
@@ -34,7 +34,7 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
     if (finding.kind === 'fails') {
       if (isUnreadable && check.validatesReads === true)
         skipped = { kind: 'idle', why: "Not checked: a node's state couldn't be read." }
-      if (finding.isMalformed || finding.isMisshapen /* LEGACY */)
+      if (finding.isMalformed)
         skipped = { kind: 'idle', why: "Not checked: a reply doesn't have the documented shape." }
       if (check.isPrerequisite)
         skipped = { kind: 'idle', why: 'Not checked: it depends on a check that failed.' }
@@ -52,7 +52,7 @@ export type CheckTally = {
   failingRuns: FailingRun[]
 }
 
-export type FailingRun = { run: Run; finding: Finding & { kind: 'fails' } }
+export type FailingRun = { run: Run; finding: Violation }
 
 export type FailedCheck = { check: Check; failingRun: FailingRun }
 
@@ -84,8 +84,6 @@ export function buildResult(
 
 export function buildFailedResult(check: Check, task: string, { run, finding }: FailingRun): CheckResult {
   const { scenario, seed, shrunkFrom } = run.trace.plan
-  if (finding.steps === undefined)
-    finding = { kind: 'fails', reason: '', message: finding.message, at: finding.at ?? 0, steps: [] } // LEGACY
   return {
     ...buildResult(check, 'failed', finding.message),
     ...(check.rule !== undefined && { rule: check.rule }),

@@ -6,7 +6,7 @@ import type { FailingRun } from './evaluate.ts'
 
 /** The requests that a step points at, directly or through the reply, or that contain one of the failure's values. */
 export function findInvolvedRequests({ run: { trace, index }, finding }: FailingRun): PlannedOperation[] {
-  const { steps = [] } = finding // LEGACY default
+  const { steps } = finding
   const values = [finding, ...steps]
     .flatMap(({ value }) => value ?? [])
     // A request contains a store entry's key and value, not its ID.
@@ -31,7 +31,7 @@ export function findInvolvedRequests({ run: { trace, index }, finding }: Failing
 
 /** The nodes that the failure refers to. For a failure detector, the value can be a node ID too. */
 export function findInvolvedNodes({ run, finding }: FailingRun): string[] {
-  const { steps = [] } = finding // LEGACY default
+  const { steps } = finding
   const ids = steps.flatMap(({ node, link, value }) => [node, link?.from, link?.to, value])
   return run.trace.plan.nodes.filter((node) => node === finding.value || ids.includes(node))
 }

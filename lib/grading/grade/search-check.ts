@@ -65,7 +65,7 @@ function explainCounterexample({ run, findings }: RunEvaluation, { file }: Bundl
           step.note(end.at, `${end.node} ended the run.`, { node: end.node }),
       ],
     })
-  const cause = findCauseStep(finding.steps ?? [] /* LEGACY */)
+  const cause = findCauseStep(finding.steps)
   return fail({
     reason: 'schedule-fails-check',
     message: finding.message,

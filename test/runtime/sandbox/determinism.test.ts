@@ -61,6 +61,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"95ecef66d2eff93df21ee4c4aab1bc078745ee1ceaf138bc1eb5d82fa52782b6"`,
+    `"d2b53119888188e45ea835dd45b3c149fbff72237e0063220421485c2b70d759"`,
   )
 })

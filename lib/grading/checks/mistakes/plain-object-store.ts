@@ -2,7 +2,6 @@ import { modifiedPrototypeMessage } from '../../../simulator/protocol/json-copy.
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../../simulator/trace/writes.ts'
-import type { Mistake } from '../../grade/grader.ts'
 import { formatTime, formatType, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
@@ -15,7 +14,7 @@ export function plainObjectStoreMistake(
   slug: string,
   readType: string,
   getWrites: (run: Run) => StoreWrite[],
-): Mistake {
+) {
   return {
     slug,
     title: 'Plain object used as a map',
@@ -23,7 +22,7 @@ export function plainObjectStoreMistake(
     cause:
       'Entries are stored or sent in a plain object. Every object inherits "constructor" and "toString", and assigning to "__proto__" changes the prototype instead of adding a key.',
     fix: 'Keep entries in a Map, and send it as [...store] or Object.fromEntries(store). Object.entries(…) is safe too; entries[key] = … is not.',
-    evidence(run) {
+    evidence(run: Run) {
       const writes = getWrites(run)
       return (
         detectCrash(run, writes) ??
