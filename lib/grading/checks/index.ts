@@ -99,7 +99,6 @@ export { checkMergeLaws, type MergeLawsSpec } from './values/merge-laws.ts'
 export { checkNewCount, findMerges, type MergeRequest, parseValueKeys } from './values/merges.ts'
 export {
   describeArrival,
-  describeDeliveryOutcome,
   describeOtherValues,
   explainMissingValue,
   findSendsTo,
@@ -130,8 +129,4 @@ export {
   sumVector,
   type VersionVector,
 } from './versions/version-vector.ts'
-export {
-  type ConflictMode,
-  parseReadVersions,
-  type VersionedValue,
-} from './versions/versions.ts'
+export { type ConflictMode, parseReadVersions, type VersionedValue } from './versions/versions.ts'
