@@ -97,7 +97,13 @@ export {
 export { findValueForwards, getWrittenValues, type ValueForward } from './values/forwarded-values.ts'
 export { checkMergeLaws, type MergeLawsSpec } from './values/merge-laws.ts'
 export { checkNewCount, findMerges, type MergeRequest, parseValueKeys } from './values/merges.ts'
-export { describeDeliveryOutcome, describeOtherValues, explainMissingValue } from './values/missing-values.ts'
+export {
+  describeArrival,
+  describeOtherValues,
+  explainMissingValue,
+  findSendsTo,
+  getLearnEvents,
+} from './values/missing-values.ts'
 export { checkReadYourWrites } from './values/read-your-writes.ts'
 export { checkReads } from './values/reads.ts'
 export { getReplicaHistory, ReplicaHistory } from './values/replica-history.ts'
@@ -123,8 +129,4 @@ export {
   sumVector,
   type VersionVector,
 } from './versions/version-vector.ts'
-export {
-  type ConflictMode,
-  parseReadVersions,
-  type VersionedValue,
-} from './versions/versions.ts'
+export { type ConflictMode, parseReadVersions, type VersionedValue } from './versions/versions.ts'

@@ -1,41 +1,30 @@
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
-import type { Fault, Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import type { Fault, Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { simulateProgram } from '../../../support/run.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 
-/** When, at which node, which value. */
-export type Told = [number, string, Value]
+export type TimedBroadcast = [at: number, node: string, value: Value]
 
-/**
- * Runs a program that acknowledges: seven nodes, each asked for its place in the tree at 1,000 ms and `check_acks`
- * every 500 ms from 1,103 ms on, every second time between two `failure_stats`.
- */
-export function onTree(
+/** Runs a program while polling `tree_info`, `check_acks` and `failure_stats` like the task's scenarios do. */
+export function simulateTree(
   main: ProgramMain,
-  values: Told[],
+  values: TimedBroadcast[],
   faults: Fault[] = [],
-  { until = 5000, size = 7, ...more }: Partial<Plan> & { size?: number } = {},
+  { until = 5000, size = 7, ...overrides }: Partial<Plan> & { size?: number } = {},
 ): Run {
   const [check, stats] = [{ type: 'check_acks' }, { type: 'failure_stats' }]
   return simulateProgram(main, {
     nodes: nodeIds(size),
     faults,
     until,
-    operations: values.map(
-      ([at, node, message], index): PlannedOperation => ({
-        at,
-        client: `c${index + 1}`,
-        node,
-        body: { type: 'broadcast', message },
-      }),
-    ),
+    operations: values.map(([at, node, value], index) => broadcast(at, node, value, `c${index + 1}`)),
     polls: [
       { from: 1000, everyMs: until, rounds: [[{ type: 'tree_info' }]] },
       { from: 1103, everyMs: 500, rounds: [[check], [stats, check, stats]] },
     ],
-    ...more,
+    ...overrides,
   })
 }
 
@@ -44,7 +33,7 @@ export const crash = (node: string, at: number, restartAt?: number): Fault =>
 
 export const pause = (node: string, from: number, to: number): Fault => ({ kind: 'pause', node, from, to })
 
-export const lastWords = (node: string, from = 1000): Fault => ({
+export const crashAfterAck = (node: string, from = 1000): Fault => ({
   kind: 'crash-after-sending',
   node,
   type: 'broadcast_ack',
