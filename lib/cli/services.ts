@@ -25,7 +25,6 @@ import { defaultSeed, gradeSubmission, recordGrading } from '../grading/submissi
 import { loadLastResult, loadLastRun } from '../grading/submission/saved-runs.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../ui/terminal/services.ts'
-import { taskOrder } from '../ui/terminal/study/state.ts'
 import type { CliContext } from './context.ts'
 import { openSandbox } from './open-sandbox.ts'
 
@@ -53,7 +52,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
         concepts: loadConcepts(root, track),
         reading: loadReadingList(root, track),
-        prerequisites: [...loadPrerequisites(root, track), taskOrder(allTasks(track))],
+        prerequisites: [...loadPrerequisites(root, track), { order: allTasks(track) }],
       }
     },
     race(config) {

@@ -8,8 +8,8 @@ import { type RunAction, reduceRun, startRun } from './run/reduce.ts'
 import type { RunState } from './run/state.ts'
 import type { LastGradingResult, TaskProgressSummary } from './services.ts'
 import type { AppState, TerminalSize } from './state.ts'
-import { reduceStudyList, type StudyListAction } from './study/list.ts'
-import { openStudy, reduceStudy, type StudyAction, type StudyTexts } from './study/state.ts'
+import type { StudyTexts } from './study/items.ts'
+import { openStudy, reduceStudy, type StudyAction } from './study/state.ts'
 import type { TaskState } from './task/state.ts'
 import { reduceTrack, type TrackAction } from './track/state.ts'
 
@@ -38,10 +38,8 @@ export type AppAction =
   /** Asks about two events of this run. */
   | { kind: 'order'; trace: Trace }
   | OrderAction
-  /** `texts` when they are opened for the first time. */
-  | { kind: 'study'; texts?: StudyTexts; seed: number }
+  | { kind: 'study'; texts: StudyTexts; seed: number }
   | StudyAction
-  | StudyListAction
   | RunAction
 
 export function reduce(state: AppState, action: AppAction): AppState {
@@ -118,23 +116,16 @@ export function reduce(state: AppState, action: AppAction): AppState {
         run: state.run && reduceRun(state.run, action),
         lww: state.lww && reduceLww(state.lww, action),
       }
-    case 'study': {
-      const study = state.study ?? (action.texts && openStudy(action.texts, action.seed))
-      return study === undefined ? state : { ...state, screen: 'study', study }
-    }
-    case 'study-turn':
-    case 'study-shelf':
-    case 'study-draw':
-    case 'study-reveal':
+    case 'study':
+      return { ...state, screen: 'study', study: state.study ?? openStudy(action.texts, action.seed) }
+    case 'study-select':
+    case 'study-tab':
+    case 'study-focus':
+    case 'study-search':
+    case 'study-random':
     case 'study-task':
     case 'study-about':
       return { ...state, study: state.study && reduceStudy(state.study, action) }
-    case 'study-list':
-    case 'study-find':
-    case 'study-erase':
-    case 'study-choose':
-    case 'study-select':
-      return { ...state, study: state.study && reduceStudyList(state.study, action) }
     case 'show-run':
       return { ...state, screen: state.run === undefined ? state.screen : 'run' }
     case 'progress':

@@ -12,7 +12,7 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TaskStatus } from '../text/track-text.ts'
 import type { SolutionSources } from './run/state.ts'
-import type { StudyTexts } from './study/state.ts'
+import type { StudyTexts } from './study/items.ts'
 
 /**
  * Everything the screens need from the rest of the workbench. What goes wrong in here is shown on the screen, which

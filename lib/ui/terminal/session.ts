@@ -15,7 +15,7 @@ import { isAnimating, isShrinking } from './run/reduce.ts'
 import type { LastGradingResult, TuiServices } from './services.ts'
 import { type AppState, initialState, type TerminalSize } from './state.ts'
 import { distance, type Stride } from './stride.ts'
-import { createStudying } from './study/opening.ts'
+import { showStudy } from './study/loader.ts'
 import { createFollowing } from './task/following.ts'
 import { lineToEdit } from './task/keys.ts'
 import { createWatching } from './task/watching.ts'
@@ -76,7 +76,6 @@ export function createSession(
   const grading = createGrading(services, { dispatch, state: () => state, onFinish: refresh })
   const racing = createRacing(services, { dispatch, state: () => state })
   const following = createFollowing(services, { dispatch, state: () => state, recorded: refresh })
-  const studying = createStudying(services, { dispatch, state: () => state })
   const watching = createWatching(services, () => state.task && grading.start(state.task.task))
   if (given.only) state = reduce({ ...state, screen: 'run' }, { kind: 'result', result: given.only, at: 0 })
   else state = initialState(state, services.track.subtracks, attempt(entries) ?? [])
@@ -125,7 +124,7 @@ export function createSession(
   function back(): void {
     if (state.screen === 'run') {
       if (grading.stop()) say(gradingStopped)
-    } else if (state.screen !== 'study' && watching.stop()) say(watchingEnded)
+    } else if (state.screen === 'task' && watching.stop()) say(watchingEnded)
     dispatch({ kind: 'back' })
     // Somebody may have graded in another window meanwhile.
     if (state.screen === 'track') refresh()
@@ -202,9 +201,9 @@ export function createSession(
       case 'lww-play':
         return dispatch({ kind: 'lww-play', now: services.clock.now() })
       case 'study':
-        return studying.open()
+        return void showStudy(services, { dispatch, state: () => state })
       case 'read-about':
-        return studying.readAbout(intent.shelf)
+        return void showStudy(services, { dispatch, state: () => state }, intent.shelf)
       case 'order':
         return askOrder()
       case 'solution':
@@ -267,9 +266,11 @@ export function createSession(
     },
     paste(text) {
       events.emit('input')
-      const { typed } = keymapOf(state)
-      if (typed === undefined) say(notTyped)
-      else for (const character of text.replace(/\p{Cc}/gu, '')) act(typed(character))
+      for (const character of text.replace(/\p{Cc}/gu, '')) {
+        const intent = keymapOf(state).typed?.(character)
+        if (intent === undefined) return say(notTyped)
+        act(intent)
+      }
     },
     resize: (size) => dispatch({ kind: 'resize', size }),
     say,

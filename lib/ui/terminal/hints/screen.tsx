@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import type { Hint } from '../../../course/track/task-text.ts'
+import type { CheckResult } from '../../../grading/grade/report.ts'
 import { sanitize } from '../../text/text.ts'
 import { ScrollMarkdown } from '../components/markdown.tsx'
 import { Pane } from '../components/pane.tsx'
@@ -21,6 +22,7 @@ export function HintsScreen({ state }: { state: AppState }) {
   if (!task || !hint) return null
   const failed = listFailedChecks(run)
   const check = failed.find(({ id }) => hint.checks.includes(id)) ?? failed[0]
+  const isLarge = size.columns >= 120 && size.rows >= 34
   const items = task.hints.map((other) => {
     const isRelevant = failed.some(({ id }) => other.checks.includes(id))
     const tags = [
@@ -31,26 +33,16 @@ export function HintsScreen({ state }: { state: AppState }) {
   })
   return (
     <Screen title={`${task.task.number} ${task.task.title}`}>
+      {check && size.rows >= 20 && (
+        <Pane title={check.required ? 'Failed check' : 'Missed star'} height={isLarge ? 11 : 5}>
+          <FailedCheck check={check} hasSteps={isLarge} />
+        </Pane>
+      )}
       <Box flexGrow={1}>
-        <Box flexDirection="column" flexGrow={1} flexBasis={0}>
-          {check && size.rows >= 20 && (
-            <Pane title={check.required ? 'Failed check' : 'Missed star'} height={5}>
-              <ScrollView>
-                <Text>
-                  {paint(
-                    check.required ? 'bad' : 'gold',
-                    `${check.required ? symbols.failed : symbols.noStar} ${check.name}`,
-                  )}
-                </Text>
-                <Text>{sanitize(check.message)}</Text>
-              </ScrollView>
-            </Pane>
-          )}
-          <Pane title={`Hint ${hint.level} of ${task.hints.length}`} isFocused>
-            {isHintRevealed(state) ? <ScrollMarkdown text={hint.text} /> : <Confirmation hint={hint} />}
-          </Pane>
-        </Box>
-        {size.columns >= 120 && size.rows >= 20 && (
+        <Pane title={`Hint ${hint.level} of ${task.hints.length}`} isFocused>
+          {isHintRevealed(state) ? <ScrollMarkdown text={hint.text} /> : <Confirmation hint={hint} />}
+        </Pane>
+        {isLarge && (
           <Box flexDirection="column" width="36%" aria-hidden>
             <Pane title="All hints" height={items.length + 2}>
               <SelectList items={items} selected={hint.level - 1} />
@@ -64,6 +56,22 @@ export function HintsScreen({ state }: { state: AppState }) {
         )}
       </Box>
     </Screen>
+  )
+}
+
+function FailedCheck({ check, hasSteps }: { check: CheckResult; hasSteps: boolean }) {
+  const { paint, symbols } = useTheme()
+  const glyph = check.required ? symbols.failed : symbols.noStar
+  return (
+    <ScrollView>
+      <Text>{paint(check.required ? 'bad' : 'gold', `${glyph} ${check.name}`)}</Text>
+      <Text>{sanitize(check.message)}</Text>
+      {hasSteps && (
+        <Box marginTop={1} marginLeft={2}>
+          <Text>{sanitize(check.chain.join('\n'))}</Text>
+        </Box>
+      )}
+    </ScrollView>
   )
 }
 

@@ -3,13 +3,21 @@ import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 
 export type BoxSize = { width: number; height: number }
 
+/** Ink has no resize observer, and a component that renders on its own can resize its parents and siblings. */
+const observers = new Set<() => void>()
+
 /** The size that Ink's layout gave the `<Box>` with the returned ref. It's 0×0 until the first layout. */
 export function useBoxSize(): [RefObject<DOMElement | null>, BoxSize] {
   const ref = useRef<DOMElement>(null)
   const [size, setSize] = useState({ width: 0, height: 0 })
   useLayoutEffect(() => {
-    const measured = ref.current ? measureElement(ref.current) : size
-    if (measured.width !== size.width || measured.height !== size.height) setSize(measured)
+    const measure = () => {
+      const measured = ref.current ? measureElement(ref.current) : size
+      if (measured.width !== size.width || measured.height !== size.height) setSize(measured)
+    }
+    observers.add(measure)
+    for (const observer of observers) observer()
+    return () => void observers.delete(measure)
   })
   return [ref, size]
 }

@@ -10,11 +10,10 @@ export async function preloadMarkdown(): Promise<void> {
 
 /** The Markdown packages are slow to import, so they load after the first frame. A placeholder shows until then. */
 export function useMarkdown(): MarkdownRenderer {
-  const [, setIsLoaded] = useState(false)
-  const render = loaded
+  const [render, setRender] = useState(() => loaded)
   useEffect(() => {
     if (render) return
-    const timer = setTimeout(() => preloadMarkdown().then(() => setIsLoaded(true)), 20)
+    const timer = setTimeout(() => preloadMarkdown().then(() => setRender(() => loaded)), 20)
     return () => clearTimeout(timer)
   }, [render])
   return render ?? renderPlaceholder

@@ -5,7 +5,7 @@ import { lwwKeys } from '../lww/keys.ts'
 import { orderKeys } from '../order/keys.ts'
 import { getRunKeymap } from '../run/keys.ts'
 import type { AppState } from '../state.ts'
-import { studyKeys, studyListKeys } from '../study/keys.ts'
+import { getStudyKeymap } from '../study/keys.ts'
 import { taskKeys } from '../task/keys.ts'
 import { searchKeys, trackKeys } from '../track/keys.ts'
 import type { Keymap } from './keymap.ts'
@@ -17,7 +17,7 @@ export function keymapOf(state: AppState): Keymap {
 
 /** The keys that the list of keys is about: those of the screen below it. */
 export function keymapBelow(state: AppState): Keymap {
-  const { screen, track, study, fanout } = state
+  const { screen, track, fanout } = state
   if (state.hintLevel !== undefined) return hintKeys
   switch (screen) {
     case 'track':
@@ -33,6 +33,6 @@ export function keymapBelow(state: AppState): Keymap {
     case 'order':
       return orderKeys
     case 'study':
-      return study?.list === undefined ? studyKeys : studyListKeys
+      return getStudyKeymap(state)
   }
 }

@@ -33,3 +33,15 @@ export const back: KeyBinding = { keys: ['esc'], label: 'back', help: 'Go back',
 
 /** Why a key that plays something does not. */
 export const stillWhileSpoken = 'Nothing moves by itself for a screen reader; the left and right arrows step.'
+
+/** Moves a list's selection. While the user is typing, j and k are text. */
+export function selecting(kind: 'select' | 'study-select', { isTyping = false } = {}): KeyBinding[] {
+  return [
+    { keys: isTyping ? ['down'] : ['down', 'j'], help: 'Move down', intent: { kind, by: 'line-down' } },
+    { keys: isTyping ? ['up'] : ['up', 'k'], help: 'Move up', intent: { kind, by: 'line-up' } },
+    { keys: ['page-down'], help: 'Move down a page', intent: { kind, by: 'page-down' } },
+    { keys: ['page-up'], help: 'Move up a page', intent: { kind, by: 'page-up' } },
+    { keys: ['home'], help: 'Move to the top', intent: { kind, by: 'first' } },
+    { keys: ['end'], help: 'Move to the bottom', intent: { kind, by: 'last' } },
+  ]
+}

@@ -1,37 +1,37 @@
 import type { CausalOrder } from '../../../simulator/trace/causality.ts'
 import type { KeyBinding, Keymap } from '../keys/keymap.ts'
-import { back, help, interrupt, quit } from '../keys/shared-bindings.ts'
+import { back, help, interrupt, quit, scrolling } from '../keys/shared-bindings.ts'
 
-/** The way to the questions, from wherever a run is near. */
 export const askOrder: KeyBinding = {
   keys: ['o'],
-  help: 'Say of two events of your last run which came first',
+  help: 'Take a happens-before quiz on your last run',
   intent: { kind: 'order' },
 }
 
-const answers: { [key: string]: CausalOrder } = { b: 'before', a: 'after', n: 'neither' }
+const bindAnswer = (answer: CausalOrder, description: string): KeyBinding => ({
+  keys: [answer.charAt(0)],
+  label: answer,
+  help: description,
+  intent: { kind: 'order-answer', answer },
+  enabled: ({ order }) => order?.answer === undefined || 'Press enter for the next question.',
+})
 
 export const orderKeys: Keymap = {
   bindings: [
-    {
-      keys: Object.keys(answers),
-      label: 'answer',
-      written: () => Object.keys(answers).join(' '),
-      help: 'A came before B, after it, or neither came first',
-      intent: (key) => ({ kind: 'order-answer', answer: answers[key] ?? 'neither' }),
-      enabled: ({ order }) =>
-        order?.answer === undefined || 'You have answered; enter asks the next question.',
-    },
+    bindAnswer('before', 'A happens before B'),
+    bindAnswer('after', 'A happens after B'),
+    bindAnswer('neither', 'A and B are concurrent'),
     {
       keys: ['enter', 'space', 'right'],
-      label: 'next',
-      help: 'Ask about two other events',
+      label: 'next question',
+      help: 'Go to the next question',
       intent: { kind: 'order-next' },
-      enabled: ({ order }) => order?.answer !== undefined || 'Say what you think first: b, a or n.',
+      enabled: ({ order }) => order?.answer !== undefined || 'Answer first: press b, a or n.',
     },
     back,
     quit,
     help,
+    ...scrolling,
     interrupt,
   ],
 }

@@ -6,18 +6,17 @@ import {
 } from '../../../simulator/trace/causality.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 
-/** Questions about which of two events of a run came first, one after the other. */
 export type OrderState = {
   trace: Trace
   seed: number
   question: OrderQuestion
-  /** What the learner said to it. */
+  /** The learner's answer, which may be incorrect. */
   answer: CausalOrder | undefined
 }
 
 export type OrderAction = { kind: 'order-answer'; answer: CausalOrder } | { kind: 'order-next' }
 
-/** Undefined where the run has nothing to ask about. */
+/** Returns undefined if the run has too few messages for a question. */
 export function openOrder(trace: Trace, seed = 1): OrderState | undefined {
   const question = pickOrderQuestion(trace.events, createRng(seed, 'order'))
   return question && { trace, seed, question, answer: undefined }

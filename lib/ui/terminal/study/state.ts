@@ -1,107 +1,81 @@
-import type { Concept } from '../../../course/track/study/concepts.ts'
-import type { InterviewQuestion } from '../../../course/track/study/interview.ts'
-import type { Prerequisite } from '../../../course/track/study/prerequisites.ts'
-import type { ReadingItem } from '../../../course/track/study/reading.ts'
-import type { Task } from '../../../course/track/task.ts'
-import type { KnownMistake } from '../../../grading/grade/known-mistakes.ts'
 import { createRng } from '../../../simulator/random.ts'
+import { isAboutTask, matchesQuery, type StudyItem, type StudyTab, type StudyTexts } from './items.ts'
 
-/** All there is to study, shelf by shelf. */
-export type StudyTexts = {
-  interview: InterviewQuestion[]
-  mistakes: KnownMistake[]
-  concepts: Concept[]
-  reading: ReadingItem[]
-  prerequisites: (Prerequisite | TaskOrder)[]
-}
+export const studyTabs: readonly StudyTab[] = [
+  'interview',
+  'mistakes',
+  'concepts',
+  'reading',
+  'prerequisites',
+]
 
-/** How the tasks build on each other: a text that belongs to all of them. */
-export type TaskOrder = { tasks: string[]; order: readonly Task[] }
-
-export function taskOrder(order: readonly Task[]): TaskOrder {
-  return { tasks: order.map(({ number }) => number), order }
-}
-
-export type Shelf = keyof StudyTexts
-
-/** In the order in which they stand on the screen. */
-export const shelves: readonly Shelf[] = ['interview', 'mistakes', 'concepts', 'reading', 'prerequisites']
-
-/** The study screen: which shelf, which text on it, and how much of that is seen. */
 export type StudyState = {
   texts: StudyTexts
-  shelf: Shelf
-  /** On each shelf, counted from 0 among those that are shown. */
-  at: { readonly [S in Shelf]: number }
-  /** Number of the task that the texts are kept to. */
+  tab: StudyTab
+  selected: { [Tab in StudyTab]?: StudyItem }
+  /** Limits the list to this task's items. */
   task: string | undefined
-  /** The list of the shelf's texts while it is open: what is looked for, and which text the cursor is on, counted like `at`. */
-  list: { query: string; cursor: number } | undefined
-  /** Whether the answer to the question is shown. */
-  revealed: boolean
-  scroll: number
-  /** What chance goes on from. */
+  query: string
+  /** An interview question's answer stays hidden until the reader has focus. */
+  focus: 'list' | 'search' | 'reader'
   seed: number
 }
 
 export type StudyAction =
-  | { kind: 'study-turn'; by: 1 | -1 }
-  | { kind: 'study-shelf' | 'study-draw' | 'study-reveal' }
+  | { kind: 'study-select'; by: number }
+  | { kind: 'study-tab'; by: 1 | -1 }
+  | { kind: 'study-focus'; focus: StudyState['focus'] }
+  | { kind: 'study-search'; query: string; focus: StudyState['focus'] }
+  | { kind: 'study-random' }
   | { kind: 'study-task'; task: string }
-  /** Goes to what there is about a task, and there to the mistake of this name. */
-  | { kind: 'study-about'; shelf: Shelf; task: string; slug: string | undefined }
+  /** Jumps to a task's items, and opens the mistake with this slug. */
+  | { kind: 'study-about'; tab: StudyTab; task: string; slug: string | undefined }
 
 export function openStudy(texts: StudyTexts, seed: number): StudyState {
-  return {
-    ...{ texts, shelf: 'interview', at: beginnings, task: undefined },
-    ...{ list: undefined, revealed: false, scroll: 0, seed },
-  }
+  return { texts, tab: 'interview', selected: {}, task: undefined, query: '', focus: 'list', seed }
 }
 
 export function reduceStudy(state: StudyState, action: StudyAction): StudyState {
-  const { shelf, at, seed } = state
-  const count = shownOn(state, shelf).length
+  const { items, index } = getStudyList(state)
   switch (action.kind) {
-    case 'study-turn':
-      return goTo(state, (at[shelf] + action.by + count) % Math.max(1, count))
-    case 'study-draw':
-      return goTo({ ...state, seed: seed + 1 }, Math.floor(createRng(seed, 'study')() * count))
-    case 'study-shelf': {
-      const next = shelves[(shelves.indexOf(shelf) + 1) % shelves.length] ?? shelf
-      const list = state.list && { ...state.list, cursor: at[next] }
-      return { ...state, shelf: next, list, revealed: false, scroll: 0 }
+    case 'study-select':
+      return select(state, items[Math.max(0, Math.min(items.length - 1, index + action.by))])
+    case 'study-random': {
+      const item = items[Math.floor(createRng(state.seed, 'study')() * items.length)]
+      return select({ ...state, seed: state.seed + 1 }, item)
     }
-    case 'study-reveal':
-      return { ...state, revealed: !state.revealed, scroll: 0 }
-    case 'study-about':
-      return about(state, action)
-    case 'study-task': {
-      const task = state.task === undefined ? action.task : undefined
-      return { ...state, task, at: beginnings, revealed: false, scroll: 0 }
+    case 'study-tab': {
+      const tab = studyTabs.at((studyTabs.indexOf(state.tab) + action.by) % studyTabs.length) ?? state.tab
+      return { ...state, tab, focus: state.focus === 'search' ? 'search' : 'list' }
+    }
+    case 'study-focus':
+      return { ...select(state, items[index]), focus: action.focus }
+    case 'study-search':
+      return { ...state, query: action.query, focus: action.focus }
+    case 'study-task':
+      return { ...state, task: state.task === undefined ? action.task : undefined, focus: 'list' }
+    case 'study-about': {
+      const filtered: StudyState = { ...state, tab: action.tab, task: action.task, query: '', focus: 'list' }
+      const mistake = getStudyList(filtered).items.find((item) => 'slug' in item && item.slug === action.slug)
+      return mistake ? { ...select(filtered, mistake), focus: 'reader' } : filtered
     }
   }
 }
 
-function about(state: StudyState, { shelf, task, slug }: StudyAction & { kind: 'study-about' }): StudyState {
-  const kept = { ...state, shelf, task, at: beginnings, list: undefined, revealed: false, scroll: 0 }
-  const found = shownOn(kept, 'mistakes').findIndex((mistake) => mistake.slug === slug)
-  return { ...kept, at: { ...beginnings, mistakes: Math.max(0, found) } }
+/** The items that pass the filters, and the selection's index. If it's filtered out, the first item is selected. */
+export function getStudyList({ texts, tab, task, query, selected }: StudyState) {
+  const items = texts[tab].filter(
+    (item) => (task === undefined || isAboutTask(item, task)) && matchesQuery(item, query),
+  )
+  const selection = selected[tab]
+  return { items, index: selection ? Math.max(0, items.indexOf(selection)) : 0 }
 }
 
-/** The texts of a shelf that belong to the task, if the learner keeps to one. */
-export function shownOn<S extends Shelf>({ texts, task }: StudyState, shelf: S): StudyTexts[S] {
-  const all: StudyText[] = texts[shelf]
-  return all.filter((text) => task === undefined || tasksOf(text).includes(task)) as StudyTexts[S]
+function select(state: StudyState, item: StudyItem | undefined): StudyState {
+  const hidesAnswer = state.tab === 'interview' && state.focus === 'reader'
+  return {
+    ...state,
+    selected: { ...state.selected, [state.tab]: item },
+    focus: hidesAnswer ? 'list' : state.focus,
+  }
 }
-
-export type StudyText = StudyTexts[Shelf][number]
-
-function tasksOf(text: StudyText): string[] {
-  return 'tasks' in text ? text.tasks : [text.task.number]
-}
-
-function goTo(state: StudyState, index: number): StudyState {
-  return { ...state, at: { ...state.at, [state.shelf]: index }, revealed: false, scroll: 0 }
-}
-
-const beginnings = { interview: 0, mistakes: 0, concepts: 0, reading: 0, prerequisites: 0 }

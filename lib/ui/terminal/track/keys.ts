@@ -1,16 +1,7 @@
 import type { KeyBinding, Keymap } from '../keys/keymap.ts'
-import { help, interrupt, quit } from '../keys/shared-bindings.ts'
+import { help, interrupt, quit, selecting } from '../keys/shared-bindings.ts'
 import { askOrder } from '../order/keys.ts'
 import { selectedEntry } from './state.ts'
-
-const navigation: KeyBinding[] = [
-  { keys: ['down', 'j'], help: 'Select the next task', intent: { kind: 'select', by: 'line-down' } },
-  { keys: ['up', 'k'], help: 'Select the previous task', intent: { kind: 'select', by: 'line-up' } },
-  { keys: ['page-down'], help: 'Move down a page', intent: { kind: 'select', by: 'page-down' } },
-  { keys: ['page-up'], help: 'Move up a page', intent: { kind: 'select', by: 'page-up' } },
-  { keys: ['home'], help: 'Select the first task', intent: { kind: 'select', by: 'first' } },
-  { keys: ['end'], help: 'Select the last task', intent: { kind: 'select', by: 'last' } },
-]
 
 const open: KeyBinding = {
   keys: ['enter'],
@@ -23,7 +14,7 @@ const open: KeyBinding = {
 export const trackKeys: Keymap = {
   bindings: [
     open,
-    ...navigation,
+    ...selecting('select'),
     { keys: ['/'], label: 'search', help: 'Search the tasks', intent: { kind: 'search' } },
     { keys: ['f'], label: 'fanout', help: 'Open the fanout calculator', intent: { kind: 'fanout' } },
     {
@@ -61,8 +52,7 @@ export const searchKeys: Keymap = {
       help: 'Clear the search',
       intent: { kind: 'search-end' },
     },
-    { keys: ['down'], help: 'Select the next task', intent: { kind: 'select', by: 'line-down' } },
-    { keys: ['up'], help: 'Select the previous task', intent: { kind: 'select', by: 'line-up' } },
+    ...selecting('select', { isTyping: true }),
     { keys: ['backspace'], help: 'Delete the last character', intent: { kind: 'search-erase' } },
     interrupt,
   ],

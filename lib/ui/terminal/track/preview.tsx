@@ -26,7 +26,7 @@ export function TaskPreview({ task, isCompact }: { task: Task; isCompact: boolea
         ) : (
           <Box flexDirection="column" rowGap={1}>
             <Text>{theme.paint('title', task.title)}</Text>
-            <Markdown text={columns >= 150 ? text.overview : goal} />
+            <Markdown text={columns >= 154 ? text.overview : goal} />
             <Text>{theme.paint('strong', 'Checks')}</Text>
             <CheckList checks={text.checks} />
           </Box>

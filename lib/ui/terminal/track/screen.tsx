@@ -1,5 +1,4 @@
 import { Box, Text } from 'ink'
-import { isOptional } from '../../../course/track/task.ts'
 import { pluralize } from '../../text/text.ts'
 import { excludeOptionalTasks, formatTrackSummary, type TrackEntry } from '../../text/track-text.ts'
 import { Pane } from '../components/pane.tsx'
@@ -11,12 +10,12 @@ import { TaskPreview } from './preview.tsx'
 import { selectedEntry, type TrackState, visibleEntries } from './state.ts'
 
 /** Fits the longest task title. */
-const listWidth = 70
+const listWidth = 74
 
 export function TrackScreen({ state: { track, size, isScreenReader } }: { state: AppState }) {
   const theme = useTheme()
   const entry = selectedEntry(track)
-  const isWide = size.columns >= 110
+  const isWide = size.columns >= 116 && !isScreenReader
   const progress = isScreenReader
     ? formatTrackSummary(track.entries)
     : formatProgress(track.entries, size.columns >= 64, theme)
@@ -29,15 +28,26 @@ export function TrackScreen({ state: { track, size, isScreenReader } }: { state:
             <SearchField query={track.query} isFocused={track.searching} />
           )}
           {!entry && <Text>No task's number, title or level matches. Press esc to clear the search.</Text>}
-          {entry && (isScreenReader ? <Text>{describeEntry(entry)}</Text> : <TaskList track={track} />)}
+          {entry &&
+            (isScreenReader ? (
+              <Text>{describeEntry(entry)}</Text>
+            ) : (
+              <TaskList track={track} isSpaced={isWide && size.rows >= 40} />
+            ))}
         </Pane>
-        {entry && size.rows >= 20 && <TaskPreview task={entry.task} isCompact={!isWide || isScreenReader} />}
+        {entry && !isWide && size.rows >= 20 && <TaskPreview task={entry.task} isCompact />}
+        {entry && isWide && (
+          <Box flexDirection="column" flexGrow={1} flexBasis={0}>
+            <TaskPreview task={entry.task} isCompact={false} />
+            {size.rows >= 36 && <SubtrackProgress track={track} />}
+          </Box>
+        )}
       </Box>
     </Screen>
   )
 }
 
-function TaskList({ track }: { track: TrackState }) {
+function TaskList({ track, isSpaced }: { track: TrackState; isSpaced: boolean }) {
   const { paint, symbols } = useTheme()
   const glyphs = { new: ' ', started: paint('warn', symbols.bullet), passed: paint('good', symbols.passed) }
   const rows = visibleEntries(track).flatMap(({ task, status, stars }, index, entries) => {
@@ -47,15 +57,35 @@ function TaskList({ track }: { track: TrackState }) {
       text: `${glyphs[status]} ${task.number} ${task.title} ${badge}`.trimEnd(),
     }
     if (entries[index - 1]?.task.subtrack.number === task.subtrack.number) return [row]
-    const heading =
-      paint('title', task.subtrack.title) + (isOptional(task) ? paint('quiet', ' (optional)') : '')
-    return [{ number: '', text: heading }, row]
+    const heading = paint('title', task.subtrack.title)
+    const headings = isSpaced && index > 0 ? ['', heading] : [heading]
+    return [...headings.map((text) => ({ number: '', text })), row]
   })
   return (
     <SelectList
       items={rows.map(({ text }) => text)}
       selected={rows.findIndex(({ number }) => number === track.selected)}
     />
+  )
+}
+
+function SubtrackProgress({ track: { subtracks, entries } }: { track: TrackState }) {
+  const { paint } = useTheme()
+  return (
+    <Pane title="Tasks passed" height={subtracks.length + 2}>
+      {subtracks.map(({ number, title }) => {
+        const tasks = entries.filter(({ task }) => task.subtrack.number === number)
+        const passed = tasks.filter(({ status }) => status === 'passed')
+        return (
+          <Box key={number} justifyContent="space-between">
+            <Text wrap="truncate">{title}</Text>
+            <Text>
+              {paint(passed.length === tasks.length ? 'good' : 'strong', `${passed.length}/${tasks.length}`)}
+            </Text>
+          </Box>
+        )
+      })}
+    </Pane>
   )
 }
 

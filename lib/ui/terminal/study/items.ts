@@ -1,0 +1,42 @@
+import type { Concept } from '../../../course/track/study/concepts.ts'
+import type { InterviewQuestion } from '../../../course/track/study/interview.ts'
+import type { Prerequisite } from '../../../course/track/study/prerequisites.ts'
+import type { ReadingItem } from '../../../course/track/study/reading.ts'
+import type { Task } from '../../../course/track/task.ts'
+import type { KnownMistake } from '../../../grading/grade/known-mistakes.ts'
+
+export type StudyTexts = {
+  interview: InterviewQuestion[]
+  mistakes: KnownMistake[]
+  concepts: Concept[]
+  reading: ReadingItem[]
+  /** The entry with `order` is the task dependency graph. */
+  prerequisites: (Prerequisite | { order: readonly Task[] })[]
+}
+
+export type StudyTab = keyof StudyTexts
+export type StudyItem = StudyTexts[StudyTab][number]
+
+export function getTitle(item: StudyItem): string {
+  if ('question' in item) return item.question
+  if ('slug' in item) return `${item.task.number} ${item.title}`
+  if ('term' in item) return item.term
+  return 'order' in item ? 'How the tasks build on each other' : item.title
+}
+
+export function isAboutTask(item: StudyItem, task: string): boolean {
+  return 'order' in item || ('tasks' in item ? item.tasks.includes(task) : item.task.number === task)
+}
+
+export function matchesQuery(item: StudyItem, query: string): boolean {
+  const text = [getTitle(item), ...listKeywords(item)].join(' ').toLowerCase()
+  const words = query.toLowerCase().split(/\s+/)
+  return words.every((word) => text.includes(word))
+}
+
+function listKeywords(item: StudyItem): string[] {
+  if ('question' in item) return item.concepts
+  if ('slug' in item) return [item.slug]
+  if ('also' in item) return item.also
+  return 'by' in item ? [item.by, String(item.year)] : []
+}
