@@ -72,7 +72,7 @@ describe('workbench compare', () => {
     const copies = 60 * 25
     // Coverage varies by about 2 nodes per broadcast, so the mean of 60 is within a few percent.
     expect(Math.abs(missing / copies - (1 - 0.8455))).toBeLessThan(0.04)
-    expect(findResult(forwarding, 'calm', 'for ever')?.valuesLost).toBe(0)
+    expect(findResult(forwarding, 'calm', 'forever')?.valuesLost).toBe(0)
   })
 
   it('shows that only designs that retransmit survive a partition', () => {

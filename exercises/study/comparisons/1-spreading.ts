@@ -74,7 +74,7 @@ const comparison: Comparison = {
     {
       name: 'hybrid',
       program: `${programDir}/hybrid.ts`,
-      what: 'the tree, plus full state to one random peer every 500 ms',
+      what: 'uses the tree and sends its full state to a random peer every 500 ms',
     },
   ],
   trials: [

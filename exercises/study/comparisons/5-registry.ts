@@ -39,7 +39,7 @@ function buildPlan(seed: number, faults: Fault[] = [], overrides: Partial<Plan> 
 
 const comparison: Comparison = {
   slug: 'registry',
-  title: 'Gossip, or a central registry',
+  title: 'Gossip or a central registry',
   question: `Centralized or peer-to-peer? Every 100 ms, each of ${nodes.length} nodes syncs with the registry or with a random peer. Clients broadcast ${valueCount} values, one every ${everyMs} ms.`,
   contenders: [
     {

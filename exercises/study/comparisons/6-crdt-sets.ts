@@ -79,7 +79,7 @@ function buildPlan(
 const comparison: Comparison = {
   slug: 'crdt-sets',
   title: 'G-Set, 2P-Set, LWW-set, OR-set',
-  question: `What does it cost a replicated set to support removal, and does a concurrent add or remove win? ${nodes.length} replicas exchange full state five times a second, with up to ${maxSkewMs / 1000} s of clock skew. Clients add ${elementCount} elements.`,
+  question: `What does it cost a replicated set to support removal, and which wins when an add and a remove are concurrent? ${nodes.length} replicas exchange full state five times a second, with up to ${maxSkewMs / 1000} s of clock skew. Clients add ${elementCount} elements.`,
   contenders: [
     {
       name: 'G-Set',

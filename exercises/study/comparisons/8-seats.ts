@@ -88,17 +88,17 @@ const comparison: Comparison = {
     {
       name: 'set',
       program: `${taskDir}/mistakes/sells-the-whole.ts`,
-      what: 'merges sales as a set, and sells while its copy has fewer sales than seats',
+      what: 'replicates sales as a set and sells until its local copy is sold out',
     },
     {
       name: 'majority',
       program: `${taskDir}/references/majority.ts`,
-      what: 'asks a majority before each sale',
+      what: 'needs majority approval for each sale',
     },
     {
       name: 'escrow',
       program: `${taskDir}/solution.ts`,
-      what: 'sells its own share, and requests more from peers when it runs out',
+      what: 'sells its own share and requests more from peers when it runs out',
     },
   ],
   trials: [

@@ -61,12 +61,12 @@ describe('the prerequisites', () => {
 
   it('are minimal for the first tasks', () => {
     expect(getPrerequisites('0.1')).toEqual(['Reading TypeScript'])
-    expect(getPrerequisites('1.1')).toEqual(['Reading TypeScript', 'Nodes that answer requests in JSON'])
+    expect(getPrerequisites('1.1')).toEqual(['Reading TypeScript', 'JSON requests and replies'])
   })
 
   it('suggest the warm-up as practice, and never a task that requires them', () => {
     const taughtByWarmUp = prerequisites.filter(({ practice }) => practice.includes('0.1'))
-    expect(taughtByWarmUp.map(({ title }) => title)).toEqual(['Nodes that answer requests in JSON'])
+    expect(taughtByWarmUp.map(({ title }) => title)).toEqual(['JSON requests and replies'])
     const circular = prerequisites.filter(({ tasks, practice }) =>
       practice.some((task) => tasks.includes(task)),
     )

@@ -116,9 +116,9 @@ describe('numbers in the reading list', () => {
   const text = reading.map(({ about, lookFor }) => `${about} ${lookFor}`.replace(/\s+/g, ' ')).join(' ')
 
   it.each([
-    ['full reach with a fanout of ln n', `all in ${Math.round(100 * Math.exp(-1))} of 100 cases`],
-    ["Cassandra's failure detection delay", `some ${(8 * Math.LN10).toFixed(1)}, mean intervals`],
-    ["percentages that don't sum to 100", `add up to ${(99.94 + 0.00057 + 0.00047 + 0.00009).toFixed(3)} %`],
+    ['full reach with a fanout of ln n', `only ${Math.round(100 * Math.exp(-1))}% of the time`],
+    ["Cassandra's failure detection delay", `≈ ${(8 * Math.LN10).toFixed(1)} mean intervals`],
+    ["percentages that don't sum to 100", `add up to ${(99.94 + 0.00057 + 0.00047 + 0.00009).toFixed(3)}%`],
   ])('%s', (_, sentence) => {
     expect(text).toContain(sentence)
   })

@@ -33,7 +33,7 @@ const solveOnce = (nodes: number) =>
   findMinFanout({ nodes, target: 0.99, model: 'once', rounds: 'inf', loss: 0, crashed: 0 })
 const solveForever = (rounds: number) =>
   findMinFanout({ nodes: 25, target: 0.99, model: 'forever', rounds, loss: 0, crashed: 0 })
-const formatPercent = (fraction: number, digits = 0) => `${(100 * fraction).toFixed(digits)} %`
+const formatPercent = (fraction: number, digits = 0) => `${(100 * fraction).toFixed(digits)}%`
 
 /** Returns the mean reach and the probability of full reach for forward-once gossip on 25 nodes. */
 function formatReach(fanout: number, excludesSource: boolean, digits: [number, number]): [string, string] {
@@ -65,66 +65,66 @@ function computeClaims(): string[] {
   )
   return [
     // npx workbench grade 1.1, and npx workbench compare spreading
-    `For a line of 25 nodes that is ${countFloodMessages(25, 24)}, for a 5×5 grid ${countFloodMessages(25, 40)}, for 25 nodes that all know each other ${countFloodMessages(25, countMeshLinks(25))}`,
-    `which is ${countFloodMessages(25, countMeshLinks(25)) / 24} times as many where 25 nodes all know each other (${countFloodMessages(25, countMeshLinks(25))} against 24)`,
-    `makes ${3 ** 3} calls out of one`,
+    `With 25 nodes, that's ${countFloodMessages(25, 24)} messages in a line, ${countFloodMessages(25, 40)} in a 5×5 grid and ${countFloodMessages(25, countMeshLinks(25))} in a full mesh`,
+    `which is ${countFloodMessages(25, countMeshLinks(25)) / 24} times as many in a full mesh of 25 nodes (${countFloodMessages(25, countMeshLinks(25))} versus 24)`,
+    `one request becomes ${3 ** 3} calls`,
     // npx workbench fanout --nodes … --model once --rounds inf --target 0.99
     `gives ${k25}, and for 100, 1,000 and 10,000 nodes it gives ${k100}, ${k1000} and ${k10000}`,
-    `with 8 instead of ${k1000} a thousand nodes are all reached in ${formatPercent(lowTarget.deliveryAt(8).reach.pAll)} of runs`,
-    `For c = ${(-Math.log(-Math.log(0.99))).toFixed(1)} that is 0.99`,
-    `higher by ln 10 ≈ ${Math.LN10.toFixed(1)}`,
+    `with a fanout of 8 instead of ${k1000}, only ${formatPercent(lowTarget.deliveryAt(8).reach.pAll)} of runs reach all 1,000 nodes`,
+    `For c = ${(-Math.log(-Math.log(0.99))).toFixed(1)}, that's 0.99`,
+    `raises the fanout by only ln 10 ≈ ${Math.LN10.toFixed(1)}`,
     // The same command with --loss 0.1
     `Each sender reaches ${1 - 0.1}·K`,
     // npx workbench fanout --nodes 25 --target 0.99 --rounds 5, and 7
     `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds with probability ${fiveRounds.deliveryAt(3).reach.pAll.toFixed(4)}`,
     `the formula's ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} beside it`,
-    `for "all ${25 - 1} others" its miss probability has to be counted up to ${25 - 1} times`,
-    `periodic rounds with K = ${solveForever(7).minFanout} inform all 25 within 7 rounds with probability ${solveForever(7).deliveryAt(2).reach.pAll.toFixed(3)}`,
+    `missing any of the ${25 - 1} peers is up to ${25 - 1} times`,
+    `Periodic rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds with probability ${solveForever(7).deliveryAt(2).reach.pAll.toFixed(3)}`,
     // npx workbench fanout --nodes 25 --target 0.01 --rounds inf --model once
-    `With 25 nodes such a wave reaches ${fanout2[0]} of the nodes on average, and all of them in ${fanout2[1]} of runs`,
-    `with three peers it is ${fanout3[0]} and ${fanout3[1]}`,
+    `With 25 nodes, a value reaches ${fanout2[0]} of them on average, but reaches all of them in only ${fanout2[1]} of runs`,
+    `With three peers, the numbers are ${fanout3[0]} and ${fanout3[1]}`,
     // The grader for 2.1 checks 2,000 broadcasts against these values.
-    `as in task 2.1, gets ${fanout2NoEcho[0]} and ${fanout2NoEcho[1]}, or ${fanout3NoEcho[0]} and ${fanout3NoEcho[1]}`,
+    `as in task 2.1, gives ${fanout2NoEcho[0]} and ${fanout2NoEcho[1]} with two peers, or ${fanout3NoEcho[0]} and ${fanout3NoEcho[1]}`,
     // npx workbench simulate --nodes 1000 --fanout 1 --model push, pull and push-pull
-    `For 1,000 nodes the expected number of rounds until all know is ${push} with push, ${pull} with pull and ${pushPull} with both`,
-    `For d = 3 and a million leaves with 16 children that is at most some ${Math.round(merkleHashes / 10) * 10} hashes`,
+    `informing 1,000 nodes takes ${push} rounds with push, ${pull} with pull and ${pushPull} with both`,
+    `For a million leaves, d = 3 and b = 16, that's about ${Math.round(merkleHashes / 10) * 10} hashes`,
     `e/(e − 1) ≈ ${detectionPeriods.toFixed(2)} periods`,
-    `With a period of 1 s that leaves on average some ${Math.floor(10 - detectionPeriods)} s of the ten`,
-    `which with 1,000 nodes is ${4 * Math.log10(1000)} s`,
+    `With a 1 s period, that leaves about ${Math.floor(10 - detectionPeriods)} s`,
+    `which is ${4 * Math.log10(1000)} s for 1,000 nodes`,
     `reached after 8 · ln 10 ≈ ${(8 * Math.LN10).toFixed(1)} mean intervals`,
     `About ${Math.round(8 * Math.LN10)} s, by the formula above`,
     `φ = 8 would mean one false alarm in 10⁸ heartbeats`,
-    `with two children 100 nodes are ${spellNumber(Math.floor(Math.log2(100)))} edges deep`,
+    `A binary tree of 100 nodes is ${spellNumber(Math.floor(Math.log2(100)))} edges deep`,
   ]
 }
 
 const claims: Claims = {
   computed: computeClaims(),
   cited: [
-    ['was 0 by default until version 4.0 made it 5', /KIP-1030/],
-    ['Up to version 5.0 tokens and the schema version were told by gossip, too; from 6.0 on', /CEP-21/],
-    ['Gossip Glomers (25 nodes, 100 ms a hop, 100 operations a second)', /Glomers/],
+    ['default changed from 0 to 5 in version 4.0', /KIP-1030/],
+    ['Through version 5.0, gossip carried tokens and the schema version. Since 6.0', /CEP-21/],
+    ['Gossip Glomers (25 nodes, 100 ms per hop, 100 operations per second)', /Glomers/],
     ['30 messages per operation, 400 ms median and 600 ms maximum in challenge 3d', /challenge 3d/],
-    ['20, 1 s and 2 s in 3e', /challenge 3e/],
-    ['by default sends what is new to 3 nodes every 200 ms', /Consul: gossip parameters/],
-    ['From version 6.0 on there may be a fourth', /Gossiper/],
-    ['memberlist waits 4·log₁₀ n periods at least', /memberlist/],
+    ['20 messages, 1 s and 2 s in challenge 3e', /challenge 3e/],
+    ['send updates to 3 nodes every 200 ms', /Consul: gossip parameters/],
+    ['Since version 6.0, it may add a fourth peer', /Gossiper/],
+    ['memberlist waits at least 4·log₁₀ n periods', /memberlist/],
     ['never more than 2n − 1 periods apart', /SWIM/],
     ['the default threshold of 8', /FailureDetector/],
-    ["10 or 12 for Amazon's EC2 (documentation of version 2.2)", /DataStax: failure detection/],
-    ['some 6 links a node by default', /gossipsub/],
-    ["Kingsbury's tests of 2013 Riak with last-write-wins dropped 30 to 70 % of writes", /Kingsbury/],
-    ['Riak has them since 2.0', /Riak: causal context/],
+    ['version 2.2 recommends 10 or 12 on Amazon EC2', /DataStax: failure detection/],
+    ['about 6 links per node by default', /gossipsub/],
+    ["Kingsbury's 2013 tests, Riak with last-write-wins lost 30–70% of writes", /Kingsbury/],
+    ['Riak has supported them since 2.0', /Riak: causal context/],
   ],
   limits: [
-    ['within 5 s after the last write or heal', '4.5', '5 s after the last write'],
+    ['within 5 s of the last write or of the partition healing', '4.5', '5 s after the last write'],
     [
-      'three messages that name any one value',
+      'three messages per second for each value',
       '1.5',
       'at most 3 forwards a second that go into it name the same value',
     ],
-    ['and ten that name none', '1.5', 'and at most 10 name none'],
-    ['allows a node ten in all once its clients are quiet', '1.5', 'more than 10 messages in any second'],
+    ['plus ten that carry no value', '1.5', 'and at most 10 name none'],
+    ['allows each node ten in total once clients are idle', '1.5', 'more than 10 messages in any second'],
   ],
 }
 
@@ -144,7 +144,7 @@ const ignoredPatterns = [
   /\blibp2p\b/g,
   /1 \+ b·d·log_b L/g,
   /ln 10\b/g,
-  /\bfanout of 2 is now and then 1\b/g,
+  /\bfanout of 2 sometimes reaches\b/g,
   /\bfanout of 1 or 2 is enough\b/g,
   /\bin round [12]\b/g,
   /from 25 to 1,000 nodes/g,
@@ -190,11 +190,11 @@ describe('numbers in the glossary and key mistakes', () => {
   const known = [
     // The entries cite sources for these.
     'every 200 ms on a local network',
-    'In July 2008 Amazon S3',
+    'In July 2008, Amazon S3',
     'Bailis and Kingsbury, 2014',
     // These follow from the definitions.
-    'Where nodes repeat in every round, 1 is enough',
-    'divided by n − 1, less 1; for a tree that is 0',
+    'If nodes resend in every round, a fanout of 1 is enough',
+    'm / (n − 1) − 1, where m is the number of payload messages. For a tree, the result is zero',
     'such as 1 and "1"',
   ]
   const texts = [
