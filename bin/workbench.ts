@@ -9,3 +9,5 @@ if (env.NO_COLOR || env.TERM === 'dumb' || argv.includes('--no-color')) {
 
 const { main } = await import('../lib/cli/main.ts')
 process.exitCode = await main(argv)
+
+export {}

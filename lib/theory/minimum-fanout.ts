@@ -70,3 +70,10 @@ function memoizeSolver(goal: ReachGoal, method: SolverMethod): (fanout: number) 
     return cache.get(fanout)
   }
 }
+
+/** Returns `fanout` and up to two valid fanouts on each side of it. */
+export function listNearbyFanouts(fanout: number, nodes: number): number[] {
+  const first = Math.max(Math.min(1, nodes - 1), fanout - 2)
+  const last = Math.min(nodes - 1, fanout + 2)
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index)
+}

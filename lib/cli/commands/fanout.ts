@@ -2,7 +2,7 @@ import type { MonteCarloResult } from '../../demos/epidemic/monte-carlo.ts'
 import { getErrorBounds } from '../../theory/accuracy.ts'
 import type { DeliveryStats, RoundLimit } from '../../theory/delivery.ts'
 import type { EpidemicConfig } from '../../theory/epidemic/epidemic.ts'
-import { findMinFanout, type MinFanoutResult } from '../../theory/minimum-fanout.ts'
+import { findMinFanout, listNearbyFanouts, type MinFanoutResult } from '../../theory/minimum-fanout.ts'
 import { findMinRounds, type MinRoundsResult } from '../../theory/minimum-rounds.ts'
 import { computeReachCurves } from '../../theory/reach-curves.ts'
 import { computeIndependentMiss } from '../../theory/textbook.ts'
@@ -65,13 +65,6 @@ async function solveRounds(query: MinRoundsQuery, invocation: Invocation): Promi
   }
   const { renderRoundsReport } = await import('../../ui/text/epidemic/rounds-text.ts')
   context.print(...renderRoundsReport({ question: query, found: result, trials }, context.style))
-}
-
-/** Returns `fanout` and up to two valid fanouts on each side of it. */
-function listNearbyFanouts(fanout: number, nodes: number): number[] {
-  const first = Math.max(Math.min(1, nodes - 1), fanout - 2)
-  const last = Math.min(nodes - 1, fanout + 2)
-  return Array.from({ length: last - first + 1 }, (_, index) => first + index)
 }
 
 async function runRequestedTrials(

@@ -31,6 +31,7 @@ export type RequestedSearchSize = { [Dimension in keyof SearchSize]?: SearchSize
 export type ExplorationProgress = {
   finished: CompletedSearch[]
   size: SearchSize
+  pending: SearchSize[]
   runs: number
   histories: number
 }
@@ -73,7 +74,13 @@ export async function exploreSizes(
   const model = { network, messages }
   for (const size of sizes) {
     const reportProgress = ({ runs = 0, histories = 0 }) =>
-      onProgress({ finished: [...finished], size, runs, histories })
+      onProgress({
+        finished: [...finished],
+        size,
+        pending: sizes.slice(finished.length + 1),
+        runs,
+        histories,
+      })
     reportProgress({})
     const result = await exploreSchedules({ ...options, size, onProgress: reportProgress })
     switch (result.kind) {

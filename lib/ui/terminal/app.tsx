@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import { Footer } from './components/footer.tsx'
+import { ExploreScreen } from './explore/screen.tsx'
 import { FanoutScreen } from './fanout/screen.tsx'
 import { HelpScreen } from './help/screen.tsx'
 import { HintsScreen } from './hints/screen.tsx'
@@ -22,6 +23,7 @@ const screens = {
   track: TrackScreen,
   task: TaskScreen,
   run: RunScreen,
+  explore: ExploreScreen,
   fanout: FanoutScreen,
   lww: LwwScreen,
   order: OrderScreen,

@@ -1,8 +1,9 @@
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TrackEntry } from '../text/track-text.ts'
+import type { ExploreState } from './explore/search.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
-import { type LwwAction, openLww, pausedLww, reduceLww } from './lww/state.ts'
+import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'
 import { type OrderAction, openOrder, reduceOrder } from './order/state.ts'
 import { type RunAction, reduceRun, startRun } from './run/reduce.ts'
 import type { RunState } from './run/state.ts'
@@ -31,6 +32,9 @@ export type AppAction =
   | { kind: 'result'; result: LastGradingResult; at: number }
   | { kind: 'watching'; on: boolean }
   | { kind: 'grade'; at: number }
+  | { kind: 'explore-start' }
+  | { kind: 'explore-update'; changes: ExploreState }
+  | { kind: 'explore-open' }
   | { kind: 'fanout' }
   | FanoutAction
   | { kind: 'lww' }
@@ -82,19 +86,27 @@ export function reduce(state: AppState, action: AppAction): AppState {
       if (state.screen === 'study' && state.task !== undefined) return { ...state, screen: 'run' }
       return state.screen === 'run'
         ? { ...state, screen: 'task' }
-        : { ...state, screen: 'track', task: undefined, lww: state.lww && pausedLww(state.lww) }
+        : { ...state, screen: 'track', task: undefined, lww: state.lww && pauseLww(state.lww) }
+    case 'explore-start':
+      return { ...state, screen: 'explore', explore: {} }
+    case 'explore-update':
+      return { ...state, explore: { ...state.explore, ...action.changes } }
+    case 'explore-open': {
+      const result = state.explore.gradeResult
+      return result ? reduce({ ...state, screen: 'run' }, { kind: 'result', result, at: 0 }) : state
+    }
     case 'fanout':
       return { ...state, screen: 'fanout', fanout: state.fanout ?? openFanout() }
     case 'fanout-field':
-    case 'fanout-turn':
+    case 'fanout-adjust':
     case 'fanout-sample':
     case 'fanout-guess':
-    case 'guess-choose':
-    case 'guess-across':
+    case 'fanout-view':
+    case 'fanout-axis':
       return { ...state, fanout: state.fanout && reduceFanout(state.fanout, action) }
     case 'lww':
       return { ...state, screen: 'lww', lww: openLww(state.lww) }
-    case 'lww-raced':
+    case 'lww-loaded':
     case 'lww-failed':
     case 'lww-step':
     case 'lww-play':

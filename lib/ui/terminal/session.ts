@@ -5,10 +5,11 @@ import type { TaskSections } from '../../course/track/task-sections.ts'
 import type { Report } from '../../grading/grade/report.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import { errorSentence } from './error-sentence.ts'
+import { startSearch } from './explore/search.ts'
 import { chooseHint, isHintRevealed, isSpoiler } from './hints/state.ts'
 import { keymapOf } from './keys/current-keymap.ts'
 import { bindingFor, type Intent, type KeyBinding, type KeyName, whyDisabled } from './keys/keymap.ts'
-import { createRacing } from './lww/racing.ts'
+import { createRaceLoader } from './lww/loader.ts'
 import { type AppAction, reduce } from './reduce.ts'
 import { createGrading } from './run/grading.ts'
 import { isAnimating, isShrinking } from './run/reduce.ts'
@@ -65,16 +66,18 @@ export function createSession(
     services.track.subtracks,
     [],
   )
+  let cancelSearch: (() => void) | undefined
   const ticker = createTicker(services.clock, (now) => dispatch({ kind: 'tick', now }))
   const dispatch = (...actions: AppAction[]) => {
     for (const action of actions) state = reduce(state, action)
     ticker.keep((isAnimating(state.run) || state.lww?.shownSince !== undefined) && !state.isScreenReader)
     events.emit('change')
-    void racing.keepUp()
+    void loadRace()
+    if (state.screen !== 'explore') cancelSearch?.()
   }
   const say = (text: string) => dispatch({ kind: 'notice', text })
   const grading = createGrading(services, { dispatch, state: () => state, onFinish: refresh })
-  const racing = createRacing(services, { dispatch, state: () => state })
+  const loadRace = createRaceLoader(services, { dispatch, state: () => state })
   const following = createFollowing(services, { dispatch, state: () => state, recorded: refresh })
   const watching = createWatching(services, () => state.task && grading.start(state.task.task))
   if (given.only) state = reduce({ ...state, screen: 'run' }, { kind: 'result', result: given.only, at: 0 })
@@ -222,6 +225,8 @@ export function createSession(
       case 'grade':
         return state.task && grading.start(state.task.task)
       case 'explore':
+        cancelSearch?.()
+        cancelSearch = state.task && startSearch(services, state.task.task, dispatch)
         return
       case 'hint':
         return showHint()
@@ -278,6 +283,7 @@ export function createSession(
       watching.stop()
       following.stop()
       ticker.keep(false)
+      cancelSearch?.()
       await grading.close()
     },
   }

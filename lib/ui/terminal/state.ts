@@ -1,5 +1,6 @@
 import type { Subtrack } from '../../course/track/task.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
+import type { ExploreState } from './explore/search.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'
 import type { OrderState } from './order/state.ts'
@@ -11,7 +12,7 @@ import type { TrackState } from './track/state.ts'
 /** All that the screens show is computed from this and nothing else. */
 export type AppState = {
   size: TerminalSize
-  screen: 'track' | 'task' | 'run' | 'fanout' | 'lww' | 'order' | 'study'
+  screen: 'track' | 'task' | 'run' | 'explore' | 'fanout' | 'lww' | 'order' | 'study'
   isHelpOpen: boolean
   /** The hint that is open over the task or run screen. */
   hintLevel: number | undefined
@@ -22,6 +23,7 @@ export type AppState = {
   task: TaskState | undefined
   /** Its last grading, or the one that is going on. */
   run: RunState | undefined
+  explore: ExploreState
   /** The fanout calculator, with what was last set on it. */
   fanout: FanoutState | undefined
   /** The race that loses a write, at the step that was last looked at. */
@@ -58,6 +60,7 @@ export function initialState(
     track: { subtracks, entries, selected: first?.task.number ?? '', query: '', searching: false },
     task: undefined,
     run: undefined,
+    explore: {},
     fanout: undefined,
     lww: undefined,
     order: undefined,

@@ -3,12 +3,17 @@ import type { ReactNode } from 'react'
 import { unicodeSymbols } from '../../text/symbols.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 
-type PaneProps = BoxProps & { title?: string; isFocused?: boolean; children: ReactNode }
+type PaneProps = BoxProps & {
+  title?: string
+  isFocused?: boolean
+  fitsContent?: boolean
+  children: ReactNode
+}
 
-/** A bordered box with its title in the top border. It shares the free space unless it has a width or a height. */
-export function Pane({ title, isFocused = false, children, ...layout }: PaneProps) {
+/** A bordered box with its title in the top border. It shares the free space unless it has a size or fits its content. */
+export function Pane({ title, isFocused = false, fitsContent = false, children, ...layout }: PaneProps) {
   const { paint, symbols } = useTheme()
-  const isFixed = layout.width !== undefined || layout.height !== undefined
+  const isFixed = fitsContent || layout.width !== undefined || layout.height !== undefined
   return (
     <Box
       flexDirection="column"

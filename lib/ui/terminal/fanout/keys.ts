@@ -1,59 +1,55 @@
-import type { Keymap } from '../keys/keymap.ts'
-import { back, help, interrupt, quit } from '../keys/shared-bindings.ts'
+import type { KeyBinding, Keymap } from '../keys/keymap.ts'
+import { back, help, interrupt, quit, scrolling } from '../keys/shared-bindings.ts'
+import type { FanoutState } from './state.ts'
 
-export const fanoutKeys: Keymap = {
-  bindings: [
-    {
-      keys: ['up', 'k'],
-      label: 'which',
-      help: 'Go to the setting above',
-      intent: { kind: 'fanout-field', by: -1 },
-    },
-    { keys: ['down', 'j'], help: 'Go to the setting below', intent: { kind: 'fanout-field', by: 1 } },
-    { keys: ['right', 'l'], label: 'more', help: 'Turn it up', intent: { kind: 'fanout-turn', by: 1 } },
-    { keys: ['left', 'h'], label: 'less', help: 'Turn it down', intent: { kind: 'fanout-turn', by: -1 } },
-    {
-      keys: ['r'],
-      label: 'another run',
-      help: 'Show another run with the same settings',
-      intent: { kind: 'fanout-sample' },
-    },
-    {
-      keys: ['g'],
-      label: 'guess',
-      help: 'Guess how K grows with the number of nodes, and see why',
-      intent: { kind: 'fanout-guess', open: true },
-    },
-    { ...back, help: 'Go back to the list of tasks' },
-    quit,
-    help,
-    interrupt,
-  ],
-}
+const calculator: KeyBinding[] = [
+  {
+    keys: ['up', 'down', 'k', 'j'],
+    footerKeys: ['up', 'down'],
+    label: 'select',
+    help: 'Select an input',
+    intent: (key) => ({ kind: 'fanout-field', by: key === 'up' || key === 'k' ? -1 : 1 }),
+  },
+  {
+    keys: ['left', 'right', 'h', 'l'],
+    footerKeys: ['left', 'right'],
+    label: 'change',
+    help: 'Decrease or increase the input',
+    intent: (key) => ({ kind: 'fanout-adjust', by: key === 'left' || key === 'h' ? -1 : 1 }),
+  },
+  {
+    keys: ['f'],
+    label: 'formulas',
+    help: 'Show formulas',
+    intent: { kind: 'fanout-view', view: 'formulas' },
+  },
+  { keys: ['g'], label: 'quiz', help: 'Guess how K scales', intent: { kind: 'fanout-view', view: 'quiz' } },
+  { keys: ['r'], label: 'resample', help: 'Simulate another run', intent: { kind: 'fanout-sample' } },
+  ...scrolling.filter(({ keys }) => !keys.includes('up') && !keys.includes('down')),
+]
 
-/** First a guess, then the curves, over K or over what K has beyond the logarithm. */
-export const guessKeys: Keymap = {
-  bindings: [
-    {
-      keys: ['1', '2', '3', '4'],
-      label: 'guess',
-      written: () => '1-4',
-      help: 'Take this for the answer',
-      intent: (key) => ({ kind: 'guess-choose', choice: Number(key) - 1 }),
-      enabled: ({ fanout }) =>
-        fanout?.guess?.chosen === undefined || 'You have guessed; esc and g ask again.',
-    },
-    {
-      keys: ['enter', 'space', 'right', 'left'],
-      label: ({ fanout }) => (fanout?.guess?.across === 'K' ? 'take ln N away from K' : 'over K again'),
-      help: 'Show the curves over K - ln N, or over K again',
-      intent: { kind: 'guess-across' },
-      enabled: ({ fanout }) =>
-        fanout?.guess?.chosen !== undefined || 'Guess first, by one of the keys 1 to 4.',
-    },
-    { ...back, help: 'Go back to the calculator', intent: { kind: 'fanout-guess', open: false } },
-    quit,
-    help,
-    interrupt,
-  ],
+const quiz: KeyBinding[] = [
+  {
+    keys: ['1', '2', '3', '4'],
+    footerKeys: ['1-4'],
+    label: 'answer',
+    help: 'Choose an answer',
+    intent: (key) => ({ kind: 'fanout-guess', guess: Number(key) - 1 }),
+    enabled: ({ fanout }) => fanout?.guess === undefined || 'You have already answered.',
+  },
+  {
+    keys: ['enter', 'space', 'right', 'left'],
+    label: ({ fanout }) => (fanout?.axis === 'K' ? 'subtract ln N' : 'plot against K'),
+    help: 'Switch the x-axis between K and K - ln N',
+    intent: { kind: 'fanout-axis' },
+    enabled: ({ fanout }) => fanout?.guess !== undefined || 'Press 1 to 4 to answer first.',
+  },
+]
+
+const close: KeyBinding = { ...back, intent: { kind: 'fanout-view', view: 'calculator' } }
+
+export const fanoutKeys: Record<FanoutState['view'], Keymap> = {
+  calculator: { bindings: [...calculator, back, quit, help, interrupt] },
+  formulas: { bindings: [{ ...close, keys: ['esc', 'f'] }, ...scrolling, quit, help, interrupt] },
+  quiz: { bindings: [...quiz, close, ...scrolling, quit, help, interrupt] },
 }

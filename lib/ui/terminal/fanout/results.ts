@@ -1,57 +1,40 @@
 import { createRng } from '../../../simulator/random.ts'
 import { computeDelivery, type DeliveryStats, type InfectionModel } from '../../../theory/delivery.ts'
-import type { EpidemicResult } from '../../../theory/epidemic/epidemic.ts'
 import { runEpidemic } from '../../../theory/epidemic/run-epidemic.ts'
-import { meetsTarget } from '../../../theory/minimum-fanout.ts'
+import { listNearbyFanouts, meetsTarget } from '../../../theory/minimum-fanout.ts'
 import { findSmallest } from '../../../theory/search.ts'
-import { computeIndependentMiss } from '../../../theory/textbook.ts'
+import type { FanoutReport } from '../../text/epidemic/fanout-text.ts'
 
-/** What can be turned on the fanout screen. */
-export type FanoutSettings = {
-  nodes: number
-  fanout: number
-  rounds: number
-  loss: number
+export type FanoutSettings = Record<'nodes' | 'rounds' | 'loss' | 'fanout', number> & {
   model: InfectionModel
 }
 
-/** What follows from the settings: by theory, and in one run with the dice of `sampleSeed`. */
-export type FanoutResults = {
-  method: 'exact' | 'hybrid'
-  delivery: DeliveryStats
-  /** The fanouts next to the one chosen, and it. */
-  rows: { fanout: number; delivery: DeliveryStats }[]
-  /** The smallest fanout that informs everybody with at least the chance of `target`, if one does. */
-  target: number
-  minFanout: number | null
-  /** What (1 − K/(N−1))^R says of one node: the formula that is often printed. */
-  independent: number
-  sample: EpidemicResult
-}
+/** `rows` surround the minimum fanout, while `delivery` is for the fanout in the settings. */
+export type FanoutResults = Pick<FanoutReport, 'question' | 'answer' | 'rows' | 'delivery'>
 
-/** More than this is worked out by the hybrid, so that every key is answered at once. */
-const mostExact = 200
+/** The exact method is too slow to run on every key press for larger clusters. */
+const maxExactNodes = 200
 const target = 0.99
 
-export function resultsOf(settings: FanoutSettings, sampleSeed: number): FanoutResults {
-  const { nodes, fanout, rounds, loss, model } = settings
-  const spread = { nodes, fanout, loss, crashed: 0 }
-  const method = nodes <= mostExact ? 'exact' : 'hybrid'
-  const by = (k: number): DeliveryStats => {
-    const other = { ...spread, fanout: k }
-    return computeDelivery(other, model, rounds, method) ?? computeDelivery(other, model, rounds, 'hybrid')
+export function computeResults(settings: FanoutSettings): FanoutResults {
+  const { nodes, rounds, model } = settings
+  const question = { ...settings, crashed: 0, target }
+  const method = nodes <= maxExactNodes ? 'exact' : 'hybrid'
+  const cache: DeliveryStats[] = []
+  const getDelivery = (fanout: number) => {
+    const params = { ...question, fanout }
+    cache[fanout] ??=
+      computeDelivery(params, model, rounds, method) ?? computeDelivery(params, model, rounds, 'hybrid')
+    return cache[fanout]
   }
-  const nearby = [fanout - 1, fanout, fanout + 1].filter((k) => k >= 1 && k < nodes)
-  return {
-    method,
-    delivery: by(fanout),
-    rows: nearby.map((k) => ({ fanout: k, delivery: by(k) })),
-    target,
-    minFanout: findSmallest((k) => meetsTarget(by(k).reach, target), 1, nodes - 1),
-    independent: computeIndependentMiss(spread, rounds),
-    sample: runEpidemic(
-      { ...spread, mode: model === 'forever' ? 'push' : 'once', rounds },
-      createRng(sampleSeed, 'fanout screen'),
-    ),
-  }
+  const minFanout = findSmallest((fanout) => meetsTarget(getDelivery(fanout).reach, target), 1, nodes - 1)
+  const nearby = listNearbyFanouts(minFanout ?? nodes - 1, nodes)
+  const rows = nearby.map((fanout) => ({ fanout, delivery: getDelivery(fanout) }))
+  return { question, answer: { minFanout, method }, rows, delivery: getDelivery(settings.fanout) }
+}
+
+/** The number of nodes reached after each round of one simulated run, starting with round 0. */
+export function simulateRun(settings: FanoutSettings, seed: number): readonly number[] {
+  const mode = settings.model === 'forever' ? 'push' : 'once'
+  return runEpidemic({ ...settings, crashed: 0, mode }, createRng(seed, 'fanout screen')).informed
 }

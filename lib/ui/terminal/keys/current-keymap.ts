@@ -1,4 +1,5 @@
-import { fanoutKeys, guessKeys } from '../fanout/keys.ts'
+import { exploreKeys } from '../explore/keys.ts'
+import { fanoutKeys } from '../fanout/keys.ts'
 import { helpKeys } from '../help/keys.ts'
 import { hintKeys } from '../hints/keys.ts'
 import { lwwKeys } from '../lww/keys.ts'
@@ -27,7 +28,9 @@ export function keymapBelow(state: AppState): Keymap {
     case 'run':
       return getRunKeymap(state)
     case 'fanout':
-      return fanout?.guess === undefined ? fanoutKeys : guessKeys
+      return fanoutKeys[fanout?.view ?? 'calculator']
+    case 'explore':
+      return exploreKeys
     case 'lww':
       return lwwKeys
     case 'order':

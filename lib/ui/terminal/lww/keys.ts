@@ -1,47 +1,38 @@
 import type { Keymap } from '../keys/keymap.ts'
 import { back, help, interrupt, quit, scrolling, stillWhileSpoken } from '../keys/shared-bindings.ts'
 
-/** Through the race step by step; and another race, by another clock or other dice. */
 export const lwwKeys: Keymap = {
   bindings: [
     {
-      keys: ['right', 'space', 'l', 'enter'],
-      label: 'next',
-      help: 'Go to the next step',
-      intent: { kind: 'lww-step', to: 'next' },
+      keys: ['right', 'l', 'enter'],
+      footerKeys: ['left', 'right'],
+      label: 'step',
+      help: 'Next step',
+      intent: { kind: 'lww-step', by: 1 },
     },
+    { keys: ['left', 'h'], help: 'Previous step', intent: { kind: 'lww-step', by: -1 } },
     {
-      keys: ['left', 'h'],
-      label: 'before',
-      help: 'Go to the step before',
-      intent: { kind: 'lww-step', to: 'before' },
-    },
-    {
-      keys: ['p'],
-      label: 'play',
-      help: 'Play the steps one after the other, or stop it',
+      keys: ['space', 'p'],
+      label: ({ lww }) => (lww?.shownSince === undefined ? 'play' : 'pause'),
+      help: 'Play or pause',
       intent: { kind: 'lww-play' },
       enabled: ({ isScreenReader }) => !isScreenReader || stillWhileSpoken,
     },
     {
-      keys: ['+', '='],
-      label: 'clock',
-      help: "Set n2's clock further ahead",
-      intent: { kind: 'lww-skew', by: 1 },
+      keys: ['+', '=', '-'],
+      footerKeys: ['+', '-'],
+      label: 'skew',
+      help: "Increase or decrease n2's clock skew",
+      intent: (key) => ({ kind: 'lww-skew', by: key === '-' ? -1 : 1 }),
     },
-    { keys: ['-'], help: "Set n2's clock less far ahead", intent: { kind: 'lww-skew', by: -1 } },
-    { keys: ['r'], label: 'seed', help: 'Show another race', intent: { kind: 'lww-seed', by: 1 } },
-    { keys: ['R'], help: 'Show the race before', intent: { kind: 'lww-seed', by: -1 } },
-    { ...back, help: 'Go back to the list of tasks' },
+    { keys: ['home'], help: 'First step', intent: { kind: 'lww-step', by: -Infinity } },
+    { keys: ['end'], label: 'outcome', help: 'Last step', intent: { kind: 'lww-step', by: Infinity } },
+    { keys: ['r'], label: 'seed', help: 'Next seed', intent: { kind: 'lww-seed', by: 1 } },
+    { keys: ['R'], help: 'Previous seed', intent: { kind: 'lww-seed', by: -1 } },
+    ...scrolling.filter(({ keys }) => !keys.includes('home') && !keys.includes('end')),
+    back,
     quit,
     help,
-    { keys: ['home'], help: 'Go to the beginning', intent: { kind: 'lww-step', to: 'first' } },
-    {
-      keys: ['end'],
-      help: 'Go to the end: what became of every write',
-      intent: { kind: 'lww-step', to: 'last' },
-    },
-    ...scrolling.filter(({ keys }) => !keys.includes('home') && !keys.includes('end')),
     interrupt,
   ],
 }

@@ -1,7 +1,131 @@
+import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { fastClockNode } from '../../../demos/lww/config.ts'
+import { capitalize, formatDuration, formatTimestamp } from '../../../grading/checks/format.ts'
+import { formatReplicaStates, strategyNames } from '../../text/lww/format.ts'
+import { findDroppedWrites, renderReplicas } from '../../text/lww/replicas.ts'
+import { describeRaceStep } from '../../text/lww/steps.ts'
+import { describeWriteOutcomes, renderRaceSummary, renderWriteOutcomeTable } from '../../text/lww/summary.ts'
+import { renderRaceTimeline } from '../../text/lww/timeline.ts'
+import type { RenderOptions } from '../../text/render-options.ts'
+import { sanitize } from '../../text/text.ts'
+import { Pane } from '../components/pane.tsx'
+import { Plot } from '../components/plot.tsx'
 import { Screen } from '../components/screen.tsx'
+import { ScrollText, ScrollView } from '../components/scroll-view.tsx'
+import { StatusLine } from '../components/status-line.tsx'
+import { TableRow } from '../components/table-row.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { AppState } from '../state.ts'
+import { isLoading, type LoadedRace } from './state.ts'
 
-// LEGACY placeholder: port screen.ts here, then delete it.
-export function LwwScreen({ state }: { state: AppState }) {
-  return <Screen title={state.screen}>{null}</Screen>
+type StepProps = { race: LoadedRace; stepIndex: number }
+
+const modes = ['lww', 'vv'] as const
+
+/** Steps through the same concurrent writes under last writer wins and version vectors. */
+export function LwwScreen({ state: { lww } }: { state: AppState }) {
+  const { paint, symbols } = useTheme()
+  const { columns } = useWindowSize()
+  if (lww === undefined) return null
+  const { config, race, error, stepIndex } = lww
+  const skew = formatDuration(config.skewMs)
+  const clock = columns < 60 ? `skew ${skew}` : `${fastClockNode(config)}'s clock is ${skew} ahead`
+  const status = isLoading(lww)
+    ? `Simulating${symbols.ellipsis}`
+    : `${clock}${symbols.separator}seed ${config.seed}`
+  return (
+    <Screen title="The lost write" status={status}>
+      {race && !error ? (
+        <Step race={race} stepIndex={stepIndex} />
+      ) : (
+        <Pane>
+          <ScrollView>
+            <Text>{error ? paint('bad', sanitize(error)) : status}</Text>
+          </ScrollView>
+        </Pane>
+      )}
+    </Screen>
+  )
 }
+
+function Step({ race, stepIndex }: StepProps) {
+  const { paint } = useTheme()
+  const { columns, rows } = useWindowSize()
+  const isScreenReader = useIsScreenReaderEnabled()
+  const { demo, steps } = race
+  const step = steps[stepIndex]
+  if (step === undefined) return null
+  const isEnd = step.kind === 'end'
+  const hasTimeline = rows >= 22 && !isScreenReader
+  const renderOutcome = (style: RenderOptions) => [
+    ...(isScreenReader ? describeWriteOutcomes(demo) : renderWriteOutcomeTable(demo, style)),
+    '',
+    ...renderRaceSummary(demo, style),
+  ]
+  const renderBothStores = (style: RenderOptions) =>
+    modes.flatMap((mode) => [
+      paint('title', capitalize(strategyNames[mode])),
+      ...renderReplicas(demo, step, mode, style),
+    ])
+  return (
+    <>
+      <StatusLine
+        left={paint(
+          'strong',
+          `Step ${stepIndex + 1}/${steps.length}: ${sanitize(describeRaceStep(step, demo).event)}`,
+        )}
+      />
+      {hasTimeline && (
+        <Pane title="Timeline" height={columns < 80 ? 11 : 9} isFocused>
+          <Plot draw={(canvas) => renderRaceTimeline(race, step, canvas)} />
+        </Pane>
+      )}
+      <Box key={stepIndex} flexGrow={1} flexBasis={0}>
+        {isEnd || columns < 72 || isScreenReader ? (
+          <Pane title={isEnd ? 'Outcome' : 'Replicas'}>
+            <ScrollText render={isEnd ? renderOutcome : renderBothStores} />
+          </Pane>
+        ) : (
+          modes.map((mode) => (
+            <Pane key={mode} title={capitalize(strategyNames[mode])}>
+              <ScrollText render={(style) => renderReplicas(demo, step, mode, style)} />
+            </Pane>
+          ))
+        )}
+      </Box>
+      {hasTimeline && !isEnd && columns >= 100 && rows >= 38 && (
+        <HistoryPane race={race} stepIndex={stepIndex} />
+      )}
+    </>
+  )
+}
+
+/** Lists every event, but hides the effects of those still to come. */
+function HistoryPane({ race: { demo, steps }, stepIndex }: StepProps) {
+  const { symbols } = useTheme()
+  const rows = steps.slice(0, -1).map((step, index) => {
+    const states = modes.map((mode) => {
+      const losses = findDroppedWrites(demo, step, mode).map((name) => `  ${symbols.failed} ${name} lost`)
+      return formatReplicaStates(step.after[mode], (names) => names.join(' | ') || 'empty') + losses.join('')
+    })
+    const time = `${index === stepIndex ? symbols.pointer : ' '} ${formatTimestamp(step.at)}`
+    return [time, describeRaceStep(step, demo).event, ...(index > stepIndex ? [] : states)].map(sanitize)
+  })
+  const head = ['  true time', 'event', strategyNames.lww, strategyNames.vv]
+  return (
+    <Pane title="History" fitsContent>
+      <TableRow cells={head} widths={historyWidths} tone="strong" />
+      {Array.from(rows.entries(), ([index, cells]) => (
+        <TableRow
+          key={index}
+          cells={cells}
+          widths={historyWidths}
+          tone={index === stepIndex ? 'title' : index > stepIndex && 'quiet'}
+        />
+      ))}
+    </Pane>
+  )
+}
+
+const historyWidths = [13, 34, 26, 23]

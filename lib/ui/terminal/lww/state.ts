@@ -2,117 +2,73 @@ import { defaultRaceConfig, type RaceConfig } from '../../../demos/lww/config.ts
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import { buildRaceSteps, type RaceStep } from '../../../demos/lww/steps.ts'
 
-/** The screen of the lost write: a race of the two rules, and the step of it that is shown. */
+export type LoadedRace = { demo: LwwDemo; steps: RaceStep[] }
+
 export type LwwState = {
-  /** What was asked for last. */
-  setting: RaceConfig
-  /** The race that is shown: until the one asked for is run the last one, undefined before the first. */
-  race: { demo: LwwDemo; steps: RaceStep[] } | undefined
-  /** Why the race asked for could not be run. */
-  problem: string | undefined
-  /** Of the steps, from 0. */
-  at: number
-  /** While it is played, when the step came to be shown, by the session's clock. */
-  shownSince: number | undefined
-  scroll: number
+  config: RaceConfig
+  /** After `config` changes, the previous race stays on display until the new one has loaded. */
+  race?: LoadedRace
+  error?: string | undefined
+  stepIndex: number
+  /** The real time at which playback reached this step. Undefined while paused. */
+  shownSince?: number | undefined
 }
 
-export type LwwStride = 'next' | 'before' | 'first' | 'last'
-
 export type LwwAction =
-  | { kind: 'lww-raced'; demo: LwwDemo }
-  | { kind: 'lww-failed'; problem: string }
-  | { kind: 'lww-step'; to: LwwStride }
+  | { kind: 'lww-loaded'; demo: LwwDemo }
+  | { kind: 'lww-failed'; error: string }
   | { kind: 'lww-play'; now: number }
-  | { kind: 'lww-skew' | 'lww-seed'; by: 1 | -1 }
+  | { kind: 'lww-step' | 'lww-skew' | 'lww-seed'; by: number }
 
-/** In milliseconds; close together where the order of two writes turns. */
-const skews: readonly number[] = [0, 50, 100, 150, 200, 250, 300, 400, 500, 750, 1000, 2000]
+/** Closely spaced in the range where the winning write changes. */
+const skewsMs = [0, 50, 100, 150, 200, 250, 300, 400, 500, 750, 1000, 2000]
 
-/** Real milliseconds for which a step is shown when it is played: long enough to read it. */
-export const stepTime = 6000
+/** Long enough to read both explanations. */
+export const stepDurationMs = 6000
 
-/** As it was left; what could not be run then may be tried again. */
-export function openLww(last: LwwState | undefined): LwwState {
-  const beginning = { setting: defaultRaceConfig, race: undefined, at: 0, shownSince: undefined, scroll: 0 }
-  return { ...(last ?? beginning), problem: undefined }
+/** Resumes at the same step. Clearing the error retries a race that failed to load. */
+export function openLww(previous: LwwState | undefined): LwwState {
+  return { config: defaultRaceConfig, stepIndex: 0, ...previous, error: undefined }
 }
 
 export function reduceLww(state: LwwState, action: LwwAction | { kind: 'tick'; now: number }): LwwState {
-  const { setting } = state
+  const { config, stepIndex, shownSince } = state
   switch (action.kind) {
-    case 'lww-raced':
-      return raced(state, action.demo)
+    case 'lww-loaded': {
+      const loaded = { ...state, race: { demo: action.demo, steps: buildRaceSteps(action.demo) } }
+      return goToStep(loaded, isAtEnd(state) ? Infinity : stepIndex)
+    }
     case 'lww-failed':
-      return { ...state, problem: action.problem }
+      return { ...state, error: action.error }
     case 'lww-step':
-      return { ...goTo(state, placeOf(action.to, state)), shownSince: undefined }
+      return pauseLww(goToStep(state, stepIndex + action.by))
     case 'lww-play':
-      return playOrPause(state, action.now)
-    case 'tick':
-      return advance(state, action.now)
+      if (shownSince !== undefined) return pauseLww(state)
+      return { ...state, stepIndex: isAtEnd(state) ? 0 : stepIndex, shownSince: action.now }
+    case 'tick': {
+      if (shownSince === undefined || !state.race || action.now - shownSince < stepDurationMs) return state
+      const next = goToStep(state, stepIndex + 1)
+      return { ...next, shownSince: isAtEnd(next) ? undefined : action.now }
+    }
     case 'lww-skew': {
-      const next = skews.indexOf(setting.skewMs) + action.by
-      const skewMs = skews[Math.max(0, Math.min(next, skews.length - 1))] ?? setting.skewMs
-      return { ...state, setting: { ...setting, skewMs }, problem: undefined }
+      const skewMs = skewsMs[skewsMs.indexOf(config.skewMs) + action.by] ?? config.skewMs
+      return { ...state, config: { ...config, skewMs }, error: undefined }
     }
     case 'lww-seed':
-      return {
-        ...{ ...state, problem: undefined },
-        setting: { ...setting, seed: Math.max(1, setting.seed + action.by) },
-      }
+      return { ...state, config: { ...config, seed: Math.max(1, config.seed + action.by) }, error: undefined }
   }
 }
 
-/** Nothing goes on behind another screen. */
-export function pausedLww(state: LwwState): LwwState {
-  return { ...state, shownSince: undefined }
+export const pauseLww = (state: LwwState): LwwState => ({ ...state, shownSince: undefined })
+
+export function isLoading({ race, config, error }: LwwState): boolean {
+  return !error && (race?.demo.config.skewMs !== config.skewMs || race.demo.config.seed !== config.seed)
 }
 
-/** Whether the race shown is the one that was asked for. */
-export function isRaced({ race, setting }: LwwState): boolean {
-  return race?.demo.config.skewMs === setting.skewMs && race.demo.config.seed === setting.seed
-}
+const isAtEnd = ({ race, stepIndex }: LwwState) => race?.steps[stepIndex]?.kind === 'end'
 
-/** Before the first race any step may be asked for: there is one by the time that it is run. */
-function lastStep({ race }: LwwState): number {
-  return race === undefined ? Number.POSITIVE_INFINITY : race.steps.length - 1
-}
-
-/** Who was looking at the end looks at the end of the new race; all others stay at about the same place. */
-function raced(state: LwwState, demo: LwwDemo): LwwState {
-  const wasAtEnd = state.at === lastStep(state)
-  const next = { ...state, race: { demo, steps: buildRaceSteps(demo) }, problem: undefined }
-  return goTo(next, wasAtEnd ? lastStep(next) : state.at)
-}
-
-function goTo(state: LwwState, step: number): LwwState {
-  return { ...state, at: Math.max(0, Math.min(step, lastStep(state))), scroll: 0 }
-}
-
-function placeOf(to: LwwStride, state: LwwState): number {
-  switch (to) {
-    case 'next':
-      return state.at + 1
-    case 'before':
-      return state.at - 1
-    case 'first':
-      return 0
-    case 'last':
-      return lastStep(state)
-  }
-}
-
-/** Playing what has ended starts again. */
-function playOrPause(state: LwwState, now: number): LwwState {
-  if (state.shownSince !== undefined) return pausedLww(state)
-  return { ...(state.at === lastStep(state) ? goTo(state, 0) : state), shownSince: now }
-}
-
-function advance(state: LwwState, now: number): LwwState {
-  if (state.shownSince === undefined) return state
-  if (state.race === undefined) return { ...state, shownSince: now }
-  if (now - state.shownSince < stepTime) return state
-  const next = goTo(state, state.at + 1)
-  return { ...next, shownSince: next.at === lastStep(next) ? undefined : now }
+/** Keys work before the first race has loaded, and the index is clamped again then. */
+function goToStep(state: LwwState, index: number): LwwState {
+  const stepCount = state.race?.steps.length ?? Number.MAX_SAFE_INTEGER
+  return { ...state, stepIndex: Math.max(0, Math.min(index, stepCount - 1)) }
 }

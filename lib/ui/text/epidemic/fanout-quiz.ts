@@ -11,7 +11,7 @@ export function renderFanoutQuiz(
   style: RenderOptions,
 ): string[] {
   const wrapText = (text: string) => wrapSimple(text, style.width)
-  const canvas = { ...style, height: 14 }
+  const canvas = { ...style, width: Math.min(style.width, 72), height: 15 }
   return [
     ...wrapText(formatQuizQuestion(curves)),
     '',
@@ -38,15 +38,15 @@ export function formatQuizAnswer(curves: readonly ReachCurve[], guess: number): 
   return `${verdict}: ${formatMetric(largest.nodes)} nodes need K = ${largest.minFanout}, versus ${others}. The curve keeps its shape and moves to the right.`
 }
 
-/** Fits in 40 columns. */
-export function formatShortQuizAnswer(curves: readonly ReachCurve[]): string {
-  return formatFullList(curves.map(({ nodes, minFanout }) => `${minFanout} for ${formatMetric(nodes)}`))
-}
-
 export const logScalingExplanation = `It moves with ln N: subtract that, and the curves nearly meet. Ten times as many nodes need ln 10 = ${formatMetric(Math.LN10)} more, at any cluster size.`
-
-export const shortLogScalingExplanation = `10 times the nodes: ln 10 = ${formatMetric(Math.LN10)} more`
 
 function getExtremes(curves: readonly ReachCurve[]): [smallest: ReachCurve, largest: ReachCurve] {
   return [curves.at(0) as ReachCurve, curves.at(-1) as ReachCurve]
+}
+
+/** The fanouts for constant, logarithmic (correct), square-root and linear growth. */
+export function listQuizChoices(curves: readonly ReachCurve[]): number[] {
+  const [{ nodes, minFanout }, largest] = getExtremes(curves)
+  const growth = largest.nodes / nodes
+  return [minFanout, largest.minFanout, Math.round(minFanout * Math.sqrt(growth)), minFanout * growth]
 }

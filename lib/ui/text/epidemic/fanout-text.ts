@@ -12,6 +12,7 @@ import type { RenderOptions } from '../render-options.ts'
 import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatClusterSize, formatLossClause } from './cluster-text.ts'
+import { type FanoutRow, fanoutChartTitle, renderFanoutChart } from './fanout-chart.ts'
 import { formatProbability, formatProbabilityDelta, formatSmallProbability } from './probability.ts'
 import { renderRoundCurve } from './round-curve.ts'
 
@@ -20,10 +21,10 @@ export type FanoutAssumptions = Omit<GossipParams, 'fanout'> & { model: Infectio
 /** `share` is the fraction of trials that reached every node. `low` and `high` are its confidence interval. */
 export type TrialSummary = { trials: number; delivered: number; share: number; low: number; high: number }
 
-type FanoutReport = {
+export type FanoutReport = {
   question: FanoutAssumptions & { target: number }
   answer: { minFanout: number | null; method: 'exact' | 'hybrid' }
-  rows: { fanout: number; delivery: DeliveryStats }[]
+  rows: FanoutRow[]
   /** Statistics for the minimum sufficient fanout, or for N - 1 if none is sufficient. */
   delivery: DeliveryStats
   /** P(all) as an exact fraction, if it's short enough to print. */
@@ -31,30 +32,49 @@ type FanoutReport = {
   trials: TrialSummary | undefined
 }
 
-export function renderFanoutReport(result: FanoutReport, style: RenderOptions): string[] {
-  const { question, answer, rows, delivery, fraction, trials } = result
-  const { nodes, crashed, rounds, model, target } = question
-  const fanout = answer.minFanout ?? nodes - 1
-  const { pAll } = delivery.reach
-  const params = { ...question, fanout }
-  const verdict =
-    answer.minFanout === null
-      ? `No K is enough for ${target}, even sending to all ${fanout} peers.`
-      : `The smallest K with P(every node is informed) at least ${target} is ${fanout}.`
+/** The answer, then the inputs, the chart and the other formulas. */
+export function renderFanoutReport(report: FanoutReport, style: RenderOptions): string[] {
+  const { question, answer, rows, delivery, fraction, trials } = report
+  const { width, paint } = style
+  const { minFanout } = answer
+  const fanout = minFanout ?? question.nodes - 1
+  const chart = renderFanoutChart({ rows, minFanout }, { ...style, width: Math.min(width, 64), height: 11 })
   return [
-    ...wrapSimple(describeAssumptions(question), style.width),
-    ...wrapSimple(verdict, style.width).map((line) => style.paint('title', line)),
-    ...renderTextbookFanout(question, style),
+    ...wrapSimple(describeAnswer(report), width).map((line) => paint('title', line)),
     '',
-    ...renderFanoutTable(rows, answer.minFanout, question, style),
+    ...wrapSimple(describeAssumptions(question), width),
+    ...(rows.length > 1 ? ['', paint('strong', fanoutChartTitle), ...chart] : []),
     ...(fraction === undefined ? [] : ['', `P(all) with K = ${fanout} is exactly ${fraction}.`]),
-    ...renderTrialSummary(trials, pAll, style),
-    ...(rounds === 'inf' ? [] : ['', ...renderInformedCurve(delivery, nodes - crashed, style)]),
-    ...withLeadingBlank(renderFormulaTable(computeTextbookEstimates(params, model, rounds), pAll, style)),
+    ...renderTrialSummary(trials, delivery.reach.pAll, style),
+    '',
+    ...renderFormulas(report, fanout, style),
+  ]
+}
+
+export function describeAnswer({ question, answer }: Pick<FanoutReport, 'question' | 'answer'>): string {
+  const goal = `every ${question.crashed > 0 ? 'live ' : ''}node with probability ${question.target}`
+  return answer.minFanout === null
+    ? `No K reaches ${goal}, even when nodes send to all their peers.`
+    : `K = ${answer.minFanout} is the smallest fanout that reaches ${goal}.`
+}
+
+/** Compares the computed probabilities with textbook approximations. `report.delivery` must be for `fanout`. */
+export function renderFormulas(
+  report: Omit<FanoutReport, 'fraction' | 'trials'>,
+  fanout: number,
+  style: RenderOptions,
+): string[] {
+  const { question, answer, delivery } = report
+  const { model, rounds } = question
+  const params = { ...question, fanout }
+  const estimates = computeTextbookEstimates(params, model, rounds)
+  const accuracy = describeAccuracy(answer.method, getErrorBounds(params, answer.method, rounds))
+  return [
+    ...renderFanoutTable(report, fanout, style),
+    ...withLeadingBlank(renderTextbookFanout(question, style)),
+    ...withLeadingBlank(renderFormulaTable(estimates, fanout, delivery.reach.pAll, style)),
     ...withLeadingBlank(renderSamplingStrategies(params, model, rounds, style)),
-    ...withLeadingBlank(
-      wrapSimple(describeAccuracy(answer.method, getErrorBounds(params, answer.method, rounds)), style.width),
-    ),
+    ...withLeadingBlank(wrapSimple(accuracy, style.width)),
   ]
 }
 
@@ -76,7 +96,7 @@ function withLeadingBlank(lines: string[]): string[] {
   return lines.length === 0 ? [] : ['', ...lines]
 }
 
-function describeAssumptions({ nodes, crashed, loss, model, rounds }: FanoutAssumptions): string {
+export function describeAssumptions({ nodes, crashed, loss, model, rounds }: FanoutAssumptions): string {
   const until = rounds === 'inf' ? 'until no senders remain' : `for ${pluralize(rounds, 'round')}`
   const rule =
     model === 'forever'
@@ -86,10 +106,9 @@ function describeAssumptions({ nodes, crashed, loss, model, rounds }: FanoutAssu
 }
 
 /** One row per fanout, with a pointer at `chosen`. */
-function renderFanoutTable(
-  rows: FanoutReport['rows'],
-  chosen: number | null,
-  assumptions: FanoutAssumptions,
+export function renderFanoutTable(
+  { rows, question: assumptions }: Pick<FanoutReport, 'rows' | 'question'>,
+  chosen: number,
   { width, paint, symbols }: RenderOptions,
 ): string[] {
   const alive = assumptions.nodes - assumptions.crashed
@@ -130,6 +149,7 @@ export function renderTrialSummary(
 /** Textbook approximations and their errors. */
 function renderFormulaTable(
   formulas: TextbookEstimate[],
+  fanout: number,
   pAll: number,
   { width, paint }: RenderOptions,
 ): string[] {
@@ -140,7 +160,7 @@ function renderFormulaTable(
     formatProbability(estimate),
     formatProbabilityDelta(estimate - pAll),
   ])
-  const head = ['approximation', 'formula', 'P(all)', 'error']
+  const head = [`estimate for K = ${fanout}`, 'formula', 'P(all)', 'error']
   return renderTable({ head, rows, align: ['left', 'left'] }, width, paint)
 }
 
@@ -164,10 +184,10 @@ function renderSamplingStrategies(
 export function renderInformedCurve(
   { byRound }: DeliveryStats,
   alive: number,
-  { width, height = 8, paint, symbols }: RenderOptions & { height?: number },
+  { width, paint, symbols }: RenderOptions,
 ): string[] {
   const informed = byRound.map(({ missed }) => alive - missed)
-  const size = { width: Math.min(width, 72), height }
+  const size = { width: Math.min(width, 72), height: 8 }
   return renderRoundCurve(informed, alive, { ...size, paint, symbols, caption: 'nodes informed, expected' })
 }
 

@@ -19,3 +19,8 @@ export function formatProbabilityDelta(difference: number): string {
   const magnitude = Math.abs(difference)
   return `${difference < 0 ? '-' : '+'}${formatSmallProbability(magnitude)}`
 }
+
+/** Rounds down, so that a near miss never looks like the target or like certainty. */
+export function formatPercentage(probability: number): string {
+  return `${Math.floor(probability * 1000) / 10}%`
+}

@@ -10,9 +10,8 @@ export type ReachChartAxis = 'K' | 'K - ln N'
 /** Both axes start where P(all) is near 0. They have the same span, so a curve keeps its shape. */
 const axisStarts: { [A in ReachChartAxis]: number } = { K: 1, 'K - ln N': -4 }
 const span = 13
-const maxPlotWidth = 5 * span + 1
-/** The legend, the axis and the tick labels. */
-const reservedLines = 3
+/** The legend, the axis, its ticks and its label. */
+const reservedLines = 4
 
 /** Plots the probability of reaching every node, with a marker at each K and dots in between. */
 export function renderReachChart(
@@ -20,7 +19,7 @@ export function renderReachChart(
   axis: ReachChartAxis,
   { width, height, paint, symbols }: Canvas,
 ): string[] {
-  const columns = Math.min(maxPlotWidth, width - 2)
+  const columns = span * Math.max(1, Math.floor((width - 4) / span)) + 1
   const rows = height - reservedLines
   const from = axisStarts[axis]
   const cells = Array.from({ length: rows }, () => new Array<string>(columns).fill(' '))
@@ -47,13 +46,14 @@ export function renderReachChart(
       put(startX + index, probability, paint(marker.tone, marker.glyph))
   const legend = curves.map(({ nodes }, index) => {
     const { tone, glyph } = markers[index % markers.length] as Marker
-    return `${paint(tone, glyph)} ${formatMetric(nodes)}`
+    return `${paint(tone, glyph)} ${formatMetric(nodes)}${width < 60 ? '' : ' nodes'}`
   })
   return [
     `P(all) by ${axis}: ${legend.join('  ')}`,
     ...cells.map((line, row) => `${row === 0 ? 1 : ' '}${symbols.axis.vertical}${line.join('').trimEnd()}`),
     `0${symbols.axis.corner}${symbols.axis.horizontal.repeat(columns)}`,
-    paint('quiet', `  ${renderTicks(from, columns, width - 2)}`),
+    `  ${renderTicks(from, columns, width - 2)}`,
+    `fanout ${axis}`.padStart(columns / 2 + 8),
   ]
 }
 

@@ -46,11 +46,12 @@ export function renderRoundsReport(
       : `P(every node is informed) is at least ${target} after ${pluralize(minRounds, 'round')}, and not before.`
   const finalRound = delivery.byRound[minRounds ?? delivery.byRound.length - 1]
   return [
+    ...wrapSimple(verdict, style.width).map((line) => style.paint('title', line)),
+    '',
     ...wrapSimple(
       `${pluralize(nodes, 'node')}, ${formatMetric(crashed)} crashed, loss ${loss}, K = ${fanout}, ${modelDescriptions[model]}`,
       style.width,
     ),
-    ...wrapSimple(verdict, style.width).map((line) => style.paint('title', line)),
     '',
     ...renderTable({ head, rows }, style.width, style.paint),
     ...renderTrialSummary(trials, finalRound?.pAll ?? 0, style),

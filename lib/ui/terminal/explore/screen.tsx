@@ -1,0 +1,73 @@
+import { Box, Text } from 'ink'
+import { formatSearchSize } from '../../../grading/checks/format.ts'
+import { renderSearchDetails } from '../../text/exploration-text.ts'
+import type { Tone } from '../../text/paint.ts'
+import type { Symbols } from '../../text/symbols.ts'
+import { pluralize, sanitize, wrap } from '../../text/text.ts'
+import { Pane } from '../components/pane.tsx'
+import { Screen } from '../components/screen.tsx'
+import { ScrollText } from '../components/scroll-view.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
+import type { AppState } from '../state.ts'
+import type { ExploreState } from './search.ts'
+import { SizesPane } from './sizes-pane.tsx'
+
+/** The model checker's progress, then its proof or counterexample. */
+export function ExploreScreen({ state: { explore, task, isScreenReader } }: { state: AppState }) {
+  const { paint, symbols } = useTheme()
+  const { columns } = useWindowSize()
+  const { exploration, progress, gradeResult, error } = explore
+  const [tone, headline] = summarize(explore, symbols)
+  const isDone = Boolean(exploration ?? gradeResult ?? error)
+  const isWide = columns >= 76 && !isScreenReader
+  const total = progress && progress.finished.length + 1 + progress.pending.length
+  const status =
+    total && isWide ? `${(exploration ?? progress).finished.length} of ${total} sizes verified` : ''
+  return (
+    <Screen title={`Explore ${task?.task.number} ${task?.task.title}`} status={status}>
+      <Pane title={isDone ? 'Result' : 'Searching'} fitsContent isFocused>
+        <Text>{paint('strong', paint(tone, headline))}</Text>
+      </Pane>
+      <Box flexGrow={1} flexBasis={0}>
+        {(isWide || !isDone) && (
+          <Box width={isWide ? 40 : '100%'} aria-hidden>
+            <SizesPane {...explore} />
+          </Box>
+        )}
+        {(isWide || isDone) && (
+          <Pane title={exploration?.end.kind === 'breaks' ? 'Counterexample' : 'Details'}>
+            <ScrollText
+              render={(style) =>
+                error
+                  ? wrap(sanitize(error), style.width)
+                  : renderSearchDetails(task?.task.number ?? '', explore, style)
+              }
+            />
+          </Pane>
+        )}
+      </Box>
+    </Screen>
+  )
+}
+
+function summarize(
+  { exploration, progress, gradeResult, error }: ExploreState,
+  symbols: Symbols,
+): [Tone, string] {
+  const { passed, failed, ellipsis } = symbols
+  if (error || exploration?.end.kind === 'broken') return ['bad', `${failed} The search couldn't finish.`]
+  if (exploration === undefined) {
+    if (gradeResult) return ['bad', `${failed} Your program doesn't build.`]
+    const activity = progress ? `Trying every schedule with ${formatSearchSize(progress.size)}` : 'Building'
+    return ['accent', activity + ellipsis]
+  }
+  const { end, finished } = exploration
+  if (end.kind === 'breaks')
+    return ['bad', `${failed} Found a counterexample with ${formatSearchSize(end.size)}.`]
+  if (finished.length === 0) return ['warn', 'Time ran out before any size was verified.']
+  return [
+    'good',
+    `${passed} No counterexample: every schedule passes at ${pluralize(finished.length, 'size')}.`,
+  ]
+}

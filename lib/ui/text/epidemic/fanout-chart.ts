@@ -1,0 +1,45 @@
+import type { DeliveryStats } from '../../../theory/delivery.ts'
+import { pickLevelGlyph } from '../curve.ts'
+import type { Canvas } from '../render-options.ts'
+import { formatPercentage } from './probability.ts'
+
+export type FanoutRow = { fanout: number; delivery: DeliveryStats }
+
+export const fanoutChartTitle = 'P(all nodes reached) by fanout'
+
+const labelWidth = 7
+/** The axis, the fanouts, the probabilities and the verdicts. */
+const reservedRows = 4
+
+/** One bar per fanout. Bars that reach `minFanout` are ticked, and `selected` is in brackets. */
+export function renderFanoutChart(
+  { rows, minFanout, selected }: { rows: FanoutRow[]; minFanout: number | null; selected?: number },
+  { width, height, paint, symbols }: Canvas,
+): string[] {
+  const { axis, levels } = symbols
+  const slotWidth = Math.max(2, Math.floor((width - labelWidth - 1) / rows.length))
+  const plotRows = Math.max(1, height - reservedRows)
+  const center = (text: string) => text.padStart((slotWidth + text.length) / 2).padEnd(slotWidth)
+  const isEnough = (fanout: number) => minFanout !== null && fanout >= minFanout
+  const renderRow = (label: string, edge: string, renderSlot: (row: FanoutRow) => string) =>
+    `${label.padStart(labelWidth - 1)} ${edge}${rows.map(renderSlot).join('')}`.trimEnd()
+  const yLabels = { [Math.floor(plotRows / 2)]: '50%', 0: '100%' }
+  const bars = Array.from({ length: plotRows }, (_, row) =>
+    renderRow(yLabels[row] ?? '', axis.vertical, ({ fanout, delivery }) => {
+      const fill = delivery.reach.pAll * plotRows - (plotRows - 1 - row)
+      const bar = pickLevelGlyph(fill * levels.length, levels).repeat(slotWidth / 2)
+      return paint(isEnough(fanout) ? 'good' : 'quiet', center(bar))
+    }),
+  )
+  return [
+    ...bars,
+    renderRow('0%', axis.corner, () => axis.horizontal.repeat(slotWidth)),
+    renderRow('K', ' ', ({ fanout }) =>
+      fanout === selected ? paint('title', center(`[${fanout}]`)) : center(`${fanout}`),
+    ),
+    renderRow('P(all)', ' ', ({ delivery }) => center(formatPercentage(delivery.reach.pAll))),
+    renderRow('enough', ' ', ({ fanout }) =>
+      isEnough(fanout) ? paint('good', center(symbols.passed)) : paint('bad', center(symbols.failed)),
+    ),
+  ]
+}
