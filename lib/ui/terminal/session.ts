@@ -237,7 +237,7 @@ export function createSession(
       case 'watch':
         return state.task && toggleWatch(state.task.file)
       case 'back':
-        return back()
+        return state.screen === 'task' && state.task?.isDetailed ? dispatch({ kind: 'details' }) : back()
       case 'quit':
         return onLeave({ kind: 'quit', exitCode: 0 })
       default:

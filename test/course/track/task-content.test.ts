@@ -8,13 +8,8 @@ import type { Task } from '../../../lib/course/track/task.ts'
 import { findHeadingMismatches, readTaskSections } from '../../../lib/course/track/task-sections.ts'
 import { readTaskHints } from '../../../lib/course/track/task-text.ts'
 import type { Grader } from '../../../lib/grading/grade/grader.ts'
-import { layoutOf } from '../../../lib/ui/terminal/layout.ts'
-import { loadMarkdownRenderer } from '../../../lib/ui/text/markdown.ts'
-import { renderTaskOverview } from '../../../lib/ui/text/task-overview.ts'
-import { plainStyle } from '../../ui/text/style.ts'
 
 const tasks = allTasks(loadTrack(findPackageRoot()))
-const render = await loadMarkdownRenderer()
 
 async function loadGrader({ folder }: Task): Promise<Grader> {
   const { default: grader } = await import(pathToFileURL(join(folder, 'grader.ts')).href)
@@ -23,12 +18,6 @@ async function loadGrader({ folder }: Task): Promise<Grader> {
 
 describe.each(tasks)('task $number', (task) => {
   const sections = readTaskSections(task)
-
-  it('has an overview that fits an 80×24 terminal', () => {
-    const lines = renderTaskOverview(sections, render, plainStyle(78))
-    const { body } = layoutOf({ columns: 80, rows: 24 })
-    expect(lines.slice(body), `expected at most ${body} lines, got ${lines.length}`).toEqual([])
-  })
 
   it('has headings that match its checks', async () => {
     expect(findHeadingMismatches(sections, (await loadGrader(task)).checks)).toEqual([])

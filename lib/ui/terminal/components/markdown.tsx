@@ -23,7 +23,7 @@ export function Markdown({ text }: { text: string }) {
 
 /** A document that fills the remaining space and scrolls. */
 export function ScrollMarkdown({ text }: { text: string }) {
-  return <ScrollText key={text} render={useRenderer(text)} />
+  return <ScrollText resetKey={text} render={useRenderer(text)} />
 }
 
 function useRenderer(text: string) {

@@ -1,6 +1,9 @@
 import { useEffect, useState } from 'react'
 import type { MarkdownRenderer } from '../../text/markdown.ts'
 
+/** The import blocks the main thread, so Ink needs time to draw the measured frame first. */
+const loadDelayMs = 100
+
 let loaded: MarkdownRenderer | undefined
 
 export async function preloadMarkdown(): Promise<void> {
@@ -13,7 +16,7 @@ export function useMarkdown(): MarkdownRenderer {
   const [render, setRender] = useState(() => loaded)
   useEffect(() => {
     if (render) return
-    const timer = setTimeout(() => preloadMarkdown().then(() => setRender(() => loaded)), 20)
+    const timer = setTimeout(() => preloadMarkdown().then(() => setRender(() => loaded)), loadDelayMs)
     return () => clearTimeout(timer)
   }, [render])
   return render ?? renderPlaceholder

@@ -7,19 +7,21 @@ export type ScrollOptions = {
   isActive?: boolean
   /** A row to keep in view, such as a list's selection. When it changes, it overrides manual scrolling. */
   focusRow?: number | undefined
+  /** Returns to the top when it changes. Unlike `key`, it keeps the measured size, so the view doesn't blink. */
+  resetKey?: string
 }
 
 /** The first visible row of `rowCount` rows in a view that is `height` rows tall. */
 export function useScroll(
   rowCount: number,
   height: number,
-  { isActive = true, focusRow }: ScrollOptions,
+  { isActive = true, focusRow, resetKey = '' }: ScrollOptions,
 ): number {
   const events = useContext(SessionContext)?.events
   const [manual, setManual] = useState<number>()
-  const [lastFocusRow, setLastFocusRow] = useState(focusRow)
-  if (focusRow !== lastFocusRow) {
-    setLastFocusRow(focusRow)
+  const [last, setLast] = useState({ focusRow, resetKey })
+  if (focusRow !== last.focusRow || resetKey !== last.resetKey) {
+    setLast({ focusRow, resetKey })
     setManual(undefined)
   }
   const clamp = (row: number) => Math.max(0, Math.min(row, rowCount - height))

@@ -61,7 +61,7 @@ export function StudyScreen({ state: { study, size, isScreenReader } }: { state:
             isFocused={isOpen}
             {...(isQuiz && { height: 8 })}
           >
-            <Reader key={`${tab} ${index} ${isOpen}`} item={item} isOpen={isOpen} />
+            <Reader item={item} isOpen={isOpen} />
           </Pane>
         )}
       </Box>
@@ -78,7 +78,7 @@ function Reader({ item, isOpen }: { item: StudyItem; isOpen: boolean }) {
       ),
     [item, isOpen, render],
   )
-  return <ScrollText render={renderLines} />
+  return <ScrollText render={renderLines} resetKey={`${getTitle(item)} ${isOpen}`} />
 }
 
 function renderItem(item: StudyItem, isOpen: boolean, style: StudyRenderOptions): string[] {

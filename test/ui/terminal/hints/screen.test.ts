@@ -1,0 +1,39 @@
+import { beforeAll, expect, it } from 'vitest'
+import { UserError } from '../../../../lib/simulator/protocol/user-error.ts'
+import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
+import { violatedReport } from '../../text/report/reports.ts'
+import { fakeServices } from '../fakes.ts'
+import { renderApp } from '../render.tsx'
+
+beforeAll(preloadMarkdown)
+
+it('records each new hint, but not reopening or browsing', async () => {
+  const services = fakeServices()
+  const { press } = await renderApp(services)
+  expect((await press('enter', 'h', 'h')).match(/hint \d of \d/gi)).toEqual(['Hint 2 of 3'])
+  expect(await press('esc', 'h', 'left')).toContain('Have I seen this one?')
+  expect(await press('right', 'right')).toContain("You haven't seen this hint yet.")
+  expect(services.progress.hints).toEqual([1, 2])
+  expect(await press('enter', 'h')).toContain("You've seen every hint.")
+})
+
+it('starts with the failed check, and returns to the run screen', async () => {
+  const { press, session } = await renderApp(fakeServices({ lastResult: () => ({ report: violatedReport }) }))
+  expect(await press('enter', 'enter', 'h')).toMatch(/Failed check.*✗.*Hint 3 of 3/s)
+  await press('esc')
+  expect(session.state).toMatchObject({ screen: 'run', hintLevel: undefined })
+})
+
+it('asks before giving the solution away', async () => {
+  const services = fakeServices({ hintsOf: () => [{ level: 1, checks: [], text: '```ts\nsecret()\n```' }] })
+  const { press } = await renderApp(services)
+  expect(await press('enter', 'h', 'h')).toContain('gives away')
+  expect(services.progress.hints).toEqual([])
+  expect(await press('enter')).toContain('secret()')
+})
+
+it("shows a hint even if it can't be recorded", async () => {
+  const recordHint = () => Promise.reject(new UserError('disk-full', 'The disk is full.'))
+  const { press } = await renderApp(fakeServices({ recordHint }))
+  expect(await press('enter', 'h')).toMatch(/Have I seen this one.*The disk is full/s)
+})

@@ -1,0 +1,37 @@
+import { beforeAll, expect, it } from 'vitest'
+import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
+import { fakeServices } from '../fakes.ts'
+import { renderApp } from '../render.tsx'
+
+beforeAll(preloadMarkdown)
+
+it('starts a new user on the warm-up, without labeling untouched tasks', async () => {
+  const { text } = await renderApp(
+    fakeServices({ progressOf: () => ({ status: 'new', stars: 0, attempts: 0, hints: [] }) }),
+  )
+  expect(text()).toMatch(/▸ +0\.1/)
+  expect(text()).toContain('0 of 19 passed')
+  expect(text()).not.toMatch(/new|started/)
+})
+
+it('resumes at the first unfinished task, and previews it', async () => {
+  const services = fakeServices()
+  services.progress.status = 'passed'
+  const { text } = await renderApp(services, { columns: 120, rows: 40 })
+  expect(text()).toMatch(/▸ +1\.2/)
+  expect(text()).toContain('intermediate · builds on 1.1')
+  expect(text()).toContain('Every value reaches every node')
+})
+
+it('keeps the selection in view and marks the overflow', async () => {
+  const { press } = await renderApp(fakeServices(), { columns: 40, rows: 12 })
+  expect(await press()).toMatch(/↓ \d+ more/)
+  expect(await press('end', 'down')).toMatch(/▸ +4\.5.*↑ \d+ more/s)
+})
+
+it('filters by every word of the query', async () => {
+  const { press } = await renderApp(fakeServices())
+  expect(await press('/', ...'TREE adv')).toMatch(/2 tasks found.*▸ +3\.2.*3\.3/s)
+  expect(await press('q', 'enter')).toContain('No task is selected.')
+  expect(await press('backspace', 'esc')).toMatch(/3\.1.*▸ +3\.2/s)
+})
