@@ -132,9 +132,8 @@ export function selectValue(
     selectValue(viewer.previous, findSameValue(viewer.previous.network, value) ?? viewer.previous.flow.value)
   const timeline = buildTimeline([
     ...(chart?.keyframes ?? findKeyframes(network, flow, explanation)),
-    ...(explanation
-      ? [...explanation.steps, explanation.violation].map(({ at }) => at)
-      : sampleChangeTimes(network)),
+    ...(explanation ? [...explanation.steps, explanation.violation].map(({ at }) => at) : []),
+    ...(explanation || chart ? [] : sampleChangeTimes(network)),
     ...(previous?.timeline.map(({ at }) => at) ?? []),
   ])
   return rebuildDiagram({ ...viewer, previous, flow, timeline })

@@ -44,7 +44,7 @@ export function fakeServices(
 }
 
 /** All the events of a grading, one after the other. */
-export function gradeEvents(report: Report, exhibit: Trace = ringTrace()): GradeEvent[] {
+export function gradeEvents(report: Report, featuredRun: Trace = ringTrace()): GradeEvent[] {
   const checks = report.checks.map(({ id, name, required }) => ({ id, name, required }))
   const failed = report.checks.filter(({ status }) => status === 'failed')
   const runs = 12
@@ -54,7 +54,7 @@ export function gradeEvents(report: Report, exhibit: Trace = ringTrace()): Grade
       ...{ kind: 'run' as const, done: index + 1, runs, failed: index === 8 ? failed : [] },
       trace: ringTrace(index + 1),
     })),
-    { kind: 'done', report, featuredRun: exhibit },
+    { kind: 'done', report, featuredRun },
   ]
 }
 

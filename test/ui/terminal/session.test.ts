@@ -133,9 +133,9 @@ describe('grading', () => {
     press('enter', 'g')
     await settled()
     expect(session.state.run?.outcome).toEqual({
-      kind: 'broke',
-      problem: 'The workbench made a mistake of its own: no more processes',
-      ours: true,
+      kind: 'error',
+      message: 'The workbench made a mistake of its own: no more processes',
+      isInternal: true,
     })
     press('r')
     await settled()
@@ -151,8 +151,8 @@ describe('grading', () => {
     press('enter', 'g')
     await settled()
     expect(session.state.run?.outcome).toMatchObject({
-      ours: false,
-      problem: expect.stringContaining('reset 1.1'),
+      isInternal: false,
+      message: expect.stringContaining('reset 1.1'),
     })
   })
 
@@ -194,7 +194,7 @@ describe('grading', () => {
     })
     press('enter', 'g')
     await settled()
-    const shown = session.state.run?.exhibit?.network.trace.plan.seed
+    const shown = session.state.run?.viewer?.network.trace.plan.seed
     press('r')
     await settled()
     expect(plans).toEqual([undefined, shown])
@@ -245,9 +245,9 @@ describe('grading', () => {
     press('g')
     expect(clock.running).toBe(1)
     for (const event of gradeEvents(passedReport)) gradings[0]?.tell(event)
-    expect(session.state.run?.exhibit?.playing).toBe(true)
+    expect(session.state.run?.viewer?.isPlaying).toBe(true)
     clock.pass(10_000)
-    expect(session.state.run?.exhibit?.playing).toBe(false)
+    expect(session.state.run?.viewer?.isPlaying).toBe(false)
     expect(clock.running).toBe(0)
     press('space')
     expect(clock.running).toBe(1)
@@ -261,7 +261,7 @@ describe('grading', () => {
     press('enter', 'g')
     await settled()
     expect(clock.running).toBe(0)
-    expect(session.state.run?.exhibit?.playing).toBe(false)
+    expect(session.state.run?.viewer?.isPlaying).toBe(false)
     press('space')
     expect(session.state.notice).toContain('screen reader')
   })

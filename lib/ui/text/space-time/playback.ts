@@ -103,7 +103,7 @@ export function renderDiagramViewport(
     if (row.at > now) return options.paint('quiet', renderEventRow(row.event, grid, plain))
     return renderEventRow(row.event, grid, options, row.at > since)
   })
-  const heading = renderHeaderRow(grid, options)
+  const heading = truncate(renderHeaderRow(grid, options), width, options.symbols.ellipsis)
   return [heading, ...(rows.length === 0 ? [options.paint('quiet', emptyMessage)] : lines)].slice(0, height)
 }
 

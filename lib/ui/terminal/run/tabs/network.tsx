@@ -1,6 +1,7 @@
 import { Box } from 'ink'
 import { layoutNodes } from '../../../text/network/layout.ts'
 import type { Canvas } from '../../../text/render-options.ts'
+import { hardWrap } from '../../../text/text.ts'
 import { formatHeadline, renderCenteredPlot, renderSelectedNode } from '../../../viewer/render.ts'
 import { getHighlightStart, getPreviousViewer, type RunViewerState } from '../../../viewer/state.ts'
 import { Pane } from '../../components/pane.tsx'
@@ -75,7 +76,9 @@ export function RunPlot({ viewer, isOptional = false }: ViewerProps & { isOption
 export function NodePane({ viewer }: ViewerProps) {
   return (
     <Pane title="Node" {...(hasPlot(viewer) ? { height: '30%' } : { isFocused: true })}>
-      <ScrollText render={(style) => renderSelectedNode(viewer, style)} />
+      <ScrollText
+        render={(style) => renderSelectedNode(viewer, style).flatMap((line) => hardWrap(line, style.width))}
+      />
     </Pane>
   )
 }

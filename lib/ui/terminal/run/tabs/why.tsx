@@ -50,8 +50,7 @@ export function WhyPane({
             {check.shrunkFrom && check.size && (
               <Box marginTop={1}>
                 <Paragraph>
-                  Shrunk from {formatRunSize(check.shrunkFrom)} to {check.size.nodes} and{' '}
-                  {check.size.requests}.
+                  Shrunk from {formatRunSize(check.shrunkFrom)} to {formatRunSize(check.size)}.
                 </Paragraph>
               </Box>
             )}

@@ -1,0 +1,116 @@
+import path from 'node:path'
+import stringWidth from 'string-width'
+import { afterAll, assert, expect, it } from 'vitest'
+import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../../lib/course/track/root.ts'
+import { listPrograms } from '../../../../lib/course/track/solutions.ts'
+import { grade } from '../../../../lib/grading/grade/grade.ts'
+import type { GradeEvent } from '../../../../lib/grading/grade/grade-event.ts'
+import { loadGrader } from '../../../../lib/grading/grade/load-grader.ts'
+import type { Report } from '../../../../lib/grading/grade/report.ts'
+import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
+import { type RunTab, runTabs } from '../../../../lib/ui/terminal/run/state.ts'
+import { hasPropagation } from '../../../../lib/ui/terminal/table/propagation-table.tsx'
+import { formatExactTime } from '../../../../lib/ui/text/space-time/row.ts'
+import type { RunViewerState } from '../../../../lib/ui/viewer/state.ts'
+import { renderGraded } from './render-graded.ts'
+
+const root = findPackageRoot()
+const sandbox = new Sandbox(path.join(root, 'dist'), 1)
+afterAll(() => sandbox.close())
+
+/** By default, only the first mistake of these tasks is tested. Set ALL_MISTAKES=1 to test every mistake. */
+const sampledTasks = ['0.1', '1.1', '1.5', '3.2', '4.4', '5.1']
+const mistakes = allTasks(loadTrack(root)).flatMap((task) =>
+  listPrograms(task, 'mistakes')
+    .filter(
+      (_, index) => process.env.ALL_MISTAKES === '1' || (index === 0 && sampledTasks.includes(task.number)),
+    )
+    .map((file) => ({ name: `${task.number} ${path.parse(file).name}`, task, file })),
+)
+
+it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', async ({ task, file }) => {
+  const events: GradeEvent[] = []
+  const grader = await loadGrader(root, task)
+  const { report } = await grade({
+    task,
+    grader,
+    file,
+    seed: 1,
+    sandbox,
+    now: () => 0,
+    onEvent: (event) => events.push(event),
+  })
+  for (const size of [
+    { columns: 80, rows: 24 },
+    { columns: 120, rows: 40 },
+  ]) {
+    const { session, press, text } = await renderGraded([events], size)
+    const viewer = session.state.run?.viewer
+    assert(viewer?.explanation)
+    const [why = ''] = readPanes(text())
+    expect(why, text()).toContain(compact(viewer.explanation.check.name))
+    expect(
+      report.mistakes.some(({ title, fix }) => why.includes(compact(`${title} Fix: ${fix}`))),
+      text(),
+    ).toBe(true)
+    for (const tab of runTabs) {
+      const frame = text()
+      const lines = frame.split('\n')
+      expect(frame).toContain(`[${tab}]`)
+      expect(lines, frame).toHaveLength(size.rows - 1)
+      expect(Math.max(...lines.map((line) => stringWidth(line))), frame).toBeLessThanOrEqual(size.columns)
+      expect(lines.at(-1)).toContain('e edit')
+      const pane = readPanes(frame)[size.columns >= 120 && tab !== 'Why' ? 1 : 0] ?? ''
+      if (!/[↑↓]\d+more/.test(pane))
+        for (const content of listContents(tab, viewer, report))
+          expect(pane, frame).toContain(compact(content))
+      await press('tab')
+    }
+  }
+})
+
+/** The text that a tab must show in full unless it has an overflow marker. */
+function listContents(
+  tab: RunTab,
+  { explanation, network, diagram }: RunViewerState,
+  report: Report,
+): string[] {
+  switch (tab) {
+    case 'Why':
+      return explanation?.check.id === 'end'
+        ? [report.problem]
+        : (explanation?.steps.map(({ text }) => text) ?? [])
+    case 'Table':
+      return hasPropagation(network) ? network.propagation.nodes : []
+    case 'Network':
+      return []
+    case 'Messages':
+      return diagram.rows.map(({ at }) => formatExactTime(at))
+    case 'Logs':
+      return network.trace.events.flatMap((event) => (event.kind === 'log' ? event.text : []))
+    case 'Checks':
+      return report.checks.flatMap(({ name, message }) => [name, message])
+  }
+}
+
+/** Returns each pane's text without whitespace, and fails if any border is broken. */
+function readPanes(frame: string): string[] {
+  // One character per column, so that indexes line up across rows.
+  const lines = frame
+    .split('\n')
+    .map((line) => [...line].flatMap((char) => [char, ''].slice(0, stringWidth(char))))
+  return lines.flatMap((line, top) =>
+    line.flatMap((char, left) => {
+      if (char !== '╭') return []
+      const right = line.indexOf('╮', left)
+      const bottom = lines.findIndex((other, row) => row > top && other[left] !== '│')
+      const rows = lines.slice(top + 1, bottom + 1).map((row) => row.slice(left, right + 1).join(''))
+      expect(rows.pop(), frame).toMatch(/^╰─+╯$/)
+      for (const row of rows) expect(row, frame).toMatch(/^│ .* │$/)
+      return compact(rows.map((row) => row.slice(1, -1)).join(''))
+    }),
+  )
+}
+
+const compact = (text: string) => text.replace(/[\s\p{M}]/gu, '')
