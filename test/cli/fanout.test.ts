@@ -37,12 +37,12 @@ describe('workbench fanout', () => {
     })
   })
 
-  it('prints the result, the curve and the textbook estimates', async () => {
+  it('prints the answer, the inputs, the chart and the textbook estimates', async () => {
     const text = await fanout('--nodes 25 --target 0.99 --rounds 5')
     expect(text).toMatch(/\b15\.\s/)
     expect(text).toMatch(/▸ 3 {2}0\.994726/)
     expect(text).toMatch(/0\.979813 +-0\.0149/)
-    expect(text).toMatch(/round 0 .*round 5/)
+    expect(text).toMatch(/^K = 3 .*25 nodes.*by fanout.*73\.3% +99\.4%/s)
     expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
   })
 

@@ -479,31 +479,3 @@ describe('leaving', () => {
     await expect(closing).resolves.toBeUndefined()
   })
 })
-
-describe('the search of schedules', () => {
-  async function searching(explore: TuiServices['explore']) {
-    const begun = begin({ grade: async () => ({ ...passedReport, explorable: true }), explore })
-    begun.press('enter', 'g')
-    await settled()
-    begun.press('X')
-    await settled()
-    return begun
-  }
-
-  it('shows the result of the schedule that breaks the program', async () => {
-    const { session } = await searching(async () => ({
-      gradeResult: { report: violatedReport, failures: [] },
-    }))
-    expect(session.state.run?.outcome).toEqual({ kind: 'graded', report: violatedReport })
-  })
-
-  it.each(['esc', 'n', 'r'])('is stopped by %s', async (key) => {
-    const signals: AbortSignal[] = []
-    const { session, press } = await searching(
-      (_task, _tell, signal) => new Promise(() => signals.push(signal)),
-    )
-    press(key)
-    expect(signals.map(({ aborted }) => aborted)).toEqual([true])
-    expect(session.state.run?.search).toBeUndefined()
-  })
-})

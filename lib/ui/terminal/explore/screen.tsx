@@ -1,10 +1,11 @@
-import { Box, Text } from 'ink'
+import { Box } from 'ink'
 import { formatSearchSize } from '../../../grading/checks/format.ts'
 import { renderSearchDetails } from '../../text/exploration-text.ts'
 import type { Tone } from '../../text/paint.ts'
 import type { Symbols } from '../../text/symbols.ts'
 import { pluralize, sanitize, wrap } from '../../text/text.ts'
 import { Pane } from '../components/pane.tsx'
+import { Paragraph } from '../components/paragraph.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
@@ -20,14 +21,15 @@ export function ExploreScreen({ state: { explore, task, isScreenReader } }: { st
   const { exploration, progress, gradeResult, error } = explore
   const [tone, headline] = summarize(explore, symbols)
   const isDone = Boolean(exploration ?? gradeResult ?? error)
-  const isWide = columns >= 76 && !isScreenReader
+  // A counterexample needs more room than a proof.
+  const isWide = columns >= (gradeResult ? 110 : 76) && !isScreenReader
   const total = progress && progress.finished.length + 1 + progress.pending.length
   const status =
     total && isWide ? `${(exploration ?? progress).finished.length} of ${total} sizes verified` : ''
   return (
-    <Screen title={`Explore ${task?.task.number} ${task?.task.title}`} status={status}>
+    <Screen title={`Explore schedules: task ${task?.task.number}`} status={status}>
       <Pane title={isDone ? 'Result' : 'Searching'} fitsContent isFocused>
-        <Text>{paint('strong', paint(tone, headline))}</Text>
+        <Paragraph>{paint('strong', paint(tone, headline))}</Paragraph>
       </Pane>
       <Box flexGrow={1} flexBasis={0}>
         {(isWide || !isDone) && (

@@ -1,46 +1,41 @@
+import { Text } from 'ink'
 import type { SearchSize } from '../../../grading/grade/schedule-plan.ts'
 import type { Tone } from '../../text/paint.ts'
+import { formatTable, type TableColumn } from '../../text/table.ts'
 import { formatMetric } from '../../text/text.ts'
 import { Pane } from '../components/pane.tsx'
-import { ScrollView } from '../components/scroll-view.tsx'
-import { TableRow } from '../components/table-row.tsx'
+import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import type { ExploreState } from './search.ts'
 
-const widths = [1, 6, 7, 7, 15]
+const columns: TableColumn[] = [
+  { heading: '' },
+  { heading: 'nodes', align: 'right' },
+  { heading: 'values', align: 'right' },
+  { heading: 'faults', align: 'right' },
+  { heading: 'schedules', align: 'right', width: 14 },
+]
 
 /** The sizes in search order: verified, current, then pending. */
 export function SizesPane({ progress, exploration, error }: ExploreState) {
-  const { symbols } = useTheme()
+  const theme = useTheme()
+  const { passed, failed, skipped, pointer, empty } = theme.symbols
   const finished = (exploration ?? progress)?.finished ?? []
   const end = exploration?.end
-  const renderRow = ({ nodes, values, faults }: SearchSize, glyph: string, result: string, tone: Tone) => {
-    const size = [nodes, values, faults].map(String)
-    return (
-      <TableRow key={size.join()} cells={[glyph, ...size, result]} widths={widths} tone={tone} alignRight />
-    )
-  }
+  const toRow = ({ nodes, values, faults }: SearchSize, glyph: string, result: string, tone: Tone) =>
+    [glyph, nodes, values, faults, result].map((cell) => theme.paint(tone, String(cell)))
+  const rows = finished.map((size) => toRow(size, passed, formatCount(size.schedules), 'good'))
+  if (end?.kind === 'time') rows.push(toRow(end.size, skipped, 'out of time', 'warn'))
+  else if (end && end.kind !== 'all') rows.push(toRow(end.size, failed, 'failed', 'bad'))
+  else if (progress && !end && !error)
+    rows.push(toRow(progress.size, pointer, `${formatMetric(progress.runs)} so far`, 'title'))
+  for (const size of progress?.pending ?? [])
+    rows.push(toRow(size, empty, end || error ? 'not searched' : 'queued', 'quiet'))
+  const [header, ...lines] = formatTable({ columns, rows, gap: 1 }, theme)
   return (
     <Pane title="Sizes">
-      <TableRow
-        cells={['', 'nodes', 'values', 'faults', 'schedules']}
-        widths={widths}
-        tone="strong"
-        alignRight
-      />
-      <ScrollView focusRow={Math.max(0, finished.length - 3)}>
-        {finished.map((size) => renderRow(size, symbols.passed, formatCount(size.schedules), 'good'))}
-        {progress &&
-          !end &&
-          !error &&
-          renderRow(progress.size, symbols.pointer, `${formatMetric(progress.runs)} so far`, 'title')}
-        {end?.kind === 'time' && renderRow(end.size, symbols.skipped, 'out of time', 'warn')}
-        {end?.kind === 'breaks' && renderRow(end.size, symbols.failed, 'fails', 'bad')}
-        {end?.kind === 'broken' && renderRow(end.size, symbols.failed, 'stopped', 'bad')}
-        {progress?.pending.map((size) =>
-          renderRow(size, symbols.empty, end ? 'not searched' : 'queued', 'quiet'),
-        )}
-      </ScrollView>
+      <Text>{header}</Text>
+      <ScrollText render={() => lines} focusRow={finished.length} />
     </Pane>
   )
 }

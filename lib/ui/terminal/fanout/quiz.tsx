@@ -9,6 +9,7 @@ import {
 } from '../../text/epidemic/fanout-quiz.ts'
 import { renderReachChart } from '../../text/epidemic/reach-chart.ts'
 import { Pane } from '../components/pane.tsx'
+import { Paragraph } from '../components/paragraph.tsx'
 import { Plot } from '../components/plot.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'
@@ -27,7 +28,7 @@ export function QuizScreen({ guess, axis }: FanoutState) {
   const answer = chosen && (axis === 'K' ? formatQuizAnswer(curves, chosen) : logScalingExplanation)
   const content = (
     <>
-      <Text>{paint('strong', answer || formatQuizQuestion(curves))}</Text>
+      <Paragraph>{paint('strong', answer || formatQuizQuestion(curves))}</Paragraph>
       {!answer && (
         <Box marginTop={1} columnGap={4} flexWrap="wrap">
           {choices.map((choice, index) => (

@@ -8,6 +8,7 @@ import {
 } from '../../text/epidemic/fanout-text.ts'
 import { formatProbability } from '../../text/epidemic/probability.ts'
 import { Pane } from '../components/pane.tsx'
+import { Paragraph } from '../components/paragraph.tsx'
 import { Plot } from '../components/plot.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
@@ -64,7 +65,7 @@ function Calculator(fanout: FanoutState) {
   return (
     <>
       <AnswerPane fanout={minFanout}>
-        <Text>{paint('strong', describeAnswer(results))}</Text>
+        <Paragraph>{paint('strong', describeAnswer(results))}</Paragraph>
         <Text>
           {isLarge
             ? describeAssumptions(results.question)
@@ -79,6 +80,7 @@ function Calculator(fanout: FanoutState) {
         {hasChart && (
           <Box flexDirection="column" flexGrow={1} flexBasis={0} aria-hidden>
             <Pane title={fanoutChartTitle}>
+              <Box height={1} />
               <Plot draw={(canvas) => renderFanoutChart(chart, canvas)} />
             </Pane>
             {isLarge && (

@@ -13,7 +13,7 @@ import { Plot } from '../components/plot.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollText, ScrollView } from '../components/scroll-view.tsx'
 import { StatusLine } from '../components/status-line.tsx'
-import { TableRow } from '../components/table-row.tsx'
+import { Table } from '../components/table.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { AppState } from '../state.ts'
@@ -103,29 +103,28 @@ function Step({ race, stepIndex }: StepProps) {
 
 /** Lists every event, but hides the effects of those still to come. */
 function HistoryPane({ race: { demo, steps }, stepIndex }: StepProps) {
-  const { symbols } = useTheme()
+  const { paint, symbols } = useTheme()
   const rows = steps.slice(0, -1).map((step, index) => {
     const states = modes.map((mode) => {
       const losses = findDroppedWrites(demo, step, mode).map((name) => `  ${symbols.failed} ${name} lost`)
       return formatReplicaStates(step.after[mode], (names) => names.join(' | ') || 'empty') + losses.join('')
     })
     const time = `${index === stepIndex ? symbols.pointer : ' '} ${formatTimestamp(step.at)}`
-    return [time, describeRaceStep(step, demo).event, ...(index > stepIndex ? [] : states)].map(sanitize)
+    const event = sanitize(describeRaceStep(step, demo).event)
+    if (index > stepIndex) return [paint('quiet', time), paint('quiet', event)]
+    const cells = [time, event, ...states.map(sanitize)]
+    return index === stepIndex ? cells.map((cell) => paint('title', cell)) : cells
   })
-  const head = ['  true time', 'event', strategyNames.lww, strategyNames.vv]
   return (
     <Pane title="History" fitsContent>
-      <TableRow cells={head} widths={historyWidths} tone="strong" />
-      {Array.from(rows.entries(), ([index, cells]) => (
-        <TableRow
-          key={index}
-          cells={cells}
-          widths={historyWidths}
-          tone={index === stepIndex ? 'title' : index > stepIndex && 'quiet'}
-        />
-      ))}
+      <Table columns={historyColumns} rows={rows} />
     </Pane>
   )
 }
 
-const historyWidths = [13, 34, 26, 23]
+const historyColumns = [
+  { heading: '  true time' },
+  { heading: 'event', width: 32 },
+  { heading: strategyNames.lww, width: 24 },
+  { heading: strategyNames.vv },
+]

@@ -22,5 +22,6 @@ export function formatProbabilityDelta(difference: number): string {
 
 /** Rounds down, so that a near miss never looks like the target or like certainty. */
 export function formatPercentage(probability: number): string {
+  if (probability > 0 && probability < 0.001) return '<0.1%'
   return `${Math.floor(probability * 1000) / 10}%`
 }

@@ -36,7 +36,12 @@ export function renderWriteOutcomeTable(demo: LwwDemo, { width, paint }: RenderO
   ])
   const head = ['write', 'by', 'accepted', 'stamped', strategyNames.lww, strategyNames.vv]
   const align = ['left', 'left', 'right', 'right', 'left', 'left'] as const
-  return [...renderTable({ head, rows, align }, width, paint), ...wrapSimple(replacedNote, width)]
+  const table = renderTable({ head, rows, align }, width, paint)
+  return [
+    ...table.map((line) => line.replaceAll('LOST', paint('bad', 'LOST'))),
+    '',
+    ...wrapSimple(replacedNote, width),
+  ]
 }
 
 /** The outcome table as sentences, for screen readers. */

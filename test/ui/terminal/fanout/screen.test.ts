@@ -1,127 +1,53 @@
 import { describe, expect, it } from 'vitest'
-import { createCache } from '../../../../lib/ui/terminal/cache.ts'
-import { fanoutScreen } from '../../../../lib/ui/terminal/fanout/screen.ts'
-import {
-  type FanoutAction,
-  type FanoutState,
-  openFanout,
-  reduceFanout,
-} from '../../../../lib/ui/terminal/fanout/state.ts'
-import { layoutOf } from '../../../../lib/ui/terminal/layout.ts'
-import { paintPlain } from '../../../../lib/ui/text/paint.ts'
-import { unicodeSymbols } from '../../../../lib/ui/text/symbols.ts'
+import { openFanout, reduceFanout } from '../../../../lib/ui/terminal/fanout/state.ts'
+import { fakeServices } from '../fakes.ts'
+import { renderApp } from '../render.tsx'
 
-const [up, down]: FanoutAction[] = [
-  { kind: 'fanout-field', by: -1 },
-  { kind: 'fanout-field', by: 1 },
-]
-const [less, more]: FanoutAction[] = [
-  { kind: 'fanout-turn', by: -1 },
-  { kind: 'fanout-turn', by: 1 },
-]
-
-function turned(...actions: (FanoutAction | undefined)[]): FanoutState {
-  return actions.reduce<FanoutState>(
-    (state, action) => (action === undefined ? state : reduceFanout(state, action)),
-    openFanout(),
-  )
-}
-
-const tools = {
-  ...{ paint: paintPlain, symbols: unicodeSymbols, render: undefined, base: '/', isScreenReader: false },
-  remember: createCache(),
-}
-
-const times = <T>(count: number, action: T) => Array.from({ length: count }, () => action)
-
-describe('the settings of the fanout screen', () => {
-  it('begin at the cluster of most tasks, whose exact chance is known', () => {
-    const { settings, results } = openFanout()
-    expect(settings).toMatchObject({ nodes: 25, fanout: 3, rounds: 5, loss: 0 })
-    expect(results.delivery.reach.pAll).toBeCloseTo(0.994726, 6)
-    expect(results.minFanout).toBe(3)
-  })
-
-  it('are turned one at a time, and all else follows', () => {
-    const { settings, results } = turned(less, down, less)
-    expect(settings).toMatchObject({ nodes: 25, fanout: 2, rounds: 4 })
-    expect(results.rows.map(({ fanout }) => fanout)).toEqual([1, 2, 3])
-    expect(results.sample.informed.length).toBeLessThanOrEqual(5)
-  })
-
-  it('never leave what can be: K stays below N, N and R above 0', () => {
-    expect(turned(up, ...times(20, less)).settings).toMatchObject({ nodes: 2, fanout: 1 })
-    expect(turned(...times(40, more)).settings.fanout).toBe(20)
-    expect(turned(down, ...times(40, less)).settings.rounds).toBe(1)
-  })
-
-  it('go over to forwarding once and back', () => {
-    expect(turned(down, down, down, more).settings.model).toBe('once')
-    expect(turned(down, down, down, more, more).settings.model).toBe('forever')
-  })
-
-  it('say when the number is not exact any more', () => {
-    expect(turned(up, ...times(5, more)).results.method).toBe('hybrid')
-  })
-
-  it('stay when another run is shown', () => {
-    const { settings, results, sampleSeed } = turned({ kind: 'fanout-sample' })
-    expect(settings).toEqual(openFanout().settings)
-    expect(sampleSeed).toBe(2)
-    expect([...results.sample.learnedIn]).not.toEqual([...openFanout().results.sample.learnedIn])
-  })
-})
-
-describe('the guess at how the fanout grows', () => {
-  const asked = turned({ kind: 'fanout-guess', open: true })
-  const answered = reduceFanout(asked, { kind: 'guess-choose', choice: 3 })
-
-  it('offers what K would be if it did not grow, or in proportion, beside what it is', () => {
-    const { choices, curves } = asked.guess ?? {}
-    expect(curves?.map(({ nodes, minFanout }) => [nodes, minFanout])).toEqual([
-      [25, 7],
-      [100, 9],
-      [1000, 12],
-    ])
-    expect(choices).toEqual([7, 12, 44, 280])
-  })
-
+describe('fanout screen', () => {
   it.each([
     [40, 12],
     [80, 24],
     [120, 40],
-  ])('is followed by curves that fit %d × %d, first over K', (columns, rows) => {
-    const layout = layoutOf({ columns, rows })
-    const question = fanoutScreen(asked, layout, tools)
-    const first = fanoutScreen(answered, layout, tools)
-    const second = fanoutScreen(reduceFanout(answered, { kind: 'guess-across' }), layout, tools)
-    expect(question.body.join('\n')).not.toContain('P(all)')
-    expect(first.aside).toBe('not 280')
-    expect(first.body.join('\n')).toContain('P(all) by K:')
-    expect(second.body.join('\n')).toContain('P(all) by K - ln N:')
-    for (const { body } of [question, first, second]) {
-      expect(body.length).toBeLessThanOrEqual(layout.body)
-      expect(Math.max(...body.map((line) => line.length))).toBeLessThanOrEqual(columns)
-    }
-  })
-})
-
-describe.each([
-  [40, 12],
-  [80, 24],
-  [120, 40],
-])('the fanout screen at %d × %d', (columns, rows) => {
-  const layout = layoutOf({ columns, rows })
-  const { body } = fanoutScreen(openFanout(), layout, tools)
-
-  it('fits, and shows the settings and the chance', () => {
-    expect(body.length).toBeLessThanOrEqual(layout.body)
-    expect(Math.max(...body.map((line) => line.length))).toBeLessThanOrEqual(columns)
-    expect(body.join('\n')).toContain('0.994726')
+  ])('shows the answer before the inputs at %i×%i', async (columns, rows) => {
+    const { press } = await renderApp(fakeServices(), { columns, rows })
+    const text = await press('f')
+    expect(text).toMatch(/(K = 3|0\.99: 3).*Inputs.*0\.994726/s)
+    expect(/73\.3% +99\.4%/.test(text)).toBe(columns >= 80)
   })
 
-  it('shows the curve and the table where there is room', () => {
-    const text = body.join('\n')
-    expect(text.includes('nodes informed, expected') && text.includes('P(missed)  messages')).toBe(rows >= 24)
+  it('recomputes the answer when an input changes', async () => {
+    const { press } = await renderApp(fakeServices())
+    expect(await press('f', 'down', 'left')).toMatch(/K = 4 is.*Misses the target/s)
+  })
+
+  it('resamples the simulated run', async () => {
+    const { press } = await renderApp(fakeServices())
+    expect(await press('f', 'r')).toContain('Run 2: 1, 4,')
+  })
+
+  it('opens and closes the formulas', async () => {
+    const { press } = await renderApp(fakeServices())
+    expect(await press('f', 'f')).toContain('mean field')
+    expect(await press('esc')).toContain('Inputs')
+  })
+
+  it('reveals the larger clusters only after a guess', async () => {
+    const { press } = await renderApp(fakeServices())
+    const question = await press('f', 'g')
+    expect(question).toMatch(/K = 7 .*K = 12 .*K = 44 .*K = 280/)
+    expect(question).not.toContain('100 nodes')
+    expect(await press('4')).toMatch(/Not 280.*100 nodes/s)
+    expect(await press('enter')).toContain('fanout K - ln N')
+  })
+
+  it.each([
+    ['nodes', -1, { settings: { nodes: 2, fanout: 1 } }],
+    ['nodes', 1, { results: { answer: { method: 'hybrid' } } }],
+    ['rounds', -1, { settings: { rounds: 1 } }],
+    ['fanout', 1, { settings: { fanout: 20 } }],
+    ['model', 1, { settings: { model: 'once' } }],
+  ] as const)('stops %s at its limit in direction %i', (field, by, expected) => {
+    const actions = Array(20).fill({ kind: 'fanout-adjust', by })
+    expect(actions.reduce(reduceFanout, { ...openFanout(), field })).toMatchObject(expected)
   })
 })
