@@ -34,7 +34,7 @@ export function HintsScreen({ state }: { state: AppState }) {
   return (
     <Screen title={`${task.task.number} ${task.task.title}`}>
       {check && size.rows >= 20 && (
-        <Pane title={check.required ? 'Failed check' : 'Missed star'} height={isLarge ? 11 : 5}>
+        <Pane title={check.required ? 'Failed check' : 'Missed star'} height={isLarge ? 10 : 5}>
           <FailedCheck check={check} hasSteps={isLarge} />
         </Pane>
       )}

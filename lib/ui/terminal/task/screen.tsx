@@ -41,13 +41,13 @@ export function TaskScreen({ state }: { state: AppState }) {
   )
 }
 
-/** Uses a single pane, so that every task's overview and checks fit in 80×24. */
+/** Overviews are written for 78×19 cells, so an 80×24 window has no room for padding or a second pane. */
 function CompactLayout({ task, report, title }: LayoutProps) {
   const theme = useTheme()
   const { paint, symbols } = theme
   const { columns } = useWindowSize()
   return (
-    <Pane title={title} isFocused>
+    <Pane title={title} paddingX={columns < 82 ? 0 : 1} isFocused>
       <ScrollView>
         <Markdown text={task.text.overview} />
         <Box columnGap={1}>
@@ -68,7 +68,7 @@ function WideLayout({ task, report, title }: LayoutProps) {
   return (
     <>
       <Box flexShrink={0}>
-        <Pane title={title} width={80}>
+        <Pane title={title} width={82}>
           <Markdown text={task.text.overview} />
         </Pane>
         <Pane title={`Checks${theme.symbols.separator}${summarizeChecks(report, theme)}`}>

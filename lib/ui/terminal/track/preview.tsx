@@ -4,6 +4,7 @@ import type { Task } from '../../../course/track/task.ts'
 import { Markdown } from '../components/markdown.tsx'
 import { Pane } from '../components/pane.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'
+import { useMarkdown } from '../hooks/use-markdown.ts'
 import { SessionContext } from '../hooks/use-session.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
@@ -15,18 +16,21 @@ export function TaskPreview({ task, isCompact }: { task: Task; isCompact: boolea
   const { columns } = useWindowSize()
   const session = useContext(SessionContext)
   const text = useMemo(() => session?.previewTask(task), [session, task])
+  // Starts the import now, so that it's done by the time a task is opened.
+  useMarkdown()
   if (!text) return null
-  const [goal = ''] = text.overview.trim().split('\n\n')
+  const [paragraph = ''] = text.overview.trim().split('\n\n')
+  const goal = <Text>{paragraph.replaceAll('\n', ' ').replace(/`|\*\*/g, '')}</Text>
   const tags = [task.number, task.level, task.builds.length > 0 && `builds on ${task.builds.join(', ')}`]
   return (
     <Pane title={tags.filter(Boolean).join(theme.symbols.separator)} {...(isCompact && { height: 6 })}>
       <ScrollView isActive={false}>
         {isCompact ? (
-          <Markdown text={goal} />
+          goal
         ) : (
           <Box flexDirection="column" rowGap={1}>
             <Text>{theme.paint('title', task.title)}</Text>
-            <Markdown text={columns >= 154 ? text.overview : goal} />
+            {columns >= 156 ? <Markdown text={text.overview} /> : goal}
             <Text>{theme.paint('strong', 'Checks')}</Text>
             <CheckList checks={text.checks} />
           </Box>
