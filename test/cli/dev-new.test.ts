@@ -105,7 +105,7 @@ describe('a scaffolded task', () => {
 
   it('is complete once every lint problem is fixed', () => {
     const loadTask = () => requireTask(loadTrack(copy), number, copy)
-    const checks = [{ name: 'Replies to every request' }, { name: 'A node answers with its own name' }]
+    const checks = [{ name: 'Replies to every request' }, { name: 'Replies with its own node ID' }]
     const lint = (...extraChecks: typeof checks) =>
       lintTask(copy, loadTrack(copy), loadTask(), [...checks, ...extraChecks])
     const write = (file: string, text: string) => addFiles(copy, { [file]: text })

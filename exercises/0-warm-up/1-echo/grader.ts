@@ -21,19 +21,19 @@ const checks: Check[] = [
   },
   {
     id: 'values',
-    name: 'Every value comes back as it was sent',
+    name: 'Echoes every value unchanged',
     scenarios: ['one-client'],
     evaluate: checkEchoedValues,
   },
   {
     id: 'own-values',
-    name: 'Each client gets back its own value',
+    name: 'Handles concurrent clients',
     scenarios: concurrentScenarios,
     evaluate: checkEchoedValues,
   },
   {
     id: 'only-answers',
-    name: 'Nodes send answers and nothing else',
+    name: 'Sends only one reply per request',
     scenarios: allScenarios,
     acceptsPartialRuns: true,
     evaluate: checkOnlyReplies,

@@ -40,14 +40,14 @@ const checks: Check[] = [
   neighborsOnlyCheck(clusterScenarios),
   {
     id: 'forwards',
-    name: 'At most 2E forwards for each value',
+    name: 'At most 2E forwards per value',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: (run) => checkFloodBudget(run, workload),
   },
   {
     id: 'no-echo',
-    name: 'No value goes back to its sender',
+    name: 'Never echoes a value to its sender',
     gold: true,
     scenarios: clusterScenarios,
     evaluate: (run) => checkNoEchoBudget(run, workload),

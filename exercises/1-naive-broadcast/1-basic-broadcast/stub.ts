@@ -15,7 +15,7 @@ export default function (node: Node) {
   // message: 42, from a client, or from a neighbor that forwards it with
   // node.send(neighbor, { type: 'broadcast', message })
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message and pass it on to your neighbours.')
+    throw node.error(10, 'Not written yet: store the value and forward it to the neighbors.')
   })
 
   node.on('read', () => {

@@ -39,7 +39,7 @@ const checks: Check[] = [
   neighborsOnlyCheck(clusterScenarios),
   {
     id: 'forwards',
-    name: 'n − 1 forwards for each value',
+    name: 'Exactly n − 1 forwards per value',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate(run) {
@@ -50,14 +50,14 @@ const checks: Check[] = [
   },
   {
     id: 'one-tree',
-    name: 'All messages cross one tree',
+    name: 'Uses a single spanning tree',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: (run) => checkSingleTree(run, workload),
   },
   {
     id: 'hops',
-    name: 'At most 2 × radius hops to anybody',
+    name: 'Delivers within 2 × radius hops',
     gold: true,
     scenarios: clusterScenarios,
     evaluate: (run) => checkHopCount(run, workload),

@@ -14,7 +14,7 @@ export default function (node: Node) {
 
   // message: 42, from a client, or from a neighbor in the tree
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message and pass it on to your neighbours in the tree.')
+    throw node.error(10, 'Not written yet: store the value and forward it along the spanning tree.')
   })
 
   node.on('read', () => {

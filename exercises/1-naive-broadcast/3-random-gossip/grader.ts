@@ -66,13 +66,13 @@ const checks: Check[] = [
   },
   {
     id: 'in-time',
-    name: 'In 5 s every live node knows all',
+    name: 'Live nodes converge within 5 s',
     scenarios: clusterScenarios.filter((name) => name !== 'restart'),
     evaluate: checkConvergence,
   },
   {
     id: 'relearns',
-    name: 'A restarted node learns all in 5 s',
+    name: 'Restarted nodes catch up within 5 s',
     scenarios: ['restart'],
     evaluate: checkConvergence,
   },
@@ -80,7 +80,7 @@ const checks: Check[] = [
   {
     id: 'rounds',
     needsExactTiming: true,
-    name: '2 or 3 neighbours in every round',
+    name: 'Contacts 2 or 3 neighbors per round',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate(run) {
@@ -90,14 +90,14 @@ const checks: Check[] = [
   },
   {
     id: 'pace',
-    name: 'A round at least every 200 ms',
+    name: 'Gossips at least every 200 ms',
     needsExactTiming: true,
     scenarios: clusterScenarios,
     evaluate: (run) => checkRoundInterval(run, round.intervalMs),
   },
   {
     id: 'rate',
-    name: 'At most 18 forwards in any second',
+    name: 'At most 18 forwards/s per node',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: (run) => checkForwardRate(run, rate.maxForwards, rate.windowMs),
@@ -105,7 +105,7 @@ const checks: Check[] = [
   {
     id: 'even-choice',
     needsExactTiming: true,
-    name: 'All neighbours are equally likely',
+    name: 'Picks neighbors uniformly at random',
     scenarios: ['steady-load', 'few-neighbours'],
     // Shrinking would reduce the sample size and weaken the evidence.
     shrinkable: false,
@@ -120,7 +120,7 @@ const checks: Check[] = [
   },
   {
     id: 'quiet',
-    name: 'Quiet once all know all',
+    name: 'Goes quiet after converging',
     gold: true,
     scenarios: ['grid-5x5', 'complete-25', 'restart'],
     evaluate: (run) => checkIdleTraffic(run, getIdleStart(run), getIdleStart(run) + quietForMs, 1),

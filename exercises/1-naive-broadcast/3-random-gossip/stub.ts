@@ -16,7 +16,7 @@ export default function (node: Node) {
 
   // message: 42
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message and gossip it to random neighbours.')
+    throw node.error(10, 'Not written yet: store the value and gossip it to random neighbors.')
   })
 
   // One gossip round: send this node's values to 2 or 3 random neighbors. The message format is up to you.

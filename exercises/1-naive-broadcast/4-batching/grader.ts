@@ -78,7 +78,7 @@ const checks: Check[] = [
   noPhantomValuesCheck(faultFreeScenarios, workload),
   {
     id: 'batches',
-    name: '1 to max_batch values in a batch',
+    name: 'Batches hold 1 to max_batch values',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate(run) {
@@ -89,14 +89,14 @@ const checks: Check[] = [
   },
   {
     id: 'full-at-once',
-    name: 'A full buffer leaves at once',
+    name: 'Flushes a full buffer immediately',
     needsExactTiming: true,
     scenarios: [...burstScenarios, 'configured'],
     evaluate: checkFlushWhenFull,
   },
   {
     id: 'in-time',
-    name: 'No value waits over max_delay_ms',
+    name: 'Flushes within max_delay_ms',
     needsExactTiming: true,
     scenarios: clusterScenarios.filter((name) => name !== 'same-value-twice'),
     evaluate: checkFlushDelay,
@@ -104,7 +104,7 @@ const checks: Check[] = [
   neighborsOnlyCheck(clusterScenarios),
   {
     id: 'forwards',
-    name: `${savingsFactor} times fewer forwards than a flood`,
+    name: `${savingsFactor}× fewer forwards than flooding`,
     scenarios: ['complete-5'],
     // In real-time runs, flooding itself causes lag. Nodes too slow to fill batches also fail the deadline check.
     slackMs: 250,
@@ -113,7 +113,7 @@ const checks: Check[] = [
   },
   {
     id: 'few-forwards',
-    name: `${goldSavingsFactor} times fewer forwards than a flood`,
+    name: `${goldSavingsFactor}× fewer forwards than flooding`,
     gold: true,
     scenarios: ['complete-5'],
     evaluate: (run) => checkMessageSavings(run, workload, goldSavingsFactor),

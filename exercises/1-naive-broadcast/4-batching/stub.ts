@@ -24,7 +24,7 @@ export default function (node: Node) {
   node.on('broadcast', () => {
     throw node.error(
       10,
-      `Not written yet: buffer the value, for at most ${maxBatch} values or ${maxDelayMs} ms.`,
+      `Not written yet: buffer the value, and flush after ${maxBatch} values or ${maxDelayMs} ms.`,
     )
   })
 

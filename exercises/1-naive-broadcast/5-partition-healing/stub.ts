@@ -15,7 +15,7 @@ export default function (node: Node) {
   // message: 42, from a client, or from a neighbor that forwards it with
   // await node.rpc(neighbor, { type: 'broadcast', message }), which throws on a timeout
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message, and pass it on until every neighbour has it.')
+    throw node.error(10, 'Not written yet: store the value and resend it until every neighbor acks it.')
   })
 
   node.on('read', () => {

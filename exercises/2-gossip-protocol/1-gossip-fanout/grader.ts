@@ -30,14 +30,14 @@ const checks: Check[] = [
   validReadsCheck(observedScenarios, workload),
   {
     id: 'only-gossip',
-    name: 'Nodes send each other only gossip',
+    name: 'Sends peers only gossip messages',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: checkOnlyGossip,
   },
   {
     id: 'waves',
-    name: 'A new value goes to K peers, once',
+    name: 'Forwards each value once to K peers',
     needsExactTiming: true,
     scenarios: allScenarios,
     acceptsPartialRuns: true,
@@ -45,26 +45,26 @@ const checks: Check[] = [
   },
   {
     id: 'stats',
-    name: 'gossip_stats tells the truth',
+    name: 'Reports accurate gossip_stats',
     scenarios: allScenarios,
     evaluate: checkStats,
   },
   singleNodeValuesCheck(script),
   {
     id: 'knows',
-    name: 'A node shows what reached it',
+    name: 'Stores exactly the values received',
     scenarios: allScenarios,
     evaluate: checkReceivedValues,
   },
   {
     id: 'draws',
-    name: 'All peers are equally likely',
+    name: 'Picks peers uniformly at random',
     scenarios: ['five-nodes', 'many-waves'],
     evaluate: (run) => checkUniformPeers(run, errorRate.uniformity),
   },
   {
     id: 'pairs',
-    name: 'All pairs are equally likely',
+    name: 'Picks all peer pairs equally often',
     scenarios: ['many-waves'],
     // Shrinking would reduce the sample size.
     shrinkable: false,
@@ -72,7 +72,7 @@ const checks: Check[] = [
   },
   {
     id: 'coverage',
-    name: '2,000 values spread as theory says',
+    name: 'Coverage matches the theory',
     scenarios: ['many-waves'],
     shrinkable: false,
     evaluate: (run) => checkCoverage(measureCoverage(run), errorRate.coverage),

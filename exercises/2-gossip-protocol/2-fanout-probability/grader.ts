@@ -30,44 +30,44 @@ const checks: Check[] = [
   },
   {
     id: 'known',
-    name: 'Known questions come out right',
+    name: 'Solves the standard examples',
     scenarios: ['known'],
     evaluate: checkIndependentFanouts,
   },
   {
     id: 'fanouts',
-    name: 'The fanout is the smallest',
+    name: 'Finds the minimum fanout',
     scenarios: ['many'],
     evaluate: checkIndependentFanouts,
   },
   {
     id: 'edges',
-    name: 'One node, and a target of 1',
+    name: 'Handles one node and a target of 1',
     scenarios: ['edges'],
     evaluate: checkIndependentFanouts,
   },
   {
     id: 'close',
-    name: 'A target met exactly is met',
+    name: 'Handles rounding at the boundary',
     scenarios: ['close'],
     evaluate: checkIndependentFanouts,
   },
   // Runs before the comparison with theory, which would misreport a reused seed as a wrong model.
   {
     id: 'anew',
-    name: 'Every simulation throws new dice',
+    name: 'Simulations use fresh randomness',
     scenarios: ['simulations'],
     evaluate: checkResultsVary,
   },
   {
     id: 'simulations',
-    name: 'Simulations agree with the theory',
+    name: 'Simulations match the theory',
     scenarios: ['simulations'],
     evaluate: (run) => checkSimulations(run, errorRate),
   },
   {
     id: 'trials',
-    name: 'All trials are made',
+    name: 'Runs the requested number of trials',
     scenarios: ['simulations'],
     // Shrinking would reduce the sample size.
     shrinkable: false,
@@ -75,7 +75,7 @@ const checks: Check[] = [
   },
   {
     id: 'epidemic',
-    name: 'The fanout that reaches everybody',
+    name: 'Solves the epidemic model',
     gold: true,
     scenarios: ['epidemic'],
     evaluate(run) {

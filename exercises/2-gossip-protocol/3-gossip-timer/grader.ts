@@ -30,14 +30,14 @@ const checks: Check[] = [
   validReadsCheck(allScenarios, workload),
   {
     id: 'new-count',
-    name: 'new_count counts only what was new',
+    name: 'new_count counts only new values',
     needsExactTiming: true,
     scenarios: allScenarios,
     evaluate: checkNewCounts,
   },
   {
     id: 'idle',
-    name: 'Without news, K requests a round',
+    name: 'Sends K syncs per round when idle',
     needsExactTiming: true,
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
@@ -45,14 +45,14 @@ const checks: Check[] = [
   },
   {
     id: 'asked-rounds',
-    name: 'A round that is asked for is made',
+    name: 'Runs a round on request',
     needsExactTiming: true,
     scenarios: allScenarios,
     evaluate: checkRoundReplies,
   },
   {
     id: 'rhythm',
-    name: 'Rounds come each interval, ±10 %',
+    name: 'Keeps the round interval within 10%',
     needsExactTiming: true,
     scenarios: allScenarios.filter((name) => name !== 'one-active'),
     acceptsPartialRuns: true,
@@ -60,7 +60,7 @@ const checks: Check[] = [
   },
   {
     id: 'timer-alone',
-    name: 'The timer alone spreads values',
+    name: 'Converges using only the timer',
     scenarios: ['timer-alone'],
     evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
@@ -69,7 +69,7 @@ const checks: Check[] = [
   },
   {
     id: 'in-time',
-    name: 'Values spread in spite of losses',
+    name: 'Converges despite message loss',
     scenarios: ['lossy-2', 'lossy-25'],
     evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
@@ -79,7 +79,7 @@ const checks: Check[] = [
   },
   {
     id: 'late-join',
-    name: 'Who starts late learns everything',
+    name: 'Late joiners catch up',
     scenarios: ['late-join'],
     evaluate(run) {
       const { length: nodes } = run.trace.plan.nodes
@@ -89,7 +89,7 @@ const checks: Check[] = [
   noPhantomValuesCheck(clusterScenarios, workload),
   {
     id: 'pull',
-    name: 'Who is never told learns by asking',
+    name: 'Pulls missing values from peers',
     gold: true,
     scenarios: ['one-active'],
     evaluate(run) {

@@ -9,7 +9,7 @@ export default function (node: Node) {
 
   // message: 42
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message, and let a timer gossip it.')
+    throw node.error(10, 'Not written yet: store the value and gossip it on a timer.')
   })
 
   // fanout: 3, gossip_interval_ms: 100 (the defaults are 2 and 200)

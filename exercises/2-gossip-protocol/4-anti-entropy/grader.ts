@@ -35,7 +35,7 @@ const checks: Check[] = [
   validReadsCheck(allScenarios, workload),
   {
     id: 'digests',
-    name: 'Equal digests mean equal sets',
+    name: 'Digests uniquely identify sets',
     scenarios: ['digests', 'talk'],
     evaluate: checkDigests,
   },
@@ -43,39 +43,39 @@ const checks: Check[] = [
   // Comes before the convergence check, because missing exchanges would be the root cause.
   {
     id: 'pace',
-    name: 'An exchange begins every 500 ms',
+    name: 'Starts an exchange every 500 ms',
     needsExactTiming: true,
     scenarios: clusterScenarios,
     evaluate: (run) => checkExchangeInterval(run, everyMs),
   },
   {
     id: 'equal',
-    name: 'After 5 s all nodes hold the same',
+    name: 'Converges within 5 s',
     scenarios: clusterScenarios,
     evaluate: (run) => checkConvergenceAfterHeal(run, workload, convergenceDeadlineMs),
   },
   {
     id: 'digests-agree',
-    name: 'In the end all digests agree',
+    name: 'Digests match after convergence',
     scenarios: clusterScenarios,
     evaluate: checkDigests,
   },
   {
     id: 'both-ways',
     needsExactTiming: true,
-    name: 'Both sides learn in an exchange',
+    name: 'Syncs in both directions',
     scenarios: ['halves', 'many'],
     evaluate: checkPushPull,
   },
   {
     id: 'full-state',
-    name: 'Values travel only on a mismatch',
+    name: 'Sends values only on a mismatch',
     scenarios: ['few', 'many'],
     evaluate: (run) => checkNoRedundantTransfers(run, workload),
   },
   {
     id: 'in-sync',
-    name: 'In sync, 2,000 bytes a second',
+    name: 'At most 2,000 bytes/s when in sync',
     scenarios: ['few', 'many'],
     // A shrunk run would barely exceed the limit and understate the problem.
     shrinkable: false,
@@ -84,7 +84,7 @@ const checks: Check[] = [
   noPhantomValuesCheck(clusterScenarios, workload),
   {
     id: 'difference',
-    name: 'A small difference costs little',
+    name: 'Repairs small differences cheaply',
     gold: true,
     scenarios: ['three-differ'],
     evaluate: (run) => checkRepairCost(run, repairBudgetFraction),

@@ -9,10 +9,11 @@ export default function (node: Node) {
 
   // message: 42
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message, and compare digests with a peer now and then.')
+    throw node.error(10, 'Not written yet: store the value and periodically compare digests with a peer.')
   })
 
   // → digest: '5f3a', count: 3
+  // The sandbox has no crypto module, so write your own hash function, such as FNV-1a. Use at least 50 bits.
   node.on('digest', () => {
     return { type: 'digest_ok', digest: '', count: seen.size }
   })

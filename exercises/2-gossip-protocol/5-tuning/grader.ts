@@ -28,13 +28,13 @@ const checks: Check[] = [
   validReadsCheck(['talk', 'few', 'knob'], workload),
   {
     id: 'stats',
-    name: 'gossip_stats tells the truth',
+    name: 'Reports accurate gossip_stats',
     scenarios: ['few', 'cut-5', 'partitions', 'knob'],
     evaluate: checkStats,
   },
   {
     id: 'messages',
-    name: 'Under 30 messages a request',
+    name: 'Under 30 messages per request',
     scenarios: ['load'],
     shrinkable: false,
     acceptsPartialRuns: true,
@@ -42,7 +42,7 @@ const checks: Check[] = [
   },
   {
     id: 'latency',
-    name: 'Median under 400 ms, all under 600',
+    name: 'Median latency < 400 ms, max < 600 ms',
     scenarios: ['load'],
     shrinkable: false,
     evaluate: (run) => checkLatency(run, workload, required),
@@ -50,13 +50,13 @@ const checks: Check[] = [
   noLostValuesCheck(['few', 'load'], workload),
   {
     id: 'healed',
-    name: '5 s after a cut all know all',
+    name: 'Converges within 5 s of healing',
     scenarios: ['cut-5', 'partitions'],
     evaluate: (run) => checkConvergenceAfterHeal(run, workload, healWithinMs),
   },
   {
     id: 'knob',
-    name: 'configure sets the traffic',
+    name: 'configure changes the gossip rate',
     scenarios: ['knob'],
     shrinkable: false,
     evaluate: (run) => checkTrafficIncrease(run, minTrafficFactor),
@@ -64,7 +64,7 @@ const checks: Check[] = [
   noPhantomValuesCheck(clusterScenarios, workload),
   {
     id: 'gold',
-    name: 'Under 5 messages a request',
+    name: 'Under 5 messages per request',
     gold: true,
     scenarios: ['load'],
     evaluate(run) {

@@ -17,7 +17,7 @@ export default function (node: Node) {
 
   // message: 42
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message, and bring it to all nodes in few messages.')
+    throw node.error(10, 'Not written yet: store the value and deliver it to every node efficiently.')
   })
 
   // fanout: 5, gossip_interval_ms: 100

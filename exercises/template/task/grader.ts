@@ -15,7 +15,7 @@ const grader: Grader = {
     repliesCheck(allScenarios, { hello: { type: 'hello_ok', fields: ['node'] } }),
     {
       id: 'names-itself',
-      name: 'A node answers with its own name',
+      name: 'Replies with its own node ID',
       scenarios: allScenarios,
       evaluate: checkOwnId,
     },

@@ -5,6 +5,6 @@ import type { Node } from 'gossip-workbench'
 export default function (node: Node) {
   // → hello_ok, node: 'n1'
   node.on('hello', () => {
-    throw node.error(10, 'Not written yet: answer with a "hello_ok" that names this node.')
+    throw node.error(10, 'Not written yet: reply with a "hello_ok" that contains the node ID.')
   })
 }

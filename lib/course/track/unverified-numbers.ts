@@ -23,10 +23,10 @@ export function findUnverifiedNumbers(root: string, task: Task): string[] {
   })
 }
 
-/** Matches "0.9 s" and "20 %", but not a bare "1.4", which is a task or version number. */
+/** Matches "0.9 s" and "20%", but not a bare "1.4", which is a task or version number. */
 function extractQuantities(text: string): string[] {
   const prose = text.replace(/```[\s\S]*?```|`[^`]*`/g, '')
-  return prose.match(/(?<![\d.,])\d[\d,]*(\.\d+)?\s%|(?<![\d.,])\d[\d,]*\.(\d+\s(s|ms)|\d{2,})\b/g) ?? []
+  return prose.match(/(?<![\d.,])\d[\d,]*(\.\d+)?\s?%|(?<![\d.,])\d[\d,]*\.(\d+\s(s|ms)|\d{2,})\b/g) ?? []
 }
 
 function parseNumber(quantity: string): number {

@@ -72,7 +72,7 @@ export default function (node: Node) {
 
   node.on('configure', ({ max_batch, max_delay_ms }) => {
     if (max_batch < 1 || max_delay_ms < 0)
-      throw node.error(12, 'A batch holds at least one value, and no delay is negative.')
+      throw node.error(12, 'max_batch must be at least 1, and max_delay_ms must not be negative.')
     maxBatch = max_batch
     maxDelayMs = max_delay_ms
     // Flush now, so that the new limits can't delay values buffered under the old ones.

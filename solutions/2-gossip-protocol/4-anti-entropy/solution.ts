@@ -25,26 +25,26 @@ export default function (node: Node) {
   })
 
   async function exchange(peer: string) {
-    const { theirs: remoteDigests } = await node.rpc(peer, { type: 'compare', digest: rootDigest.text })
+    const { hashes: remoteDigests } = await node.rpc(peer, { type: 'compare', digest: rootDigest.text })
     if (remoteDigests === undefined) return
     const differing = bucketDigests.flatMap(({ text }, bucket) =>
       text === remoteDigests[bucket] ? [] : [bucket],
     )
-    const { messages } = await node.rpc(peer, { type: 'open', differing, messages: valuesIn(differing) })
+    const { messages } = await node.rpc(peer, { type: 'sync', differing, messages: valuesIn(differing) })
     learn(messages)
   }
 
   node.on('compare', ({ digest }) => {
     return digest === rootDigest.text
       ? { type: 'compare_ok' }
-      : { type: 'compare_ok', theirs: bucketDigests.map(({ text }) => text) }
+      : { type: 'compare_ok', hashes: bucketDigests.map(({ text }) => text) }
   })
 
-  node.on('open', ({ differing, messages }) => {
+  node.on('sync', ({ differing, messages }) => {
     const remoteValues = new Set(messages)
     const missing = valuesIn(differing).filter((value) => !remoteValues.has(value))
     learn(messages)
-    return { type: 'open_ok', messages: missing }
+    return { type: 'sync_ok', messages: missing }
   })
 
   node.on('broadcast', ({ message }) => {

@@ -44,20 +44,23 @@ const lostIncrement = [1e-6, 1e-7, 1e-8].find((step) => 1.8e9 + step === 1.8e9)
 const [smallCluster] = computeReachCurves()
 
 const sentences: [task: string, sentence: string][] = [
-  ['2.1', `With K = 2 it is ${solveReach(2).toFixed(3)}, however many nodes there are`],
+  ['2.1', `For K = 2, the solution is ${solveReach(2).toFixed(3)}, regardless of cluster size`],
   [
     '2.1',
-    `of 10,000 exactly ${(100 - largeCluster.deliveryAt(2).reach.missed / 100).toFixed(2)} % are reached on average`,
+    `The exact mean coverage for 10,000 nodes is ${(100 - largeCluster.deliveryAt(2).reach.missed / 100).toFixed(2)}%`,
   ],
   [
     '2.1',
-    `K = ${smallCluster?.minFanout} reaches all of ${smallCluster?.nodes} nodes ${100 * targetProbability} times in 100`,
+    `K = ${smallCluster?.minFanout} reaches all ${smallCluster?.nodes} nodes ${100 * targetProbability}% of the time`,
   ],
-  ['2.1', `more than ln n: ${Math.log(25).toFixed(1)} for 25 nodes, ${Math.log(1000).toFixed(1)} for 1,000`],
-  ['2.1', `Ten times as many nodes need ln 10 ≈ ${Math.LN10.toFixed(1)} more`],
+  [
+    '2.1',
+    `exceed ln n, which is ${Math.log(25).toFixed(1)} for 25 nodes and ${Math.log(1000).toFixed(1)} for 1,000`,
+  ],
+  ['2.1', `A tenfold increase in cluster size adds only ln 10 ≈ ${Math.LN10.toFixed(1)} to the fanout`],
   [
     '2.2',
-    `with K = 3 it comes to ${estimateRounds(25)} rounds with 25 nodes, ${estimateRounds(1000)} with 1,000 and ${estimateRounds(1_000_000)} with 1,000,000; exactly it is ${exactRounds(25)}, ${exactRounds(1000)} and ${exactRounds(1_000_000)}`,
+    `with K = 3, the estimate is ${estimateRounds(25)} rounds for 25 nodes, ${estimateRounds(1000)} for 1,000 and ${estimateRounds(1_000_000)} for 1,000,000. The exact results are ${exactRounds(25)}, ${exactRounds(1000)} and ${exactRounds(1_000_000)}`,
   ],
   ['2.3', `is ${push} with push, ${pull} with pull, and ${pushPull} with both`],
   ['3.2', `1 / (1 − 1/e) ≈ ${(1 / (1 - 1 / Math.E)).toFixed(2)} periods`],

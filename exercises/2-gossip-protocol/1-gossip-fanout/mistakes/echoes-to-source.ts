@@ -3,7 +3,7 @@ import { findWaves, getExpectedSize } from '../checks/waves.ts'
 
 export const echoesToSource: Mistake = {
   slug: 'echoes-to-source',
-  title: 'Echo to the source',
+  title: 'Values are echoed to the sender',
   cause:
     'The node samples from all its peers, including the sender. The sender already has the value, so that forward is wasted.',
   fix: "Exclude the sender (src in the handler's second parameter) before sampling. Removing it afterward makes the wave too small.",

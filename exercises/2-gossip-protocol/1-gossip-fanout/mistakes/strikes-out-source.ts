@@ -4,7 +4,7 @@ import { findWaves, getExpectedSize, type Wave } from '../checks/waves.ts'
 
 export const strikesOutSource: Mistake = {
   slug: 'strikes-out-source',
-  title: 'Source removed after sampling',
+  title: 'Sender excluded after sampling',
   cause:
     'The node samples from all its peers and only then skips the sender, which leaves the wave one peer short.',
   fix: "Exclude the sender (src in the handler's second parameter) before sampling.",

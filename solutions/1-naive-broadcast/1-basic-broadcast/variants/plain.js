@@ -12,7 +12,7 @@ export default function (node) {
     const key = JSON.stringify(value)
     if (known.has(key)) return
     known.set(key, value)
-    for (const id of neighbors) if (id !== from) node.send(id, { type: 'pass-on', value })
+    for (const id of neighbors) if (id !== from) node.send(id, { type: 'forward', value })
   }
 
   node.on('topology', (body, message) => {
@@ -25,7 +25,7 @@ export default function (node) {
     learn(body.message, message.src)
   })
 
-  node.on('pass-on', (body, message) => {
+  node.on('forward', (body, message) => {
     learn(body.value, message.src)
   })
 

@@ -31,7 +31,7 @@ export default function (node) {
     known.push(value)
     for (const id of treeNeighbors) {
       if (id === from) continue
-      node.rpc(id, { type: 'pass-on', text: JSON.stringify(value), hops: hops + 1 }).catch((error) => {
+      node.rpc(id, { type: 'forward', text: JSON.stringify(value), hops: hops + 1 }).catch((error) => {
         node.log(`${id} did not ack ${value}: ${error.message}`)
       })
     }
@@ -42,8 +42,8 @@ export default function (node) {
     learn(body.message, message.src, 0)
   })
 
-  node.on('pass-on', (body, message) => {
-    node.reply(message, { type: 'thanks' })
+  node.on('forward', (body, message) => {
+    node.reply(message, { type: 'forward_ok' })
     learn(JSON.parse(body.text), message.src, body.hops)
   })
 

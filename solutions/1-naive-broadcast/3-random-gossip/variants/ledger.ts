@@ -27,9 +27,9 @@ class Gossiper {
       this.#valuesByNeighbor.set(src, new Set())
       return { type: 'hello_ok' }
     })
-    node.on('news', ({ values }, { src }) => {
+    node.on('push', ({ values }, { src }) => {
       this.#learn(values, src)
-      return { type: 'news_ok' }
+      return { type: 'push_ok' }
     })
     node.on('read', () => ({ type: 'read_ok', messages: [...this.#values] }))
   }
@@ -56,7 +56,7 @@ class Gossiper {
         if (this.#valuesByNeighbor.get(neighbor) === undefined)
           this.#valuesByNeighbor.set(neighbor, new Set())
       } else {
-        await this.#node.rpc(neighbor, { type: 'news', values })
+        await this.#node.rpc(neighbor, { type: 'push', values })
         // Update the set from before the RPC. If the neighbor has restarted since, this ack must not count.
         for (const value of values) known.add(value)
       }

@@ -8,12 +8,12 @@ export default function (node: Node) {
 
   node.every(100, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
-    if (peer !== undefined) node.send(peer, { type: 'ask' })
+    if (peer !== undefined) node.send(peer, { type: 'get' })
   })
 
-  node.on('ask', (_body, { src }) => node.send(src, { type: 'told', messages: [...seen] }))
+  node.on('get', (_body, { src }) => node.send(src, { type: 'data', messages: [...seen] }))
 
-  node.on('told', ({ messages }: { messages: Value[] }) => {
+  node.on('data', ({ messages }: { messages: Value[] }) => {
     for (const message of messages) seen.add(message)
   })
 

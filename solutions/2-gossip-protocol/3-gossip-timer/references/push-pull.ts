@@ -11,17 +11,17 @@ export default function (node: Node) {
 
   node.every(100, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
-    if (peer !== undefined) node.send(peer, { type: 'tell', messages: [...seen] })
+    if (peer !== undefined) node.send(peer, { type: 'push', messages: [...seen] })
   })
 
-  node.on('tell', ({ messages }: { messages: Value[] }, { src }) => {
+  node.on('push', ({ messages }: { messages: Value[] }, { src }) => {
     const remoteValues = new Set(messages)
     const missing = [...seen].filter((message) => !remoteValues.has(message))
     learn(messages)
-    node.send(src, { type: 'told', messages: missing })
+    node.send(src, { type: 'data', messages: missing })
   })
 
-  node.on('told', ({ messages }: { messages: Value[] }) => learn(messages))
+  node.on('data', ({ messages }: { messages: Value[] }) => learn(messages))
 
   function learn(messages: Value[]) {
     for (const message of messages) seen.add(message)

@@ -8,10 +8,10 @@ export default function (node: Node) {
 
   node.every(100, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
-    if (peer !== undefined) node.send(peer, { type: 'tell', messages: [...seen] })
+    if (peer !== undefined) node.send(peer, { type: 'push', messages: [...seen] })
   })
 
-  node.on('tell', ({ messages }: { messages: Value[] }) => {
+  node.on('push', ({ messages }: { messages: Value[] }) => {
     for (const message of messages) seen.add(message)
   })
 

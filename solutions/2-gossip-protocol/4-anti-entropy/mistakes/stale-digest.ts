@@ -28,12 +28,12 @@ export default function (node: Node) {
     const remoteValues = new Set(local_messages)
     const missing = [...seen].filter((value) => !remoteValues.has(value))
     learn(local_messages)
-    if (missing.length > 0) node.send(peer, { type: 'lacking', messages: missing })
+    if (missing.length > 0) node.send(peer, { type: 'missing', messages: missing })
   }
 
   node.every(450, () => exchange().catch(() => {}))
 
-  node.on('lacking', ({ messages }) => void learn(messages))
+  node.on('missing', ({ messages }) => void learn(messages))
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)

@@ -58,7 +58,7 @@ export default function (node) {
   async function exchange() {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
     if (peer === undefined) return
-    const { theirs: remoteDigests } = await node.rpc(peer, { type: 'root', digest: rootDigest() })
+    const { hashes: remoteDigests } = await node.rpc(peer, { type: 'root', digest: rootDigest() })
     if (remoteDigests === undefined) return
     const differingBranches = branchDigests().flatMap((digest, branch) =>
       digest === remoteDigests[branch] ? [] : [branch],
@@ -79,7 +79,7 @@ export default function (node) {
   }, 480)
 
   node.on('root', ({ digest }) => {
-    return digest === rootDigest() ? { type: 'root_ok' } : { type: 'root_ok', theirs: branchDigests() }
+    return digest === rootDigest() ? { type: 'root_ok' } : { type: 'root_ok', hashes: branchDigests() }
   })
 
   node.on('leaves', ({ open: differingBranches, digests }) => {

@@ -43,7 +43,7 @@ export default function (node: Node) {
     }
     for (const peer of peers) {
       sent++
-      node.rpc(peer, { type: 'compare', mark: digest }).then(
+      node.rpc(peer, { type: 'compare', hash: digest }).then(
         ({ messages = [] }: { messages?: Value[] }) => {
           receive(messages)
           const remoteValues = new Set(messages)
@@ -56,7 +56,7 @@ export default function (node: Node) {
   }
 
   node.on('compare', (body) => {
-    return body.mark === digest ? { type: 'compare_ok' } : { type: 'compare_ok', messages: [...seen] }
+    return body.hash === digest ? { type: 'compare_ok' } : { type: 'compare_ok', messages: [...seen] }
   })
 
   node.on('broadcast', ({ message }) => {

@@ -30,7 +30,7 @@ export default function (node) {
       const from = ackedCounts.get(peer) ?? 0
       sent++
       node.send(peer, {
-        type: 'mine',
+        type: 'sync',
         from,
         values: clientValues.slice(from),
         have: receivedCounts.get(peer) ?? 0,
@@ -38,7 +38,7 @@ export default function (node) {
     }
   }
 
-  node.on('mine', ({ from, values, have }, { src }) => {
+  node.on('sync', ({ from, values, have }, { src }) => {
     const receivedCount = receivedCounts.get(src) ?? 0
     // Ignore a batch that would leave a gap. It stays unacked, so the peer resends it.
     if (from <= receivedCount) {

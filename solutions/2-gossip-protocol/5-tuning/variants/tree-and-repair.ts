@@ -64,7 +64,7 @@ class Replica {
       const [peer = ''] = pool.splice(Math.floor(this.node.random() * pool.length), 1)
       this.sent++
       this.node
-        .rpc(peer, { type: 'compare', mark: this.digest }, { timeoutMs: 600 })
+        .rpc(peer, { type: 'compare', hash: this.digest }, { timeoutMs: 600 })
         .then(({ values }) => {
           if (values === undefined) return
           // Forward repaired values too, since downstream nodes may also be missing them.
@@ -85,7 +85,7 @@ export default function (node: Node) {
     return { type: 'broadcast_ok' }
   })
   node.on('spread', ({ values }, { src }) => replica.spread(values, src))
-  node.on('compare', ({ mark: digest }) => {
+  node.on('compare', ({ hash: digest }) => {
     const differs = digest !== replica.digest
     return { type: 'compare_ok', ...(differs ? { values: [...replica.values] } : {}) }
   })

@@ -121,9 +121,9 @@ const claims: Claims = {
     [
       'three messages per second for each value',
       '1.5',
-      'at most 3 forwards a second that go into it name the same value',
+      'at most 3 forwards per second containing the same value',
     ],
-    ['plus ten that carry no value', '1.5', 'and at most 10 name none'],
+    ['plus ten that carry no value', '1.5', 'and at most 10 containing no value'],
     ['allows each node ten in total once clients are idle', '1.5', 'more than 10 messages in any second'],
   ],
 }

@@ -23,7 +23,10 @@ import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 
 const taskText = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/task.md', 'utf8')
-const hints = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/hints.md', 'utf8')
+const hints = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/hints.md', 'utf8').replace(
+  /\s+/g,
+  ' ',
+)
 const example: Calculation = { nodes: 25, target: 0.99, rounds: 5 }
 
 /** P(a single sender misses any of its 24 peers), by inclusion–exclusion. */
@@ -67,7 +70,7 @@ describe('the numbers in task.md and hints.md', () => {
     const [sum, exact] = [24 * computeSingleSenderMiss(example, 19), missAnyPeer(19)].map((probability) =>
       probability.toFixed(5),
     )
-    expect(unwrapped).toContain(`24 × (5/24)⁵ is ${sum}; less what is counted twice, ${exact}.`)
+    expect(unwrapped).toContain(`24 × (5/24)⁵ = ${sum}. Correcting for double counting gives ${exact}.`)
   })
 
   it('give the probability of reaching every node in four and five rounds', () => {
@@ -76,7 +79,7 @@ describe('the numbers in task.md and hints.md', () => {
     const [fanout3, fanout2] = [formatSuccess(3), formatSuccess(2)]
     const miss = computeEpidemicMiss({ ...example, rounds: 5 }, 3).toFixed(5)
     expect(taskText.replace(/\s+/g, ' ')).toContain(
-      `with a chance of ${fanout3[0]} after 4 rounds and of ${fanout3[1]} after 5, which leaves ${miss}; with K = 2 it is ${fanout2[0]} and ${fanout2[1]}.`,
+      `reaching all 25 is ${fanout3[0]} after 4 rounds and ${fanout3[1]} after 5, for a miss probability of ${miss}. With K = 2, it is only ${fanout2[0]} after 4 rounds and ${fanout2[1]} after 5.`,
     )
   })
 
@@ -84,9 +87,8 @@ describe('the numbers in task.md and hints.md', () => {
     const reached = solveInfectForever({ nodes: 25, fanout: 3, loss: 0, crashed: 0 }, 4)
     const informed = reached.map(({ missed }) => Math.round(25 - missed))
     expect(informed).toEqual([1, 4, 13, 23, 25])
-    expect(taskText).toContain(informed.join(' → '))
     const unwrapped = taskText.replace(/\s+/g, ' ')
-    expect(unwrapped).toContain('at first 1 node knows, after a round 4, then about 13, then about 23,')
+    expect(unwrapped).toContain(informed.join(' → '))
   })
 
   it('give the independent miss probability for fanout 3', () => {
@@ -105,9 +107,9 @@ describe('the numbers in task.md and hints.md', () => {
   })
 
   it('show the actual floating-point results and epidemic probabilities in the hints', () => {
-    expect(hints).toContain(`\`1 - 0.936\` is ${1 - 0.936} to a computer, and (2/5)³ is\n${(2 / 5) ** 3}.`)
+    expect(hints).toContain(`\`1 - 0.936\` is ${1 - 0.936} and (2/5)³ is ${(2 / 5) ** 3}.`)
     const formatSuccess = (rounds: number) => (1 - computeEpidemicMiss({ ...example, rounds }, 3)).toFixed(4)
-    expect(hints).toContain(`${formatSuccess(4)} after 4 rounds, ${formatSuccess(5)} after 5`)
+    expect(hints).toContain(`${formatSuccess(4)} after 4 rounds and ${formatSuccess(5)} after 5`)
   })
 })
 

@@ -34,11 +34,11 @@ describe('the numbers in task.md', () => {
     // Each peer skips the new node with probability 6/8 per round.
     const expectedRounds = Math.ceil(Math.log(1e-4) / (8 * Math.log(6 / 8)))
     expect(rounds(/^\| +9 \|.*\| +(\d+) rounds \|$/m)).toBe(expectedRounds)
-    expect(taskText).toContain(`knows them ${formatSeconds(getDeadlineMs({ nodes: 9, loss: 0 }))} later`)
+    expect(taskText).toContain(`catch up within ${formatSeconds(getDeadlineMs({ nodes: 9, loss: 0 }))}`)
   })
 
   it('give the deadline for pull gossip', () => {
-    expect(taskText).toContain(`Within ${(getDeadlineMs({ nodes: 5, active: 1 }) / 1000).toFixed(1)} s`)
+    expect(taskText).toContain(`within ${(getDeadlineMs({ nodes: 5, active: 1 }) / 1000).toFixed(1)} s`)
   })
 })
 
