@@ -14,7 +14,7 @@ export type AllowedSequences = 'none' | 'colors' | 'progress'
 
 const control = String.raw`[\0-\x08\x0b-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]`
 const color = String.raw`\x1b\[(?:[0127]|2[27]|3[1-69])m`
-const redraw = String.raw`\r\x1b\[J|\x1b\[\d+A`
+const redraw = String.raw`\r\x1b\[J`
 const controls = {
   none: new RegExp(control, 'g'),
   colors: new RegExp(`${color}|${control}`, 'g'),

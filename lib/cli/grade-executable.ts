@@ -34,7 +34,7 @@ export async function gradeExecutable(invocation: Invocation, commandLine: strin
     now: context.now,
     date: Date.now,
     ...identifyProgram(command),
-    onEvent: showProgress(context, { silent: reporter !== undefined }),
+    onEvent: await showProgress(context, { silent: reporter !== undefined }),
   }
   const result = await gradeInRealTime(job, (plans) => processes.run(plans, { isGraded: true }))
   context.signal.throwIfAborted()

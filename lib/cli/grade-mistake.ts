@@ -14,7 +14,7 @@ export async function gradeMistake(
 ): Promise<Report> {
   const { seed = defaultSeed } = options
   const submission = { task, file: program }
-  const onEvent = showProgress(context, { silent: options.json === true })
+  const onEvent = await showProgress(context, { silent: options.json === true })
   const result = await gradeSubmission(openSandbox(context), submission, context, { seed, onEvent })
   context.signal.throwIfAborted()
   const { report } = result

@@ -1,85 +1,64 @@
 import type { GradeEvent } from '../grading/grade/grade-event.ts'
 import type { CheckResult } from '../grading/grade/report.ts'
-import type { Trace } from '../simulator/trace/trace.ts'
-import type { RenderOptions } from '../ui/text/render-options.ts'
-import { type DiagramAnchor, renderSpaceTime } from '../ui/text/space-time/diagram.ts'
-import { pluralize, sanitize, truncate, wrapIndented } from '../ui/text/text.ts'
+import type { GradingSnapshot } from '../ui/terminal/table/live-grading.tsx'
+import { pluralize } from '../ui/text/text.ts'
 import type { CliContext } from './context.ts'
-import { eraseFromLineStart } from './status-line.ts'
+import { createStatusLine } from './status-line.ts'
 
 /**
- * Shows grading progress on stderr, and erases it when grading ends. Also previews the first failure as soon as it
- * occurs, unless `silent` is set.
+ * Shows grading progress on stderr, and erases it when grading ends. An interactive terminal also gets the
+ * propagation table and the first failure, unless `silent` is set.
  */
-export function showProgress(context: CliContext, { silent = false } = {}): (event: GradeEvent) => void {
-  const { stderrIsTty, interactive, style, height, writeStderr, signal } = context
-  if (!stderrIsTty) return () => {}
-  let previewedCheckId: string | undefined
-  let previewHeight = 0
-  const clip = (line: string) => truncate(line, style.width, style.symbols.ellipsis)
-  const showStatus = (status: string) => writeStderr(eraseFromLineStart + clip(status))
-  const drawPreview = (lines: string[]) => {
-    writeStderr(
-      (previewHeight === 0 ? '' : cursorUp(previewHeight)) +
-        eraseFromLineStart +
-        lines.map((line) => `${clip(line)}\n`).join(''),
-    )
-    previewHeight = lines.length
-  }
-  const clear = () => drawPreview([])
-  /** Redraws only for a different check, so that the text doesn't change while the user is reading it. */
-  const previewFailure = (failed: CheckResult | undefined, trace: Trace) => {
-    if (!interactive || silent || failed === undefined || previewedCheckId === failed.id) return
-    previewedCheckId = failed.id
-    const text = renderFailure(failed, style)
-    // Show the text first, because a long run is slow to draw.
-    drawPreview(text)
-    const diagram = renderSpaceTime(trace, {
-      ...style,
-      anchors: getAnchors(failed),
-      maxEvents: maxDiagramEvents,
-    })
-    if (text.length + diagram.length + reservedLines <= height) drawPreview([...text, '', ...diagram, ''])
-  }
-  signal.addEventListener('abort', clear, { once: true })
+export async function showProgress(
+  context: CliContext,
+  { silent = false } = {},
+): Promise<(event: GradeEvent) => void> {
+  if (!context.stderrIsTty) return () => {}
+  const display = await openDisplay(context, silent)
+  context.onExit(display.clear)
+  let snapshot: GradingSnapshot | undefined
   return (event) => {
-    switch (event.kind) {
-      case 'planned':
-        return showStatus(`${pluralize(event.runs, 'run')} queued`)
-      case 'run': {
-        const { done, runs, trace, failed } = event
-        if (previewedCheckId === undefined) previewFailure(failed.find(isRequired), trace)
-        return showStatus(`${done} of ${pluralize(runs, 'run')} done`)
-      }
-      case 'again':
-        return showStatus('')
-      case 'shrinking':
-        previewFailure(event.failed, event.trace)
-        return previewedCheckId === undefined
-          ? undefined
-          : showStatus(formatShrinkStatus(event.failed, style.symbols.arrows.right))
-      case 'done':
-        previewedCheckId = undefined
-        return clear()
-    }
+    if (context.signal.aborted) return
+    snapshot = applyEvent(snapshot, event, context.style.symbols.arrows.right)
+    if (snapshot) display.show(snapshot)
+    else display.clear()
   }
 }
 
-const isRequired = ({ required }: CheckResult) => required
-
-function renderFailure({ name, message }: CheckResult, { paint, symbols, width }: RenderOptions): string[] {
-  const glyph = `${symbols.failed} `
-  return [
-    ...wrapIndented(paint('bad', glyph), paint('strong', name), width),
-    ...wrapIndented(' '.repeat(glyph.length), sanitize(message), width),
-  ]
+/** Ink is slow to load, so pipes and machine-readable formats get a plain status line. */
+async function openDisplay(context: CliContext, silent: boolean) {
+  if (context.interactive && !silent && context.env.INK_SCREEN_READER !== 'true') {
+    const { createLiveGrading } = await import('../ui/terminal/table/live-grading.tsx')
+    return createLiveGrading(process.stderr, context.style)
+  }
+  const showStatus = createStatusLine(context)
+  return { show: ({ status }: GradingSnapshot) => showStatus(status), clear: () => showStatus('') }
 }
 
-const getAnchors = ({ at }: CheckResult): DiagramAnchor[] => (at === undefined ? [] : [{ at }])
-
-const maxDiagramEvents = 8
-/** Two blank lines around the diagram, the status line and the shell prompt. */
-const reservedLines = 4
+/** Returns undefined if the command is about to print. A failure stays unchanged so that the user can read it. */
+function applyEvent(
+  snapshot: GradingSnapshot | undefined,
+  event: GradeEvent,
+  arrow: string,
+): GradingSnapshot | undefined {
+  switch (event.kind) {
+    case 'planned':
+      return { status: `${pluralize(event.runs, 'run')} queued` }
+    case 'run': {
+      const status = `${event.done} of ${pluralize(event.runs, 'run')} done`
+      if (snapshot?.failure) return { ...snapshot, status }
+      return { status, trace: event.trace, failure: event.failed.find(({ required }) => required) }
+    }
+    case 'shrinking': {
+      const status = formatShrinkStatus(event.failed, arrow)
+      if (snapshot?.failure?.id === event.failed.id) return { ...snapshot, status }
+      return { status, trace: event.trace, failure: event.failed }
+    }
+    case 'again':
+    case 'done':
+      return undefined
+  }
+}
 
 /** For example, "Shrinking: 100 → 12 nodes, 20 → 1 request". */
 function formatShrinkStatus({ size, shrunkFrom = size }: CheckResult, arrow: string): string {
@@ -89,5 +68,3 @@ function formatShrinkStatus({ size, shrunkFrom = size }: CheckResult, arrow: str
   const nodes = change(shrunkFrom.nodes, size.nodes, 'node')
   return `Shrinking: ${nodes}, ${change(shrunkFrom.requests, size.requests, 'request')}`
 }
-
-const cursorUp = (lines: number) => `\u001b[${lines}A`

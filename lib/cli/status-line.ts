@@ -8,4 +8,4 @@ export function createStatusLine({ stderrIsTty, style, writeStderr }: CliContext
 }
 
 /** Moves the cursor to the first column and erases to the end of the screen. */
-export const eraseFromLineStart = '\r\u001b[J'
+const eraseFromLineStart = '\r\u001b[J'

@@ -43,12 +43,12 @@ async function runInTerminal(args: string[], { env = {}, inputs = [] }: Terminal
 }
 
 /** Returns the progress output that preceded the report, and the final screen. */
-async function gradeBuggyProgram(size: Size): Promise<{ before: string; screen: string[] }> {
+async function gradeBuggyProgram(size: Size) {
   const args = [executable, 'grade', '1.1', '--file', solutionPath('mistakes/never-forwards.ts')]
   const terminal = startInTerminal(process.execPath, args, size, createCleanEnv())
   expect(await terminal.exited).toMatchObject({ exitCode: 1 })
   const [before = ''] = stripVTControlCharacters(terminal.output()).split('✗ 1.1 ')
-  return { before, screen: terminal.screen() }
+  return { before, output: terminal.output(), screen: terminal.screen() }
 }
 
 describe.concurrent('in a terminal', () => {
@@ -78,19 +78,17 @@ describe.concurrent('in a terminal', () => {
     expect(text).toContain('Interrupted.')
   })
 
-  it('grade previews the first failure, then replaces it with the report', async () => {
+  it('grade shows the first failure and its table, then replaces them with the report', async () => {
     const { before, screen } = await gradeBuggyProgram({ columns: 80, rows: 80 })
-    expect(collapseWhitespace(before)).toMatch(
-      /✗ Every value reaches every node .+ Network: .* broadcast \d+.* \d+ of \d+ runs done/,
-    )
-    expect(before).toContain('5 → 2 nodes, 8 → 1 request')
+    expect(collapseWhitespace(before)).toMatch(/✗ Every value reaches every node .+ node .+ n1 .+ reach /)
+    expect(before).toContain('Shrinking: ')
     expect(screen[0]).toMatch(/^✗ 1\.1 /)
   })
 
-  it('grade omits a preview diagram that is too tall to erase', async () => {
-    const { before } = await gradeBuggyProgram({ columns: 80, rows: 16 })
+  it('grade fits its progress in a short window without clearing the screen', async () => {
+    const { before, output } = await gradeBuggyProgram({ columns: 40, rows: 12 })
     expect(before).toContain('Every value reaches every node')
-    expect(before).not.toContain('Network:')
+    expect(output).not.toContain('\u001b[2J')
   })
 
   it('grade --json shows progress but no preview', async () => {

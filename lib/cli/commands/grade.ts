@@ -37,7 +37,7 @@ export async function run(invocation: Invocation): Promise<number> {
   const reporter = createReporter(invocation)
   const reports: Report[] = []
   const recordErrors: unknown[] = []
-  const progress = showProgress(context, { silent: reporter !== undefined })
+  const progress = await showProgress(context, { silent: reporter !== undefined })
   const results = mapInOrder(submissions, taskLookahead, async (submission) => {
     const [gradingRunner, extrasRunner] = [sandbox.reserve(), sandbox.reserve()]
     let extras: Promise<ExtraMeasurements> | undefined
@@ -133,7 +133,7 @@ async function watchAndGrade(
 ): Promise<number> {
   const [submission] = submissions
   if (submission === undefined) return 0
-  const progress = showProgress(context)
+  const progress = await showProgress(context)
   let passed = false
   let isFirstRun = true
   /** The most recent failing run, which is rerun first after a save. */

@@ -7,8 +7,6 @@ export type Symbols = {
   skipped: string
   /** Placeholder for a missing value or an unfinished item. */
   empty: string
-  /** Marks a newly learned value. */
-  fresh: string
   pointer: string
   bullet: string
   /** Includes the surrounding spaces. */
@@ -67,7 +65,6 @@ export const unicodeSymbols: Symbols = {
   noStar: '☆',
   skipped: '–',
   empty: '·',
-  fresh: '*',
   pointer: '▸',
   bullet: '•',
   separator: ' · ',
@@ -111,7 +108,6 @@ export const asciiSymbols: Symbols = {
   noStar: 'o',
   skipped: '-',
   empty: '.',
-  fresh: '*',
   pointer: '>',
   bullet: '*',
   separator: ' - ',
@@ -161,7 +157,6 @@ export const screenReaderSymbols: Symbols = {
   separator: ', ',
   rule: '',
   empty: '-',
-  fresh: ' new',
   span: '',
   arrows: { up: 'up arrow', down: 'down arrow', left: 'left arrow', right: 'right arrow' },
   play: '',

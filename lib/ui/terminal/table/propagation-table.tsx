@@ -1,16 +1,17 @@
-import { Box, Text } from 'ink'
+import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import type { NetworkView } from '../../text/network/network.ts'
 import { blockGap } from '../../text/propagation/layout.ts'
 import type { TableCursor } from '../../text/propagation/model.ts'
 import { buildRoundsView } from '../../text/propagation/rounds-view.ts'
-import { buildPropagationView, type PropagationView } from '../../text/propagation/view.ts'
+import {
+  buildPropagationView,
+  describePropagation,
+  type PropagationView,
+} from '../../text/propagation/view.ts'
 import { Lines } from '../components/lines.tsx'
 import { Table } from '../components/table.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
-
-export { hasRounds } from '../../text/propagation/rounds.ts'
-export { hasPropagation } from '../../text/propagation/view.ts'
 
 type PropagationTableProps = TableCursor & { network: NetworkView; mode?: 'nodes' | 'rounds' }
 
@@ -18,6 +19,8 @@ type PropagationTableProps = TableCursor & { network: NetworkView; mode?: 'nodes
 export function PropagationTable({ network, mode = 'nodes', ...cursor }: PropagationTableProps) {
   const theme = useTheme()
   const [ref, size] = useBoxSize()
+  if (useIsScreenReaderEnabled() && mode === 'nodes')
+    return <Text>{describePropagation(network, cursor)}</Text>
   const buildView = mode === 'rounds' ? buildRoundsView : buildPropagationView
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
@@ -26,7 +29,7 @@ export function PropagationTable({ network, mode = 'nodes', ...cursor }: Propaga
   )
 }
 
-export function TableView({ summary, overflow, blocks, notes }: PropagationView) {
+function TableView({ summary, overflow, blocks, notes }: PropagationView) {
   const { paint } = useTheme()
   return (
     <Box flexDirection="column" flexShrink={0}>

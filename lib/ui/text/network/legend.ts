@@ -46,7 +46,7 @@ const labels: { [marker in NodeMarker | EdgeMarker]: string } = {
   never: 'never learns it',
   unsent: 'never sent',
   stray: 'not a neighbor',
-  lost: 'lost',
+  lost: 'dropped',
   cut: 'partition',
   down: 'down',
   forgot: 'dropped it',

@@ -19,15 +19,23 @@ type BlockContext = RenderOptions & {
 
 /** One of the side-by-side tables. The last one ends with the column totals of all nodes. */
 export function buildBlock(rows: NodeRow[], isLast: boolean, context: BlockContext): TableData {
-  const { labelWidth, counters } = context.layout
+  const { layout, model, paint } = context
+  const { labelWidth, counters, detail } = layout
+  const sections = detail ? [context, { ...context, layout: { ...layout, ...detail } }] : [context]
   const body = rows.map((row) =>
     typeof row === 'string'
-      ? [formatNodeLabel(row, context), ...formatCells(row, context), ...formatCounters(row, context)]
+      ? [
+          formatNodeLabel(row, context),
+          ...sections.flatMap((section) => formatCells(row, section)),
+          ...formatCounters(row, context),
+        ]
       : row,
   )
   return {
-    columns: [{ heading: 'node', width: labelWidth }, ...buildHeadings(context), ...counters],
-    rows: isLast ? [...body, formatColumnTotals(context)] : body,
+    columns: [{ heading: 'node', width: labelWidth }, ...sections.flatMap(buildHeadings), ...counters],
+    rows: isLast
+      ? [...body, [paint('strong', model.totals.column), ...sections.flatMap(formatColumnTotals)]]
+      : body,
     gap: 0,
   }
 }
@@ -102,7 +110,6 @@ function formatCounters(node: string, { network, model, layout, cursor }: BlockC
 
 function formatColumnTotals({ network, model, layout, paint, symbols }: BlockContext): string[] {
   const { nodes } = network.propagation
-  const label = paint('strong', model.totals.column)
   const totals = layout.columns.map(({ index, width }) => {
     const count = nodes.filter((node) => model.isUpToDate(node, index)).length
     if (isGlyphOnly(layout.density)) {
@@ -112,5 +119,5 @@ function formatColumnTotals({ network, model, layout, paint, symbols }: BlockCon
     const fraction = ` ${count}/${nodes.length}`
     return paint('strong', fraction.length <= width ? fraction : ` ${count}`)
   })
-  return isGlyphOnly(layout.density) ? [label, paint('accent', totals.join(''))] : [label, ...totals]
+  return isGlyphOnly(layout.density) ? [paint('accent', totals.join(''))] : totals
 }

@@ -11,16 +11,12 @@ export function buildPropagation({ plan, events, end }: Trace): Propagation {
     nodes: plan.nodes,
     values: [],
     changeTimes: [],
-    sendTimes: [],
-    informed: [],
+    hasRemovals: false,
     health: new Map(),
-    partitions: [],
     end: end.at,
   }
-  let pairs = 0
-  const recordChange = (at: number, delta: number) => {
-    pairs += delta
-    propagation.informed.push({ at, pairs })
+  const recordRemovals = (at: number, count: number) => {
+    propagation.hasRemovals ||= count > 0
     changeTimes.add(at)
   }
   const recordHealth = (node: string, at: number, state: NodeHealth) => {
@@ -32,7 +28,6 @@ export function buildPropagation({ plan, events, end }: Trace): Propagation {
     const { at } = event
     switch (event.kind) {
       case 'send': {
-        if (!isClient(event.src) && !isClient(event.dest)) propagation.sendTimes.push(at)
         for (const value of findWrittenValues(event, plan)) {
           tracker.track(value).written ??= { at, node: event.dest, client: event.src }
           changeTimes.add(at)
@@ -41,13 +36,13 @@ export function buildPropagation({ plan, events, end }: Trace): Propagation {
       }
       case 'learn':
         tracker.learn(event)
-        recordChange(at, 1)
+        changeTimes.add(at)
         break
       case 'forget':
-        recordChange(at, -tracker.forget(event))
+        recordRemovals(at, tracker.forget(event))
         break
       case 'crash':
-        recordChange(at, -tracker.forgetAll(event.node, at))
+        recordRemovals(at, tracker.forgetAll(event.node, at))
         recordHealth(event.node, at, 'down')
         break
       case 'start':
@@ -60,15 +55,9 @@ export function buildPropagation({ plan, events, end }: Trace): Propagation {
         recordHealth(event.node, at, 'up')
         break
       case 'cut':
-        propagation.partitions.push({ name: event.name, from: at, to: Number.POSITIVE_INFINITY })
+      case 'heal':
         changeTimes.add(at)
         break
-      case 'heal': {
-        const partition = propagation.partitions.findLast(({ name, to }) => name === event.name && to > at)
-        if (partition !== undefined) partition.to = at
-        changeTimes.add(at)
-        break
-      }
       default:
     }
   }

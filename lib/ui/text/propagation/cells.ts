@@ -16,7 +16,7 @@ const appearances: Record<CellState, { tone: Tone; glyph(symbols: Symbols): stri
   'in flight': { tone: 'warn', glyph: ({ network }) => network.arrowheads.right },
   dropped: { tone: 'bad', glyph: ({ network }) => network.lost },
   removed: { tone: 'accent', glyph: ({ network }) => network.forgot },
-  lost: { tone: 'bad', glyph: ({ network }) => network.forgot },
+  forgotten: { tone: 'bad', glyph: ({ network }) => network.forgot },
   siblings: { tone: 'accent', glyph: () => '&' },
   stale: { tone: 'warn', glyph: ({ network }) => network.pending },
   alive: { tone: 'good', glyph: ({ network }) => network.knows },

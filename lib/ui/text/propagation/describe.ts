@@ -24,7 +24,7 @@ export function findRemoval(network: NetworkView, value: PropagatedValue, node: 
     .get(node)
     ?.some((change) => change.state === 'down' && change.at === interval.to)
   const isIntended = !isCrash && (supportsRemoval(network) || value.record !== undefined)
-  return { state: isIntended ? 'removed' : 'lost', at: interval.to, isCrash } as const
+  return { state: isIntended ? 'removed' : 'forgotten', at: interval.to, isCrash } as const
 }
 
 /** Explains how a value reached a node, or why it hasn't. */

@@ -3,11 +3,15 @@ import type { TableColumn } from '../table.ts'
 import { type CellDensity, isGlyphOnly } from './cells.ts'
 import type { PropagationModel } from './model.ts'
 
+type VisibleColumn = { index: number; heading: string; width: number }
+
 export type PropagationLayout = {
   density: CellDensity
   labelWidth: number
   /** The visible columns of the model. */
-  columns: { index: number; heading: string; width: number }[]
+  columns: VisibleColumn[]
+  /** Repeats the selected column as text, next to the glyphs. */
+  detail?: Pick<PropagationLayout, 'density' | 'columns'>
   /** The per-node counters that fit: the row total, messages sent and duplicates, in that order. */
   counters: Required<TableColumn>[]
   /** Rows that don't fit the height continue in another block to the right. */
@@ -16,13 +20,23 @@ export type PropagationLayout = {
 
 export const blockGap = 3
 const maxLabelWidth = 9
-/** Up to this many columns, scrolling through latencies is more useful than seeing every glyph. */
-const maxScrolledColumns = 12
+/** Up to this size, scrolling through latencies is more useful than seeing every glyph. */
+const maxScrolledCells = 250
+const minScrolledWidth = 60
+const minTextColumns = 4
+
+type LayoutConstraints = {
+  width: number
+  labelWidth: number
+  nodeCount: number
+  blockCount: number
+  hasSelection: boolean
+}
 
 /** Picks the most detailed layout that shows every cell. If none does, it shows the columns around the selection. */
 export function chooseLayout(
   model: PropagationModel,
-  { width, labelWidth, blockCount }: { width: number; labelWidth: number; blockCount: number },
+  { width, labelWidth, nodeCount, blockCount, hasSelection }: LayoutConstraints,
 ): PropagationLayout {
   const allCounters = listCounters(model, 'duplicates')
   const counters = listCounters(model, 'dups')
@@ -46,33 +60,47 @@ export function chooseLayout(
     create('short', totalOnly),
   ].find(fits)
   if (detailed) return detailed
-  const affordable = width >= 60 ? counters : totalOnly
-  if (blockCount === 1 && width >= 50 && (model.noun === 'key' || model.columns.length <= maxScrolledColumns))
-    return cropColumns(create('short', affordable), model.focusColumn, width)
 
-  const narrowest = create('packed', [])
-  const compact = [
-    create('spaced', allCounters),
+  const isSmall = nodeCount * model.columns.length <= maxScrolledCells
+  const prefersText = model.noun === 'key' || (model.noun === 'value' && hasSelection && isSmall)
+  if (prefersText && blockCount === 1 && width >= minScrolledWidth) {
+    const text = cropColumns(create('text', counters), model.focusColumn, width)
+    return text.columns.length >= minTextColumns
+      ? text
+      : cropColumns(create('short', counters), model.focusColumn, width)
+  }
+
+  const plain = [
     create('spaced', counters),
     create('spaced', totalOnly),
     create('packed', counters),
     create('packed', totalOnly),
-    narrowest,
-  ].find(fits)
-  if (compact) return compact
-  if (countBlocks(narrowest) > 1) return { ...narrowest, blockCount: countBlocks(narrowest) }
-  return cropColumns(create('packed', affordable), model.focusColumn, width)
+    create('packed', []),
+  ]
+  const details = (['text', 'short'] as const).map((density) => ({
+    density,
+    columns: measureColumns(model, density).filter(({ index }) => index === model.focusColumn),
+  }))
+  const withDetail = hasSelection
+    ? plain.flatMap((layout) => details.map((detail) => ({ ...layout, detail })))
+    : []
+  for (let blocks = blockCount; blocks > 0; blocks--) {
+    const compact = [...withDetail, ...plain].find((layout) => countBlocks(layout) >= blocks)
+    if (compact) return { ...compact, blockCount: blocks }
+  }
+  return cropColumns(
+    create('packed', width >= minScrolledWidth ? counters : totalOnly),
+    model.focusColumn,
+    width,
+  )
 }
 
 export const sumWidths = (columns: { width: number }[]) => columns.reduce((sum, { width }) => sum + width, 0)
 
-const measureBlock = ({ labelWidth, columns, counters }: PropagationLayout) =>
-  labelWidth + sumWidths(columns) + sumWidths(counters)
+const measureBlock = ({ labelWidth, columns, detail, counters }: PropagationLayout) =>
+  labelWidth + sumWidths(columns) + sumWidths(detail?.columns ?? []) + sumWidths(counters)
 
-function measureColumns(
-  { columns, noun }: PropagationModel,
-  density: CellDensity,
-): PropagationLayout['columns'] {
+function measureColumns({ columns, noun }: PropagationModel, density: CellDensity): VisibleColumn[] {
   return columns.map(({ label, textWidth, shortTextWidth }, index) => {
     if (isGlyphOnly(density)) return { index, heading: '', width: density === 'spaced' ? 2 : 1 }
     const prefix = density === 'text' && noun !== 'member' ? `${noun} ` : ''

@@ -6,7 +6,10 @@ import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import { healthAt } from './propagation.ts'
 
 /** For SWIM: each node's view of each member. It follows the selected member, or else the first faulty one. */
-export function buildMemberModel(network: NetworkView, { at, value }: TableCursor): PropagationModel {
+export function buildMemberModel(
+  network: NetworkView,
+  { at, member: selected }: TableCursor,
+): PropagationModel {
   const { propagation, trace } = network
   const { nodes } = propagation
   const [firstFaulty] = propagation.health.keys()
@@ -48,7 +51,7 @@ export function buildMemberModel(network: NetworkView, { at, value }: TableCurso
   return {
     noun: 'member',
     columns: nodes.map((label) => ({ label, textWidth: 'suspect 1'.length, shortTextWidth: 2 })),
-    focusColumn: Math.max(0, nodes.indexOf(String(value?.record?.node ?? firstFaulty))),
+    focusColumn: Math.max(0, nodes.indexOf(selected ?? firstFaulty ?? '')),
     summary: `Accurate views: ${accurate.length} of ${pluralize(live.length, 'live node')}`,
     legend: ['alive', 'suspect', 'removed', 'down'],
     shortTextLegend: 'incarnation',

@@ -6,6 +6,8 @@ export type TableCursor = {
   since: number
   node?: string | undefined
   value?: PropagatedValue | undefined
+  /** Replaces `value` in a membership table. */
+  member?: string | undefined
 }
 
 export type CellState =
@@ -15,7 +17,7 @@ export type CellState =
   | 'in flight'
   | 'dropped'
   | 'removed'
-  | 'lost'
+  | 'forgotten'
   | 'siblings'
   | 'stale'
   | 'alive'

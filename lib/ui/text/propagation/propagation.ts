@@ -1,6 +1,5 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { ReplicaRecord } from '../../../simulator/trace/event.ts'
-import type { Canvas } from '../render-options.ts'
 import { sanitize } from '../text.ts'
 
 /** Which nodes had which values over the course of a run. Times are simulated ms, in ascending order. */
@@ -10,18 +9,12 @@ export type Propagation = {
   values: PropagatedValue[]
   /** Times at which replica state, node health or a partition changes. */
   changeTimes: number[]
-  /** Send times of node-to-node messages. */
-  sendTimes: number[]
-  /** The number of (node, value) pairs present after each change. */
-  informed: { at: number; pairs: number }[]
+  /** Whether any node ever stops having a value. */
+  hasRemovals: boolean
   /** Health transitions by node. A node with no entries is always up. */
   health: Map<string, { at: number; state: NodeHealth }[]>
-  partitions: { name: string; from: number; to: number }[]
   end: number
 }
-
-/** Values learned after `since` are highlighted as new. */
-export type PropagationCanvas = Canvas & { since: number }
 
 export type NodeHealth = 'up' | 'down' | 'paused'
 
@@ -65,18 +58,9 @@ export function healthAt({ health }: Propagation, node: string, at: number): Nod
   return health.get(node)?.findLast((entry) => entry.at <= at)?.state ?? 'up'
 }
 
-export function lastChangeTime({ changeTimes, end }: Propagation): number {
-  return changeTimes.at(-1) ?? end
-}
-
 /** The values written or observed by time `at`. */
 export function valuesAt({ values }: Propagation, at: number): PropagatedValue[] {
   return values.filter(({ written, presence }) => (written?.at ?? firstSeen(presence)) <= at)
-}
-
-export function countSendsUntil({ sendTimes }: Propagation, at: number): number {
-  const next = sendTimes.findIndex((time) => time > at)
-  return next === -1 ? sendTimes.length : next
 }
 
 function firstSeen(presence: Map<string, PresenceInterval[]>): number {

@@ -3,11 +3,12 @@ import type { NetworkView } from '../network/network.ts'
 import { pluralize, sanitize } from '../text.ts'
 import { describeDelivery, getOriginTime } from './describe.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
-import { type PropagatedValue, presenceAt } from './propagation.ts'
+import { hasDroppedValue, type PropagatedValue, presenceAt } from './propagation.ts'
 
-const maxValueWidth = 14
+const maxValueWidth = 10
+const maxSiblingsWidth = 18
 
-/** For key-value stores: one column per key. A cell is stale if another node holds a write that was made later. */
+/** For key-value stores: one column per key. A cell is stale if another node holds a later write or an unseen sibling. */
 export function buildStoreModel(
   network: NetworkView,
   { at, value: selected }: TableCursor,
@@ -20,15 +21,22 @@ export function buildStoreModel(
       .filter((write) => getKey(write) === key)
       .sort((a, b) => getOriginTime(a) - getOriginTime(b))
     const latest = writes.findLast((write) => nodes.some((node) => presenceAt(write, node, at)))
-    return { key, writes, latest }
+    const holders = nodes.filter((node) => latest && presenceAt(latest, node, at))
+    const siblings = writes.filter((write) => holders.some((node) => presenceAt(write, node, at)))
+    return { key, writes, latest, siblings }
   })
   const listHeld = (node: string, column: number) =>
     keys[column]?.writes.filter((write) => presenceAt(write, node, at)) ?? []
 
-  function isUpToDate(node: string, column: number): boolean {
-    const latest = keys[column]?.latest
-    return latest !== undefined && presenceAt(latest, node, at) !== undefined
+  function findMissing(node: string, column: number): PropagatedValue | undefined {
+    const { latest, siblings = [] } = keys[column] ?? {}
+    return siblings.findLast(
+      (write) => !presenceAt(write, node, at) && (write === latest || !hasDroppedValue(write, node, at)),
+    )
   }
+
+  const isUpToDate = (node: string, column: number) =>
+    keys[column]?.latest !== undefined && !findMissing(node, column)
 
   function getCell(node: string, column: number): PropagationCell {
     const held = listHeld(node, column)
@@ -45,10 +53,11 @@ export function buildStoreModel(
     const held = listHeld(node, column)
     const latest = keys[column]?.latest
     if (latest === undefined) return 'no node has a value.'
-    const delivery = describeDelivery(network, latest, { node, at, arrow })
-    if (held.length === 1 && held[0] === latest) return `${formatStored(latest)}, ${delivery}`
+    const missing = findMissing(node, column)
+    const delivery = describeDelivery(network, missing ?? latest, { node, at, arrow })
+    if (held.length === 1 && !missing) return `${formatStored(latest)}, ${delivery}`
     const contents = `${held.length > 1 ? 'siblings ' : ''}${held.map(formatStored).join(', ') || 'no value'}`
-    return `${contents}. The latest write is ${formatStored(latest)}: ${delivery}`
+    return `${contents}. ${missing ? 'It lacks' : 'The latest is'} ${formatStored(missing ?? latest)}: ${delivery}`
   }
 
   const written = keys.filter(({ latest }) => latest)
@@ -62,7 +71,7 @@ export function buildStoreModel(
         maxValueWidth,
         Math.max(...writes.map((write) => stringWidth(formatStored(write)))),
       )
-      const width = hasSiblings ? Math.min(writes.length, 3) * (widest + 3) - 3 : widest
+      const width = hasSiblings ? Math.min(maxSiblingsWidth, writes.length * (widest + 3) - 3) : widest
       return {
         label: sanitize(JSON.stringify(key)),
         textWidth: width + ' stale'.length,

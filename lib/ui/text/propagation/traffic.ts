@@ -1,6 +1,5 @@
 import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
-import type { Value } from '../../../simulator/protocol/message.ts'
-import { isHeader } from '../../../simulator/protocol/message.ts'
+import { isHeader, type Value } from '../../../simulator/protocol/message.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../network/network.ts'
 import { toPayloadValue } from '../network/transmissions.ts'

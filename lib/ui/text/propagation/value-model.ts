@@ -2,9 +2,14 @@ import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../network/network.ts'
 import { pluralize } from '../text.ts'
 import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from './describe.ts'
-import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
+import type { CellState, PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import { formatValueLabel, type PropagatedValue, presenceAt, valuesAt } from './propagation.ts'
 import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './traffic.ts'
+
+function listRemovalStates(network: NetworkView): CellState[] {
+  if (supportsRemoval(network)) return ['removed']
+  return network.propagation.hasRemovals ? ['forgotten'] : []
+}
 
 /** For broadcasts and sets: one column per value. */
 export function buildValueModel(
@@ -66,14 +71,7 @@ export function buildValueModel(
     })),
     focusColumn: Math.max(0, selected ? values.indexOf(selected) : written.length - 1),
     summary: summarize(),
-    legend: [
-      'origin',
-      'present',
-      'in flight',
-      'dropped',
-      supportsRemoval(network) ? 'removed' : 'lost',
-      'absent',
-    ],
+    legend: ['origin', 'present', 'in flight', 'dropped', ...listRemovalStates(network), 'absent'],
     shortTextLegend: 'ms',
     totals: { row: 'has', column: 'reach' },
     isUpToDate: (node, column) => presenceAt(getValue(column), node, at) !== undefined,

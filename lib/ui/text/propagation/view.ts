@@ -53,6 +53,8 @@ export function buildPropagationView(
   const layout = chooseLayout(model, {
     width: canvas.width,
     labelWidth: Math.max(6, ...nodes.map((node) => `[${node}]${health.has(node) ? ' x ' : ''}`.length)),
+    nodeCount: nodes.length,
+    hasSelection: cursor.node !== undefined,
     blockCount: Math.ceil(maxRows / blockHeight),
   })
 
@@ -107,6 +109,15 @@ export function formatOverflow(noun: string, ...sides: [arrow: string, count: nu
         `${arrow} ${index === length - 1 ? pluralize(count, noun) : count}`,
     )
     .join(' ')
+}
+
+/** The table in words, for screen readers. */
+export function describePropagation(network: NetworkView, cursor: TableCursor): string {
+  const model = buildPropagationModel(network, cursor)
+  const { summary, noun, columns, focusColumn } = model
+  const { node } = cursor
+  if (node === undefined) return `${summary}.`
+  return `${summary}. ${titles[noun]} ${columns[focusColumn]?.label} at ${node}: ${model.describeCell(node, focusColumn, 'to')}`
 }
 
 const titles = { value: 'Value', key: 'Key', member: 'Member' }

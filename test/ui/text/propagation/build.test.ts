@@ -70,28 +70,6 @@ describe('buildPropagation', () => {
     expect([99, 100, 200].map((at) => healthAt(propagation, 'n2', at))).toEqual(['up', 'down', 'up'])
   })
 
-  it('records partition intervals', () => {
-    const links = [{ from: ['n1'], to: ['n2'] }]
-    const plan = {
-      faults: [{ kind: 'partition' as const, name: 'split', from: 50, to: 80, links }],
-      until: 500,
-    }
-    const { partitions } = buildPropagation(
-      floodTrace(line(2), [broadcast(0, 'n1', 1), broadcast(200, 'n1', 2)], plan),
-    )
-    expect(partitions).toEqual([{ name: 'split', from: 50, to: 80 }])
-  })
-
-  it('counts (node, value) pairs over time', () => {
-    const { informed, sendTimes } = buildPropagation(floodTrace(line(3), [broadcast(0, 'n1', 1)]))
-    expect(informed.map(({ at, pairs }) => [at, pairs])).toEqual([
-      [0, 1],
-      [10, 2],
-      [20, 3],
-    ])
-    expect(sendTimes).toEqual([0, 10])
-  })
-
   it('follows a value through a timer to the message that brought it', () => {
     const value = firstValue(buildRelayTrace((at) => [{ at, cause: 3, kind: 'timer', node: 'n2' }]))
     expect(presenceAt(value, 'n2', 100)).toMatchObject({ hops: 1, source: 'n1' })

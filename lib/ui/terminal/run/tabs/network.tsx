@@ -1,5 +1,7 @@
 import { Box } from 'ink'
 import { layoutNodes } from '../../../text/network/layout.ts'
+import { hasRounds } from '../../../text/propagation/rounds.ts'
+import { hasPropagation } from '../../../text/propagation/view.ts'
 import type { Canvas } from '../../../text/render-options.ts'
 import { hardWrap } from '../../../text/text.ts'
 import { formatHeadline, renderCenteredPlot, renderSelectedNode } from '../../../viewer/render.ts'
@@ -9,7 +11,7 @@ import { Paragraph } from '../../components/paragraph.tsx'
 import { Plot } from '../../components/plot.tsx'
 import { ScrollText } from '../../components/scroll-view.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
-import { hasPropagation, hasRounds, PropagationTable } from '../../table/propagation-table.tsx'
+import { PropagationTable } from '../../table/propagation-table.tsx'
 import type { RunState } from '../state.ts'
 import { MessagesPane } from './messages.tsx'
 
@@ -33,6 +35,7 @@ export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tabl
         since={getHighlightStart(viewer)}
         node={node}
         value={flow.value}
+        member={chart?.subject}
         mode={hasRounds(network) ? mode : 'nodes'}
       />
     </Pane>

@@ -1,0 +1,108 @@
+import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import type { EventOf } from '../../../../lib/simulator/trace/event.ts'
+import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
+import { createCleanEnv, createDirWithWorkspace, executable } from '../../../cli/workbench.ts'
+import { endAll, type Frame, startInTerminal } from '../harness/terminal.ts'
+
+afterAll(endAll)
+
+/** Wide enough for every column to have a heading. */
+const size = { columns: 360, rows: 42 }
+
+it.each([
+  ['1.1', '1-naive-broadcast/1-basic-broadcast'],
+  ['2.3', '2-gossip-protocol/3-gossip-timer'],
+  ['4.3', '4-epidemic-crdts/3-lww-kv'],
+])('grading %s fills in a table that matches the trace', { timeout: 180_000 }, async (task, folder) => {
+  const cwd = await createDirWithWorkspace()
+  const workspace = join(cwd, 'gossip-workspace')
+  copyFileSync(join('solutions', folder, 'solution.ts'), join(workspace, `${folder}.ts`))
+  const terminal = startInTerminal(process.execPath, [executable], size, createCleanEnv(), cwd)
+  await terminal.shows('? help')
+  terminal.press(`/${task}`)
+  await terminal.shows('1 task found')
+  terminal.press('\r')
+  await terminal.shows('e edit')
+  terminal.press('g')
+  // Playback advances by a bounded step per tick, so a slow machine still draws the intermediate frames.
+  await terminal.drawn((frame) => hasPassed(frame) && frame.lines.some((line) => line.includes('space play')))
+  terminal.press('q')
+  await terminal.exited
+
+  const trace = readSavedTrace(workspace, task)
+  const tables = terminal.frames.filter(hasPassed).map(parseTable)
+  expect(new Set(tables.map(({ cells }) => JSON.stringify(cells))).size).toBeGreaterThanOrEqual(3)
+  const changes = trace.events.filter((event) => event.kind === 'learn' || event.kind === 'forget')
+  for (const { at, precision, cells } of tables) {
+    expect(new Set(cells.map(({ node }) => node))).toEqual(new Set(trace.plan.nodes))
+    for (const { node, heading, text } of cells) {
+      const column = changes.filter(({ value, record }) => matchesJson(heading, record ? record.key : value))
+      expect(column, heading).not.toEqual([])
+      const history = column.filter((event) => event.node === node)
+      // The displayed clock is rounded, so a change this close could be on either side of it.
+      if (history.some((event) => Math.abs(event.at - at) <= precision)) continue
+      const held = findHeld(history.filter((event) => event.at <= at))
+      const message = `${node} shows "${text}" for ${heading} at ${at} ms`
+      const label = text.slice(2).replace(/ stale$/, '')
+      if (held === undefined) expect(text, message).toMatch(/^[·▸×]/)
+      else if (held.record) expect(matchesJson(label, held.record.value), message).toBe(true)
+      else if (held === column[0]) expect(text, message).toMatch(/^◆/)
+      else {
+        const latency = parseTime(label)
+        expect(Math.abs(held.at - (column[0]?.at ?? 0) - latency.at), message).toBeLessThanOrEqual(
+          latency.precision,
+        )
+      }
+    }
+  }
+})
+
+const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n next task'))
+
+/** A pass saves only the run that it plays. */
+function readSavedTrace(workspace: string, task: string): Trace {
+  const folder = join(workspace, '.workbench', 'runs')
+  const file = readdirSync(folder).find((name) => name.startsWith(task) && /-s\d+/.test(name)) ?? ''
+  return JSON.parse(readFileSync(join(folder, file), 'utf8'))
+}
+
+function findHeld(history: EventOf<'learn' | 'forget'>[]) {
+  return history.findLast(
+    ({ kind, value }, index) =>
+      kind === 'learn' && history.slice(index + 1).every((later) => later.value !== value),
+  )
+}
+
+function matchesJson(text: string, value: unknown): boolean {
+  const json = JSON.stringify(value)
+  return text.endsWith('…') ? json.startsWith(text.slice(0, -1)) : json === text
+}
+
+/** Parses "20", "20 ms" or "1.25 s". The precision is half of the last digit, in ms. */
+function parseTime(text: string) {
+  const unit = /\d ?s$/.test(text) ? 1000 : 1
+  const decimals = /\.(\d+)/.exec(text)?.[1]?.length ?? 0
+  return { at: Number.parseFloat(text) * unit, precision: (0.501 * unit) / 10 ** decimals }
+}
+
+function parseTable({ lines }: Frame) {
+  const top = lines.findIndex((line) => line.includes('│ node '))
+  const bottom = lines.findIndex((line) => line.includes('│ reach '))
+  const left = (lines[top] ?? '').indexOf('│ node ') + 2
+  const [header = '', ...rows] = lines.slice(top, bottom).map((line) => line.slice(left))
+  const headings = [...header.matchAll(/(?:value |key )?(-?\d+|"[^"…]*["…])|has|latest/g)]
+  const cells = rows
+    .filter((row) => /^n\d/.test(row))
+    .flatMap((row) =>
+      headings.slice(0, -1).map(({ 1: heading = '', index }, column) => {
+        const [cell = ''] = row.slice(index, (headings[column + 1]?.index ?? 0) - 1).split('  ')
+        const text = row[index - 1] === '[' ? cell.slice(0, cell.lastIndexOf(']')) : cell.trimEnd()
+        return { node: row.split(' ')[0], heading, text }
+      }),
+    )
+  const [, clock = ''] = /^ (?:▶|at) ([\d.]+ m?s)/m.exec(lines.join('\n')) ?? []
+  expect(clock).not.toBe('')
+  return { ...parseTime(clock), cells }
+}

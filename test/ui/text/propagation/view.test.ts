@@ -1,0 +1,93 @@
+import stringWidth from 'string-width'
+import { expect, it } from 'vitest'
+import { buildNetworkView, type NetworkView } from '../../../../lib/ui/text/network/network.ts'
+import { paintPlain } from '../../../../lib/ui/text/paint.ts'
+import { blockGap } from '../../../../lib/ui/text/propagation/layout.ts'
+import { renderFinalState } from '../../../../lib/ui/text/propagation/render.ts'
+import { hasRounds, listRounds } from '../../../../lib/ui/text/propagation/rounds.ts'
+import { buildRoundsView } from '../../../../lib/ui/text/propagation/rounds-view.ts'
+import { countTraffic } from '../../../../lib/ui/text/propagation/traffic.ts'
+import {
+  buildPropagationModel,
+  buildPropagationView,
+  hasPropagation,
+} from '../../../../lib/ui/text/propagation/view.ts'
+import { asciiSymbols } from '../../../../lib/ui/text/symbols.ts'
+import { formatTable } from '../../../../lib/ui/text/table.ts'
+import { runPlan } from '../../../support/run.ts'
+import { buildScenarioPlan } from '../../../support/task-grading.ts'
+import { broadcast, floodTrace, ring } from '../flood.ts'
+
+const style = { width: 80, paint: paintPlain, symbols: asciiSymbols }
+
+/** Runs a task's solution in its first few scenarios. */
+async function simulateTask(folder: string): Promise<NetworkView[]> {
+  const load = (file: string) => import(new URL(`../../../../${file}`, import.meta.url).href)
+  const { default: grader } = await load(`exercises/${folder}/grader.ts`)
+  const { default: main } = await load(`solutions/${folder}/solution.ts`)
+  return grader.scenarios
+    .slice(0, 5)
+    .map(({ name }: { name: string }) =>
+      buildNetworkView(runPlan(main, buildScenarioPlan(grader, name)).trace),
+    )
+}
+
+function listStates(network: NetworkView): string[] {
+  const { nodes, changeTimes } = network.propagation
+  return changeTimes.slice(0, 60).flatMap((at) => {
+    const model = buildPropagationModel(network, { at, since: at })
+    return nodes.flatMap((node) => model.columns.map((_, column) => model.getCell(node, column).state))
+  })
+}
+
+function expectToFit(network: NetworkView, width: number, height: number) {
+  const cursor = { at: network.propagation.end / 2, since: 0, node: 'n2' }
+  for (const buildView of hasRounds(network)
+    ? [buildPropagationView, buildRoundsView]
+    : [buildPropagationView]) {
+    const { blocks, notes } = buildView(network, cursor, { ...style, width, height })
+    const tables = blocks.map((block) => formatTable(block, style))
+    const widths = tables.map((lines) => Math.max(...lines.map((line) => stringWidth(line))))
+    expect(widths.reduce((sum, next) => sum + blockGap + next)).toBeLessThanOrEqual(width)
+    expect(Math.max(...tables.map(({ length }) => length)) + notes.length).toBeLessThan(height)
+  }
+}
+
+it.each([
+  ['2-gossip-protocol/3-gossip-timer', ['origin', 'present', 'in flight', 'dropped']],
+  ['4-epidemic-crdts/2-twopset', ['present', 'removed']],
+  ['4-epidemic-crdts/4-lww-data-loss', ['siblings', 'stale']],
+  ['5-beyond-the-track/1-swim', ['alive', 'suspect', 'removed', 'down']],
+])('the table for %s shows %j and fits any pane', async (folder, states) => {
+  const networks = (await simulateTask(folder)).filter(hasPropagation)
+  expect([...new Set(networks.flatMap(listStates))]).toEqual(expect.arrayContaining(states))
+  for (const network of networks)
+    for (const width of [36, 60, 76, 116])
+      for (const height of [5, 16, 32]) expectToFit(network, width, height)
+})
+
+it('counts a forward as a duplicate once it reaches a node that has the value', () => {
+  const network = buildNetworkView(floodTrace(ring(3), [broadcast(100, 'n1', 7)]))
+  expect([119, 120].map((at) => countTraffic(network, 'n2', at).duplicates)).toEqual([0, 1])
+  expect(hasRounds(network)).toBe(false)
+})
+
+it('every forward-once message either informs a node or is a duplicate', async () => {
+  const networks = (await simulateTask('2-gossip-protocol/1-gossip-fanout')).filter(
+    (network) => hasRounds(network) && network.propagation.nodes.length > 5,
+  )
+  const rounds = networks.flatMap((network) =>
+    network.propagation.values.flatMap((value) => listRounds(network, value).slice(1)),
+  )
+  expect(rounds.some(({ predicted }) => predicted !== undefined)).toBe(true)
+  for (const { sends, arrivals, duplicates } of rounds)
+    expect(sends).toHaveLength(arrivals.length + duplicates.length)
+})
+
+it.each([
+  ['0-warm-up/1-echo', /^$/],
+  ['5-beyond-the-track/4-last-seat', /^\d+ of \d+ seats sold/],
+])('%s prints no table', async (folder, expected) => {
+  for (const network of await simulateTask(folder))
+    expect(renderFinalState(network, style).join('\n')).toMatch(expected)
+})
