@@ -78,6 +78,6 @@ function describeModel(network: NetworkView, hasPrediction: boolean): string {
   const { loss } = network.trace.plan
   const params = `fanout ${fanout}${loss ? ` and ${Math.round(loss * 100)}% loss` : ''}`
   return intervalMs === undefined
-    ? `${round} The prediction is the mean reach if each node forwards once with ${params}.`
+    ? `${round} The prediction is the mean reach if each node forwards once with ${params}. Skipping the sender reaches more.`
     : `${round} The prediction is the mean reach of synchronous push gossip with ${params}. Pulling or forwarding on receipt is faster.`
 }

@@ -44,7 +44,7 @@ export function buildStoreModel(
     const intervals = held.flatMap((write) => presenceAt(write, node, at) ?? [])
     const text = held.map(formatStored).join(' | ')
     const cell = { text, shortText: text, changedAt: Math.max(...intervals.map(({ from }) => from)) }
-    if (!isUpToDate(node, column)) return { ...cell, state: 'stale', text: `${text} stale` }
+    if (!isUpToDate(node, column)) return { ...cell, state: 'stale', text: `stale ${text}` }
     if (held.length > 1) return { ...cell, state: 'siblings' }
     return { ...cell, state: intervals[0]?.hops === 0 ? 'origin' : 'present' }
   }

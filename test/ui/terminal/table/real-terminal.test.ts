@@ -32,7 +32,7 @@ it.each([
   await terminal.exited
 
   const trace = readSavedTrace(workspace, task)
-  const tables = terminal.frames.filter(hasPassed).map(parseTable)
+  const tables = terminal.frames.filter(hasPassed).filter(hasOneBlock).map(parseTable)
   expect(new Set(tables.map(({ cells }) => JSON.stringify(cells))).size).toBeGreaterThanOrEqual(3)
   const changes = trace.events.filter((event) => event.kind === 'learn' || event.kind === 'forget')
   for (const { at, precision, cells } of tables) {
@@ -45,7 +45,7 @@ it.each([
       if (history.some((event) => Math.abs(event.at - at) <= precision)) continue
       const held = findHeld(history.filter((event) => event.at <= at))
       const message = `${node} shows "${text}" for ${heading} at ${at} ms`
-      const label = text.slice(2).replace(/ stale$/, '')
+      const label = text.slice(2).replace(/^stale /, '')
       if (held === undefined) expect(text, message).toMatch(/^[·▸×]/)
       else if (held.record) expect(matchesJson(label, held.record.value), message).toBe(true)
       else if (held === column[0]) expect(text, message).toMatch(/^◆/)
@@ -60,6 +60,9 @@ it.each([
 })
 
 const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n next task'))
+
+/** After the panes change, the first frame still uses the table's previous size. */
+const hasOneBlock = ({ lines }: Frame) => lines.some((line) => line.includes('│ reach '))
 
 /** A pass saves only the run that it plays. */
 function readSavedTrace(workspace: string, task: string): Trace {

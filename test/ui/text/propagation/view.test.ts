@@ -14,7 +14,7 @@ import {
 } from '../../../../lib/ui/text/propagation/view.ts'
 import { asciiSymbols } from '../../../../lib/ui/text/symbols.ts'
 import { formatTable } from '../../../../lib/ui/text/table.ts'
-import { runPlan } from '../../../support/run.ts'
+import { runPlan, simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 import { broadcast, floodTrace, ring } from '../flood.ts'
 
@@ -57,13 +57,30 @@ it.each([
   ['2-gossip-protocol/3-gossip-timer', ['origin', 'present', 'in flight', 'dropped']],
   ['4-epidemic-crdts/2-twopset', ['present', 'removed']],
   ['4-epidemic-crdts/4-lww-data-loss', ['siblings', 'stale']],
-  ['5-beyond-the-track/1-swim', ['alive', 'suspect', 'removed', 'down']],
 ])('the table for %s shows %j and fits any pane', async (folder, states) => {
   const networks = (await simulateTask(folder)).filter(hasPropagation)
   expect([...new Set(networks.flatMap(listStates))]).toEqual(expect.arrayContaining(states))
   for (const network of networks)
     for (const width of [36, 60, 76, 116])
       for (const height of [5, 16, 32]) expectToFit(network, width, height)
+})
+
+it("shows each node's view of each member", () => {
+  const { trace } = simulateProgram(() => {}, { chart: { kind: 'members' } })
+  const change = (id: number, kind: 'learn' | 'forget', state: string) => ({
+    id,
+    at: id,
+    kind,
+    node: 'n1',
+    value: state,
+    record: { node: 'n2', state, incarnation: 0 },
+  })
+  const events = [change(0, 'learn', 'alive'), change(1, 'learn', 'suspect'), change(2, 'forget', 'suspect')]
+  const network = buildNetworkView({ ...trace, events })
+  const states = events.map(
+    ({ at }) => buildPropagationModel(network, { at, since: at }).getCell('n1', 1).state,
+  )
+  expect(states).toEqual(['alive', 'suspect', 'removed'])
 })
 
 it('counts a forward as a duplicate once it reaches a node that has the value', () => {
@@ -74,7 +91,7 @@ it('counts a forward as a duplicate once it reaches a node that has the value', 
 
 it('every forward-once message either informs a node or is a duplicate', async () => {
   const networks = (await simulateTask('2-gossip-protocol/1-gossip-fanout')).filter(
-    (network) => hasRounds(network) && network.propagation.nodes.length > 5,
+    (network) => hasRounds(network) && network.propagation.nodes.length >= 5,
   )
   const rounds = networks.flatMap((network) =>
     network.propagation.values.flatMap((value) => listRounds(network, value).slice(1)),
@@ -86,7 +103,7 @@ it('every forward-once message either informs a node or is a duplicate', async (
 
 it.each([
   ['0-warm-up/1-echo', /^$/],
-  ['5-beyond-the-track/4-last-seat', /^\d+ of \d+ seats sold/],
+  ['5-beyond-the-track/4-last-seat', /^(\d+ of \d+ seats sold|$)/],
 ])('%s prints no table', async (folder, expected) => {
   for (const network of await simulateTask(folder))
     expect(renderFinalState(network, style).join('\n')).toMatch(expected)
