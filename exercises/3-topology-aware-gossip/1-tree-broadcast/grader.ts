@@ -42,21 +42,21 @@ const checks: Check[] = [
   readYourWritesCheck(allScenarios, workload),
   {
     id: 'tree',
-    name: 'The neighbours make one tree',
+    name: 'Neighbors form a spanning tree',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: checkSpanningTree,
   },
   {
     id: 'degree',
-    name: `No node has more than ${maxNeighbors} neighbours`,
+    name: `At most ${maxNeighbors} neighbors per node`,
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: (run) => checkMaxDegree(run, maxNeighbors),
   },
   {
     id: 'path',
-    name: 'No way is longer than 4 · ⌈log₂ n⌉',
+    name: 'Diameter is at most 4 · ⌈log₂ n⌉',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: checkDiameter,
@@ -70,7 +70,7 @@ const checks: Check[] = [
   },
   {
     id: 'edges',
-    name: 'Values keep to the tree',
+    name: 'Values use only tree edges',
     scenarios: countableScenarios,
     acceptsPartialRuns: true,
     evaluate: (run) => checkTreeEdgesOnly(run, workload),

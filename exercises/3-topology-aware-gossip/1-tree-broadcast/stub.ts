@@ -17,7 +17,7 @@ export default function (node: Node) {
   // Request: { message: 42 }, from a client or a neighbor. Forward it with
   // node.send(neighbor, { type: 'broadcast', message })
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message and pass it on to your neighbours in the tree.')
+    throw node.error(10, 'Not written yet: store the value and forward it to your tree neighbors.')
   })
 
   node.on('tree_info', () => {

@@ -18,7 +18,7 @@ export default function (node: Node) {
   // Request: { message: 42 }, from a client or a neighbor.
   // A neighbor expects { type: 'broadcast_ack', message } in return.
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message, pass it on along the tree, and acknowledge it.')
+    throw node.error(10, 'Not written yet: store the value, forward it along the tree, and ack it.')
   })
 
   node.on('broadcast_ack', () => {})

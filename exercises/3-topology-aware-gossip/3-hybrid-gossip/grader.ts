@@ -68,13 +68,13 @@ const checks: Check[] = [
   noLostValuesCheck(faultFreeScenarios, workload),
   {
     id: 'speed',
-    name: 'Values arrive as fast as in a tree',
+    name: 'Delivers as fast as a tree',
     scenarios: ['three', 'long-values', 'calm-25'],
     evaluate: (run) => checkTreeLatency(run, workload, hopMs),
   },
   {
     id: 'share',
-    name: '95 % of values come by the tree',
+    name: 'The tree delivers 95% of values',
     scenarios: ['long-values', 'calm-25'],
     evaluate(run) {
       const finding = checkTreeShare(run, workload, treeShare)
@@ -83,7 +83,7 @@ const checks: Check[] = [
   },
   {
     id: 'repaired',
-    name: 'Faults are repaired within 15 s',
+    name: 'Repairs losses within 15 s',
     scenarios: faultScenarios,
     slackMs: 250,
     evaluate(run) {
@@ -95,19 +95,19 @@ const checks: Check[] = [
   },
   {
     id: 'delivery',
-    name: 'delivery_info says how a value came',
+    name: 'delivery_info is accurate',
     scenarios: clusterScenarios,
     evaluate: checkDeliveryInfo,
   },
   {
     id: 'stats',
-    name: 'hybrid_stats counts both ways',
+    name: 'hybrid_stats is accurate',
     scenarios: clusterScenarios,
     evaluate: checkHybridStats,
   },
   {
     id: 'cost',
-    name: 'All forwards stay within budget',
+    name: 'Stays within the message budget',
     scenarios: clusterScenarios,
     shrinkable: false,
     acceptsPartialRuns: true,
@@ -116,7 +116,7 @@ const checks: Check[] = [
   noPhantomValuesCheck(allScenarios, workload),
   {
     id: 'lazy',
-    name: 'Gossip sends no value needlessly',
+    name: 'Gossip avoids redundant payloads',
     gold: true,
     scenarios: ['long-values'],
     evaluate: (run) => checkPayloadBytes(run, workload, payloadFactor),

@@ -15,7 +15,7 @@ export default function (node: Node) {
 
   // Request: { message: 42 }, from a client.
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message, and send a tree_broadcast to your neighbours.')
+    throw node.error(10, 'Not written yet: store the value and send a tree_broadcast to your neighbors.')
   })
 
   // Request: { message: 42 } plus any fields you add, from a tree neighbor.
@@ -25,7 +25,7 @@ export default function (node: Node) {
 
   // value: 42 → delivered_via: 'gossip', hops: 2
   node.on('delivery_info', ({ value }: { value: Value }) => {
-    throw node.error(20, `${JSON.stringify(value)} has not come here`)
+    throw node.error(20, `Unknown value: ${JSON.stringify(value)}`)
   })
 
   node.on('hybrid_stats', () => {

@@ -13,21 +13,21 @@ export default function (node: Node) {
 
   // Request: { blocked: ['n3'] }. Replaces the previous blocklist.
   node.on('partition', () => {
-    throw node.error(10, 'Not written yet: keep the list, and send nothing to those in it.')
+    throw node.error(10, 'Not written yet: store the blocklist and drop messages to and from those peers.')
   })
 
   node.on('heal', () => {
-    throw node.error(10, 'Not written yet: block nobody any more.')
+    throw node.error(10, 'Not written yet: clear the blocklist.')
   })
 
   // Reply: { blocked: ['n3'], is_partitioned: true, messages_dropped: 2 }
   node.on('partition_status', () => {
-    throw node.error(10, 'Not written yet: tell the list and the count.')
+    throw node.error(10, 'Not written yet: return the blocklist and the drop count.')
   })
 
   // Request: { message: 42 }
   node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the message, and let the others come to know it.')
+    throw node.error(10, 'Not written yet: store the value and gossip it to your peers.')
   })
 
   node.on('read', () => {

@@ -38,7 +38,7 @@ const checks: Check[] = [
   {
     ...validReadsCheck(allScenarios, workload),
     id: 'grows',
-    name: 'Reads are true, nothing vanishes',
+    name: 'Reads are accurate and monotonic',
   },
   mergeLawsCheck(isolatedScenarios, laws),
   scriptCheck(script),
@@ -46,13 +46,13 @@ const checks: Check[] = [
   ackedWritesVisibleCheck(allScenarios, workload),
   {
     id: 'new-count',
-    name: 'new_count counts what was new',
+    name: 'new_count counts new elements',
     scenarios: allScenarios,
     evaluate: (run) => checkNewCount(run, workload),
   },
   {
     id: 'equal',
-    name: 'After 5 s all nodes hold the same',
+    name: 'Converges within 5 s',
     scenarios: clusterScenarios,
     evaluate: (run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs),
   },

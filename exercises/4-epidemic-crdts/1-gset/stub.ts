@@ -9,7 +9,7 @@ export default function (node: Node) {
 
   // element: 'x' → add_ok
   node.on('add', () => {
-    throw node.error(10, 'Not written yet: keep the element, and let the other replicas hear of it.')
+    throw node.error(10, 'Not written yet: store the element and gossip it to the other replicas.')
   })
 
   // elements: ['a', 'b'] → merge_ok, new_count: 2 (how many were new to this replica)

@@ -36,7 +36,7 @@ const checks: Check[] = [
   repliesCheck(allScenarios, replySchemas),
   {
     id: 'removes',
-    name: 'Only what is shown can be removed',
+    name: 'Removes only present elements',
     scenarios: allScenarios,
     evaluate: (run) => checkRemoveReplies(run, workload),
   },
@@ -46,7 +46,7 @@ const checks: Check[] = [
   scriptCheck(script),
   {
     id: 'any-history',
-    name: 'Random requests give the right set',
+    name: 'Handles random request sequences',
     scenarios: isolatedScenarios,
     evaluate: checkAgainstModel,
   },
@@ -54,19 +54,19 @@ const checks: Check[] = [
   ackedWritesVisibleCheck(allScenarios, workload),
   {
     id: 'stays-removed',
-    name: 'What was removed stays away',
+    name: 'Removed elements never return',
     scenarios: allScenarios,
     evaluate: (run) => checkStaysRemoved(run, workload),
   },
   {
     id: 'equal-removed',
-    name: 'After 5 s removals are everywhere',
+    name: 'Removes propagate within 5 s',
     scenarios: clusterScenarios,
     evaluate: (run) => checkRemovedEverywhere(run, workload, convergeWithinMs),
   },
   {
     id: 'equal-added',
-    name: 'After 5 s additions are everywhere',
+    name: 'Adds propagate within 5 s',
     scenarios: clusterScenarios,
     evaluate: (run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs),
   },

@@ -9,7 +9,7 @@ export default function (node: Node) {
 
   // element: 'x' → add_ok
   node.on('add', () => {
-    throw node.error(10, 'Not written yet: keep the element, and let the other replicas hear of it.')
+    throw node.error(10, 'Not written yet: store the element and gossip it to the other replicas.')
   })
 
   // element: 'x' → remove_ok. If it isn't in the set, throw node.error(20, …).

@@ -6,17 +6,17 @@ type Entry = { value: Json; ts: number; node: string }
 // A handler receives the message body and the full message: ({ message }, { src }) => …
 // The node API is documented in ../.workbench/types/gossip-workbench.d.ts
 export default function (node: Node) {
-  const held = new Map<string, Entry>()
+  const store = new Map<string, Entry>()
 
   // key: 'x', value: 7 → write_ok, ts: 12.5
   node.on('write', () => {
-    throw node.error(10, 'Not written yet: stamp the value, keep it, and let the other replicas hear of it.')
+    throw node.error(10, 'Not written yet: store the value with a timestamp and replicate it.')
   })
 
   // key: 'x' → kv_read_ok, key, value, ts
   node.on('kv_read', ({ key }) => {
-    const entry = held.get(key)
-    if (entry === undefined) throw node.error(20, `Nothing is held under ${key}`)
+    const entry = store.get(key)
+    if (entry === undefined) throw node.error(20, `Key not found: ${key}`)
     return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
   })
 

@@ -52,7 +52,7 @@ const checks: Check[] = [
   },
   {
     id: 'reads',
-    name: 'Reads show siblings and conflicts',
+    name: 'Reads return siblings and conflicts',
     validatesReads: true,
     scenarios: allScenarios,
     evaluate(run) {
@@ -69,37 +69,37 @@ const checks: Check[] = [
   },
   {
     id: 'kept',
-    name: 'Only what is covered disappears',
+    name: 'Discards only dominated versions',
     scenarios: vvScenarios,
     evaluate: checkNoDroppedVersions,
   },
   {
     id: 'race',
-    name: 'A race in vv mode leaves both',
+    name: 'vv mode keeps concurrent writes',
     scenarios: ['race-vv'],
     evaluate: (run) => checkConvergence(run, convergeWithinMs, 'several'),
   },
   {
     id: 'resolved',
-    name: 'Who read all siblings settles them',
+    name: 'A full context resolves a conflict',
     scenarios: ['race-vv', 'halves-vv'],
     evaluate: (run) => checkConvergence(run, convergeWithinMs, 'one'),
   },
   {
     id: 'loss',
-    name: 'A race in lww mode leaves one',
+    name: 'lww mode keeps the later write',
     scenarios: ['race-lww'],
     evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'healed',
-    name: 'In vv mode all end up equal',
+    name: 'Converges within 5 s in vv mode',
     scenarios: ['halves-vv', 'orders', 'in-flight', schedules.scenario],
     evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'healed-lww',
-    name: 'In lww mode all end up equal',
+    name: 'Converges within 5 s in lww mode',
     scenarios: ['halves-lww'],
     evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
@@ -111,7 +111,7 @@ const checks: Check[] = [
   },
   {
     id: 'context',
-    name: 'Reads hand out the context',
+    name: 'Reads return a causal context',
     gold: true,
     scenarios: allScenarios,
     evaluate: checkReadContext,

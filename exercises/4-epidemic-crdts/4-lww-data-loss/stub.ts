@@ -19,13 +19,13 @@ export default function (node: Node) {
   // key, value, context: {} → vv_write_ok, vc: { c1: 1 }
   // The client ID (c1) is the src of the message: ({ key, value, context }, { src }) => …
   node.on('vv_write', () => {
-    throw node.error(10, `Not written yet: keep the value as a version with its own vector, in mode ${mode}.`)
+    throw node.error(10, `Not written yet: store the value with its version vector (${mode} mode).`)
   })
 
   // key → vv_read_ok, values: [{ value, vc }, …], conflict: true if there are siblings
   node.on('vv_read', ({ key }) => {
     const versions = store.get(key)
-    if (versions === undefined) throw node.error(20, 'There is no such key')
+    if (versions === undefined) throw node.error(20, 'Key not found')
     return { type: 'vv_read_ok', values: versions, conflict: false }
   })
 }

@@ -9,12 +9,12 @@ export default function (node: Node) {
 
   // key: 'x', value: 3 → bench_write_ok, write_id: 1
   node.on('bench_write', () => {
-    throw node.error(10, 'Not written yet: store the value, and bring it to all replicas.')
+    throw node.error(10, 'Not written yet: store the value and replicate it.')
   })
 
   // key: 'x' → bench_read_ok, value: 3
   node.on('bench_read', ({ key }) => {
-    if (!store.has(key)) throw node.error(20, `Nobody has written ${JSON.stringify(key)}`)
+    if (!store.has(key)) throw node.error(20, `Key not found: ${JSON.stringify(key)}`)
     return { type: 'bench_read_ok', value: store.get(key) }
   })
 

@@ -22,43 +22,48 @@ const crashScenarios = ['lossy', 'crash']
 
 /** These aren't shrunk: removing nodes changes the whole run, and the chart handles any cluster size. */
 const clusterChecks: Check[] = [
-  { id: 'kept', name: 'Nobody who is up is dropped', scenarios: allScenarios, evaluate: checkNoFalseDrops },
+  { id: 'kept', name: 'Never drops a live node', scenarios: allScenarios, evaluate: checkNoFalseDrops },
   {
     id: 'suspected',
-    name: 'A bad link makes no suspect',
+    name: 'One bad link causes no suspicion',
     scenarios: ['calm', 'bad-link'],
     evaluate: checkNoFalseSuspicions,
   },
   {
     id: 'dropped',
-    name: 'A crashed node is dropped',
+    name: 'Drops crashed nodes within 32 s',
     scenarios: crashScenarios,
     evaluate: checkCrashDetected,
   },
   {
     id: 'together',
-    name: 'Once one drops it, all do',
+    name: 'Drops propagate within 10 s',
     scenarios: crashScenarios,
     evaluate: checkDropPropagated,
   },
-  { id: 'back', name: 'A node that returns is listed', scenarios: ['join', 'crash'], evaluate: checkRejoin },
+  {
+    id: 'back',
+    name: 'Restarted nodes rejoin within 15 s',
+    scenarios: ['join', 'crash'],
+    evaluate: checkRejoin,
+  },
   {
     id: 'incarnations',
-    name: 'Only you raise your number',
+    name: "Never raises a peer's incarnation",
     scenarios: allScenarios,
     needsExactTiming: true,
     evaluate: checkIncarnations,
   },
   {
     id: 'load',
-    name: 'At most 5 messages a second',
+    name: 'At most 5 messages/s per node',
     scenarios: ['calm'],
     acceptsPartialRuns: true,
     evaluate: checkLoad,
   },
   {
     id: 'small',
-    name: 'A message names at most 8 nodes',
+    name: 'At most 8 node IDs per message',
     gold: true,
     scenarios: ['calm', ...crashScenarios],
     evaluate: checkMessageSize,
@@ -69,7 +74,7 @@ const checks: Check[] = [
   repliesCheck(allScenarios, replySchemas),
   {
     id: 'lists',
-    name: 'Lists start with everybody',
+    name: 'Starts with a full membership list',
     isPrerequisite: true,
     scenarios: allScenarios,
     evaluate: checkMembershipLists,

@@ -4,7 +4,7 @@ export default function (node: Node) {
   // → members_ok, members: [{ node: 'n1', state: 'alive', incarnation: 0 }, …]
   // Every node in node.nodeIds starts like this. The state is 'alive' or 'suspect'; omit dropped nodes.
   node.on('members', () => {
-    throw node.error(10, 'Not written yet: the handler of "members"')
+    throw node.error(10, 'Not written yet: return the membership list.')
   })
 
   node.every(1000, async () => {

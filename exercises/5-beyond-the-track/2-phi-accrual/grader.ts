@@ -17,26 +17,36 @@ const required = scenarios.map(({ name }) => name).filter((name) => name !== 'no
 /** Shrinking is off: there are no requests to remove, and the first scenarios have only two or three nodes. */
 const checks: Check[] = [
   repliesCheck(required, replySchemas),
-  { id: 'pace', name: 'One heartbeat a second', scenarios: ['clock', 'calm'], evaluate: checkHeartbeatRate },
+  {
+    id: 'pace',
+    name: 'Sends one heartbeat per second',
+    scenarios: ['clock', 'calm'],
+    evaluate: checkHeartbeatRate,
+  },
   {
     id: 'entries',
-    name: 'Your own entry keeps rising',
+    name: 'Advances only its own entry',
     isPrerequisite: true,
     scenarios: required,
     evaluate: checkEntries,
   },
   {
     id: 'phi',
-    name: 'φ fits the news that arrived',
+    name: 'φ matches the heartbeat history',
     needsExactTiming: true,
     scenarios: required,
     evaluate: checkPhi,
   },
-  { id: 'suspects', name: 'Suspects are over the threshold', scenarios: required, evaluate: checkSuspects },
-  { id: 'passed-on', name: 'News is passed on', scenarios: ['calm'], evaluate: checkUpdateInterval },
+  {
+    id: 'suspects',
+    name: 'Suspects nodes above the threshold',
+    scenarios: required,
+    evaluate: checkSuspects,
+  },
+  { id: 'passed-on', name: "Relays peers' heartbeats", scenarios: ['calm'], evaluate: checkUpdateInterval },
   {
     id: 'normal',
-    name: "The paper's φ on request",
+    name: 'Supports the normal distribution',
     gold: true,
     needsExactTiming: true,
     scenarios: ['normal'],

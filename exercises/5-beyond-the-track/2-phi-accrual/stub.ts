@@ -14,6 +14,6 @@ export default function (node: Node) {
   // threshold: 8 → suspicion_ok, phi: { n2: 0.31, n3: 9.2 }, suspects: ['n3']
   // phi has an entry for every peer whose heartbeat has reached this node.
   node.on('suspicion', () => {
-    throw node.error(10, 'Not written yet: the handler of "suspicion"')
+    throw node.error(10, 'Not written yet: compute φ for each peer and list the suspects.')
   })
 }

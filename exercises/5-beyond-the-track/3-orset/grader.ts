@@ -22,14 +22,19 @@ const checks: Check[] = [
   validReadsCheck(allScenarios, workload),
   {
     id: 'removes',
-    name: 'Only what is shown can be removed',
+    name: 'Removes only present elements',
     scenarios: allScenarios,
     evaluate: (run) => checkRemoveReplies(run, workload),
   },
-  { id: 'left', name: 'After 5 s all show what is left', scenarios: allScenarios, evaluate: checkFinalState },
+  {
+    id: 'left',
+    name: 'Converges within 5 s, and adds win',
+    scenarios: allScenarios,
+    evaluate: checkFinalState,
+  },
   {
     id: 'short',
-    name: 'Old removals cost nothing',
+    name: "Tombstones don't accumulate",
     gold: true,
     scenarios: ['churn'],
     shrinkable: false,

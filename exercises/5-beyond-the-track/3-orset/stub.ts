@@ -7,10 +7,10 @@ export default function (node: Node) {
 
   // element: 'x' → add_ok
   node.on('add', () => {
-    throw node.error(10, 'Not written yet: keep the element, and let the other replicas hear of it.')
+    throw node.error(10, 'Not written yet: store the element with a unique tag and replicate it.')
   })
 
-  // element: 'x' → remove_ok; if it isn't there: throw node.error(20, …)
+  // element: 'x' → remove_ok. If it isn't in the set, throw node.error(20, …).
   node.on('remove', () => {
     return { type: 'remove_ok' }
   })

@@ -25,7 +25,7 @@ const checks: Check[] = [
   repliesCheck(standardScenarios, replySchemas),
   {
     id: 'left',
-    name: 'Asking what is left changes nothing',
+    name: 'Balance queries are read-only',
     validatesReads: true,
     scenarios: standardScenarios,
     evaluate: checkBalanceReadable,
@@ -33,7 +33,7 @@ const checks: Check[] = [
   scriptCheck(script),
   {
     id: 'oversold',
-    name: 'No more is sold than there is',
+    name: 'Never oversells',
     scenarios: [...clusterScenarios, 'rush'],
     evaluate(run) {
       const finding = checkNoOverselling(run)
@@ -42,19 +42,19 @@ const checks: Check[] = [
   },
   {
     id: 'cut-off',
-    name: 'Who is cut off sells its share',
+    name: 'Sells its share during a partition',
     scenarios: ['cut', 'cut-doors'],
     evaluate: (run) => checkPartitionSales(run, 'per-node'),
   },
   {
     id: 'refused',
-    name: 'Nobody is refused a free seat',
+    name: 'No rejections while seats remain',
     scenarios: ['one-door', 'three-seats'],
     evaluate: checkNoFalseRejections,
   },
   {
     id: 'sold-out',
-    name: 'In the end every seat is sold',
+    name: 'Eventually sells every seat',
     scenarios: clusterScenarios,
     // Shrinking would leave fewer buyers than seats.
     shrinkable: false,
@@ -62,7 +62,7 @@ const checks: Check[] = [
   },
   {
     id: 'whole-side',
-    name: 'A side sells all that it has',
+    name: 'Rebalances within a partition',
     gold: true,
     scenarios: ['cut-doors'],
     evaluate: (run) => checkPartitionSales(run, 'pooled'),

@@ -73,7 +73,7 @@ export default function (node: Node) {
 
   node.on('delivery_info', ({ value }) => {
     const delivery = known.get(value)
-    if (delivery === undefined) throw node.error(20, `${JSON.stringify(value)} has not come here`)
+    if (delivery === undefined) throw node.error(20, `Unknown value: ${JSON.stringify(value)}`)
     return { type: 'delivery_info_ok', value, delivered_via: delivery.via, hops: delivery.hops }
   })
 

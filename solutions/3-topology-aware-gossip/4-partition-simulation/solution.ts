@@ -52,8 +52,8 @@ export default function (node: Node) {
 
   // Push-pull: reply with the values the sender is missing, so that one exchange updates both nodes.
   node.on('sync', ({ messages }: { messages: Value[] }) => {
-    const theirs = new Set(messages)
-    const missing = [...seen].filter((value) => !theirs.has(value))
+    const remote = new Set(messages)
+    const missing = [...seen].filter((value) => !remote.has(value))
     learn(messages)
     return { type: 'sync_ok', messages: missing }
   })

@@ -21,7 +21,7 @@ export default function (node: Node) {
   })
 
   node.on('remove', ({ element }) => {
-    if (!isPresent(element)) throw node.error(20, 'it is not in the set')
+    if (!isPresent(element)) throw node.error(20, 'not in the set')
     removed.add(element)
     return { type: 'remove_ok' }
   })

@@ -42,7 +42,7 @@ export default function (node: Node) {
 
   node.on('kv_read', ({ key }) => {
     const entry = store.get(key)
-    if (entry === undefined) throw node.error(20, `Nothing is held under ${JSON.stringify(key)}`)
+    if (entry === undefined) throw node.error(20, `Key not found: ${JSON.stringify(key)}`)
     return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
   })
 

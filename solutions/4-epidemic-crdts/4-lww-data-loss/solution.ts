@@ -42,8 +42,7 @@ export default function (node: Node) {
 
   node.on('vv_read', ({ key }) => {
     const versions = store.get(key)
-    if (versions === undefined)
-      throw node.error(20, `nobody has written ${JSON.stringify(key)} as far as I know`)
+    if (versions === undefined) throw node.error(20, `Key not found: ${JSON.stringify(key)}`)
     return {
       type: 'vv_read_ok',
       values: versions.map(({ value, vc }) => ({ value, vc })),

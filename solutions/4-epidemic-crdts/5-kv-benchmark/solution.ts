@@ -30,7 +30,7 @@ export default function (node: Node) {
     const others = node.peers.filter((peer) => peer !== except)
     for (let remaining = Math.min(fanout, others.length); remaining > 0; remaining--) {
       const [peer] = others.splice(Math.floor(node.random() * others.length), 1)
-      if (peer !== undefined) send(peer, { type: 'news', entries })
+      if (peer !== undefined) send(peer, { type: 'push', entries })
     }
   }
 
@@ -53,7 +53,7 @@ export default function (node: Node) {
     return { type: 'bench_write_ok', write_id: writes }
   })
 
-  node.on('news', ({ entries }, { src }) => {
+  node.on('push', ({ entries }, { src }) => {
     const accepted = merge(entries)
     if (accepted.length > 0) spread(accepted, src)
   })
@@ -65,15 +65,15 @@ export default function (node: Node) {
   })
 
   node.on('versions', ({ versions, reply }, { src }) => {
-    const theirs = new Map(
+    const remoteVersions = new Map(
       (versions as Versions).map(([key, at, from, seq]) => [key, { at, node: from, seq }]),
     )
     const newer = [...store.values()].filter((entry) => {
-      const remote = theirs.get(entry.key)
+      const remote = remoteVersions.get(entry.key)
       return remote === undefined || wins(entry, remote)
     })
-    if (newer.length > 0) send(src, { type: 'news', entries: newer })
-    const isBehind = [...theirs].some(([key, remote]) => {
+    if (newer.length > 0) send(src, { type: 'push', entries: newer })
+    const isBehind = [...remoteVersions].some(([key, remote]) => {
       const current = store.get(key)
       return current === undefined || wins(remote, current)
     })
@@ -82,7 +82,7 @@ export default function (node: Node) {
 
   node.on('bench_read', ({ key }) => {
     const current = store.get(key)
-    if (current === undefined) throw node.error(20, `nobody has written ${JSON.stringify(key)}`)
+    if (current === undefined) throw node.error(20, `Key not found: ${JSON.stringify(key)}`)
     return { type: 'bench_read_ok', value: current.value }
   })
 

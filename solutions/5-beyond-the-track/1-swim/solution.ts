@@ -14,7 +14,7 @@ function isNewer(entry: Entry, current: Entry): boolean {
  * If the ping times out, three other members try, which rules out a single bad link. If they fail too, the
  * member becomes a suspect and has 10 s to refute the suspicion by incrementing its incarnation number.
  *
- * Membership updates piggyback on pings and acks, in the `news` field.
+ * Membership updates piggyback on pings and acks.
  */
 export default function (node: Node) {
   // Dropped nodes stay in the table as tombstones, so that a stale update can't resurrect them.
@@ -49,8 +49,8 @@ export default function (node: Node) {
   /** Pings `peer`, or asks it to ping `target` (an indirect ping). Rejects on a timeout. */
   async function ping(peer: string, timeoutMs: number, target?: string) {
     const type = target === undefined ? 'ping' : 'ping_for'
-    const { news } = await node.rpc(peer, { type, target, news: updatesFor(peer) }, { timeoutMs })
-    news.forEach(apply)
+    const { updates } = await node.rpc(peer, { type, target, updates: updatesFor(peer) }, { timeoutMs })
+    updates.forEach(apply)
   }
 
   function sampleMembers(count: number, except?: string): Entry[] {
@@ -71,15 +71,15 @@ export default function (node: Node) {
 
   node.every(1000, () => sampleMembers(1).forEach(probe))
 
-  node.on('ping', ({ news }, { src }) => {
-    news.forEach(apply)
-    return { type: 'ack', news: updatesFor(src) }
+  node.on('ping', ({ updates }, { src }) => {
+    updates.forEach(apply)
+    return { type: 'ack', updates: updatesFor(src) }
   })
 
-  node.on('ping_for', async ({ target, news }, { src }) => {
-    news.forEach(apply)
+  node.on('ping_for', async ({ target, updates }, { src }) => {
+    updates.forEach(apply)
     await ping(target, 700)
-    return { type: 'ack', news: updatesFor(src) }
+    return { type: 'ack', updates: updatesFor(src) }
   })
 
   node.on('members', () => ({ type: 'members_ok', members }))

@@ -26,7 +26,7 @@ export default function (node: Node) {
   })
 
   node.on('remove', ({ element }) => {
-    if (!elements.delete(element)) throw node.error(20, 'it is not in the set')
+    if (!elements.delete(element)) throw node.error(20, 'not in the set')
     return { type: 'remove_ok' }
   })
 

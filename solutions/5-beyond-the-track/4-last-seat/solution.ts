@@ -32,7 +32,7 @@ export default function (node: Node) {
   // Grant half of the remaining seats, rounded up so that the last seat can move too.
   node.on('ask', (_, { src }) => {
     granted.set(src, (granted.get(src) ?? 0) + Math.ceil(seatsLeft() / 2))
-    return { type: 'ask_ok', inAll: granted.get(src) }
+    return { type: 'ask_ok', totalGranted: granted.get(src) }
   })
 
   function recordGrant(peer: string, totalGranted: number) {
@@ -41,7 +41,7 @@ export default function (node: Node) {
 
   async function requestSeats(peer: string) {
     try {
-      const { inAll: totalGranted } = await node.rpc(peer, { type: 'ask' }, { timeoutMs: rpcTimeoutMs })
+      const { totalGranted } = await node.rpc(peer, { type: 'ask' }, { timeoutMs: rpcTimeoutMs })
       recordGrant(peer, totalGranted)
     } catch {
       // Timed out. If the peer granted seats, its periodic resend will deliver them.
@@ -49,9 +49,9 @@ export default function (node: Node) {
   }
 
   // Resend the totals periodically. Otherwise, a lost reply could strand seats that neither node can sell.
-  node.on('given', ({ inAll: totalGranted }, { src }) => recordGrant(src, totalGranted))
+  node.on('grant', ({ totalGranted }, { src }) => recordGrant(src, totalGranted))
   node.every(500, () => {
-    for (const [peer, totalGranted] of granted) node.send(peer, { type: 'given', inAll: totalGranted })
+    for (const [peer, totalGranted] of granted) node.send(peer, { type: 'grant', totalGranted })
   })
 
   node.on('buy', async () => {

@@ -65,7 +65,7 @@ const sentences: [task: string, sentence: string][] = [
   ['2.3', `is ${push} with push, ${pull} with pull, and ${pushPull} with both`],
   ['3.2', `1 / (1 − 1/e) ≈ ${(1 / (1 - 1 / Math.E)).toFixed(2)} periods`],
   ['3.2', `8 · ln 10 ≈ ${(8 * Math.LN10).toFixed(1)} mean gaps`],
-  ['4.3', `${lostIncrement?.toFixed(7)} added to one changes nothing`],
+  ['4.3', `adding ${lostIncrement?.toFixed(7)} has no effect`],
 ]
 
 it.each(sentences)('task %s contains: %s', (number, sentence) => {

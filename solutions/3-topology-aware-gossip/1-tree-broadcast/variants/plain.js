@@ -39,7 +39,7 @@ export default function (node) {
   })
 
   node.on('pass-on', (body, message) => {
-    node.reply(message, { type: 'thanks' })
+    node.reply(message, { type: 'ack' })
     learn(body.item, message.src, body.hops)
   })
 

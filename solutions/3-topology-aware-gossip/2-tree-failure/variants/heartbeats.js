@@ -67,7 +67,7 @@ export default function (node) {
 
   node.every(100, () => {
     for (const [neighbor, monitor] of monitors) {
-      node.send(neighbor, { type: 'pulse' })
+      node.send(neighbor, { type: 'heartbeat' })
       const now = node.now()
       // A neighbor that was still alive a second after we sent a value has forwarded it.
       monitor.recent = monitor.recent.filter(({ at }) => monitor.lastHeartbeatAt - at < 1000)
@@ -81,7 +81,7 @@ export default function (node) {
     }
   })
 
-  node.on('pulse', (_, { src }) => {
+  node.on('heartbeat', (_, { src }) => {
     const monitor = monitors.get(src)
     if (monitor !== undefined) monitor.lastHeartbeatAt = node.now()
   })

@@ -48,17 +48,17 @@ export default function (node: Node) {
     const items = [...known]
       .filter(([value, { at }]) => node.now() - at >= 500 && !values.includes(value))
       .map(([value, { hops }]) => ({ value, hops: hops + 1 }))
-    node.send(src, { type: 'lacking', items })
+    node.send(src, { type: 'missing', items })
   })
 
-  node.on('lacking', ({ items }: { items: Item[] }, { src }) => {
+  node.on('missing', ({ items }: { items: Item[] }, { src }) => {
     awaitingReply.delete(src)
     for (const { value, hops } of items) learn(value, 'gossip', hops, src)
   })
 
   node.on('delivery_info', ({ value }) => {
     const arrival = known.get(value)
-    if (arrival === undefined) throw node.error(20, 'no such value here')
+    if (arrival === undefined) throw node.error(20, 'unknown value')
     return { type: 'delivery_info_ok', value, delivered_via: arrival.via, hops: arrival.hops }
   })
 

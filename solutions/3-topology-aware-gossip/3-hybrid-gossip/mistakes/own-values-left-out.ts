@@ -49,7 +49,7 @@ export default function (node: Node) {
 
   node.on('delivery_info', ({ value }) => {
     const arrival = known.get(value)
-    if (arrival === undefined) throw node.error(20, 'no such value here')
+    if (arrival === undefined) throw node.error(20, 'unknown value')
     return { type: 'delivery_info_ok', value, delivered_via: arrival.via, hops: arrival.hops }
   })
 

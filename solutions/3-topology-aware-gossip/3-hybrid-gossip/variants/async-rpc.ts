@@ -55,7 +55,7 @@ export default function (node: Node) {
 
   async function syncWith(peer: string): Promise<void> {
     const localHashes = olderItems().map(([key]) => hash(key))
-    const { lacking: missing, unknown } = await node.rpc(peer, {
+    const { missing, unknown } = await node.rpc(peer, {
       type: 'compare',
       digest: localHashes.sort(),
     })
@@ -71,7 +71,7 @@ export default function (node: Node) {
     const localHashes = new Set([...items.keys()].map(hash))
     return {
       type: 'compare_ok',
-      lacking: olderItems().flatMap(([key, { value, hops }]) =>
+      missing: olderItems().flatMap(([key, { value, hops }]) =>
         remoteHashes.has(hash(key)) ? [] : [{ value, hops }],
       ),
       unknown: [...remoteHashes].filter((itemHash) => !localHashes.has(itemHash)),

@@ -42,7 +42,7 @@ class Plumtree {
     node.on('graft_copy', (body, { src }) => this.#receive({ ...body, via: 'gossip' }, src))
     node.on('delivery_info', ({ value }) => {
       const delivery = this.#byValue.get(value)
-      if (delivery === undefined) throw node.error(20, 'no such value here')
+      if (delivery === undefined) throw node.error(20, 'unknown value')
       return { type: 'delivery_info_ok', value, delivered_via: delivery.via, hops: delivery.hops }
     })
     node.on('hybrid_stats', () => {

@@ -9,7 +9,7 @@ export default function (node: Node) {
   let dropped = 0
 
   node.filter(({ src, body }) => {
-    if (!blocked.has(src) || !node.peers.includes(src) || body.type === 'hear_me') return true
+    if (!blocked.has(src) || !node.peers.includes(src) || body.type === 'unblock_me') return true
     dropped++
     return false
   })
@@ -29,12 +29,12 @@ export default function (node: Node) {
   })
 
   node.on('heal', () => {
-    for (const peer of node.peers) node.send(peer, { type: 'hear_me' })
+    for (const peer of node.peers) node.send(peer, { type: 'unblock_me' })
     blocked = new Set()
     return { type: 'heal_ok' }
   })
 
-  node.on('hear_me', (_body, { src }) => {
+  node.on('unblock_me', (_body, { src }) => {
     blocked.delete(src)
   })
 

@@ -65,12 +65,12 @@ export default function (node) {
     const peers = [...node.peers]
     for (let count = 0; count < 2 && peers.length > 0; count++) {
       const [peer] = peers.splice(Math.floor(Math.random() * peers.length), 1)
-      if (peer) firewall.send(peer, { type: 'mark', mark: digest() })
+      if (peer) firewall.send(peer, { type: 'hash', hash: digest() })
     }
   })
 
-  node.on('mark', (body, { src }) => {
-    if (body.mark !== digest()) firewall.send(src, { type: 'all', values: allValues(), back: true })
+  node.on('hash', (body, { src }) => {
+    if (body.hash !== digest()) firewall.send(src, { type: 'all', values: allValues(), back: true })
   })
 
   node.on('all', (body, { src }) => {

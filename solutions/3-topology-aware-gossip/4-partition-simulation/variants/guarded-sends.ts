@@ -52,14 +52,14 @@ export default function (node: Node) {
 
   node.on('broadcast', ({ message }) => {
     seen.add(message)
-    for (const peer of neighbors) send(peer, { type: 'news', messages: [message] })
+    for (const peer of neighbors) send(peer, { type: 'push', messages: [message] })
     return { type: 'broadcast_ok' }
   })
 
   const learn = ({ messages }: { messages: Value[] }) => {
     for (const message of messages) seen.add(message)
   }
-  onPeerMessage('news', learn)
+  onPeerMessage('push', learn)
   onPeerMessage('state', learn)
 
   setInterval(() => {

@@ -12,9 +12,9 @@ export default function (node: Node) {
   })
 
   node.on('merge', ({ elements: others }) => {
-    const theirs = new Set<Element>(others)
-    const fresh = [...theirs].filter((element) => !elements.has(element)).length
-    elements = new Set([...elements].filter((element) => theirs.has(element)))
+    const remote = new Set<Element>(others)
+    const fresh = [...remote].filter((element) => !elements.has(element)).length
+    elements = new Set([...elements].filter((element) => remote.has(element)))
     return { type: 'merge_ok', new_count: fresh }
   })
 

@@ -24,7 +24,7 @@ export default function (node: Node) {
   }
 
   function announce(added: Element[]) {
-    if (added.length > 0) for (const peer of node.peers) node.send(peer, { type: 'news', news: added })
+    if (added.length > 0) for (const peer of node.peers) node.send(peer, { type: 'push', added })
   }
 
   node.on('add', ({ element }) => {
@@ -36,7 +36,7 @@ export default function (node: Node) {
     announce(added)
     return { type: 'merge_ok', new_count: added.length }
   })
-  node.on('news', ({ news: added }) => {
+  node.on('push', ({ added }) => {
     merge(added)
   })
 

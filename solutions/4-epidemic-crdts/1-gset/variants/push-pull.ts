@@ -36,10 +36,10 @@ export default function (node: Node) {
   node.on('merge', async ({ elements }) => ({ type: 'merge_ok', new_count: set.merge(elements) }))
   node.on('read', () => ({ type: 'read_ok', elements: [...set.value] }))
 
-  node.on('exchange', ({ theirs }) => {
-    const mine = [...set.value]
-    set.merge(theirs)
-    return { type: 'exchange_ok', mine }
+  node.on('exchange', ({ remote }) => {
+    const snapshot = [...set.value]
+    set.merge(remote)
+    return { type: 'exchange_ok', snapshot }
   })
 
   async function gossip() {
@@ -48,12 +48,12 @@ export default function (node: Node) {
       const peer = node.peers[Math.floor(Math.random() * node.peers.length)]
       if (peer === undefined) return
       try {
-        const { mine } = await node.rpc(
+        const { snapshot } = await node.rpc(
           peer,
-          { type: 'exchange', theirs: [...set.value] },
+          { type: 'exchange', remote: [...set.value] },
           { timeoutMs: 120 },
         )
-        set.merge(mine)
+        set.merge(snapshot)
       } catch {
         // Timed out. The next round retries with a random peer.
       }

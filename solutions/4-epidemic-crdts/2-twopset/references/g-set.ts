@@ -14,7 +14,7 @@ export default function (node: Node) {
   })
 
   node.on('remove', () => {
-    throw node.error(10, 'a set that only grows removes nothing')
+    throw node.error(10, 'a grow-only set does not support remove')
   })
 
   node.on('state', ({ elements }) => {

@@ -26,7 +26,7 @@ export default function (node: Node) {
 
   node.on('remove', ({ element }) => {
     const tags = tagsOf(element)
-    if (tags.length === 0) throw node.error(20, 'it is not in the set')
+    if (tags.length === 0) throw node.error(20, 'not in the set')
     for (const tag of tags) removed.add(tag)
     return { type: 'remove_ok' }
   })

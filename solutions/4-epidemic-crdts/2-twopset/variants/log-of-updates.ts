@@ -40,7 +40,7 @@ export default function (node: Node) {
   })
   node.on('read', () => ({ type: 'read_ok', elements: elements() }))
 
-  node.on('beyond', ({ lengths }, { src }) => {
+  node.on('pull', ({ lengths }, { src }) => {
     const updates = allUpdates().filter(({ by, number }) => number >= (lengths[by] ?? 0))
     if (updates.length > 0) node.send(src, { type: 'updates', updates })
   })
@@ -54,6 +54,6 @@ export default function (node: Node) {
 
   node.every(250, () => {
     const lengths = Object.fromEntries([...log].map(([id, updates]) => [id, updates.length]))
-    for (const peer of node.peers) node.send(peer, { type: 'beyond', lengths })
+    for (const peer of node.peers) node.send(peer, { type: 'pull', lengths })
   })
 }

@@ -39,7 +39,7 @@ export default function (node: Node) {
     return { type: 'add_ok' }
   })
   node.on('remove', async ({ element }) => {
-    if (!phases.has(element)) throw node.error(20, `${element} is not here`)
+    if (!phases.has(element)) throw node.error(20, `${element} is not in the set`)
     phases.advance(element, 'out')
     return { type: 'remove_ok' }
   })

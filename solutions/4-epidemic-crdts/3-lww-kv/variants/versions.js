@@ -50,12 +50,12 @@ export default function (node) {
   node.on('kv_merge', ({ entries }) => ({ type: 'kv_merge_ok', updated: merge(Object.entries(entries)) }))
 
   node.on('versions', ({ versions }, { src }) => {
-    const theirs = new Map(versions)
+    const remote = new Map(versions)
     const newer = [...store].filter(([key, entry]) => {
-      const version = theirs.get(key)
+      const version = remote.get(key)
       return version === undefined || isLater(versionOf(entry), version)
     })
-    const wanted = [...theirs].filter(([key, version]) => {
+    const wanted = [...remote].filter(([key, version]) => {
       const current = store.get(key)
       return current === undefined || isLater(version, versionOf(current))
     })

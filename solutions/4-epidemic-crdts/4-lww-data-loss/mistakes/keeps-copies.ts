@@ -36,7 +36,7 @@ export default function (node: Node) {
     return { type: 'vv_read_ok', values, conflict: values.length > 1 }
   })
 
-  node.on('mine', ({ entries }) => {
+  node.on('push', ({ entries }) => {
     for (const [key, versions] of entries) {
       for (const { vc } of versions) observe(key, vc)
       const combined = [...(store.get(key) ?? []), ...versions]
@@ -50,7 +50,7 @@ export default function (node: Node) {
       key,
       versions.filter(({ by }) => by === node.id).slice(0, 1),
     ])
-    for (const peer of node.peers) node.send(peer, { type: 'mine', entries })
+    for (const peer of node.peers) node.send(peer, { type: 'push', entries })
   })
 }
 

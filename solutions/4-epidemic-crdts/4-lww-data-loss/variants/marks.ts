@@ -1,5 +1,5 @@
 /**
- * Digest-based anti-entropy: nodes compare per-key digests (`marks` messages) and exchange versions only for
+ * Digest-based anti-entropy: nodes compare per-key digests and exchange versions only for
  * the keys that differ. A digest is the key's version vectors, sorted and serialized.
  */
 import type { Node } from 'gossip-workbench'
@@ -44,21 +44,21 @@ export default function (node: Node) {
 
   node.on('vv_read', ({ key }) => {
     const versions = states.get(key)
-    if (versions === undefined) throw node.error(20, `I know of no ${JSON.stringify(key)}`)
+    if (versions === undefined) throw node.error(20, `Key not found: ${JSON.stringify(key)}`)
     const values = versions.map(({ value, entries }) => ({ value, vc: Object.fromEntries(entries) }))
     return { type: 'vv_read_ok', values, conflict: values.length > 1 }
   })
 
   const digest = (versions: Version[]) => versions.map(versionId).sort().join(' ')
-  const digests = (): [key: string, mark: string][] =>
+  const digests = (): [key: string, digest: string][] =>
     [...states].map(([key, versions]) => [key, digest(versions)])
 
-  node.on('marks', (body) => {
-    const theirs = new Map<string, string>(body.marks)
-    const different = [...states].filter(([key, versions]) => theirs.get(key) !== digest(versions))
-    const unknown = [...theirs.keys()].filter((key) => !states.has(key))
+  node.on('digests', (body) => {
+    const remote = new Map<string, string>(body.digests)
+    const different = [...states].filter(([key, versions]) => remote.get(key) !== digest(versions))
+    const unknown = [...remote.keys()].filter((key) => !states.has(key))
     return {
-      type: 'marks_ok',
+      type: 'digests_ok',
       states: different.map(([key, versions]) => ({ key, versions })),
       wanted: [...different.map(([key]) => key), ...unknown],
     }
@@ -69,7 +69,7 @@ export default function (node: Node) {
   })
 
   async function compareWith(peer: string) {
-    const reply = await node.rpc(peer, { type: 'marks', marks: digests() })
+    const reply = await node.rpc(peer, { type: 'digests', digests: digests() })
     for (const state of reply.states as State[]) put(state)
     const wanted = (reply.wanted as string[]).flatMap((key) => ({ key, versions: states.get(key) ?? [] }))
     if (wanted.length > 0) node.send(peer, { type: 'states', states: wanted })

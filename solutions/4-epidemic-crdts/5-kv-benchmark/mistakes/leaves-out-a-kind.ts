@@ -30,9 +30,9 @@ export default function (node: Node) {
   node.on('entries', ({ entries }) => merge(entries))
 
   node.on('summary', ({ versions }, { src }) => {
-    const theirs = new Map<string, [number, string]>(versions)
+    const remoteVersions = new Map<string, [number, string]>(versions)
     const missing = [...store].filter(([key, entry]) => {
-      const [known, writer] = theirs.get(key) ?? [0, '']
+      const [known, writer] = remoteVersions.get(key) ?? [0, '']
       return isLater(entry, { value: null, version: known, writer })
     })
     if (missing.length > 0) send(src, missing)

@@ -27,7 +27,7 @@ export default function (node: Node) {
 
   node.on('bench_read', async ({ key }) => {
     const entry = replica.store.get(key)
-    if (entry === undefined) throw node.error(20, `${key}?`)
+    if (entry === undefined) throw node.error(20, `Key not found: ${key}`)
     return { type: 'bench_read_ok', value: entry.value }
   })
 

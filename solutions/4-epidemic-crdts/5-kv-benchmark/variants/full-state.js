@@ -50,7 +50,7 @@ export default function (node) {
 
   node.on('bench_read', ({ key }) => {
     if (store.has(key)) return { type: 'bench_read_ok', value: store.get(key)?.value }
-    throw node.error(20, 'not here')
+    throw node.error(20, 'not found')
   })
 
   node.on('bench_report', () => {

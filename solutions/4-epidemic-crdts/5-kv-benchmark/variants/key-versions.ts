@@ -50,7 +50,7 @@ export default function (node: Node) {
 
   node.on('bench_read', ({ key }) => {
     const current = store.get(key)
-    if (current === undefined) throw node.error(20, 'nothing')
+    if (current === undefined) throw node.error(20, 'not found')
     return { type: 'bench_read_ok', value: current.value }
   })
 

@@ -39,8 +39,8 @@ export default function (node: Node) {
 
   async function ping(peer: string, timeoutMs: number, target?: string) {
     const type = target === undefined ? 'ping' : 'ping_for'
-    const { news } = await node.rpc(peer, { type, target, news: updatesFor(peer) }, { timeoutMs })
-    news.forEach(apply)
+    const { updates } = await node.rpc(peer, { type, target, updates: updatesFor(peer) }, { timeoutMs })
+    updates.forEach(apply)
   }
 
   function sampleMembers(count: number, except?: string): Entry[] {
@@ -61,15 +61,15 @@ export default function (node: Node) {
 
   node.every(1000, () => sampleMembers(1).forEach(probe))
 
-  node.on('ping', ({ news }, { src }) => {
-    news.forEach(apply)
-    return { type: 'ack', news: updatesFor(src) }
+  node.on('ping', ({ updates }, { src }) => {
+    updates.forEach(apply)
+    return { type: 'ack', updates: updatesFor(src) }
   })
 
-  node.on('ping_for', async ({ target, news }, { src }) => {
-    news.forEach(apply)
+  node.on('ping_for', async ({ target, updates }, { src }) => {
+    updates.forEach(apply)
     await ping(target, 700)
-    return { type: 'ack', news: updatesFor(src) }
+    return { type: 'ack', updates: updatesFor(src) }
   })
 
   node.on('members', () => ({ type: 'members_ok', members }))

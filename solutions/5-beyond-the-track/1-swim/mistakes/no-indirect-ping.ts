@@ -38,8 +38,8 @@ export default function (node: Node) {
   const hasChanged = ({ state, incarnation }: Entry) => state !== 'alive' || incarnation > 0
 
   async function ping(peer: string, timeoutMs: number) {
-    const { news } = await node.rpc(peer, { type: 'ping', news: updatesFor(peer) }, { timeoutMs })
-    news.forEach(apply)
+    const { updates } = await node.rpc(peer, { type: 'ping', updates: updatesFor(peer) }, { timeoutMs })
+    updates.forEach(apply)
   }
 
   function sampleMembers(count: number): Entry[] {
@@ -56,9 +56,9 @@ export default function (node: Node) {
 
   node.every(1000, () => sampleMembers(1).forEach(probe))
 
-  node.on('ping', ({ news }, { src }) => {
-    news.forEach(apply)
-    return { type: 'ack', news: updatesFor(src) }
+  node.on('ping', ({ updates }, { src }) => {
+    updates.forEach(apply)
+    return { type: 'ack', updates: updatesFor(src) }
   })
 
   node.on('members', () => ({ type: 'members_ok', members }))

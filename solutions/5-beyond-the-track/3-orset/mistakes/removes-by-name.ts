@@ -29,7 +29,7 @@ export default function (node: Node) {
     return { type: 'remove_ok' }
   })
 
-  node.on('orders', ({ list }, { src }) => {
+  node.on('ops', ({ list }, { src }) => {
     for (const operation of list) {
       if (operation.number <= (lastApplied.get(src) ?? 0)) continue
       lastApplied.set(src, operation.number)
@@ -47,7 +47,7 @@ export default function (node: Node) {
   })
 
   node.every(100, () => {
-    for (const [peer, list] of outboxes) if (list.length > 0) node.send(peer, { type: 'orders', list })
+    for (const [peer, list] of outboxes) if (list.length > 0) node.send(peer, { type: 'ops', list })
   })
 
   node.on('read', () => ({ type: 'read_ok', elements: [...elements] }))

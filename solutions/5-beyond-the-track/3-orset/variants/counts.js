@@ -18,7 +18,7 @@ export default function (node) {
   })
 
   node.on('remove', ({ element }) => {
-    if (!contains(element)) throw node.error(20, 'not here')
+    if (!contains(element)) throw node.error(20, 'not found')
     const allRemoved = Object.entries(countsOf(element)).map(([id, [added]]) => [id, [added, added]])
     counts.set(element, Object.fromEntries(allRemoved))
     return { type: 'remove_ok' }

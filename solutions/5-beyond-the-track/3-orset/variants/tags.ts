@@ -18,7 +18,7 @@ export default function (node: Node) {
 
   node.on('remove', ({ element }) => {
     const tags = tagsOf(element)
-    if (tags.length === 0) throw node.error(20, 'not here')
+    if (tags.length === 0) throw node.error(20, 'not found')
     for (const tag of tags) removed.add(tag)
     return { type: 'remove_ok' }
   })

@@ -19,10 +19,10 @@ export default function (node: Node) {
     const seats = Math.ceil(seatsLeft / 2)
     if (seats === 0) return
     seatsLeft -= seats
-    node.send(src, { type: 'gift', seats })
+    node.send(src, { type: 'grant', seats })
   })
 
-  node.on('gift', ({ seats }) => {
+  node.on('grant', ({ seats }) => {
     seatsLeft += seats
   })
 

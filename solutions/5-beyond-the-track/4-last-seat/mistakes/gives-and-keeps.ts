@@ -20,19 +20,19 @@ export default function (node: Node) {
 
   node.on('ask', (_, { src }) => {
     granted.set(src, (granted.get(src) ?? 0) + Math.ceil(seatsLeft() / 2))
-    return { type: 'ask_ok', inAll: granted.get(src) }
+    return { type: 'ask_ok', totalGranted: granted.get(src) }
   })
 
   const recordGrant = (peer: string, totalGranted: number) =>
     received.set(peer, Math.max(received.get(peer) ?? 0, totalGranted))
-  node.on('given', ({ inAll: totalGranted }, { src }) => void recordGrant(src, totalGranted))
+  node.on('grant', ({ totalGranted }, { src }) => void recordGrant(src, totalGranted))
   node.every(500, () => {
-    for (const [peer, totalGranted] of granted) node.send(peer, { type: 'given', inAll: totalGranted })
+    for (const [peer, totalGranted] of granted) node.send(peer, { type: 'grant', totalGranted })
   })
 
   async function requestSeats(peer: string) {
     try {
-      const { inAll: totalGranted } = await node.rpc(peer, { type: 'ask' }, { timeoutMs: 400 })
+      const { totalGranted } = await node.rpc(peer, { type: 'ask' }, { timeoutMs: 400 })
       recordGrant(peer, totalGranted)
     } catch {
       // Timed out. The peer resends its grants periodically.

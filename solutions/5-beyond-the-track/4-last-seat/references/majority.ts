@@ -30,13 +30,13 @@ export default function (node: Node) {
 
   function promise(seat: number, ballot: number): Vote {
     const vote = votes.get(seat) ?? noVote
-    if (ballot <= vote.promised) throw node.error(11, 'promised to another')
+    if (ballot <= vote.promised) throw node.error(11, 'promised a higher ballot')
     votes.set(seat, { ...vote, promised: ballot })
     return vote
   }
 
   function accept(seat: number, ballot: number, buyer: string) {
-    if (ballot < (votes.get(seat) ?? noVote).promised) throw node.error(11, 'promised to another')
+    if (ballot < (votes.get(seat) ?? noVote).promised) throw node.error(11, 'promised a higher ballot')
     votes.set(seat, { promised: ballot, ballot, buyer })
   }
 

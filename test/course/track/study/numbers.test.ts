@@ -117,7 +117,7 @@ const claims: Claims = {
     ['Riak has supported them since 2.0', /Riak: causal context/],
   ],
   limits: [
-    ['within 5 s of the last write or of the partition healing', '4.5', '5 s after the last write'],
+    ['within 5 s of the last write or of the partition healing', '4.5', 'within 5 s of the last write'],
     [
       'three messages per second for each value',
       '1.5',
