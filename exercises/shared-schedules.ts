@@ -19,18 +19,18 @@ export const searchScenarioName = 'any-schedule'
 /** The fault model of part 4. A partition only needs to outlast a few gossip rounds. */
 export const faultyNetwork: ScheduleSpace['network'] = {
   latencyMs: 10,
-  loses: true,
-  doubles: true,
-  lateMs: 200,
-  cut: { ms: 1000 },
+  canDrop: true,
+  canDuplicate: true,
+  maxExtraDelayMs: 200,
+  partition: { durationMs: 1000 },
 }
 
 export const replicaSchedules = (contract: Contract, requests: Body[]): ScheduleSpace => ({
   scenario: searchScenarioName,
   network: faultyNetwork,
   requests,
-  messages: 2,
-  plan: (nodes, requests, lastAt) => buildReplicaPlan(contract, { requests, lastAt, nodes }),
+  maxMessagesPerLink: 2,
+  plan: (nodes, requests, lastAt) => buildReplicaPlan(contract, { requests, lastUpdateAt: lastAt, nodes }),
   settleMs: convergeWithinMs,
   replyWithinMs,
 })
@@ -41,7 +41,7 @@ const clientTimeoutMs = 5000
 export const broadcastSchedules = (
   buildTopology: (nodes: number) => Topology,
   settleMs: number,
-): Omit<ScheduleSpace, 'network' | 'messages'> => ({
+): Omit<ScheduleSpace, 'network' | 'maxMessagesPerLink'> => ({
   scenario: searchScenarioName,
   requests: [42, 'b', '42', ''].map((message) => ({ type: 'broadcast', message })),
   inOrder: true,
@@ -60,7 +60,7 @@ export const broadcastSchedules = (
 export const floodSchedules: ScheduleSpace = {
   ...broadcastSchedules((nodes) => (nodes > 2 ? ringTopology(nodes) : lineTopology(nodes)), 2000),
   network: { latencyMs: 10 },
-  messages: 8,
+  maxMessagesPerLink: 8,
   countsMessages: true,
 }
 

@@ -54,7 +54,7 @@ function applyEvent(
       if (snapshot?.failure?.id === event.failed.id) return { ...snapshot, status }
       return { status, trace: event.trace, failure: event.failed }
     }
-    case 'again':
+    case 'rerun':
     case 'done':
       return undefined
   }

@@ -20,7 +20,7 @@ export function createReporter({ options, context }: Invocation): Reporter | und
     const reports: object[] = []
     return {
       async add({ report }, extras) {
-        reports.push({ ...report, ...extras })
+        reports.push({ ...report, landmarks: extras?.references, benchmark: extras?.benchmark })
       },
       async print() {
         context.printJson({ version: 1, seed, reports })

@@ -47,12 +47,16 @@ function parseEpidemic(mode: GossipMode, nodes: number, options: CliOptions): Ep
   return { nodes, fanout, loss, crashed, mode, rounds: rounds === 'inf' ? maxRounds : rounds }
 }
 
-function parseRumor([, when, stop]: RegExpExecArray, nodes: number, options: CliOptions): SimulationRequest {
+function parseRumor(
+  [, feedbackMode, stopRule]: RegExpExecArray,
+  nodes: number,
+  options: CliOptions,
+): SimulationRequest {
   const { fanout, loss, crashed, rounds, k = 2, pull } = options
   if ([fanout, loss, crashed, rounds].some((option) => option !== undefined)) {
     throw new UserError('not-for-rumors', "Rumor models don't take --fanout, --loss, --crashed or --rounds.")
   }
   if (nodes === 1) throw new UserError('rumor-alone', 'Rumor models need at least 2 nodes.')
-  const rumor = { nodes, way: pull ? 'pull' : 'push', when, stop, k } as RumorConfig
+  const rumor = { nodes, direction: pull ? 'pull' : 'push', feedbackMode, stopRule, k } as RumorConfig
   return { kind: 'rumor', rumor }
 }

@@ -1,7 +1,7 @@
 import type { ReachStats } from './gossip-params.ts'
 
-/** `last` is the reach after the final round, and `dropped` is the total probability mass pruned. */
-export type PrunedResult<Result> = { result: Result; last: ReachStats; dropped: number }
+/** `finalReach` is the reach after the final round, and `prunedProbability` is the total probability mass pruned. */
+export type PrunedResult<Result> = { result: Result; finalReach: ReachStats; prunedProbability: number }
 
 /** The maximum relative error that pruning may cause in pMiss and pAll. */
 const tolerance = 1e-12
@@ -21,11 +21,11 @@ export function withAdaptivePrecision<Result>(
   for (const threshold of alive <= maxUnprunedNodes ? [0] : pruneThresholds) {
     const solution = solve(threshold)
     if (solution === undefined) return undefined
-    const { result, last, dropped } = solution
+    const { result, finalReach, prunedProbability } = solution
     const isPrecise =
-      dropped <= tolerance * last.pMiss &&
-      (last.pAll < minSignificantPAll || dropped <= tolerance * last.pAll)
-    if (isPrecise || dropped === 0) return result
+      prunedProbability <= tolerance * finalReach.pMiss &&
+      (finalReach.pAll < minSignificantPAll || prunedProbability <= tolerance * finalReach.pAll)
+    if (isPrecise || prunedProbability === 0) return result
   }
   throw new Error('The solver pruned probability mass despite a threshold of 0.')
 }

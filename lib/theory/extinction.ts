@@ -33,6 +33,6 @@ export function solveToExtinction(
     }
     ended[0] = distribution.take(0)
     const last = summarizeReach(ended)
-    return { result: last, last, dropped: distribution.dropped }
+    return { result: last, finalReach: last, prunedProbability: distribution.dropped }
   })
 }

@@ -47,7 +47,11 @@ export function solveInfectAndDie(
       rows = next
       byRound.push(summarizeRows(rows, ended))
     }
-    return { result: byRound, last: byRound.at(-1) as ReachStats, dropped: distribution.dropped }
+    return {
+      result: byRound,
+      finalReach: byRound.at(-1) as ReachStats,
+      prunedProbability: distribution.dropped,
+    }
   })
 }
 

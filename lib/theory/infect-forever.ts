@@ -61,7 +61,11 @@ export function iterateRounds(
       ;[current, next] = [next, current]
       byRound.push(summarizeDistribution(current))
     }
-    return { result: byRound, last: byRound.at(-1) as ReachStats, dropped: current.dropped + next.dropped }
+    return {
+      result: byRound,
+      finalReach: byRound.at(-1) as ReachStats,
+      prunedProbability: current.dropped + next.dropped,
+    }
   })
 }
 

@@ -2,8 +2,8 @@ import { countLiveNodes, type GossipParams } from './gossip-params.ts'
 import { iterateRounds } from './infect-forever.ts'
 import { buildTransitionMatrix } from './transition-matrix.ts'
 
-/** `distinct`: a sender samples without replacement. `self`: it can pick itself. */
-export type PeerSampling = { distinct: boolean; self: boolean }
+/** `distinct`: a sender samples without replacement. `includesSelf`: it can pick itself. */
+export type PeerSampling = { distinct: boolean; includesSelf: boolean }
 
 /**
  * The exact pAll when every informed node sends in every round. Sampling with replacement is modeled as repeated
@@ -12,11 +12,11 @@ export type PeerSampling = { distinct: boolean; self: boolean }
 export function computeReachWithSampling(
   params: GossipParams,
   rounds: number,
-  { distinct, self }: PeerSampling,
+  { distinct, includesSelf }: PeerSampling,
 ): number {
   const alive = countLiveNodes(params)
   if (alive === 1) return 1
-  const nodes = self ? params.nodes + 1 : params.nodes
+  const nodes = includesSelf ? params.nodes + 1 : params.nodes
   const [fanout, picks] = distinct ? [params.fanout, 1] : [1, params.fanout]
   const matrix = buildTransitionMatrix({ ...params, nodes, fanout }, 0, alive - 1)
   return iterateRounds(alive, { matrix, picks }, rounds)?.at(-1)?.pAll ?? 0

@@ -54,7 +54,7 @@ function createPort(host: NodeHost): NodePort {
         case 'copied':
           host.send(dest, copied.body, copied.size, msgId, inReplyTo)
           break
-        case 'refused':
+        case 'invalid':
           throw new TypeError(copied.problem)
         case 'too-large':
           host.reportOversizedMessage()

@@ -4,7 +4,7 @@ import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
 import type { StoreRequestTypes } from '../../lib/simulator/trace/writes.ts'
 import type { ProgramMain } from './in-process-program.ts'
 
-export const storeRequests: StoreRequestTypes = { write: 'bench_write', read: 'bench_read' }
+export const storeRequests: StoreRequestTypes = { writeType: 'bench_write', readType: 'bench_read' }
 export const reportType = 'bench_report'
 
 export type Entry = { key: string; value: Json; at: number; node: string }

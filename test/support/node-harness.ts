@@ -61,7 +61,7 @@ export function createNodeHarness(
         malformed,
       )
     },
-    ask: runtime.query,
+    query: runtime.query,
     /** Fires any timers that come due. */
     advanceTime(ms: number) {
       const until = queue.now + ms

@@ -7,7 +7,12 @@ import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
 import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
 import { createInProcessProgram, type ProgramMain } from './in-process-program.ts'
 
-export const workload: SetWorkload = { write: 'broadcast', field: 'message', read: 'read', list: 'messages' }
+export const workload: SetWorkload = {
+  writeType: 'broadcast',
+  valueField: 'message',
+  readType: 'read',
+  valuesField: 'messages',
+}
 
 /** Defaults to two nodes with 10 ms of latency, observed through `read`. */
 export function simulateProgram(main: ProgramMain, overrides: Partial<Plan> = {}): Run {

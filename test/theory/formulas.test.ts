@@ -88,10 +88,10 @@ describe('textbook estimates', () => {
 
 describe('computeReachWithSampling', () => {
   it.each([
-    [{ distinct: true, self: false }, 0.984],
-    [{ distinct: false, self: false }, 0.941],
-    [{ distinct: true, self: true }, 0.892],
-    [{ distinct: false, self: true }, 0.803],
+    [{ distinct: true, includesSelf: false }, 0.984],
+    [{ distinct: false, includesSelf: false }, 0.941],
+    [{ distinct: true, includesSelf: true }, 0.892],
+    [{ distinct: false, includesSelf: true }, 0.803],
   ])('with %o gives %f', (sampling, probability) => {
     expect(computeReachWithSampling({ ...noFaults, nodes: 5, fanout: 2 }, 3, sampling)).toBeCloseTo(
       probability,

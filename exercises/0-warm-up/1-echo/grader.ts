@@ -1,11 +1,11 @@
 import { type Check, checkReplies, type Grader, type Mistake, type ReplySchemas } from '#checks'
 import { checkEchoedValues, checkOnlyReplies } from './checks/echo-replies.ts'
-import { answersNothing } from './mistakes/answers-nothing.ts'
-import { emptyValues } from './mistakes/empty-values.ts'
-import { lastRequest } from './mistakes/last-request.ts'
+import { handlerReturnsNothing } from './mistakes/answers-nothing.ts'
+import { falsyValuesLost } from './mistakes/empty-values.ts'
+import { sharedRequestVariable } from './mistakes/last-request.ts'
 import { noInReplyTo } from './mistakes/no-in-reply-to.ts'
-import { sameType } from './mistakes/same-type.ts'
-import { valueAsText } from './mistakes/value-as-text.ts'
+import { reusesRequestType } from './mistakes/same-type.ts'
+import { stringifiedValue } from './mistakes/value-as-text.ts'
 import { contract, scenarios } from './scenarios.ts'
 
 const replySchemas: ReplySchemas = { echo: { type: 'echo_ok', fields: ['echo'] } }
@@ -40,7 +40,14 @@ const checks: Check[] = [
   },
 ]
 
-const mistakes: Mistake[] = [noInReplyTo, answersNothing, sameType, valueAsText, emptyValues, lastRequest]
+const mistakes: Mistake[] = [
+  noInReplyTo,
+  handlerReturnsNothing,
+  reusesRequestType,
+  stringifiedValue,
+  falsyValuesLost,
+  sharedRequestVariable,
+]
 
 const grader: Grader = { contract, featuredScenario: 'five-nodes', scenarios, checks, mistakes }
 

@@ -22,7 +22,7 @@ import { neverForwards } from './mistakes/never-forwards.ts'
 import { noDedup } from './mistakes/no-dedup.ts'
 import { readDropsOwnWrites } from './mistakes/read-drops-own-writes.ts'
 import { replyMissing } from './mistakes/reply-missing.ts'
-import { stringlyValues } from './mistakes/stringly-values.ts'
+import { conflatesNumbersAndStrings } from './mistakes/stringly-values.ts'
 import { scenarios, script } from './scenarios.ts'
 
 /** Far longer than the slowest flood in these scenarios, which takes 8 hops of 10 ms. */
@@ -60,7 +60,7 @@ const mistakes: Mistake[] = [
   noDedup,
   neverForwards,
   forwardsToAllNodes,
-  stringlyValues,
+  conflatesNumbersAndStrings,
   replyMissing,
   readDropsOwnWrites,
 ]

@@ -18,9 +18,9 @@ import { checkHopCount } from './checks/hop-count.ts'
 import { checkSingleTree, checkTreeBudget } from './checks/spanning-tree.ts'
 import { echoesToParent } from './mistakes/echoes-to-parent.ts'
 import { inconsistentTrees } from './mistakes/inconsistent-trees.ts'
-import { inventedEdges } from './mistakes/invented-edges.ts'
+import { edgesOutsideTopology } from './mistakes/invented-edges.ts'
 import { plainFlooding } from './mistakes/plain-flooding.ts'
-import { storedLate } from './mistakes/stored-late.ts'
+import { storedAfterForwarding } from './mistakes/stored-late.ts'
 import { treePerOrigin } from './mistakes/tree-per-origin.ts'
 import { scenarios, script } from './scenarios.ts'
 
@@ -69,8 +69,8 @@ const mistakes: Mistake[] = [
   treePerOrigin,
   inconsistentTrees,
   echoesToParent,
-  inventedEdges,
-  storedLate,
+  edgesOutsideTopology,
+  storedAfterForwarding,
 ]
 
 const grader: Grader = {

@@ -30,10 +30,10 @@ import { biasedShuffle } from './mistakes/biased-shuffle.ts'
 import { fixedNeighbors } from './mistakes/fixed-neighbours.ts'
 import { gossipsToSelf } from './mistakes/gossips-to-self.ts'
 import { newestOnly } from './mistakes/newest-only.ts'
-import { oneShot } from './mistakes/one-shot.ts'
-import { withReplacement } from './mistakes/with-replacement.ts'
+import { gossipsOnlyOnce } from './mistakes/one-shot.ts'
+import { samplesWithReplacement } from './mistakes/with-replacement.ts'
 import { getLoadWindow } from './scenarios/load.ts'
-import { convergenceMs, quietAfterMs, quietForMs, rate, scenarios, script } from './scenarios.ts'
+import { convergenceMs, forwardRateLimit, quietAfterMs, quietForMs, scenarios, script } from './scenarios.ts'
 
 const round = { intervalMs: 200, minPeers: 2, maxPeers: 3 }
 /** The significance level of each of the six χ² tests (three per scenario). */
@@ -100,7 +100,7 @@ const checks: Check[] = [
     name: 'At most 18 forwards/s per node',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => checkForwardRate(run, rate.maxForwards, rate.windowMs),
+    evaluate: (run) => checkForwardRate(run, forwardRateLimit.maxForwards, forwardRateLimit.windowMs),
   },
   {
     id: 'even-choice',
@@ -130,10 +130,10 @@ const checks: Check[] = [
 const mistakes: Mistake[] = [
   gossipsToSelf,
   awaitsEachPeer,
-  withReplacement,
+  samplesWithReplacement,
   fixedNeighbors,
   biasedShuffle,
-  oneShot,
+  gossipsOnlyOnce,
   newestOnly,
 ]
 

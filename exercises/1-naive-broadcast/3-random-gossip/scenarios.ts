@@ -26,7 +26,7 @@ export const script = buildStorageScript(1)
 
 const latency: Latency = { kind: 'uniform', min: 5, max: 20 }
 /** The per-node limit. Replies don't count. */
-export const rate = { maxForwards: 18, windowMs: 1000 }
+export const forwardRateLimit = { maxForwards: 18, windowMs: 1000 }
 /** Stops message storms. 25 nodes at the maximum rate stay below this, even if every forward gets a reply. */
 const caps = { messages: 30_000 }
 const planDefaults = { latency, caps, settleMs: convergenceMs }
@@ -207,7 +207,7 @@ function buildSteadyLoadPlan(rng: Rng, topology: Topology, seconds: number): Pla
   // Allow the maximum rate, with a reply to every forward and all values in every message.
   const messages = Math.max(
     caps.messages,
-    2 * nodes.length * rate.maxForwards * Math.ceil(plan.until / rate.windowMs + 1),
+    2 * nodes.length * forwardRateLimit.maxForwards * Math.ceil(plan.until / forwardRateLimit.windowMs + 1),
   )
   return { ...plan, caps: { messages, bytes: messages * requests.length * bytesPerValue } }
 }

@@ -23,12 +23,12 @@ import { checkPropagationTime } from './checks/propagation-time.ts'
 import { checkFlushDelay, checkFlushWhenFull } from './checks/time-in-buffer.ts'
 import { clearedBeforeAllSent } from './mistakes/cleared-before-all-sent.ts'
 import { emptyFlushes } from './mistakes/empty-flushes.ts'
-import { lostWhileWaiting } from './mistakes/lost-while-waiting.ts'
+import { lostDuringAwait } from './mistakes/lost-while-waiting.ts'
 import { noBatching } from './mistakes/no-batching.ts'
 import { readMissesBuffer } from './mistakes/read-misses-buffer.ts'
-import { sendersLeftOut } from './mistakes/senders-left-out.ts'
+import { senderMissesBatch } from './mistakes/senders-left-out.ts'
 import { sizeOnlyFlush } from './mistakes/size-only-flush.ts'
-import { timerKept } from './mistakes/timer-kept.ts'
+import { flushTimerNotRestarted } from './mistakes/timer-kept.ts'
 import { timerResetStarvation } from './mistakes/timer-reset-starvation.ts'
 import { contract, scenarios, script } from './scenarios.ts'
 
@@ -129,9 +129,9 @@ const checks: Check[] = [
 
 const mistakes: Mistake[] = [
   clearedBeforeAllSent,
-  timerKept,
-  lostWhileWaiting,
-  sendersLeftOut,
+  flushTimerNotRestarted,
+  lostDuringAwait,
+  senderMissesBatch,
   sizeOnlyFlush,
   noBatching,
   timerResetStarvation,

@@ -11,7 +11,7 @@ export const healWithinMs = 5000
 export const retryLimits: RetryLimits = { perValue: 3, withoutValue: 10 }
 
 /** Gold check: messages per node per second during a partition, starting `settleMs` after the last write. */
-export const partitionTraffic = { limit: 10, settleMs: 2000 }
+export const partitionTrafficLimit = { limit: 10, settleMs: 2000 }
 
 /** Gold check: bytes per second after healing, as a fraction of the peak. */
-export const healedTraffic = { afterMs: healWithinMs, maxFraction: 0.05 }
+export const healedTrafficLimit = { afterMs: healWithinMs, maxFraction: 0.05 }

@@ -12,7 +12,13 @@ import {
   validReadsCheck,
 } from '../../shared-checks.ts'
 import { scheduleSearchCheck } from '../../shared-schedules.ts'
-import { healedTraffic, healWithinMs, partitionTraffic, replyWithinMs, retryLimits } from './bounds.ts'
+import {
+  healedTrafficLimit,
+  healWithinMs,
+  partitionTrafficLimit,
+  replyWithinMs,
+  retryLimits,
+} from './bounds.ts'
 import { checkPartitionTraffic } from './checks/partition-traffic.ts'
 import { checkRetryRate } from './checks/retry-rate.ts'
 import { checkTrafficAfterHeal } from './checks/traffic-after-heal.ts'
@@ -51,14 +57,14 @@ const checks: Check[] = [
     name: 'Limits traffic during a partition',
     gold: true,
     scenarios: clusterScenarios,
-    evaluate: (run) => checkPartitionTraffic(run, workload, partitionTraffic),
+    evaluate: (run) => checkPartitionTraffic(run, workload, partitionTrafficLimit),
   },
   {
     id: 'settled',
     name: 'Uses little bandwidth once healed',
     gold: true,
     scenarios: ['long-values'],
-    evaluate: (run) => checkTrafficAfterHeal(run, healedTraffic),
+    evaluate: (run) => checkTrafficAfterHeal(run, healedTrafficLimit),
   },
   scheduleSearchCheck,
 ]

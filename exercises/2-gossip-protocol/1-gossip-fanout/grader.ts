@@ -12,10 +12,10 @@ import { crashesWhenKExceedsPeers } from './mistakes/crashes-when-k-exceeds-peer
 import { echoesToSource } from './mistakes/echoes-to-source.ts'
 import { firstKPeers } from './mistakes/first-k-peers.ts'
 import { fixedTargets } from './mistakes/fixed-targets.ts'
-import { forwardsEveryReceipt } from './mistakes/forwards-every-receipt.ts'
+import { missingDeduplication } from './mistakes/forwards-every-receipt.ts'
 import { sendsToSelf } from './mistakes/sends-to-self.ts'
-import { strikesOutSource } from './mistakes/strikes-out-source.ts'
-import { withReplacement } from './mistakes/with-replacement.ts'
+import { sourceRemovedAfterSampling } from './mistakes/strikes-out-source.ts'
+import { samplesWithReplacement } from './mistakes/with-replacement.ts'
 import { contract, maxDelayMs, replySchemas, scenarios, script } from './scenarios.ts'
 
 /** The probability that each statistical test rejects a correct program. */
@@ -81,11 +81,11 @@ const checks: Check[] = [
 
 const mistakes: Mistake[] = [
   crashesWhenKExceedsPeers,
-  forwardsEveryReceipt,
+  missingDeduplication,
   sendsToSelf,
-  withReplacement,
+  samplesWithReplacement,
   echoesToSource,
-  strikesOutSource,
+  sourceRemovedAfterSampling,
   firstKPeers,
   fixedTargets,
   biasedShuffle,

@@ -18,7 +18,7 @@ import { configureIgnoredByRunningTimer } from './mistakes/configure-ignored-by-
 import { newCountCountsAll } from './mistakes/new-count-counts-all.ts'
 import { noTimer } from './mistakes/no-timer.ts'
 import { pushesOnlyNew } from './mistakes/pushes-only-new.ts'
-import { timerDriftPileup } from './mistakes/timer-drift-pileup.ts'
+import { leakedTimers } from './mistakes/timer-drift-pileup.ts'
 import { scenarios, script } from './scenarios.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
@@ -103,7 +103,7 @@ const mistakes: Mistake[] = [
   noTimer,
   awaitsEachPeer,
   configureIgnoredByRunningTimer,
-  timerDriftPileup,
+  leakedTimers,
   pushesOnlyNew,
   newCountCountsAll,
 ]

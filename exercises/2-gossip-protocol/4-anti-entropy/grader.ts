@@ -16,12 +16,12 @@ import { checkPushPull } from './checks/push-pull.ts'
 import { checkRepairCost } from './checks/repair-cost.ts'
 import { alwaysFullState } from './mistakes/always-full-state.ts'
 import { ambiguousDigestEncoding } from './mistakes/ambiguous-digest-encoding.ts'
-import { asksAndNeverTells } from './mistakes/asks-and-never-tells.ts'
+import { pullWithoutPush } from './mistakes/asks-and-never-tells.ts'
 import { countAsDigest } from './mistakes/count-as-digest.ts'
 import { losesFalsyValues } from './mistakes/loses-falsy-values.ts'
 import { oneWayMerge } from './mistakes/one-way-merge.ts'
 import { orderDependentDigest } from './mistakes/order-dependent-digest.ts'
-import { repeatChangesDigest } from './mistakes/repeat-changes-digest.ts'
+import { duplicatesChangeDigest } from './mistakes/repeat-changes-digest.ts'
 import { staleDigest } from './mistakes/stale-digest.ts'
 import { transferredCountsAll } from './mistakes/transferred-counts-all.ts'
 import { script } from './scenarios/script.ts'
@@ -96,11 +96,11 @@ const mistakes: Mistake[] = [
   countAsDigest,
   ambiguousDigestEncoding,
   staleDigest,
-  repeatChangesDigest,
+  duplicatesChangeDigest,
   losesFalsyValues,
   transferredCountsAll,
   oneWayMerge,
-  asksAndNeverTells,
+  pullWithoutPush,
   alwaysFullState,
 ]
 

@@ -15,15 +15,15 @@ export const replySchemas: ReplySchemas = {
   },
 }
 
-export const required: PerformanceLimits = { name: 'required', perOp: 30, medianMs: 400, maxMs: 600 }
-export const gold: PerformanceLimits = { name: 'gold', perOp: 5, medianMs: 400, maxMs: 600 }
+export const requiredLimits: PerformanceLimits = { name: 'required', perOp: 30, medianMs: 400, maxMs: 600 }
+export const goldLimits: PerformanceLimits = { name: 'gold', perOp: 5, medianMs: 400, maxMs: 600 }
 /** Shown for comparison but not graded. Trades latency for fewer messages. */
-export const relaxed: PerformanceLimits = { name: 'relaxed', perOp: 20, medianMs: 1000, maxMs: 2000 }
+export const relaxedLimits: PerformanceLimits = { name: 'relaxed', perOp: 20, medianMs: 1000, maxMs: 2000 }
 
 /** The convergence deadline, counted from the last heal or the value's ack, whichever is later. */
 export const healWithinMs = 5000
 
-/** The `fast` settings must produce at least this many times the traffic of the `slow` ones. */
+/** `fastSettings` must produce at least this many times the traffic of `slowSettings`. */
 export const minTrafficFactor = 1.5
-export const slow = { fanout: 1, intervalMs: 1000 }
-export const fast = { fanout: 5, intervalMs: 100 }
+export const slowSettings = { fanout: 1, intervalMs: 1000 }
+export const fastSettings = { fanout: 5, intervalMs: 100 }

@@ -7,16 +7,24 @@ import {
   scriptCheck,
   validReadsCheck,
 } from '../../shared-checks.ts'
-import { contract, gold, healWithinMs, minTrafficFactor, relaxed, replySchemas, required } from './bounds.ts'
+import {
+  contract,
+  goldLimits,
+  healWithinMs,
+  minTrafficFactor,
+  relaxedLimits,
+  replySchemas,
+  requiredLimits,
+} from './bounds.ts'
 import { checkTrafficIncrease } from './checks/configured-traffic.ts'
 import { checkStats } from './checks/gossip-stats.ts'
 import { checkLatency, checkMessagesPerOp } from './checks/load-cost.ts'
-import { floods } from './mistakes/floods.ts'
-import { givesUpOnPeers } from './mistakes/gives-up-on-peers.ts'
+import { unbatchedFlooding } from './mistakes/floods.ts'
+import { evictsPeersPermanently } from './mistakes/gives-up-on-peers.ts'
 import { ignoresConfigure } from './mistakes/ignores-configure.ts'
 import { lossyUnderPartition } from './mistakes/lossy-under-partition.ts'
 import { nanOnEmpty } from './mistakes/nan-on-empty.ts'
-import { tooLazy } from './mistakes/too-lazy.ts'
+import { excessiveHopDelay } from './mistakes/too-lazy.ts'
 import { buildComparisonPlan, scenarios, script } from './scenarios.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
@@ -38,14 +46,14 @@ const checks: Check[] = [
     scenarios: ['load'],
     shrinkable: false,
     acceptsPartialRuns: true,
-    evaluate: (run) => checkMessagesPerOp(run, workload, required.perOp),
+    evaluate: (run) => checkMessagesPerOp(run, workload, requiredLimits.perOp),
   },
   {
     id: 'latency',
     name: 'Median latency < 400 ms, max < 600 ms',
     scenarios: ['load'],
     shrinkable: false,
-    evaluate: (run) => checkLatency(run, workload, required),
+    evaluate: (run) => checkLatency(run, workload, requiredLimits),
   },
   noLostValuesCheck(['few', 'load'], workload),
   {
@@ -68,18 +76,18 @@ const checks: Check[] = [
     gold: true,
     scenarios: ['load'],
     evaluate(run) {
-      const finding = checkMessagesPerOp(run, workload, gold.perOp)
-      return finding.kind === 'fails' ? finding : checkLatency(run, workload, gold)
+      const finding = checkMessagesPerOp(run, workload, goldLimits.perOp)
+      return finding.kind === 'fails' ? finding : checkLatency(run, workload, goldLimits)
     },
   },
 ]
 
 const mistakes: Mistake[] = [
   nanOnEmpty,
-  floods,
-  tooLazy,
+  unbatchedFlooding,
+  excessiveHopDelay,
   ignoresConfigure,
-  givesUpOnPeers,
+  evictsPeersPermanently,
   lossyUnderPartition,
 ]
 
@@ -93,7 +101,7 @@ const grader: Grader = {
   references: {
     plan: buildComparisonPlan,
     programs: ['flood', 'tree', 'periodic', 'hybrid'],
-    limits: [required, relaxed, gold],
+    limits: [requiredLimits, relaxedLimits, goldLimits],
   },
 }
 

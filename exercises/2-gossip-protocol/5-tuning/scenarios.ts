@@ -28,7 +28,7 @@ import {
 } from '#scenarios'
 import type { Fault, Plan, PlanDraft, Topology } from '#trace'
 import { messageLossGoal } from '../../shared-scenarios.ts'
-import { contract, fast, healWithinMs, slow } from './bounds.ts'
+import { contract, fastSettings, healWithinMs, slowSettings } from './bounds.ts'
 import { findMeasurementWindow } from './checks/configured-traffic.ts'
 import { buildSteadyLoad } from './scenarios/load.ts'
 
@@ -215,9 +215,11 @@ export const scenarios: Scenario[] = [
       const nodes = Object.keys(topology)
       return buildPlan(topology, {
         requests: [
-          ...nodes.map((node) => configureRequest(500, node, slow.fanout, slow.intervalMs)),
+          ...nodes.map((node) => configureRequest(500, node, slowSettings.fanout, slowSettings.intervalMs)),
           ...buildBalancedLoad(random, nodes),
-          ...nodes.map((node) => configureRequest(reconfiguredAt, node, fast.fanout, fast.intervalMs)),
+          ...nodes.map((node) =>
+            configureRequest(reconfiguredAt, node, fastSettings.fanout, fastSettings.intervalMs),
+          ),
           ...requestStats(9050, nodes),
         ],
         loss: 0.1,

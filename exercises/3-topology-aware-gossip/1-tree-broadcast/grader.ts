@@ -17,17 +17,17 @@ import {
 import { maxNeighbors } from './bounds.ts'
 import { checkMessageCount, checkOneCopyPerNode, checkTreeEdgesOnly } from './checks/copies.ts'
 import { asymmetricNeighbors } from './mistakes/asymmetric-neighbours.ts'
-import { beyondTheList } from './mistakes/beyond-the-list.ts'
-import { chain } from './mistakes/chain.ts'
+import { childIndexOutOfBounds } from './mistakes/beyond-the-list.ts'
+import { chainShapedTree } from './mistakes/chain.ts'
 import { countsValues } from './mistakes/counts-values.ts'
 import { cyclicOverlay } from './mistakes/cyclic-overlay.ts'
 import { directToAll } from './mistakes/direct-to-all.ts'
 import { duplicateCopies } from './mistakes/duplicate-copies.ts'
 import { echoesToSender } from './mistakes/echoes-to-sender.ts'
-import { keepsToTopology } from './mistakes/keeps-to-topology.ts'
-import { rootOnlyOrigin } from './mistakes/root-only-origin.ts'
+import { usesOnlyTopologyEdges } from './mistakes/keeps-to-topology.ts'
+import { forwardsOnlyDownward } from './mistakes/root-only-origin.ts'
 import { sendsToItself } from './mistakes/sends-to-itself.ts'
-import { star } from './mistakes/star.ts'
+import { starShapedTree } from './mistakes/star.ts'
 import { treePerOrigin } from './mistakes/tree-per-origin.ts'
 import { contract, replySchemas, scenarios, script } from './scenarios.ts'
 
@@ -87,14 +87,14 @@ const checks: Check[] = [
 
 /** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
-  keepsToTopology,
-  beyondTheList,
+  usesOnlyTopologyEdges,
+  childIndexOutOfBounds,
   sendsToItself,
   asymmetricNeighbors,
   cyclicOverlay,
-  star,
-  chain,
-  rootOnlyOrigin,
+  starShapedTree,
+  chainShapedTree,
+  forwardsOnlyDownward,
   directToAll,
   treePerOrigin,
   echoesToSender,

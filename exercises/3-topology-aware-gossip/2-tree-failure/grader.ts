@@ -15,19 +15,19 @@ import { checkValuesUnencoded } from './checks/unencoded-values.ts'
 import { acksMissing } from './mistakes/acks-missing.ts'
 import { acksOnlyNew } from './mistakes/acks-only-new.ts'
 import { countsNeighbors } from './mistakes/counts-neighbours.ts'
-import { fallbackLeavesSomeOut } from './mistakes/fallback-leaves-some-out.ts'
+import { fallbackSkipsNodes } from './mistakes/fallback-leaves-some-out.ts'
 import { fallbackOnlyToDeadChild } from './mistakes/fallback-only-to-dead-child.ts'
 import { fallbackStopsAtChildren } from './mistakes/fallback-stops-at-children.ts'
-import { forwardsTheFallback } from './mistakes/forwards-the-fallback.ts'
-import { mixesUpTwins } from './mistakes/mixes-up-twins.ts'
-import { neverForgives } from './mistakes/never-forgives.ts'
-import { oneWaitPerNeighbor } from './mistakes/one-wait-per-neighbour.ts'
+import { forwardsDirectMessages } from './mistakes/forwards-the-fallback.ts'
+import { pendingKeyCollision } from './mistakes/mixes-up-twins.ts'
+import { evictsNeighborPermanently } from './mistakes/never-forgives.ts'
+import { onePendingValuePerNeighbor } from './mistakes/one-wait-per-neighbour.ts'
 import { pendingKeepsTimedOut } from './mistakes/pending-keeps-timed-out.ts'
 import { resendsForever } from './mistakes/resends-forever.ts'
-import { slowCountsAsDeadTwice } from './mistakes/slow-counts-as-dead-twice.ts'
-import { timedOutAddsUp } from './mistakes/timed-out-adds-up.ts'
+import { timeoutCountedTwice } from './mistakes/slow-counts-as-dead-twice.ts'
+import { cumulativeTimedOut } from './mistakes/timed-out-adds-up.ts'
 import { timeoutNeverFires } from './mistakes/timeout-never-fires.ts'
-import { trustsTheAck } from './mistakes/trusts-the-ack.ts'
+import { prematureAck } from './mistakes/trusts-the-ack.ts'
 import { scenarios, script } from './scenarios.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
@@ -100,21 +100,21 @@ const checks: Check[] = [
 /** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
   acksMissing,
-  mixesUpTwins,
-  oneWaitPerNeighbor,
+  pendingKeyCollision,
+  onePendingValuePerNeighbor,
   resendsForever,
-  slowCountsAsDeadTwice,
-  timedOutAddsUp,
-  neverForgives,
+  timeoutCountedTwice,
+  cumulativeTimedOut,
+  evictsNeighborPermanently,
   countsNeighbors,
   timeoutNeverFires,
   fallbackOnlyToDeadChild,
   fallbackStopsAtChildren,
-  fallbackLeavesSomeOut,
-  forwardsTheFallback,
+  fallbackSkipsNodes,
+  forwardsDirectMessages,
   pendingKeepsTimedOut,
   acksOnlyNew,
-  trustsTheAck,
+  prematureAck,
 ]
 
 const grader: Grader = {

@@ -66,7 +66,7 @@ export const scenarios: Scenario[] = [
   defineScenario('pair', 'Two nodes. One is down, and clients use the other.', 1, 2, (rng) => {
     const [value, second] = randomDistinctValues(rng, 2)
     return {
-      values: buildBroadcasts(
+      broadcasts: buildBroadcasts(
         [1100, 'n1', value],
         // Successive `check_acks` calls see this value at ages 483 ms and 983 ms.
         [1120, 'n1', second],
@@ -88,7 +88,7 @@ export const scenarios: Scenario[] = [
       const origins = toShuffled(rng, nodes)
       const [a, b, c, d] = randomDistinctValues(rng, 4)
       return {
-        values: buildBroadcasts(
+        broadcasts: buildBroadcasts(
           [1100, origins[0], a],
           [1110, origins[1], b],
           [1400, origins[2], String(a)],
@@ -112,7 +112,7 @@ export const scenarios: Scenario[] = [
       const { victim, others } = pickVictim(rng, seed, nodes)
       const values = randomDistinctValues(rng, 3)
       return {
-        values: buildBroadcasts(
+        broadcasts: buildBroadcasts(
           [1510, others[0], values[0]],
           [1560, others[1], values[1]],
           [1570, others[2], values[2]],
@@ -132,7 +132,7 @@ export const scenarios: Scenario[] = [
       const [a, b, c, d, e, f, g] = randomDistinctValues(rng, 7)
       const at = 2000 + randomMultipleOf10(rng, 0, 490)
       return {
-        values: buildBroadcasts(
+        broadcasts: buildBroadcasts(
           [1100, others[0], a],
           [at - randomMultipleOf10(rng, 10, 40), others[1], b],
           [at + 300, others[2], c],
@@ -153,7 +153,7 @@ export const scenarios: Scenario[] = [
     const at = 2000 + randomMultipleOf10(rng, 0, 490)
     const crash = (node: string): Fault => ({ kind: 'crash', node, at: at + 5 })
     return {
-      values: buildBroadcasts(
+      broadcasts: buildBroadcasts(
         [at - randomMultipleOf10(rng, 10, 40), others[0], a],
         [at + 300, others[1], b],
         [at + 700, others[2], c],
@@ -170,7 +170,7 @@ export const scenarios: Scenario[] = [
       const { victim, others } = pickVictim(rng, seed, nodes)
       const [a, b, c] = randomDistinctValues(rng, 3)
       return {
-        values: buildBroadcasts(
+        broadcasts: buildBroadcasts(
           [1100, others[0], a],
           [2000 + randomMultipleOf10(rng, 0, 490), others[1], b],
           [3000 + randomMultipleOf10(rng, 0, 490), others[2], c],
@@ -188,7 +188,7 @@ export const scenarios: Scenario[] = [
       const { victim, others } = pickVictim(rng, seed, nodes)
       const [a, b, c] = randomDistinctValues(rng, 3)
       return {
-        values: buildBroadcasts(
+        broadcasts: buildBroadcasts(
           [2000 + randomMultipleOf10(rng, 20, 200), others[0], a],
           [2000 + randomMultipleOf10(rng, 220, 400), others[1], b],
           [4500, others[2], c],
@@ -207,7 +207,7 @@ export const scenarios: Scenario[] = [
       const { victim, others } = pickVictim(rng, 3 * seed, nodes)
       const [a, b, c, d, e] = randomDistinctValues(rng, 5)
       return {
-        values: buildBroadcasts(
+        broadcasts: buildBroadcasts(
           [1100, others[0], a],
           [2400, others[1], b],
           [5500, pickRandom(rng, others), c],

@@ -33,19 +33,19 @@ import {
   checkTreeShare,
 } from './checks/hybrid-cost.ts'
 import { checkHybridStats } from './checks/hybrid-stats.ts'
-import { alwaysSaysTree } from './mistakes/always-says-tree.ts'
+import { alwaysReportsTree } from './mistakes/always-says-tree.ts'
 import { countsEveryArrival } from './mistakes/counts-every-arrival.ts'
-import { givesUpOnPeers } from './mistakes/gives-up-on-peers.ts'
-import { gossipForgetsHops } from './mistakes/gossip-forgets-hops.ts'
+import { evictsPeersPermanently } from './mistakes/gives-up-on-peers.ts'
+import { gossipLosesHopCount } from './mistakes/gossip-forgets-hops.ts'
 import { gossipOnly } from './mistakes/gossip-only.ts'
 import { gossipsAlongTree } from './mistakes/gossips-along-tree.ts'
-import { gossipsFreshValues } from './mistakes/gossips-fresh-values.ts'
+import { gossipRacesTree } from './mistakes/gossips-fresh-values.ts'
 import { hopsNotIncremented } from './mistakes/hops-not-incremented.ts'
 import { lastArrivalWins } from './mistakes/last-arrival-wins.ts'
-import { ownValuesLeftOut } from './mistakes/own-values-left-out.ts'
-import { stopsTelling } from './mistakes/stops-telling.ts'
+import { statsOmitClientValues } from './mistakes/own-values-left-out.ts'
+import { oldValuesNotGossiped } from './mistakes/stops-telling.ts'
 import { treeOnly } from './mistakes/tree-only.ts'
-import { unnamedTree } from './mistakes/unnamed-tree.ts'
+import { wrongTreeMessageType } from './mistakes/unnamed-tree.ts'
 import { buildComparisonPlan, scenarios, script } from './scenarios.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
@@ -128,15 +128,15 @@ const mistakes: Mistake[] = [
   gossipOnly,
   treeOnly,
   gossipsAlongTree,
-  stopsTelling,
-  givesUpOnPeers,
-  unnamedTree,
+  oldValuesNotGossiped,
+  evictsPeersPermanently,
+  wrongTreeMessageType,
   hopsNotIncremented,
-  gossipForgetsHops,
+  gossipLosesHopCount,
   lastArrivalWins,
-  alwaysSaysTree,
-  gossipsFreshValues,
-  ownValuesLeftOut,
+  alwaysReportsTree,
+  gossipRacesTree,
+  statsOmitClientValues,
   countsEveryArrival,
 ]
 

@@ -5,8 +5,8 @@ import { checkPartitionStatus } from './checks/block-status.ts'
 import { checkIncomingBlocked, checkOutgoingBlocked } from './checks/blocked-messages.ts'
 import { checkDropCount } from './checks/drop-count.ts'
 import { checkGroupConvergence } from './checks/reachable-groups.ts'
-import { addsInsteadOfReplaces } from './mistakes/adds-instead-of-replaces.ts'
-import { answersLetThrough } from './mistakes/answers-let-through.ts'
+import { blocklistsAccumulate } from './mistakes/adds-instead-of-replaces.ts'
+import { repliesBypassBlocklist } from './mistakes/answers-let-through.ts'
 import { blocksClients } from './mistakes/blocks-clients.ts'
 import { blocksIncomingOnly } from './mistakes/blocks-incoming-only.ts'
 import { blocksNothing } from './mistakes/blocks-nothing.ts'
@@ -15,10 +15,10 @@ import { countsSendsOnly } from './mistakes/counts-sends-only.ts'
 import { countsSendsTwice } from './mistakes/counts-sends-twice.ts'
 import { dropCountResetByHeal } from './mistakes/drop-count-reset-by-heal.ts'
 import { emptyListIgnored } from './mistakes/empty-list-ignored.ts'
-import { idleInPartition } from './mistakes/idle-in-partition.ts'
-import { keptForLater } from './mistakes/kept-for-later.ts'
+import { gossipStopsDuringPartition } from './mistakes/idle-in-partition.ts'
+import { buffersBlockedMessages } from './mistakes/kept-for-later.ts'
 import { noMergeAfterHeal } from './mistakes/no-merge-after-heal.ts'
-import { tellsTheOthers } from './mistakes/tells-the-others.ts'
+import { propagatesBlockToPeer } from './mistakes/tells-the-others.ts'
 import { contract, convergenceMs, replySchemas } from './scenarios/requests.ts'
 import { script } from './scenarios/script.ts'
 import { scenarios } from './scenarios.ts'
@@ -76,19 +76,19 @@ const checks: Check[] = [
 
 /** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
-  tellsTheOthers,
+  propagatesBlockToPeer,
   blocksClients,
-  addsInsteadOfReplaces,
+  blocklistsAccumulate,
   emptyListIgnored,
   dropCountResetByHeal,
   blocksNothing,
   blocksOutgoingOnly,
   blocksIncomingOnly,
-  answersLetThrough,
-  keptForLater,
+  repliesBypassBlocklist,
+  buffersBlockedMessages,
   countsSendsTwice,
   countsSendsOnly,
-  idleInPartition,
+  gossipStopsDuringPartition,
   noMergeAfterHeal,
 ]
 

@@ -14,9 +14,9 @@ export const replySchemas: ReplySchemas = {
 }
 
 export const workload: SetWorkload = {
-  write: 'add',
-  field: 'element',
-  read: 'read',
-  list: 'elements',
-  merge: { write: 'merge', list: 'elements' },
+  writeType: 'add',
+  valueField: 'element',
+  readType: 'read',
+  valuesField: 'elements',
+  merge: { writeType: 'merge', valuesField: 'elements' },
 }

@@ -11,18 +11,18 @@ import {
 } from '../../shared-checks.ts'
 import { scheduleSearchCheck } from '../../shared-schedules.ts'
 import { contract, replySchemas, workload } from './bounds.ts'
-import { acksWithoutNumber } from './mistakes/acks-without-number.ts'
-import { intersection } from './mistakes/intersection.ts'
+import { acksWithoutSequenceNumber } from './mistakes/acks-without-number.ts'
+import { mergeTakesIntersection } from './mistakes/intersection.ts'
 import { listNotSet } from './mistakes/list-not-set.ts'
 import { losesFalsyElements } from './mistakes/loses-falsy-elements.ts'
 import { mergeNotGossiped } from './mistakes/merge-not-gossiped.ts'
 import { neverGossips } from './mistakes/never-gossips.ts'
-import { newCountOff } from './mistakes/new-count-off.ts'
+import { incorrectNewCount } from './mistakes/new-count-off.ts'
 import { noTimer } from './mistakes/no-timer.ts'
-import { passesOnKnown } from './mistakes/passes-on-known.ts'
+import { missingDeduplication } from './mistakes/passes-on-known.ts'
 import { replacesOnMerge } from './mistakes/replaces-on-merge.ts'
-import { stringlyElements } from './mistakes/stringly-elements.ts'
-import { tellsOnce } from './mistakes/tells-once.ts'
+import { conflatesNumbersAndStrings } from './mistakes/stringly-elements.ts'
+import { noRetransmission } from './mistakes/tells-once.ts'
 import { laws } from './scenarios/histories.ts'
 import { schedules } from './scenarios/schedules.ts'
 import { script } from './scenarios/script.ts'
@@ -62,15 +62,15 @@ const checks: Check[] = [
 const mistakes: Mistake[] = [
   listNotSet,
   replacesOnMerge,
-  intersection,
-  stringlyElements,
+  mergeTakesIntersection,
+  conflatesNumbersAndStrings,
   losesFalsyElements,
-  newCountOff,
-  passesOnKnown,
+  incorrectNewCount,
+  missingDeduplication,
   mergeNotGossiped,
   neverGossips,
-  acksWithoutNumber,
-  tellsOnce,
+  acksWithoutSequenceNumber,
+  noRetransmission,
   noTimer,
 ]
 

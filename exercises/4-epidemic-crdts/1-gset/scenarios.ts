@@ -94,7 +94,7 @@ function buildPartitionPlan(
         body: mergeRequest(randomDistinctValues(rng, bulkMergeSize)),
       })),
     ],
-    lastAt: writesAfterHeal === 0 ? to : to + 300,
+    lastUpdateAt: writesAfterHeal === 0 ? to : to + 300,
     faults: [{ kind: 'partition', name, from, to, links: getLinks(order) }],
   })
 }
@@ -140,7 +140,7 @@ export const scenarios: Scenario[] = [
           { at: lateWriteAt, node: pickRandom(rng, nodes), body: mergeRequest([String(number)]) },
           { at: lateWriteAt, node: pickRandom(rng, nodes), body: addRequest(text) },
         ],
-        lastAt: lateWriteAt,
+        lastUpdateAt: lateWriteAt,
       })
     },
   },
@@ -153,7 +153,7 @@ export const scenarios: Scenario[] = [
       const times = evenlySpacedTimes(burst)
       const values = randomDistinctValues(rng, times.length)
       const requests = times.map((at, index) => ({ at, node, body: addRequest(values[index] as Value) }))
-      return buildReplicaPlan(contract, { requests, lastAt: burst.to })
+      return buildReplicaPlan(contract, { requests, lastUpdateAt: burst.to })
     },
   },
   {
@@ -163,7 +163,7 @@ export const scenarios: Scenario[] = [
     plan: (rng) =>
       buildReplicaPlan(contract, {
         requests: randomWrites(rng, randomDistinctValues(rng, 20), 50, 3000),
-        lastAt: 3000,
+        lastUpdateAt: 3000,
         ...lossyNetwork,
       }),
     coverageGoals: [messageLossGoal],
@@ -190,7 +190,7 @@ export const scenarios: Scenario[] = [
   },
   inFlightWritesScenario(({ nodes, writes, lastAt }) => {
     const requests = writes.map(({ at, node, value }) => ({ at, node, body: addRequest(value) }))
-    return buildReplicaPlan(contract, { nodes, requests, lastAt })
+    return buildReplicaPlan(contract, { nodes, requests, lastUpdateAt: lastAt })
   }),
   staleAckScenario(schedules, addRequest),
   searchScenario(schedules),

@@ -17,10 +17,10 @@ export const replySchemas: ReplySchemas = {
 }
 
 export const workload: SetWorkload = {
-  write: 'add',
-  field: 'element',
-  read: 'read',
-  list: 'elements',
-  merge: { write: 'merge', list: 'add_set', tombstones: 'remove_set' },
-  remove: 'remove',
+  writeType: 'add',
+  valueField: 'element',
+  readType: 'read',
+  valuesField: 'elements',
+  merge: { writeType: 'merge', valuesField: 'add_set', tombstonesField: 'remove_set' },
+  removeType: 'remove',
 }

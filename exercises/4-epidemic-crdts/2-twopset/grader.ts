@@ -17,10 +17,10 @@ import { addWins } from './mistakes/add-wins.ts'
 import { dropsEarlyTombstones } from './mistakes/drops-early-tombstones.ts'
 import { neverGossips } from './mistakes/never-gossips.ts'
 import { noTimer } from './mistakes/no-timer.ts'
-import { plainDelete } from './mistakes/plain-delete.ts'
+import { noTombstones } from './mistakes/plain-delete.ts'
 import { readdAfterRemove } from './mistakes/readd-after-remove.ts'
-import { removePoisonsUnseen } from './mistakes/remove-poisons-unseen.ts'
-import { removesAnything } from './mistakes/removes-anything.ts'
+import { tombstonesAbsentElement } from './mistakes/remove-poisons-unseen.ts'
+import { removesAbsentElement } from './mistakes/removes-anything.ts'
 import { removesTwice } from './mistakes/removes-twice.ts'
 import { tombstonesNotMerged } from './mistakes/tombstones-not-merged.ts'
 import { laws } from './scenarios/histories.ts'
@@ -74,10 +74,10 @@ const checks: Check[] = [
 ]
 
 const mistakes: Mistake[] = [
-  plainDelete,
+  noTombstones,
   addWins,
-  removePoisonsUnseen,
-  removesAnything,
+  tombstonesAbsentElement,
+  removesAbsentElement,
   removesTwice,
   readdAfterRemove,
   dropsEarlyTombstones,

@@ -127,7 +127,7 @@ function buildPartitionPlan(
       ...randomAdds(rng, [...removedLeft, ...values.slice(18)], early + 2500, late, sides[1]),
       ...(afterHeal?.(values) ?? []).map((request) => ({ ...request, at: to + request.at })),
     ],
-    lastAt: afterHeal === undefined ? to : to + 600,
+    lastUpdateAt: afterHeal === undefined ? to : to + 600,
     faults: [{ kind: 'partition', name, from, to, links: getLinks(order) }],
   })
 }
@@ -194,7 +194,7 @@ export const scenarios: Scenario[] = [
             body: removeRequest(remaining[index] as Value),
           })),
         ],
-        lastAt: convergedAt + 110,
+        lastUpdateAt: convergedAt + 110,
       })
     },
     coverageGoals: [remoteRemoveGoal],
@@ -215,7 +215,7 @@ export const scenarios: Scenario[] = [
           // Re-adding every removed element catches programs that cap their tombstones.
           ...randomAdds(rng, toRemove, to + 300, to + 900),
         ],
-        lastAt: to + 900,
+        lastUpdateAt: to + 900,
         ...lossyNetwork,
       })
     },
@@ -251,7 +251,7 @@ export const scenarios: Scenario[] = [
       node,
       body: replaces === undefined ? addRequest(value) : removeRequest(replaces),
     }))
-    return buildReplicaPlan(contract, { nodes, requests, lastAt })
+    return buildReplicaPlan(contract, { nodes, requests, lastUpdateAt: lastAt })
   }),
   staleAckScenario(schedules, addRequest),
   searchScenario(schedules),

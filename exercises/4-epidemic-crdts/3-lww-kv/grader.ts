@@ -9,14 +9,14 @@ import { checkTimestamps } from './checks/timestamps.ts'
 import { getAckedEntries } from './checks/updates.ts'
 import { checkWritesWin } from './checks/writes-win.ts'
 import { arrivalOrderWins } from './mistakes/arrival-order-wins.ts'
-import { ignoresSeen } from './mistakes/ignores-seen.ts'
-import { lostEpsilon } from './mistakes/lost-epsilon.ts'
+import { ignoresRemoteTimestamps } from './mistakes/ignores-seen.ts'
+import { incrementLostToRounding } from './mistakes/lost-epsilon.ts'
 import { mergedNotGossiped } from './mistakes/merged-not-gossiped.ts'
 import { noGossip } from './mistakes/no-gossip.ts'
 import { nullIsMissing } from './mistakes/null-is-missing.ts'
 import { objectAsMap } from './mistakes/object-as-map.ts'
 import { roundedTs } from './mistakes/rounded-ts.ts'
-import { sentOnce } from './mistakes/sent-once.ts'
+import { noRetransmission } from './mistakes/sent-once.ts'
 import { smallerIdWins } from './mistakes/smaller-id-wins.ts'
 import { staleOverwrites } from './mistakes/stale-overwrites.ts'
 import { tieKeepsLocal } from './mistakes/tie-keeps-local.ts'
@@ -114,16 +114,16 @@ const mistakes: Mistake[] = [
   arrivalOrderWins,
   staleOverwrites,
   roundedTs,
-  lostEpsilon,
+  incrementLostToRounding,
   wallClockOnly,
-  ignoresSeen,
+  ignoresRemoteTimestamps,
   tieTakesRemote,
   smallerIdWins,
   tieKeepsLocal,
   updatedCountsAll,
   noGossip,
   mergedNotGossiped,
-  sentOnce,
+  noRetransmission,
 ]
 
 const grader: Grader = {

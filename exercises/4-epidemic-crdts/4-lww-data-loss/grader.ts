@@ -12,23 +12,23 @@ import { comparesBySum } from './mistakes/compares-by-sum.ts'
 import { conflictAlwaysFalse } from './mistakes/conflict-always-false.ts'
 import { contextDropped } from './mistakes/context-dropped.ts'
 import { counterAcrossKeys } from './mistakes/counter-across-keys.ts'
-import { coversUnread } from './mistakes/covers-unread.ts'
+import { dominatesUnreadVersions } from './mistakes/covers-unread.ts'
 import { dropsConcurrentOnExchange } from './mistakes/drops-concurrent-on-exchange.ts'
 import { emptyInsteadOfError } from './mistakes/empty-instead-of-error.ts'
-import { keepsCopies } from './mistakes/keeps-copies.ts'
-import { keepsCoveredSiblings } from './mistakes/keeps-covered-siblings.ts'
+import { duplicateVersions } from './mistakes/keeps-copies.ts'
+import { keepsDominatedVersions } from './mistakes/keeps-covered-siblings.ts'
 import { keyedByNode } from './mistakes/keyed-by-node.ts'
-import { keysAsFields } from './mistakes/keys-as-fields.ts'
+import { plainObjectStore } from './mistakes/keys-as-fields.ts'
 import { mergesEqualValues } from './mistakes/merges-equal-values.ts'
 import { modeIgnored } from './mistakes/mode-ignored.ts'
-import { neverExchanges } from './mistakes/never-exchanges.ts'
+import { noReplication } from './mistakes/never-exchanges.ts'
 import { overwritesSiblings } from './mistakes/overwrites-siblings.ts'
 import { ownWriteLoses } from './mistakes/own-write-loses.ts'
-import { replaysTheRequest } from './mistakes/replays-the-request.ts'
-import { reusedDot } from './mistakes/reused-dot.ts'
+import { forwardsRequestInsteadOfVersion } from './mistakes/replays-the-request.ts'
+import { reusedCounter } from './mistakes/reused-dot.ts'
 import { tieKeepsLocal } from './mistakes/tie-keeps-local.ts'
-import { toldOnce } from './mistakes/told-once.ts'
-import { vectorsBeforeClocks } from './mistakes/vectors-before-clocks.ts'
+import { noRetransmission } from './mistakes/told-once.ts'
+import { vectorsOverrideTimestamps } from './mistakes/vectors-before-clocks.ts'
 import { schedules } from './scenarios/schedules.ts'
 import { scenarios } from './scenarios.ts'
 
@@ -129,27 +129,27 @@ function withoutFailedReads({ trace, index }: Run): Run {
 
 /** Detectors run in this order. */
 const mistakes: Mistake[] = [
-  keysAsFields,
-  replaysTheRequest,
+  plainObjectStore,
+  forwardsRequestInsteadOfVersion,
   keyedByNode,
   counterAcrossKeys,
-  coversUnread,
+  dominatesUnreadVersions,
   contextDropped,
-  reusedDot,
+  reusedCounter,
   emptyInsteadOfError,
   comparesBySum,
   mergesEqualValues,
   overwritesSiblings,
-  keepsCopies,
-  keepsCoveredSiblings,
+  duplicateVersions,
+  keepsDominatedVersions,
   conflictAlwaysFalse,
   modeIgnored,
   ownWriteLoses,
-  neverExchanges,
-  toldOnce,
+  noReplication,
+  noRetransmission,
   dropsConcurrentOnExchange,
   tieKeepsLocal,
-  vectorsBeforeClocks,
+  vectorsOverrideTimestamps,
   arrivalOrderWins,
 ]
 

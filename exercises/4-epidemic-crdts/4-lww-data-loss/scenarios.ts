@@ -219,7 +219,7 @@ const concurrentWritesGoal: CoverageGoal = {
     if (first === undefined || second === undefined) return false
     return getStoreHistory(run)
       .spansOfEntry(second.node, first)
-      .every(({ from }) => from.id > second.received.id)
+      .every(({ startEvent }) => startEvent.id > second.received.id)
   },
 }
 

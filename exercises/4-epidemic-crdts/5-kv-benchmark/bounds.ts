@@ -18,7 +18,7 @@ export const replySchemas: ReplySchemas = {
   },
 }
 
-export const requestTypes: StoreRequestTypes = { write: 'bench_write', read: 'bench_read' }
+export const requestTypes: StoreRequestTypes = { writeType: 'bench_write', readType: 'bench_read' }
 export const reportType = 'bench_report'
 
 /** Measured from the last write or the last heal, whichever is later. */

@@ -9,18 +9,18 @@ import { checkStoreReads } from './checks/reads.ts'
 import { checkWrites } from './checks/writes.ts'
 import { arrivalOrderWins } from './mistakes/arrival-order-wins.ts'
 import { constantReport } from './mistakes/constant-report.ts'
-import { countsAnswersAsGossip } from './mistakes/counts-answers-as-gossip.ts'
+import { countsRepliesAsGossip } from './mistakes/counts-answers-as-gossip.ts'
 import { countsGossipedWrites } from './mistakes/counts-gossiped-writes.ts'
 import { countsReceived } from './mistakes/counts-received.ts'
 import { countsRounds } from './mistakes/counts-rounds.ts'
 import { falsyIsMissing } from './mistakes/falsy-is-missing.ts'
-import { keysInAnObject } from './mistakes/keys-in-an-object.ts'
-import { leavesOutAKind } from './mistakes/leaves-out-a-kind.ts'
+import { plainObjectStore } from './mistakes/keys-in-an-object.ts'
+import { uncountedMessageType } from './mistakes/leaves-out-a-kind.ts'
 import { missesRetries } from './mistakes/misses-retries.ts'
 import { nanOnEmpty } from './mistakes/nan-on-empty.ts'
 import { neverConverges } from './mistakes/never-converges.ts'
-import { ownKeysOnly } from './mistakes/own-keys-only.ts'
-import { tieKeepsOwn } from './mistakes/tie-keeps-own.ts'
+import { replicatedKeysNotCounted } from './mistakes/own-keys-only.ts'
+import { noTieBreaker } from './mistakes/tie-keeps-own.ts'
 import { script } from './scenarios/script.ts'
 import { measuredRuns, scenarios } from './scenarios.ts'
 
@@ -75,25 +75,25 @@ const checks: Check[] = [
 /** Detectors run in this order. */
 const mistakes: Mistake[] = [
   nanOnEmpty,
-  keysInAnObject,
+  plainObjectStore,
   falsyIsMissing,
   constantReport,
   countsGossipedWrites,
-  countsAnswersAsGossip,
+  countsRepliesAsGossip,
   missesRetries,
   countsRounds,
   countsReceived,
-  leavesOutAKind,
-  ownKeysOnly,
+  uncountedMessageType,
+  replicatedKeysNotCounted,
   arrivalOrderWins,
-  tieKeepsOwn,
+  noTieBreaker,
   neverConverges,
 ]
 
 const grader: Grader = {
   contract,
   featuredScenario: 'replicas-5-loss',
-  writeType: requestTypes.write,
+  writeType: requestTypes.writeType,
   scenarios,
   checks,
   mistakes,

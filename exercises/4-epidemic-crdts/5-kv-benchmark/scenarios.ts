@@ -16,7 +16,7 @@ import { contract, convergeWithinMs, faults, maxMessages, reportType, requestTyp
 import { edgeCases, script } from './scenarios/script.ts'
 import { buildStoreLoad, requestFromEachNode } from './scenarios/store-load.ts'
 
-const { write, read } = requestTypes
+const { writeType, readType } = requestTypes
 const keys = ['k1', 'k2', 'k3', 'k4']
 
 /** Partitions start while the load is running and heal when it ends. */
@@ -25,7 +25,7 @@ const partitionWindow = { from: 700, to: 2500 }
 const deadline = load.to + convergeWithinMs
 
 function observeKeys(observedKeys: string[]): ObserverConfig {
-  return { request: { type: read }, reply: `${read}_ok`, field: 'value', keys: observedKeys }
+  return { request: { type: readType }, reply: `${readType}_ok`, field: 'value', keys: observedKeys }
 }
 
 function buildPlan(nodes: string[], operations: TimedRequest[], overrides: Partial<Plan>): PlanDraft {
@@ -65,7 +65,11 @@ function buildEdgeCasePlan(rng: Rng): PlanDraft {
     node,
     body,
   })
-  const writeBody = (key: string, value: (typeof edgeCases)[number]['value']) => ({ type: write, key, value })
+  const writeBody = (key: string, value: (typeof edgeCases)[number]['value']) => ({
+    type: writeType,
+    key,
+    value,
+  })
   const requestReports = (ms: number) => nodes.map((node) => requestAt(ms, node, { type: reportType }))
   const tiedWrites = [
     requestAt(2000, first, writeBody('tie', 'one')),
@@ -102,8 +106,8 @@ function buildEdgeCasePlan(rng: Rng): PlanDraft {
     ...requestReports(2000),
     ...requestReports(2013),
     ...requestReports(2000 + convergeWithinMs + 100),
-    ...edgeCases.map(({ key }) => requestAt(2000 + convergeWithinMs + 100, third, { type: read, key })),
-    requestAt(2000 + convergeWithinMs + 100, third, { type: read, key: 'never written' }),
+    ...edgeCases.map(({ key }) => requestAt(2000 + convergeWithinMs + 100, third, { type: readType, key })),
+    requestAt(2000 + convergeWithinMs + 100, third, { type: readType, key: 'never written' }),
   ]
   const observedKeys = [
     ...new Set([
@@ -125,11 +129,22 @@ function buildLoadPlan(rng: Rng, size: number, fault: FaultKind): PlanDraft {
   const nodes = nodeIds(size)
   const operations = [
     ...requestFromEachNode(rng, nodes, { type: reportType }, { from: 1, to: load.from }),
-    ...buildStoreLoad(rng, nodes, { write, read, keys, writes: 10 + size, reads: 20 + 4 * size, ...load }),
+    ...buildStoreLoad(rng, nodes, {
+      writeType,
+      readType,
+      keys,
+      writes: 10 + size,
+      reads: 20 + 4 * size,
+      ...load,
+    }),
     ...requestFromEachNode(rng, nodes, { type: reportType }, load),
     ...requestFromEachNode(rng, nodes, { type: reportType }, { from: load.from, to: load.to + 1000 }),
     ...nodes.map((node) => ({ at: deadline + 100, node, body: { type: reportType } })),
-    ...nodes.map((node) => ({ at: deadline + 100, node, body: { type: read, key: pickRandom(rng, keys) } })),
+    ...nodes.map((node) => ({
+      at: deadline + 100,
+      node,
+      body: { type: readType, key: pickRandom(rng, keys) },
+    })),
   ]
   switch (fault) {
     case 'normal':
@@ -163,7 +178,7 @@ const partitionedWriteGoal: CoverageGoal = {
     const partitions = findPartitions(run)
     return run.index.operations.some(
       ({ request, reply }) =>
-        request.type === write &&
+        request.type === writeType &&
         reply !== undefined &&
         activePartitionAt(partitions, reply.at) !== undefined,
     )
@@ -193,7 +208,7 @@ export const scenarios: Scenario[] = [
     const operations = writes.map(({ at, node, key, value }) => ({
       at,
       node,
-      body: { type: write, key, value },
+      body: { type: writeType, key, value },
     }))
     return buildPlan(nodes, operations, {
       observe: observeKeys(keys),

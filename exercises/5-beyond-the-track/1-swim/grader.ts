@@ -5,15 +5,15 @@ import { checkIncarnations, checkNoFalseDrops, checkNoFalseSuspicions } from './
 import { checkCrashDetected, checkDropPropagated, checkRejoin } from './checks/deadlines.ts'
 import { checkMembershipLists } from './checks/lists.ts'
 import { checkLoad, checkMessageSize } from './checks/traffic.ts'
-import { deniesWithOldNumber } from './mistakes/denies-with-old-number.ts'
-import { droppedIsFinal } from './mistakes/dropped-is-final.ts'
-import { dropsAtOnce } from './mistakes/drops-at-once.ts'
+import { refutesWithOldIncarnation } from './mistakes/denies-with-old-number.ts'
+import { droppedNodeCannotRejoin } from './mistakes/dropped-is-final.ts'
+import { noSuspicionPeriod } from './mistakes/drops-at-once.ts'
 import { endlessSuspicion } from './mistakes/endless-suspicion.ts'
 import { heartbeatsToAll } from './mistakes/heartbeats-to-all.ts'
 import { noIndirectPing } from './mistakes/no-indirect-ping.ts'
-import { raisesForOthers } from './mistakes/raises-for-others.ts'
-import { returnsWithOldNumber } from './mistakes/returns-with-old-number.ts'
-import { spreadsNoNews } from './mistakes/spreads-no-news.ts'
+import { raisesPeerIncarnation } from './mistakes/raises-for-others.ts'
+import { rejoinsWithOldIncarnation } from './mistakes/returns-with-old-number.ts'
+import { updatesNotGossiped } from './mistakes/spreads-no-news.ts'
 import { scaling } from './scaling.ts'
 import { scenarios } from './scenarios.ts'
 
@@ -85,14 +85,14 @@ const checks: Check[] = [
 /** A malformed membership list rules out all of these diagnoses. */
 const mistakes = [
   heartbeatsToAll,
-  spreadsNoNews,
+  updatesNotGossiped,
   noIndirectPing,
-  dropsAtOnce,
-  raisesForOthers,
-  deniesWithOldNumber,
+  noSuspicionPeriod,
+  raisesPeerIncarnation,
+  refutesWithOldIncarnation,
   endlessSuspicion,
-  droppedIsFinal,
-  returnsWithOldNumber,
+  droppedNodeCannotRejoin,
+  rejoinsWithOldIncarnation,
 ].map(
   (mistake): Mistake => ({
     ...mistake,

@@ -4,11 +4,11 @@ import { contract, replySchemas } from './bounds.ts'
 import { checkEntries, checkHeartbeatRate } from './checks/heartbeats.ts'
 import { checkNormalPhi, checkPhi, checkSuspects, checkUpdateInterval } from './checks/phi.ts'
 import { ignoresGeneration } from './mistakes/ignores-generation.ts'
-import { keepsAllGaps } from './mistakes/keeps-all-gaps.ts'
+import { noSlidingWindow } from './mistakes/keeps-all-gaps.ts'
 import { naturalLogarithm } from './mistakes/natural-logarithm.ts'
-import { outageIsAGap } from './mistakes/outage-is-a-gap.ts'
+import { outageCountedAsGap } from './mistakes/outage-is-a-gap.ts'
 import { ownEntryOnly } from './mistakes/own-entry-only.ts'
-import { repeatsCountAsNews } from './mistakes/repeats-count-as-news.ts'
+import { staleEntriesCountAsHeartbeats } from './mistakes/repeats-count-as-news.ts'
 import { wallClockGaps } from './mistakes/wall-clock-gaps.ts'
 import { scenarios } from './scenarios.ts'
 
@@ -56,11 +56,11 @@ const checks: Check[] = [
 
 const mistakes: Mistake[] = [
   naturalLogarithm,
-  repeatsCountAsNews,
+  staleEntriesCountAsHeartbeats,
   ignoresGeneration,
-  outageIsAGap,
+  outageCountedAsGap,
   wallClockGaps,
-  keepsAllGaps,
+  noSlidingWindow,
   ownEntryOnly,
 ]
 

@@ -11,12 +11,12 @@ export const replySchemas: ReplySchemas = {
 }
 
 export const workload: SetWorkload = {
-  write: 'add',
-  field: 'element',
-  read: 'read',
-  list: 'elements',
-  remove: 'remove',
+  writeType: 'add',
+  valueField: 'element',
+  readType: 'read',
+  valuesField: 'elements',
+  removeType: 'remove',
 }
 
 /** Limits the size of late messages relative to early ones. The slack allows counters to gain a digit. */
-export const growth = { earlyUntil: 8000, lateFrom: 20_000, maxRatio: 1.5 }
+export const growthLimit = { earlyUntil: 8000, lateFrom: 20_000, maxRatio: 1.5 }

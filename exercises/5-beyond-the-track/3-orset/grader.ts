@@ -5,13 +5,13 @@ import { availabilityCheck, repliesCheck, validReadsCheck } from '../../shared-c
 import { contract, replySchemas, workload } from './bounds.ts'
 import { checkFinalState } from './checks/final-state.ts'
 import { checkMessageGrowth } from './checks/message-growth.ts'
-import { buriesOneTag } from './mistakes/buries-one-tag.ts'
+import { removesOnlyOneTag } from './mistakes/buries-one-tag.ts'
 import { forgetsRemovals } from './mistakes/forgets-removals.ts'
 import { laterClockWins } from './mistakes/later-clock-wins.ts'
-import { mergesNumbersFirst } from './mistakes/merges-numbers-first.ts'
-import { removedForGood } from './mistakes/removed-for-good.ts'
-import { removesByName } from './mistakes/removes-by-name.ts'
-import { sameTagAgain } from './mistakes/same-tag-again.ts'
+import { mergesVectorsTooEarly } from './mistakes/merges-numbers-first.ts'
+import { cannotReAdd } from './mistakes/removed-for-good.ts'
+import { removesConcurrentAdds } from './mistakes/removes-by-name.ts'
+import { reusedTags } from './mistakes/same-tag-again.ts'
 import { scenarios } from './scenarios.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
@@ -44,12 +44,12 @@ const checks: Check[] = [
 
 const mistakes: Mistake[] = [
   laterClockWins,
-  mergesNumbersFirst,
-  sameTagAgain,
-  removedForGood,
-  buriesOneTag,
+  mergesVectorsTooEarly,
+  reusedTags,
+  cannotReAdd,
+  removesOnlyOneTag,
   forgetsRemovals,
-  removesByName,
+  removesConcurrentAdds,
 ]
 
 const grader: Grader = { contract, featuredScenario: 'cut', writeType: 'add', scenarios, checks, mistakes }

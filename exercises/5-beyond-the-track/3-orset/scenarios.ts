@@ -65,7 +65,7 @@ function buildPartitionPlan(rng: Rng): PlanDraft {
   })
   return buildReplicaPlan(contract, {
     requests,
-    lastAt: partition.to,
+    lastUpdateAt: partition.to,
     faults: [{ kind: 'partition', name: 'halves', ...partition, links: partitionInHalf(order) }],
     skew: Object.fromEntries(sides[0].map((node) => [node, clockSkewMs])),
   })
@@ -103,7 +103,7 @@ export const scenarios: Scenario[] = [
           )
       })
       const lastAt = Math.max(...requests.map(({ at }) => at))
-      return buildReplicaPlan(contract, { requests, lastAt, ...lossyNetwork })
+      return buildReplicaPlan(contract, { requests, lastUpdateAt: lastAt, ...lossyNetwork })
     },
     coverageGoals: [messageLossGoal],
   },
@@ -121,7 +121,7 @@ export const scenarios: Scenario[] = [
         ])
         return [createRequest(churn.from, node, 'add', element), ...cycles]
       })
-      return buildReplicaPlan(contract, { requests, lastAt: churn.to + 100 })
+      return buildReplicaPlan(contract, { requests, lastUpdateAt: churn.to + 100 })
     },
   },
 ]

@@ -8,13 +8,13 @@ import {
   checkPartitionSales,
   checkSoldOut,
 } from './checks/sales.ts'
-import { countsEachGift } from './mistakes/counts-each-gift.ts'
-import { givesAndKeeps } from './mistakes/gives-and-keeps.ts'
+import { nonIdempotentTransfers } from './mistakes/counts-each-gift.ts'
+import { transfersNotDeducted } from './mistakes/gives-and-keeps.ts'
 import { oneOwner } from './mistakes/one-owner.ts'
-import { refusesThenAsks } from './mistakes/refuses-then-asks.ts'
-import { sellsTheWhole } from './mistakes/sells-the-whole.ts'
-import { sharesStay } from './mistakes/shares-stay.ts'
-import { takesOldCopies } from './mistakes/takes-old-copies.ts'
+import { rejectsBeforePeersReply } from './mistakes/refuses-then-asks.ts'
+import { sellsFromFullInventory } from './mistakes/sells-the-whole.ts'
+import { noRebalancing } from './mistakes/shares-stay.ts'
+import { staleStateOverwrites } from './mistakes/takes-old-copies.ts'
 import { scenarios, script } from './scenarios.ts'
 
 /** The "rush" scenario checks only for overselling, so slow replies are allowed there. */
@@ -70,13 +70,13 @@ const checks: Check[] = [
 ]
 
 const mistakes: Mistake[] = [
-  sellsTheWhole,
+  sellsFromFullInventory,
   oneOwner,
-  givesAndKeeps,
-  takesOldCopies,
-  countsEachGift,
-  refusesThenAsks,
-  sharesStay,
+  transfersNotDeducted,
+  staleStateOverwrites,
+  nonIdempotentTransfers,
+  rejectsBeforePeersReply,
+  noRebalancing,
 ]
 
 const grader: Grader = {

@@ -59,22 +59,22 @@ const comparison: Comparison = {
     {
       name: 'flood',
       program: `${programDir}/flood.ts`,
-      what: 'forwards each new value to all neighbors in a 5×5 grid',
+      description: 'forwards each new value to all neighbors in a 5×5 grid',
     },
     {
       name: 'tree',
       program: `${programDir}/tree.ts`,
-      what: 'forwards each new value along a tree with four children per node',
+      description: 'forwards each new value along a tree with four children per node',
     },
     {
       name: 'gossip',
       program: `${programDir}/periodic.ts`,
-      what: 'sends its full state to two random peers every 100 ms',
+      description: 'sends its full state to two random peers every 100 ms',
     },
     {
       name: 'hybrid',
       program: `${programDir}/hybrid.ts`,
-      what: 'uses the tree and sends its full state to a random peer every 500 ms',
+      description: 'uses the tree and sends its full state to a random peer every 500 ms',
     },
   ],
   trials: [

@@ -49,12 +49,12 @@ const comparison: Comparison = {
   title: 'Push, pull, push-pull',
   question: `Every 100 ms, each of ${nodes.length} nodes contacts one random peer. Should it push its state, pull the peer's, or both? Latency is ${latencyMs} ms. Clients broadcast ${valueCount} values, one every ${everyMs} ms.`,
   contenders: [
-    { name: 'push', program: `${programDir}/push.ts`, what: 'sends its full state' },
-    { name: 'pull', program: `${programDir}/pull.ts`, what: "requests the peer's full state" },
+    { name: 'push', program: `${programDir}/push.ts`, description: 'sends its full state' },
+    { name: 'pull', program: `${programDir}/pull.ts`, description: "requests the peer's full state" },
     {
       name: 'push-pull',
       program: `${programDir}/push-pull.ts`,
-      what: 'pushes, then receives missing values',
+      description: 'pushes, then receives missing values',
     },
   ],
   trials: [

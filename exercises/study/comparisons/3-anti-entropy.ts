@@ -55,17 +55,17 @@ const comparison: Comparison = {
     {
       name: 'full state',
       program: `${taskDir}/mistakes/always-full-state.ts`,
-      what: 'sends all values in every exchange',
+      description: 'sends all values in every exchange',
     },
     {
       name: 'digest',
       program: `${taskDir}/variants/full-state.ts`,
-      what: 'sends a digest, then all values on a mismatch',
+      description: 'sends a digest, then all values on a mismatch',
     },
     {
       name: 'buckets',
       program: `${taskDir}/solution.ts`,
-      what: 'sends a digest, then 64 bucket digests, then the values in mismatched buckets',
+      description: 'sends a digest, then 64 bucket digests, then the values in mismatched buckets',
     },
   ],
   trials: [
@@ -81,7 +81,7 @@ const comparison: Comparison = {
       metrics: [
         {
           id: 'idleBytesPerNodeSecond',
-          head: 'in sync, bytes/node/s',
+          heading: 'in sync, bytes/node/s',
           unit: 'bytes',
           winnerLabel: 'fewest bytes in sync',
           measure: (run) => bytesPerNodeSecond(run, settledAt, divergeAt),

@@ -57,9 +57,9 @@ const comparison: Comparison = {
   title: 'Forward once, forward forever',
   question: `Is it enough to forward a value once? Each of ${nodes.length} nodes forwards values to random peers. Clients broadcast ${valueCount} values, one every ${everyMs} ms. No node crashes.`,
   contenders: [
-    { name: 'once to 2', program: forwardOnce, what: 'forwards each new value to two random peers' },
-    { name: 'once to 5', program: forwardOnce, what: 'forwards each new value to five random peers' },
-    { name: 'forever', program: periodic, what: 'sends its state to two random peers every 100 ms' },
+    { name: 'once to 2', program: forwardOnce, description: 'forwards each new value to two random peers' },
+    { name: 'once to 5', program: forwardOnce, description: 'forwards each new value to five random peers' },
+    { name: 'forever', program: periodic, description: 'sends its state to two random peers every 100 ms' },
   ],
   trials: [
     {

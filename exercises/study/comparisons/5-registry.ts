@@ -45,12 +45,12 @@ const comparison: Comparison = {
     {
       name: 'registry',
       program: `${programDir}/registry.ts`,
-      what: 'n1 sequences all values; other nodes upload theirs and fetch new ones',
+      description: 'n1 sequences all values; other nodes upload theirs and fetch new ones',
     },
     {
       name: 'gossip',
       program: `${programDir}/push-pull.ts`,
-      what: 'sends its state to a random peer and receives missing values',
+      description: 'sends its state to a random peer and receives missing values',
     },
   ],
   trials: [

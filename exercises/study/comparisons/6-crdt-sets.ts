@@ -84,18 +84,18 @@ const comparison: Comparison = {
     {
       name: 'G-Set',
       program: `${taskDir}/references/g-set.ts`,
-      what: 'only grows; a remove is an error',
+      description: 'only grows; a remove is an error',
     },
-    { name: '2P-Set', program: `${taskDir}/solution.ts`, what: 'removal is permanent' },
+    { name: '2P-Set', program: `${taskDir}/solution.ts`, description: 'removal is permanent' },
     {
       name: 'LWW-set',
       program: `${taskDir}/references/lww-set.ts`,
-      what: 'the operation with the latest timestamp wins',
+      description: 'the operation with the latest timestamp wins',
     },
     {
       name: 'OR-set',
       program: `${taskDir}/references/or-set.ts`,
-      what: 'a remove cancels only the adds that its replica has observed',
+      description: 'a remove cancels only the adds that its replica has observed',
     },
   ],
   trials: [

@@ -18,14 +18,14 @@ const modes: { [contender: string]: ConflictMode } = { 'last writer wins': 'lww'
 const metrics: ComparisonMetric[] = [
   {
     id: 'writesLost',
-    head: 'writes lost',
+    heading: 'writes lost',
     unit: 'count',
     winnerLabel: 'fewest writes lost',
     measure: (run) => countLostWrites(run).lost,
   },
   {
     id: 'valuesToSettle',
-    head: 'final values',
+    heading: 'final values',
     unit: 'count',
     measure: countFinalValues,
   },
@@ -47,8 +47,8 @@ const comparison: Comparison = {
   title: 'Last writer wins, version vectors',
   question: `What happens to concurrent writes to one key? Each client reads and writes ${writes} times in two seconds. The ${replicas} replicas gossip continuously, with no partitions or message loss.`,
   contenders: [
-    { name: 'last writer wins', program, what: 'keeps only the write with the latest timestamp' },
-    { name: 'version vectors', program, what: 'keeps concurrent writes as siblings' },
+    { name: 'last writer wins', program, description: 'keeps only the write with the latest timestamp' },
+    { name: 'version vectors', program, description: 'keeps concurrent writes as siblings' },
   ],
   trials: [
     createTrial('two', `Two clients make ${2 * writes} writes, and clocks agree.`, { clients: 2, skewMs: 0 }),

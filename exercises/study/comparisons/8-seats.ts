@@ -41,7 +41,7 @@ function buildPlan(seed: number, faults: Fault[] = []): PlanDraft {
 
 const oversold: ComparisonMetric = {
   id: 'soldTooMany',
-  head: 'oversold',
+  heading: 'oversold',
   unit: 'count',
   winnerLabel: 'never oversold',
   measure: (run) => Math.max(0, findSales(run).length - seats),
@@ -49,27 +49,27 @@ const oversold: ComparisonMetric = {
 
 const sold: ComparisonMetric = {
   id: 'sold',
-  head: 'sold',
+  heading: 'sold',
   unit: 'count',
   measure: (run) => findSales(run).length,
 }
 
 const rejectedEarly: ComparisonMetric = {
   id: 'refusedInVain',
-  head: 'rejected early',
+  heading: 'rejected early',
   unit: 'count',
   winnerLabel: 'fewest rejections before selling out',
   measure(run) {
     const soldOutAt = findSales(run)[seats - 1]?.repliedAt ?? Number.POSITIVE_INFINITY
     return findBuyRequests(run).filter(
-      ({ outcome, repliedAt }) => outcome === 'refused' && repliedAt < soldOutAt,
+      ({ outcome, repliedAt }) => outcome === 'rejected' && repliedAt < soldOutAt,
     ).length
   },
 }
 
 const meanWait: ComparisonMetric = {
   id: 'meanWaitMs',
-  head: 'mean wait',
+  heading: 'mean wait',
   unit: 'ms',
   winnerLabel: 'shortest wait',
   measure(run) {
@@ -88,17 +88,17 @@ const comparison: Comparison = {
     {
       name: 'set',
       program: `${taskDir}/mistakes/sells-the-whole.ts`,
-      what: 'replicates sales as a set and sells until its local copy is sold out',
+      description: 'replicates sales as a set and sells until its local copy is sold out',
     },
     {
       name: 'majority',
       program: `${taskDir}/references/majority.ts`,
-      what: 'needs majority approval for each sale',
+      description: 'needs majority approval for each sale',
     },
     {
       name: 'escrow',
       program: `${taskDir}/solution.ts`,
-      what: 'sells its own share and requests more from peers when it runs out',
+      description: 'sells its own share and requests more from peers when it runs out',
     },
   ],
   trials: [
@@ -111,7 +111,7 @@ const comparison: Comparison = {
       chart: {
         caption: 'seats sold',
         limit: seats,
-        moments: (run) => findSales(run).map(({ repliedAt }) => repliedAt),
+        incrementTimes: (run) => findSales(run).map(({ repliedAt }) => repliedAt),
       },
     },
   ],

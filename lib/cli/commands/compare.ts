@@ -9,6 +9,9 @@ import { renderComparisonList } from '../../ui/text/comparison/comparison-list.t
 import { renderComparison } from '../../ui/text/comparison/comparison-text.ts'
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
+import { renameKeys } from '../rename-keys.ts'
+
+const jsonFieldNames = { description: 'what', incrementTimes: 'moments', partitions: 'cuts' }
 
 export async function run(invocation: Invocation): Promise<number> {
   const { options, context } = invocation
@@ -62,16 +65,16 @@ function toJson({ slug, title, question, seed, contenders, trials }: ComparisonR
     title,
     question,
     seed,
-    contenders,
+    contenders: renameKeys(contenders, jsonFieldNames),
     trials: trials.map(({ name, title, metrics, rows, chart }) => ({
       name,
       title,
-      figures: metrics.map(({ id, head, unit }) => ({ id, head, unit })),
+      figures: metrics.map(({ id, heading, unit }) => ({ id, head: heading, unit })),
       results: rows.map((row, index) => ({
         contender: contenders[index]?.name,
         ...Object.fromEntries(metrics.map(({ id }, column) => [id, row[column] ?? null])),
       })),
-      chart,
+      chart: renameKeys(chart, jsonFieldNames),
     })),
   }
 }

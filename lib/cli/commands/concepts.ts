@@ -27,7 +27,7 @@ async function lookUp(all: Concept[], name: string, invocation: Invocation): Pro
   switch (found.kind) {
     case 'found':
       return printEntries([found.concept], renderConcept, invocation)
-    case 'several': {
+    case 'ambiguous': {
       if (options.json) return printEntries(found.concepts, renderConcept, invocation)
       const style = await loadStudyStyle(context)
       context.print(

@@ -8,6 +8,10 @@ import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderDevCheck } from '../../ui/text/dev-check-text.ts'
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
+import { renameKeys } from '../rename-keys.ts'
+
+const jsonFieldNames = { failedAsExpected: 'asMeant', diagnoses: 'named_as', isDiagnosed: 'named' }
+const confusionJsonFieldNames = { isAllCorrect: 'clear', diagnoses: 'named', isCorrect: 'right' }
 
 export async function run({ options, context }: Invocation): Promise<number> {
   const { cwd, now, notify, print, signal } = context
@@ -31,7 +35,9 @@ export async function run({ options, context }: Invocation): Promise<number> {
     onProgram: (program) => notify(`Graded ${program}.`),
   })
   signal.throwIfAborted()
-  if (options.json) context.printJson(report)
-  else print(...renderDevCheck(report, root, context.style))
+  if (options.json) {
+    const confusion = renameKeys(report.confusion, confusionJsonFieldNames)
+    context.printJson(renameKeys({ ...report, confusion }, jsonFieldNames))
+  } else print(...renderDevCheck(report, root, context.style))
   return report.ok ? 0 : 1
 }

@@ -9,6 +9,9 @@ import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderTable } from '../../ui/text/simple-table.ts'
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
+import { renameKeys } from '../rename-keys.ts'
+
+const jsonFieldNames = { passingSeeds: 'passedWith', passRateUpperBound: 'atMost' }
 
 export async function run({ args: files, options, context }: Invocation): Promise<number> {
   const { cwd, now, notify, print, signal, style } = context
@@ -29,7 +32,7 @@ export async function run({ args: files, options, context }: Invocation): Promis
     signal.throwIfAborted()
   }
   const anyPassed = results.some((result) => result.passed > 0)
-  if (options.json) context.printJson(results)
+  if (options.json) context.printJson(renameKeys(results, jsonFieldNames))
   else
     print(
       ...renderTable({ head, rows: results.map(toRow), align: ['left', 'left'] }, style.width, style.paint),
@@ -39,6 +42,12 @@ export async function run({ args: files, options, context }: Invocation): Promis
 
 const head = ['task', 'buggy program', 'passes', 'upper bound', 'first passing seed']
 
-function toRow({ task, program, passed, passedWith, seeds, atMost }: DetectionPower): string[] {
-  return [task, program, `${passed} of ${seeds}`, `${(100 * atMost).toFixed(1)} %`, `${passedWith[0] ?? ''}`]
+function toRow({ task, program, passed, passingSeeds, seeds, passRateUpperBound }: DetectionPower): string[] {
+  return [
+    task,
+    program,
+    `${passed} of ${seeds}`,
+    `${(100 * passRateUpperBound).toFixed(1)} %`,
+    `${passingSeeds[0] ?? ''}`,
+  ]
 }

@@ -7,7 +7,19 @@ import { formatSearchProgress, renderExploration } from '../../ui/text/explorati
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { printReport } from '../print-report.ts'
+import { renameKeys } from '../rename-keys.ts'
 import { createStatusLine } from '../status-line.ts'
+
+const jsonFieldNames = {
+  canDrop: 'loses',
+  canDuplicate: 'doubles',
+  maxExtraDelayMs: 'lateMs',
+  partition: 'cut',
+  durationMs: 'ms',
+  countsRetries: 'countsTries',
+  maxMessagesPerLink: 'messages',
+}
+const jsonEndNames = { complete: 'all', counterexample: 'breaks', timeout: 'time', error: 'broken' }
 
 export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
   const task = resolveTask(name, context)
@@ -28,7 +40,7 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
       )
     if (gradeResult) await printReport(gradeResult.report, gradeResult.featuredRun, options.file, context)
   }
-  return gradeResult !== undefined || exploration?.end.kind === 'broken' ? 1 : 0
+  return gradeResult !== undefined || exploration?.end.kind === 'error' ? 1 : 0
 }
 
 /** `found` is the counterexample, or null if there is none. */
@@ -41,13 +53,13 @@ function toJson(
     version: 1,
     task: number,
     file,
-    model,
+    model: renameKeys(model, jsonFieldNames),
     finished,
-    end: end?.kind ?? 'build-error',
+    end: end === undefined ? 'build-error' : jsonEndNames[end.kind],
     report: gradeResult?.report,
   }
-  if (end?.kind !== 'breaks')
-    return { ...result, found: null, ...(end?.kind === 'broken' && { problem: end.problem }) }
+  if (end?.kind !== 'counterexample')
+    return { ...result, found: null, ...(end?.kind === 'error' && { problem: end.problem }) }
   const { plan } = end.evaluation.run.trace
   return {
     ...result,

@@ -64,7 +64,7 @@ async function solveRounds(query: MinRoundsQuery, invocation: Invocation): Promi
     return
   }
   const { renderRoundsReport } = await import('../../ui/text/epidemic/rounds-text.ts')
-  context.print(...renderRoundsReport({ question: query, found: result, trials }, context.style))
+  context.print(...renderRoundsReport({ question: query, answer: result, trials }, context.style))
 }
 
 async function runRequestedTrials(

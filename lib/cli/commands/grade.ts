@@ -92,11 +92,11 @@ function selectTasks(track: Track, names: string[], all: boolean, { cwd }: CliCo
   return [...new Set(names.map((name) => requireTask(track, name, cwd)))]
 }
 
-async function renderExtras({ landmarks, benchmark }: ExtraMeasurements, { style }: CliContext) {
+async function renderExtras({ references, benchmark }: ExtraMeasurements, { style }: CliContext) {
   const lines: string[] = []
-  if (landmarks !== undefined) {
+  if (references !== undefined) {
     const { renderCostChart } = await import('../../ui/text/comparison/cost-chart.ts')
-    lines.push('', ...renderCostChart(landmarks, style))
+    lines.push('', ...renderCostChart(references, style))
   }
   if (benchmark !== undefined) {
     const { renderBenchmarkChart } = await import('../../ui/text/comparison/benchmark-chart.ts')
@@ -140,7 +140,7 @@ async function watchAndGrade(
   let failingPlan: Plan | undefined
   const onEvent = (event: GradeEvent) => {
     progress(event)
-    if (event.kind === 'again') context.print(...renderRerunResult(event, context.style))
+    if (event.kind === 'rerun') context.print(...renderRerunResult(event, context.style))
   }
   for await (const _ of watchChanges(submission.file)) {
     context.notify(

@@ -66,8 +66,8 @@ function requireSingle(selected: KnownMistake[], slug: string | undefined): Know
   throw new UserError('several-tasks', `Several tasks have the mistake ${slug}. Add --task ${tasks}.`)
 }
 
-function toJson({ task, slug, title, cause, fix, why, program }: KnownMistake) {
-  return { task: task.number, slug, title, cause, fix, whyItMatters: why ?? null, program }
+function toJson({ task, slug, title, cause, fix, whyItMatters, program }: KnownMistake) {
+  return { task: task.number, slug, title, cause, fix, whyItMatters: whyItMatters ?? null, program }
 }
 
 const usageTips = `

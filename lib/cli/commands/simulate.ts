@@ -9,7 +9,19 @@ import { iterateEpidemic } from '../../theory/epidemic/run-epidemic.ts'
 import { RumorSimulation } from '../../theory/epidemic/run-rumor.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
+import { renameKeys } from '../rename-keys.ts'
 import { parseSimulationRequest } from '../simulation-request.ts'
+
+const jsonFieldNames = {
+  direction: 'way',
+  feedbackMode: 'when',
+  stopRule: 'stop',
+  maxDelay: 'last',
+  meanDelay: 'average',
+  spreading: 'interested',
+  published: 'paper',
+  simulated: 'ours',
+}
 
 /** The JSON output omits per-node details for larger clusters. */
 const maxListedNodes = 1000
@@ -52,7 +64,7 @@ async function printRumor(
   context: CliContext,
 ): Promise<void> {
   const result = await runToCompletion(new RumorSimulation(rumor).cycles(createRng(seed, 'rumor')), context)
-  if (json) context.printJson({ ...rumor, seed, ...result })
+  if (json) context.printJson(renameKeys({ ...rumor, seed, ...result }, jsonFieldNames))
   else {
     const { renderRumor } = await import('../../ui/text/epidemic/rumor-text.ts')
     context.print(...renderRumor(rumor, seed, result, context.style))
@@ -63,7 +75,7 @@ async function printDemers(runs: number, seed: number, json: boolean, context: C
   const rowCount = demersPaper.tables.flatMap(({ rows }) => rows).length
   context.notify(`Simulating ${rowCount} rows of ${runs} runs each. Use --trials to change the run count.`)
   const result = await reproduceDemers(runs, seed, context.signal)
-  if (json) return context.printJson({ paper: 'demers', ...result })
+  if (json) return context.printJson(renameKeys({ paper: 'demers', ...result }, jsonFieldNames))
   const { renderDemersTables } = await import('../../ui/text/epidemic/demers-text.ts')
   context.print(...renderDemersTables({ ...result, assumedRuns: assumedPaperRuns }, context.style))
 }
@@ -102,10 +114,10 @@ function epidemicToJson(
 }
 
 /** Lists each informed node with the round and the sender that informed it. The source has no sender. */
-function listInfections({ learnedIn, from }: EpidemicResult) {
-  return Array.from(learnedIn, (round, node) => ({
+function listInfections({ informedInRound, informedBy }: EpidemicResult) {
+  return Array.from(informedInRound, (round, node) => ({
     node,
     round,
-    from: round === 0 ? null : from[node],
+    from: round === 0 ? null : informedBy[node],
   })).filter(({ round }) => round >= 0)
 }

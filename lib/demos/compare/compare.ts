@@ -35,15 +35,15 @@ export async function runComparison({
       values[index] = trials[index]?.metrics.map(({ measure }) => measure(run) ?? null) ?? []
       const chart = trials[index]?.chart
       if (chart === undefined) return
-      const { moments, caption, limit } = chart
+      const { incrementTimes, caption, limit } = chart
       const partitions = findPartitions(run).map(({ from, to }) => ({ from, to }))
-      const series = charts.get(index)?.moments ?? []
+      const series = charts.get(index)?.incrementTimes ?? []
       charts.set(index, {
         caption,
         limit,
         until: trace.plan.until,
-        cuts: partitions,
-        moments: [...series, moments(run)],
+        partitions,
+        incrementTimes: [...series, incrementTimes(run)],
       })
     })
     valuesByContender.push(values)

@@ -17,7 +17,7 @@ export type Contender = {
   /** A path relative to the package root. */
   program: string
   /** A short description of the design. */
-  what: string
+  description: string
 }
 
 /** A scenario that every contender runs with the same seed. */
@@ -36,14 +36,14 @@ type Chart = {
   caption: string
   limit: number
   /** The time of each increment in milliseconds, ascending. */
-  moments(run: Run): number[]
+  incrementTimes(run: Run): number[]
 }
 
 export type ComparisonMetric = {
   /** The key in JSON output. */
   id: string
   /** The column heading. */
-  head: string
+  heading: string
   unit: 'count' | 'bytes' | 'ms'
   /** Labels the contender with the lowest value, such as "fewest messages". Omit it if lower isn't better. */
   winnerLabel?: string
@@ -69,10 +69,10 @@ export type ComparisonTrialResult = {
   chart?: ComparisonChartData
 }
 
-export type ComparisonChartData = Omit<Chart, 'moments'> & {
+export type ComparisonChartData = Omit<Chart, 'incrementTimes'> & {
   until: number
   /** The intervals during which the network was partitioned. */
-  cuts: { from: number; to: number }[]
+  partitions: { from: number; to: number }[]
   /** One series per contender. */
-  moments: number[][]
+  incrementTimes: number[][]
 }

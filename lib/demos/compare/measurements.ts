@@ -82,7 +82,7 @@ function findConvergenceTime(run: Run, workload: SetWorkload): number | undefine
   const arrivalTimes = findAckedWrites(run, workload).flatMap(({ key }) =>
     [...run.index.liveNodes].map((node) => {
       const last = history.spans(node, key).at(-1)
-      return last === undefined || last.to !== undefined ? Number.POSITIVE_INFINITY : last.from.at
+      return last === undefined || last.endEvent !== undefined ? Number.POSITIVE_INFINITY : last.startEvent.at
     }),
   )
   const latest = Math.max(...arrivalTimes)
@@ -91,7 +91,9 @@ function findConvergenceTime(run: Run, workload: SetWorkload): number | undefine
 
 function findAckedWrites(run: Run, workload: SetWorkload): { key: string; at: number }[] {
   return [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
-    const ack = operations.find((operation) => operation.reply?.body.type === `${workload.write}_ok`)?.reply
+    const ack = operations.find(
+      (operation) => operation.reply?.body.type === `${workload.writeType}_ok`,
+    )?.reply
     return ack === undefined ? [] : [{ key, at: ack.at }]
   })
 }

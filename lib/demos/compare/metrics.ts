@@ -14,7 +14,7 @@ export function messagesPerValueMetric(workload: SetWorkload): ComparisonMetric 
   const measure: ComparisonMetric['measure'] = (run) => messagesPerValue(run, workload)
   return {
     id: 'messagesPerValue',
-    head: 'messages/value',
+    heading: 'messages/value',
     unit: 'count',
     winnerLabel: 'fewest messages',
     measure,
@@ -23,35 +23,41 @@ export function messagesPerValueMetric(workload: SetWorkload): ComparisonMetric 
 
 export function bytesPerValueMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => bytesPerValue(run, workload)
-  return { id: 'bytesPerValue', head: 'bytes/value', unit: 'bytes', winnerLabel: 'fewest bytes', measure }
+  return { id: 'bytesPerValue', heading: 'bytes/value', unit: 'bytes', winnerLabel: 'fewest bytes', measure }
 }
 
 export function halfCoverageTimeMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => timeToCoverage(run, workload, 0.5, 'median')
-  return { id: 'halfMs', head: 'to half', unit: 'ms', winnerLabel: 'fastest to half the nodes', measure }
+  return { id: 'halfMs', heading: 'to half', unit: 'ms', winnerLabel: 'fastest to half the nodes', measure }
 }
 
 /** The median time for a value to reach every node. */
 export function medianLatencyMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => timeToCoverage(run, workload, 1, 'median')
-  return { id: 'medianMs', head: 'latency', unit: 'ms', winnerLabel: 'lowest median latency', measure }
+  return { id: 'medianMs', heading: 'latency', unit: 'ms', winnerLabel: 'lowest median latency', measure }
 }
 
 export function maxLatencyMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => timeToCoverage(run, workload, 1, 'worst')
-  return { id: 'maxMs', head: 'maximum', unit: 'ms', winnerLabel: 'lowest maximum latency', measure }
+  return { id: 'maxMs', heading: 'maximum', unit: 'ms', winnerLabel: 'lowest maximum latency', measure }
 }
 
 export function lostValuesMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => countLostValues(run, workload)
-  return { id: 'valuesLost', head: 'values lost', unit: 'count', winnerLabel: 'fewest values lost', measure }
+  return {
+    id: 'valuesLost',
+    heading: 'values lost',
+    unit: 'count',
+    winnerLabel: 'fewest values lost',
+    measure,
+  }
 }
 
 export function missingCopiesMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => countMissingCopies(run, workload)
   return {
     id: 'copiesMissing',
-    head: 'copies missing',
+    heading: 'copies missing',
     unit: 'count',
     winnerLabel: 'fewest copies missing',
     measure,
@@ -60,11 +66,17 @@ export function missingCopiesMetric(workload: SetWorkload): ComparisonMetric {
 
 export function convergenceTimeMetric(workload: SetWorkload): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => timeToConverge(run, workload)
-  return { id: 'equalAgainMs', head: 'convergence', unit: 'ms', winnerLabel: 'fastest convergence', measure }
+  return {
+    id: 'equalAgainMs',
+    heading: 'convergence',
+    unit: 'ms',
+    winnerLabel: 'fastest convergence',
+    measure,
+  }
 }
 
 export function bytesToConvergeMetric(workload: SetWorkload, from: number): ComparisonMetric {
   const measure: ComparisonMetric['measure'] = (run) => bytesToConverge(run, workload, from)
   const winnerLabel = 'fewest bytes to converge'
-  return { id: 'bytesUntilEqual', head: 'bytes to converge', unit: 'bytes', winnerLabel, measure }
+  return { id: 'bytesUntilEqual', heading: 'bytes to converge', unit: 'bytes', winnerLabel, measure }
 }

@@ -7,7 +7,7 @@ import type { ComparisonMetric } from './comparison.ts'
 export function lingeringElementsMetric(elements: (run: Run) => Value[]): ComparisonMetric {
   return {
     id: 'stillThere',
-    head: 'removes lost',
+    heading: 'removes lost',
     unit: 'count',
     winnerLabel: 'fewest removes lost',
     measure: (run) => elements(run).filter((element) => findHolders(element, run).length > 0).length,
@@ -18,7 +18,7 @@ export function lingeringElementsMetric(elements: (run: Run) => Value[]): Compar
 export function missingElementsMetric(head: string, elements: (run: Run) => Value[]): ComparisonMetric {
   return {
     id: 'gone',
-    head,
+    heading: head,
     unit: 'count',
     winnerLabel: 'fewest adds lost',
     measure: (run) =>
@@ -30,7 +30,7 @@ export function missingElementsMetric(head: string, elements: (run: Run) => Valu
 export function messageSizeMetric(from: number): ComparisonMetric {
   return {
     id: 'bytesPerMessage',
-    head: 'bytes/message',
+    heading: 'bytes/message',
     unit: 'bytes',
     winnerLabel: 'smallest messages',
     measure({ index }) {

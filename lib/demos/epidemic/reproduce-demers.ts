@@ -16,12 +16,18 @@ export async function reproduceDemers(runs: number, seed: number, signal: AbortS
   // A standard normal variable squared is χ² with one degree of freedom.
   const z = Math.sqrt(chiSquareCriticalValue(1, 1 - confidence))
   const tables: ComparedTable[] = []
-  for (const { way, when, stop, rows } of demersPaper.tables) {
-    const table: ComparedTable = { way, when, stop, rows: [] }
+  for (const { direction, feedbackMode, stopRule, rows } of demersPaper.tables) {
+    const table: ComparedTable = { direction, feedbackMode, stopRule, rows: [] }
     for (const [index, paper] of rows.entries()) {
       const k = index + 1
-      const rng = createRng(seed, `${way}/${when}/${stop}/${k}`)
-      const experiment = new RumorExperiment({ nodes: demersPaper.nodes, way, when, stop, k })
+      const rng = createRng(seed, `${direction}/${feedbackMode}/${stopRule}/${k}`)
+      const experiment = new RumorExperiment({
+        nodes: demersPaper.nodes,
+        direction,
+        feedbackMode,
+        stopRule,
+        k,
+      })
       for (let run = 0; run < runs; run++) {
         experiment.run(rng)
         if (run % runsPerAbortCheck > 0) continue

@@ -7,36 +7,36 @@ import { type PlannedRace, type PlannedWrite, raceTimeline } from './race.ts'
 /** A write's status after the replicas converge. */
 export type WriteOutcome =
   | { kind: 'refused' }
-  /** Every replica holds it. `beside` lists its siblings. */
-  | { kind: 'kept'; beside: string[] }
-  /** Superseded by the write `by`, whose client had read it. */
-  | { kind: 'built-on'; by: string }
-  /** Acknowledged, then silently discarded. Its replica replaced it with the write `to` at time `at`. */
-  | { kind: 'lost'; at: number | undefined; to: string | undefined }
+  /** Every replica holds it. */
+  | { kind: 'kept'; siblings: string[] }
+  /** Superseded by the write `supersededBy`, whose client had read it. */
+  | { kind: 'built-on'; supersededBy: string }
+  /** Acknowledged, then silently discarded. Its replica replaced it with the write `replacedBy` at time `at`. */
+  | { kind: 'lost'; at: number | undefined; replacedBy: string | undefined }
 
 export type RaceWrite = PlannedWrite & {
   /** When the replica received the write, in simulated milliseconds. */
-  takenAt: number
+  receivedAt: number
   /** The replica's local time on receipt, including skew. */
-  clock: number
+  localTime: number
   /** The version vector in the reply, if the store uses vectors. */
   vc: VersionVector | undefined
-  fate: WriteOutcome
+  outcome: WriteOutcome
 }
 
 /** The values that a replica holds after a change. */
-export type ReplicaChange = { at: number; node: string; names: string[] }
+export type ReplicaChange = { at: number; node: string; values: string[] }
 
 export type RaceOutcome = {
   writes: RaceWrite[]
   /** Every change of replica state, in time order. */
-  holdings: ReplicaChange[]
+  replicaChanges: ReplicaChange[]
   /** Each replica's values at `raceTimeline.settledAt`. */
-  settled: { [node: string]: string[] }
+  settledValues: { [node: string]: string[] }
   /** When the replicas converged, if they did. */
-  agreedAt: number | undefined
+  convergedAt: number | undefined
   /** The write that resolved the conflict, and when the replicas converged on it. */
-  resolution: { write: RaceWrite; agreedAt: number | undefined } | undefined
+  resolution: { write: RaceWrite; convergedAt: number | undefined } | undefined
 }
 
 export function analyzeRace({ writes, resolution }: PlannedRace, run: Run): RaceOutcome {
@@ -48,15 +48,15 @@ export function analyzeRace({ writes, resolution }: PlannedRace, run: Run): Race
   const resolvingWrite = resolution === undefined ? undefined : analyzeWrite(resolution, run, [], {}, [])
   return {
     writes: results,
-    holdings: changes,
-    settled,
-    agreedAt: hasConverged(settled) ? raceChanges.at(-1)?.at : undefined,
+    replicaChanges: changes,
+    settledValues: settled,
+    convergedAt: hasConverged(settled) ? raceChanges.at(-1)?.at : undefined,
     resolution:
       resolvingWrite === undefined
         ? undefined
         : {
             write: resolvingWrite,
-            agreedAt: hasConverged(getLatestValues(nodes, changes)) ? changes.at(-1)?.at : undefined,
+            convergedAt: hasConverged(getLatestValues(nodes, changes)) ? changes.at(-1)?.at : undefined,
           },
   }
 }
@@ -65,7 +65,7 @@ function analyzeWrite(
   write: PlannedWrite,
   run: Run,
   writes: PlannedWrite[],
-  settled: RaceOutcome['settled'],
+  settled: RaceOutcome['settledValues'],
   changes: ReplicaChange[],
 ): RaceWrite {
   const operation = findOperation(write, run)
@@ -75,10 +75,10 @@ function analyzeWrite(
   const isAcked = operation?.reply !== undefined && operation.reply.body.type !== 'error'
   return {
     ...write,
-    takenAt,
-    clock,
+    receivedAt: takenAt,
+    localTime: clock,
     vc: isVersionVector(operation?.reply?.body.vc) ? operation.reply.body.vc : undefined,
-    fate: isAcked ? classifyWrite(write, writes, settled, changes) : { kind: 'refused' },
+    outcome: isAcked ? classifyWrite(write, writes, settled, changes) : { kind: 'refused' },
   }
 }
 
@@ -89,22 +89,22 @@ function findOperation({ client, name }: PlannedWrite, { index }: Run): Operatio
 function classifyWrite(
   { name, node, at }: PlannedWrite,
   writes: PlannedWrite[],
-  settled: RaceOutcome['settled'],
+  settled: RaceOutcome['settledValues'],
   changes: ReplicaChange[],
 ): WriteOutcome {
   const replicaValues = Object.values(settled)
   if (replicaValues.every((names) => names.includes(name))) {
     const siblings = new Set(replicaValues.flat())
     siblings.delete(name)
-    return { kind: 'kept', beside: [...siblings].sort() }
+    return { kind: 'kept', siblings: [...siblings].sort() }
   }
   const next = writes.find((other) => other.node === node && other.at > at)
-  if (next !== undefined) return { kind: 'built-on', by: next.name }
+  if (next !== undefined) return { kind: 'built-on', supersededBy: next.name }
   const nodeChanges = changes.filter((change) => change.node === node)
   const removal = nodeChanges.findLast(
-    (change, index) => !change.names.includes(name) && nodeChanges[index - 1]?.names.includes(name),
+    (change, index) => !change.values.includes(name) && nodeChanges[index - 1]?.values.includes(name),
   )
-  return { kind: 'lost', at: removal?.at, to: removal?.names[0] }
+  return { kind: 'lost', at: removal?.at, replacedBy: removal?.values[0] }
 }
 
 function findReplicaChanges({ trace }: Run): ReplicaChange[] {
@@ -118,15 +118,15 @@ function findReplicaChanges({ trace }: Run): ReplicaChange[] {
     valuesByNode.set(event.node, updated)
     const last = changes.at(-1)
     // A simultaneous learn and forget count as one change.
-    if (last !== undefined && last.node === event.node && last.at === event.at) last.names = updated
-    else changes.push({ at: event.at, node: event.node, names: updated })
+    if (last !== undefined && last.node === event.node && last.at === event.at) last.values = updated
+    else changes.push({ at: event.at, node: event.node, values: updated })
   }
   return changes
 }
 
 function getLatestValues(nodes: readonly string[], changes: ReplicaChange[]): { [node: string]: string[] } {
   return Object.fromEntries(
-    nodes.map((node) => [node, changes.findLast((change) => change.node === node)?.names ?? []]),
+    nodes.map((node) => [node, changes.findLast((change) => change.node === node)?.values ?? []]),
   )
 }
 

@@ -32,14 +32,14 @@ export function buildRaceSteps({ outcomes }: LwwDemo): RaceStep[] {
       const vvWrite = vv.writes[index]
       return vvWrite === undefined
         ? []
-        : [{ kind: 'write' as const, at: write.takenAt, write: { lww: write, vv: vvWrite } }]
+        : [{ kind: 'write' as const, at: write.receivedAt, write: { lww: write, vv: vvWrite } }]
     }),
     { kind: 'heal', at: raceTimeline.healAt },
     ...findGossipEvents(outcomes),
     { kind: 'read', at: raceTimeline.settledAt },
     ...(vv.resolution === undefined
       ? []
-      : [{ kind: 'resolve' as const, at: vv.resolution.write.takenAt, write: vv.resolution.write }]),
+      : [{ kind: 'resolve' as const, at: vv.resolution.write.receivedAt, write: vv.resolution.write }]),
     { kind: 'end', at: raceTimeline.endsAt },
   ]
   let before = getStateAt(outcomes, -1)
@@ -60,12 +60,14 @@ function findGossipEvents({
   const keyOf = ({ node, at }: Pick<ReplicaChange, 'node' | 'at'>) => `${node} ${at}`
   const writeKeys = new Set(
     [...lww.writes, ...vv.writes, ...(vv.resolution ? [vv.resolution.write] : [])].map(
-      ({ node, takenAt: at }) => keyOf({ node, at }),
+      ({ node, receivedAt: at }) => keyOf({ node, at }),
     ),
   )
-  const changes = [...lww.holdings, ...vv.holdings].filter((change) => !writeKeys.has(keyOf(change)))
+  const changes = [...lww.replicaChanges, ...vv.replicaChanges].filter(
+    (change) => !writeKeys.has(keyOf(change)),
+  )
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()].map(({ node, at }) => {
-    const added = [lww, vv].flatMap(({ holdings }) => findAddedValues(holdings, node, at))
+    const added = [lww, vv].flatMap(({ replicaChanges }) => findAddedValues(replicaChanges, node, at))
     return { kind: 'gossip', at, node, newValues: [...new Set(added)].sort() }
   })
 }
@@ -73,16 +75,16 @@ function findGossipEvents({
 function findAddedValues(changes: ReplicaChange[], node: string, at: number): string[] {
   const nodeChanges = changes.filter((change) => change.node === node)
   const index = nodeChanges.findIndex((change) => change.at === at)
-  const previous = nodeChanges[index - 1]?.names ?? []
-  return (nodeChanges[index]?.names ?? []).filter((name) => !previous.includes(name))
+  const previous = nodeChanges[index - 1]?.values ?? []
+  return (nodeChanges[index]?.values ?? []).filter((name) => !previous.includes(name))
 }
 
 function getStateAt({ lww, vv }: PerMode<RaceOutcome>, at: number): PerMode<ValuesByReplica> {
-  const snapshot = ({ settled, holdings }: RaceOutcome): ValuesByReplica =>
+  const snapshot = ({ settledValues, replicaChanges }: RaceOutcome): ValuesByReplica =>
     Object.fromEntries(
-      Object.keys(settled).map((node) => [
+      Object.keys(settledValues).map((node) => [
         node,
-        holdings.findLast((change) => change.node === node && change.at <= at)?.names ?? [],
+        replicaChanges.findLast((change) => change.node === node && change.at <= at)?.values ?? [],
       ]),
     )
   return { lww: snapshot(lww), vv: snapshot(vv) }

@@ -4,8 +4,8 @@ import type { Step } from './steps.ts'
 /** The result of one check on one run. */
 export type Finding =
   | { kind: 'holds' }
-  /** The run never reached the situation that the check tests. `why` is shown to the learner. */
-  | { kind: 'idle'; why: string }
+  /** The run never reached the situation that the check tests. `skipReason` is shown to the learner. */
+  | { kind: 'skipped'; skipReason: string }
   | Violation
 
 export type Violation = {

@@ -9,7 +9,7 @@ export type ClassOverview = {
   learners: { learner: string; standings: Standing[] }[]
   mistakes: { task: string; slug: string; title: string; learners: string[] }[]
   /** Failing learners, grouped by task and by `at`: the first failed check, or else the verdict. */
-  stuck: { task: string; at: string; learners: string[] }[]
+  stuck: { task: string; firstFailure: string; learners: string[] }[]
   skipped: SkippedFile[]
 }
 
@@ -37,7 +37,7 @@ export function summarizeClass(
       addToGroup(mistakes, `${task} ${slug}`, { task, slug, title }, learner)
     const failed = standing.report.checks.find((check) => check.required && check.status === 'failed')
     const at = failed?.name ?? describeVerdict(standing.report)
-    addToGroup(stuck, `${task} ${at}`, { task, at }, learner)
+    addToGroup(stuck, `${task} ${at}`, { task, firstFailure: at }, learner)
   }
   return {
     tasks: [...tasks.values()].sort((a, b) => compareTasks(a.task, b.task)),

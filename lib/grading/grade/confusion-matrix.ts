@@ -1,16 +1,16 @@
-/** The mistakes diagnosed in each of a task's programs. `clear` means that every diagnosis is correct. */
-export type ConfusionMatrix = { task: string; slugs: string[]; rows: ConfusionRow[]; clear: boolean }
+/** The mistakes diagnosed in each of a task's programs. */
+export type ConfusionMatrix = { task: string; slugs: string[]; rows: ConfusionRow[]; isAllCorrect: boolean }
 
 export type ConfusionRow = {
   program: string
   /** The expected primary diagnosis, or null for a correct program. */
   expected: string | null
   /** The diagnosed slugs, primary first. */
-  named: string[]
-  right: boolean
+  diagnoses: string[]
+  isCorrect: boolean
 }
 
-export type ProgramDiagnoses = Omit<ConfusionRow, 'right'>
+export type ProgramDiagnoses = Omit<ConfusionRow, 'isCorrect'>
 
 /** The matrix is only clear if every slug also has a program that makes that mistake. */
 export function buildConfusionMatrix(
@@ -18,17 +18,17 @@ export function buildConfusionMatrix(
   slugs: string[],
   programs: ProgramDiagnoses[],
 ): ConfusionMatrix {
-  const rows = programs.map((row) => ({ ...row, right: isDiagnosedCorrectly(row) }))
+  const rows = programs.map((row) => ({ ...row, isCorrect: isDiagnosedCorrectly(row) }))
   const covered = new Set(rows.map(({ expected }) => expected))
   return {
     task,
     slugs,
     rows,
-    clear: rows.every(({ right }) => right) && slugs.every((slug) => covered.has(slug)),
+    isAllCorrect: rows.every(({ isCorrect }) => isCorrect) && slugs.every((slug) => covered.has(slug)),
   }
 }
 
 /** Secondary diagnoses are allowed, because one bug can cause the symptoms of another. */
-function isDiagnosedCorrectly({ expected, named }: ProgramDiagnoses): boolean {
-  return expected === null ? named.length === 0 : named[0] === expected
+function isDiagnosedCorrectly({ expected, diagnoses }: ProgramDiagnoses): boolean {
+  return expected === null ? diagnoses.length === 0 : diagnoses[0] === expected
 }

@@ -17,9 +17,9 @@ export type DetectionPower = {
   seeds: number
   passed: number
   /** The seeds that it passed with, for `grade --seed`. */
-  passedWith: number[]
+  passingSeeds: number[]
   /** The 95% Wilson upper bound on the pass rate, from 0 to 1. */
-  atMost: number
+  passRateUpperBound: number
 }
 
 /** A two-sided 90% interval gives a one-sided 95% bound. */
@@ -44,8 +44,8 @@ export async function measureDetectionPower(
       program,
       seeds,
       passed,
-      passedWith,
-      atMost: wilsonInterval(passed, seeds, alpha).high,
+      passingSeeds: passedWith,
+      passRateUpperBound: wilsonInterval(passed, seeds, alpha).high,
     })
   }
   return results

@@ -49,9 +49,9 @@ export async function runDevCheck(options: DevCheckOptions): Promise<DevCheckRep
 function isOk({ tasks, stubs, solutions, variants, mistakes, confusion }: Omit<DevCheckReport, 'ok'>) {
   return (
     tasks.every(({ complete }) => complete) &&
-    stubs.every(({ failed, asMeant }) => failed && asMeant) &&
+    stubs.every(({ failed, failedAsExpected }) => failed && failedAsExpected) &&
     [...solutions, ...variants].every(({ passed }) => passed) &&
-    mistakes.every(({ failed, named, stepsValid }) => failed && named && stepsValid) &&
-    confusion.every(({ clear }) => clear)
+    mistakes.every(({ failed, isDiagnosed, stepsValid }) => failed && isDiagnosed && stepsValid) &&
+    confusion.every(({ isAllCorrect }) => isAllCorrect)
   )
 }

@@ -33,11 +33,11 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
     const finding = skipped ?? check.evaluate(run)
     if (finding.kind === 'fails') {
       if (isUnreadable && check.validatesReads === true)
-        skipped = { kind: 'idle', why: "Not checked: a node's state couldn't be read." }
+        skipped = { kind: 'skipped', skipReason: "Not checked: a node's state couldn't be read." }
       if (finding.isMalformed)
-        skipped = { kind: 'idle', why: "Not checked: a reply doesn't have the documented shape." }
+        skipped = { kind: 'skipped', skipReason: "Not checked: a reply doesn't have the documented shape." }
       if (check.isPrerequisite)
-        skipped = { kind: 'idle', why: 'Not checked: it depends on a check that failed.' }
+        skipped = { kind: 'skipped', skipReason: 'Not checked: it depends on a check that failed.' }
     }
     return { check, finding }
   })

@@ -31,7 +31,7 @@ export async function exploreProgram(
     listSearchSizes(schedules, requestedSize),
     onProgress,
   )
-  if (exploration.end.kind !== 'breaks') return { exploration }
+  if (exploration.end.kind !== 'counterexample') return { exploration }
   const { plan } = exploration.end.evaluation.run.trace
   const runs = scenarios.filter(({ name }) => name === plan.scenario).map((scenario) => ({ scenario, plan }))
   // Otherwise the search check would be listed as skipped, directly below the search's counterexample.

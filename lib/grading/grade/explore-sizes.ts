@@ -13,16 +13,16 @@ export type Exploration = {
   finished: CompletedSearch[]
   end: ExplorationEnd
   /** The bounds within which the search was exhaustive. */
-  model: Pick<ScheduleSpace, 'network' | 'messages'>
+  model: Pick<ScheduleSpace, 'network' | 'maxMessagesPerLink'>
 }
 
 export type ExplorationEnd =
-  | { kind: 'breaks'; size: SearchSize; evaluation: RunEvaluation; steps: string[] }
+  | { kind: 'counterexample'; size: SearchSize; evaluation: RunEvaluation; steps: string[] }
   /** Every requested size was searched. */
-  | { kind: 'all' }
+  | { kind: 'complete' }
   /** Time ran out while searching `size`. */
-  | { kind: 'time'; size: SearchSize }
-  | { kind: 'broken'; size: SearchSize; problem: string }
+  | { kind: 'timeout'; size: SearchSize }
+  | { kind: 'error'; size: SearchSize; problem: string }
 
 /** An omitted dimension is searched over its default range. */
 export type RequestedSearchSize = { [Dimension in keyof SearchSize]?: SearchSize[Dimension] | undefined }
@@ -57,8 +57,8 @@ export function listSearchSizes(
   return sizes.sort((a, b) => weight(a) - weight(b))
 }
 
-function hasFaults({ loses, doubles, lateMs, cut }: ScheduleSpace['network']): boolean {
-  return [loses, doubles, lateMs, cut].some((fault) => fault !== undefined)
+function hasFaults({ canDrop, canDuplicate, maxExtraDelayMs, partition }: ScheduleSpace['network']): boolean {
+  return [canDrop, canDuplicate, maxExtraDelayMs, partition].some((fault) => fault !== undefined)
 }
 
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, step) => from + step)
@@ -70,8 +70,8 @@ export async function exploreSizes(
   onProgress: (progress: ExplorationProgress) => void = () => {},
 ): Promise<Exploration> {
   const finished: CompletedSearch[] = []
-  const { network, messages } = options.grader.schedules
-  const model = { network, messages }
+  const { network, maxMessagesPerLink } = options.grader.schedules
+  const model = { network, maxMessagesPerLink }
   for (const size of sizes) {
     const reportProgress = ({ runs = 0, histories = 0 }) =>
       onProgress({
@@ -86,21 +86,21 @@ export async function exploreSizes(
     switch (result.kind) {
       case 'holds': {
         const { schedules, runs, histories, isExhaustive } = result.stats
-        if (!isExhaustive) return { finished, model, end: { kind: 'time', size } }
+        if (!isExhaustive) return { finished, model, end: { kind: 'timeout', size } }
         finished.push({ ...size, schedules, runs, histories })
         break
       }
       case 'aborted':
-        return { finished, model, end: { kind: 'time', size } }
-      case 'breaks':
+        return { finished, model, end: { kind: 'timeout', size } }
+      case 'counterexample':
         return {
           finished,
           model,
           end: { size, ...result, steps: describeSchedule(result.evaluation.run).map(formatStep) },
         }
-      case 'broken':
+      case 'error':
         return { finished, model, end: { size, ...result } }
     }
   }
-  return { finished, model, end: { kind: 'all' } }
+  return { finished, model, end: { kind: 'complete' } }
 }

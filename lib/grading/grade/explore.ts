@@ -32,10 +32,10 @@ export type ExploreResult =
   /** No counterexample was found. `stats` says whether the search was exhaustive. */
   | { kind: 'holds'; stats: SearchStats }
   /** A counterexample: the program fails on this schedule, and the reference solution passes. */
-  | { kind: 'breaks'; evaluation: RunEvaluation }
+  | { kind: 'counterexample'; evaluation: RunEvaluation }
   | { kind: 'aborted' }
   /** The search itself crashed or hung. */
-  | { kind: 'broken'; problem: string }
+  | { kind: 'error'; problem: string }
 
 export function isExplorable(grader: Grader): grader is ExplorableGrader {
   return grader.schedules !== undefined
@@ -84,7 +84,7 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
   })
   signal?.removeEventListener('abort', stop)
   await evaluationQueue
-  if (counterexample !== undefined) return { kind: 'breaks', evaluation: counterexample }
+  if (counterexample !== undefined) return { kind: 'counterexample', evaluation: counterexample }
   // An abort may have skipped some candidates even though the search finished.
   if (signal?.aborted) return { kind: 'aborted' }
   return result.kind === 'searched' ? { kind: 'holds', stats: result.stats } : result

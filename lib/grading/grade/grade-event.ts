@@ -5,7 +5,7 @@ import type { CheckResult, Report } from './report.ts'
 export type GradeEvent =
   | { kind: 'planned'; checks: { id: string; name: string; required: boolean }[]; runs: number }
   /** The result of `GradeOptions.rerunPlan`. `id` is its replay ID. */
-  | { kind: 'again'; id: string; trace: Trace; failed: CheckResult[] }
+  | { kind: 'rerun'; id: string; trace: Trace; failed: CheckResult[] }
   /** One per run, in plan order. `failed` covers only this run and includes gold checks. */
   | { kind: 'run'; done: number; runs: number; trace: Trace; failed: CheckResult[] }
   /** Emitted when shrinking starts, and then for each smaller counterexample. */

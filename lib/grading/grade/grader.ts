@@ -41,7 +41,7 @@ export type ScheduleSpace = {
   /** Set if the task's checks count messages. */
   countsMessages?: boolean
   /** How many messages per link the search branches on. */
-  messages: number
+  maxMessagesPerLink: number
   /** Builds a plan that is fault-free after `faultFreeAt` and long enough for every check. */
   plan(nodes: string[], requests: TimedRequest[], faultFreeAt: number): PlanDraft
   /** How long the cluster has to converge after the last fault. */

@@ -11,7 +11,7 @@ export type KnownMistake = {
   /** Absolute path of an example program that makes this mistake. */
   program: string
   /** Why it matters, in Markdown. Only set for the track's key mistakes. */
-  why?: string
+  whyItMatters?: string
 }
 
 export async function loadKnownMistakes(
@@ -26,7 +26,15 @@ export async function loadKnownMistakes(
     grader.mistakes.map(({ slug, title, cause, fix }) => {
       const keyMistake = keyMistakes.find((entry) => entry.slug === slug && entry.tasks.includes(task.number))
       const program = mistakeFile(task, slug)
-      return { task, slug, title, cause, fix, program, ...(keyMistake && { why: keyMistake.why }) }
+      return {
+        task,
+        slug,
+        title,
+        cause,
+        fix,
+        program,
+        ...(keyMistake && { whyItMatters: keyMistake.whyItMatters }),
+      }
     }),
   )
 }

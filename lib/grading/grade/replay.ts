@@ -35,7 +35,7 @@ async function searchAgain(options: GradeOptions, scenario: string, seed: number
   if (bundled.kind === 'build-error') return undefined
   const size = seedToSearchSize(seed)
   const result = await exploreSchedules({ task, grader, program: bundled.bundle, sandbox, size })
-  return result.kind === 'breaks' ? result.evaluation.run.trace.plan : undefined
+  return result.kind === 'counterexample' ? result.evaluation.run.trace.plan : undefined
 }
 
 function formatUnknownScenario({ task, grader }: GradeOptions, name: string): string {

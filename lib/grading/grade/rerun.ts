@@ -12,7 +12,7 @@ export async function rerunAndEvaluate(
   context: GradingContext,
   program: Bundle,
   plan: Plan,
-): Promise<GradeEvent & { kind: 'again' }> {
+): Promise<GradeEvent & { kind: 'rerun' }> {
   const traces: Trace[] = []
   const [grader] = await Promise.all([
     restrictGraderToPlan(context, plan),
@@ -23,5 +23,5 @@ export async function rerunAndEvaluate(
   const failed = evaluateRun(grader, run).findings.flatMap(({ check, finding }) =>
     finding.kind === 'fails' ? [buildFailedResult(check, context.task.number, { run, finding })] : [],
   )
-  return { kind: 'again', id: runIdForPlan(context.task.number, plan), trace, failed }
+  return { kind: 'rerun', id: runIdForPlan(context.task.number, plan), trace, failed }
 }

@@ -52,7 +52,7 @@ export class ResultCollector {
     for (const { check, finding } of evaluation.findings) {
       const tally = this.#getTally(check)
       tally.evaluated++
-      if (finding.kind === 'idle') tally.skipReasons.push(finding.why)
+      if (finding.kind === 'skipped') tally.skipReasons.push(finding.skipReason)
       if (finding.kind === 'fails') {
         const failing = { run, finding }
         tally.failingRuns.push(failing)

@@ -11,7 +11,7 @@ export function buildSearchConfig(schedules: ScheduleSpace, size: SearchSize): S
   const {
     network,
     requests,
-    messages,
+    maxMessagesPerLink,
     settleMs,
     replyWithinMs,
     inOrder = false,
@@ -22,7 +22,7 @@ export function buildSearchConfig(schedules: ScheduleSpace, size: SearchSize): S
     network,
     requests: requests.slice(0, size.values),
     maxFaults: size.faults,
-    maxMessagesPerLink: messages,
+    maxMessagesPerLink,
     settleMs,
     replyWithinMs,
     inOrder,

@@ -26,16 +26,19 @@ export async function runSearchCheck(
 ): Promise<{ result: CheckResult; trace?: Trace } | undefined> {
   const check = taskGrader.checks.find(({ usesScheduleSearch }) => usesScheduleSearch)
   if (check === undefined || !isExplorable(taskGrader) || !canSearch(sandbox)) return undefined
-  const grader = { ...taskGrader, schedules: { ...taskGrader.schedules, messages: messagesPerLink } }
+  const grader = {
+    ...taskGrader,
+    schedules: { ...taskGrader.schedules, maxMessagesPerLink: messagesPerLink },
+  }
   for (const { size, maxEffort } of attempts) {
     const search = await exploreSchedules({ task, grader, program, sandbox, size, maxEffort })
     if (search.kind === 'aborted') return undefined
-    if (search.kind === 'breaks') {
+    if (search.kind === 'counterexample') {
       const { run } = search.evaluation
       const finding = explainCounterexample(search.evaluation, program)
       return { result: buildFailedResult(check, task.number, { run, finding }), trace: run.trace }
     }
-    if (search.kind === 'broken') {
+    if (search.kind === 'error') {
       const message = `In a schedule of ${formatSearchSize(size)}, ${search.problem}.`
       // The search died without producing a trace for steps to point at.
       return { result: { ...buildResult(check, 'failed', message), reason: 'search-crashed', steps: [] } }

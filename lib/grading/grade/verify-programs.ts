@@ -29,7 +29,7 @@ type TaskVerification = {
 }
 
 /** `asMeant` is true if the stub failed in the intended way. */
-export type StubResult = { task: string; failed: boolean; asMeant: boolean; message: string }
+export type StubResult = { task: string; failed: boolean; failedAsExpected: boolean; message: string }
 
 export type CorrectProgramResult = {
   task: string
@@ -38,7 +38,7 @@ export type CorrectProgramResult = {
   seeds: number
   stars: number
   /** Slugs of falsely diagnosed mistakes. Should be empty. */
-  named_as: string[]
+  diagnoses: string[]
   message: string
 }
 
@@ -47,11 +47,11 @@ export type BuggyProgramResult = {
   slug: string
   failed: boolean
   /** Whether the primary diagnosis is `slug`. */
-  named: boolean
+  isDiagnosed: boolean
   /** Whether the steps of every failed check agree with the trace. */
   stepsValid: boolean
   /** All diagnosed slugs, primary first. */
-  named_as: string[]
+  diagnoses: string[]
   message: string
 }
 
@@ -75,7 +75,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
             (event) => event.kind === 'send' && String(event.body.text).includes(stubErrorText),
           )
         : report.checks.some(({ id, status }) => id === grader.expectedStubFailure && status === 'failed')
-    return { task: task.number, failed, asMeant, message }
+    return { task: task.number, failed, failedAsExpected: asMeant, message }
   }
 
   const verifyCorrect = async (file: string): Promise<CorrectProgramResult> => {
@@ -89,10 +89,10 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
       stars = Math.min(stars, report.stars)
       if (report.verdict === 'passed' && report.mistakes.length === 0) continue
       const [named_as, message] = [getMistakeSlugs(report), getFailureMessage(report)]
-      return { task: task.number, file, passed: false, seeds: seed, stars, named_as, message }
+      return { task: task.number, file, passed: false, seeds: seed, stars, diagnoses: named_as, message }
     }
     onProgram(`${task.number} ${path.basename(file)}`)
-    return { task: task.number, file, passed: true, seeds, stars, named_as: [], message: '' }
+    return { task: task.number, file, passed: true, seeds, stars, diagnoses: [], message: '' }
   }
 
   // Skips shrinking, which is slow and affects neither the verdict nor the diagnosis.
@@ -116,7 +116,15 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     onProgram(`${task.number} ${slug}`)
     const stepsValid = stepProblems.size === 0
     const message = stepsValid ? getFailureMessage(report) : [...stepProblems].join(' ')
-    return { task: task.number, slug, failed, named: named_as[0] === slug, stepsValid, named_as, message }
+    return {
+      task: task.number,
+      slug,
+      failed,
+      isDiagnosed: named_as[0] === slug,
+      stepsValid,
+      diagnoses: named_as,
+      message,
+    }
   }
 
   const stub = await verifyStub()
@@ -142,9 +150,9 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
         task: task.number,
         slug,
         failed: false,
-        named: false,
+        isDiagnosed: false,
         stepsValid: true,
-        named_as: [],
+        diagnoses: [],
         message,
       })
     }
@@ -154,11 +162,11 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     task.number,
     verified.map(({ slug }) => slug),
     [
-      ...verified.map(({ slug, named_as }) => ({ program: slug, expected: slug, named: named_as })),
-      ...[solution, ...variants].map(({ file, named_as }) => ({
+      ...verified.map(({ slug, diagnoses }) => ({ program: slug, expected: slug, diagnoses })),
+      ...[solution, ...variants].map(({ file, diagnoses }) => ({
         program: path.basename(file),
         expected: null,
-        named: named_as,
+        diagnoses,
       })),
     ],
   )

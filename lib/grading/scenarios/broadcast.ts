@@ -24,10 +24,10 @@ export const broadcastReplySchemas: ReplySchemas = {
 }
 
 export const broadcastWorkload: SetWorkload = {
-  write: 'broadcast',
-  field: 'message',
-  read: 'read',
-  list: 'messages',
+  writeType: 'broadcast',
+  valueField: 'message',
+  readType: 'read',
+  valuesField: 'messages',
 }
 
 export const broadcastObserver: ObserverConfig = {

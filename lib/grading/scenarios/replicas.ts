@@ -28,15 +28,15 @@ export const replicaLossRate = 0.2
 /** Allows all-to-all gossip 20 times per second, even among 48 isolated nodes. */
 export const replicaCaps = { messages: 40_000 }
 
-/** `lastAt` is the time of the last update or heal. */
-type ReplicaWorkload = { requests: TimedRequest[]; lastAt: number; nodes?: string[] } & Partial<Plan>
+/** `lastUpdateAt` is the time of the last update or heal. */
+type ReplicaWorkload = { requests: TimedRequest[]; lastUpdateAt: number; nodes?: string[] } & Partial<Plan>
 
 /** Reads every replica after the convergence deadline, then ends the run. */
 export function buildReplicaPlan(
   contract: Contract,
-  { requests, lastAt, nodes = replicaIds, ...overrides }: ReplicaWorkload,
+  { requests, lastUpdateAt, nodes = replicaIds, ...overrides }: ReplicaWorkload,
 ): PlanDraft {
-  const readAt = lastAt + convergeWithinMs + 100
+  const readAt = lastUpdateAt + convergeWithinMs + 100
   return buildPeriodicPlan(nodes, [...requests, ...readAllNodes(readAt, nodes)], {
     contract,
     observe: elementsObserver,

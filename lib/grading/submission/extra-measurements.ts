@@ -5,7 +5,7 @@ import type { BenchmarkResult } from '../grade/benchmark.ts'
 import type { ReferenceComparison } from '../grade/references.ts'
 
 /** Ungraded comparisons with reference programs, which some tasks define. The field names are part of `--json`. */
-export type ExtraMeasurements = { landmarks?: ReferenceComparison; benchmark?: BenchmarkResult }
+export type ExtraMeasurements = { references?: ReferenceComparison; benchmark?: BenchmarkResult }
 
 export async function measureExtras(
   sandbox: ProgramRunner,
@@ -18,5 +18,5 @@ export async function measureExtras(
   const landmarks =
     grader.references && (await (await import('../grade/references.ts')).compareWithReferences(job))
   const benchmark = grader.benchmark && (await (await import('../grade/benchmark.ts')).benchmarkStore(job))
-  return { ...(landmarks && { landmarks }), ...(benchmark && { benchmark }) }
+  return { ...(landmarks && { references: landmarks }), ...(benchmark && { benchmark }) }
 }

@@ -58,7 +58,7 @@ export class StandaloneNode {
         const copied = copyBody(body, defaultCaps.messageBytes)
         if (copied.kind !== 'copied')
           throw new TypeError(
-            copied.kind === 'refused'
+            copied.kind === 'invalid'
               ? copied.problem
               : `the message exceeds ${defaultCaps.messageBytes} bytes`,
           )

@@ -23,7 +23,7 @@ export type RunnerSearchResult =
   | { kind: 'searched'; stats: SearchStats }
   | { kind: 'aborted' }
   /** The program failed fatally in an unknown schedule. */
-  | { kind: 'broken'; problem: string }
+  | { kind: 'error'; problem: string }
 
 /** Model-checks the program that `runner` has loaded. */
 export function searchInRunner(
@@ -48,7 +48,7 @@ export function searchInRunner(
       if (runner.chunksReceived !== lastChunkCount)
         [lastChunkCount, lastCpuMs] = [runner.chunksReceived, cpuMs]
       else if (cpuMs - lastCpuMs >= stuckAfterMs)
-        settle({ kind: 'broken', problem: 'your program was unresponsive for 2 seconds' })
+        settle({ kind: 'error', problem: 'your program was unresponsive for 2 seconds' })
     }
     const watchdog = setInterval(tick, tickMs)
     runner.onMessage = (message: RunnerMessage) => {
@@ -61,7 +61,7 @@ export function searchInRunner(
           const { stats, rejection } = message
           if (rejection === undefined) return settle({ kind: 'searched', stats })
           return settle({
-            kind: 'broken',
+            kind: 'error',
             problem: `your program had an unhandled rejection: "${rejection.error}"`,
           })
         }
@@ -74,7 +74,7 @@ export function searchInRunner(
     runner.onExit = ({ stderr }) =>
       settle(
         /heap out of memory|Allocation failed/i.test(stderr)
-          ? { kind: 'broken', problem: `your program exceeded the search's ${memoryLimitMb} MB memory limit` }
+          ? { kind: 'error', problem: `your program exceeded the search's ${memoryLimitMb} MB memory limit` }
           : createFailure(stderr.trim().split('\n').at(-1) ?? ''),
       )
     signal?.addEventListener('abort', abort, { once: true })

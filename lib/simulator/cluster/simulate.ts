@@ -15,7 +15,7 @@ import { type NodeProgram, RunAborted, type UncaughtError } from './program.ts'
 import type { Recorder, UntimedEvent } from './recorder.ts'
 import { MaelstromServices } from './services.ts'
 
-type SimAction = { kind: 'deliver'; inFlight: InFlightMessage } | { kind: 'do'; run: () => void }
+type SimAction = { kind: 'deliver'; inFlight: InFlightMessage } | { kind: 'callback'; run: () => void }
 
 /** Runs a program against a plan and records every event. Deterministic. */
 export function simulate(plan: Plan, program: NodeProgram, recorder: Recorder): RunEnd {
@@ -53,7 +53,7 @@ export class Simulation implements SimContext {
     this.#clients = createClients(plan.operations, {
       now: () => this.#queue.now,
       send: (message) => this.#dispatch(message, undefined),
-      scheduleAt: (at, run) => this.#queue.schedule(at, { kind: 'do', run }),
+      scheduleAt: (at, run) => this.#queue.schedule(at, { kind: 'callback', run }),
       onTimeout: (message, src, dest) => this.#record({ kind: 'give-up', message, src, dest }),
     })
   }
@@ -83,7 +83,7 @@ export class Simulation implements SimContext {
 
   start(): void {
     const scheduleAt = (ms: number, run: () => void) =>
-      this.#queue.schedule(toMicros(ms), { kind: 'do', run })
+      this.#queue.schedule(toMicros(ms), { kind: 'callback', run })
     scheduleFaults(this.plan, {
       network: this.#network,
       crashAfterSend: this.#crashAfterSend,
@@ -212,7 +212,7 @@ export class Simulation implements SimContext {
   }
 
   onTimerSet(node: SimNode, timer: number, incarnation: number, at: Micros): void {
-    this.#queue.schedule(at, { kind: 'do', run: () => this.#fireTimer(node, incarnation, timer) })
+    this.#queue.schedule(at, { kind: 'callback', run: () => this.#fireTimer(node, incarnation, timer) })
     const exceeded = this.#budget.checkTimers(node.pendingTimers)
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }

@@ -2,8 +2,8 @@ import type { PartitionLinks } from '../trace/event.ts'
 import type { NetworkModel } from './schedule.ts'
 
 /** Lists every partition that isolates a single node, skipping the duplicates in a two-node cluster. */
-export function enumeratePartitions(nodes: readonly string[], { cut }: NetworkModel): PartitionLinks[] {
-  if (cut === undefined || nodes.length < 2) return []
+export function enumeratePartitions(nodes: readonly string[], { partition }: NetworkModel): PartitionLinks[] {
+  if (partition === undefined || nodes.length < 2) return []
   return nodes.flatMap((isolated, index): PartitionLinks[] => {
     const others = nodes.filter((node) => node !== isolated)
     const [outbound, inbound] = [
@@ -13,7 +13,7 @@ export function enumeratePartitions(nodes: readonly string[], { cut }: NetworkMo
     const isNew = nodes.length > 2 || index === 0
     return [
       ...(isNew ? [[outbound, inbound]] : []),
-      ...(cut.oneWay ? [[outbound], ...(nodes.length > 2 ? [[inbound]] : [])] : []),
+      ...(partition.oneWay ? [[outbound], ...(nodes.length > 2 ? [[inbound]] : [])] : []),
     ]
   })
 }

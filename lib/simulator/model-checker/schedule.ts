@@ -6,17 +6,17 @@ import type { Envelope, ScheduleChoice } from './cluster-state.ts'
 export type NetworkModel = {
   latencyMs: number
   /** Messages may be lost. */
-  loses?: true
+  canDrop?: true
   /** Messages may be duplicated. */
-  doubles?: true
+  canDuplicate?: true
   /** The maximum extra delay of a message or its duplicate. */
-  lateMs?: number
-  /** A partition may isolate one node for `ms`. `oneWay` also allows asymmetric partitions. */
-  cut?: {
-    ms: number
+  maxExtraDelayMs?: number
+  /** A partition may isolate one node for `durationMs`. `oneWay` also allows asymmetric partitions. */
+  partition?: {
+    durationMs: number
     oneWay?: true
     /** Set if the task limits retries across a partition. */
-    countsTries?: true
+    countsRetries?: true
   }
 }
 

@@ -110,7 +110,7 @@ export class ModelChecker {
     const observationIds = last.histories.map(({ observationId }) => observationId)
     const { plan, network, countsMessages } = this.#config
     // Checks limit reply latency and retries only during a partition.
-    const partitionKey = network.cut?.countsTries
+    const partitionKey = network.partition?.countsRetries
       ? last.partitionDrops
       : last.slowReplyMask !== 0 && last.partitionDrops > 0
     const outcomeKey = `${assignment} ${last.repliedMask} ${last.slowReplyMask} ${observationIds} ${partitionKey} ${countsMessages && last.sentPerLink}`

@@ -86,7 +86,7 @@ export class StateSpace {
           !pending.some((event) => event.kind === 'message' && event.linkSeq <= maxMessagesPerLink))
       )
     const allRequestsSent = requestTimes.every((at) => at !== undefined)
-    const hasRaces = network.lateMs === undefined && histories.length > 2
+    const hasRaces = network.maxExtraDelayMs === undefined && histories.length > 2
     if (allRequestsSent && delayed.length === 0 && ((faultsLeft === 0 && !hasRaces) || pending.length === 0))
       return true
     return floorToMs(now) > floorToMs(Math.max(0, ...requestTimes.map((at) => at ?? 0))) + settleMs
@@ -145,14 +145,14 @@ export class StateSpace {
     const transitions = this.#transitions
     yield transitions.advance(state, next)
     if (next.kind !== 'message') return
-    const { loses, doubles, lateMs } = this.#config.network
+    const { canDrop, canDuplicate, maxExtraDelayMs } = this.#config.network
     // If messages can be delayed, that fault already covers these orderings.
-    if (lateMs === undefined)
+    if (maxExtraDelayMs === undefined)
       for (const racing of findRacingMessages(next, state)) yield transitions.advance(state, racing)
     if (state.faultsLeft === 0 || next.linkSeq > this.#config.maxMessagesPerLink) return
-    if (loses) yield transitions.drop(spendFault(state), next)
-    if (lateMs !== undefined) yield transitions.delay(spendFault(state), next)
-    if (doubles) yield transitions.advance(spendFault(state), next, { duplicate: true })
+    if (canDrop) yield transitions.drop(spendFault(state), next)
+    if (maxExtraDelayMs !== undefined) yield transitions.delay(spendFault(state), next)
+    if (canDuplicate) yield transitions.advance(spendFault(state), next, { duplicate: true })
   }
 
   /** Sends a request either now or just before the next event, so that the resulting messages race with it. */

@@ -31,8 +31,8 @@ export class Transitions {
     this.#nodes = nodes
     this.#histories = histories
     this.#latency = toMicros(network.latencyMs)
-    this.#maxDelay = toMicros(network.lateMs ?? 0)
-    this.#partitionDuration = toMicros(network.cut?.ms ?? 0)
+    this.#maxDelay = toMicros(network.maxExtraDelayMs ?? 0)
+    this.#partitionDuration = toMicros(network.partition?.durationMs ?? 0)
     this.#replyWithin = toMicros(replyWithinMs)
     this.partitions = enumeratePartitions(nodes, network)
   }

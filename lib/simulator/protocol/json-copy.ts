@@ -3,7 +3,7 @@ import type { Body, Json } from './message.ts'
 /** `size` is the approximate size of the serialized body in bytes. */
 export type CopyResult =
   | { kind: 'copied'; body: Body; size: number }
-  | { kind: 'refused'; problem: string }
+  | { kind: 'invalid'; problem: string }
   | { kind: 'too-large' }
 
 /** Allocates the copy's objects and arrays, possibly in another realm. */
@@ -43,7 +43,7 @@ export function copyBody(
     return { kind: 'copied', body, size: context.size }
   } catch (error) {
     if (error === tooLarge) return { kind: 'too-large' }
-    if (error instanceof CopyFailure) return { kind: 'refused', problem: error.problem }
+    if (error instanceof CopyFailure) return { kind: 'invalid', problem: error.problem }
     throw error
   }
 }

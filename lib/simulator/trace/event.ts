@@ -2,14 +2,16 @@ import type { Body, Json, Value } from '../protocol/message.ts'
 
 /**
  * An event in a run. `id` is its index in `Trace.events`, and `at` is simulated milliseconds with microsecond
- * precision. `cause` is the ID of the event that triggered it.
+ * precision. `cause` is the ID of the event that triggered it. Kinds and fields are part of the saved-run format.
  */
-export type TraceEvent = { id: number; at: number; cause?: number } & (
+export type TraceEvent = { id: number; at: number; cause?: number } & /** `again` is true for a restart. */
+(
   | { kind: 'start'; node: string; again: boolean }
   | { kind: 'crash'; node: string }
   | { kind: 'pause'; node: string }
   | { kind: 'resume'; node: string }
   | { kind: 'clock'; node: string; stepMs: number }
+  /** A partition began. */
   | { kind: 'cut'; name: string; links: PartitionLinks }
   | { kind: 'heal'; name: string }
   /** `message` is the message's ID. Both deliveries of a duplicated message have the same ID. */

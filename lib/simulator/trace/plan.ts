@@ -4,7 +4,7 @@ import type { PartitionLinks } from './event.ts'
 
 /**
  * All inputs to a run except the program. A plan is plain data, so it can be sent to another process, saved
- * and shrunk. Times are in milliseconds.
+ * and shrunk. Its field names are part of the saved-run format. Times are in milliseconds.
  */
 export type Plan = {
   /** The scenario's slug, for display. */
@@ -99,11 +99,14 @@ export type ObserverConfig = SetObserverConfig | KeyObserverConfig
 /** `field` is an array of values. With `columns`, it is an array of records identified by those fields. */
 export type SetObserverConfig = { request: Body; reply: string; field: string; columns?: string[] }
 
-/**
- * Sends the request once per key; error 20 means that the key is absent. With `each`, `field` is an array of
- * separate values. `part` selects the property to observe if a value is an object.
- */
-export type KeyObserverConfig = SetObserverConfig & { keys: string[]; each?: boolean; part?: string }
+/** Sends the request once per key. Error 20 means that the key is absent. */
+export type KeyObserverConfig = SetObserverConfig & {
+  keys: string[]
+  /** Treats `field` as an array and observes each element separately, as for the siblings of a key. */
+  each?: boolean
+  /** The property to observe if a value is an object. */
+  part?: string
+}
 
 /** A time-series chart that replaces the cluster view. It doesn't affect the run. */
 export type ChartConfig =

@@ -8,10 +8,10 @@ const keyDoesNotExist = 20
 export type StoreRead = { operation: Operation; entryId: string | undefined }
 
 /** Returns completed reads in invocation order. */
-export function findStoreReads(index: TraceIndex, { read }: StoreRequestTypes): StoreRead[] {
+export function findStoreReads(index: TraceIndex, { readType }: StoreRequestTypes): StoreRead[] {
   return index.operations.flatMap((operation): StoreRead[] => {
     const { request, reply } = operation
-    if (request.type !== read || reply === undefined) return []
+    if (request.type !== readType || reply === undefined) return []
     const { type, code, value } = reply.body
     if (type === 'error') return code === keyDoesNotExist ? [{ operation, entryId: undefined }] : []
     if (value === undefined) return []

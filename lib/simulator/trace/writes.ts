@@ -3,7 +3,7 @@ import type { Json } from '../protocol/message.ts'
 import type { Operation, TraceIndex } from './trace-index.ts'
 
 /** A key-value store's request types. Writes have `key` and `value`, and reads have `key`. */
-export type StoreRequestTypes = { write: string; read: string }
+export type StoreRequestTypes = { writeType: string; readType: string }
 
 /** `id` orders events that have the same timestamp. */
 export type TracePoint = { id: number; at: number }
@@ -21,13 +21,13 @@ export type StoreWrite = {
 }
 
 /** Returns writes in arrival order. */
-export function findStoreWrites(index: TraceIndex, { write }: StoreRequestTypes): StoreWrite[] {
+export function findStoreWrites(index: TraceIndex, { writeType }: StoreRequestTypes): StoreWrite[] {
   const writes = index.operations.flatMap((operation): StoreWrite[] => {
     const { request, node, sent, reply } = operation
     const [received] = sent.deliveries
-    if (request.type !== write || received === undefined) return []
+    if (request.type !== writeType || received === undefined) return []
     const { key, value } = request as { key: string; value: Json } & typeof request
-    const acknowledged = reply?.body.type === `${write}_ok` ? sent.reply?.event : undefined
+    const acknowledged = reply?.body.type === `${writeType}_ok` ? sent.reply?.event : undefined
     return [{ key, value, entryId: formatStoreEntry(key, value), node, operation, received, acknowledged }]
   })
   return writes.sort((a, b) => a.received.id - b.received.id)

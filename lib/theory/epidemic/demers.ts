@@ -3,11 +3,11 @@ import type { RumorConfig, RumorResult } from './rumor.ts'
 import { RumorSimulation } from './run-rumor.ts'
 
 /** See RumorResult for definitions. */
-export const rumorMetrics = ['residue', 'traffic', 'last', 'average'] as const
+export const rumorMetrics = ['residue', 'traffic', 'maxDelay', 'meanDelay'] as const
 export type RumorMetric = (typeof rumorMetrics)[number]
 
 /** A table from the paper, with one row per k. Values are strings to preserve their printed precision. */
-export type PaperTable = Pick<RumorConfig, 'way' | 'when' | 'stop'> & {
+export type PaperTable = Pick<RumorConfig, 'direction' | 'feedbackMode' | 'stopRule'> & {
   rows: { [metric in RumorMetric]: string }[]
 }
 
@@ -19,9 +19,9 @@ export const demersPaper: { nodes: number; tables: PaperTable[] } = {
   nodes: 1000,
   tables: [
     {
-      way: 'push',
-      when: 'feedback',
-      stop: 'counter',
+      direction: 'push',
+      feedbackMode: 'feedback',
+      stopRule: 'counter',
       rows: zipColumns(
         ['.18', '.037', '.011', '.0036', '.0012'],
         ['1.7', '3.3', '4.5', '5.6', '6.7'],
@@ -30,9 +30,9 @@ export const demersPaper: { nodes: number; tables: PaperTable[] } = {
       ),
     },
     {
-      way: 'push',
-      when: 'blind',
-      stop: 'coin',
+      direction: 'push',
+      feedbackMode: 'blind',
+      stopRule: 'coin',
       rows: zipColumns(
         ['.96', '.20', '.060', '.021', '.008'],
         ['.04', '1.6', '2.8', '3.9', '4.9'],
@@ -41,9 +41,9 @@ export const demersPaper: { nodes: number; tables: PaperTable[] } = {
       ),
     },
     {
-      way: 'pull',
-      when: 'feedback',
-      stop: 'counter',
+      direction: 'pull',
+      feedbackMode: 'feedback',
+      stopRule: 'counter',
       rows: zipColumns(['3.1e-2', '5.8e-4', '4.0e-6'], ['2.7', '4.5', '6.1'], ['17.6', '15.4', '14.0'], []),
     },
   ],
@@ -52,19 +52,21 @@ export const demersPaper: { nodes: number; tables: PaperTable[] } = {
 function zipColumns(
   residue: string[],
   traffic: string[],
-  last: string[],
-  average: string[],
+  maxDelay: string[],
+  meanDelay: string[],
 ): PaperTable['rows'] {
   return residue.map((s, index) => ({
     residue: s,
     traffic: traffic[index] ?? '',
-    last: last[index] ?? '',
-    average: average[index] ?? '',
+    maxDelay: maxDelay[index] ?? '',
+    meanDelay: meanDelay[index] ?? '',
   }))
 }
 
-/** `deviation` is the standard deviation, and `step` is the smallest possible difference between two runs. */
-export type RumorStats = { [metric in RumorMetric]: { mean: number; deviation: number; step: number } }
+/** `resolution` is the smallest possible difference between two runs. */
+export type RumorStats = {
+  [metric in RumorMetric]: { mean: number; standardDeviation: number; resolution: number }
+}
 
 /** Accumulates statistics over repeated simulations. */
 export class RumorExperiment {

@@ -17,11 +17,11 @@ export type EpidemicConfig = {
 
 /**
  * `informed[r]` and `messages[r]` count the informed nodes and the messages carrying the value after r rounds.
- * `learnedIn[node]` is the round in which a node was informed and `from[node]` is the sender, or −1 if there is none.
+ * `informedInRound[node]` is the round in which a node was informed and `informedBy[node]` is the sender, or −1 if there is none.
  */
 export type EpidemicResult = {
   informed: number[]
   messages: number[]
-  learnedIn: Int32Array
-  from: Int32Array
+  informedInRound: Int32Array
+  informedBy: Int32Array
 }

@@ -1,9 +1,14 @@
 import type { PaperTable, RumorMetric } from './demers.ts'
 
 /** A published value and our mean, with the half-width of our confidence interval. */
-export type PaperComparison = { paper: string; ours: number; halfWidth: number; agrees: boolean | null }
+export type PaperComparison = {
+  published: string
+  simulated: number
+  halfWidth: number
+  agrees: boolean | null
+}
 
-export type ComparedTable = Pick<PaperTable, 'way' | 'when' | 'stop'> & {
+export type ComparedTable = Pick<PaperTable, 'direction' | 'feedbackMode' | 'stopRule'> & {
   rows: ({ k: number } & { [measure in RumorMetric]: PaperComparison })[]
 }
 
@@ -16,17 +21,17 @@ export const assumedPaperRuns = 10
  */
 export function compareWithPaper(
   paper: string,
-  { mean, deviation, step }: { mean: number; deviation: number; step: number },
+  { mean, standardDeviation, resolution }: { mean: number; standardDeviation: number; resolution: number },
   runs: number,
   z: number,
 ): PaperComparison {
   const marginOfError = (count: number) =>
-    deviation > 0 ? (z * deviation) / Math.sqrt(count) : (3 * step) / count
+    standardDeviation > 0 ? (z * standardDeviation) / Math.sqrt(count) : (3 * resolution) / count
   const halfWidth = marginOfError(runs)
-  if (paper === '') return { paper, ours: mean, halfWidth, agrees: null }
+  if (paper === '') return { published: paper, simulated: mean, halfWidth, agrees: null }
   const agrees =
     Math.abs(Number(paper) - mean) <= halfWidth + marginOfError(assumedPaperRuns) + maxRoundingError(paper)
-  return { paper, ours: mean, halfWidth, agrees }
+  return { published: paper, simulated: mean, halfWidth, agrees }
 }
 
 /** Half a unit in the last printed digit. */

@@ -2,11 +2,11 @@
 export type RumorConfig = {
   nodes: number
   /** push: interested nodes contact a peer. pull: all nodes contact a peer, and interested peers reply. */
-  way: 'push' | 'pull'
+  direction: 'push' | 'pull'
   /** Which contacts reduce interest. feedback: only those with already informed peers. blind: all. */
-  when: 'feedback' | 'blind'
+  feedbackMode: 'feedback' | 'blind'
   /** counter: stop after `k` consecutive such contacts. coin: stop with probability 1/k after each. */
-  stop: 'counter' | 'coin'
+  stopRule: 'counter' | 'coin'
   k: number
 }
 
@@ -16,11 +16,11 @@ export type RumorResult = {
   /** Messages carrying the rumor, per node. */
   traffic: number
   /** The cycle in which the last node was informed. */
-  last: number
+  maxDelay: number
   /** The mean cycle in which nodes were informed, excluding the source. */
-  average: number
+  meanDelay: number
   /** The number of informed nodes after each cycle. */
   informed: number[]
   /** The number of nodes still spreading the rumor after each cycle. */
-  interested: number[]
+  spreading: number[]
 }

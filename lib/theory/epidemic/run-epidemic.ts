@@ -48,7 +48,12 @@ class EpidemicState {
     const learnedIn = new Int32Array(nodes).fill(-1)
     learnedIn[0] = 0
     this.#isInformed[0] = 1
-    this.result = { informed: [1], messages: [0], learnedIn, from: new Int32Array(nodes).fill(-1) }
+    this.result = {
+      informed: [1],
+      messages: [0],
+      informedInRound: learnedIn,
+      informedBy: new Int32Array(nodes).fill(-1),
+    }
   }
 
   isActive(): boolean {
@@ -80,11 +85,11 @@ class EpidemicState {
   /** A node informed during this round still pulls, and can't serve the value until the next round. */
   #pullAll(): void {
     const round = this.result.informed.length
-    const { learnedIn } = this.result
+    const { informedInRound } = this.result
     for (const caller of this.#uninformed) {
       this.#sampler.pick(caller)
       for (const target of this.#sampler.picked) {
-        if (this.#isInformed[target] === 0 || learnedIn[target] === round) continue
+        if (this.#isInformed[target] === 0 || informedInRound[target] === round) continue
         this.#sent++
         if (this.#isDelivered()) this.#learn(caller, target)
       }
@@ -99,8 +104,8 @@ class EpidemicState {
   #learn(node: number, from: number): void {
     if (this.#isInformed[node] === 1 || node >= this.#alive) return
     this.#isInformed[node] = 1
-    this.result.learnedIn[node] = this.result.informed.length
-    this.result.from[node] = from
+    this.result.informedInRound[node] = this.result.informed.length
+    this.result.informedBy[node] = from
     this.#order[this.#informed++] = node
   }
 }

@@ -30,8 +30,8 @@ export class RumorSimulation {
     this.#learnedIn = new Int32Array(config.nodes)
     this.#counters = new Int32Array(config.nodes)
     this.#interested = new Int32Array(config.nodes)
-    this.#useless = new Int32Array(config.way === 'pull' ? config.nodes : 0)
-    this.#useful = new Int32Array(config.way === 'pull' ? config.nodes : 0)
+    this.#useless = new Int32Array(config.direction === 'pull' ? config.nodes : 0)
+    this.#useful = new Int32Array(config.direction === 'pull' ? config.nodes : 0)
   }
 
   run(rng: Rng): RumorResult {
@@ -44,7 +44,7 @@ export class RumorSimulation {
 
   /** Yields after every cycle, so that the caller can stay responsive. */
   *cycles(rng: Rng): Generator<void, RumorResult> {
-    const { nodes, way } = this.#config
+    const { nodes, direction } = this.#config
     this.#rng = rng
     this.#learnedIn.fill(never)
     this.#learnedIn[0] = 0
@@ -54,13 +54,13 @@ export class RumorSimulation {
     this.#informed = 1
     this.#sent = 0
     const [informed, interested] = [[1], [1]]
-    let last = 0
+    let maxDelay = 0
     let totalDelay = 0
     for (let cycle = 1; this.#interestedCount > 0; cycle++) {
       const before = this.#informed
-      if (way === 'push') this.#pushAll(cycle)
+      if (direction === 'push') this.#pushAll(cycle)
       else this.#pullAll(cycle)
-      if (this.#informed > before) last = cycle
+      if (this.#informed > before) maxDelay = cycle
       totalDelay += cycle * (this.#informed - before)
       informed.push(this.#informed)
       interested.push(this.#interestedCount)
@@ -69,10 +69,10 @@ export class RumorSimulation {
     return {
       residue: (nodes - this.#informed) / nodes,
       traffic: this.#sent / nodes,
-      last,
-      average: this.#informed === 1 ? 0 : totalDelay / (this.#informed - 1),
+      maxDelay,
+      meanDelay: this.#informed === 1 ? 0 : totalDelay / (this.#informed - 1),
       informed,
-      interested,
+      spreading: interested,
     }
   }
 
@@ -136,12 +136,12 @@ export class RumorSimulation {
 
   /** Records a contact and returns whether the node is still interested. */
   #updateInterest(node: number, useful: boolean): boolean {
-    const { when, stop, k } = this.#config
-    if (when === 'feedback' && useful) {
+    const { feedbackMode, stopRule, k } = this.#config
+    if (feedbackMode === 'feedback' && useful) {
       this.#counters[node] = 0
       return true
     }
-    if (stop === 'coin') return this.#rng() * k >= 1
+    if (stopRule === 'coin') return this.#rng() * k >= 1
     const counter = (this.#counters[node] as number) + 1
     this.#counters[node] = counter
     return counter < k

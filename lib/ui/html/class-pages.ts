@@ -41,7 +41,7 @@ export function renderClassPage({ tasks, learners, mistakes, stuck, skipped }: C
     ),
     renderGroups(
       stuckTitle,
-      stuck.map(({ at, ...rest }) => ({ ...rest, description: at })),
+      stuck.map(({ firstFailure, ...rest }) => ({ ...rest, description: firstFailure })),
     ),
     `<p class="part">${legend}</p>`,
     `<table><thead><tr><td></td>${head.join('')}</tr></thead>`,

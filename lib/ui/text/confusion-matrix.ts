@@ -11,9 +11,9 @@ export function renderConfusionMatrix({ task, slugs, rows }: ConfusionMatrix): s
   return [
     title.padEnd(labelWidth) + cells(slugs.map(mistakeNumber)),
     ...rows.map((row) => {
-      const ranks = slugs.map((slug) => row.named.indexOf(slug) + 1)
+      const ranks = slugs.map((slug) => row.diagnoses.indexOf(slug) + 1)
       const line = label(row).padEnd(labelWidth) + cells(ranks.map((rank) => (rank === 0 ? '.' : `${rank}`)))
-      return row.right ? line : `${line}  wrong`
+      return row.isCorrect ? line : `${line}  wrong`
     }),
   ]
 }

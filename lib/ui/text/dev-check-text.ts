@@ -19,7 +19,9 @@ export function renderDevCheck(report: DevCheckReport, root: string, style: Rend
   ])
   const passed = assertions.filter(({ ok }) => ok).length
   const matrices = report.confusion.flatMap((confusion) => ['', ...renderConfusionMatrix(confusion)])
-  const hasSecondDiagnosis = report.confusion.some(({ rows }) => rows.some(({ named }) => named.length > 1))
+  const hasSecondDiagnosis = report.confusion.some(({ rows }) =>
+    rows.some(({ diagnoses }) => diagnoses.length > 1),
+  )
   const legend = hasSecondDiagnosis ? ['', ...wrapIndented('', legendText, width)] : []
   return [...lines, ...matrices, ...legend, '', `${passed} of ${assertions.length} verified.`]
 }
@@ -33,8 +35,8 @@ function listAssertions(report: DevCheckReport, root: string): Assertion[] {
         title: `${task}: ${text}`,
       })),
     ),
-    ...stubs.map(({ task, failed, asMeant, message }) => ({
-      ok: failed && asMeant,
+    ...stubs.map(({ task, failed, failedAsExpected, message }) => ({
+      ok: failed && failedAsExpected,
       title: `${task}: the stub fails as expected`,
       detail: failed ? message : 'it passed',
     })),
@@ -43,13 +45,13 @@ function listAssertions(report: DevCheckReport, root: string): Assertion[] {
       title: `${task}: ${relative(root, file)} passes with ${pluralize(seeds, 'seed')}`,
       detail: message,
     })),
-    ...mistakes.map(({ task, slug, failed, named, stepsValid, named_as, message }) => ({
-      ok: failed && named && stepsValid,
+    ...mistakes.map(({ task, slug, failed, isDiagnosed, stepsValid, diagnoses, message }) => ({
+      ok: failed && isDiagnosed && stepsValid,
       title: `${task}: ${slug} fails and is diagnosed`,
-      detail: failed ? `diagnosis: ${named_as.join(', ') || 'none'}. ${message}` : message || 'it passed',
+      detail: failed ? `diagnosis: ${diagnoses.join(', ') || 'none'}. ${message}` : message || 'it passed',
     })),
-    ...confusion.map(({ task, clear }) => ({
-      ok: clear,
+    ...confusion.map(({ task, isAllCorrect }) => ({
+      ok: isAllCorrect,
       title: `${task}: no program is misdiagnosed`,
       detail: 'see the table below',
     })),

@@ -17,15 +17,15 @@ export function renderExploration(
   const renderError = (text: string) =>
     wrapIndented(paint('bad', `${symbols.failed} `), sanitize(text), width)
   switch (end.kind) {
-    case 'breaks': {
+    case 'counterexample': {
       const headline = `A schedule with ${formatSearchSize(end.size)} breaks this program for ${task}.`
       return [...renderError(headline), ...renderSchedule(end.steps, '  ', width)]
     }
-    case 'all':
+    case 'complete':
       return [...verified, ...assumptions]
-    case 'time':
+    case 'timeout':
       return [...verified, ...wrap(describeTimeout(task, end.size), width), ...assumptions]
-    case 'broken':
+    case 'error':
       return [
         ...verified,
         ...renderError(
@@ -63,18 +63,22 @@ const describeTimeout = (task: string, size: SearchSize) =>
   `Time ran out during ${formatSearchSize(size)}. For more, run \`npx workbench explore ${task}\` with --seconds.`
 
 /** States the assumptions behind "all schedules". */
-function describeModel({ network, messages }: Exploration['model']): string {
-  const { latencyMs, loses, doubles, lateMs, cut } = network
+function describeModel({ network, maxMessagesPerLink }: Exploration['model']): string {
+  const { latencyMs, canDrop, canDuplicate, maxExtraDelayMs, partition } = network
   const faults = [
-    ...(loses ? ['lost messages'] : []),
-    ...(doubles ? ['duplicated messages'] : []),
-    ...(lateMs === undefined ? [] : [`messages that are up to ${formatDuration(lateMs)} late`]),
-    ...(cut === undefined
+    ...(canDrop ? ['lost messages'] : []),
+    ...(canDuplicate ? ['duplicated messages'] : []),
+    ...(maxExtraDelayMs === undefined
       ? []
-      : [`nodes isolated for ${formatDuration(cut.ms)}${cut.oneWay ? ', one way or both' : ''}`]),
+      : [`messages that are up to ${formatDuration(maxExtraDelayMs)} late`]),
+    ...(partition === undefined
+      ? []
+      : [
+          `nodes isolated for ${formatDuration(partition.durationMs)}${partition.oneWay ? ', one way or both' : ''}`,
+        ]),
   ]
   const faultText = faults.length === 0 ? 'This task has no faults.' : `Faults are ${formatFullList(faults)}.`
-  return `Schedules differ in the order in which events reach a node. Each value is one client request. A message takes ${formatDuration(latencyMs)}, timers are on time, and random numbers come from one seed. ${faultText} The search covers the first ${pluralize(messages, 'message')} on a link; later ones are fault-free.`
+  return `Schedules differ in the order in which events reach a node. Each value is one client request. A message takes ${formatDuration(latencyMs)}, timers are on time, and random numbers come from one seed. ${faultText} The search covers the first ${pluralize(maxMessagesPerLink, 'message')} on a link; later ones are fault-free.`
 }
 
 /** The explore screen's text, in titled sections. While the search runs, it only explains the method. */
@@ -90,12 +94,12 @@ export function renderSearchDetails(
   const paragraph = (text: string) => wrap(sanitize(text), width).flatMap((line) => hardWrap(line, width))
   const sections = {
     'Failed check': check && wrapIndented(paint('bad', `${symbols.failed} `), check.name, width),
-    Schedule: end?.kind === 'breaks' && renderSchedule(end.steps, '', width),
+    Schedule: end?.kind === 'counterexample' && renderSchedule(end.steps, '', width),
     'Likely cause': mistake && paragraph(mistake.title),
     Fix: mistake && paragraph(mistake.fix),
-    Error: end?.kind === 'broken' && paragraph(`In one schedule, ${end.problem}.`),
-    Proved: end?.kind !== 'breaks' && finished.length > 0 && renderVerifiedSizes(finished, style),
-    'Not proved': end?.kind === 'time' && paragraph(describeTimeout(task, end.size)),
+    Error: end?.kind === 'error' && paragraph(`In one schedule, ${end.problem}.`),
+    Proved: end?.kind !== 'counterexample' && finished.length > 0 && renderVerifiedSizes(finished, style),
+    'Not proved': end?.kind === 'timeout' && paragraph(describeTimeout(task, end.size)),
     Assumptions: model && paragraph(describeModel(model)),
     'How it works': paragraph(methodExplanation),
   }

@@ -25,7 +25,7 @@ describe('buildRaceSteps', () => {
 
   it("includes each write's timestamp and version vector", () => {
     const writes = buildRaceSteps(runRaceInProcess()).filter((step) => step.kind === 'write')
-    expect(writes.map(({ write: { lww, vv } }) => [vv.name, lww.clock - lww.takenAt, vv.vc])).toEqual([
+    expect(writes.map(({ write: { lww, vv } }) => [vv.name, lww.localTime - lww.receivedAt, vv.vc])).toEqual([
       ['b1', 500, { c2: 1 }],
       ['a1', 0, { c1: 1 }],
       ['b2', 500, { c2: 2 }],
@@ -49,19 +49,19 @@ describe('buildRaceSteps', () => {
 
       it("matches the race's final state", () => {
         const read = steps.find(({ kind }) => kind === 'read')
-        expect(read?.after.lww).toEqual(demo.outcomes.lww.settled)
-        expect(read?.after.vv).toEqual(demo.outcomes.vv.settled)
+        expect(read?.after.lww).toEqual(demo.outcomes.lww.settledValues)
+        expect(read?.after.vv).toEqual(demo.outcomes.vv.settledValues)
         expect(Object.values(steps.at(-1)?.after.vv ?? {})).toEqual(
           Array(3).fill([demo.outcomes.vv.resolution?.write.name]),
         )
       })
 
       it('shows a gossip step discarding each lost write', () => {
-        for (const { name, fate } of demo.outcomes.lww.writes) {
+        for (const { name, outcome } of demo.outcomes.lww.writes) {
           const isDiscarded = gossipSteps(steps).some(
             ({ node, before, after }) => before.lww[node]?.includes(name) && !after.lww[node]?.includes(name),
           )
-          expect(isDiscarded, name).toBe(fate.kind === 'lost')
+          expect(isDiscarded, name).toBe(outcome.kind === 'lost')
         }
       })
     },

@@ -4,16 +4,16 @@ import { renderConfusionMatrix } from '../../../lib/ui/text/confusion-matrix.ts'
 
 const slugs = ['no-dedup', 'one-shot']
 const diagnoses: ProgramDiagnoses[] = [
-  { program: 'no-dedup', expected: 'no-dedup', named: ['no-dedup', 'one-shot'] },
-  { program: 'one-shot', expected: 'one-shot', named: ['one-shot'] },
-  { program: 'solution.ts', expected: null, named: [] },
+  { program: 'no-dedup', expected: 'no-dedup', diagnoses: ['no-dedup', 'one-shot'] },
+  { program: 'one-shot', expected: 'one-shot', diagnoses: ['one-shot'] },
+  { program: 'solution.ts', expected: null, diagnoses: [] },
 ]
 const withDiagnoses = (program: string, named: string[]) =>
-  diagnoses.map((row) => (row.program === program ? { ...row, named } : row))
+  diagnoses.map((row) => (row.program === program ? { ...row, diagnoses: named } : row))
 
 describe('buildConfusionMatrix', () => {
   it('is clear if every primary diagnosis matches and correct programs have none', () => {
-    expect(buildConfusionMatrix('1.1', slugs, diagnoses).clear).toBe(true)
+    expect(buildConfusionMatrix('1.1', slugs, diagnoses).isAllCorrect).toBe(true)
   })
 
   it.each([
@@ -21,13 +21,13 @@ describe('buildConfusionMatrix', () => {
     ['a mistake goes undiagnosed', 'one-shot', []],
     ['a correct program gets a diagnosis', 'solution.ts', ['one-shot']],
   ])('is not clear if %s', (_, program, named) => {
-    const { clear, rows } = buildConfusionMatrix('1.1', slugs, withDiagnoses(program, named))
-    expect(clear).toBe(false)
-    expect(rows.filter(({ right }) => !right).map((row) => row.program)).toEqual([program])
+    const { isAllCorrect, rows } = buildConfusionMatrix('1.1', slugs, withDiagnoses(program, named))
+    expect(isAllCorrect).toBe(false)
+    expect(rows.filter(({ isCorrect }) => !isCorrect).map((row) => row.program)).toEqual([program])
   })
 
   it('is not clear if a mistake has no program', () => {
-    expect(buildConfusionMatrix('1.1', [...slugs, 'never-shown'], diagnoses).clear).toBe(false)
+    expect(buildConfusionMatrix('1.1', [...slugs, 'never-shown'], diagnoses).isAllCorrect).toBe(false)
   })
 })
 

@@ -72,7 +72,7 @@ describe('a check that validates reads', () => {
     }
     expect(verdicts(slow)).toEqual([
       ['reads', 'fails'],
-      ['nothing-lost', 'idle'],
+      ['nothing-lost', 'skipped'],
     ])
   })
 
@@ -95,7 +95,7 @@ it('skips the later checks after a malformed reply', () => {
     { ...createTestGrader(), checks: [lostValuesCheck, shapeCheck, lostValuesCheck] },
     runSmallScenario(storeOnlyProgram),
   )
-  expect(evaluation.findings.map(({ finding }) => finding.kind)).toEqual(['fails', 'fails', 'idle'])
+  expect(evaluation.findings.map(({ finding }) => finding.kind)).toEqual(['fails', 'fails', 'skipped'])
 })
 
 describe('summarizeCheck', () => {
@@ -103,7 +103,7 @@ describe('summarizeCheck', () => {
     evaluated: runs.length,
     skipReasons: runs.flatMap((run) => {
       const finding = lostValuesCheck.evaluate(run)
-      return finding.kind === 'idle' ? [finding.why] : []
+      return finding.kind === 'skipped' ? [finding.skipReason] : []
     }),
     planned,
     failingRuns: runs.flatMap((run) => {

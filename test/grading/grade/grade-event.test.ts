@@ -115,7 +115,7 @@ describe('grading events', () => {
     const { events, failedCheck } = await gradeBuggyProgram(createTestGrader(), undefined, plan)
     expect(events.map(({ kind }) => kind)).toEqual([
       'planned',
-      'again',
+      'rerun',
       ...baseline.events.slice(1).map(({ kind }) => kind),
     ])
     expect(events[1]).toMatchObject({ trace: { plan }, failed: [{ replay: '1.1-small-s77-min' }] })

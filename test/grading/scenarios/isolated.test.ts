@@ -12,7 +12,7 @@ import { simulateProgram, workload } from '../../support/run.ts'
 
 const protocol = {
   contract: {},
-  observe: { request: { type: 'read' }, reply: 'read_ok', field: workload.list },
+  observe: { request: { type: 'read' }, reply: 'read_ok', field: workload.valuesField },
 }
 const write = (message: number): HistoryRequest => ({ body: { type: 'broadcast', message } })
 

@@ -12,7 +12,13 @@ import { createInProcessProgram, type ProgramMain } from '../../support/in-proce
 import { createPlan, simulateProgram } from '../../support/run.ts'
 import { fullStateProgram, unnumberedAckProgram } from './programs.ts'
 
-const faultyNetwork = { latencyMs: 10, loses: true, doubles: true, lateMs: 200, cut: { ms: 1000 } } as const
+const faultyNetwork = {
+  latencyMs: 10,
+  canDrop: true,
+  canDuplicate: true,
+  maxExtraDelayMs: 200,
+  partition: { durationMs: 1000 },
+} as const
 
 describe('ModelChecker', () => {
   it('reports an incomplete search when the budget runs out', () => {
@@ -24,7 +30,7 @@ describe('ModelChecker', () => {
     const main: ProgramMain = (node) => void node.every(1, () => {})
     const config = {
       ...createConfig({ nodes: 2, values: 0, faults: 1 }),
-      network: { latencyMs: 10, loses: true as const },
+      network: { latencyMs: 10, canDrop: true as const },
     }
     expect(search(main, config)).toMatchObject({ isExhaustive: true, schedules: 1 })
   })

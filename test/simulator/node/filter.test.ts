@@ -47,7 +47,7 @@ describe('node.filter', () => {
       node.on('read', () => ({ type: 'read_ok' }))
       node.filter(() => false)
     })
-    harness.ask([{ type: 'read' }], (_, body) => replies.push(body))
+    harness.query([{ type: 'read' }], (_, body) => replies.push(body))
     expect([replies, harness.rejections]).toEqual([[{ type: 'read_ok' }], []])
   })
 

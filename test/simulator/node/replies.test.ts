@@ -233,7 +233,7 @@ describe('an out-of-band query', () => {
       node.on('read', async ({ key }) => ({ type: 'read_ok', key })),
     )
     const query = (keys: string[], replies: [number, unknown][]) =>
-      harness.ask(
+      harness.query(
         keys.map((key) => ({ type: 'read', key })),
         (index, body) => replies.push([index, (body as { key: unknown }).key]),
       )
@@ -255,7 +255,7 @@ describe('an out-of-band query', () => {
 
   function queryRead(harness: ReturnType<typeof createNodeHarness>): object[] {
     const replies: object[] = []
-    harness.ask([{ type: 'read' }], (_, body) => replies.push(body))
+    harness.query([{ type: 'read' }], (_, body) => replies.push(body))
     return replies
   }
 })

@@ -49,25 +49,25 @@ describe('simulated epidemics', () => {
 
   it('are determined by the seed', () => {
     expect(simulate({}, 5)).toEqual(simulate({}, 5))
-    expect(simulate({}, 5).from).not.toEqual(simulate({}, 6).from)
+    expect(simulate({}, 5).informedBy).not.toEqual(simulate({}, 6).informedBy)
   })
 
   it('record consistent senders, rounds and totals', () => {
-    const { informed, messages, learnedIn, from } = simulate({
+    const { informed, messages, informedInRound, informedBy } = simulate({
       nodes: 200,
       crashed: 20,
       loss: 0.2,
       mode: 'push-pull',
     })
-    for (const [node, sender] of from.entries()) {
+    for (const [node, sender] of informedBy.entries()) {
       if (node === 0 || sender === -1) continue
-      expect(learnedIn[sender]).toBeLessThan(learnedIn[node] ?? -1)
+      expect(informedInRound[sender]).toBeLessThan(informedInRound[node] ?? -1)
     }
     expect(informed.at(-1)).toBe(180)
     for (const [round, count] of informed.entries()) {
-      expect([...learnedIn].filter((at) => at >= 0 && at <= round)).toHaveLength(count)
+      expect([...informedInRound].filter((at) => at >= 0 && at <= round)).toHaveLength(count)
     }
-    expect([...learnedIn.slice(180)].every((round) => round === -1)).toBe(true)
+    expect([...informedInRound.slice(180)].every((round) => round === -1)).toBe(true)
     expect(messages).toEqual([...messages].sort((a, b) => a - b))
   })
 

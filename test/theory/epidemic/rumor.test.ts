@@ -9,7 +9,13 @@ import { RumorSimulation } from '../../../lib/theory/epidemic/run-rumor.ts'
 const maxZScore = 5.5
 
 function runExperiment(config: Partial<RumorConfig>, runs: number) {
-  const defaults = { nodes: 1000, way: 'push', when: 'feedback', stop: 'counter', k: 1 } as const
+  const defaults = {
+    nodes: 1000,
+    direction: 'push',
+    feedbackMode: 'feedback',
+    stopRule: 'counter',
+    k: 1,
+  } as const
   const experiment = new RumorExperiment({ ...defaults, ...config })
   const random = createRng(11, JSON.stringify(config))
   for (let run = 0; run < runs; run++) experiment.run(random)
@@ -33,16 +39,16 @@ describe('rumor mongering', () => {
   it("reproduces the paper's s, m and t_last, but not t_ave", () => {
     const runs = 100
     const mismatches = new Set<string>()
-    for (const { way, when, stop, rows } of demersPaper.tables) {
+    for (const { direction, feedbackMode, stopRule, rows } of demersPaper.tables) {
       for (const [index, paper] of rows.entries()) {
-        const ours = runExperiment({ way, when, stop, k: index + 1 }, runs)
+        const ours = runExperiment({ direction, feedbackMode, stopRule, k: index + 1 }, runs)
         for (const metric of rumorMetrics) {
           // At three standard errors, a false mismatch among about 50 values is unlikely.
           if (compareWithPaper(paper[metric], ours[metric], runs, 3).agrees === false) mismatches.add(metric)
         }
       }
     }
-    expect([...mismatches]).toEqual(['average'])
+    expect([...mismatches]).toEqual(['meanDelay'])
   })
 
   it('costs ln(1/residue) messages per node with push, as the paper derives', () => {
@@ -53,21 +59,27 @@ describe('rumor mongering', () => {
   it('counts every node once', () => {
     const simulation = new RumorSimulation({
       nodes: 100,
-      way: 'pull',
-      when: 'feedback',
-      stop: 'counter',
+      direction: 'pull',
+      feedbackMode: 'feedback',
+      stopRule: 'counter',
       k: 2,
     })
     for (let seed = 1; seed < 20; seed++) {
       const result = simulation.run(createRng(seed, 'once'))
       expect(result.residue).toBeCloseTo(1 - (result.informed.at(-1) ?? 0) / 100, 14)
-      expect(result.interested.at(-1)).toBe(0)
-      expect(result.informed[result.last]).toBe(result.informed.at(-1))
+      expect(result.spreading.at(-1)).toBe(0)
+      expect(result.informed[result.maxDelay]).toBe(result.informed.at(-1))
     }
   })
 
   it('carries no state over between runs', () => {
-    const config = { nodes: 200, way: 'pull', when: 'feedback', stop: 'coin', k: 3 } as const
+    const config = {
+      nodes: 200,
+      direction: 'pull',
+      feedbackMode: 'feedback',
+      stopRule: 'coin',
+      k: 3,
+    } as const
     const simulation = new RumorSimulation(config)
     simulation.run(createRng(1, 'first'))
     expect(simulation.run(createRng(2, 'again'))).toEqual(
@@ -76,21 +88,31 @@ describe('rumor mongering', () => {
   })
 
   it('sends one message per informed node with a blind counter of 1', () => {
-    const { residue, traffic } = runExperiment({ when: 'blind', k: 1 }, 300)
+    const { residue, traffic } = runExperiment({ feedbackMode: 'blind', k: 1 }, 300)
     expect(traffic.mean).toBeCloseTo(1 - residue.mean, 12)
   })
 })
 
 describe('compareWithPaper', () => {
   it("allows for the paper's rounding and sampling error", () => {
-    expect(compareWithPaper('.18', { mean: 0.1744, deviation: 0, step: 0 }, 100, 2).agrees).toBe(false)
-    expect(compareWithPaper('.18', { mean: 0.1751, deviation: 0, step: 0 }, 100, 2).agrees).toBe(true)
-    expect(compareWithPaper('.18', { mean: 0.1744, deviation: 0.0154, step: 0.001 }, 100, 2).agrees).toBe(
-      true,
-    )
-    expect(compareWithPaper('4.0e-6', { mean: 4.04e-6, deviation: 0, step: 0 }, 100, 2).agrees).toBe(true)
-    expect(compareWithPaper('4.0e-6', { mean: 4.06e-6, deviation: 0, step: 0 }, 100, 2).agrees).toBe(false)
-    expect(compareWithPaper('4.0e-6', { mean: 0, deviation: 0, step: 0.001 }, 100, 2).agrees).toBe(true)
-    expect(compareWithPaper('', { mean: 1, deviation: 0, step: 0 }, 100, 2).agrees).toBeNull()
+    expect(
+      compareWithPaper('.18', { mean: 0.1744, standardDeviation: 0, resolution: 0 }, 100, 2).agrees,
+    ).toBe(false)
+    expect(
+      compareWithPaper('.18', { mean: 0.1751, standardDeviation: 0, resolution: 0 }, 100, 2).agrees,
+    ).toBe(true)
+    expect(
+      compareWithPaper('.18', { mean: 0.1744, standardDeviation: 0.0154, resolution: 0.001 }, 100, 2).agrees,
+    ).toBe(true)
+    expect(
+      compareWithPaper('4.0e-6', { mean: 4.04e-6, standardDeviation: 0, resolution: 0 }, 100, 2).agrees,
+    ).toBe(true)
+    expect(
+      compareWithPaper('4.0e-6', { mean: 4.06e-6, standardDeviation: 0, resolution: 0 }, 100, 2).agrees,
+    ).toBe(false)
+    expect(
+      compareWithPaper('4.0e-6', { mean: 0, standardDeviation: 0, resolution: 0.001 }, 100, 2).agrees,
+    ).toBe(true)
+    expect(compareWithPaper('', { mean: 1, standardDeviation: 0, resolution: 0 }, 100, 2).agrees).toBeNull()
   })
 })

@@ -36,7 +36,8 @@ export function isJsonEqual(a: Json | undefined, b: Json | undefined): boolean {
 /** Requires each reply to contain its request's value. Another check reports missing replies. */
 export function checkEchoedValues(run: Run): Finding {
   const completed = findCompletedEchoes(run)
-  if (completed.length === 0) return { kind: 'idle', why: 'Not checked: no reply contained a value.' }
+  if (completed.length === 0)
+    return { kind: 'skipped', skipReason: 'Not checked: no reply contained a value.' }
   const mismatch = completed.find(({ isCorrect }) => !isCorrect)
   if (mismatch?.returned === undefined) return holds
   const { operation, value, returned } = mismatch

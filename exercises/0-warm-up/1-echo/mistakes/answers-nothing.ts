@@ -2,7 +2,7 @@ import type { Mistake } from '#checks'
 import { detectMissingReply } from '#mistakes'
 import { findEchoes } from '../checks/echo-replies.ts'
 
-export const answersNothing: Mistake = {
+export const handlerReturnsNothing: Mistake = {
   slug: 'answers-nothing',
   title: 'The handler returns nothing',
   cause: "A handler's return value is its reply. This handler returns nothing, so the client times out.",

@@ -1,7 +1,7 @@
 import { formatList, type Mistake } from '#checks'
 import { describeEcho, findCompletedEchoes, findEchoes } from '../checks/echo-replies.ts'
 
-export const emptyValues: Mistake = {
+export const falsyValuesLost: Mistake = {
   slug: 'empty-values',
   title: 'Falsy values are lost',
   cause: 'A truthiness test, such as "if (echo)" or "echo || …", rejects 0, "", false and null.',

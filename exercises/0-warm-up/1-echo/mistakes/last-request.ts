@@ -1,7 +1,7 @@
 import { formatTime, type Mistake } from '#checks'
 import { describeEcho, type Echo, findEchoes, isJsonEqual } from '../checks/echo-replies.ts'
 
-export const lastRequest: Mistake = {
+export const sharedRequestVariable: Mistake = {
   slug: 'last-request',
   title: 'Requests share one variable',
   cause:

@@ -1,7 +1,7 @@
 import { formatTime, type Mistake } from '#checks'
 import { findEchoes } from '../checks/echo-replies.ts'
 
-export const sameType: Mistake = {
+export const reusesRequestType: Mistake = {
   slug: 'same-type',
   title: "The reply reuses the request's type",
   cause: 'The handler returns the request body unchanged, so its type is still "echo".',

@@ -2,7 +2,7 @@ import { formatAllOf, type Mistake } from '#checks'
 import type { Json } from '#trace'
 import { describeEcho, type Echo, findCompletedEchoes } from '../checks/echo-replies.ts'
 
-export const valueAsText: Mistake = {
+export const stringifiedValue: Mistake = {
   slug: 'value-as-text',
   title: 'The value is converted to a string',
   cause:

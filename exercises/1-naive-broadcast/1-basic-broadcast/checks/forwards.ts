@@ -40,7 +40,8 @@ function checkBudget(
   const values = [...getWrittenValues(run, workload)]
   if (values.length === 0) return holds
   const allForwards = run.index.serverMessages.filter(isForward)
-  if (allForwards.length === 0) return { kind: 'idle', why: 'Not checked: the nodes exchanged no messages.' }
+  if (allForwards.length === 0)
+    return { kind: 'skipped', skipReason: 'Not checked: the nodes exchanged no messages.' }
   const payloads = allForwards.map(({ event }) => values.filter((value) => containsValue(event.body, value)))
   const totalBudget = values.reduce((sum: number, value) => sum + budget(value), 0)
   const groups = payloads.every(({ length }) => length === 1)

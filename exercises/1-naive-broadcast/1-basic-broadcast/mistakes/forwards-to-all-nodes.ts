@@ -11,8 +11,8 @@ export const forwardsToAllNodes: Mistake = {
     const { topology = {}, nodes } = trace.plan
     if (nodes.length < minNodes) return undefined
     for (const { request, node, client, invokedAt } of index.operations) {
-      const value = request[workload.field]
-      if (request.type !== workload.write || (typeof value !== 'number' && typeof value !== 'string'))
+      const value = request[workload.valueField]
+      if (request.type !== workload.writeType || (typeof value !== 'number' && typeof value !== 'string'))
         continue
       const neighbors = nodes.filter((other) => topology[node]?.includes(other))
       const recipients = new Set(

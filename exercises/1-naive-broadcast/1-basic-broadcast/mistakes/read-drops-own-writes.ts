@@ -11,12 +11,12 @@ export const readDropsOwnWrites: Mistake = {
       for (const { node, request, reply } of operations) {
         const replicas = run.index.replicaState.get(key)
         if (
-          reply?.body.type !== `${workload.write}_ok` ||
+          reply?.body.type !== `${workload.writeType}_ok` ||
           replicas === undefined ||
           replicas.learned.has(node)
         )
           continue
-        return `${node} acknowledged and forwarded ${formatValue(request[workload.field])}. ${pluralize(replicas.holders.size, 'other node')} stored it, but ${node} never did.`
+        return `${node} acknowledged and forwarded ${formatValue(request[workload.valueField])}. ${pluralize(replicas.holders.size, 'other node')} stored it, but ${node} never did.`
       }
     }
     return undefined

@@ -2,7 +2,7 @@ import type { Mistake } from '#checks'
 import { detectTypeCoercion } from '#mistakes'
 import { broadcastWorkload as workload } from '#scenarios'
 
-export const stringlyValues: Mistake = {
+export const conflatesNumbersAndStrings: Mistake = {
   slug: 'stringly-values',
   title: 'Numbers and strings are mixed up',
   cause: 'Values are used as object keys or converted to strings, so 1 and "1" collide.',

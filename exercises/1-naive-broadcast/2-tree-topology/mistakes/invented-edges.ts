@@ -1,7 +1,7 @@
 import { Forest, findValueForwards, formatTime, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 
-export const inventedEdges: Mistake = {
+export const edgesOutsideTopology: Mistake = {
   slug: 'invented-edges',
   title: 'The tree uses edges outside the topology',
   cause:

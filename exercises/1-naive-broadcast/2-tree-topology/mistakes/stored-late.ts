@@ -9,7 +9,7 @@ import {
 import { broadcastWorkload as workload } from '#scenarios'
 import type { Value } from '#trace'
 
-export const storedLate: Mistake = {
+export const storedAfterForwarding: Mistake = {
   slug: 'stored-late',
   title: 'Values are stored after forwarding',
   cause:
@@ -22,7 +22,7 @@ export const storedLate: Mistake = {
     let hasDeduplicated = false
     for (const [key, [first, ...repeats]] of getWritesByValue(run, workload)) {
       if (first === undefined) continue
-      const value = first.request[workload.field] as Value
+      const value = first.request[workload.valueField] as Value
       for (const repeat of repeats) {
         const { node } = repeat
         const [arrival] = repeat.sent.deliveries

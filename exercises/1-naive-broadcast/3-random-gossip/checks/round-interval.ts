@@ -42,10 +42,10 @@ export function checkRoundInterval(run: Run, intervalMs: number): Finding {
     for (const { key, order } of learnOrders) {
       const { peer, at } = order.find(({ peer }) => neighborSet.has(peer)) ?? { peer: '', at: 0 }
       for (const span of history.spans(node, key)) {
-        const until = Math.min(at, span.to?.at ?? endAt)
-        const gap = findFirstGap(rounds.get(node) ?? [], span.from.at, until, intervalMs + slackMs)
+        const until = Math.min(at, span.endEvent?.at ?? endAt)
+        const gap = findFirstGap(rounds.get(node) ?? [], span.startEvent.at, until, intervalMs + slackMs)
         if (gap === undefined || (earliestGap !== undefined && earliestGap.from <= gap.from)) continue
-        earliestGap = { learn: span.from, peer, ...gap }
+        earliestGap = { learn: span.startEvent, peer, ...gap }
       }
     }
   }
@@ -80,7 +80,7 @@ function getLearnTimes(
   endAt: number,
 ): { peer: string; at: number }[] {
   return nodes
-    .map((peer) => ({ peer, at: history.spans(peer, key)[0]?.from.at ?? endAt }))
+    .map((peer) => ({ peer, at: history.spans(peer, key)[0]?.startEvent.at ?? endAt }))
     .sort((a, b) => b.at - a.at)
 }
 

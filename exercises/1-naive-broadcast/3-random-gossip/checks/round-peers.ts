@@ -129,7 +129,7 @@ function findSkippedPeer(
     for (const key of keys) {
       // A value lost in a crash still counts, because the sender may not know about the crash.
       const spans = history.spans(peer, key)
-      if (spans.some(({ from: { id } }) => id <= first.event.id)) continue
+      if (spans.some(({ startEvent: { id } }) => id <= first.event.id)) continue
       return { peer, value: history.values.get(key) }
     }
   }

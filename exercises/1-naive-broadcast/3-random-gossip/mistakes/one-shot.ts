@@ -1,7 +1,7 @@
 import type { Mistake } from '#checks'
 import { detectNoRetransmission } from '#mistakes'
 
-export const oneShot: Mistake = {
+export const gossipsOnlyOnce: Mistake = {
   slug: 'one-shot',
   title: 'Each value is gossiped only once',
   cause:

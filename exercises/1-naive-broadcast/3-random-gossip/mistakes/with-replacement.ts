@@ -1,7 +1,7 @@
 import { findGossipRounds, formatNumber, formatTime, type Mistake } from '#checks'
 import { findDuplicateSend } from '../checks/round-peers.ts'
 
-export const withReplacement: Mistake = {
+export const samplesWithReplacement: Mistake = {
   slug: 'with-replacement',
   title: 'Peers are sampled with replacement',
   cause:

@@ -5,7 +5,7 @@ import type { TimeWindow } from '../checks/peer-choice.ts'
 /** The interval from the first broadcast to the last. */
 export function getLoadWindow({ index }: Run): TimeWindow {
   const times = index.operations
-    .filter(({ request }) => request.type === workload.write)
+    .filter(({ request }) => request.type === workload.writeType)
     .map(({ invokedAt }) => invokedAt)
   return { from: Math.min(...times), to: Math.max(...times) }
 }

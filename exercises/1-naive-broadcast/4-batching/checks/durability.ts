@@ -26,7 +26,7 @@ export function checkDurability(run: Run, workload: SetWorkload): Finding {
   if (first === undefined) return holds
   const { write, missing } = first
   const { node, request, reply } = write
-  const value = request[workload.field] as Value
+  const value = request[workload.valueField] as Value
   const crash = run.trace.events
     .filter((event) => event.kind === 'crash')
     .find((event) => event.node === node)

@@ -19,7 +19,7 @@ import { getCarriedValues, indexFirstBatches } from './batches.ts'
 export type BufferEntry = {
   node: string
   value: Value
-  learned: EventOf<'learn'>
+  learnEvent: EventOf<'learn'>
   /** The first batch in which the node sent the value. */
   flush: SentMessage | undefined
   isFromClient: boolean
@@ -36,10 +36,17 @@ export function findBufferEntries(run: Run): BufferEntry[] {
       const cause = run.trace.events[learned.cause ?? -1]
       const isFromClient = cause?.kind === 'deliver' && isClient(cause.src)
       const limits = limitsAt(node, learned.id)
-      entries.push({ node, value, learned, flush: findFirstBatch(node, value), isFromClient, limits })
+      entries.push({
+        node,
+        value,
+        learnEvent: learned,
+        flush: findFirstBatch(node, value),
+        isFromClient,
+        limits,
+      })
     }
   }
-  return entries.sort((a, b) => a.learned.id - b.learned.id)
+  return entries.sort((a, b) => a.learnEvent.id - b.learnEvent.id)
 }
 
 /**
@@ -48,17 +55,17 @@ export function findBufferEntries(run: Run): BufferEntry[] {
  */
 export function checkFlushDelay(run: Run): Finding {
   for (const entry of findBufferEntries(run)) {
-    const { node, value, learned, flush, isFromClient, limits } = entry
-    const deadline = learned.at + limits.maxDelayMs
+    const { node, value, learnEvent, flush, isFromClient, limits } = entry
+    const deadline = learnEvent.at + limits.maxDelayMs
     if (flush === undefined || flush.event.at <= deadline + slackMs) continue
     if (!isFromClient && !wasNewToReceiver(run, flush, value)) continue
     return fail({
       reason: 'flush-too-late',
-      message: `${node} buffered ${formatValue(value)} for ${formatTime(flush.event.at - learned.at)}, but its max_delay_ms was ${limits.maxDelayMs}.`,
+      message: `${node} buffered ${formatValue(value)} for ${formatTime(flush.event.at - learnEvent.at)}, but its max_delay_ms was ${limits.maxDelayMs}.`,
       at: deadline,
       value,
       expected: limits.maxDelayMs,
-      actual: flush.event.at - learned.at,
+      actual: flush.event.at - learnEvent.at,
       steps: explainDelay(run, entry, flush),
     })
   }
@@ -104,11 +111,11 @@ type FullInterval = { from: number; to: number | undefined; size: number; maxBat
 
 /** The first interval longer than `slackMs` in which the buffer was full. */
 function findFullInterval(entries: BufferEntry[], endAt: number): FullInterval | undefined {
-  const times = new Set(entries.flatMap(({ learned, flush }) => [learned.at, flush?.event.at ?? endAt]))
+  const times = new Set(entries.flatMap(({ learnEvent, flush }) => [learnEvent.at, flush?.event.at ?? endAt]))
   let full: FullInterval | undefined
   for (const at of [...times].sort((a, b) => a - b)) {
     const buffered = entries.filter(
-      ({ learned, flush }) => learned.at <= at && (flush?.event.at ?? endAt) > at,
+      ({ learnEvent, flush }) => learnEvent.at <= at && (flush?.event.at ?? endAt) > at,
     )
     const maxBatch = buffered.at(-1)?.limits.maxBatch ?? Number.POSITIVE_INFINITY
     if (buffered.length >= maxBatch) full ??= { from: at, to: undefined, size: buffered.length, maxBatch }
@@ -126,17 +133,17 @@ function wasNewToReceiver({ index }: Run, { event, deliveries }: SentMessage, va
 
 function explainDelay(
   run: Run,
-  { node, value, learned }: BufferEntry,
+  { node, value, learnEvent }: BufferEntry,
   flush: SentMessage,
 ): (Step | undefined)[] {
-  const arrivals = findArrivals(run, node).filter(({ id, at }) => id > learned.id && at < flush.event.at)
+  const arrivals = findArrivals(run, node).filter(({ id, at }) => id > learnEvent.id && at < flush.event.at)
   const last = arrivals.at(-1)
   const cause = run.trace.events[flush.event.cause ?? -1]
   let trigger = ''
   if (cause?.kind === 'timer') trigger = ' when a timer fired'
   if (cause?.kind === 'deliver') trigger = ` when a message arrived from ${cause.src}`
   return [
-    step.stateChanged(learned),
+    step.stateChanged(learnEvent),
     last &&
       step.event(last, `${node} had received ${pluralize(arrivals.length, 'more message')} with values.`),
     step.event(flush.event, `${node} sent ${formatValue(value)} to ${flush.event.dest}${trigger}.`, value),

@@ -2,7 +2,7 @@ import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#che
 import { findBatches } from '../checks/batches.ts'
 import { type BufferEntry, findBufferEntries } from '../checks/time-in-buffer.ts'
 
-export const lostWhileWaiting: Mistake = {
+export const lostDuringAwait: Mistake = {
   slug: 'lost-while-waiting',
   title: 'Values that arrive during an await are lost',
   cause:
@@ -15,20 +15,20 @@ export const lostWhileWaiting: Mistake = {
     const entries = findBufferEntries(run).filter(({ isFromClient }) => isFromClient)
     const lost: { entry: BufferEntry; wait: AckWait }[] = []
     for (const entry of entries.filter(({ flush }) => flush === undefined)) {
-      const { node, learned } = entry
+      const { node, learnEvent } = entry
       const wait = waits.find(
-        ({ node: sender, from, to }) => sender === node && from <= learned.at && learned.at <= to,
+        ({ node: sender, from, to }) => sender === node && from <= learnEvent.at && learnEvent.at <= to,
       )
       const hasLaterFlush = entries.some(
-        (other) => other.node === node && other.flush && other.learned.at > learned.at,
+        (other) => other.node === node && other.flush && other.learnEvent.at > learnEvent.at,
       )
       if (wait === undefined) return undefined
       if (hasLaterFlush) lost.push({ entry, wait })
     }
     const [first] = lost
     if (first === undefined || lost.length < minLostValues) return undefined
-    const { node, value, learned } = first.entry
-    return `${node} never sent ${formatValue(value)}, which arrived at ${formatTime(learned.at)} while it awaited an ack (${formatTime(first.wait.from)} to ${formatTime(first.wait.to)}). ${pluralize(lost.length, 'value')} were lost this way; values that arrived at other times were sent.`
+    const { node, value, learnEvent } = first.entry
+    return `${node} never sent ${formatValue(value)}, which arrived at ${formatTime(learnEvent.at)} while it awaited an ack (${formatTime(first.wait.from)} to ${formatTime(first.wait.to)}). ${pluralize(lost.length, 'value')} were lost this way; values that arrived at other times were sent.`
   },
 }
 

@@ -12,11 +12,11 @@ export const noBatching: Mistake = {
     const batches = findBatches(run)
     if (batches.length < 3 || batches.some(({ values }) => values?.length !== 1)) return undefined
     const flushed = findBufferEntries(run).filter(({ flush }) => flush !== undefined)
-    if (flushed.some(({ learned, flush }) => flush?.event.at !== learned.at)) return undefined
+    if (flushed.some(({ learnEvent, flush }) => flush?.event.at !== learnEvent.at)) return undefined
     for (const [index, entry] of flushed.entries()) {
       const next = flushed.slice(index + 1).find(({ node }) => node === entry.node)
-      if (next === undefined || next.learned.at > entry.learned.at + entry.limits.maxDelayMs) continue
-      return `${entry.node} sent ${formatValue(entry.value)} on arrival at ${formatTime(entry.learned.at)}, and ${formatValue(next.value)} on arrival at ${formatTime(next.learned.at)}. All ${pluralize(batches.length, 'batch', 'batches')} carried a single value.`
+      if (next === undefined || next.learnEvent.at > entry.learnEvent.at + entry.limits.maxDelayMs) continue
+      return `${entry.node} sent ${formatValue(entry.value)} on arrival at ${formatTime(entry.learnEvent.at)}, and ${formatValue(next.value)} on arrival at ${formatTime(next.learnEvent.at)}. All ${pluralize(batches.length, 'batch', 'batches')} carried a single value.`
     }
     return undefined
   },

@@ -13,12 +13,12 @@ export const readMissesBuffer: Mistake = {
     for (const [key, operations] of getWritesByValue(run, workload)) {
       for (const { node, request, sent } of operations) {
         const [arrival] = sent.deliveries
-        const value = request[workload.field] as Value
+        const value = request[workload.valueField] as Value
         const learned = run.index.replicaState.get(key)?.learned.get(node)
         const flush = findFirstBatch(node, value)
         if (arrival === undefined || learned === undefined || flush === undefined) continue
         if (!isClient(arrival.src) || learned.at <= arrival.at || learned.at !== flush.event.at) continue
-        return `${node} received ${formatValue(value)} at ${formatTime(arrival.at)}, but "${workload.read}" omitted it until the flush to ${flush.event.dest} at ${formatTime(learned.at)}.`
+        return `${node} received ${formatValue(value)} at ${formatTime(arrival.at)}, but "${workload.readType}" omitted it until the flush to ${flush.event.dest} at ${formatTime(learned.at)}.`
       }
     }
     return undefined

@@ -2,7 +2,7 @@ import { formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { type Value, valueKey } from '#trace'
 import { type Batch, findBatches } from '../checks/batches.ts'
 
-export const sendersLeftOut: Mistake = {
+export const senderMissesBatch: Mistake = {
   slug: 'senders-left-out',
   title: "One value's sender misses the whole batch",
   cause:

@@ -22,17 +22,17 @@ export const sizeOnlyFlush: Mistake = {
     const { at: endAt } = run.trace.end
     const entries = findBufferEntries(run)
     const stuck = entries.filter(
-      ({ node, value, isFromClient, flush, learned, limits }) =>
+      ({ node, value, isFromClient, flush, learnEvent, limits }) =>
         isFromClient &&
         flush === undefined &&
-        endAt > learned.at + 10 * limits.maxDelayMs &&
+        endAt > learnEvent.at + 10 * limits.maxDelayMs &&
         !run.index.serverMessages.some(({ event }) => event.src === node && containsValue(event.body, value)),
     )
     // If the first batches were on time, the program may have a timer that stopped later.
     if (!batches.some((batch) => isFirstAndLate(batches, entries, batch))) return undefined
     const [first] = stuck
     if (first === undefined) return undefined
-    return `${first.node} buffered ${formatValue(first.value)} from ${formatTime(first.learned.at)} until the run ended at ${formatTime(endAt)}. The nodes sent only full batches (${batches.length} of size ${first.limits.maxBatch}), leaving ${pluralize(stuck.length, 'value')} unsent.`
+    return `${first.node} buffered ${formatValue(first.value)} from ${formatTime(first.learnEvent.at)} until the run ended at ${formatTime(endAt)}. The nodes sent only full batches (${batches.length} of size ${first.limits.maxBatch}), leaving ${pluralize(stuck.length, 'value')} unsent.`
   },
 }
 
@@ -41,5 +41,5 @@ function isFirstAndLate(batches: Batch[], entries: BufferEntry[], { sent }: Batc
   const { src, at } = sent.event
   if (batches.some(({ sent: { event } }) => event.src === src && event.at < at)) return false
   const first = entries.find(({ node, isFromClient }) => node === src && isFromClient)
-  return first !== undefined && at > first.learned.at + 2 * first.limits.maxDelayMs
+  return first !== undefined && at > first.learnEvent.at + 2 * first.limits.maxDelayMs
 }

@@ -2,7 +2,7 @@ import { formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { type Batch, findBatches } from '../checks/batches.ts'
 import { findBufferEntries } from '../checks/time-in-buffer.ts'
 
-export const timerKept: Mistake = {
+export const flushTimerNotRestarted: Mistake = {
   slug: 'timer-kept',
   title: 'The flush timer is never restarted',
   cause:
@@ -23,18 +23,18 @@ export const timerKept: Mistake = {
       if (isSentByTimer(run, batch)) timerFlushTimes.set(src, Math.max(at, timerFlushTimes.get(src) ?? at))
     }
     const { at: endAt } = run.trace.end
-    const stuck = findBufferEntries(run).filter(({ node, learned, flush, isFromClient, limits }) => {
+    const stuck = findBufferEntries(run).filter(({ node, learnEvent, flush, isFromClient, limits }) => {
       const flushedAt = timerFlushTimes.get(node)
-      const waitMs = (flush?.event.at ?? endAt) - learned.at
+      const waitMs = (flush?.event.at ?? endAt) - learnEvent.at
       return (
-        isFromClient && flushedAt !== undefined && learned.at > flushedAt && waitMs > 2 * limits.maxDelayMs
+        isFromClient && flushedAt !== undefined && learnEvent.at > flushedAt && waitMs > 2 * limits.maxDelayMs
       )
     })
     const [first] = stuck
     if (first === undefined || stuck.length < minStuckValues) return undefined
-    const { node, value, learned, flush } = first
+    const { node, value, learnEvent, flush } = first
     const outcome = flush === undefined ? 'was never sent' : `waited until ${formatTime(flush.event.at)}`
-    return `${node}'s timer flushed at ${formatTime(timerFlushTimes.get(node) ?? 0)} and never again. ${formatValue(value)} arrived at ${formatTime(learned.at)} and ${outcome}.`
+    return `${node}'s timer flushed at ${formatTime(timerFlushTimes.get(node) ?? 0)} and never again. ${formatValue(value)} arrived at ${formatTime(learnEvent.at)} and ${outcome}.`
   },
 }
 

@@ -15,9 +15,9 @@ export const timerResetStarvation: Mistake = {
   evidence(run) {
     const entries = findBufferEntries(run)
     const late = entries.filter(
-      ({ learned, flush, limits }) =>
+      ({ learnEvent, flush, limits }) =>
         flush !== undefined &&
-        flush.event.at > learned.at + limits.maxDelayMs + slackMs &&
+        flush.event.at > learnEvent.at + limits.maxDelayMs + slackMs &&
         run.trace.events[flush.event.cause ?? -1]?.kind === 'timer',
     )
     const restarts = late.map((entry) => findLastRestart(entries, entry))
@@ -25,8 +25,8 @@ export const timerResetStarvation: Mistake = {
     const first = restarts.find((restart) => restart !== undefined && restart.arrivals > 1)
     if (first === undefined) return undefined
     const { entry, flushedAt, restartAt, arrivals } = first
-    const { node, value, learned, limits } = entry
-    return `${node} buffered ${formatValue(value)} from ${formatTime(learned.at)} to ${formatTime(flushedAt)}. New values arrived ${formatOccurrences(arrivals)} meanwhile, and it flushed ${limits.maxDelayMs} ms after the last one, which arrived at ${formatTime(restartAt)}.`
+    const { node, value, learnEvent, limits } = entry
+    return `${node} buffered ${formatValue(value)} from ${formatTime(learnEvent.at)} to ${formatTime(flushedAt)}. New values arrived ${formatOccurrences(arrivals)} meanwhile, and it flushed ${limits.maxDelayMs} ms after the last one, which arrived at ${formatTime(restartAt)}.`
   },
 }
 
@@ -37,14 +37,17 @@ type Restart = { entry: BufferEntry; flushedAt: number; restartAt: number; arriv
 
 /** Finds the arrival that last restarted the timer, if restarts explain when the value was flushed. */
 function findLastRestart(entries: BufferEntry[], entry: BufferEntry): Restart | undefined {
-  const { node, learned, flush, limits } = entry
-  const flushedAt = flush?.event.at ?? learned.at
+  const { node, learnEvent, flush, limits } = entry
+  const flushedAt = flush?.event.at ?? learnEvent.at
   const times = entries
-    .filter((other) => other.node === node && other.learned.at > learned.at && other.learned.at < flushedAt)
-    .map((other) => other.learned.at)
+    .filter(
+      (other) =>
+        other.node === node && other.learnEvent.at > learnEvent.at && other.learnEvent.at < flushedAt,
+    )
+    .map((other) => other.learnEvent.at)
   const arrivalTimes = [...new Set(times)]
   const areGapsWithinDelay = arrivalTimes.every(
-    (at, index) => at - (arrivalTimes[index - 1] ?? learned.at) <= limits.maxDelayMs,
+    (at, index) => at - (arrivalTimes[index - 1] ?? learnEvent.at) <= limits.maxDelayMs,
   )
   const restartAt = arrivalTimes.at(-1)
   if (restartAt === undefined || !areGapsWithinDelay) return undefined

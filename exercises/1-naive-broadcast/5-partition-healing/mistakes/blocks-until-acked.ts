@@ -18,11 +18,11 @@ export const blocksUntilAcked: Mistake = {
   /** A missing reply counts only if other writes got prompt replies; otherwise the handler may never reply at all. */
   evidence(run) {
     const partitions = findPartitions(run)
-    const writes = run.index.operations.filter(({ request }) => request.type === workload.write)
+    const writes = run.index.operations.filter(({ request }) => request.type === workload.writeType)
     for (const write of writes) {
       const { node, client, request, invokedAt } = write
       if (activePartitionAt(partitions, invokedAt) === undefined || hasPromptReply(write)) continue
-      const value = request[workload.field] ?? null
+      const value = request[workload.valueField] ?? null
       const dropped = run.index.serverMessages.filter(
         ({ event, drops }) =>
           event.src === node &&

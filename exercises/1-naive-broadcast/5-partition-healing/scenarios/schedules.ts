@@ -5,7 +5,11 @@ import { healWithinMs, replyWithinMs } from '../bounds.ts'
 
 export const schedules: ScheduleSpace = {
   ...broadcastSchedules(lineTopology, healWithinMs),
-  network: { latencyMs: 10, loses: true, cut: { ms: 10_000, oneWay: true, countsTries: true } },
-  messages: 2,
+  network: {
+    latencyMs: 10,
+    canDrop: true,
+    partition: { durationMs: 10_000, oneWay: true, countsRetries: true },
+  },
+  maxMessagesPerLink: 2,
   replyWithinMs,
 }

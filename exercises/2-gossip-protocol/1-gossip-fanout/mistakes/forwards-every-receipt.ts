@@ -2,7 +2,7 @@ import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#che
 import { type EventOf, isClient } from '#trace'
 import { findWaves, getGossipValue, type Wave } from '../checks/waves.ts'
 
-export const forwardsEveryReceipt: Mistake = {
+export const missingDeduplication: Mistake = {
   slug: 'forwards-every-receipt',
   title: 'Missing deduplication',
   cause:

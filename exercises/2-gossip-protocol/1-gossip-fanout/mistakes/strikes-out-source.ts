@@ -2,7 +2,7 @@ import { formatList, formatNumber, formatTime, formatValue, type Mistake, plural
 import type { SentMessage } from '#trace'
 import { findWaves, getExpectedSize, type Wave } from '../checks/waves.ts'
 
-export const strikesOutSource: Mistake = {
+export const sourceRemovedAfterSampling: Mistake = {
   slug: 'strikes-out-source',
   title: 'Sender excluded after sampling',
   cause:

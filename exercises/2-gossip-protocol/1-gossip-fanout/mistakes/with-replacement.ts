@@ -1,7 +1,7 @@
 import { formatList, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { findWaves } from '../checks/waves.ts'
 
-export const withReplacement: Mistake = {
+export const samplesWithReplacement: Mistake = {
   slug: 'with-replacement',
   title: 'Sampling with replacement',
   cause:

@@ -11,7 +11,7 @@ import { type Calculation, describeOperation, findCalculations, type Query } fro
 const tolerance = 1e-6
 
 /** The smallest sufficient fanout and its miss probability. */
-export type Solution = { fanout: number; miss: number }
+export type FanoutSolution = { fanout: number; missProbability: number }
 
 export function checkIndependentFanouts(run: Run): Finding {
   return checkCalculations(findCalculations(run, 'independent'), solveIndependent, (params, { fanout }) => {
@@ -43,18 +43,18 @@ export function checkEpidemicFanouts(run: Run): Finding {
   })
 }
 
-export function solveIndependent(params: Calculation): Solution {
+export function solveIndependent(params: Calculation): FanoutSolution {
   const fanout = findSingleSenderFanout(params, params.target)
-  return { fanout, miss: computeSingleSenderMiss(params, fanout) }
+  return { fanout, missProbability: computeSingleSenderMiss(params, fanout) }
 }
 
-export function solveEpidemic(params: Calculation): Solution {
+export function solveEpidemic(params: Calculation): FanoutSolution {
   const maxFanout = params.nodes - 1
   let fanout = Math.min(1, maxFanout)
   // Only sending to every peer guarantees delivery.
   if (params.target === 1) fanout = maxFanout
   while (fanout < maxFanout && computeEpidemicMiss(params, fanout) > 1 - params.target) fanout++
-  return { fanout, miss: computeEpidemicMiss(params, fanout) }
+  return { fanout, missProbability: computeEpidemicMiss(params, fanout) }
 }
 
 /** P(at least one node is missed) when every informed node contacts `fanout` peers in each round. */
@@ -64,22 +64,23 @@ export function computeEpidemicMiss({ nodes, rounds }: Calculation, fanout: numb
 
 function checkCalculations(
   queries: Query<Calculation>[],
-  solve: (params: Calculation) => Solution,
-  explain: (params: Calculation, solution: Solution) => string[],
+  solve: (params: Calculation) => FanoutSolution,
+  explain: (params: Calculation, solution: FanoutSolution) => string[],
 ): Finding {
   for (const { params, operation, reply } of queries) {
     if (reply?.type !== 'calc_fanout_ok') continue
     const solution = solve(params)
     const { min_fanout: fanout, miss_prob: miss } = reply
-    if (fanout === solution.fanout && Math.abs((miss as number) - solution.miss) <= tolerance) continue
+    if (fanout === solution.fanout && Math.abs((miss as number) - solution.missProbability) <= tolerance)
+      continue
     const isFanoutCorrect = fanout === solution.fanout
     const notes =
       params.nodes === 1 ? ['A single node has no peers to contact or miss.'] : explain(params, solution)
     return fail({
       reason: isFanoutCorrect ? 'wrong-miss-probability' : 'wrong-fanout',
       message: isFanoutCorrect
-        ? `The fanout is correct, but miss_prob should be ${formatProbability(solution.miss)}, not ${formatValue(miss)}.`
-        : `min_fanout was ${formatValue(fanout)}, expected ${solution.fanout} with a miss_prob of ${formatProbability(solution.miss)}.`,
+        ? `The fanout is correct, but miss_prob should be ${formatProbability(solution.missProbability)}, not ${formatValue(miss)}.`
+        : `min_fanout was ${formatValue(fanout)}, expected ${solution.fanout} with a miss_prob of ${formatProbability(solution.missProbability)}.`,
       at: operation.invokedAt,
       expected: solution,
       actual: { fanout: fanout ?? null, miss: miss ?? null },

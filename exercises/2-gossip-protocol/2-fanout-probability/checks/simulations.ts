@@ -10,14 +10,14 @@ import {
 } from './fanout-requests.ts'
 
 /** The combined results of all simulation requests with the same parameters. */
-export type Pool = {
+export type PooledSimulations = {
   params: Simulation
   queries: Query<Simulation>[]
   trials: number
   /** The number of successful trials, meaning those that reached every node. */
   successes: number
   /** The mean number of rounds in successful trials, or 0 if there were none. */
-  average: number
+  averageRounds: number
 }
 
 /**
@@ -42,20 +42,20 @@ export function checkSimulations(run: Run, errorRate: number): Finding {
 }
 
 /** Skips missing and self-contradictory replies. */
-export function poolSimulations(run: Run): Pool[] {
-  const pools = new Map<string, Pool>()
+export function poolSimulations(run: Run): PooledSimulations[] {
+  const pools = new Map<string, PooledSimulations>()
   for (const query of findSimulations(run)) {
     const { params, reply } = query
     if (reply?.type !== 'simulate_gossip_ok' || findContradiction(query) !== undefined) continue
     const { nodes, fanout, rounds, trials } = params
     const key = [nodes, fanout, rounds, trials].join()
-    const pool = pools.get(key) ?? { params, queries: [], trials: 0, successes: 0, average: 0 }
+    const pool = pools.get(key) ?? { params, queries: [], trials: 0, successes: 0, averageRounds: 0 }
     const successes = countSuccesses(query)
-    const sum = pool.average * pool.successes + Number(reply.avg_rounds_to_all) * successes
+    const sum = pool.averageRounds * pool.successes + Number(reply.avg_rounds_to_all) * successes
     pool.queries.push(query)
     pool.trials += trials
     pool.successes += successes
-    pool.average = pool.successes === 0 ? 0 : sum / pool.successes
+    pool.averageRounds = pool.successes === 0 ? 0 : sum / pool.successes
     pools.set(key, pool)
   }
   return [...pools.values()]
@@ -90,7 +90,10 @@ function findContradiction(query: Query<Simulation>): Problem | undefined {
   return undefined
 }
 
-function testDeliveryRate({ params, trials, successes }: Pool, errorRate: number): Problem | undefined {
+function testDeliveryRate(
+  { params, trials, successes }: PooledSimulations,
+  errorRate: number,
+): Problem | undefined {
   const p = computeSuccessProbability(params)
   const { min, max } = binomialBounds(trials, p, errorRate)
   const isOutlier = successes < min || successes > max
@@ -107,23 +110,26 @@ function testDeliveryRate({ params, trials, successes }: Pool, errorRate: number
   }
 }
 
-function testMeanRounds({ params, successes, average }: Pool, errorRate: number): Problem | undefined {
-  if (successes === 0 || isPlausibleMean(params, average, successes, errorRate)) return undefined
+function testMeanRounds(
+  { params, successes, averageRounds }: PooledSimulations,
+  errorRate: number,
+): Problem | undefined {
+  if (successes === 0 || isPlausibleMean(params, averageRounds, successes, errorRate)) return undefined
   const { min, max } = getRoundsRange(params)
-  if (min === max || average < min) {
+  if (min === max || averageRounds < min) {
     return {
       reason: 'impossible-mean',
-      message: `Reaching ${pluralize(params.nodes, 'node')} with fanout ${params.fanout} takes ${min === max ? 'exactly' : 'at least'} ${pluralize(min, 'round')}, so the average can't be ${Number(average.toFixed(6))}.`,
+      message: `Reaching ${pluralize(params.nodes, 'node')} with fanout ${params.fanout} takes ${min === max ? 'exactly' : 'at least'} ${pluralize(min, 'round')}, so the average can't be ${Number(averageRounds.toFixed(6))}.`,
       expected: { min, max },
-      actual: average,
+      actual: averageRounds,
     }
   }
   const expected = meanRounds(params)
   return {
     reason: 'unlikely-mean',
-    message: `avg_rounds_to_all was ${average.toFixed(3)} over ${pluralize(successes, 'successful trial')}, expected about ${expected.toFixed(3)} (odds below ${formatOdds(errorRate)}). It should average only the trials that reach every node.`,
+    message: `avg_rounds_to_all was ${averageRounds.toFixed(3)} over ${pluralize(successes, 'successful trial')}, expected about ${expected.toFixed(3)} (odds below ${formatOdds(errorRate)}). It should average only the trials that reach every node.`,
     expected,
-    actual: average,
+    actual: averageRounds,
   }
 }
 

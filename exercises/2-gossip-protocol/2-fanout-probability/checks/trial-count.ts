@@ -9,7 +9,7 @@ import {
   countSuccesses,
   failSimulation,
   formatOdds,
-  type Pool,
+  type PooledSimulations,
   poolSimulations,
 } from './simulations.ts'
 
@@ -50,13 +50,13 @@ function computeSuccessPmf(params: Simulation): Float64Array {
   return table
 }
 
-function hasRandomOutcome({ params }: Pool): boolean {
+function hasRandomOutcome({ params }: PooledSimulations): boolean {
   const p = computeSuccessProbability(params)
   return p > 0 && p < 1
 }
 
 /** A two-sided Chernoff test on the mean squared deviation from the expected count. */
-function testVariance({ params, queries }: Pool, errorRate: number): Problem | undefined {
+function testVariance({ params, queries }: PooledSimulations, errorRate: number): Problem | undefined {
   const { trials } = params
   const p = computeSuccessProbability(params)
   const expected = trials * p
@@ -78,7 +78,7 @@ function testVariance({ params, queries }: Pool, errorRate: number): Problem | u
 }
 
 /** The GCD of the success counts, if having any common divisor is less probable than `errorRate`. */
-function findCommonDivisor(pools: readonly Pool[], errorRate: number): number | undefined {
+function findCommonDivisor(pools: readonly PooledSimulations[], errorRate: number): number | undefined {
   const randomPools = pools.filter(hasRandomOutcome)
   const divisor = randomPools.flatMap(({ queries }) => queries.map(countSuccesses)).reduce(gcd, 0)
   if (divisor < 2) return undefined

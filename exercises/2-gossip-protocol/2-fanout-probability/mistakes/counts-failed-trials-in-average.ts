@@ -1,5 +1,5 @@
 import { formatNumber, type Mistake, pluralize } from '#checks'
-import { countSuccesses, isPlausibleMean, type Pool } from '../checks/simulations.ts'
+import { countSuccesses, isPlausibleMean, type PooledSimulations } from '../checks/simulations.ts'
 import { describePool, findTestablePools, significanceLevel } from '../checks/testable-pools.ts'
 
 export const countsFailedTrialsInAverage: Mistake = {
@@ -13,7 +13,8 @@ export const countsFailedTrialsInAverage: Mistake = {
       ({ successes, trials }) => successes > 0 && successes < trials,
     )
     const first = mixedPools.find(
-      ({ params, successes, average }) => !isPlausibleMean(params, average, successes, significanceLevel),
+      ({ params, successes, averageRounds }) =>
+        !isPlausibleMean(params, averageRounds, successes, significanceLevel),
     )
     if (first === undefined) return undefined
     for (const [roundsPerFailure, description] of [
@@ -21,7 +22,7 @@ export const countsFailedTrialsInAverage: Mistake = {
       [(rounds: number) => rounds + 1, 'the round limit plus one'],
       [() => 0, 'zero rounds'],
     ] as const) {
-      const explains = (pool: Pool) => {
+      const explains = (pool: PooledSimulations) => {
         const { rounds, trials } = pool.params
         // Subtract what the failed trials would have contributed.
         const sum = pool.queries.reduce((total, query) => {
@@ -32,7 +33,7 @@ export const countsFailedTrialsInAverage: Mistake = {
       }
       if (!mixedPools.every(explains)) continue
       const failed = first.trials - first.successes
-      return `For ${describePool(first)}, ${formatNumber(failed)} of ${pluralize(first.trials, 'trial')} failed. The average of ${first.average.toFixed(3)} matches counting each of them as ${description}.`
+      return `For ${describePool(first)}, ${formatNumber(failed)} of ${pluralize(first.trials, 'trial')} failed. The average of ${first.averageRounds.toFixed(3)} matches counting each of them as ${description}.`
     }
     return undefined
   },

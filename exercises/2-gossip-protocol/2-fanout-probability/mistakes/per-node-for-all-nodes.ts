@@ -2,7 +2,7 @@ import type { Mistake } from '#checks'
 import { computeSingleSenderMiss } from '#theory'
 import { detectWrongFormula } from '../checks/fanout-results.ts'
 
-export const perNodeForAllNodes: Mistake = {
+export const usesPerNodeMissProbability: Mistake = {
   slug: 'per-node-for-all-nodes',
   title: 'Missing any node confused with missing a given node',
   cause:

@@ -1,7 +1,7 @@
 import { formatNumber, type Mistake, pluralize } from '#checks'
 import { binomialBounds } from '#statistics'
 import { computeReachDistribution, solveInfectAndDie, solveInfectForever } from '#theory'
-import type { Pool } from '../checks/simulations.ts'
+import type { PooledSimulations } from '../checks/simulations.ts'
 import { describePool, findTestablePools, significanceLevel } from '../checks/testable-pools.ts'
 
 export const simulatesForwardOnce: Mistake = {
@@ -13,7 +13,7 @@ export const simulatesForwardOnce: Mistake = {
   /** The delivery rates match the infect-and-die model instead of infect-forever. */
   evidence(run) {
     const pools = findTestablePools(run)
-    let sample: Pool | undefined
+    let sample: PooledSimulations | undefined
     for (const pool of pools) {
       const { nodes, fanout, rounds } = pool.params
       const model = { nodes, fanout, loss: 0, crashed: 0 }

@@ -57,8 +57,8 @@ export function checkRoundInterval(run: Run, defaults: GossipSettings, type: str
   return violations.sort((a, b) => a.at - b.at)[0] ?? holds
 }
 
-export function isWithin(eventId: number, { from, to }: SettingsPeriod): boolean {
-  return eventId > from.id && eventId < to.id
+export function isWithin(eventId: number, { start, end }: SettingsPeriod): boolean {
+  return eventId > start.id && eventId < end.id
 }
 
 function findLateRound(period: SettingsPeriod, rounds: GossipRound[]): Violation | undefined {
@@ -66,8 +66,8 @@ function findLateRound(period: SettingsPeriod, rounds: GossipRound[]): Violation
   const maxGap = settings.intervalMs * (1 + tolerance)
   for (let index = 0; index <= rounds.length; index++) {
     const [previous, next] = [rounds[index - 1], rounds[index]]
-    const from = (previous ?? period.from).at
-    const gap = (next ?? period.to).at - from
+    const from = (previous ?? period.start).at
+    const gap = (next ?? period.end).at - from
     if (gap > maxGap) {
       return fail({
         reason: next === undefined ? 'missing-round' : 'late-round',
@@ -111,9 +111,9 @@ function findEarlyRound(
   return undefined
 }
 
-function describePeriod({ node, from, settings, isInitial }: SettingsPeriod): Step {
+function describePeriod({ node, start, settings, isInitial }: SettingsPeriod): Step {
   const action = isInitial ? 'started' : 'was configured'
-  return step.note(from.at, `${node} ${action} with a ${settings.intervalMs} ms interval.`, { node })
+  return step.note(start.at, `${node} ${action} with a ${settings.intervalMs} ms interval.`, { node })
 }
 
 function describeRound({ node, peers, sends: [first] }: GossipRound): Step | undefined {

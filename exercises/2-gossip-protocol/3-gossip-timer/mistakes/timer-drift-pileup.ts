@@ -2,7 +2,7 @@ import { findSettingsPeriods, findTimerRounds, formatTime, type Mistake, plurali
 import { defaults } from '../bounds.ts'
 import { findSteadyIntervals, isWithin } from '../checks/round-interval.ts'
 
-export const timerDriftPileup: Mistake = {
+export const leakedTimers: Mistake = {
   slug: 'timer-drift-pileup',
   title: 'Leaked timers',
   cause:
@@ -29,7 +29,7 @@ export const timerDriftPileup: Mistake = {
           return peers.length >= Math.min(period?.settings.fanout ?? 1, peerCount)
         })
         .map(({ at }) => at)
-      const startupEnd = start.from.at + startupIntervals * shortest
+      const startupEnd = start.start.at + startupIntervals * shortest
       const startupRounds = times.filter((at) => at <= startupEnd)
       if (startupRounds.length !== 1) continue
       const windowMs = windowIntervals * shortest

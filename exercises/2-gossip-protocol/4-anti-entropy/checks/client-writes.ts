@@ -6,9 +6,9 @@ export type ClientWrite = {
   node: string
   at: number
   value: Value
-  request: 'broadcast' | 'digest_sync'
+  requestType: 'broadcast' | 'digest_sync'
   /** All values in the request. */
-  list: Value[]
+  requestValues: Value[]
   isStored: boolean
 }
 
@@ -25,7 +25,14 @@ export function findClientWrites(run: Run): ClientWrite[] {
       if (writes.has(`${node} ${key}`) || history.hadValue(node, key, arrival)) continue
       const isStored = history.spans(node, key).length > 0
       const type = request.type === 'broadcast' ? 'broadcast' : 'digest_sync'
-      writes.set(`${node} ${key}`, { node, at: arrival.at, value, request: type, list, isStored })
+      writes.set(`${node} ${key}`, {
+        node,
+        at: arrival.at,
+        value,
+        requestType: type,
+        requestValues: list,
+        isStored,
+      })
     }
   }
   return [...writes.values()]

@@ -13,7 +13,7 @@ export function findDigestPairs(run: Run): DigestPair[] {
     const nodeSamples = samples.filter((sample) => sample.node === node)
     return nodeSamples.slice(1).flatMap((after, position): DigestPair[] => {
       const before = nodeSamples[position] as DigestSample
-      const isBetween = ({ id }: { id: number }) => id > before.id && id < after.id
+      const isBetween = ({ id }: { id: number }) => id > before.deliveryEventId && id < after.deliveryEventId
       const hasPeerTraffic = index.serverMessages.some(
         ({ event, deliveries }) => event.dest === node && deliveries.some(isBetween),
       )
@@ -30,7 +30,7 @@ export function hasSameDigest({ before, after }: DigestPair): boolean {
 }
 
 export function hasSameSet({ before, after }: DigestPair): boolean {
-  return before.set === after.set
+  return before.setKey === after.setKey
 }
 
 /** The requests between the two digests that carry values. */

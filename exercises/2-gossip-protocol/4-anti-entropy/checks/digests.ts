@@ -18,11 +18,11 @@ export type DigestSample = {
   node: string
   at: number
   /** The ID of the request's delivery event. */
-  id: number
+  deliveryEventId: number
   /** In insertion order. */
   values: Value[]
   /** An order-independent key for `values`. */
-  set: string
+  setKey: string
   digest: Json | undefined
   count: Json | undefined
 }
@@ -41,7 +41,9 @@ export const findDigestSamples = memoizePerRun((run): readonly DigestSample[] =>
     const values = keys.map((key) => history.values.get(key) as Value)
     const set = [...keys].sort().join()
     const { digest, count } = reply.body
-    return [{ operation, node, at: arrival.at, id: arrival.id, values, set, digest, count }]
+    return [
+      { operation, node, at: arrival.at, deliveryEventId: arrival.id, values, setKey: set, digest, count },
+    ]
   })
 })
 
@@ -54,13 +56,13 @@ export function findDigestConflicts(samples: readonly DigestSample[]): DigestCon
   const conflicts: DigestConflict[] = []
   for (const later of samples) {
     const digest = valueKey(later.digest ?? null)
-    const withSameSet = bySet.get(later.set)
+    const withSameSet = bySet.get(later.setKey)
     if (withSameSet !== undefined && valueKey(withSameSet.digest ?? null) !== digest)
       conflicts.push({ kind: 'same-set', earlier: withSameSet, later })
     const withSameDigest = byDigest.get(digest)
-    if (withSameDigest !== undefined && withSameDigest.set !== later.set)
+    if (withSameDigest !== undefined && withSameDigest.setKey !== later.setKey)
       conflicts.push({ kind: 'same-digest', earlier: withSameDigest, later })
-    if (withSameSet === undefined) bySet.set(later.set, later)
+    if (withSameSet === undefined) bySet.set(later.setKey, later)
     if (withSameDigest === undefined) byDigest.set(digest, later)
   }
   return conflicts

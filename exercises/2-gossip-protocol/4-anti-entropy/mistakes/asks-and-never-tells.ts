@@ -1,7 +1,7 @@
 import { formatTime, type Mistake, pluralize } from '#checks'
 import { detectOneWayFlow, isPullOnly } from '../checks/push-pull.ts'
 
-export const asksAndNeverTells: Mistake = {
+export const pullWithoutPush: Mistake = {
   slug: 'asks-and-never-tells',
   title: 'Pull without push',
   cause:

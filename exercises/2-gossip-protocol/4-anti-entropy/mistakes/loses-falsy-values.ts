@@ -12,9 +12,10 @@ export const losesFalsyValues: Mistake = {
     const lost = writes.filter(({ isStored }) => !isStored)
     const zero = lost.find(({ value }) => value === 0)
     const empty = lost.find(({ value }) => value === '')
-    if (zero === undefined || empty === undefined || zero.request !== empty.request) return undefined
+    if (zero === undefined || empty === undefined || zero.requestType !== empty.requestType) return undefined
     if (lost.some(({ value }) => value !== 0 && value !== '')) return undefined
-    if (!writes.some(({ isStored, request }) => isStored && request === zero.request)) return undefined
-    return `${zero.node} never stored 0 (received at ${formatTime(zero.at)}), and ${empty.node} never stored "" (received at ${formatTime(empty.at)}). Every other value sent in ${formatType(zero.request)} was stored.`
+    if (!writes.some(({ isStored, requestType }) => isStored && requestType === zero.requestType))
+      return undefined
+    return `${zero.node} never stored 0 (received at ${formatTime(zero.at)}), and ${empty.node} never stored "" (received at ${formatTime(empty.at)}). Every other value sent in ${formatType(zero.requestType)} was stored.`
   },
 }

@@ -15,17 +15,17 @@ export const oneWayMerge: Mistake = {
 const minValues = 2
 
 function detectIgnoredRequestValues(run: Run): string | undefined {
-  const writes = findClientWrites(run).filter(({ request }) => request === 'digest_sync')
+  const writes = findClientWrites(run).filter(({ requestType }) => requestType === 'digest_sync')
   const [first] = writes
   if (first === undefined || writes.length < minValues || writes.some(({ isStored }) => isStored))
     return undefined
   // Storing no values at all is a different mistake.
   if (run.index.replicaState.size === 0) return undefined
-  const { at, node, list } = first
+  const { at, node, requestValues } = first
   const ignored = writes
     .filter((write) => write.node === node && write.at === at)
     .map(({ value }) => formatValue(value))
-  return `At ${formatTime(at)}, ${node} received a "digest_sync" with remote_messages ${formatValue(list)}. It replied but never stored ${formatList(ignored)}, or any other value sent that way.`
+  return `At ${formatTime(at)}, ${node} received a "digest_sync" with remote_messages ${formatValue(requestValues)}. It replied but never stored ${formatList(ignored)}, or any other value sent that way.`
 }
 
 function detectOneSidedExchanges(run: Run): string | undefined {

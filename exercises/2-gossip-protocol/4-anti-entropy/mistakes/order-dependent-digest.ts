@@ -38,11 +38,11 @@ export const orderDependentDigest: Mistake = {
 const orderKey = ({ values }: DigestSample) => JSON.stringify(values)
 
 /** Whether the node received each of its values in exactly one broadcast, and no other writes. */
-function hasOnlyUniqueBroadcasts({ index }: Run, { node, id, values }: DigestSample): boolean {
+function hasOnlyUniqueBroadcasts({ index }: Run, { node, deliveryEventId, values }: DigestSample): boolean {
   const received = index.sent.filter(
     ({ event, deliveries }) =>
       event.dest === node &&
-      deliveries.some((arrival) => arrival.id < id) &&
+      deliveries.some((arrival) => arrival.id < deliveryEventId) &&
       !['digest', 'read'].includes(event.body.type),
   )
   const broadcastValues = received.map(({ event }) => event.body.type === 'broadcast' && event.body.message)

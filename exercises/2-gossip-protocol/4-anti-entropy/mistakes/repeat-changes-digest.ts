@@ -7,7 +7,7 @@ import {
   hasSameSet,
 } from '../checks/digest-pairs.ts'
 
-export const repeatChangesDigest: Mistake = {
+export const duplicatesChangeDigest: Mistake = {
   slug: 'repeat-changes-digest',
   title: 'Duplicates change the digest',
   cause:

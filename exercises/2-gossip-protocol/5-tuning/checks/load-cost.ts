@@ -16,7 +16,13 @@ import {
 import type { EventOf } from '#trace'
 
 /** Message cost and propagation latency. A value that never reaches every node has infinite latency. */
-export type Cost = { operations: number; messages: number; perOp: number; medianMs: number; maxMs: number }
+export type LoadCost = {
+  operations: number
+  messages: number
+  perOp: number
+  medianMs: number
+  maxMs: number
+}
 
 /** Messages count from the first operation until this long after the last. */
 const drainMs = 2000
@@ -24,10 +30,10 @@ const drainMs = 2000
 const minOperations = 500
 
 /** Counts all planned operations, even if the run was stopped early. Returns undefined if there are too few. */
-export function measureCost(run: Run, workload: SetWorkload): Cost | undefined {
+export function measureCost(run: Run, workload: SetWorkload): LoadCost | undefined {
   const { index, trace } = run
   const times = trace.plan.operations
-    .filter(({ body }) => body.type === workload.write || body.type === workload.read)
+    .filter(({ body }) => body.type === workload.writeType || body.type === workload.readType)
     .map(({ at }) => at)
   if (times.length < minOperations) return undefined
   const [from, to] = [Math.min(...times), Math.max(...times) + drainMs]

@@ -3,7 +3,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, valueKey } from '#trace'
 import { measureCost } from '../checks/load-cost.ts'
 
-export const floods: Mistake = {
+export const unbatchedFlooding: Mistake = {
   slug: 'floods',
   title: 'Unbatched flooding',
   cause:

@@ -1,7 +1,7 @@
 import type { Mistake } from '#checks'
 import { detectEvictedPeers } from '#mistakes'
 
-export const givesUpOnPeers: Mistake = {
+export const evictsPeersPermanently: Mistake = {
   slug: 'gives-up-on-peers',
   title: 'Unresponsive peers are evicted permanently',
   cause:

@@ -40,7 +40,7 @@ export const lossyUnderPartition: Mistake = {
       }
     }
     const lost = [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
-      const acknowledged = operations.some(({ reply }) => reply?.body.type === `${workload.write}_ok`)
+      const acknowledged = operations.some(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
       const replicas = run.index.replicaState.get(key)
       const drop = dropped.get(replicas?.value)
       const isEverywhere = [...run.index.liveNodes].every((node) => replicas?.holders.has(node))

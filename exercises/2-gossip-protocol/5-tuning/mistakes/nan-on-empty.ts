@@ -9,5 +9,9 @@ export const nanOnEmpty: Mistake = {
     "messages_per_op divides by the number of broadcasts received, which starts at 0. 0 / 0 is NaN, which JSON can't represent.",
   fix: 'Return 0 until the first broadcast arrives.',
   evidence: (run) =>
-    detectDivisionByZero(run, { report: 'gossip_stats', ratio: 'messages_per_op', by: 'broadcast' }),
+    detectDivisionByZero(run, {
+      requestType: 'gossip_stats',
+      ratioField: 'messages_per_op',
+      denominatorType: 'broadcast',
+    }),
 }

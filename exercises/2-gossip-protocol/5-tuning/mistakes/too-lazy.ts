@@ -1,10 +1,10 @@
 import { findValuesInBody, formatTime, getWrittenValues, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, valueKey } from '#trace'
-import { required } from '../bounds.ts'
+import { requiredLimits } from '../bounds.ts'
 import { formatLatency, measureCost } from '../checks/load-cost.ts'
 
-export const tooLazy: Mistake = {
+export const excessiveHopDelay: Mistake = {
   slug: 'too-lazy',
   title: 'Too much delay per hop',
   cause:
@@ -15,7 +15,7 @@ export const tooLazy: Mistake = {
     const { faults, loss } = run.trace.plan
     const cost = measureCost(run, workload)
     if (cost === undefined || faults.length > 0 || loss !== undefined) return undefined
-    if (cost.medianMs < required.medianMs) return undefined
+    if (cost.medianMs < requiredLimits.medianMs) return undefined
     const values = getWrittenValues(run, workload)
     const forwarded = new Set<string>()
     let [waits, totalWaitMs] = [0, 0]

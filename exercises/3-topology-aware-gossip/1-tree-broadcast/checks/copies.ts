@@ -20,9 +20,9 @@ import {
 import { isForward, type Json, type SentMessage, type Value, valueKey } from '#trace'
 
 /** One value in one node-to-node message. Replies and retries of unanswered requests don't count. */
-export type Copy = { value: Value; key: string; sent: SentMessage }
+export type ValueCopy = { value: Value; key: string; sent: SentMessage }
 
-export function findCopies(run: Run, workload: SetWorkload): Copy[] {
+export function findCopies(run: Run, workload: SetWorkload): ValueCopy[] {
   return findValueForwards(run, workload).flatMap(({ forward, values }) =>
     values.map((value) => ({ value, key: valueKey(value), sent: forward })),
   )
@@ -33,7 +33,7 @@ export function checkOneCopyPerNode(run: Run, workload: SetWorkload): Finding {
   const allCopies = findCopies(run, workload)
   for (const [key, [write]] of getWritesByValue(run, workload)) {
     if (write === undefined) continue
-    const value = write.request[workload.field] as Value
+    const value = write.request[workload.valueField] as Value
     const copies = allCopies.filter((copy) => copy.key === key)
     const duplicate = findDuplicate(copies, write.node)
     if (duplicate !== undefined) {
@@ -81,7 +81,8 @@ export function checkOneCopyPerNode(run: Run, workload: SetWorkload): Finding {
 /** Values may cross only the edges that nodes report in `tree_info`. */
 export function checkTreeEdgesOnly(run: Run, workload: SetWorkload): Finding {
   const overlay = getReportedNeighbors(run)
-  if (overlay.size === 0) return { kind: 'idle', why: 'Not checked: no node replied to "tree_info".' }
+  if (overlay.size === 0)
+    return { kind: 'skipped', skipReason: 'Not checked: no node replied to "tree_info".' }
   for (const { value, sent } of findCopies(run, workload)) {
     const { src, dest } = sent.event
     const [reporter, other] = overlay.has(src) ? [src, dest] : [dest, src]
@@ -126,7 +127,7 @@ export function checkMessageCount(run: Run, workload: SetWorkload): Finding {
 }
 
 /** Finds the first copy sent to the origin, or to a node that had already been sent one. */
-function findDuplicate(copies: Copy[], origin: string) {
+function findDuplicate(copies: ValueCopy[], origin: string) {
   const firstCopies = new Map<string, SentMessage>()
   for (const { sent } of copies) {
     const original = firstCopies.get(sent.event.dest)

@@ -1,6 +1,6 @@
 import { findTreeInfos, formatTime, formatValue, type Mistake } from '#checks'
 
-export const beyondTheList: Mistake = {
+export const childIndexOutOfBounds: Mistake = {
   slug: 'beyond-the-list',
   title: 'Child index out of bounds',
   explainsCrashes: true,

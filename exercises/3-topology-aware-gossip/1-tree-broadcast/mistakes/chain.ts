@@ -8,7 +8,7 @@ import {
 } from '#checks'
 import { binaryTreeAdvice } from '../advice.ts'
 
-export const chain: Mistake = {
+export const chainShapedTree: Mistake = {
   slug: 'chain',
   title: 'The tree is a chain',
   cause:

@@ -10,7 +10,7 @@ import {
 import { binaryTreeAdvice } from '../advice.ts'
 import { maxNeighbors } from '../bounds.ts'
 
-export const keepsToTopology: Mistake = {
+export const usesOnlyTopologyEdges: Mistake = {
   slug: 'keeps-to-topology',
   title: 'The tree uses only topology edges',
   cause:

@@ -9,7 +9,7 @@ import {
 import { broadcastWorkload as workload } from '#scenarios'
 import { findCopies } from '../checks/copies.ts'
 
-export const rootOnlyOrigin: Mistake = {
+export const forwardsOnlyDownward: Mistake = {
   slug: 'root-only-origin',
   title: 'Values flow down the tree and never up',
   cause:

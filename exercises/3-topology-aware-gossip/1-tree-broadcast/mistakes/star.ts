@@ -2,7 +2,7 @@ import { getReportedNeighbors, type Mistake, pluralize } from '#checks'
 import { binaryTreeAdvice } from '../advice.ts'
 import { maxNeighbors } from '../bounds.ts'
 
-export const star: Mistake = {
+export const starShapedTree: Mistake = {
   slug: 'star',
   title: 'The tree is a star',
   cause:

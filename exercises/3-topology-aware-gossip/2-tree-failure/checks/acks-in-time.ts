@@ -23,7 +23,7 @@ export function checkAcksInTime(run: Run, workload: SetWorkload): Finding {
       timeoutAt < runEndTime(run) && !failures.some(({ from, to }) => from <= timeoutAt && to > send.at),
   )
   if (faultFreeWaits.length === 0)
-    return { kind: 'idle', why: 'Not checked: no value was sent along the tree.' }
+    return { kind: 'skipped', skipReason: 'Not checked: no value was sent along the tree.' }
   const overdue = faultFreeWaits.filter(({ ack, timeoutAt }) => ack === undefined || ack.at > timeoutAt)
   const [first] = overdue
   if (first === undefined) return holds

@@ -47,7 +47,7 @@ export function checkLiveNodesReached(run: Run, workload: SetWorkload, withinMs:
 /** A restarted node must recover all previously acknowledged values within `withinMs`. */
 export function checkCatchUp(run: Run, workload: SetWorkload, withinMs: number): Finding {
   const restarts = findOutages(run).filter(({ kind, to }) => kind === 'down' && to < runEndTime(run))
-  if (restarts.length === 0) return { kind: 'idle', why: 'Not checked: no node restarted.' }
+  if (restarts.length === 0) return { kind: 'skipped', skipReason: 'Not checked: no node restarted.' }
   const late = findLateValue(run, workload, (node, write) => {
     const last = restarts.findLast((outage) => outage.node === node && outage.to > write.invokedAt)
     return last && last.to + withinMs
@@ -94,20 +94,23 @@ function findLateValue(
 ): LateValue | undefined {
   const history = getReplicaHistory(run)
   for (const [key, writes] of getWritesByValue(run, workload)) {
-    const write = writes.find(({ reply }) => reply?.body.type === `${workload.write}_ok`)
+    const write = writes.find(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
     if (write === undefined) continue
     const late = run.trace.plan.nodes.flatMap((node) => {
       const deadline = getDeadline(node, write)
       if (deadline === undefined || deadline > runEndTime(run)) return []
       const hasValue = history
         .spans(node, key)
-        .some(({ from, to }) => from.at <= deadline && (to === undefined || to.at > deadline))
+        .some(
+          ({ startEvent, endEvent }) =>
+            startEvent.at <= deadline && (endEvent === undefined || endEvent.at > deadline),
+        )
       return hasValue ? [] : [{ node, deadline }]
     })
     const [first] = late
     if (first === undefined) continue
     const missing = late.filter(({ deadline }) => deadline === first.deadline).map(({ node }) => node)
-    return { value: write.request[workload.field] as Value, write, deadline: first.deadline, missing }
+    return { value: write.request[workload.valueField] as Value, write, deadline: first.deadline, missing }
   }
   return undefined
 }

@@ -136,7 +136,7 @@ function findPropagations(run: Run, workload: SetWorkload): Propagation[] {
   const failures = findFailures(run)
   return [...getWritesByValue(run, workload).values()].flatMap(([write]): Propagation[] => {
     if (write === undefined) return []
-    const value = write.request[workload.field] as Value
+    const value = write.request[workload.valueField] as Value
     const key = valueKey(value)
     const unresponsive = new Set([
       ...failures.filter(({ to }) => to > write.invokedAt).map(({ node }) => node),

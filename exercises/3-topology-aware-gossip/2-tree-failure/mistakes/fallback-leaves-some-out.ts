@@ -2,7 +2,7 @@ import { formatList, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { describeTimeout, findFallbackGaps } from '../checks/fallback-gaps.ts'
 
-export const fallbackLeavesSomeOut: Mistake = {
+export const fallbackSkipsNodes: Mistake = {
   slug: 'fallback-leaves-some-out',
   title: 'The fallback skips part of the subtree',
   cause:

@@ -3,7 +3,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { findOutages } from '../checks/outages.ts'
 
-export const forwardsTheFallback: Mistake = {
+export const forwardsDirectMessages: Mistake = {
   slug: 'forwards-the-fallback',
   title: 'Direct messages are forwarded along the tree',
   cause:

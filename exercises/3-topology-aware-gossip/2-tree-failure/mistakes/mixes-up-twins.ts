@@ -3,7 +3,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import { ackTimeoutMs, findUnacked, getTreeTraffic } from '../checks/ack-waits.ts'
 
-export const mixesUpTwins: Mistake = {
+export const pendingKeyCollision: Mistake = {
   slug: 'mixes-up-twins',
   title: '1 and "1" share a pending entry',
   cause:

@@ -3,7 +3,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 import { ackTimeoutMs, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { findFailures } from '../checks/outages.ts'
 
-export const neverForgives: Mistake = {
+export const evictsNeighborPermanently: Mistake = {
   slug: 'never-forgives',
   title: 'One timeout evicts a neighbor permanently',
   cause:
@@ -37,7 +37,7 @@ export const neverForgives: Mistake = {
           (other) => other.node === node && other.neighbor === neighbor && other.key === key,
         )
         if (sentToNeighbor || !sentToOthers) continue
-        return `${neighbor} failed to ack ${formatValue(wait.value)} from ${node}, then recovered at ${formatTime(recoveredAt)}. ${node} received ${formatValue(write.request[workload.field])} at ${formatTime(learned.at)} (broadcast at ${formatTime(write.invokedAt)}) and didn't forward it to ${neighbor}.`
+        return `${neighbor} failed to ack ${formatValue(wait.value)} from ${node}, then recovered at ${formatTime(recoveredAt)}. ${node} received ${formatValue(write.request[workload.valueField])} at ${formatTime(learned.at)} (broadcast at ${formatTime(write.invokedAt)}) and didn't forward it to ${neighbor}.`
       }
     }
     return undefined

@@ -3,7 +3,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
-export const oneWaitPerNeighbor: Mistake = {
+export const onePendingValuePerNeighbor: Mistake = {
   slug: 'one-wait-per-neighbour',
   title: 'Only one pending value per neighbor',
   cause:

@@ -3,7 +3,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import { ackTimeoutMs, findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
-export const slowCountsAsDeadTwice: Mistake = {
+export const timeoutCountedTwice: Mistake = {
   slug: 'slow-counts-as-dead-twice',
   title: 'One timeout is counted twice',
   cause:

@@ -4,7 +4,7 @@ import { findCounterReplies } from '../checks/ack-counts.ts'
 import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { createStartLookup } from '../checks/outages.ts'
 
-export const timedOutAddsUp: Mistake = {
+export const cumulativeTimedOut: Mistake = {
   slug: 'timed-out-adds-up',
   title: 'timed_out is cumulative',
   cause:

@@ -3,7 +3,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { findSubtree } from '../checks/subtree.ts'
 
-export const trustsTheAck: Mistake = {
+export const prematureAck: Mistake = {
   slug: 'trusts-the-ack',
   title: 'Premature ack',
   cause:

@@ -12,7 +12,7 @@ import type { Body, Fault, PlanDraft, Value } from '#trace'
 import { contract, deliveryDeadlineMs, pollIntervalMs, treeReadyAt } from '../bounds.ts'
 
 export type FailureWorkload = {
-  values: TimedRequest[]
+  broadcasts: TimedRequest[]
   faults?: Fault[]
   /** How long the run continues after the last broadcast. */
   lingerMs?: number
@@ -32,10 +32,10 @@ const defaultLingerMs = 2 * deliveryDeadlineMs
  * comes between two `failure_stats` requests, so that the counters can be compared.
  */
 export function buildFailurePlan(rng: Rng, nodes: string[], workload: FailureWorkload): PlanDraft {
-  const { values, faults = [], lingerMs = defaultLingerMs } = workload
-  const until = Math.max(...values.map(({ at }) => at)) + lingerMs
+  const { broadcasts, faults = [], lingerMs = defaultLingerMs } = workload
+  const until = Math.max(...broadcasts.map(({ at }) => at)) + lingerMs
   const finalAt = until - 100
-  return buildPeriodicPlan(nodes, [...values, ...readAllNodes(finalAt, nodes)], {
+  return buildPeriodicPlan(nodes, [...broadcasts, ...readAllNodes(finalAt, nodes)], {
     contract,
     observe: broadcastObserver,
     topology: randomGraph(rng, nodes.length, randInt(rng, 0, nodes.length)),

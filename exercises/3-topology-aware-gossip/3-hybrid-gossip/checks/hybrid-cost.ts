@@ -27,7 +27,8 @@ import { type EventOf, isForward, type Value } from '#trace'
 /** At least `share` (0 to 1) of the first arrivals from other nodes must come via the tree. */
 export function checkTreeShare(run: Run, workload: SetWorkload, share: number): Finding {
   const arrivals = [...findFirstArrivals(run).values()].filter(({ from }) => from !== undefined)
-  if (arrivals.length === 0) return { kind: 'idle', why: 'Not checked: no value traveled between nodes.' }
+  if (arrivals.length === 0)
+    return { kind: 'skipped', skipReason: 'Not checked: no value traveled between nodes.' }
   const gossip = arrivals.filter(({ via }) => via === 'gossip')
   const treeCount = arrivals.length - gossip.length
   const [first] = gossip

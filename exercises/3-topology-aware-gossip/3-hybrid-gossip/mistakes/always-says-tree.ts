@@ -1,7 +1,7 @@
 import { formatAllOf, formatTime, formatType, formatValue, type Mistake, treeMessageType } from '#checks'
 import { findRouteReports } from '../checks/route-reports.ts'
 
-export const alwaysSaysTree: Mistake = {
+export const alwaysReportsTree: Mistake = {
   slug: 'always-says-tree',
   title: 'delivered_via is always "tree"',
   cause: 'Nodes don\'t record how a value arrived, or record "tree" in both handlers.',

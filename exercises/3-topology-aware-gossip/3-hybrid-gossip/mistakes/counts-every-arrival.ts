@@ -17,7 +17,7 @@ export const countsEveryArrival: Mistake = {
     const arrivalsByNode = new Map<string, { id: number; count: number }[]>()
     for (const { event, deliveries } of run.index.sent) {
       // Other client requests, such as `delivery_info`, mention a value without delivering it.
-      if (isClient(event.src) && event.body.type !== workload.write) continue
+      if (isClient(event.src) && event.body.type !== workload.writeType) continue
       const count = findValuesInBody(event.body, values).size
       for (const { id, dest } of count === 0 ? [] : deliveries) {
         const arrivals = arrivalsByNode.get(dest) ?? []

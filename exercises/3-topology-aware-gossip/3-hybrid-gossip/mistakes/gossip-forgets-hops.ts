@@ -8,7 +8,7 @@ import {
 } from '#checks'
 import { describeHopReport, findHopReports } from '../checks/hop-reports.ts'
 
-export const gossipForgetsHops: Mistake = {
+export const gossipLosesHopCount: Mistake = {
   slug: 'gossip-forgets-hops',
   title: 'Gossip loses the hop count',
   cause:

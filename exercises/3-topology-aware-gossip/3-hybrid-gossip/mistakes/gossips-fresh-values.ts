@@ -1,6 +1,6 @@
 import { findFirstArrivals, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 
-export const gossipsFreshValues: Mistake = {
+export const gossipRacesTree: Mistake = {
   slug: 'gossips-fresh-values',
   title: 'Gossip races the tree',
   cause:

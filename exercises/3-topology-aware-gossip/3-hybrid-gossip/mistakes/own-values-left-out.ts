@@ -1,7 +1,7 @@
 import { formatTime, type Mistake, pluralize } from '#checks'
 import { findTotalReports } from '../checks/total-reports.ts'
 
-export const ownValuesLeftOut: Mistake = {
+export const statsOmitClientValues: Mistake = {
   slug: 'own-values-left-out',
   title: 'The stats omit values from clients',
   cause: 'Deliveries are counted for messages from nodes, but not for a client\'s "broadcast".',

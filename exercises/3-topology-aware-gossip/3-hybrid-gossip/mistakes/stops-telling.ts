@@ -15,7 +15,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, type SentMessage, type Value, valueKey } from '#trace'
 import { findNodesMissingValue } from '../checks/missing-value.ts'
 
-export const stopsTelling: Mistake = {
+export const oldValuesNotGossiped: Mistake = {
   slug: 'stops-telling',
   title: 'Old values are no longer gossiped',
   cause:

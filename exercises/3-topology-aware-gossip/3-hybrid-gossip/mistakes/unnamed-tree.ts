@@ -1,6 +1,6 @@
 import { findFirstArrivals, type Mistake, pluralize, treeMessageType } from '#checks'
 
-export const unnamedTree: Mistake = {
+export const wrongTreeMessageType: Mistake = {
   slug: 'unnamed-tree',
   title: 'Wrong message type for the tree',
   cause:

@@ -126,7 +126,7 @@ export function checkIncomingBlocked(run: Run): Finding {
   })
 }
 
-export function describeCommand({ node, list, operation }: BlockCommand): string {
+export function describeCommand({ node, blocklist, operation }: BlockCommand): string {
   const { client, invokedAt } = operation
-  return `At ${formatTime(invokedAt)}, ${client} told ${node} to block ${list.join(', ')}.`
+  return `At ${formatTime(invokedAt)}, ${client} told ${node} to block ${blocklist.join(', ')}.`
 }

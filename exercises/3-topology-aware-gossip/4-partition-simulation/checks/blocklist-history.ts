@@ -8,7 +8,7 @@ import type { Operation } from '#trace'
 export type BlockCommand = {
   node: string
   kind: 'partition' | 'heal'
-  list: string[]
+  blocklist: string[]
   operation: Operation
   arrivalId: number
   /** Infinite if the node didn't ack the command before the next one arrived. */
@@ -35,7 +35,7 @@ export class BlocklistHistory {
         reply?.event.body.type === `${request.type}_ok` ? reply.event.id : Number.POSITIVE_INFINITY
       this.#commands
         .get(node)
-        ?.push({ node, kind: request.type, list, operation, arrivalId: arrival.id, ackId })
+        ?.push({ node, kind: request.type, blocklist: list, operation, arrivalId: arrival.id, ackId })
     }
     for (const commands of this.#commands.values()) {
       for (const [index, command] of commands.entries()) {
@@ -61,7 +61,7 @@ export class BlocklistHistory {
     const commands = this.commands(node)
     const first = commands.findLastIndex(({ ackId }) => ackId <= eventId)
     const candidates = commands.slice(Math.max(first, 0)).filter(({ arrivalId }) => arrivalId <= eventId)
-    const lists = candidates.map(({ list }) => list)
+    const lists = candidates.map(({ blocklist }) => blocklist)
     return first < 0 ? [[], ...lists] : lists
   }
 

@@ -73,7 +73,7 @@ export function findStatusIntervals(run: Run, blocklists = new BlocklistHistory(
             peer !== node &&
             (blocklists.at(node, after.arrivalId).possibly.has(peer) ||
               blocklists.at(node, Math.max(from, 0)).possibly.has(peer) ||
-              commands.some(({ list }) => list.includes(peer))),
+              commands.some(({ blocklist }) => blocklist.includes(peer))),
         ),
         requests: clientRequests
           .map(({ sent }) => sent as SentMessage)

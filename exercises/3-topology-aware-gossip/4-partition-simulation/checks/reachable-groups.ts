@@ -106,13 +106,13 @@ function findLateValues(run: Run, workload: SetWorkload, withinMs: number, group
     const learned = run.index.replicaState.get(key)?.learned
     const learnTimes = group.nodes.flatMap((node) => learned?.get(node)?.at ?? [])
     const ackTimes = operations.flatMap(({ node, reply }) =>
-      group.nodes.includes(node) && reply?.body.type === `${workload.write}_ok` ? reply.at : [],
+      group.nodes.includes(node) && reply?.body.type === `${workload.writeType}_ok` ? reply.at : [],
     )
     const since = Math.max(Math.min(...learnTimes, ...ackTimes), group.from)
     const deadline = since + withinMs
     if (deadline >= group.to) return []
     const missing = group.nodes.filter((node) => (learned?.get(node)?.at ?? deadline + 1) > deadline)
-    const value = write.request[workload.field] as Value
+    const value = write.request[workload.valueField] as Value
     return missing.length === 0 ? [] : [{ value, write, group, since, deadline, missing }]
   })
 }

@@ -3,7 +3,7 @@ import { findAckedCommands, gracePeriodMs } from '../checks/acked-commands.ts'
 import { findStatusReplies } from '../checks/block-status.ts'
 import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
-export const addsInsteadOfReplaces: Mistake = {
+export const blocklistsAccumulate: Mistake = {
   slug: 'adds-instead-of-replaces',
   title: 'Blocklists accumulate',
   cause: 'Each new list is added to the peers already blocked, so only a heal unblocks them.',
@@ -15,19 +15,19 @@ export const addsInsteadOfReplaces: Mistake = {
       const commands = findAckedCommands(blocklists, status)
       const command = commands.at(-1)
       const reported = status.blocked
-      if (command === undefined || command.list.length === 0 || !Array.isArray(reported)) continue
+      if (command === undefined || command.blocklist.length === 0 || !Array.isArray(reported)) continue
       if (status.at < command.operation.invokedAt + gracePeriodMs) continue
-      const stale = reported.filter((name) => !command.list.includes(name as string)) as string[]
+      const stale = reported.filter((name) => !command.blocklist.includes(name as string)) as string[]
       const sinceHeal = commands.slice(commands.findLastIndex(({ kind }) => kind === 'heal') + 1, -1)
-      const earlier = sinceHeal.findLast(({ list }) => stale.some((name) => list.includes(name)))
-      const isUnion = command.list.every((name) => reported.includes(name))
+      const earlier = sinceHeal.findLast(({ blocklist }) => stale.some((name) => blocklist.includes(name)))
+      const isUnion = command.blocklist.every((name) => reported.includes(name))
       if (
         earlier === undefined ||
         !isUnion ||
-        !stale.every((name) => sinceHeal.some(({ list }) => list.includes(name)))
+        !stale.every((name) => sinceHeal.some(({ blocklist }) => blocklist.includes(name)))
       )
         continue
-      return `${status.node} was told to block ${formatList(earlier.list)} at ${formatTime(earlier.operation.invokedAt)}, then ${formatList(command.list)} at ${formatTime(command.operation.invokedAt)}. At ${formatTime(status.at)}, it reported ${formatValue(reported)}, which still includes ${formatList(stale)}.`
+      return `${status.node} was told to block ${formatList(earlier.blocklist)} at ${formatTime(earlier.operation.invokedAt)}, then ${formatList(command.blocklist)} at ${formatTime(command.operation.invokedAt)}. At ${formatTime(status.at)}, it reported ${formatValue(reported)}, which still includes ${formatList(stale)}.`
     }
     return undefined
   },

@@ -2,7 +2,7 @@ import { formatTime, formatType, formatValue, getReplicaHistory, type Mistake } 
 import { findBlockedArrivals, findLeakedValues, wasRejected } from '../checks/blocked-messages.ts'
 import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
-export const answersLetThrough: Mistake = {
+export const repliesBypassBlocklist: Mistake = {
   slug: 'answers-let-through',
   title: 'RPC replies bypass the blocklist',
   cause:

@@ -12,11 +12,14 @@ export const emptyListIgnored: Mistake = {
     const blocklists = new BlocklistHistory(run)
     for (const status of findStatusReplies(run)) {
       const [previous, command] = findAckedCommands(blocklists, status).slice(-2)
-      if (previous === undefined || command?.kind !== 'partition' || command.list.length > 0) continue
+      if (previous === undefined || command?.kind !== 'partition' || command.blocklist.length > 0) continue
       if (status.at < command.operation.invokedAt + gracePeriodMs) continue
-      if (previous.list.length === 0 || JSON.stringify(previous.list) !== JSON.stringify(status.blocked))
+      if (
+        previous.blocklist.length === 0 ||
+        JSON.stringify(previous.blocklist) !== JSON.stringify(status.blocked)
+      )
         continue
-      return `${status.node} was told to block ${formatList(previous.list)} at ${formatTime(previous.operation.invokedAt)} and received an empty list at ${formatTime(command.operation.invokedAt)}. At ${formatTime(status.at)}, it still reported the old list.`
+      return `${status.node} was told to block ${formatList(previous.blocklist)} at ${formatTime(previous.operation.invokedAt)} and received an empty list at ${formatTime(command.operation.invokedAt)}. At ${formatTime(status.at)}, it still reported the old list.`
     }
     return undefined
   },

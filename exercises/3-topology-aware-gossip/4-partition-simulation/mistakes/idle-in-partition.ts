@@ -3,7 +3,7 @@ import { findStatusReplies } from '../checks/block-status.ts'
 import { findGroups } from '../checks/reachable-groups.ts'
 import { convergenceMs } from '../scenarios/requests.ts'
 
-export const idleInPartition: Mistake = {
+export const gossipStopsDuringPartition: Mistake = {
   slug: 'idle-in-partition',
   title: 'Gossip stops during a partition',
   cause:

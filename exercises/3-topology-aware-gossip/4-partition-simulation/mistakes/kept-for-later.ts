@@ -2,7 +2,7 @@ import { formatTime, formatType, formatValue, type Mistake } from '#checks'
 import { isClient } from '#trace'
 import { findLeakedValues } from '../checks/blocked-messages.ts'
 
-export const keptForLater: Mistake = {
+export const buffersBlockedMessages: Mistake = {
   slug: 'kept-for-later',
   title: 'Blocked messages are buffered',
   cause:

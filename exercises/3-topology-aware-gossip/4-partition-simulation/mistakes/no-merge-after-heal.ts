@@ -13,13 +13,13 @@ export const noMergeAfterHeal: Mistake = {
   evidence(run) {
     const blocklists = new BlocklistHistory(run)
     const commands = blocklists.commands()
-    const lastBlock = commands.findLastIndex(({ list }) => list.length > 0)
+    const lastBlock = commands.findLastIndex(({ blocklist }) => blocklist.length > 0)
     const healedAt = commands.at(-1)?.operation.invokedAt
     if (lastBlock < 0 || healedAt === undefined) return undefined
     const { nodes } = run.trace.plan
     if (nodes.some((node) => blocklists.at(node, run.trace.events.length).possibly.size > 0)) return undefined
     const writes = getWritesByValue(run, workload)
-    const values = [...writes.values()].flat().map(({ request }) => request[workload.field])
+    const values = [...writes.values()].flat().map(({ request }) => request[workload.valueField])
     const wasWrittenSince = (key: string, from: number) =>
       (writes.get(key) ?? []).some(({ invokedAt }) => invokedAt >= from)
     const hasAntiEntropy = run.index.serverMessages.some(({ event, isReply }) => {
@@ -37,7 +37,7 @@ export const noMergeAfterHeal: Mistake = {
       const [holder] = replicas?.holders ?? []
       if (missing === undefined || holder === undefined || write === undefined) continue
       if (wasWrittenSince(key, healedAt - 1)) continue
-      return `${write.client} broadcast ${formatValue(write.request[workload.field])} to ${write.node} at ${formatTime(write.invokedAt)}. ${missing} didn't have it when the partition healed at ${formatTime(healedAt)}. After ${formatTime(healedAt + maxInFlightMs)}, no node requested state or resent an old value.`
+      return `${write.client} broadcast ${formatValue(write.request[workload.valueField])} to ${write.node} at ${formatTime(write.invokedAt)}. ${missing} didn't have it when the partition healed at ${formatTime(healedAt)}. After ${formatTime(healedAt + maxInFlightMs)}, no node requested state or resent an old value.`
     }
     return undefined
   },

@@ -3,7 +3,7 @@ import { isClient } from '#trace'
 import { findStatusReplies } from '../checks/block-status.ts'
 import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
-export const tellsTheOthers: Mistake = {
+export const propagatesBlockToPeer: Mistake = {
   slug: 'tells-the-others',
   title: 'The block is propagated to the peer',
   cause:
@@ -17,7 +17,7 @@ export const tellsTheOthers: Mistake = {
       if (!Array.isArray(blocked) || lists.length !== 1) continue
       for (const node of blocked as string[]) {
         const command = blocklists.commandAt(node, arrivalId)
-        if (lists[0]?.includes(node) || !command?.list.includes(peer)) continue
+        if (lists[0]?.includes(node) || !command?.blocklist.includes(peer)) continue
         const message = run.index.serverMessages.find(
           ({ event }) =>
             event.src === node &&

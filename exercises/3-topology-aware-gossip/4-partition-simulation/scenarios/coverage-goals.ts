@@ -19,6 +19,6 @@ export const divergedBeforeHeal: CoverageGoal = {
 /** The time of the first command after the last non-empty blocklist. */
 function findFinalHealTime(run: Run): number {
   const commands = new BlocklistHistory(run).commands()
-  const lastBlock = commands.findLastIndex(({ list }) => list.length > 0)
+  const lastBlock = commands.findLastIndex(({ blocklist }) => blocklist.length > 0)
   return commands[lastBlock + 1]?.operation.invokedAt ?? 0
 }

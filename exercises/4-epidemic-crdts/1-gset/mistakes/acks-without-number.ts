@@ -1,7 +1,7 @@
 import { formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { containsValue, type SentMessage } from '#trace'
 
-export const acksWithoutNumber: Mistake = {
+export const acksWithoutSequenceNumber: Mistake = {
   slug: 'acks-without-number',
   title: 'Acks have no sequence number',
   cause:

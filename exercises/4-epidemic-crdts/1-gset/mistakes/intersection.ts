@@ -3,7 +3,7 @@ import { valueKey } from '#trace'
 import { workload } from '../bounds.ts'
 import { areSetsEqual } from '../checks/same-set.ts'
 
-export const intersection: Mistake = {
+export const mergeTakesIntersection: Mistake = {
   slug: 'intersection',
   title: 'Merge takes the intersection',
   cause:
@@ -11,12 +11,12 @@ export const intersection: Mistake = {
   fix: 'Take the union: keep every element that is in either set.',
   supersedes: ['new-count-off'],
   evidence(run) {
-    for (const { client, node, at, list, before, after } of findMerges(run, workload)) {
-      const incoming = new Set(list.map(valueKey))
-      const common = new Set([...before].filter((key) => incoming.has(key)))
-      const isPartialOverlap = common.size > 0 && common.size < before.size && common.size < incoming.size
-      if (!isPartialOverlap || !areSetsEqual(after, common)) continue
-      return `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(before))} and merged ${formatValue(list)} from ${client}. The result was their intersection, ${formatValue(parseValueKeys(after))}.`
+    for (const { client, node, at, values, keysBefore, keysAfter } of findMerges(run, workload)) {
+      const incoming = new Set(values.map(valueKey))
+      const common = new Set([...keysBefore].filter((key) => incoming.has(key)))
+      const isPartialOverlap = common.size > 0 && common.size < keysBefore.size && common.size < incoming.size
+      if (!isPartialOverlap || !areSetsEqual(keysAfter, common)) continue
+      return `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(keysBefore))} and merged ${formatValue(values)} from ${client}. The result was their intersection, ${formatValue(parseValueKeys(keysAfter))}.`
     }
     return undefined
   },

@@ -33,13 +33,13 @@ export const listNotSet: Mistake = {
           sent.deliveries.some((delivery) => delivery.at <= at),
       )
       const isRepeatedInRequest = requests.some(({ request }) =>
-        containsTwice(request[workload.merge?.list ?? ''], value),
+        containsTwice(request[workload.merge?.valuesField ?? ''], value),
       )
       if (!isRepeatedInRequest && requests.length + gossiped.length < 2) continue
       if (!isRepeatedInRequest && hasDeduplicated(run, event)) return undefined
       const times = requests.length + gossiped.length
       const occurrences = isRepeatedInRequest ? 'twice in one list' : formatOccurrences(times)
-      return `${node} received ${formatValue(value)} ${occurrences}, and at ${formatTime(at)} its "${workload.read}" returned it more than once.`
+      return `${node} received ${formatValue(value)} ${occurrences}, and at ${formatTime(at)} its "${workload.readType}" returned it more than once.`
     }
     return undefined
   },

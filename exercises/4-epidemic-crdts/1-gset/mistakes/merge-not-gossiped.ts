@@ -32,7 +32,7 @@ export const mergeNotGossiped: Mistake = {
       const acknowledged = operations.find(isAcknowledged)
       if (acknowledged === undefined) continue
       const { node, invokedAt: at } = acknowledged
-      if (operations.some(({ request }) => request.type === workload.write)) {
+      if (operations.some(({ request }) => request.type === workload.writeType)) {
         if (gossiped.has(value)) added.push(value)
       } else {
         const holders = index.replicaState.get(key)?.holders

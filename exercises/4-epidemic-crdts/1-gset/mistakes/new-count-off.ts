@@ -2,7 +2,7 @@ import { findMerges, formatTime, formatValue, type MergeRequest, type Mistake, p
 import { valueKey } from '#trace'
 import { workload } from '../bounds.ts'
 
-export const newCountOff: Mistake = {
+export const incorrectNewCount: Mistake = {
   slug: 'new-count-off',
   title: 'Incorrect new_count',
   cause:
@@ -13,28 +13,28 @@ export const newCountOff: Mistake = {
     const wrong = merges.filter(({ reportedNewCount, newCount }) => reportedNewCount !== newCount)
     const [first] = wrong
     if (first === undefined || wrong.length < minWrongCounts) return undefined
-    const isUnion = merges.every(({ list, before, after }) =>
-      [...before, ...list.map(valueKey)].every((key) => after.has(key)),
+    const isUnion = merges.every(({ values, keysBefore, keysAfter }) =>
+      [...keysBefore, ...values.map(valueKey)].every((key) => keysAfter.has(key)),
     )
     const miscount = miscounts.find(({ count }) =>
       merges.every((merge) => count(merge) === merge.reportedNewCount),
     )
     if (!isUnion || miscount === undefined) return undefined
-    const { node, at, list, before, reportedNewCount, newCount } = first
-    return `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(before))} and merged ${formatValue(list)}. It reported new_count ${formatValue(reportedNewCount)} instead of ${newCount}. Every reply counted ${miscount.description}.`
+    const { node, at, values, keysBefore, reportedNewCount, newCount } = first
+    return `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(keysBefore))} and merged ${formatValue(values)}. It reported new_count ${formatValue(reportedNewCount)} instead of ${newCount}. Every reply counted ${miscount.description}.`
   },
 }
 
 const miscounts: { count(merge: MergeRequest): number; description: string }[] = [
-  { count: ({ list }) => list.length, description: 'the whole array' },
-  { count: ({ list }) => new Set(list).size, description: "the array's distinct elements" },
-  { count: ({ after }) => after.size, description: 'the whole set after the merge' },
-  { count: ({ before }) => before.size, description: 'the whole set before the merge' },
+  { count: ({ values }) => values.length, description: 'the whole array' },
+  { count: ({ values }) => new Set(values).size, description: "the array's distinct elements" },
+  { count: ({ keysAfter }) => keysAfter.size, description: 'the whole set after the merge' },
+  { count: ({ keysBefore }) => keysBefore.size, description: 'the whole set before the merge' },
   {
-    count: ({ list, before }) => list.filter((value) => !before.has(valueKey(value))).length,
+    count: ({ values, keysBefore }) => values.filter((value) => !keysBefore.has(valueKey(value))).length,
     description: 'duplicates in the array separately',
   },
-  { count: ({ list, newCount }) => new Set(list).size - newCount, description: 'the known elements' },
+  { count: ({ values, newCount }) => new Set(values).size - newCount, description: 'the known elements' },
   { count: () => 0, description: 'zero, as if it compared after merging' },
   { count: ({ newCount }) => newCount - 1, description: 'one too few' },
   { count: ({ newCount }) => newCount + 1, description: 'one too many' },

@@ -2,7 +2,7 @@ import type { Mistake } from '#checks'
 import { detectMissingDeduplication } from '#mistakes'
 import { workload } from '../bounds.ts'
 
-export const passesOnKnown: Mistake = {
+export const missingDeduplication: Mistake = {
   slug: 'passes-on-known',
   title: 'Missing deduplication',
   cause:

@@ -10,11 +10,11 @@ export const replacesOnMerge: Mistake = {
   fix: 'Take the union: keep your elements and add the incoming ones.',
   supersedes: ['new-count-off'],
   evidence(run) {
-    for (const { client, node, at, list, before, after } of findMerges(run, workload)) {
-      const incoming = new Set(list.map(valueKey))
-      const lost = [...before].filter((key) => !incoming.has(key))
-      if (incoming.size === 0 || lost.length === 0 || !areSetsEqual(after, incoming)) continue
-      return `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(before))} and merged ${formatValue(list)} from ${client}. Only ${formatValue(parseValueKeys(after))} remained.`
+    for (const { client, node, at, values, keysBefore, keysAfter } of findMerges(run, workload)) {
+      const incoming = new Set(values.map(valueKey))
+      const lost = [...keysBefore].filter((key) => !incoming.has(key))
+      if (incoming.size === 0 || lost.length === 0 || !areSetsEqual(keysAfter, incoming)) continue
+      return `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(keysBefore))} and merged ${formatValue(values)} from ${client}. Only ${formatValue(parseValueKeys(keysAfter))} remained.`
     }
     return undefined
   },

@@ -2,7 +2,7 @@ import type { Mistake } from '#checks'
 import { detectTypeCoercion } from '#mistakes'
 import { workload } from '../bounds.ts'
 
-export const stringlyElements: Mistake = {
+export const conflatesNumbersAndStrings: Mistake = {
   slug: 'stringly-elements',
   title: 'Numbers and strings are conflated',
   cause: 'Elements are used as object keys or converted to strings, so 1 and "1" collide.',

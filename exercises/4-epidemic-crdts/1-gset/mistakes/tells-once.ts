@@ -1,7 +1,7 @@
 import type { Mistake } from '#checks'
 import { detectNoRetransmission } from '#mistakes'
 
-export const tellsOnce: Mistake = {
+export const noRetransmission: Mistake = {
   slug: 'tells-once',
   title: 'No retransmission',
   cause: 'The replica sends each element once, so it never recovers from a partition or a lost message.',

@@ -26,7 +26,7 @@ export function findGossipedTombstones(
   const removed = new Map<Value, string>()
   for (const [key, removals] of getRemovalsByValue(run, workload)) {
     const value = parseValueKey(key)
-    const isOnlyRemoves = removals.every(({ request }) => request.type === workload.remove)
+    const isOnlyRemoves = removals.every(({ request }) => request.type === workload.removeType)
     if (isOnlyRemoves && removals.some(isAcknowledged) && isDistinctive(value)) removed.set(value, key)
   }
   const values = new Set(removed.keys())

@@ -4,7 +4,7 @@ import { findRemoveRequests, type RemoveRequest } from './removals.ts'
 /** Removes that succeeded even though the element wasn't in the node's set. */
 export function findInvalidRemoves(run: Run, workload: SetWorkload): RemoveRequest[] {
   return findRemoveRequests(run, workload).filter(
-    ({ wasVisible, operation }) => !wasVisible && operation.reply?.body.type === `${workload.remove}_ok`,
+    ({ wasVisible, operation }) => !wasVisible && operation.reply?.body.type === `${workload.removeType}_ok`,
   )
 }
 
@@ -23,9 +23,11 @@ export function wasWritten(
   target?: string,
 ): boolean {
   return index.operations.some(({ node, request, sent }) => {
-    const lists = [workload.merge?.list, workload.merge?.tombstones].map((field = '') => request[field])
+    const lists = [workload.merge?.valuesField, workload.merge?.tombstonesField].map(
+      (field = '') => request[field],
+    )
     const hasElement =
-      (request.type === workload.write && request[workload.field] === value) ||
+      (request.type === workload.writeType && request[workload.valueField] === value) ||
       lists.some((list) => Array.isArray(list) && list.includes(value))
     return hasElement && sent.event.id < arrival.id && (target === undefined || node === target)
   })

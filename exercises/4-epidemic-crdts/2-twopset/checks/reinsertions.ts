@@ -12,7 +12,10 @@ type Reinsertion = {
 }
 
 /** Skips merges that contain both an element and its tombstone, since their result is ambiguous. */
-function findReinsertions(run: Run, { write, field, merge, remove }: SetWorkload): Reinsertion[] {
+function findReinsertions(
+  run: Run,
+  { writeType, valueField, merge, removeType }: SetWorkload,
+): Reinsertion[] {
   const history = getReplicaHistory(run)
   const deliveryByBody = new Map(run.index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
   const removalTimes = new Map<string, number>()
@@ -23,9 +26,10 @@ function findReinsertions(run: Run, { write, field, merge, remove }: SetWorkload
     const ack = reply && deliveryByBody.get(reply.body)
     if (arrival === undefined || ack === undefined || !isAcknowledged(operation)) continue
     const getMergeField = (name: string | undefined) =>
-      request.type === merge?.write ? request[name ?? ''] : []
-    const removed = request.type === remove ? [request[field]] : getMergeField(merge?.tombstones)
-    const inserted = request.type === write ? [request[field]] : getMergeField(merge?.list)
+      request.type === merge?.writeType ? request[name ?? ''] : []
+    const removed =
+      request.type === removeType ? [request[valueField]] : getMergeField(merge?.tombstonesField)
+    const inserted = request.type === writeType ? [request[valueField]] : getMergeField(merge?.valuesField)
     for (const value of new Set(inserted as Value[])) {
       const key = valueKey(value)
       const removedAt = removalTimes.get(`${node} ${key}`)
@@ -38,7 +42,7 @@ function findReinsertions(run: Run, { write, field, merge, remove }: SetWorkload
           removedAt,
           at: arrival.at,
           wasRestored,
-          via: request.type === write ? 'add' : 'merge',
+          via: request.type === writeType ? 'add' : 'merge',
         })
       if (wasRestored) removalTimes.delete(`${node} ${key}`)
     }

@@ -49,8 +49,8 @@ export function findRemoveRequests(run: Run, workload: SetWorkload): RemoveReque
   return run.index.operations.flatMap((operation): RemoveRequest[] => {
     const { request, sent, node } = operation
     const [arrival] = sent.deliveries
-    if (request.type !== workload.remove || arrival === undefined) return []
-    const value = request[workload.field] as Value
+    if (request.type !== workload.removeType || arrival === undefined) return []
+    const value = request[workload.valueField] as Value
     return [{ operation, value, arrival, wasVisible: history.hadValue(node, valueKey(value), arrival) }]
   })
 }
@@ -102,7 +102,7 @@ export function findResurrections(run: Run, workload: SetWorkload): Resurrection
   for (const [key, removals] of getRemovalsByValue(run, workload)) {
     for (const { reply, node, request } of removals.filter(isAcknowledged)) {
       // A remove produces a `forget` event, but a merged tombstone may precede its element and produce none.
-      if (request.type === workload.remove) continue
+      if (request.type === workload.removeType) continue
       const sent = index.sent.find(({ event }) => event.body === reply?.body)
       const [ack] = sent?.deliveries ?? []
       if (ack !== undefined)
@@ -181,14 +181,14 @@ export function checkRemovedEverywhere(run: Run, workload: SetWorkload, withinMs
     const deadline = Math.max(healedAt, removal.reply.at, trace.plan.calmAt ?? 0) + withinMs
     if (trace.plan.until < deadline) continue
     const holders = [...index.liveNodes].filter((node) =>
-      history.spans(node, key).some(({ to }) => to === undefined || to.at > deadline),
+      history.spans(node, key).some(({ endEvent }) => endEvent === undefined || endEvent.at > deadline),
     )
     if (holders.length > 0)
       stale.push({ value: parseValueKey(key), removal, ackAt: removal.reply.at, deadline, holders })
   }
   const [first] = stale
   if (first === undefined)
-    return isAnyRemoved ? holds : { kind: 'idle', why: 'Not checked: no removal was acknowledged.' }
+    return isAnyRemoved ? holds : { kind: 'skipped', skipReason: 'Not checked: no removal was acknowledged.' }
   const { value, removal, ackAt, deadline, holders } = first
   const heal = trace.events.findLast((event) => event.kind === 'heal')
   const others =

@@ -46,7 +46,7 @@ const maxContextSteps = 4
 export function checkAgainstModel(run: Run): Finding {
   const { index } = run
   if (index.serverMessages.some(({ deliveries }) => deliveries.length > 0))
-    return { kind: 'idle', why: "Not checked: the replicas weren't isolated." }
+    return { kind: 'skipped', skipReason: "Not checked: the replicas weren't isolated." }
   const history = getReplicaHistory(run)
   const deliveryByBody = new Map(index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
   const models = new Map<string, TwoPhaseSet>()
@@ -79,7 +79,7 @@ export function checkAgainstModel(run: Run): Finding {
       steps: [...context, operation].map((update) => step.requested(update)),
     })
   }
-  return models.size > 0 ? holds : { kind: 'idle', why: 'Not checked: no update got a reply.' }
+  return models.size > 0 ? holds : { kind: 'skipped', skipReason: 'Not checked: no update got a reply.' }
 }
 
 function isUpdate({ type }: Body): boolean {

@@ -38,8 +38,10 @@ export const dropsEarlyTombstones: Mistake = {
     return [...getRemovalsByValue(run, workload)].some(([key, removals]) =>
       removals.some(({ node, request, sent }) => {
         const [arrival] = sent.deliveries
-        if (request.type === workload.remove || arrival === undefined) return false
-        return history.spans(node, key).some(({ from, to }) => from.id < arrival.id && to === undefined)
+        if (request.type === workload.removeType || arrival === undefined) return false
+        return history
+          .spans(node, key)
+          .some(({ startEvent, endEvent }) => startEvent.id < arrival.id && endEvent === undefined)
       }),
     )
   },
@@ -47,5 +49,5 @@ export const dropsEarlyTombstones: Mistake = {
 
 function isCausedByMerge({ trace, index }: Run, { cause }: TraceEvent): boolean {
   const trigger = trace.events[cause ?? -1]
-  return trigger?.kind === 'deliver' && index.sent[trigger.message]?.event.body.type !== workload.remove
+  return trigger?.kind === 'deliver' && index.sent[trigger.message]?.event.body.type !== workload.removeType
 }

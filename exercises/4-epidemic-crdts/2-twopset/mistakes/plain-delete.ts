@@ -4,7 +4,7 @@ import { workload } from '../bounds.ts'
 import { findGossipedTombstones, isDistinctive } from '../checks/gossiped-tombstones.ts'
 import { findResurrectingMessage, findResurrections } from '../checks/removals.ts'
 
-export const plainDelete: Mistake = {
+export const noTombstones: Mistake = {
   slug: 'plain-delete',
   title: 'No tombstones',
   cause:

@@ -11,7 +11,7 @@ import { containsValue, type Operation } from '#trace'
 import { workload } from '../bounds.ts'
 import { findRemoveRequests } from '../checks/removals.ts'
 
-export const removePoisonsUnseen: Mistake = {
+export const tombstonesAbsentElement: Mistake = {
   slug: 'remove-poisons-unseen',
   title: 'Removing an absent element leaves a tombstone',
   cause:
@@ -57,7 +57,7 @@ function getDeliveryId({ sent }: Operation): number {
 
 function hasMergedTombstone({ index }: Run, value: unknown): boolean {
   return index.operations.some(({ request }) => {
-    const list = request[workload.merge?.tombstones ?? '']
+    const list = request[workload.merge?.tombstonesField ?? '']
     return Array.isArray(list) && list.some((other) => other === value)
   })
 }

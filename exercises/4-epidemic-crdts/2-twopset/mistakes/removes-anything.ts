@@ -2,7 +2,7 @@ import { formatTime, formatValue, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
 import { findInvalidRemoves, wasKnown, wasWritten } from '../checks/invalid-removes.ts'
 
-export const removesAnything: Mistake = {
+export const removesAbsentElement: Mistake = {
   slug: 'removes-anything',
   title: 'Removing an absent element succeeds',
   cause: 'remove replies "remove_ok" whether or not the element is present.',

@@ -16,7 +16,7 @@ export const tombstonesNotMerged: Mistake = {
       if (event.kind !== 'learn' && event.kind !== 'forget') continue
       const cause = trace.events[event.cause ?? -1]
       if (cause?.kind !== 'deliver') continue
-      const isRemove = index.sent[cause.message]?.event.body.type === workload.remove
+      const isRemove = index.sent[cause.message]?.event.body.type === workload.removeType
       if (event.kind === 'forget' && !(isRemove && isClient(cause.src))) return undefined
       if (event.kind === 'learn' && !isClient(cause.src)) isGossiped = true
     }

@@ -28,9 +28,9 @@ export function checkConvergence(run: Run, withinMs: number): Finding {
   const healedAt = lastHealTime(findPartitions(run)) ?? 0
   const deadline = Math.max(updatedAt, healedAt) + withinMs
   if (plan.until < deadline)
-    return { kind: 'idle', why: 'Not checked: the run ends before the convergence deadline.' }
+    return { kind: 'skipped', skipReason: 'Not checked: the run ends before the convergence deadline.' }
   if (updates.length === 0)
-    return { kind: 'idle', why: 'Not checked: no "write" or "kv_merge" was acknowledged.' }
+    return { kind: 'skipped', skipReason: 'Not checked: no "write" or "kv_merge" was acknowledged.' }
 
   const deadlineId = events.find(({ at }) => at > deadline)?.id
   for (const winner of findWinners(run)) {

@@ -58,9 +58,9 @@ export function checkNoPhantomEntries(run: Run): Finding {
   if (phantom === undefined) return holds
   return fail({
     reason: 'phantom-value',
-    message: `${phantom.from.node} has ${formatKeyValue(phantom)}, which no client wrote.`,
+    message: `${phantom.startEvent.node} has ${formatKeyValue(phantom)}, which no client wrote.`,
     value: phantom.entryId,
     actual: phantom.value,
-    steps: [describeStoreChange(run, phantom.from)],
+    steps: [describeStoreChange(run, phantom.startEvent)],
   })
 }

@@ -56,9 +56,9 @@ const getUpdatesByEntryId = memoizePerRun((run) => {
 export function findStoredUpdates(run: Run, node: string, key: string) {
   return getStoreHistory(run)
     .spans(node, key)
-    .flatMap(({ entryId, from }) => {
+    .flatMap(({ entryId, startEvent }) => {
       const update = getUpdatesByEntryId(run).get(entryId)
-      return update === undefined ? [] : [{ update, event: from }]
+      return update === undefined ? [] : [{ update, event: startEvent }]
     })
 }
 

@@ -92,7 +92,7 @@ function failLosingWrite(run: Run, { write, winner }: LosingWrite): Finding {
     actual: write.entry,
     steps: [
       describeUpdate(winner),
-      winner.node !== node && span && describeStoreChange(run, span.from),
+      winner.node !== node && span && describeStoreChange(run, span.startEvent),
       ...clockJumps,
       step.cause(describeUpdate(write)),
     ],

@@ -1,7 +1,7 @@
 import type { Mistake, Run } from '#checks'
 import { detectLosingWrite, getLosingWrites } from '../checks/writes-win.ts'
 
-export const ignoresSeen: Mistake = {
+export const ignoresRemoteTimestamps: Mistake = {
   slug: 'ignores-seen',
   title: 'Timestamps ignore remote entries',
   cause:

@@ -1,7 +1,7 @@
 import type { Mistake } from '#checks'
 import { clockPrecisionSeconds, detectLosingWrite, getLosingWrites } from '../checks/writes-win.ts'
 
-export const lostEpsilon: Mistake = {
+export const incrementLostToRounding: Mistake = {
   slug: 'lost-epsilon',
   title: 'Timestamp increment lost to rounding',
   cause:

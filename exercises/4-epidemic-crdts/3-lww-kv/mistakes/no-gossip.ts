@@ -7,6 +7,12 @@ export const noGossip: Mistake = {
   cause: "Writes are stored locally and never sent to peers. Clients don't call kv_merge for you.",
   fix: 'Periodically send the store to a random peer: node.every(200, …).',
   supersedes: ['merged-not-gossiped', 'sent-once'],
-  evidence: (run) => detectNoForwarding(run, { write: 'write', field: 'value', read: 'kv_read', list: '' }),
+  evidence: (run) =>
+    detectNoForwarding(run, {
+      writeType: 'write',
+      valueField: 'value',
+      readType: 'kv_read',
+      valuesField: '',
+    }),
   isRefutedBy: hasServerMessages,
 }

@@ -9,7 +9,7 @@ import {
 import type { SentMessage } from '#trace'
 import { findPeersMissing, findWinners, storedUpdateAt } from '../checks/updates.ts'
 
-export const sentOnce: Mistake = {
+export const noRetransmission: Mistake = {
   slug: 'sent-once',
   title: 'No retransmission',
   cause: 'Each write is sent to the peers only once, so a dropped message is never recovered.',

@@ -19,11 +19,13 @@ export const futureEntryGoal: CoverageGoal = {
   name: 'a node receives a write for a key whose stored timestamp is ahead of its clock',
   isMet(run) {
     const readClock = createClockReader(run.trace)
-    return findStoreWrites(run.index, { write: 'write', read: 'kv_read' }).some(({ node, key, received }) => {
-      const stored = storedUpdateAt(run, node, key, received.id)
-      return (
-        stored !== undefined && stored.node !== node && stored.entry.ts > readClock(node, received) / 1000
-      )
-    })
+    return findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' }).some(
+      ({ node, key, received }) => {
+        const stored = storedUpdateAt(run, node, key, received.id)
+        return (
+          stored !== undefined && stored.node !== node && stored.entry.ts > readClock(node, received) / 1000
+        )
+      },
+    )
   },
 }

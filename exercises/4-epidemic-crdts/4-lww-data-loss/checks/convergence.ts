@@ -44,7 +44,10 @@ export function checkConvergence(run: Run, withinMs: number, survivors?: 'one' |
     ({ expected }) => survivors === undefined || survivors === (expected.length === 1 ? 'one' : 'several'),
   )
   if (finalReads.length === 0)
-    return { kind: 'idle', why: 'Not checked: no client read a key after the convergence deadline.' }
+    return {
+      kind: 'skipped',
+      skipReason: 'Not checked: no client read a key after the convergence deadline.',
+    }
   for (const { read, expected, quietSince } of finalReads) {
     const { versions = [], node, key, received } = read
     const missing = expected.find((write) => !returnsWrite(read, write))

@@ -47,7 +47,7 @@ export const getWrites = memoizePerRun((run) => {
   const isLww = isLwwMode(run)
   // Each client writes through a single node, so that node can number the client's writes to each key.
   const counters = new Map<string, number>()
-  return findStoreWrites(run.index, { write: 'vv_write', read: 'vv_read' })
+  return findStoreWrites(run.index, { writeType: 'vv_write', readType: 'vv_read' })
     .filter(({ operation }) => operation.reply?.body.type !== 'error')
     .map((write): VersionedWrite => {
       const { request, client, reply } = write.operation

@@ -31,7 +31,7 @@ function findGossipReplacements(run: Run) {
     if (removed === undefined || sender === undefined || isClient(sender)) return []
     return getStoreHistory(run)
       .entriesAt(event.node, removed.key, event.id + 1)
-      .filter(({ from }) => from.cause === event.cause)
+      .filter(({ startEvent }) => startEvent.cause === event.cause)
       .flatMap(({ entryId }) => writes.get(entryId) ?? [])
       .map((added) => ({ event, sender, removed, added }))
   })

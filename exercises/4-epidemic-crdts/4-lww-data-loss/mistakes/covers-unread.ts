@@ -2,7 +2,7 @@ import { formatList, getVectorEntry, type Mistake } from '#checks'
 import { consequencesOfWrongVectors, getVvModeWrites } from '../checks/vectors.ts'
 import { formatWrite } from '../checks/writes.ts'
 
-export const coversUnread: Mistake = {
+export const dominatesUnreadVersions: Mistake = {
   slug: 'covers-unread',
   title: 'Write dominates versions its client never read',
   cause:

@@ -2,7 +2,7 @@ import { findTriggeringSender, formatTime, formatValue, type Mistake } from '#ch
 import { isClient } from '#trace'
 import { formatVersion, getWrites } from '../checks/writes.ts'
 
-export const keepsCopies: Mistake = {
+export const duplicateVersions: Mistake = {
   slug: 'keeps-copies',
   title: 'Duplicate versions',
   // The array grows exponentially, so the program can hang or run out of memory.

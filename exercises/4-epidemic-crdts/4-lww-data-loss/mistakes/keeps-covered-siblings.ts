@@ -2,7 +2,7 @@ import type { Mistake } from '#checks'
 import { formatRead, getReads } from '../checks/reads.ts'
 import { findNewerVersion, formatVersion } from '../checks/writes.ts'
 
-export const keepsCoveredSiblings: Mistake = {
+export const keepsDominatedVersions: Mistake = {
   slug: 'keeps-covered-siblings',
   title: 'Dominated versions are kept',
   cause:

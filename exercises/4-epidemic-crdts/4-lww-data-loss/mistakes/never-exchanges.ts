@@ -2,7 +2,7 @@ import { formatTime, type Mistake } from '#checks'
 import { findFinalReads } from '../checks/convergence.ts'
 import { formatWrite } from '../checks/writes.ts'
 
-export const neverExchanges: Mistake = {
+export const noReplication: Mistake = {
   slug: 'never-exchanges',
   title: 'No replication',
   cause: "Each node stores its own clients' writes and never sends them to its peers.",

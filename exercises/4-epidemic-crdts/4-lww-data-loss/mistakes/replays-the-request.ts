@@ -2,7 +2,7 @@ import { formatTime, getVectorEntry, type Mistake } from '#checks'
 import { formatRead, getReads } from '../checks/reads.ts'
 import { consequencesOfWrongVectors } from '../checks/vectors.ts'
 
-export const replaysTheRequest: Mistake = {
+export const forwardsRequestInsteadOfVersion: Mistake = {
   slug: 'replays-the-request',
   title: 'Request forwarded instead of the version',
   cause:

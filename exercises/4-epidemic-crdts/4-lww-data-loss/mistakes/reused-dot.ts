@@ -2,7 +2,7 @@ import { formatOccurrences, getVectorEntry, type Mistake } from '#checks'
 import { consequencesOfWrongVectors, getVvModeWrites } from '../checks/vectors.ts'
 import { formatWrite } from '../checks/writes.ts'
 
-export const reusedDot: Mistake = {
+export const reusedCounter: Mistake = {
   slug: 'reused-dot',
   title: 'Counter value reused',
   cause:

@@ -3,7 +3,7 @@ import { type FinalRead, findFinalReads } from '../checks/convergence.ts'
 import { returnsWrite } from '../checks/reads.ts'
 import { findMessagesWithWrite, getWrites, isLost, isLwwMode, type VersionedWrite } from '../checks/writes.ts'
 
-export const toldOnce: Mistake = {
+export const noRetransmission: Mistake = {
   slug: 'told-once',
   title: 'No retransmission',
   cause: 'Each write is sent only once, so a peer that is unreachable at that moment never receives it.',

@@ -3,7 +3,7 @@ import { findFinalReads } from '../checks/convergence.ts'
 import { formatRead, returnsWrite } from '../checks/reads.ts'
 import { formatVersion, isLwwMode, type VersionedWrite } from '../checks/writes.ts'
 
-export const vectorsBeforeClocks: Mistake = {
+export const vectorsOverrideTimestamps: Mistake = {
   slug: 'vectors-before-clocks',
   title: 'Vectors override timestamps in lww mode',
   cause: 'A dominating version wins even if its timestamp is earlier, as it would in vv mode.',

@@ -17,7 +17,7 @@ export const schedules: ScheduleSpace = {
     write('tea', { c1: 1, c2: 1, c3: 1 }),
   ],
   inOrder: true,
-  messages: 2,
+  maxMessagesPerLink: 2,
   plan(nodes, requests, faultsEndAt) {
     const workload = new VersionedWorkload(nodes)
     workload.operations.push(...requests.map((request, index) => ({ ...request, client: `c${index + 1}` })))

@@ -20,7 +20,10 @@ import { findWrite, getWrites } from './writes.ts'
 export function checkConvergence(run: Run, withinMs: number): Finding {
   const deadline = findDeadline(run, withinMs)
   if (deadline === undefined)
-    return { kind: 'idle', why: 'There were no writes, or the run ended before the convergence deadline.' }
+    return {
+      kind: 'skipped',
+      skipReason: 'There were no writes, or the run ended before the convergence deadline.',
+    }
   const rule = `Replicas should converge within ${formatTime(withinMs)} of the last write or heal`
   const divergence = findDivergence(run, deadline)
   if (divergence !== undefined) {
@@ -29,7 +32,7 @@ export function checkConvergence(run: Run, withinMs: number): Finding {
     const staleWrite = findWrite(run, staleEntry)
     const steps = write
       ? [describeWrite(write), ...explainMissingWrite(run, write, staleNode, deadline)]
-      : [describeStoreChange(run, newest.from)]
+      : [describeStoreChange(run, newest.startEvent)]
     return fail({
       reason: 'not-converged',
       message: `${rule}. ${formatList(upToDateNodes)} had ${formatKeyValue(newest)}, but ${staleNode} had ${formatKeyValue(staleEntry)}.`,

@@ -62,7 +62,7 @@ function isAccurate(
 
 function measureLags(run: Run, writes: StoreWrite[], node: string, until: TracePoint): number[] {
   return writes.flatMap((write) => {
-    const stored = getStoreHistory(run).spansOfEntry(node, write)[0]?.from
+    const stored = getStoreHistory(run).spansOfEntry(node, write)[0]?.startEvent
     return write.node !== node && stored && stored.id < until.id ? [stored.at - write.received.at] : []
   })
 }

@@ -22,33 +22,33 @@ export function checkNewestKept(run: Run, withinMs: number): Finding {
 function findPhantom(run: Run): Violation | undefined {
   const phantom = getStoreHistory(run).allSpans.find((span) => {
     const write = findWrite(run, span)
-    return write === undefined || write.received.id > span.from.id
+    return write === undefined || write.received.id > span.startEvent.id
   })
   if (phantom === undefined) return undefined
   return fail({
     reason: 'phantom-value',
-    message: `${phantom.from.node} had ${formatKeyValue(phantom)}, which no client had written.`,
+    message: `${phantom.startEvent.node} had ${formatKeyValue(phantom)}, which no client had written.`,
     value: phantom.entryId,
     actual: phantom.value,
-    steps: [describeStoreChange(run, phantom.from)],
+    steps: [describeStoreChange(run, phantom.startEvent)],
   })
 }
 
 function findRevert(run: Run): Violation | undefined {
   const history = getStoreHistory(run)
   for (const span of history.allSpans) {
-    const { node, id } = span.from
+    const { node, id } = span.startEvent
     const [original] = history.spansOfEntry(node, span)
     if (original === undefined || original === span) continue
     const replacement = history.entryAt(node, span.key, id)
-    const removal = replacement?.from ?? original.to
+    const removal = replacement?.startEvent ?? original.endEvent
     return fail({
       reason: 'value-reverted',
       message: `${node} went from ${formatKeyValue(replacement)} back to ${formatKeyValue(span)}. A replaced value must never return.`,
       value: span.entryId,
       expected: replacement?.value,
       actual: span.value,
-      steps: [original.from, removal, span.from].map(
+      steps: [original.startEvent, removal, span.startEvent].map(
         (event) => event && event.kind !== 'crash' && describeStoreChange(run, event),
       ),
     })
@@ -79,15 +79,15 @@ function findLostWrite(run: Run, withinMs: number): Violation | undefined {
     if (stale === undefined) continue
     return fail({
       reason: 'overwritten-value-kept',
-      message: `${stale.from.node} ended the run with ${formatKeyValue(stale)}, although a client had overwritten that value with ${formatValue(write.value)} on ${write.node}.`,
+      message: `${stale.startEvent.node} ended the run with ${formatKeyValue(stale)}, although a client had overwritten that value with ${formatValue(write.value)} on ${write.node}.`,
       at: deadline,
       value: write.entryId,
       expected: write.value,
       actual: stale.value,
       steps: [
-        describeStoreChange(run, previous.from),
+        describeStoreChange(run, previous.startEvent),
         describeWrite(write),
-        ...explainMissingWrite(run, write, stale.from.node, deadline),
+        ...explainMissingWrite(run, write, stale.startEvent.node, deadline),
       ],
     })
   }

@@ -21,7 +21,11 @@ export function checkStoreReads(run: Run): Finding {
     const { request, node, sent, reply } = operation
     const key = String(request.key)
     const [received] = sent.deliveries
-    if (request.type !== requestTypes.read || received === undefined || !history.observedKeys.includes(key))
+    if (
+      request.type !== requestTypes.readType ||
+      received === undefined ||
+      !history.observedKeys.includes(key)
+    )
       continue
     // Skip delayed replies, because the store may have changed in the meantime.
     if (reply !== undefined && reply.at > received.at) continue

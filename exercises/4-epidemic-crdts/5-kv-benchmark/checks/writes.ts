@@ -61,7 +61,7 @@ function findInvisibleWrite(run: Run, write: StoreWrite): Violation | undefined 
   const previous = history.entryAt(node, key, received.id)
   const changes = history
     .spans(node, key)
-    .filter(({ from }) => from.id > received.id && from.at <= acknowledged.at)
+    .filter(({ startEvent }) => startEvent.id > received.id && startEvent.at <= acknowledged.at)
   // If the reply was delayed, a newer write may have won in the meantime.
   if (acknowledged.at > received.at && changes.length > 0) return undefined
   if ([previous, ...changes].some((entry) => entry?.entryId === entryId)) return undefined
@@ -72,7 +72,7 @@ function findInvisibleWrite(run: Run, write: StoreWrite): Violation | undefined 
     expected: write.value,
     actual: previous?.value,
     steps: [
-      previous && describeStoreChange(run, previous.from),
+      previous && describeStoreChange(run, previous.startEvent),
       describeWrite(write),
       step.replied(write.operation),
     ],

@@ -22,13 +22,13 @@ export const arrivalOrderWins: Mistake = {
     const history = getStoreHistory(run)
     const replacements = new Map<string, EventOf<'learn'>>()
     for (const span of history.allSpans) {
-      const { node, id, at } = span.from
-      const previous = history.spans(node, span.key).findLast(({ from }) => from.id < id)
+      const { node, id, at } = span.startEvent
+      const previous = history.spans(node, span.key).findLast(({ startEvent }) => startEvent.id < id)
       if (previous === undefined || previous.entryId === span.entryId || !arrivedByGossip(run, span)) continue
       const reverse = replacements.get(`${span.entryId} > ${previous.entryId}`)
       if (reverse !== undefined)
         return `At ${formatTime(reverse.at)}, ${reverse.node} replaced ${formatKeyValue(span)} with ${formatValue(previous.value)}. At ${formatTime(at)}, ${node} did the reverse.`
-      replacements.set(`${previous.entryId} > ${span.entryId}`, span.from)
+      replacements.set(`${previous.entryId} > ${span.entryId}`, span.startEvent)
     }
     return undefined
   },
@@ -39,8 +39,8 @@ function arrivedByGossip(run: Run, span: EntrySpan): boolean {
   if (write === undefined) return false
   return run.index.serverMessages.some(
     ({ event, deliveries }) =>
-      event.dest === span.from.node &&
-      deliveries.some(({ at }) => at === span.from.at) &&
+      event.dest === span.startEvent.node &&
+      deliveries.some(({ at }) => at === span.startEvent.at) &&
       containsJson(event.body, write.value),
   )
 }

@@ -1,7 +1,7 @@
 import type { Mistake } from '#checks'
 import { createSendCounter, detectMiscount } from '../checks/cost-reports.ts'
 
-export const countsAnswersAsGossip: Mistake = {
+export const countsRepliesAsGossip: Mistake = {
   slug: 'counts-answers-as-gossip',
   title: 'Replies counted as gossip',
   cause:

@@ -31,6 +31,7 @@ function countReplicatedWrites(run: Run, node: string, fromId: number, toId: num
   const remoteWrites = getWrites(run).filter((write) => write.node !== node)
   const remoteIds = new Set(remoteWrites.map(({ entryId }) => entryId))
   return getStoreHistory(run).allSpans.filter(
-    ({ from, entryId }) => from.node === node && from.id > fromId && from.id < toId && remoteIds.has(entryId),
+    ({ startEvent, entryId }) =>
+      startEvent.node === node && startEvent.id > fromId && startEvent.id < toId && remoteIds.has(entryId),
   ).length
 }

@@ -11,7 +11,7 @@ export const falsyIsMissing: Mistake = {
   supersedes: ['own-keys-only'],
   evidence(run) {
     const writes = getWrites(run).filter(({ acknowledged }) => acknowledged !== undefined)
-    const reads = run.index.operations.filter(({ request }) => request.type === requestTypes.read)
+    const reads = run.index.operations.filter(({ request }) => request.type === requestTypes.readType)
     const misses = reads.filter(isKeyNotFound).flatMap((read) => {
       const write = writes.findLast(
         ({ node, key, received }) =>

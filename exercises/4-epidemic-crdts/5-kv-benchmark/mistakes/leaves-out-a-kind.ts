@@ -2,7 +2,7 @@ import type { Mistake, Run } from '#checks'
 import { isForward } from '#trace'
 import { createSendCounter, detectMiscount, getReports } from '../checks/cost-reports.ts'
 
-export const leavesOutAKind: Mistake = {
+export const uncountedMessageType: Mistake = {
   slug: 'leaves-out-a-kind',
   title: 'One message type is not counted',
   cause:

@@ -10,5 +10,9 @@ export const nanOnEmpty: Mistake = {
     "msgs_per_write divides by the node's client writes, and some nodes have none. 0 / 0 is NaN and 5 / 0 is Infinity, and JSON can't represent either.",
   fix: 'Report 0 until the node has received a client write.',
   evidence: (run) =>
-    detectDivisionByZero(run, { report: reportType, ratio: 'msgs_per_write', by: requestTypes.write }),
+    detectDivisionByZero(run, {
+      requestType: reportType,
+      ratioField: 'msgs_per_write',
+      denominatorType: requestTypes.writeType,
+    }),
 }

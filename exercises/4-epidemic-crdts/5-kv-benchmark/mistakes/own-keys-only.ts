@@ -2,7 +2,7 @@ import { getStoreHistory, type Mistake } from '#checks'
 import { detectMiscount } from '../checks/cost-reports.ts'
 import { getWrites } from '../checks/writes.ts'
 
-export const ownKeysOnly: Mistake = {
+export const replicatedKeysNotCounted: Mistake = {
   slug: 'own-keys-only',
   title: 'Replicated keys are not counted',
   cause: "keys_stored counts only the keys written by this node's clients.",

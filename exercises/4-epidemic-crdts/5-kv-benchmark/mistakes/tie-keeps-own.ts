@@ -2,7 +2,7 @@ import { formatKeyValue, formatTime, getStoreHistory, hasDiverged, type Mistake 
 import type { StoreWrite } from '#trace'
 import { getWrites, wasDelivered } from '../checks/writes.ts'
 
-export const tieKeepsOwn: Mistake = {
+export const noTieBreaker: Mistake = {
   slug: 'tie-keeps-own',
   title: 'No tie-breaker for equal timestamps',
   cause:

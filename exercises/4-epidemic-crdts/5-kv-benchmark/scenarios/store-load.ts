@@ -1,9 +1,9 @@
 import { pickRandom, type Rng, randInt, randomDistinctValues, type TimedRequest } from '#scenarios'
 
-/** `write` and `read` are message types; `writes` and `reads` are request counts. */
+/** `writes` and `reads` are request counts. */
 export type StoreLoad = {
-  write: string
-  read: string
+  writeType: string
+  readType: string
   keys: readonly string[]
   writes: number
   reads: number
@@ -28,14 +28,14 @@ export function buildStoreLoad(rng: Rng, nodes: readonly string[], load: StoreLo
     return {
       at: pickTime(load.writes, index),
       node: pickRandom(rng, writableNodes),
-      body: { type: load.write, key, value },
+      body: { type: load.writeType, key, value },
     }
   })
   const reads = Array.from({ length: load.reads }, (_, index): TimedRequest => {
     return {
       at: pickTime(load.reads, index),
       node: pickRandom(rng, nodes),
-      body: { type: load.read, key: pickRandom(rng, keys) },
+      body: { type: load.readType, key: pickRandom(rng, keys) },
     }
   })
   return [...writes, ...reads].sort((a, b) => a.at - b.at)

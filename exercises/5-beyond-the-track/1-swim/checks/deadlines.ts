@@ -32,7 +32,7 @@ export function checkDropPropagated(run: Run): Finding {
   const first =
     crash && getMemberHistory(run, crash.node).find(({ state, at }) => state === 'dropped' && at >= crash.at)
   if (crash === undefined || first === undefined)
-    return { kind: 'idle', why: 'Not checked: no node dropped the crashed node.' }
+    return { kind: 'skipped', skipReason: 'Not checked: no node dropped the crashed node.' }
   return checkAllLists(run, {
     reason: 'drop-not-propagated',
     member: crash.node,

@@ -2,7 +2,7 @@ import { formatTime, type Mistake } from '#checks'
 import { findFalseDrop } from '../checks/accuracy.ts'
 import { findRefutation, mentionsPair } from '../checks/history.ts'
 
-export const deniesWithOldNumber: Mistake = {
+export const refutesWithOldIncarnation: Mistake = {
   slug: 'denies-with-old-number',
   title: "A suspect doesn't raise its incarnation",
   cause: 'At the same incarnation, "suspect" overrides "alive", so the refutation has no effect.',

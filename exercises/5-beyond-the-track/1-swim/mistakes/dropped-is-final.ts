@@ -1,7 +1,7 @@
 import { formatTime, getMemberHistory, type Mistake } from '#checks'
 import { findCrash, findRefutation, mentionsPair } from '../checks/history.ts'
 
-export const droppedIsFinal: Mistake = {
+export const droppedNodeCannotRejoin: Mistake = {
   slug: 'dropped-is-final',
   title: "A dropped node can't rejoin",
   cause: 'Updates about a dropped node are ignored, even with a higher incarnation.',

@@ -2,7 +2,7 @@ import { formatTime, type Mistake } from '#checks'
 import { findFalseDrop } from '../checks/accuracy.ts'
 import { getAllChanges } from '../checks/history.ts'
 
-export const dropsAtOnce: Mistake = {
+export const noSuspicionPeriod: Mistake = {
   slug: 'drops-at-once',
   title: 'No suspicion period',
   cause: "A slow node is dropped before it can show that it's alive.",

@@ -3,7 +3,7 @@ import { containsValue } from '#trace'
 import { findForgedIncarnation } from '../checks/accuracy.ts'
 import { findTriggerMessage, mentionsPair } from '../checks/history.ts'
 
-export const raisesForOthers: Mistake = {
+export const raisesPeerIncarnation: Mistake = {
   slug: 'raises-for-others',
   title: "A node raises a peer's incarnation",
   cause:

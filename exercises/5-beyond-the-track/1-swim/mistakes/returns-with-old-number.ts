@@ -2,7 +2,7 @@ import { formatTime, type Mistake } from '#checks'
 import { checkRejoin } from '../checks/deadlines.ts'
 import { findCrash, findRefutation } from '../checks/history.ts'
 
-export const returnsWithOldNumber: Mistake = {
+export const rejoinsWithOldIncarnation: Mistake = {
   slug: 'returns-with-old-number',
   title: "A restarted node doesn't refute being dropped",
   cause:

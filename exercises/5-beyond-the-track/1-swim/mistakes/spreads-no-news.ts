@@ -2,7 +2,7 @@ import { formatTime, type Mistake, type Run } from '#checks'
 import { disseminateWithinMs } from '../bounds.ts'
 import { findCrash, findTriggerMessage, getAllChanges } from '../checks/history.ts'
 
-export const spreadsNoNews: Mistake = {
+export const updatesNotGossiped: Mistake = {
   slug: 'spreads-no-news',
   title: 'Membership updates are not gossiped',
   cause:

@@ -12,7 +12,14 @@ import {
 import { gammaTail } from '#statistics'
 import { maxUpdateIntervalMs, minGaps, normalModel, tolerance } from '../bounds.ts'
 import { asRecord } from './heartbeats.ts'
-import { mean, type Reading, type Rules, referenceRules, replay, replayReference } from './replay.ts'
+import {
+  type DetectorRules,
+  mean,
+  type PhiReading,
+  referenceRules,
+  replay,
+  replayReference,
+} from './replay.ts'
 
 export function checkPhi(run: Run): Finding {
   const wrong = replayReference(run).readings.find((reading) => !isWithinTolerance(reading))
@@ -23,7 +30,7 @@ export function checkPhi(run: Run): Finding {
 export function detectRuleChange(
   run: Run,
   description: string,
-  ...changes: Partial<Rules>[]
+  ...changes: Partial<DetectorRules>[]
 ): string | undefined {
   const wrong = replayReference(run).readings.find((reading) => !isWithinTolerance(reading))
   if (wrong === undefined) return undefined
@@ -57,7 +64,7 @@ export function checkNormalPhi(run: Run): Finding {
   return holds
 }
 
-function normalPhi({ peerState, at, expected }: Reading, correction: 0 | 1): number | undefined {
+function normalPhi({ peerState, at, expected }: PhiReading, correction: 0 | 1): number | undefined {
   if (peerState === undefined || peerState.gaps.length < minGaps) return expected
   const meanGap = mean(peerState.gaps)
   const squares = peerState.gaps.reduce((sum, gap) => sum + (gap - meanGap) ** 2, 0)
@@ -113,23 +120,23 @@ export function checkUpdateInterval(run: Run): Finding {
 
 /** An unknown peer may be omitted or reported as 0. */
 function isWithinTolerance(
-  { actual, expected }: Pick<Reading, 'actual' | 'expected'>,
+  { actual, expected }: Pick<PhiReading, 'actual' | 'expected'>,
   { relative, absolute } = tolerance,
 ): boolean {
   if (expected === undefined) return actual === undefined || actual === 0
   return typeof actual === 'number' && Math.abs(actual - expected) <= Math.max(absolute, relative * expected)
 }
 
-function formatPhi(phi: Reading['actual']): string {
+function formatPhi(phi: PhiReading['actual']): string {
   return typeof phi === 'number' ? formatNumber(phi) : formatValue(phi)
 }
 
-function describeMismatch({ node, peer, at, actual, expected }: Reading): string {
+function describeMismatch({ node, peer, at, actual, expected }: PhiReading): string {
   return `At ${formatTime(at)}, ${node}'s φ for ${peer} should be ${expected === undefined ? 'omitted' : formatNumber(expected)}, but it reported ${formatPhi(actual)}.`
 }
 
 /** Blames the node that computed φ. The finding's `value` is the peer, which the chart follows. */
-function failReading(reading: Reading): Finding {
+function failReading(reading: PhiReading): Finding {
   const { node, peer, at, peerState, reply, expected, actual } = reading
   const gaps = peerState?.gaps ?? []
   const summary = gaps.length < minGaps ? `fewer than ${minGaps}` : `with a mean of ${formatTime(mean(gaps))}`

@@ -4,7 +4,7 @@ import { maxGaps, minGaps } from '../bounds.ts'
 import { asRecord, compareEntries, type Entry, parseTable } from './heartbeats.ts'
 
 /** The failure detector's parameters. Known mistakes are modeled by overriding them. */
-export type Rules = {
+export type DetectorRules = {
   isNewer(entry: Entry, stored: Entry): boolean
   resetsGaps: boolean
   usesWallClock: boolean
@@ -12,7 +12,7 @@ export type Rules = {
   divisor: number
 }
 
-export const referenceRules: Rules = {
+export const referenceRules: DetectorRules = {
   isNewer: (entry, stored) => compareEntries(entry, stored) > 0,
   resetsGaps: true,
   usesWallClock: false,
@@ -24,7 +24,7 @@ export const referenceRules: Rules = {
 type PeerState = { entry: Entry; delivery: EventOf<'deliver'>; at: number; gaps: number[] }
 
 /** A reported φ and its expected value. `peerState` and `expected` are undefined for an unknown peer. */
-export type Reading = {
+export type PhiReading = {
   node: string
   peer: string
   at: number
@@ -37,10 +37,13 @@ export type Reading = {
 export const mean = (numbers: number[]) => numbers.reduce((sum, value) => sum + value, 0) / numbers.length
 
 /** Runs a model detector on the tables that each node received. `updateCount` totals the accepted entries. */
-export function replay({ trace, index }: Run, rules: Rules): { readings: Reading[]; updateCount: number } {
+export function replay(
+  { trace, index }: Run,
+  rules: DetectorRules,
+): { readings: PhiReading[]; updateCount: number } {
   const tables = new Map<string, Map<string, PeerState>>()
   const clockOffsets = new Map<string, number>()
-  const readings: Reading[] = []
+  const readings: PhiReading[] = []
   let updateCount = 0
   for (const event of trace.events) {
     if (event.kind === 'start') tables.set(event.node, new Map())
@@ -80,6 +83,6 @@ export function replay({ trace, index }: Run, rules: Rules): { readings: Reading
 
 export const replayReference = memoizePerRun((run) => replay(run, referenceRules))
 
-function computePhi({ at, gaps }: PeerState, now: number, { divisor }: Rules): number {
+function computePhi({ at, gaps }: PeerState, now: number, { divisor }: DetectorRules): number {
   return gaps.length < minGaps ? 0 : (now - at) / (mean(gaps) * divisor)
 }

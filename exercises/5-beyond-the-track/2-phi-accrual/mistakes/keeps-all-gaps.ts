@@ -1,7 +1,7 @@
 import type { Mistake } from '#checks'
 import { detectRuleChange } from '../checks/phi.ts'
 
-export const keepsAllGaps: Mistake = {
+export const noSlidingWindow: Mistake = {
   slug: 'keeps-all-gaps',
   title: 'No sliding window',
   cause: 'The longer a node runs, the less its mean gap reflects current network conditions.',

@@ -1,7 +1,7 @@
 import type { Mistake } from '#checks'
 import { detectRuleChange } from '../checks/phi.ts'
 
-export const outageIsAGap: Mistake = {
+export const outageCountedAsGap: Mistake = {
   slug: 'outage-is-a-gap',
   title: 'The outage counts as a gap',
   cause: 'One huge gap inflates the mean, so φ rises too slowly for a node that recently crashed.',

@@ -2,7 +2,7 @@ import type { Mistake } from '#checks'
 import { compareEntries } from '../checks/heartbeats.ts'
 import { detectRuleChange } from '../checks/phi.ts'
 
-export const repeatsCountAsNews: Mistake = {
+export const staleEntriesCountAsHeartbeats: Mistake = {
   slug: 'repeats-count-as-news',
   title: 'Stale entries count as heartbeats',
   cause: "Peers keep relaying a crashed node's last entry. If that counts as a heartbeat, its φ never rises.",

@@ -1,10 +1,10 @@
 import { type Finding, fail, formatNumber, formatTime, holds, type Run, step } from '#checks'
 import { envelopeBytes, type SentMessage } from '#trace'
-import { growth } from '../bounds.ts'
+import { growthLimit } from '../bounds.ts'
 
 /** Message size must depend on the number of elements, not on the number of past removals. */
 export function checkMessageGrowth({ index }: Run): Finding {
-  const { earlyUntil, lateFrom, maxRatio } = growth
+  const { earlyUntil, lateFrom, maxRatio } = growthLimit
   const sizeOf = ({ event: { src, dest, body } }: SentMessage) => envelopeBytes(src, dest, body)
   const earlyBytes = Math.max(
     0,

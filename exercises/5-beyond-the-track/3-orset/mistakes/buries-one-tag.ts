@@ -1,7 +1,7 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { findUpdates, isVisibleAfter } from '../checks/updates.ts'
 
-export const buriesOneTag: Mistake = {
+export const removesOnlyOneTag: Mistake = {
   slug: 'buries-one-tag',
   title: 'Remove deletes only one tag',
   cause: 'An element added on several nodes has several tags, and the remaining ones keep it in the set.',

@@ -2,7 +2,7 @@ import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { containsValue } from '#trace'
 import { findUpdates } from '../checks/updates.ts'
 
-export const mergesNumbersFirst: Mistake = {
+export const mergesVectorsTooEarly: Mistake = {
   slug: 'merges-numbers-first',
   title: 'Version vectors are merged too early',
   cause:

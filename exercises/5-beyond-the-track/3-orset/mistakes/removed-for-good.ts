@@ -1,7 +1,7 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { findReAdds } from '../checks/re-adds.ts'
 
-export const removedForGood: Mistake = {
+export const cannotReAdd: Mistake = {
   slug: 'removed-for-good',
   title: "Removed elements can't be re-added",
   cause: 'Tombstones identify elements, as in 4.2, so they also hide every later add.',

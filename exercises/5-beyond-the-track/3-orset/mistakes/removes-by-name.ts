@@ -2,7 +2,7 @@ import { formatTime, formatValue, type Mistake } from '#checks'
 import { isClient } from '#trace'
 import { groupUpdatesByKey, hadObserved, wasVisibleBefore } from '../checks/updates.ts'
 
-export const removesByName: Mistake = {
+export const removesConcurrentAdds: Mistake = {
   slug: 'removes-by-name',
   title: 'Remove deletes concurrent adds',
   cause:

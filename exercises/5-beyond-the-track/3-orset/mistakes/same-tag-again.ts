@@ -1,7 +1,7 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
 import { findReAdds } from '../checks/re-adds.ts'
 
-export const sameTagAgain: Mistake = {
+export const reusedTags: Mistake = {
   slug: 'same-tag-again',
   title: 'Tags are reused',
   cause:

@@ -14,17 +14,17 @@ export function checkBalanceReadable({ trace }: Run): Finding {
 
 /** A negative balance means that a node sold or transferred seats that it doesn't own. */
 export function checkNoNegativeBalance(run: Run): Finding {
-  const transfer = findTransfers(run).find(({ left }) => left < 0)
+  const transfer = findTransfers(run).find(({ seatsLeft }) => seatsLeft < 0)
   if (transfer === undefined) return holds
-  const { node, at, cause, before, left } = transfer
+  const { node, at, cause, seatsBefore, seatsLeft } = transfer
   const sent = cause.kind === 'deliver' ? run.index.sent[cause.message]?.event : undefined
   return fail({
     reason: 'negative-balance',
-    message: `${node} had ${left} seats left. The count must never be negative.`,
-    actual: left,
+    message: `${node} had ${seatsLeft} seats left. The count must never be negative.`,
+    actual: seatsLeft,
     steps: [
       sent && step.event(sent, `${sent.src} sent "${sent.body.type}" to ${node}.`),
-      step.note(at, `${node} went from ${pluralize(before, 'seat')} to ${left}.`, { node }),
+      step.note(at, `${node} went from ${pluralize(seatsBefore, 'seat')} to ${seatsLeft}.`, { node }),
     ],
   })
 }

@@ -61,7 +61,7 @@ export function checkNoFalseRejections(run: Run): Finding {
     )
   for (const buy of buys) {
     const sold = sales.filter(({ repliedAt }) => repliedAt < buy.repliedAt).length
-    if (buy.outcome !== 'refused' || sold >= seats || !isUncontended(buy)) continue
+    if (buy.outcome !== 'rejected' || sold >= seats || !isUncontended(buy)) continue
     const reply = buy.sent.reply?.event
     return fail({
       reason: 'rejected-with-seats-left',
@@ -129,7 +129,7 @@ export function checkPartitionSales(run: Run, mode: 'per-node' | 'pooled'): Find
         ({ outcome, repliedAt }) => outcome === 'sold' && repliedAt < partition.to,
       ).length
       if (sold >= expected) continue
-      const rejected = sideBuys.find(({ outcome }) => outcome === 'refused')
+      const rejected = sideBuys.find(({ outcome }) => outcome === 'rejected')
       const example = rejected ?? sideBuys.find(({ repliedAt }) => repliedAt >= partition.to)
       return fail({
         reason: 'share-unsold-in-partition',

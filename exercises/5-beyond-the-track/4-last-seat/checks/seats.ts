@@ -6,7 +6,7 @@ export function countSeats({ index }: Run): number {
   return Number(open?.request.seats ?? 0)
 }
 
-export type BuyRequest = Operation & { outcome: 'sold' | 'refused' | 'open'; repliedAt: number }
+export type BuyRequest = Operation & { outcome: 'sold' | 'rejected' | 'pending'; repliedAt: number }
 
 /** All purchase attempts, in order. A reply counts even if the buyer had timed out. */
 export const findBuyRequests = memoizePerRun(({ index }: Run): BuyRequest[] =>
@@ -15,8 +15,8 @@ export const findBuyRequests = memoizePerRun(({ index }: Run): BuyRequest[] =>
     .map((operation) => {
       const reply = operation.sent.reply?.event
       const repliedAt = reply?.at ?? Number.POSITIVE_INFINITY
-      if (reply === undefined) return { ...operation, outcome: 'open', repliedAt }
-      return { ...operation, outcome: reply.body.type === 'buy_ok' ? 'sold' : 'refused', repliedAt }
+      if (reply === undefined) return { ...operation, outcome: 'pending', repliedAt }
+      return { ...operation, outcome: reply.body.type === 'buy_ok' ? 'sold' : 'rejected', repliedAt }
     }),
 )
 
@@ -28,7 +28,7 @@ export function findSales(run: Run): BuyRequest[] {
 }
 
 /**
- * A change in a node's balance from `before` to `left`. `amount` is the seats gained (negative if given away), excluding
+ * A change in a node's balance from `seatsBefore` to `seatsLeft`. `amount` is the seats gained (negative if given away), excluding
  * sales. `claimed` is all sales so far plus all balances, which must never exceed the number of seats.
  */
 export type SeatTransfer = {
@@ -36,8 +36,8 @@ export type SeatTransfer = {
   at: number
   cause: TraceEvent
   amount: number
-  before: number
-  left: number
+  seatsBefore: number
+  seatsLeft: number
   claimed: number
 }
 
@@ -71,8 +71,8 @@ const findBalanceChanges = memoizePerRun(({ trace }: Run): SeatTransfer[] => {
             at: cause.at,
             cause,
             amount,
-            before,
-            left: balance,
+            seatsBefore: before,
+            seatsLeft: balance,
             claimed: totalSold + sum(left.values()),
           },
         ]
@@ -87,8 +87,8 @@ export function findTransfers(run: Run): SeatTransfer[] {
 /** Each node's balance right after "open". */
 export function getInitialShares(run: Run): Map<string, number> {
   return new Map(
-    findBalanceChanges(run).flatMap(({ node, cause, left }) =>
-      isOpenRequest(run, cause) ? [[node, left] as const] : [],
+    findBalanceChanges(run).flatMap(({ node, cause, seatsLeft }) =>
+      isOpenRequest(run, cause) ? [[node, seatsLeft] as const] : [],
     ),
   )
 }

@@ -1,7 +1,7 @@
 import { formatTime, type Mistake, pluralize, type Run } from '#checks'
 import { countSeats, findSales, findTransfers, seatsLeftAt, sum } from '../checks/seats.ts'
 
-export const countsEachGift: Mistake = {
+export const nonIdempotentTransfers: Mistake = {
   slug: 'counts-each-gift',
   title: 'Transfers are not idempotent',
   cause:
@@ -12,13 +12,13 @@ export const countsEachGift: Mistake = {
 
 function detectDuplicatedTransfer(run: Run): string | undefined {
   const gains = new Map<number, { at: number; amount: number; left: number }>()
-  for (const { node, at, cause, amount, left } of findTransfers(run)) {
+  for (const { node, at, cause, amount, seatsLeft } of findTransfers(run)) {
     if (cause.kind !== 'deliver' || amount <= 0) continue
     const first = gains.get(cause.message)
     // An assignment, unlike an increment, would leave the same balance both times.
-    if (first !== undefined && first.amount === amount && first.left !== left)
+    if (first !== undefined && first.amount === amount && first.left !== seatsLeft)
       return `A "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src} gave ${node} ${pluralize(first.amount, 'seat')} at ${formatTime(first.at)}. A duplicate arrived at ${formatTime(at)} and added ${amount} more.`
-    gains.set(cause.message, { at, amount, left })
+    gains.set(cause.message, { at, amount, left: seatsLeft })
   }
   return undefined
 }
@@ -28,8 +28,10 @@ function detectLostTransfer(run: Run): string | undefined {
   const missing = countSeats(run) - findSales(run).length - unsold
   // A lost reply to a forwarded purchase also loses a seat, so consider only message types that raise a balance.
   const transferTypes = new Set(
-    findTransfers(run).flatMap(({ cause, before, left }) =>
-      cause.kind === 'deliver' && left > before ? [run.index.sent[cause.message]?.event.body.type] : [],
+    findTransfers(run).flatMap(({ cause, seatsBefore, seatsLeft }) =>
+      cause.kind === 'deliver' && seatsLeft > seatsBefore
+        ? [run.index.sent[cause.message]?.event.body.type]
+        : [],
     ),
   )
   for (const { node, at, cause, amount } of findTransfers(run)) {

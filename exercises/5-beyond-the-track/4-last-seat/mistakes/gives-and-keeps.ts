@@ -1,7 +1,7 @@
 import { formatTime, type Mistake, pluralize } from '#checks'
 import { countSeats, findSales, findTransfers, seatsLeftAt } from '../checks/seats.ts'
 
-export const givesAndKeeps: Mistake = {
+export const transfersNotDeducted: Mistake = {
   slug: 'gives-and-keeps',
   title: 'Transferred seats are not deducted',
   cause: 'A node grants seats to a peer without reducing its own balance, so both sell them.',

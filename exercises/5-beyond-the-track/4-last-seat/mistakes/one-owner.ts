@@ -12,7 +12,7 @@ export const oneOwner: Mistake = {
     const [owner, ...others] = shares
     if (owner === undefined || others.length > 0 || owner[1] < countSeats(run)) return undefined
     const [ownerId] = owner
-    if (findTransfers(run).some(({ node, left }) => node !== ownerId && left > 0)) return undefined
+    if (findTransfers(run).some(({ node, seatsLeft }) => node !== ownerId && seatsLeft > 0)) return undefined
     for (const { from, to, links } of findPartitions(run)) {
       const failedBuys = findBuyRequests(run).filter(
         ({ node, invokedAt, outcome }) =>

@@ -2,7 +2,7 @@ import { formatTime, type Mistake, pluralize, type Run } from '#checks'
 import type { TraceEvent } from '#trace'
 import { findBuyRequests, findTransfers } from '../checks/seats.ts'
 
-export const refusesThenAsks: Mistake = {
+export const rejectsBeforePeersReply: Mistake = {
   slug: 'refuses-then-asks',
   title: 'Buyers are rejected before peers reply',
   cause:
@@ -13,7 +13,7 @@ export const refusesThenAsks: Mistake = {
     for (const buy of findBuyRequests(run)) {
       const [arrival] = buy.sent.deliveries
       const rejection = buy.sent.reply?.event
-      if (buy.outcome !== 'refused' || arrival === undefined || rejection?.cause !== arrival.id) continue
+      if (buy.outcome !== 'rejected' || arrival === undefined || rejection?.cause !== arrival.id) continue
       const gain = findTransfers(run).find(
         ({ node, amount, at, cause }) =>
           node === buy.node && amount > 0 && at > rejection.at && isCausedBy(run, cause, arrival.id),

@@ -1,7 +1,7 @@
 import { formatTime, type Mistake, pluralize } from '#checks'
 import { countSeats, findSales, getInitialShares } from '../checks/seats.ts'
 
-export const sellsTheWhole: Mistake = {
+export const sellsFromFullInventory: Mistake = {
   slug: 'sells-the-whole',
   title: 'Every node sells from the full inventory',
   cause:

@@ -1,7 +1,7 @@
 import { formatTime, type Mistake } from '#checks'
 import { findBuyRequests, findTransfers, formatSeatCounts, seatsLeftAt } from '../checks/seats.ts'
 
-export const sharesStay: Mistake = {
+export const noRebalancing: Mistake = {
   slug: 'shares-stay',
   title: 'Seats are never rebalanced',
   cause: 'Each node sells its share and then rejects buyers, even though its peers have unsold seats.',
@@ -10,7 +10,7 @@ export const sharesStay: Mistake = {
     if (findTransfers(run).length > 0) return undefined
     for (const { outcome, sent, node, client, repliedAt } of findBuyRequests(run)) {
       const rejection = sent.reply?.event
-      if (outcome !== 'refused' || rejection === undefined) continue
+      if (outcome !== 'rejected' || rejection === undefined) continue
       const peersWithSeats = [...seatsLeftAt(run, rejection)].filter(
         ([other, left]) => other !== node && left > 0,
       )

@@ -1,7 +1,7 @@
 import { formatTime, type Mistake, pluralize } from '#checks'
 import { countSeats, findSales, findTransfers } from '../checks/seats.ts'
 
-export const takesOldCopies: Mistake = {
+export const staleStateOverwrites: Mistake = {
   slug: 'takes-old-copies',
   title: 'Stale state overwrites newer state',
   cause:
@@ -12,7 +12,7 @@ export const takesOldCopies: Mistake = {
     const seats = countSeats(run)
     if (findSales(run).length <= seats) return undefined
     const transfers = findTransfers(run)
-    for (const { node, at, cause, amount, left, before, claimed } of transfers) {
+    for (const { node, at, cause, amount, seatsLeft, seatsBefore, claimed } of transfers) {
       if (cause.kind !== 'deliver' || amount <= 0 || claimed <= seats) continue
       // A real transfer reduces the sender's balance in the handler that sends it.
       const sent = run.index.sent[cause.message]
@@ -20,7 +20,7 @@ export const takesOldCopies: Mistake = {
         (other) => other.node === cause.src && other.amount < 0 && other.cause.id === sent?.event.cause,
       )
       if (isRealTransfer || sent === undefined) continue
-      return `At ${formatTime(at)}, a "${sent.event.body.type}" from ${cause.src} took ${node} from ${pluralize(before, 'seat')} to ${left}, although ${cause.src} hadn't transferred any.`
+      return `At ${formatTime(at)}, a "${sent.event.body.type}" from ${cause.src} took ${node} from ${pluralize(seatsBefore, 'seat')} to ${seatsLeft}, although ${cause.src} hadn't transferred any.`
     }
     return undefined
   },

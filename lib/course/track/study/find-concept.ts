@@ -5,7 +5,7 @@ import { normalizeTerm, tokenizeTerm } from './normalize-term.ts'
 export type ConceptLookup =
   | { kind: 'found'; concept: Concept }
   /** No exact match, but several terms contain every word of the query. */
-  | { kind: 'several'; concepts: Concept[] }
+  | { kind: 'ambiguous'; concepts: Concept[] }
   /** `suggestions` are similar terms. If there are none, `mentions` are terms whose definitions contain the query. */
   | { kind: 'unknown'; suggestions: string[]; mentions: string[] }
 
@@ -18,7 +18,7 @@ export function findConcept(concepts: readonly Concept[], name: string): Concept
   const partialMatches = concepts.filter((concept) =>
     getNames(concept).some((term) => hasAll(tokenizeTerm(term), words)),
   )
-  if (words.length > 0 && partialMatches.length > 1) return { kind: 'several', concepts: partialMatches }
+  if (words.length > 0 && partialMatches.length > 1) return { kind: 'ambiguous', concepts: partialMatches }
   const closest = findClosestMatches(name.trim().toLowerCase(), concepts, (concept) =>
     getNames(concept).flatMap((term) => [term.toLowerCase(), normalizeTerm(term)]),
   )

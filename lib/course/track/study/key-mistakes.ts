@@ -8,8 +8,8 @@ import { requireFragment } from './entries.ts'
 import { parseTaskNumbers } from './references.ts'
 import { readStudyFile } from './study-file.ts'
 
-/** One of the track's most important mistakes. `why` describes its impact in production, in Markdown. */
-export type KeyMistake = { slug: string; tasks: string[]; why: string }
+/** One of the track's most important mistakes. `whyItMatters` describes its impact in production, in Markdown. */
+export type KeyMistake = { slug: string; tasks: string[]; whyItMatters: string }
 
 export function loadKeyMistakes(root: string, track: Track): KeyMistake[] {
   const { entries, file } = readStudyFile(root, 'mistakes.md', { fields: ['tasks'], sections: [] })
@@ -21,7 +21,7 @@ export function loadKeyMistakes(root: string, track: Track): KeyMistake[] {
         throw new ContentError('no-program', location, `task ${task.number} has no mistakes/${title}.ts.`)
     }
     if (text.text === '') throw new ContentError('empty', location, `explain why "${title}" matters.`)
-    return { slug: title, tasks: numbers, why: text.text }
+    return { slug: title, tasks: numbers, whyItMatters: text.text }
   })
 }
 

@@ -6,8 +6,8 @@ export type GossipSettings = { fanout: number; intervalMs: number }
 export type SettingsPeriod = {
   node: string
   settings: GossipSettings
-  from: { at: number; id: number }
-  to: { at: number; id: number }
+  start: { at: number; id: number }
+  end: { at: number; id: number }
   /** True if the period began when the node started, rather than with a `configure` request. */
   isInitial: boolean
 }
@@ -28,21 +28,21 @@ export function findSettingsPeriods(run: Run, defaults: GossipSettings): Setting
   const end = { at: runEndTime(run), id: trace.events.length }
   const open = new Map<string, SettingsPeriod>()
   const closed: SettingsPeriod[] = []
-  const close = (node: string, to: SettingsPeriod['to']) => {
+  const close = (node: string, to: SettingsPeriod['end']) => {
     const period = open.get(node)
-    if (period !== undefined) closed.push({ ...period, to })
+    if (period !== undefined) closed.push({ ...period, end: to })
     open.delete(node)
   }
   for (const event of trace.events) {
     if (event.kind === 'start') {
-      open.set(event.node, { node: event.node, settings: defaults, from: event, to: end, isInitial: true })
+      open.set(event.node, { node: event.node, settings: defaults, start: event, end, isInitial: true })
     } else if (event.kind === 'crash') {
       close(event.node, event)
     } else if (event.kind === 'deliver') {
       const change = changesByEventId.get(event.id)
       if (change === undefined) continue
       close(change.node, event)
-      open.set(change.node, { ...change, from: event, to: end, isInitial: false })
+      open.set(change.node, { ...change, start: event, end, isInitial: false })
     }
   }
   for (const node of trace.plan.nodes) close(node, end)

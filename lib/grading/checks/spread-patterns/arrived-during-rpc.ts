@@ -30,7 +30,7 @@ export function matchArrivedDuringRpc({ run, value, from, to }: PropagationStall
   const { request, reply } = rpc
   return {
     kind: 'arrived-during-rpc',
-    request: request.body.type,
+    requestType: request.body.type,
     requestedAt: request.at,
     repliedAt: reply.at,
   }

@@ -15,9 +15,9 @@ export function explainStall(link: StalledLink): Step[] {
   const pattern = findStallPattern(link)
   if (stall === undefined || pattern === undefined) return []
   const { from, to } = link
-  const at = Math.max(stall.since.at, 'at' in pattern ? pattern.at : 0)
+  const at = Math.max(stall.startEvent.at, 'at' in pattern ? pattern.at : 0)
   // Naming the newer value tells the shrinker to keep it.
-  const value = ('newer' in pattern ? pattern.newer : undefined) ?? link.value
+  const value = ('newerValue' in pattern ? pattern.newerValue : undefined) ?? link.value
   return [step.note(at, describePattern(link, pattern), { node: from, link: { from, to }, value })]
 }
 
@@ -27,8 +27,8 @@ function describePattern({ run, value, from, to }: StalledLink, pattern: StallPa
     case 'dropped-value':
       return `${from} itself no longer had ${label}.`
     case 'arrived-during-rpc': {
-      const { request, requestedAt, repliedAt } = pattern
-      return `${label} arrived while ${from}'s "${request}" to ${to} awaited a reply (${formatTime(requestedAt)} to ${formatTime(repliedAt)}). No value that arrived in that interval was sent to ${to}.`
+      const { requestType, requestedAt, repliedAt } = pattern
+      return `${label} arrived while ${from}'s "${requestType}" to ${to} awaited a reply (${formatTime(requestedAt)} to ${formatTime(repliedAt)}). No value that arrived in that interval was sent to ${to}.`
     }
     case 'repeated-batch': {
       const { messages, values } = pattern
@@ -37,8 +37,8 @@ function describePattern({ run, value, from, to }: StalledLink, pattern: StallPa
       return `${from}'s remaining ${pluralize(messages, 'batch', 'batches')} all carried ${contents}, never ${label}.`
     }
     case 'sliding-window': {
-      const { messages, values, known } = pattern
-      return `${from} had at least ${known} values, but its remaining ${pluralize(messages, 'batch', 'batches')} carried only ${values} each, never ${label}.`
+      const { messages, values, knownCount } = pattern
+      return `${from} had at least ${knownCount} values, but its remaining ${pluralize(messages, 'batch', 'batches')} carried only ${values} each, never ${label}.`
     }
     case 'round-limit':
       return `${from} stopped sending ${label} after ${pluralize(pattern.times.length, 'round')}.`
@@ -56,10 +56,10 @@ function describePattern({ run, value, from, to }: StalledLink, pattern: StallPa
       return `${sendsReplies ? 'Apart from replies, ' : ''}${from} sent ${pluralize(messages, 'message')} to ${formatList(dests)} and none to ${to}${position ? `, its ${position} ${role}` : ''}.`
     }
     case 'skipped-value': {
-      const { type, values, newer } = pattern
-      return newer === undefined
+      const { type, values, newerValue } = pattern
+      return newerValue === undefined
         ? `${from}'s next "${type}" carried ${values} older values, and no later one carried ${label}.`
-        : `${from}'s next "${type}" carried the newer value ${formatValue(newer)} but not ${label}.`
+        : `${from}'s next "${type}" carried the newer value ${formatValue(newerValue)} but not ${label}.`
     }
     case 'failed-pull': {
       const { times, requestBody, replyBody } = pattern

@@ -3,10 +3,10 @@ import type { StallPattern } from './pattern.ts'
 import type { PropagationStall } from './stall.ts'
 
 /** Matches if `to` pulled from a node that had the value, but the replies omitted it. */
-export function matchFailedPull({ run, from, to, since }: PropagationStall): StallPattern | undefined {
+export function matchFailedPull({ run, from, to, startEvent }: PropagationStall): StallPattern | undefined {
   const pulls = run.index.serverMessages.filter(
     ({ event, reply }) =>
-      event.src === to && event.dest === from && event.id > since.id && reply?.deliveries.length,
+      event.src === to && event.dest === from && event.id > startEvent.id && reply?.deliveries.length,
   )
   const last = pulls.at(-1)
   const replyBody = last?.reply?.event.body

@@ -27,10 +27,10 @@ const matchers = [
 export function findStallPattern(link: StalledLink): StallPattern | undefined {
   const stall = findStall(link)
   if (stall === undefined) return undefined
-  const { run, from, since } = stall
+  const { run, from, startEvent } = stall
   // A crash wipes the value, so its absence from later messages proves nothing.
   const hasCrashed = run.trace.events.some(
-    (event) => event.kind === 'crash' && event.node === from && event.id > since.id,
+    (event) => event.kind === 'crash' && event.node === from && event.id > startEvent.id,
   )
   for (const match of hasCrashed ? [matchSkippedPeer] : matchers) {
     const pattern = match(stall)

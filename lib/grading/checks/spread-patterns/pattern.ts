@@ -5,11 +5,11 @@ export type StallPattern =
   /** The sender discarded the value. */
   | { kind: 'dropped-value'; at: number }
   /** The value arrived while the sender awaited a reply, and no such value was ever sent. */
-  | { kind: 'arrived-during-rpc'; request: string; requestedAt: number; repliedAt: number }
+  | { kind: 'arrived-during-rpc'; requestType: string; requestedAt: number; repliedAt: number }
   /** Starting at `at`, every batch carried the same other values. */
   | { kind: 'repeated-batch'; at: number; messages: number; values: Value[] }
-  /** Starting at `at`, every batch carried only `values` of the sender's `known` values. */
-  | { kind: 'sliding-window'; at: number; messages: number; values: number; known: number }
+  /** Starting at `at`, every batch carried only `values` of the sender's `knownCount` values. */
+  | { kind: 'sliding-window'; at: number; messages: number; values: number; knownCount: number }
   /** The sender gossiped the value at these times and then stopped. */
   | { kind: 'round-limit'; times: number[] }
   /** A TTL or hop counter reached its limit. */
@@ -25,7 +25,7 @@ export type StallPattern =
       position: PeerPosition | undefined
     }
   /** The next batch carried other values but not this one. */
-  | { kind: 'skipped-value'; at: number; type: string; values: number; newer: Value | undefined }
+  | { kind: 'skipped-value'; at: number; type: string; values: number; newerValue: Value | undefined }
   /** The receiver pulled, but the replies omitted the value. The bodies are from the last pull. */
   | { kind: 'failed-pull'; times: number; requestBody: Body; replyBody: Body }
 

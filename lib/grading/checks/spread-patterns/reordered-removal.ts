@@ -29,7 +29,7 @@ export function findReorderedRemoval(
   if (!senderHadValue(sent)) return undefined
   const isRemoval = (message: SentMessage) =>
     !senderHadValue(message) &&
-    (history.spans(message.event.src, key).some(({ from }) => from.id < message.event.id) ||
+    (history.spans(message.event.src, key).some(({ startEvent }) => startEvent.id < message.event.id) ||
       (message.event.src === removal.node && message.event.id > removeRequest.id))
   for (const message of index.serverMessages) {
     const [arrival] = message.deliveries

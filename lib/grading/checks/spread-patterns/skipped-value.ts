@@ -8,19 +8,19 @@ export function matchSkippedValue({
   run,
   value,
   from,
-  since,
+  startEvent,
   learnedFrom,
 }: PropagationStall): StallPattern | undefined {
   const key = valueKey(value)
   const gossip = getOutgoingGossip(run, from)
   const next = gossip.find(
     ({ event, keys, isAmbiguous }) =>
-      event.id > since.id && event.dest !== learnedFrom && (isAmbiguous || keys.size > 0),
+      event.id > startEvent.id && event.dest !== learnedFrom && (isAmbiguous || keys.size > 0),
   )
   if (next === undefined || next.isAmbiguous || gossip.some(({ keys }) => keys.has(key))) return undefined
   const { event, keys } = next
   const newer = [...keys].find(
-    (other) => (run.index.replicaState.get(other)?.learned.get(from)?.id ?? 0) > since.id,
+    (other) => (run.index.replicaState.get(other)?.learned.get(from)?.id ?? 0) > startEvent.id,
   )
   const maxBatchSize = Math.max(...gossip.map((message) => message.keys.size))
   if (newer === undefined && (keys.size < 2 || keys.size < maxBatchSize)) return undefined
@@ -29,6 +29,6 @@ export function matchSkippedValue({
     at: event.at,
     type: event.body.type,
     values: keys.size,
-    newer: newer === undefined ? undefined : (JSON.parse(newer) as Value),
+    newerValue: newer === undefined ? undefined : (JSON.parse(newer) as Value),
   }
 }

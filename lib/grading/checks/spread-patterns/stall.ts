@@ -7,7 +7,7 @@ export type StalledLink = { run: Run; value: Value; from: string; to: string }
 
 export type PropagationStall = StalledLink & {
   /** The event in which `from` last sent the value, or learned it if it never sent it. */
-  since: { id: number; at: number }
+  startEvent: { id: number; at: number }
   learnedFrom: string | undefined
 }
 
@@ -19,5 +19,5 @@ export function findStall(link: StalledLink): PropagationStall | undefined {
   if (learned === undefined) return undefined
   const since = getOutgoingGossip(run, from).findLast(({ keys }) => keys.has(key))?.event ?? learned
   const cause = run.trace.events[learned.cause ?? -1]
-  return { ...link, since, learnedFrom: cause?.kind === 'deliver' ? cause.src : undefined }
+  return { ...link, startEvent: since, learnedFrom: cause?.kind === 'deliver' ? cause.src : undefined }
 }

@@ -9,10 +9,10 @@ const minRounds = 3
  * Matches if the sender stopped before the value arrived, after either periodic rounds or a full batch.
  * Otherwise silence is normal, because some programs send only when they learn a new value.
  */
-export function matchStoppedSending({ run, from, since }: PropagationStall): StallPattern | undefined {
+export function matchStoppedSending({ run, from, startEvent }: PropagationStall): StallPattern | undefined {
   const gossip = getOutgoingGossip(run, from)
   const last = gossip.at(-1)
-  if (last === undefined || last.event.id >= since.id) return undefined
+  if (last === undefined || last.event.id >= startEvent.id) return undefined
   const timerSends = gossip.filter(({ event }) => run.trace.events[event.cause ?? -1]?.kind === 'timer')
   const rounds = new Set(timerSends.map(({ event }) => event.at))
   const maxBatchSize = Math.max(

@@ -11,10 +11,10 @@ export function matchTruncatedBatches({
   run,
   value,
   from,
-  since,
+  startEvent,
   learnedFrom,
 }: PropagationStall): StallPattern | undefined {
-  const later = getOutgoingGossip(run, from).filter(({ event }) => event.id > since.id)
+  const later = getOutgoingGossip(run, from).filter(({ event }) => event.id > startEvent.id)
   if (later.some(({ isAmbiguous }) => isAmbiguous)) return undefined
   const batches = later.filter(({ keys }) => keys.size > 0)
   const [first] = batches
@@ -40,6 +40,6 @@ export function matchTruncatedBatches({
     ({ learned, holders }) => holders.has(from) && (learned.get(from)?.id ?? first.event.id) < first.event.id,
   ).length
   return isOverlapping && size > 1 && known > size
-    ? { kind: 'sliding-window', ...common, values: size, known }
+    ? { kind: 'sliding-window', ...common, values: size, knownCount: known }
     : undefined
 }

@@ -51,9 +51,9 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
   const label = formatKeyValue(write)
   const value = write.entryId
   const spans = getStoreHistory(run).spansOfEntry(node, write)
-  const span = spans.findLast(({ from }) => from.at <= deadline)
+  const span = spans.findLast(({ startEvent }) => startEvent.at <= deadline)
   if (span !== undefined)
-    return span.to?.kind === 'forget' ? [step.cause(describeStoreChange(run, span.to))] : []
+    return span.endEvent?.kind === 'forget' ? [step.cause(describeStoreChange(run, span.endEvent))] : []
 
   const notStored = step.missing(deadline, `${node} still hadn't stored ${label}.`, { node, value })
   const token = findSearchToken(write.value)

@@ -6,8 +6,11 @@ import type { Run } from '../run.ts'
 /** A key with one of its values. `entryId` is the opaque ID that trace events use for the pair. */
 export type StoreEntry = { key: string; value: Json; entryId: string }
 
-/** An interval in which a node stored an entry. `to` is undefined if the entry lasted until the end of the run. */
-export type EntrySpan = StoreEntry & { from: EventOf<'learn'>; to: EventOf<'forget' | 'crash'> | undefined }
+/** An interval in which a node stored an entry. `endEvent` is undefined if the entry lasted until the end of the run. */
+export type EntrySpan = StoreEntry & {
+  startEvent: EventOf<'learn'>
+  endEvent: EventOf<'forget' | 'crash'> | undefined
+}
 
 /** The contents of every replica of a key-value store over time, as seen by the observer. */
 class StoreHistory {
@@ -21,14 +24,14 @@ class StoreHistory {
     this.observedKeys = plan.observe !== undefined && 'keys' in plan.observe ? plan.observe.keys : []
     for (const event of events) {
       if (event.kind === 'learn') {
-        const span = { ...getEventEntry(event), from: event, to: undefined }
+        const span = { ...getEventEntry(event), startEvent: event, endEvent: undefined }
         this.allSpans.push(span)
         this.#byNodeAndKey.set(`${event.node} ${span.key}`, [...this.spans(event.node, span.key), span])
       } else if (event.kind === 'forget') {
         const span = this.spansOfEntry(event.node, getEventEntry(event)).at(-1)
-        if (span !== undefined) span.to ??= event
+        if (span !== undefined) span.endEvent ??= event
       } else if (event.kind === 'crash') {
-        for (const span of this.allSpans) if (span.from.node === event.node) span.to ??= event
+        for (const span of this.allSpans) if (span.startEvent.node === event.node) span.endEvent ??= event
       }
     }
   }
@@ -48,7 +51,8 @@ class StoreHistory {
   /** All entries for the key just before the given event, or by default at the end of the run. */
   entriesAt(node: string, key: string, eventId = Number.POSITIVE_INFINITY): EntrySpan[] {
     return this.spans(node, key).filter(
-      ({ from, to }) => from.id < eventId && (to === undefined || eventId <= to.id),
+      ({ startEvent, endEvent }) =>
+        startEvent.id < eventId && (endEvent === undefined || eventId <= endEvent.id),
     )
   }
 

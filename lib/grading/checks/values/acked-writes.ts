@@ -40,12 +40,12 @@ export function checkAckedWritesVisible(run: Run, workload: SetWorkload): Findin
   if (missing === undefined)
     return writes.length > 0
       ? holds
-      : { kind: 'idle', why: 'Not checked: no acknowledged value was left to check.' }
+      : { kind: 'skipped', skipReason: 'Not checked: no acknowledged value was left to check.' }
   const { value, operation, visibleValues } = missing
   const { node, invokedAt, reply } = operation
   return fail({
     reason: 'acked-write-not-visible',
-    message: `${node} acknowledged ${formatValue(value)}, but its "${workload.read}" didn't include it. A value must be readable once it's acknowledged.`,
+    message: `${node} acknowledged ${formatValue(value)}, but its "${workload.readType}" didn't include it. A value must be readable once it's acknowledged.`,
     at: invokedAt,
     value,
     actual: visibleValues,

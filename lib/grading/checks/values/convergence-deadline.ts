@@ -19,7 +19,7 @@ export function checkConvergenceDeadline(run: Run, workload: SetWorkload, within
   const { index } = run
   const history = getReplicaHistory(run)
   const acknowledged = [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
-    const write = operations.find(({ reply }) => reply?.body.type === `${workload.write}_ok`)
+    const write = operations.find(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
     return write === undefined ? [] : [{ key, write }]
   })
   const lastAckAt = Math.max(...acknowledged.map(({ write }) => write.reply?.at ?? 0))
@@ -29,7 +29,10 @@ export function checkConvergenceDeadline(run: Run, workload: SetWorkload, within
     const deadline = getDeadline(node)
     return !history
       .spans(node, key)
-      .some(({ from, to }) => from.at <= deadline && (to === undefined || to.at > deadline))
+      .some(
+        ({ startEvent, endEvent }) =>
+          startEvent.at <= deadline && (endEvent === undefined || endEvent.at > deadline),
+      )
   }
   const overdue: OverdueValue[] = []
   for (const { key, write } of acknowledged) {
@@ -37,7 +40,7 @@ export function checkConvergenceDeadline(run: Run, workload: SetWorkload, within
     const [first] = nodes
     if (first === undefined) continue
     const deadline = getDeadline(first)
-    const value = write.request[workload.field] as Value
+    const value = write.request[workload.valueField] as Value
     overdue.push({
       value,
       key,
@@ -82,6 +85,6 @@ function explainOverdueValue(run: Run, { value, key, write, nodes, deadline }: O
   const missing = nodes.filter((node) => !run.index.replicaState.get(key)?.holders.has(node))
   if (missing.length > 0) return explainMissingValue(run, value, missing, write)
   const spans = nodes.flatMap((node) => getReplicaHistory(run).spans(node, key))
-  const arrivals = spans.map(({ from }) => from).filter(({ at }) => at > deadline)
+  const arrivals = spans.map(({ startEvent }) => startEvent).filter(({ at }) => at > deadline)
   return explainLateValue(run, write, arrivals, deadline)
 }

@@ -27,7 +27,12 @@ export type FirstArrivals = Map<string, FirstArrival>
 /** Any other message type that carries a value counts as gossip. */
 export const treeMessageType = 'tree_broadcast'
 
-const workload: SetWorkload = { write: 'broadcast', field: 'message', read: 'read', list: 'messages' }
+const workload: SetWorkload = {
+  writeType: 'broadcast',
+  valueField: 'message',
+  readType: 'read',
+  valuesField: 'messages',
+}
 
 /**
  * Prefers the message that caused the node to store the value, since an earlier one may have been only a digest.

@@ -38,7 +38,10 @@ const lawDescriptions = {
 export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
   const { violation, compared } = findMergeViolation(run, laws)
   if (!compared)
-    return { kind: 'idle', why: 'Not checked: no two isolated replicas acknowledged the same updates.' }
+    return {
+      kind: 'skipped',
+      skipReason: 'Not checked: no two isolated replicas acknowledged the same updates.',
+    }
   if (violation === undefined) return holds
   const { first, second } = violation
   const format = laws.formatState ?? ((values: readonly Value[]) => formatValue([...values]))

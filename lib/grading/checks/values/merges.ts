@@ -14,14 +14,14 @@ export type MergeRequest = {
   node: string
   at: number
   /** The request's values, including duplicates. */
-  list: Value[]
+  values: Value[]
   /** The node's state when the request arrived. */
-  before: Set<string>
-  /** `before`, plus every value that the node had acknowledged. */
-  held: Set<string>
+  keysBefore: Set<string>
+  /** `keysBefore`, plus every value that the node had acknowledged. */
+  requiredKeys: Set<string>
   /** The node's state when the client received the reply. */
-  after: Set<string>
-  /** The number of distinct values in `list` that aren't in `before`. */
+  keysAfter: Set<string>
+  /** The number of distinct values in `values` that aren't in `keysBefore`. */
   newCount: number
   reportedNewCount: Json | undefined
 }
@@ -30,7 +30,7 @@ export function findMerges(run: Run, workload: SetWorkload): MergeRequest[] {
   const { merge } = workload
   const { index } = run
   const merges = index.operations.filter(
-    ({ request, reply }) => request.type === merge?.write && reply?.body.type === `${request.type}_ok`,
+    ({ request, reply }) => request.type === merge?.writeType && reply?.body.type === `${request.type}_ok`,
   )
   if (merge === undefined || merges.length === 0) return []
   const history = getReplicaHistory(run)
@@ -45,7 +45,7 @@ export function findMerges(run: Run, workload: SetWorkload): MergeRequest[] {
     const { client, node, request, sent, reply } = operation
     const [arrival] = sent.deliveries
     const replyDelivery = reply === undefined ? undefined : deliveriesByBody.get(reply.body)
-    const list = request[merge.list] as Value[] | undefined
+    const list = request[merge.valuesField] as Value[] | undefined
     if (arrival === undefined || reply === undefined || replyDelivery === undefined || !Array.isArray(list))
       return []
     const before = new Set(history.keysAt(node, arrival))
@@ -55,7 +55,18 @@ export function findMerges(run: Run, workload: SetWorkload): MergeRequest[] {
     const newCount = countNewValues(list, before)
     const reportedNewCount = reply.body.new_count
     return [
-      { operation, client, node, at: arrival.at, list, before, held, after, newCount, reportedNewCount },
+      {
+        operation,
+        client,
+        node,
+        at: arrival.at,
+        values: list,
+        keysBefore: before,
+        requiredKeys: held,
+        keysAfter: after,
+        newCount,
+        reportedNewCount,
+      },
     ]
   })
 }
@@ -64,15 +75,17 @@ export function findMerges(run: Run, workload: SetWorkload): MergeRequest[] {
 export function checkNewCount(run: Run, workload: SetWorkload): Finding {
   const merges = findMerges(run, workload)
   const wrong = merges.find(
-    ({ list, held, reportedNewCount }) => reportedNewCount !== countNewValues(list, held),
+    ({ values, requiredKeys, reportedNewCount }) => reportedNewCount !== countNewValues(values, requiredKeys),
   )
   if (wrong === undefined)
-    return merges.length > 0 ? holds : { kind: 'idle', why: 'Not checked: no merge was acknowledged.' }
-  const { operation, node, at, list, held, reportedNewCount: actual } = wrong
-  const expected = countNewValues(list, held)
+    return merges.length > 0
+      ? holds
+      : { kind: 'skipped', skipReason: 'Not checked: no merge was acknowledged.' }
+  const { operation, node, at, values, requiredKeys, reportedNewCount: actual } = wrong
+  const expected = countNewValues(values, requiredKeys)
   return fail({
     reason: 'wrong-new-count',
-    message: `${node} already had ${formatValue(parseValueKeys(held))}, so merging ${formatValue(list)} adds ${pluralize(expected, 'value')}. Expected new_count to be ${expected}, but got ${formatValue(actual)}.`,
+    message: `${node} already had ${formatValue(parseValueKeys(requiredKeys))}, so merging ${formatValue(values)} adds ${pluralize(expected, 'value')}. Expected new_count to be ${expected}, but got ${formatValue(actual)}.`,
     at,
     expected,
     actual,

@@ -11,12 +11,12 @@ export function checkReadYourWrites(run: Run, workload: SetWorkload): Finding {
       const { node, reply } = write
       const learned = run.index.replicaState.get(key)?.learned.get(node)
       // `checkNoLostValues` reports values that are never stored.
-      if (learned === undefined || reply?.body.type !== `${workload.write}_ok`) continue
+      if (learned === undefined || reply?.body.type !== `${workload.writeType}_ok`) continue
       if (learned.at <= reply.at) continue
       const { value } = learned
       return fail({
         reason: 'ack-before-store',
-        message: `${node} acknowledged ${formatValue(value)}, but its "${workload.read}" didn't include it for another ${formatTime(learned.at - reply.at)}. A value must be readable once it's acknowledged.`,
+        message: `${node} acknowledged ${formatValue(value)}, but its "${workload.readType}" didn't include it for another ${formatTime(learned.at - reply.at)}. A value must be readable once it's acknowledged.`,
         at: reply.at,
         value,
         steps: [

@@ -37,10 +37,10 @@ export function checkReadsArePure({ trace, index }: Run, removals?: Map<string, 
 }
 
 /** Requires a client's read to match the state that the observer saw at the same moment. */
-export function checkReadsMatchState({ trace, index }: Run, { read, list }: SetWorkload): Finding {
+export function checkReadsMatchState({ trace, index }: Run, { readType, valuesField }: SetWorkload): Finding {
   const reads = new Map(
     index.operations
-      .filter(({ request, reply }) => request.type === read && reply !== undefined)
+      .filter(({ request, reply }) => request.type === readType && reply !== undefined)
       .map((operation) => [operation.sent.event.message, operation]),
   )
   const states = new Map<string, Map<string, Value>>(trace.plan.nodes.map((node) => [node, new Map()]))
@@ -50,7 +50,7 @@ export function checkReadsMatchState({ trace, index }: Run, { read, list }: SetW
     else if (event.kind === 'start') states.get(event.node)?.clear()
     else if (event.kind === 'deliver' && reads.has(event.message)) {
       const operation = reads.get(event.message)
-      const returned = operation?.reply?.body[list]
+      const returned = operation?.reply?.body[valuesField]
       // Skip delayed replies, because the state may have changed in the meantime.
       if (operation === undefined || operation.reply?.at !== event.at || !Array.isArray(returned)) continue
       const state = states.get(event.dest) ?? new Map<string, Value>()
@@ -60,7 +60,7 @@ export function checkReadsMatchState({ trace, index }: Run, { read, list }: SetW
       if (value === undefined) continue
       return fail({
         reason: extra.length > 0 ? 'read-has-extra-value' : 'read-omits-value',
-        message: `${event.dest}'s "${read}" reply to ${operation.client} ${extra.length > 0 ? 'included' : 'omitted'} ${formatValue(value)}, unlike its reply to the workbench at the same moment. Both should match.`,
+        message: `${event.dest}'s "${readType}" reply to ${operation.client} ${extra.length > 0 ? 'included' : 'omitted'} ${formatValue(value)}, unlike its reply to the workbench at the same moment. Both should match.`,
         value,
         steps: [step.requested(operation), step.replied(operation, value)],
       })

@@ -3,8 +3,8 @@ import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import type { Run } from '../run.ts'
 
-/** An interval during which a node had a value. `to` is undefined if the node kept it until the end. */
-export type VisibilitySpan = { from: EventOf<'learn'>; to: TraceEvent | undefined }
+/** An interval during which a node had a value. `endEvent` is undefined if the node kept it until the end. */
+export type VisibilitySpan = { startEvent: EventOf<'learn'>; endEvent: TraceEvent | undefined }
 
 /** Each node's observed values over time. The trace records a handler's state changes after its sends. */
 export class ReplicaHistory {
@@ -19,7 +19,7 @@ export class ReplicaHistory {
         const key = valueKey(event.value)
         this.#values.set(key, event.value)
         const nodeSpans = this.#spans.get(event.node)
-        nodeSpans?.set(key, [...(nodeSpans.get(key) ?? []), { from: event, to: undefined }])
+        nodeSpans?.set(key, [...(nodeSpans.get(key) ?? []), { startEvent: event, endEvent: undefined }])
       } else if (event.kind === 'forget') {
         this.#close(event.node, valueKey(event.value), event)
       } else if (event.kind === 'crash') {
@@ -39,7 +39,9 @@ export class ReplicaHistory {
 
   /** Whether the node had the value at the given event. */
   hadValue(node: string, key: string, { id }: { id: number }): boolean {
-    return this.spans(node, key).some(({ from, to }) => from.id <= id && (to === undefined || id < to.id))
+    return this.spans(node, key).some(
+      ({ startEvent, endEvent }) => startEvent.id <= id && (endEvent === undefined || id < endEvent.id),
+    )
   }
 
   /** The keys of the node's values at the given event. */
@@ -62,9 +64,9 @@ export class ReplicaHistory {
     return found
   }
 
-  #close(node: string, key: string, at: TraceEvent): void {
+  #close(node: string, key: string, event: TraceEvent): void {
     const last = this.spans(node, key).at(-1)
-    if (last !== undefined && last.to === undefined) last.to = at
+    if (last !== undefined && last.endEvent === undefined) last.endEvent = event
   }
 }
 

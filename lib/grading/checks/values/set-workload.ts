@@ -8,15 +8,15 @@ import { describeOtherValues, explainMissingValue } from './missing-values.ts'
 
 /** The request types and field names of a task that replicates a set. */
 export type SetWorkload = {
-  write: string
-  /** The field of a `write` or `remove` request that holds the value. */
-  field: string
-  read: string
-  /** The field of a `read` reply that holds the values. */
-  list: string
+  writeType: string
+  /** The field of a write or remove request that holds the value. */
+  valueField: string
+  readType: string
+  /** The field of a read reply that holds the values. */
+  valuesField: string
   /** A bulk write: its request type, and the fields that hold added and removed values. */
-  merge?: { write: string; list: string; tombstones?: string }
-  remove?: string
+  merge?: { writeType: string; valuesField: string; tombstonesField?: string }
+  removeType?: string
 }
 
 /** Client writes, grouped by `valueKey`. */
@@ -49,14 +49,14 @@ export function getUnremovedWrites(run: Run, workload: SetWorkload): Map<string,
   return new Map([...getWritesByValue(run, workload)].filter(([key]) => !removals.has(key)))
 }
 
-function getAddedValues(request: Body, { write, field, merge }: SetWorkload): Json[] {
-  if (request.type === write) return [request[field] ?? null]
-  return request.type === merge?.write ? getArrayField(request, merge?.list) : []
+function getAddedValues(request: Body, { writeType, valueField, merge }: SetWorkload): Json[] {
+  if (request.type === writeType) return [request[valueField] ?? null]
+  return request.type === merge?.writeType ? getArrayField(request, merge?.valuesField) : []
 }
 
-function getRemovedValues(request: Body, { remove, field, merge }: SetWorkload): Json[] {
-  if (request.type === remove) return [request[field] ?? null]
-  return request.type === merge?.write ? getArrayField(request, merge?.tombstones) : []
+function getRemovedValues(request: Body, { removeType, valueField, merge }: SetWorkload): Json[] {
+  if (request.type === removeType) return [request[valueField] ?? null]
+  return request.type === merge?.writeType ? getArrayField(request, merge?.tombstonesField) : []
 }
 
 function getArrayField(request: Body, field: string | undefined): Json[] {
@@ -90,15 +90,15 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
   }
   const [first] = lost
   if (!isCheckable) {
-    const why = `Not checked: no ${formatWriteTypes(workload)} was acknowledged, and no "${workload.read}" returned a value.`
-    return { kind: 'idle', why }
+    const why = `Not checked: no ${formatWriteTypes(workload)} was acknowledged, and no "${workload.readType}" returned a value.`
+    return { kind: 'skipped', skipReason: why }
   }
   if (first === undefined) return holds
   const { value, missing, write } = first
   const isAcked = isAcknowledged(write)
   return fail({
     reason: isAcked ? 'value-missing' : 'unacked-value-missing',
-    message: `${formatList(missing)} ended the run without value ${formatValue(value)}. Once a value is ${isAcked ? 'acknowledged' : 'stored'}, every node's "${workload.read}" should eventually include it.${describeOtherValues(lost.length)}`,
+    message: `${formatList(missing)} ended the run without value ${formatValue(value)}. Once a value is ${isAcked ? 'acknowledged' : 'stored'}, every node's "${workload.readType}" should eventually include it.${describeOtherValues(lost.length)}`,
     at: write.reply?.at ?? write.invokedAt,
     value,
     actual: { nodes: missing, affectedValues: lost.length },
@@ -115,7 +115,7 @@ export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
       const [write] = writes.get(valueKey(value)) ?? []
       return fail({
         reason: 'duplicate-value',
-        message: `${node}'s "${workload.read}" returned ${formatValue(value)} more than once. Each value should appear only once.`,
+        message: `${node}'s "${workload.readType}" returned ${formatValue(value)} more than once. Each value should appear only once.`,
         at: event.at,
         value,
         steps: [
@@ -133,7 +133,7 @@ export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
         : ''
       return fail({
         reason: write ? 'coerced-value' : 'phantom-value',
-        message: `${node}'s "${workload.read}" returned ${formatValue(value)}, which no client sent with ${formatWriteTypes(workload)}.${hint}`,
+        message: `${node}'s "${workload.readType}" returned ${formatValue(value)}, which no client sent with ${formatWriteTypes(workload)}.${hint}`,
         at: event.at,
         value,
         steps: [write && step.requested(write, coerced), step.cause(step.stateChanged(event))],
@@ -143,8 +143,8 @@ export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
   return holds
 }
 
-function formatWriteTypes({ write, merge }: SetWorkload): string {
-  return merge === undefined ? `"${write}"` : `"${write}" or "${merge.write}"`
+function formatWriteTypes({ writeType, merge }: SetWorkload): string {
+  return merge === undefined ? `"${writeType}"` : `"${writeType}" or "${merge.writeType}"`
 }
 
 /** Converts a number to a string, or a numeric string to a number. */

@@ -155,7 +155,7 @@ function createPort(bridge: HostBridge): NodePort {
         switch (copied.kind) {
           case 'copied':
             return send(dest, copied.body, copied.size, msgId, inReplyTo)
-          case 'refused':
+          case 'invalid':
             return copied.problem
           case 'too-large':
             return reportOversizedMessage()

@@ -18,7 +18,7 @@ export function createReplyCache(
         case 'copied':
           cache[index] = copied.body
           return copied.body
-        case 'refused':
+        case 'invalid':
           return copied.problem
         case 'too-large':
           return 'it exceeds the message size limit'

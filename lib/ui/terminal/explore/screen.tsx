@@ -38,7 +38,7 @@ export function ExploreScreen({ state: { explore, task, isScreenReader } }: { st
           </Box>
         )}
         {(isWide || isDone) && (
-          <Pane title={exploration?.end.kind === 'breaks' ? 'Counterexample' : 'Details'}>
+          <Pane title={exploration?.end.kind === 'counterexample' ? 'Counterexample' : 'Details'}>
             <ScrollText
               render={(style) =>
                 error
@@ -58,14 +58,14 @@ function summarize(
   symbols: Symbols,
 ): [Tone, string] {
   const { passed, failed, ellipsis } = symbols
-  if (error || exploration?.end.kind === 'broken') return ['bad', `${failed} The search couldn't finish.`]
+  if (error || exploration?.end.kind === 'error') return ['bad', `${failed} The search couldn't finish.`]
   if (exploration === undefined) {
     if (gradeResult) return ['bad', `${failed} Your program doesn't build.`]
     const activity = progress ? `Trying every schedule with ${formatSearchSize(progress.size)}` : 'Building'
     return ['accent', activity + ellipsis]
   }
   const { end, finished } = exploration
-  if (end.kind === 'breaks')
+  if (end.kind === 'counterexample')
     return ['bad', `${failed} Found a counterexample with ${formatSearchSize(end.size)}.`]
   if (finished.length === 0) return ['warn', 'Time ran out before any size was verified.']
   return [

@@ -25,8 +25,8 @@ export function SizesPane({ progress, exploration, error }: ExploreState) {
   const toRow = ({ nodes, values, faults }: SearchSize, glyph: string, result: string, tone: Tone) =>
     [glyph, nodes, values, faults, result].map((cell) => theme.paint(tone, String(cell)))
   const rows = finished.map((size) => toRow(size, passed, formatCount(size.schedules), 'good'))
-  if (end?.kind === 'time') rows.push(toRow(end.size, skipped, 'out of time', 'warn'))
-  else if (end && end.kind !== 'all') rows.push(toRow(end.size, failed, 'failed', 'bad'))
+  if (end?.kind === 'timeout') rows.push(toRow(end.size, skipped, 'out of time', 'warn'))
+  else if (end && end.kind !== 'complete') rows.push(toRow(end.size, failed, 'failed', 'bad'))
   else if (progress && !end && !error)
     rows.push(toRow(progress.size, pointer, `${formatMetric(progress.runs)} so far`, 'title'))
   for (const size of progress?.pending ?? [])

@@ -101,7 +101,7 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
   switch (event.kind) {
     case 'planned':
       return { ...run, plannedRuns: event.runs, checks: event.checks }
-    case 'again': {
+    case 'rerun': {
       const { trace, failed } = event
       const { previous } = run
       if (previous === undefined) return run

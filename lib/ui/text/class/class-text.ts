@@ -40,7 +40,7 @@ export function renderClassOverview(
     ),
     ...renderGroups(
       stuckTitle,
-      stuck.map(({ at, ...rest }) => ({ ...rest, description: at })),
+      stuck.map(({ firstFailure, ...rest }) => ({ ...rest, description: firstFailure })),
       style,
     ),
   ]

@@ -19,8 +19,8 @@ export function renderComparison(
     paint('title', title),
     ...wrapSimple(question, width),
     '',
-    ...contenders.flatMap(({ name, what }) =>
-      wrapIndentedSimple(`  ${name.padEnd(nameWidth)}  `, what, width),
+    ...contenders.flatMap(({ name, description }) =>
+      wrapIndentedSimple(`  ${name.padEnd(nameWidth)}  `, description, width),
     ),
     ...trials.flatMap((trial) => ['', ...renderTrial(trial, names, style)]),
     '',
@@ -44,7 +44,7 @@ function renderTrial(
   style: RenderOptions,
 ): string[] {
   const { width, paint } = style
-  const head = ['', ...metrics.map(({ head: heading }) => heading)]
+  const head = ['', ...metrics.map(({ heading }) => heading)]
   const cells = rows.map((row, index) => [
     names[index] ?? '',
     ...row.map((value, column) => formatCell(value, metrics[column])),

@@ -11,11 +11,11 @@ const minPlotWidth = 30
  * the first contender is drawn on top.
  */
 export function renderCountChart(
-  { caption, limit, until, moments, cuts }: ComparisonChartData,
+  { caption, limit, until, incrementTimes, partitions }: ComparisonChartData,
   names: readonly string[],
   { width, paint, symbols }: RenderOptions,
 ): string[] {
-  const maxCount = Math.max(limit, ...moments.map(({ length }) => length))
+  const maxCount = Math.max(limit, ...incrementTimes.map(({ length }) => length))
   const axisWidth = String(maxCount).length + 3
   const columns = Math.min(maxPlotWidth, width - axisWidth - 1)
   if (columns < minPlotWidth) return []
@@ -23,12 +23,12 @@ export function renderCountChart(
   const cells = Array.from({ length: rows }, (_, row) =>
     new Array<string>(columns).fill(row === rowOf(limit) ? symbols.network.missing[0] : ' '),
   )
-  for (let contender = moments.length - 1; contender >= 0; contender--) {
+  for (let contender = incrementTimes.length - 1; contender >= 0; contender--) {
     const glyph = names[contender]?.charAt(0).toUpperCase() ?? ''
     let previousRow = rows - 1
     for (let column = 0; column < columns; column++) {
       const time = (column / (columns - 1)) * until
-      const row = rowOf(moments[contender]?.filter((at) => at <= time).length ?? 0)
+      const row = rowOf(incrementTimes[contender]?.filter((at) => at <= time).length ?? 0)
       // Fill vertical gaps in a steep line.
       for (let y = Math.min(row, previousRow); y <= Math.max(row, previousRow); y++) {
         if (y === row || y !== previousRow) (cells[y] as string[])[column] = glyph
@@ -44,13 +44,13 @@ export function renderCountChart(
   const margin = ' '.repeat(axisWidth)
   const isPartitioned = (column: number) => {
     const time = (column / (columns - 1)) * until
-    return cuts.some(({ from, to }) => from <= time && time < to)
+    return partitions.some(({ from, to }) => from <= time && time < to)
   }
   const axis = Array.from({ length: columns }, (_, column) =>
     isPartitioned(column) ? symbols.network.cut : symbols.axis.horizontal,
   )
   const [start, end] = [formatDuration(0), formatDuration(until)]
-  const legend = `${caption}${cuts.length === 0 ? '' : `; ${symbols.network.cut} partitioned`}`
+  const legend = `${caption}${partitions.length === 0 ? '' : `; ${symbols.network.cut} partitioned`}`
   return [
     ...cells.map(
       (line, row) =>

@@ -19,8 +19,8 @@ type Reproduction = {
 const labels: { [metric in RumorMetric]: string } = {
   residue: 's',
   traffic: 'm',
-  last: 't_last',
-  average: 't_ave',
+  maxDelay: 't_last',
+  meanDelay: 't_ave',
 }
 const metrics = Object.keys(labels) as RumorMetric[]
 
@@ -29,15 +29,15 @@ export function renderDemersTables(reproduction: Reproduction, style: RenderOpti
   const { confidence, tables } = reproduction
   const { width, paint, symbols } = style
   const percent = `${Math.round(confidence * 100)} %`
-  const lines = tables.flatMap(({ way, when, stop, rows }, index) => [
+  const lines = tables.flatMap(({ direction, feedbackMode, stopRule, rows }, index) => [
     '',
-    paint('title', `Table ${index + 1}: ${way}, ${when}, ${stop}`),
+    paint('title', `Table ${index + 1}: ${direction}, ${feedbackMode}, ${stopRule}`),
     ...renderTable(
       {
         head: ['k', '', ...rows.map(({ k }) => String(k))],
         rows: metrics.flatMap((metric) => [
           [labels[metric], 'paper', ...rows.map((row) => formatPaperCell(row[metric], symbols))],
-          ['', 'ours', ...rows.map((row) => formatEstimate(row[metric].ours, row[metric].halfWidth))],
+          ['', 'ours', ...rows.map((row) => formatEstimate(row[metric].simulated, row[metric].halfWidth))],
           ['', '±', ...rows.map((row) => formatEstimate(row[metric].halfWidth, row[metric].halfWidth))],
         ]),
         align: ['left', 'left'],
@@ -56,9 +56,9 @@ export function renderDemersTables(reproduction: Reproduction, style: RenderOpti
   ]
 }
 
-function formatPaperCell({ paper, agrees }: PaperComparison, { failed, empty }: Symbols): string {
+function formatPaperCell({ published, agrees }: PaperComparison, { failed, empty }: Symbols): string {
   if (agrees === null) return empty
-  return agrees ? paper : `${failed || 'no:'} ${paper}`
+  return agrees ? published : `${failed || 'no:'} ${published}`
 }
 
 /** Rounds to the precision that the confidence interval supports. */
@@ -78,7 +78,7 @@ function formatConclusion(tables: Reproduction['tables'], { failed }: Symbols): 
   const checked = cells.filter(({ agrees }) => agrees !== null).length
   if (mismatches === 0) return `All ${checked} values match the paper.`
   const names = mismatchedMetrics.map((metric) => labels[metric]).join(' and ')
-  return `${checked - mismatches} of ${checked} values match. Those marked ${failed || 'no:'} do not: ${names}. ${mismatchedMetrics.join() === 'average' ? averageNote : ''}`.trim()
+  return `${checked - mismatches} of ${checked} values match. Those marked ${failed || 'no:'} do not: ${names}. ${mismatchedMetrics.join() === 'meanDelay' ? averageNote : ''}`.trim()
 }
 
 const formatHeading = ({ nodes, runs, assumedRuns }: Reproduction, percent: string) =>

@@ -43,13 +43,13 @@ function describeConfig({ nodes, crashed, loss, fanout, mode }: EpidemicConfig, 
 }
 
 function renderInfections(
-  { informed, messages, learnedIn, from }: EpidemicResult,
+  { informed, messages, informedInRound, informedBy }: EpidemicResult,
   { width, paint }: RenderOptions,
 ): string[] {
   const lines = informed.map((count, round) => {
-    const learned = [...learnedIn.keys()].filter((node) => learnedIn[node] === round)
+    const learned = [...informedInRound.keys()].filter((node) => informedInRound[node] === round)
     const names = learned.map((node) =>
-      round === 0 ? toNodeId(node) : `${toNodeId(node)} from ${toNodeId(from[node])}`,
+      round === 0 ? toNodeId(node) : `${toNodeId(node)} from ${toNodeId(informedBy[node])}`,
     )
     const cells = [round, count, messages[round] ?? 0].map((value, column) =>
       formatMetric(value).padStart(headings[column]?.length ?? 0),

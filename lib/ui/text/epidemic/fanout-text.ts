@@ -209,8 +209,8 @@ function formatExponential(number: number): string {
 }
 
 const strategies = [
-  { name: 'distinct others (meant above)', sampling: { distinct: true, self: false } },
-  { name: 'with replacement', sampling: { distinct: false, self: false } },
-  { name: 'distinct, itself included', sampling: { distinct: true, self: true } },
-  { name: 'both', sampling: { distinct: false, self: true } },
+  { name: 'distinct others (meant above)', sampling: { distinct: true, includesSelf: false } },
+  { name: 'with replacement', sampling: { distinct: false, includesSelf: false } },
+  { name: 'distinct, itself included', sampling: { distinct: true, includesSelf: true } },
+  { name: 'both', sampling: { distinct: false, includesSelf: true } },
 ]

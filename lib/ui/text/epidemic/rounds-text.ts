@@ -17,17 +17,17 @@ import { formatProbability, formatSmallProbability } from './probability.ts'
 
 type RoundsReport = {
   question: GossipParams & { model: InfectionModel; target: number }
-  found: MinRoundsResult
+  answer: MinRoundsResult
   trials: TrialSummary | undefined
 }
 
 /** The minimum number of rounds, with a table of the rounds leading up to it. */
 export function renderRoundsReport(
-  { question, found, trials }: RoundsReport,
+  { question, answer, trials }: RoundsReport,
   style: RenderOptions,
 ): string[] {
   const { nodes, crashed, loss, fanout, model, target } = question
-  const { minRounds, delivery, method } = found
+  const { minRounds, delivery, method } = answer
   const shown = minRounds === null ? delivery.byRound : delivery.byRound.slice(0, minRounds + 2)
   const first = Math.max(0, shown.length - maxRows)
   const rows = shown

@@ -17,14 +17,14 @@ export function renderRumor(
   result: RumorResult,
   style: RenderOptions,
 ): string[] {
-  const { informed, interested, residue, traffic, last, average } = result
+  const { informed, spreading, residue, traffic, maxDelay, meanDelay } = result
   const { width, paint } = style
   const rows = informed
     .slice(0, maxRows)
-    .map((count, cycle) => [formatMetric(cycle), formatMetric(count), formatMetric(interested[cycle] ?? 0)])
+    .map((count, cycle) => [formatMetric(cycle), formatMetric(count), formatMetric(spreading[cycle] ?? 0)])
   const head = ['cycle', 'informed', 'interested']
   const canvas = { ...style, width: Math.min(width, 72), height: 10, caption: 'nodes informed' }
-  const verdict = `${formatMetric(Math.round(residue * rumor.nodes))} of ${pluralize(rumor.nodes, 'node')} never learned it (s = ${formatSmallProbability(residue)}), for ${formatMetric(traffic)} messages per node (m); the last learned in cycle ${last} (t_last), the average one in cycle ${formatMetric(average)} (t_ave).`
+  const verdict = `${formatMetric(Math.round(residue * rumor.nodes))} of ${pluralize(rumor.nodes, 'node')} never learned it (s = ${formatSmallProbability(residue)}), for ${formatMetric(traffic)} messages per node (m); the last learned in cycle ${maxDelay} (t_last), the average one in cycle ${formatMetric(meanDelay)} (t_ave).`
   return [
     ...wrapSimple(`${formatMetric(rumor.nodes)} nodes; ${describeRules(rumor)} Seed ${seed}.`, width),
     '',
@@ -38,16 +38,16 @@ export function renderRumor(
 }
 
 /** Whether the textbook residue formula applies. */
-function hasFormula({ way, when, stop }: RumorConfig): boolean {
-  return way === 'push' && when === 'feedback' && stop === 'coin'
+function hasFormula({ direction, feedbackMode, stopRule }: RumorConfig): boolean {
+  return direction === 'push' && feedbackMode === 'feedback' && stopRule === 'coin'
 }
 
-function describeRules({ way, when, stop, k }: RumorConfig): string {
+function describeRules({ direction, feedbackMode, stopRule: stop, k }: RumorConfig): string {
   const calls =
-    way === 'push'
+    direction === 'push'
       ? 'each interested node calls another node in every cycle'
       : 'every node pulls from another in every cycle'
-  const countedCall = when === 'feedback' ? 'useless call' : 'call'
+  const countedCall = feedbackMode === 'feedback' ? 'useless call' : 'call'
   const stopRule =
     stop === 'counter'
       ? `after ${pluralize(k, countedCall)} in a row`

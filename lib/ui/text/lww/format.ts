@@ -19,7 +19,7 @@ export function findWriteByName({ writes, resolution }: RaceOutcome, name: strin
 export function formatVersion(name: string, mode: ConflictMode, outcome: RaceOutcome): string {
   const write = findWriteByName(outcome, name)
   if (write === undefined) return name
-  if (mode === 'lww') return `${name} (${formatTimestamp(write.clock)})`
+  if (mode === 'lww') return `${name} (${formatTimestamp(write.localTime)})`
   return write.vc === undefined ? name : `${name} ${formatVector(write.vc)}`
 }
 

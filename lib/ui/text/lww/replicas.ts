@@ -28,6 +28,6 @@ export function renderReplicas(
 /** The names of the acknowledged writes that this step loses. */
 export function findDroppedWrites({ outcomes }: LwwDemo, step: RaceStep, mode: ConflictMode): string[] {
   return outcomes[mode].writes
-    .filter(({ fate }) => fate.kind === 'lost' && fate.at === step.at)
+    .filter(({ outcome }) => outcome.kind === 'lost' && outcome.at === step.at)
     .map(({ name }) => name)
 }

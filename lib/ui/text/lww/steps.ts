@@ -23,7 +23,7 @@ export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescrip
       }
     case 'write': {
       const { client, name, node } = step.write.lww
-      const status = step.write.lww.fate.kind === 'refused' ? 'refused' : 'ok'
+      const status = step.write.lww.outcome.kind === 'refused' ? 'refused' : 'ok'
       return { event: `${client} writes ${name} at ${node}: ${status}`, ...describeWrite(step, demo) }
     }
     case 'heal':
@@ -54,8 +54,8 @@ type GossipStep = Extract<RaceStep, { kind: 'gossip' }>
 type ResolveStep = Extract<RaceStep, { kind: 'resolve' }>
 
 function describeWrite({ write: { lww, vv }, before }: WriteStep, { config, outcomes }: LwwDemo) {
-  const isAhead = lww.clock > lww.takenAt
-  const stamp = `${lww.node} stamps ${lww.name} with its clock: ${formatTimestamp(lww.clock)}${isAhead ? `, ${formatDuration(config.skewMs)} ahead of the true time` : ''}.`
+  const isAhead = lww.localTime > lww.receivedAt
+  const stamp = `${lww.node} stamps ${lww.name} with its clock: ${formatTimestamp(lww.localTime)}${isAhead ? `, ${formatDuration(config.skewMs)} ahead of the true time` : ''}.`
   const old = before.lww[lww.node] ?? []
   const replaced =
     old.length === 0 ? '' : ` It replaces ${formatFullList(old)}, which ${lww.client} had read.`
@@ -92,20 +92,20 @@ function describeLwwMerge(
   )
   const [loser] = losers.filter(({ name }) => name !== winner.name)
   if (previous.length === 0) return `${node} was empty and stores ${winner.name}.`
-  if (loser === undefined || loser.clock > winner.clock) return describeNoChange(node)
+  if (loser === undefined || loser.localTime > winner.localTime) return describeNoChange(node)
   const reason =
-    loser.clock === winner.clock
-      ? `both are stamped ${formatTimestamp(winner.clock)}, and the larger node ID wins the tie`
-      : `${winner.name} is stamped ${formatTimestamp(winner.clock)}, later than ${loser.name}'s ${formatTimestamp(loser.clock)}`
+    loser.localTime === winner.localTime
+      ? `both are stamped ${formatTimestamp(winner.localTime)}, and the larger node ID wins the tie`
+      : `${winner.name} is stamped ${formatTimestamp(winner.localTime)}, later than ${loser.name}'s ${formatTimestamp(loser.localTime)}`
   if (dropped.length === 0 && !Object.values(before.lww).flat().includes(loser.name))
     return `Nothing changes at ${node}: no replica holds ${loser.name} any more.`
   if (dropped.length === 0) return `${node} keeps ${winner.name}, and not ${loser.name}: ${reason}.`
   const dropNote = `${node} drops ${loser.name}: ${reason}.`
   const skewNote =
-    loser.takenAt > winner.takenAt
-      ? ` Yet ${loser.name} was written ${formatDuration(loser.takenAt - winner.takenAt)} after ${winner.name}: ${winner.node}'s clock is ${formatDuration(config.skewMs)} ahead.`
+    loser.receivedAt > winner.receivedAt
+      ? ` Yet ${loser.name} was written ${formatDuration(loser.receivedAt - winner.receivedAt)} after ${winner.name}: ${winner.node}'s clock is ${formatDuration(config.skewMs)} ahead.`
       : ''
-  return `${dropNote}${skewNote}${loser.fate.kind === 'lost' ? ` ${loser.client} got an ack and is never notified.` : ''}`
+  return `${dropNote}${skewNote}${loser.outcome.kind === 'lost' ? ` ${loser.client} got an ack and is never notified.` : ''}`
 }
 
 function describeVectorMerge({ node, before, after }: GossipStep, { outcomes: { vv } }: LwwDemo): string {
@@ -127,7 +127,7 @@ function describeVectorMerge({ node, before, after }: GossipStep, { outcomes: { 
 function describeRead({ after }: RaceStep, { config, outcomes: { lww } }: LwwDemo) {
   const quantifier = config.replicas === 2 ? 'Both' : 'All'
   const readValues = (mode: ConflictMode) => [...new Set(Object.values(after[mode]).flat())].sort()
-  const lost = lww.writes.filter(({ fate }) => fate.kind === 'lost').map(({ name }) => name)
+  const lost = lww.writes.filter(({ outcome }) => outcome.kind === 'lost').map(({ name }) => name)
   const lossNote =
     lost.length === 0
       ? ''
@@ -140,7 +140,7 @@ function describeRead({ after }: RaceStep, { config, outcomes: { lww } }: LwwDem
 }
 
 function describeResolution({ write, before }: ResolveStep, demo: LwwDemo) {
-  const isLost = demo.outcomes.lww.writes.some(({ fate }) => fate.kind === 'lost')
+  const isLost = demo.outcomes.lww.writes.some(({ outcome }) => outcome.kind === 'lost')
   return {
     lww: isLost
       ? 'There is nothing to resolve: a lost write cannot be read.'

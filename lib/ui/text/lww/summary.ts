@@ -29,8 +29,8 @@ export function renderWriteOutcomeTable(demo: LwwDemo, { width, paint }: RenderO
   const rows = listOutcomes(demo).map(({ write, lww, vv }) => [
     write.name,
     `${write.client} at ${write.node}`,
-    formatTimestamp(write.takenAt),
-    formatTimestamp(write.clock),
+    formatTimestamp(write.receivedAt),
+    formatTimestamp(write.localTime),
     lww,
     vv,
   ])
@@ -57,7 +57,11 @@ function listOutcomes({
 }: LwwDemo): ({ write: RaceWrite } & { [mode in ConflictMode]: string })[] {
   return lww.writes.map((write, index) => {
     const other = vv.writes[index]
-    return { write, lww: formatOutcome(write.fate), vv: other === undefined ? '' : formatOutcome(other.fate) }
+    return {
+      write,
+      lww: formatOutcome(write.outcome),
+      vv: other === undefined ? '' : formatOutcome(other.outcome),
+    }
   })
 }
 
@@ -66,30 +70,30 @@ function formatOutcome(outcome: WriteOutcome): string {
     case 'refused':
       return 'refused'
     case 'kept':
-      return outcome.beside.length === 0 ? 'kept' : `kept, beside ${outcome.beside.join(', ')}`
+      return outcome.siblings.length === 0 ? 'kept' : `kept, beside ${outcome.siblings.join(', ')}`
     case 'built-on':
-      return `replaced by ${outcome.by}`
+      return `replaced by ${outcome.supersededBy}`
     case 'lost':
       return 'LOST'
   }
 }
 
-type LostWrite = RaceWrite & { fate: Extract<WriteOutcome, { kind: 'lost' }> }
+type LostWrite = RaceWrite & { outcome: Extract<WriteOutcome, { kind: 'lost' }> }
 
 function findLostWrites({ writes }: RaceOutcome): LostWrite[] {
-  return writes.filter((write): write is LostWrite => write.fate.kind === 'lost')
+  return writes.filter((write): write is LostWrite => write.outcome.kind === 'lost')
 }
 
 function explainLoss(
-  { name, client, node, takenAt, clock, fate }: LostWrite,
+  { name, client, node, receivedAt, localTime, outcome }: LostWrite,
   { writes }: RaceOutcome,
   skewMs: number,
 ): string {
-  const ackNote = `${client} wrote ${name} at ${node} at ${formatTimestamp(takenAt)}, and the write was acknowledged.`
-  const winner = writes.find((write) => write.name === fate.to)
-  if (winner === undefined || fate.at === undefined) return `${ackNote} No replica shows it any more.`
-  const mergeNote = `At ${formatTimestamp(fate.at)} ${node} received ${winner.name}, which ${winner.client} had written at ${winner.node} at ${formatTimestamp(winner.takenAt)}, and kept only ${winner.clock === clock ? 'one' : 'the one with the later timestamp'}.`
-  const comparison = explainTimestamps({ name, node, takenAt, clock }, winner, skewMs)
+  const ackNote = `${client} wrote ${name} at ${node} at ${formatTimestamp(receivedAt)}, and the write was acknowledged.`
+  const winner = writes.find((write) => write.name === outcome.replacedBy)
+  if (winner === undefined || outcome.at === undefined) return `${ackNote} No replica shows it any more.`
+  const mergeNote = `At ${formatTimestamp(outcome.at)} ${node} received ${winner.name}, which ${winner.client} had written at ${winner.node} at ${formatTimestamp(winner.receivedAt)}, and kept only ${winner.localTime === localTime ? 'one' : 'the one with the later timestamp'}.`
+  const comparison = explainTimestamps({ name, node, receivedAt, localTime }, winner, skewMs)
   const ancestors = findAncestors(name, writes)
   const ancestorNote =
     ancestors.length === 0 ? '' : ` That also lost ${formatFullList(ancestors)}, which it built on.`
@@ -98,21 +102,24 @@ function explainLoss(
 
 /** The earlier writes that `name` replaced, directly or transitively. */
 function findAncestors(name: string, writes: readonly RaceWrite[]): string[] {
-  return writes.flatMap(({ name: earlier, fate }) =>
-    fate.kind === 'built-on' && fate.by === name ? [...findAncestors(earlier, writes), earlier] : [],
+  return writes.flatMap(({ name: earlier, outcome }) =>
+    outcome.kind === 'built-on' && outcome.supersededBy === name
+      ? [...findAncestors(earlier, writes), earlier]
+      : [],
   )
 }
 
-type StampedWrite = Pick<RaceWrite, 'name' | 'node' | 'takenAt' | 'clock'>
+type StampedWrite = Pick<RaceWrite, 'name' | 'node' | 'receivedAt' | 'localTime'>
 
 function explainTimestamps(lost: StampedWrite, winner: StampedWrite, skewMs: number): string {
-  if (winner.clock === lost.clock)
-    return `Both are stamped ${formatTimestamp(winner.clock)}, so the larger node ID wins: ${winner.name} stayed.`
-  if (winner.takenAt - lost.takenAt === winner.clock - lost.clock) return `That was ${winner.name}.`
-  const ahead = winner.clock - winner.takenAt > lost.clock - lost.takenAt ? winner : lost
-  const comparison = `${ahead.node}'s clock is ${formatDuration(skewMs)} ahead: ${winner.name} is stamped ${formatTimestamp(winner.clock)}, and ${lost.name} ${formatTimestamp(lost.clock)}`
-  if (winner.takenAt > lost.takenAt) return `${comparison}.`
-  return `${comparison}, although it was written ${formatDuration(lost.takenAt - winner.takenAt)} after ${winner.name}.`
+  if (winner.localTime === lost.localTime)
+    return `Both are stamped ${formatTimestamp(winner.localTime)}, so the larger node ID wins: ${winner.name} stayed.`
+  if (winner.receivedAt - lost.receivedAt === winner.localTime - lost.localTime)
+    return `That was ${winner.name}.`
+  const ahead = winner.localTime - winner.receivedAt > lost.localTime - lost.receivedAt ? winner : lost
+  const comparison = `${ahead.node}'s clock is ${formatDuration(skewMs)} ahead: ${winner.name} is stamped ${formatTimestamp(winner.localTime)}, and ${lost.name} ${formatTimestamp(lost.localTime)}`
+  if (winner.receivedAt > lost.receivedAt) return `${comparison}.`
+  return `${comparison}, although it was written ${formatDuration(lost.receivedAt - winner.receivedAt)} after ${winner.name}.`
 }
 
 function summarizeLww(outcome: RaceOutcome): string {
@@ -129,21 +136,21 @@ function summarizeVectors(outcome: RaceOutcome): string {
 }
 
 function countAcknowledged({ writes }: RaceOutcome): number {
-  return writes.filter(({ fate }) => fate.kind !== 'refused').length
+  return writes.filter(({ outcome }) => outcome.kind !== 'refused').length
 }
 
 function explainSiblings(vv: RaceOutcome): string {
-  const siblings = Object.values(vv.settled)[0] ?? []
+  const siblings = Object.values(vv.settledValues)[0] ?? []
   if (siblings.length < 2)
     return `Every replica shows ${siblings.join(', ')}: each write came from a client that had read the current value, so nothing was in conflict.`
   const versions = formatFullList(siblings.map((name) => formatVersion(name, 'vv', vv)))
   const kept = `No clock is used. A write's vector counts the writes of each client that went into it. ${versions} are concurrent: ${siblings.length === 2 ? 'neither vector dominates, so both' : 'no vector dominates, so all'} are kept as siblings, and a read reports the conflict.`
   if (vv.resolution === undefined) return `${kept} ${costNote}`
-  const { write, agreedAt } = vv.resolution
+  const { write, convergedAt } = vv.resolution
   const agreed =
-    agreedAt === undefined
+    convergedAt === undefined
       ? 'The replicas have not agreed on it.'
-      : `At ${formatTimestamp(agreedAt)} every replica held only that version.`
+      : `At ${formatTimestamp(convergedAt)} every replica held only that version.`
   return `${kept} Then ${write.client}, having read them, wrote ${formatVersion(write.name, 'vv', vv)}, whose vector dominates them all. ${agreed} ${costNote}`
 }
 

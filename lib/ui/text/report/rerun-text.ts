@@ -4,7 +4,7 @@ import { sanitize, wrapIndented } from '../text.ts'
 
 /** Reports whether a previously failing run passes now. */
 export function renderRerunResult(
-  { id, trace, failed }: GradeEvent & { kind: 'again' },
+  { id, trace, failed }: GradeEvent & { kind: 'rerun' },
   { paint, symbols, width }: RenderOptions,
 ): string[] {
   const run = `The run ${id}`

@@ -63,7 +63,7 @@ function renderTestCase(
       return [
         `${openTag}><failure${formatAttributes({ message })}>${escapeMarkup(text)}</failure></testcase>`,
       ]
-    case 'not won':
+    case 'gold-failed':
     case 'skipped':
       return [`${openTag}><skipped${formatAttributes({ message })}/></testcase>`]
   }
@@ -76,7 +76,7 @@ function formatCounts(cases: ReporterTestCase[]): string {
     tests: String(cases.length),
     failures: count('failed'),
     errors: '0',
-    skipped: count('skipped', 'not won'),
+    skipped: count('skipped', 'gold-failed'),
   })
 }
 

@@ -25,7 +25,7 @@ function renderTestPoint(
       return [`ok ${description}`]
     case 'skipped':
       return [`ok ${description} # SKIP ${escapeTap(message)}`]
-    case 'not won':
+    case 'gold-failed':
       return [`not ok ${description} # TODO gold: ${escapeTap(message)}`]
     case 'failed':
       // Every JSON string is a valid YAML scalar.

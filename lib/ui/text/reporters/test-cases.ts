@@ -15,10 +15,10 @@ export type ReporterInput = {
   failureLines: ReadonlyMap<string, number>
 }
 
-/** A format-independent test case. 'not won' is a failed gold check, which doesn't fail the build. */
+/** A format-independent test case. 'gold-failed' is a failed gold check, which doesn't fail the build. */
 export type ReporterTestCase = {
   name: string
-  outcome: 'passed' | 'failed' | 'not won' | 'skipped'
+  outcome: 'passed' | 'failed' | 'gold-failed' | 'skipped'
   message: string
   /** The full failure details, without line wrapping. */
   text: string
@@ -53,5 +53,5 @@ export function buildTestCases({ report, fileArg, failureLines }: ReporterInput)
 }
 
 function getOutcome({ status, required }: CheckResult): ReporterTestCase['outcome'] {
-  return status === 'failed' && !required ? 'not won' : status
+  return status === 'failed' && !required ? 'gold-failed' : status
 }

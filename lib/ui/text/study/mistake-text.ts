@@ -6,7 +6,7 @@ import { padEnd, wrap, wrapIndented } from '../text.ts'
 import { renderEntryHeader, renderPlainSection, renderSection, type StudyRenderOptions } from './sections.ts'
 
 export function renderMistake(
-  { task, slug, title, cause, fix, why }: KnownMistake,
+  { task, slug, title, cause, fix, whyItMatters }: KnownMistake,
   style: StudyRenderOptions,
 ): string[] {
   return [
@@ -14,7 +14,7 @@ export function renderMistake(
     '',
     ...renderPlainSection('Cause', cause, style),
     ...renderPlainSection('Fix', fix, style),
-    ...(why === undefined ? [] : renderSection('Why it matters in production', why, style)),
+    ...(whyItMatters === undefined ? [] : renderSection('Why it matters in production', whyItMatters, style)),
     '',
     ...renderSuggestedCommand(
       'See it fail:',
@@ -29,7 +29,7 @@ export function renderMistakeOverview(
   mistakes: readonly KnownMistake[],
   style: StudyRenderOptions,
 ): string[] {
-  const important = mistakes.filter(({ why }) => why !== undefined)
+  const important = mistakes.filter(({ whyItMatters }) => whyItMatters !== undefined)
   return [
     ...wrap(style.paint('title', `The ${important.length} mistakes that matter most`), style.width),
     ...important.flatMap((mistake) =>

@@ -1,20 +1,20 @@
 /**
- * Maps simulated times (`at`, in ms) to playback positions (`place`, from 0 to 1). Half of the length is
+ * Maps simulated times (`at`, in ms) to playback positions (`position`, from 0 to 1). Half of the length is
  * proportional to time, so waits look long. The other half is split evenly between keyframes, so bursts stay
  * readable.
  */
-export type Timeline = { place: number; at: number }[]
+export type Timeline = { position: number; at: number }[]
 
 /** `times` may be unsorted and contain duplicates. */
 export function buildTimeline(times: number[]): Timeline {
   const sorted = [...new Set(times)].sort((a, b) => a - b)
   const [first = 0] = sorted
   const duration = (sorted.at(-1) ?? 0) - first
-  if (duration === 0) return [{ place: 1, at: first }]
+  if (duration === 0) return [{ position: 1, at: first }]
   const spacing = 1 / (sorted.length - 1)
   return sorted.map((at, index) => {
     const isLast = index === sorted.length - 1
-    return { place: isLast ? 1 : (at - first) / duration / 2 + (index * spacing) / 2, at }
+    return { position: isLast ? 1 : (at - first) / duration / 2 + (index * spacing) / 2, at }
   })
 }
 

@@ -81,7 +81,7 @@ describe('the glossary', () => {
     const trees = concepts.replace('## G-Set', '## Tree overlay')
     const lookup = findConcept(loadFixture(loadConcepts, 'concepts.md', trees), 'trees')
     expect(lookup).toMatchObject({
-      kind: 'several',
+      kind: 'ambiguous',
       concepts: [{ term: 'Tree overlay' }, { term: 'Spanning tree' }],
     })
   })
@@ -188,7 +188,7 @@ describe('loadKeyMistakes', () => {
 
   it('loads a mistake and its explanation', () => {
     expect(loadFixture(loadKeyMistakes, 'mistakes.md', text, program)).toEqual([
-      { slug: 'gossips-alone', tasks: ['1.1'], why: 'It costs.' },
+      { slug: 'gossips-alone', tasks: ['1.1'], whyItMatters: 'It costs.' },
     ])
   })
 

@@ -199,7 +199,7 @@ describe('numbers in the glossary and key mistakes', () => {
   ]
   const texts = [
     ...loadConcepts(root, track).map(({ text }) => toPlainText(text)),
-    ...loadKeyMistakes(root, track).map(({ why }) => toPlainText(why)),
+    ...loadKeyMistakes(root, track).map(({ whyItMatters }) => toPlainText(whyItMatters)),
   ]
 
   it.each(known)('still include: %s', (sentence) => {
@@ -214,7 +214,7 @@ describe('numbers in the glossary and key mistakes', () => {
 describe("numbers in a compared program's description appear in its source", async () => {
   const contenders = (await loadComparisons(root)).flatMap(({ contenders }) => contenders)
 
-  it.each(contenders.map(({ name, what, program }) => [name, what, program]))(
+  it.each(contenders.map(({ name, description, program }) => [name, description, program]))(
     '%s: %s',
     (_, what, program) => {
       const source = readFileSync(join(root, program), 'utf8')

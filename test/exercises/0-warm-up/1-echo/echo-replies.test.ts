@@ -38,7 +38,7 @@ describe('checkEchoedValues', () => {
   })
 
   it('is idle if no value is returned', () => {
-    expect(checkEchoedValues(simulate(() => {}, echoRequest(1))).kind).toBe('idle')
+    expect(checkEchoedValues(simulate(() => {}, echoRequest(1))).kind).toBe('skipped')
   })
 
   it.each<[string, (echo: Json) => unknown, Json, string]>([

@@ -68,7 +68,7 @@ describe('the simulation checks', () => {
       runRequests([baseRequest, baseRequest], (_, index) => replyWith(0.5 + index / 4, 3 + index)()),
     )
     // 250 trials of 3 rounds and 375 of 4.
-    expect(pool).toMatchObject({ successes: 625, average: 3.6 })
+    expect(pool).toMatchObject({ successes: 625, averageRounds: 3.6 })
   })
 
   it('reject and diagnose forwarding only once', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { checkExchangeInterval } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/checks/exchange-interval.ts'
 import { checkPushPull } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/checks/push-pull.ts'
-import { asksAndNeverTells } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/asks-and-never-tells.ts'
+import { pullWithoutPush } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/asks-and-never-tells.ts'
 import { oneWayMerge } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/one-way-merge.ts'
 import { transferredCountsAll } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/transferred-counts-all.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
@@ -42,7 +42,7 @@ describe('checkPushPull', () => {
     const run = runWith({ pullOnly: true })
     expect(checkPushPull(run)).toMatchObject({ reason: 'pull-only' })
     expect(oneWayMerge.evidence(run)).toBeUndefined()
-    expect(asksAndNeverTells.evidence(run)).toBeDefined()
+    expect(pullWithoutPush.evidence(run)).toBeDefined()
   })
 
   it('passes when there are too few exchanges', () => {

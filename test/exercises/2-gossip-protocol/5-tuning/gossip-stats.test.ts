@@ -91,7 +91,7 @@ describe('checkStats', () => {
   })
 })
 
-const ratio = { report: 'gossip_stats', ratio: 'messages_per_op', by: 'broadcast' }
+const ratio = { requestType: 'gossip_stats', ratioField: 'messages_per_op', denominatorType: 'broadcast' }
 
 describe('detectDivisionByZero', () => {
   it('detects a NaN that crashes the program', () => {

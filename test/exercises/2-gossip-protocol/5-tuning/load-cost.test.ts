@@ -4,8 +4,8 @@ import {
   checkMessagesPerOp,
   measureCost,
 } from '../../../../exercises/2-gossip-protocol/5-tuning/checks/load-cost.ts'
-import { floods } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/floods.ts'
-import { tooLazy } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/too-lazy.ts'
+import { unbatchedFlooding } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/floods.ts'
+import { excessiveHopDelay } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/too-lazy.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
@@ -129,12 +129,14 @@ describe('checkLatency', () => {
 
 describe('mistake detection', () => {
   it('detects too-lazy when nodes delay forwarding', () => {
-    expect(tooLazy.evidence(simulateProgram(createSender(500), load))).toBeDefined()
+    expect(excessiveHopDelay.evidence(simulateProgram(createSender(500), load))).toBeDefined()
   })
 
   it('does not report too-lazy within the limits or under message loss', () => {
-    expect(tooLazy.evidence(simulateProgram(createSender(50), load))).toBeUndefined()
-    expect(tooLazy.evidence(simulateProgram(createSender(500), { ...load, loss: 0.1 }))).toBeUndefined()
+    expect(excessiveHopDelay.evidence(simulateProgram(createSender(50), load))).toBeUndefined()
+    expect(
+      excessiveHopDelay.evidence(simulateProgram(createSender(500), { ...load, loss: 0.1 })),
+    ).toBeUndefined()
   })
 
   it('does not report too-lazy when only a few values are slow', () => {
@@ -142,7 +144,7 @@ describe('mistake detection', () => {
       createSender(150, (message) => (Number(message) % 50 === 0 ? 900 : 0))(node)
     const run = simulateProgram(uneven, load)
     expect(measureCost(run, workload)).toMatchObject({ medianMs: 160, maxMs: 1060 })
-    expect(tooLazy.evidence(run)).toBeUndefined()
+    expect(excessiveHopDelay.evidence(run)).toBeUndefined()
   })
 
   it('detects floods when every node forwards each value to all peers', () => {
@@ -151,7 +153,7 @@ describe('mistake detection', () => {
         for (const peer of node.peers) node.send(peer, { type: 'broadcast', message })
       })
     }
-    expect(floods.evidence(simulateProgram(flooding, load))).toBeDefined()
-    expect(floods.evidence(simulateProgram(createSender(0), load))).toBeUndefined()
+    expect(unbatchedFlooding.evidence(simulateProgram(flooding, load))).toBeDefined()
+    expect(unbatchedFlooding.evidence(simulateProgram(createSender(0), load))).toBeUndefined()
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
-import { tellsOnce as tellsOnceMistake } from '../../../../exercises/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
+import { noRetransmission as tellsOnceMistake } from '../../../../exercises/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
 import { laws } from '../../../../exercises/4-epidemic-crdts/1-gset/scenarios/histories.ts'
 import { findMergeViolation } from '../../../../lib/grading/checks/values/merge-laws.ts'
 import { convergeWithinMs, replicaLossRate } from '../../../../lib/grading/scenarios/replicas.ts'

@@ -64,7 +64,7 @@ describe('merges', () => {
       [1, 1],
       [2, 2],
     ])
-    expect([...(merges[0]?.before ?? []), ...(merges[0]?.after ?? [])]).toEqual(['"x"', '"x"', '"y"'])
+    expect([...(merges[0]?.keysBefore ?? []), ...(merges[0]?.keysAfter ?? [])]).toEqual(['"x"', '"x"', '"y"'])
   })
 
   it('count as writes', () => {

@@ -208,7 +208,7 @@ describe('checkAgainstModel', () => {
   })
 
   it('skips runs in which replicas communicate', () => {
-    expect(checkAgainstModel(simulate()).kind).toBe('idle')
+    expect(checkAgainstModel(simulate()).kind).toBe('skipped')
   })
 })
 

@@ -154,7 +154,9 @@ describe('checkConvergence', () => {
   })
 
   it('is idle if the run ends before the deadline', () => {
-    expect(checkConvergence(runLwwStore({}, [write(50, 'n1', 1)], { until: 4000 }), 5000).kind).toBe('idle')
+    expect(checkConvergence(runLwwStore({}, [write(50, 'n1', 1)], { until: 4000 }), 5000).kind).toBe(
+      'skipped',
+    )
   })
 })
 

@@ -205,7 +205,7 @@ describe('checkConvergence', () => {
   })
 
   it('is idle if every read precedes the deadline', () => {
-    expect(checkConvergence(runRace(correctStore), 5500).kind).toBe('idle')
+    expect(checkConvergence(runRace(correctStore), 5500).kind).toBe('skipped')
   })
 })
 

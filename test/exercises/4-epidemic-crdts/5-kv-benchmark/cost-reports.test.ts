@@ -99,7 +99,11 @@ describe('counting mistakes', () => {
   })
 
   it('detects division by zero', () => {
-    const ratio = { report: reportType, ratio: 'msgs_per_write', by: storeRequests.write }
+    const ratio = {
+      requestType: reportType,
+      ratioField: 'msgs_per_write',
+      denominatorType: storeRequests.writeType,
+    }
     const dividesByZero = withReport(({ writes, sent }) => ({ msgs_per_write: sent / writes }))
     expect(detectDivisionByZero(runStore(dividesByZero), ratio)).toBeDefined()
     expect(

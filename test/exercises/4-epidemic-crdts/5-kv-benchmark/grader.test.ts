@@ -20,7 +20,7 @@ describe('benchmark scenarios', () => {
 
   it.each(scenarioNames)('have the documented number of writes and a node without any: %s', (name) => {
     const { nodes, operations } = buildPlan(name)
-    const writes = operations.filter(({ body }) => body.type === storeRequests.write)
+    const writes = operations.filter(({ body }) => body.type === storeRequests.writeType)
     expect(writes).toHaveLength({ 5: 15, 10: 20, 25: 35 }[nodes.length] ?? -1)
     expect(new Set(writes.map(({ node }) => node)).size).toBeLessThan(nodes.length)
     expect(new Set(writes.map(({ body }) => body.value)).size).toBe(writes.length)

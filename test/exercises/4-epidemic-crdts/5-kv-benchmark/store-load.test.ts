@@ -6,7 +6,15 @@ import {
 import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 
-const load = { write: 'put', read: 'get', keys: ['x', 'y'], writes: 50, reads: 80, from: 100, to: 1100 }
+const load = {
+  writeType: 'put',
+  readType: 'get',
+  keys: ['x', 'y'],
+  writes: 50,
+  reads: 80,
+  from: 100,
+  to: 1100,
+}
 const buildLoad = (nodeCount: number, seed = 1) =>
   buildStoreLoad(createRng(seed, 'load'), nodeIds(nodeCount), load)
 

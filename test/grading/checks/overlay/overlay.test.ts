@@ -138,7 +138,7 @@ describe("nodes that weren't queried", () => {
   it("don't cause failures", () => {
     const run = queryTree(asymmetric, 3, ['n1'])
     expect(checkSymmetric(run)).toEqual({ kind: 'holds' })
-    expect(checkConnected(run).kind).toBe('idle')
-    expect(checkAcyclic(queryTree(solution, 3, [])).kind).toBe('idle')
+    expect(checkConnected(run).kind).toBe('skipped')
+    expect(checkAcyclic(queryTree(solution, 3, [])).kind).toBe('skipped')
   })
 })

@@ -7,7 +7,7 @@ import { broadcast, simulateProgram } from '../../../support/run.ts'
 
 const getPeriods = (plan: Partial<Plan>) =>
   findSettingsPeriods(simulateProgram(createGossiper(), { ...baseGossipPlan, ...plan }), gossipDefaults).map(
-    ({ node, settings, from, to, isInitial }) => [node, settings.intervalMs, from.at, to.at, isInitial],
+    ({ node, settings, start, end, isInitial }) => [node, settings.intervalMs, start.at, end.at, isInitial],
   )
 
 describe('findSettingsPeriods', () => {

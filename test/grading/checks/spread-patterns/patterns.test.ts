@@ -62,7 +62,7 @@ describe('findStallPattern', () => {
     }
     expect(findPattern(main, { 1: 150, 2: 210 })).toEqual({
       kind: 'arrived-during-rpc',
-      request: 'gossip',
+      requestType: 'gossip',
       requestedAt: 200,
       repliedAt: 220,
     })
@@ -95,7 +95,7 @@ describe('findStallPattern', () => {
     }
     expect(findPattern(main, { 1: 150, 2: 155 })).toEqual({
       kind: 'arrived-during-rpc',
-      request: 'gossip',
+      requestType: 'gossip',
       requestedAt: 150,
       repliedAt: 170,
     })
@@ -159,7 +159,7 @@ describe('findStallPattern', () => {
       at: 300,
       messages: 17,
       values: 2,
-      known: 3,
+      knownCount: 3,
     })
   })
 

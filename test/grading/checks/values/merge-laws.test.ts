@@ -118,16 +118,18 @@ describe('the check is skipped', () => {
   }
 
   it("when updates aren't acknowledged", () => {
-    expect(checkHistories(neverReply, allHistories(fourUpdates)).kind).toBe('idle')
+    expect(checkHistories(neverReply, allHistories(fourUpdates)).kind).toBe('skipped')
   })
 
   it('when replicas communicate', () => {
     const plan = { ...buildMergePlan(allHistories([[1], [2]])), faults: [] }
-    expect(checkMergeLaws(simulateProgram(gossiping, plan), mergeLaws).kind).toBe('idle')
+    expect(checkMergeLaws(simulateProgram(gossiping, plan), mergeLaws).kind).toBe('skipped')
   })
 
   it('when no two replicas got the same updates', () => {
-    expect(checkHistories(buggyReplicas['last merge wins'] as ProgramMain, [[[1]], [[2]]]).kind).toBe('idle')
+    expect(checkHistories(buggyReplicas['last merge wins'] as ProgramMain, [[[1]], [[2]]]).kind).toBe(
+      'skipped',
+    )
   })
 })
 

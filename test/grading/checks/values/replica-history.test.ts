@@ -21,7 +21,9 @@ describe('ReplicaHistory', () => {
   it("ends a span at a crash and doesn't resume it on restart", () => {
     expect(history.hadValue('n2', '42', eventAt(199))).toBe(true)
     expect(history.hadValue('n2', '42', eventAt(260))).toBe(false)
-    expect(history.spans('n2', '42')).toMatchObject([{ from: { at: 110 }, to: { kind: 'crash', at: 200 } }])
+    expect(history.spans('n2', '42')).toMatchObject([
+      { startEvent: { at: 110 }, endEvent: { kind: 'crash', at: 200 } },
+    ])
   })
 
   it('distinguishes numbers from strings', () => {

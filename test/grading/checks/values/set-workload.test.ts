@@ -22,7 +22,7 @@ describe("checkNoLostValues doesn't fail", () => {
   })
 
   it('when no value was acknowledged or stored', () => {
-    expect(check((node) => node.on('read', () => ({ type: 'read_ok', messages: [] }))).kind).toBe('idle')
+    expect(check((node) => node.on('read', () => ({ type: 'read_ok', messages: [] }))).kind).toBe('skipped')
   })
 
   it('when the node that lacks a value is down at the end', () => {

@@ -81,7 +81,7 @@ describe('a passing program', () => {
 })
 
 describe('after a save', () => {
-  const rerun = (failed: CheckResult[]) => ({ kind: 'again', id: '', trace: triangle, failed }) as const
+  const rerun = (failed: CheckResult[]) => ({ kind: 'rerun', id: '', trace: triangle, failed }) as const
   const failed = failedChecks(violatedReport)
 
   it.each([

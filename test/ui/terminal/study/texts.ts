@@ -24,7 +24,7 @@ export const studyTexts: StudyTexts = {
       cause: 'No set.',
       fix: 'A set.',
       program: '/no-dedup.ts',
-      why: 'A **storm**.',
+      whyItMatters: 'A **storm**.',
     },
   ],
   concepts: [{ term: 'Flooding', also: [], tasks: ['1.1'], text: 'To all.', sources: [source] }],

@@ -5,13 +5,13 @@ import { plainStyle } from '../style.ts'
 
 const messages = {
   id: 'messages',
-  head: 'messages/value',
+  heading: 'messages/value',
   unit: 'count',
   winnerLabel: 'fewest messages',
 } as const
 const convergence = {
   id: 'equal',
-  head: 'equal again',
+  heading: 'equal again',
   unit: 'ms',
   winnerLabel: 'soonest equal again',
 } as const
@@ -22,13 +22,13 @@ const result: ComparisonResult = {
   question: 'Which of them gets there sooner, and what does it cost to send one to everybody you know?',
   seed: 4,
   contenders: [
-    { name: 'card', program: 'card.ts', what: 'no envelope' },
+    { name: 'card', program: 'card.ts', description: 'no envelope' },
     {
       name: 'letter',
       program: 'letter.ts',
-      what: 'an envelope, a stamp, and a good deal of patience besides',
+      description: 'an envelope, a stamp, and a good deal of patience besides',
     },
-    { name: 'pigeon', program: 'pigeon.ts', what: 'grain' },
+    { name: 'pigeon', program: 'pigeon.ts', description: 'grain' },
   ],
   trials: [
     {

@@ -7,8 +7,8 @@ const chart = {
   caption: 'sold',
   limit: 5,
   until: 1000,
-  cuts: [{ from: 500, to: 800 }],
-  moments: [every(100, 9), every(100, 5)],
+  partitions: [{ from: 500, to: 800 }],
+  incrementTimes: [every(100, 9), every(100, 5)],
 }
 
 describe('renderCountChart', () => {

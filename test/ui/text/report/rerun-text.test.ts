@@ -6,9 +6,9 @@ import { plainStyle } from '../style.ts'
 import { violatedReport } from './reports.ts'
 
 const trace = floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed: 3 })
-const render = (event: Partial<GradeEvent & { kind: 'again' }>) =>
+const render = (event: Partial<GradeEvent & { kind: 'rerun' }>) =>
   renderRerunResult(
-    { kind: 'again', id: '1.1-ring-of-6-s3', trace, failed: [], ...event },
+    { kind: 'rerun', id: '1.1-ring-of-6-s3', trace, failed: [], ...event },
     plainStyle(500),
   ).join('\n')
 

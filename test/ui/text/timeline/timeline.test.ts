@@ -39,7 +39,7 @@ describe('a timeline', () => {
   })
 
   it('stretches a burst that precedes a long wait', () => {
-    const position = buildTimeline([0, 1, 2, 3, 10_000])[3]?.place
+    const position = buildTimeline([0, 1, 2, 3, 10_000])[3]?.position
     expect(position).toBeGreaterThan(0.3)
     expect(position).toBeLessThan(0.5)
   })
