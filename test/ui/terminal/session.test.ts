@@ -29,7 +29,7 @@ function begin(changes: Partial<TuiServices> = {}, given: Partial<ScreenContext>
   const services = fakeServices(changes)
   const session = createSession(services, {
     ...{ size: { columns: 80, rows: 24 }, tools: { ...tools, ...given } },
-    onChange: () => {},
+    isScreenReader: given.isScreenReader ?? false,
     onLeave: (leaving) => leavings.push(leaving),
   })
   const press = (...keys: string[]) => {
@@ -224,7 +224,7 @@ describe('grading', () => {
     const { session, press } = begin({ grade })
     press('enter', 'g', 'g')
     expect(gradings).toHaveLength(1)
-    expect(session.state.notice).toContain('being graded already')
+    expect(session.state.notice).toContain('in progress')
     press('r')
     expect(gradings).toHaveLength(2)
     expect(gradings.map(({ signal }) => signal.aborted)).toEqual([true, false])
@@ -282,7 +282,7 @@ describe('going on from a result', () => {
     failing.press('enter', 'g')
     await settled()
     failing.press('n')
-    expect(failing.session.state.notice).toContain('not passed yet')
+    expect(failing.session.state.notice).toContain('Pass this task first')
   })
 
   it('reads about the mistake that was recognised, and comes back to the result', async () => {

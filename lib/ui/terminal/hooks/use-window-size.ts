@@ -6,6 +6,8 @@ export function useWindowSize(): { columns: number; rows: number } {
   const { stdout } = useStdout()
   const subscribe = useCallback(
     (onResize: () => void) => {
+      // Every component that uses this hook subscribes, and Node.js warns above ten listeners.
+      stdout.setMaxListeners(0)
       stdout.on('resize', onResize)
       return () => void stdout.off('resize', onResize)
     },

@@ -49,11 +49,11 @@ const labels: { [marker in NodeMarker | EdgeMarker]: string } = {
   lost: 'dropped',
   cut: 'partition',
   down: 'down',
-  forgot: 'dropped it',
+  forgot: 'lost it',
   paused: 'paused',
   inFlight: 'in flight',
   fresh: 'just learned',
-  origin: 'had it first',
+  origin: 'origin',
   knows: 'knows it',
   pending: 'not yet',
 }

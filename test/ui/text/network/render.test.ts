@@ -41,7 +41,7 @@ describe('renderNetwork', () => {
   it('shows node states and messages in flight', () => {
     expect(draw(line(5), 115)).toEqual([
       '◆n1━━━━━━━━━━━◉n2━━━━━▸━━━━━○n3───────────○n4───────────○n5',
-      '▸ in flight  ◉ just learned  ◆ had it first  ○ not yet',
+      '▸ in flight  ◉ just learned  ◆ origin  ○ not yet',
     ])
   })
 
