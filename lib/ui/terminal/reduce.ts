@@ -1,7 +1,7 @@
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TrackEntry } from '../text/track-text.ts'
-import type { ExploreState } from './explore/search.ts'
+import type { ExploreState } from './explore/state.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'
 import { type OrderAction, openOrder, reduceOrder } from './order/state.ts'

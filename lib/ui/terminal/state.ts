@@ -1,6 +1,6 @@
 import type { Subtrack } from '../../course/track/task.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
-import type { ExploreState } from './explore/search.ts'
+import type { ExploreState } from './explore/state.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'
 import type { OrderState } from './order/state.ts'

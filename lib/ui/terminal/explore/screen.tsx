@@ -11,8 +11,8 @@ import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { AppState } from '../state.ts'
-import type { ExploreState } from './search.ts'
 import { SizesPane } from './sizes-pane.tsx'
+import type { ExploreState } from './state.ts'
 
 /** The model checker's progress, then its proof or counterexample. */
 export function ExploreScreen({ state: { explore, task, isScreenReader } }: { state: AppState }) {

@@ -1,11 +1,8 @@
 import type { Task } from '../../../course/track/task.ts'
-import type { ProgramExploration } from '../../../grading/grade/explore-program.ts'
-import type { ExplorationProgress } from '../../../grading/grade/explore-sizes.ts'
 import { errorSentence } from '../error-sentence.ts'
 import type { AppAction } from '../reduce.ts'
 import type { TuiServices } from '../services.ts'
-
-export type ExploreState = ProgramExploration & { progress?: ExplorationProgress; error?: string }
+import type { ExploreState } from './state.ts'
 
 /** Opens the explore screen and starts the model checker. Returns a function that cancels it. */
 export function startSearch(services: TuiServices, task: Task, dispatch: (action: AppAction) => void) {

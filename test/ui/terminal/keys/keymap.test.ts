@@ -20,7 +20,7 @@ const state = initialState(
   entries,
 )
 
-const asked = reduceFanout(openFanout(), { kind: 'fanout-guess', open: true })
+const asked = reduceFanout(openFanout(), { kind: 'fanout-view', view: 'quiz' })
 
 const keymaps: { [name: string]: Keymap } = {
   track: keymapOf(state),
