@@ -37,22 +37,22 @@ export function findMerges(run: Run, workload: SetWorkload): MergeRequest[] {
   const deliveriesByBody = new Map(index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
   const acks = [...getWritesByValue(run, workload)].flatMap(([key, operations]) =>
     operations.filter(isAcknowledged).flatMap(({ node, reply }) => {
-      const at = reply && deliveriesByBody.get(reply.body)
-      return at === undefined ? [] : [{ node, key, at }]
+      const delivery = reply && deliveriesByBody.get(reply.body)
+      return delivery === undefined ? [] : [{ node, key, delivery }]
     }),
   )
   return merges.flatMap((operation): MergeRequest[] => {
     const { client, node, request, sent, reply } = operation
     const [arrival] = sent.deliveries
     const replyDelivery = reply === undefined ? undefined : deliveriesByBody.get(reply.body)
-    const list = request[merge.valuesField] as Value[] | undefined
-    if (arrival === undefined || reply === undefined || replyDelivery === undefined || !Array.isArray(list))
+    const values = request[merge.valuesField] as Value[] | undefined
+    if (arrival === undefined || reply === undefined || replyDelivery === undefined || !Array.isArray(values))
       return []
-    const before = new Set(history.keysAt(node, arrival))
-    const earlierAcks = acks.filter((ack) => ack.node === node && ack.at.id < arrival.id)
-    const held = new Set([...before, ...earlierAcks.map(({ key }) => key)])
-    const after = new Set(history.keysAt(node, replyDelivery))
-    const newCount = countNewValues(list, before)
+    const keysBefore = new Set(history.keysAt(node, arrival))
+    const earlierAcks = acks.filter((ack) => ack.node === node && ack.delivery.id < arrival.id)
+    const requiredKeys = new Set([...keysBefore, ...earlierAcks.map(({ key }) => key)])
+    const keysAfter = new Set(history.keysAt(node, replyDelivery))
+    const newCount = countNewValues(values, keysBefore)
     const reportedNewCount = reply.body.new_count
     return [
       {
@@ -60,10 +60,10 @@ export function findMerges(run: Run, workload: SetWorkload): MergeRequest[] {
         client,
         node,
         at: arrival.at,
-        values: list,
-        keysBefore: before,
-        requiredKeys: held,
-        keysAfter: after,
+        values,
+        keysBefore,
+        requiredKeys,
+        keysAfter,
         newCount,
         reportedNewCount,
       },

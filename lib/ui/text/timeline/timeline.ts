@@ -19,12 +19,12 @@ export function buildTimeline(times: number[]): Timeline {
 }
 
 export function positionToTime(timeline: Timeline, place: number): number {
-  return interpolate(timeline, 'place', 'at', place)
+  return interpolate(timeline, 'position', 'at', place)
 }
 
 /** Clamps times outside the timeline. */
 export function timeToPosition(timeline: Timeline, at: number): number {
-  return interpolate(timeline, 'at', 'place', at)
+  return interpolate(timeline, 'at', 'position', at)
 }
 
 /** The next or previous keyframe, clamped to the ends of the timeline. */
@@ -35,7 +35,12 @@ export function findAdjacentKeyframe(timeline: Timeline, at: number, direction: 
   return found ?? times.at(direction === 1 ? -1 : 0) ?? at
 }
 
-function interpolate(timeline: Timeline, from: 'place' | 'at', to: 'place' | 'at', value: number): number {
+function interpolate(
+  timeline: Timeline,
+  from: 'position' | 'at',
+  to: 'position' | 'at',
+  value: number,
+): number {
   const next = timeline.findIndex((keyframe) => keyframe[from] >= value)
   const [before, after] = [timeline[next - 1], timeline[next] ?? timeline.at(-1)]
   if (after === undefined) return 0

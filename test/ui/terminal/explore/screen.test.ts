@@ -7,7 +7,7 @@ import { renderApp } from '../render.tsx'
 
 const size = { nodes: 2, values: 1, faults: 1 }
 const finished = [{ ...size, faults: 0, schedules: 12, runs: 12, histories: 3 }]
-const model = { network: { latencyMs: 10 }, messages: 2 }
+const model = { network: { latencyMs: 10 }, maxMessagesPerLink: 2 }
 
 async function startExploring(explore: TuiServices['explore']) {
   const app = await renderApp(
@@ -32,7 +32,7 @@ describe('explore screen', () => {
 
   it('claims a proof only for completed sizes', async () => {
     const { text } = await startExploring(async () => ({
-      exploration: { finished, model, end: { kind: 'time', size } },
+      exploration: { finished, model, end: { kind: 'timeout', size } },
     }))
     expect(text()).toMatch(/passes at 1 size.*All 12 schedules.*Not proved/s)
   })
@@ -40,7 +40,11 @@ describe('explore screen', () => {
   it('opens a counterexample in the run screen', async () => {
     const steps = ['The message is lost.']
     const { text, press, session } = await startExploring(async () => ({
-      exploration: { finished, model, end: { kind: 'breaks', size, steps, evaluation: {} as RunEvaluation } },
+      exploration: {
+        finished,
+        model,
+        end: { kind: 'counterexample', size, steps, evaluation: {} as RunEvaluation },
+      },
       gradeResult: { report: violatedReport, failures: [] },
     }))
     expect(text()).toContain('1. The message is lost.')
