@@ -35,15 +35,15 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
   let sandbox: Sandbox | undefined
   return {
     track,
-    progressOf(task) {
+    getProgress(task) {
       const { status, stars, attempts, hintsSeen } = getTaskProgress(readProgress(workspace).progress, task)
       return { status, stars, attempts, hints: hintsSeen }
     },
     prepare() {
       sandbox ??= openSandbox(context)
     },
-    textOf: readTaskSections,
-    hintsOf: readTaskHints,
+    readTask: readTaskSections,
+    readHints: readTaskHints,
     async studyTexts() {
       const root = findPackageRoot()
       const { loadKnownMistakes } = await import('../grading/grade/known-mistakes.ts')
@@ -60,7 +60,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       sandbox ??= openSandbox(context)
       return runRace(config, { lww: reference, vv: reference }, sandbox)
     },
-    fileOf: (task) => taskFilePath(workspace, task),
+    getFile: (task) => taskFilePath(workspace, task),
     base: cwd,
     async grade(task, onEvent, signal, shrinkSignal, rerunPlan) {
       const submission = getWorkspaceSubmission(task, workspace)
@@ -104,7 +104,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       return hashBundle(await bundleProgram(file)) === programHash
     },
     watchRecord: (onChange) => startWatching(journalPath(workspace), onChange),
-    solutionOf(task) {
+    revealSolution(task) {
       const solution = {
         own: readFileSync(taskFilePath(workspace, task), 'utf8'),
         model: readFileSync(solutionFile(task), 'utf8'),
@@ -116,7 +116,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       recordHint(workspace, { task: task.number, at: date(), level })
     },
     watch: startWatching,
-    noEditor: editor === undefined ? noEditorMessage : undefined,
+    editorError: editor === undefined ? noEditorMessage : undefined,
     async openEditor(file, line) {
       assertWorkspaceExists(workspace)
       const read = () => (existsSync(file) ? readFileSync(file, 'utf8') : '')

@@ -8,7 +8,7 @@ import { useKeys } from './hooks/use-keys.ts'
 import { SessionContext, useSessionState } from './hooks/use-session.ts'
 import { type Theme, ThemeContext } from './hooks/use-theme.ts'
 import { useWindowSize } from './hooks/use-window-size.ts'
-import { keymapOf } from './keys/current-keymap.ts'
+import { getKeymap } from './keys/current-keymap.ts'
 import { listKeyHints } from './keys/keymap.ts'
 import { LwwScreen } from './lww/screen.tsx'
 import { OrderScreen } from './order/screen.tsx'
@@ -59,7 +59,7 @@ export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
                   <Text>{theme.paint('warn', state.notice)}</Text>
                 </Box>
               )}
-              <Footer hints={listKeyHints(keymapOf(state), state, theme.symbols)} />
+              <Footer hints={listKeyHints(getKeymap(state), state, theme.symbols)} />
             </>
           )}
         </Box>

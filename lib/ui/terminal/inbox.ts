@@ -1,25 +1,25 @@
-/** Keeps what comes in until somebody asks for it. */
+/** An asynchronous FIFO queue with a single consumer. */
 export type Inbox<Item> = {
   put(item: Item): void
-  /** Puts it unless something is there already. */
+  /** Adds the item only if the queue is empty. */
   offer(item: Item): void
-  /** Takes out what came first, when there is something. */
+  /** Removes the oldest item, waiting for one if necessary. */
   next(): Promise<Item>
-  /** Resolves when there is something. */
-  filled(): Promise<void>
+  /** Resolves when the queue isn't empty, without removing anything. */
+  waitForItem(): Promise<void>
 }
 
 export function createInbox<Item>(): Inbox<Item> {
   const items: Item[] = []
-  let arrived = () => {}
+  let wakeConsumer = () => {}
   const put = (item: Item) => {
     items.push(item)
-    arrived()
+    wakeConsumer()
   }
-  const filled = async () => {
+  const waitForItem = async () => {
     while (items.length === 0) {
       await new Promise<void>((resolve) => {
-        arrived = resolve
+        wakeConsumer = resolve
       })
     }
   }
@@ -28,9 +28,9 @@ export function createInbox<Item>(): Inbox<Item> {
     offer(item) {
       if (items.length === 0) put(item)
     },
-    filled,
+    waitForItem,
     async next() {
-      await filled()
+      await waitForItem()
       return items.shift() as Item
     },
   }

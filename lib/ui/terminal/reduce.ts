@@ -14,7 +14,6 @@ import { openStudy, reduceStudy, type StudyAction } from './study/state.ts'
 import type { TaskState } from './task/state.ts'
 import { reduceTrack, type TrackAction } from './track/state.ts'
 
-/** Everything that can change what is shown. */
 export type AppAction =
   | { kind: 'resize'; size: TerminalSize }
   | { kind: 'notice'; text: string }
@@ -23,12 +22,12 @@ export type AppAction =
   | { kind: 'hint-step'; by: 1 | -1 }
   | TrackAction
   | { kind: 'open'; task: TaskState }
-  /** To the details of the task, or back to its overview. */
+  /** Toggles between the task's overview and its details. */
   | { kind: 'details' }
   | { kind: 'back' }
   | { kind: 'show-run' }
   | { kind: 'progress'; entries: TrackEntry[]; task: TaskProgressSummary | undefined }
-  /** What a grading found that was not seen here. */
+  /** Shows a result that was graded earlier or in another terminal. */
   | { kind: 'result'; result: LastGradingResult; at: number }
   | { kind: 'watching'; on: boolean }
   | { kind: 'grade'; at: number }
@@ -39,7 +38,7 @@ export type AppAction =
   | FanoutAction
   | { kind: 'lww' }
   | LwwAction
-  /** Asks about two events of this run. */
+  /** Starts the happens-before quiz. */
   | { kind: 'order'; trace: Trace }
   | OrderAction
   | { kind: 'study'; texts: StudyTexts; seed: number }
@@ -72,7 +71,7 @@ export function reduce(state: AppState, action: AppAction): AppState {
         ...state,
         screen: 'task',
         task: action.task,
-        run: runOf(state, action.task),
+        run: keepRunFor(state, action.task),
         track: { ...state.track, searching: false },
       }
     case 'details':
@@ -82,7 +81,7 @@ export function reduce(state: AppState, action: AppAction): AppState {
       }
     case 'back':
       if (state.screen === 'order') return { ...state, screen: state.order?.from ?? 'track' }
-      // What was read about a result lies above it.
+      // If a task is open, the study screen was opened from its result.
       if (state.screen === 'study' && state.task !== undefined) return { ...state, screen: 'run' }
       return state.screen === 'run'
         ? { ...state, screen: 'task' }
@@ -116,7 +115,7 @@ export function reduce(state: AppState, action: AppAction): AppState {
     case 'order': {
       const order = openOrder(action.trace)
       return order === undefined
-        ? { ...state, notice: nothingToOrder }
+        ? { ...state, notice: tooFewMessages }
         : { ...state, screen: 'order', order: { ...order, from: state.screen } }
     }
     case 'order-answer':
@@ -167,9 +166,9 @@ export function reduce(state: AppState, action: AppAction): AppState {
   }
 }
 
-/** A task's last result stays for when it is opened again. */
-function runOf({ run }: AppState, { task }: TaskState): RunState | undefined {
+/** Keeps the last result if the same task is reopened. */
+function keepRunFor({ run }: AppState, { task }: TaskState): RunState | undefined {
   return run?.task === task.number ? run : undefined
 }
 
-const nothingToOrder = 'In this run the nodes told each other too little to ask about.'
+const tooFewMessages = 'This run has too few messages for a happens-before quiz.'

@@ -5,29 +5,31 @@ import { paintAnsi, paintPlain, shouldUseColor } from '../text/paint.ts'
 import { renderOutdatedVerdict, renderReport } from '../text/report/report-text.ts'
 import { detectSymbols, screenReaderSymbols } from '../text/symbols.ts'
 import { App } from './app.tsx'
-import { errorSentence } from './error-sentence.ts'
+import { formatError } from './format-error.ts'
 import { createInbox } from './inbox.ts'
 import type { LastGradingResult, TuiServices } from './services.ts'
-import { createSession, interrupted, type Leaving, type TuiSession } from './session.ts'
-import { createTerminal, preserveScrollback, sizeOf, stopReading, type TerminalStreams } from './terminal.ts'
+import { createSession, type LeaveRequest, sigintExitCode, type TuiSession } from './session.ts'
+import {
+  createTerminal,
+  getTerminalSize,
+  preserveScrollback,
+  stopReading,
+  type TerminalStreams,
+} from './terminal.ts'
 
 export type AppOptions = TerminalStreams & {
   /** Draws below the prompt instead of on the alternate screen. */
   inline: boolean
-  /** A run that belongs to no task, to be shown in place of the track. */
+  /** Opens this standalone result instead of the track. */
   only?: LastGradingResult
   env: { readonly [name: string]: string | undefined }
-  /** Where signals, and errors that nobody caught, are heard of: the process. */
+  /** Emits signals and uncaught errors. It's `process`, except in tests. */
   signals: Pick<EventEmitter, 'on' | 'off'>
 }
 
-/** Why the screens end for good, or let an editor have the terminal. */
-type Ending = Leaving | { kind: 'hung-up'; exitCode: number } | { kind: 'threw'; error: unknown }
+type ExitReason = LeaveRequest | { kind: 'hangup'; exitCode: number } | { kind: 'error'; error: unknown }
 
-/**
- * Shows the screens until the learner leaves them, then prints the last result where a shell's output goes. Resolves to
- * the exit code. The terminal is as it was before whatever happens; an error that is our own mistake is thrown after that.
- */
+/** Runs the UI, prints the last result, and resolves to the exit code. Always restores the terminal, even on errors. */
 export async function runApp(services: TuiServices, options: AppOptions): Promise<number> {
   const { stdin, stdout, stderr, env } = options
   const isScreenReader = env.INK_SCREEN_READER === 'true'
@@ -36,23 +38,23 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
     symbols: isScreenReader ? screenReaderSymbols : detectSymbols(env),
   }
   const terminal = createTerminal(stdin, stdout, !options.inline && !isScreenReader)
-  const endings = createInbox<Ending>()
+  const exits = createInbox<ExitReason>()
   // `offer` ignores keys that were typed after the one that quits.
   const session = createSession(services, {
-    size: sizeOf(stdout),
+    size: getTerminalSize(stdout),
     isScreenReader,
     only: options.only,
-    onLeave: endings.offer,
+    onLeave: exits.offer,
   })
-  const onResize = () => session.resize(sizeOf(stdout))
+  const onResize = () => session.resize(getTerminalSize(stdout))
   stdout.on('resize', onResize)
-  let editing = false
+  let isEditing = false
   const interrupt = () => {
-    // An editor has its own idea of Ctrl-C.
-    if (!editing) endings.put({ kind: 'quit', exitCode: interrupted })
+    // The editor handles Ctrl-C itself.
+    if (!isEditing) exits.put({ kind: 'quit', exitCode: sigintExitCode })
   }
-  const stopListening = listen(options, { interrupt, end: endings.put, restore: terminal.leave })
-  const onError = (error: unknown) => endings.put({ kind: 'threw', error })
+  const stopListening = listenForExit(options, { interrupt, end: exits.put, restore: terminal.leave })
+  const onError = (error: unknown) => exits.put({ kind: 'error', error })
   try {
     for (;;) {
       terminal.enter()
@@ -66,18 +68,18 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
         maxFps: 240,
       })
       ink.waitUntilExit().catch(onError)
-      const ending = await endings.next()
+      const reason = await exits.next()
       ink.unmount()
       // In screen-reader mode, Ink leaves the cursor at the end of its last line.
       if (isScreenReader) stdout.write('\n')
       terminal.leave()
-      if (ending.kind === 'threw') throw ending.error
-      if (ending.kind !== 'edit') return await finish(session, services, options, ending)
-      editing = true
+      if (reason.kind === 'error') throw reason.error
+      if (reason.kind !== 'edit') return await printLastReport(session, services, options, reason)
+      isEditing = true
       await stopReading(stdin)
-      await Promise.race([edit(session, services, ending), endings.filled()])
-      editing = false
-      session.resize(sizeOf(stdout))
+      await Promise.race([edit(session, services, reason), exits.waitForItem()])
+      isEditing = false
+      session.resize(getTerminalSize(stdout))
     }
   } finally {
     terminal.leave()
@@ -90,59 +92,63 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
 async function edit(
   session: TuiSession,
   services: TuiServices,
-  { file, line }: Leaving & { kind: 'edit' },
+  { file, line }: LeaveRequest & { kind: 'edit' },
 ): Promise<void> {
   try {
     const isChanged = await services.openEditor(file, line)
-    if (!isChanged) session.say('The file is unchanged. Press g to grade it.')
+    if (!isChanged) session.notify('The file is unchanged. Press g to grade it.')
     // In watch mode, saving the file has already started grading.
     else if (!session.state.task?.watching) session.grade()
   } catch (error) {
-    session.say(errorSentence(error))
+    session.notify(formatError(error))
   }
 }
 
-async function finish(
+async function printLastReport(
   { lastReport }: TuiSession,
   { isCurrent, base }: TuiServices,
   { stdout, env }: AppOptions,
-  ending: { kind: 'quit' | 'hung-up'; exitCode: number },
+  reason: { kind: 'quit' | 'hangup'; exitCode: number },
 ): Promise<number> {
-  if (lastReport !== undefined && ending.kind === 'quit') {
-    const width = Math.min(sizeOf(stdout).columns, widestReport)
+  if (lastReport !== undefined && reason.kind === 'quit') {
+    const width = Math.min(getTerminalSize(stdout).columns, maxReportWidth)
     const paint = shouldUseColor(env) ? paintAnsi : paintPlain
-    const pen = { width, paint, symbols: detectSymbols(env) }
+    const style = { width, paint, symbols: detectSymbols(env) }
     const lines = (await isCurrent(lastReport))
-      ? renderReport(lastReport, { ...pen, base })
-      : renderOutdatedVerdict(lastReport, pen)
+      ? renderReport(lastReport, { ...style, base })
+      : renderOutdatedVerdict(lastReport, style)
     await new Promise<void>((resolve) => stdout.write(`${lines.join('\n')}\n`, () => resolve()))
   }
-  return ending.exitCode
+  return reason.exitCode
 }
 
-/** Hears of all other ways in which the screens may have to end. Returns how to stop hearing. */
-function listen(
+/** Subscribes to signals, uncaught errors and hangups. Returns a function that unsubscribes. */
+function listenForExit(
   { signals, stdin, stdout }: AppOptions,
-  { interrupt, end, restore }: { interrupt: () => void; end: (ending: Ending) => void; restore: () => void },
+  {
+    interrupt,
+    end,
+    restore,
+  }: { interrupt: () => void; end: (reason: ExitReason) => void; restore: () => void },
 ): () => void {
-  const threw = (error: unknown) => end({ kind: 'threw', error })
-  const hungUp = () => end({ kind: 'hung-up', exitCode: 129 })
-  const heard: [Pick<EventEmitter, 'on' | 'off'>, string, (error: unknown) => void][] = [
+  const onError = (error: unknown) => end({ kind: 'error', error })
+  const onHangup = () => end({ kind: 'hangup', exitCode: 129 })
+  const listeners: [Pick<EventEmitter, 'on' | 'off'>, string, (error: unknown) => void][] = [
     [signals, 'SIGINT', interrupt],
     [signals, 'SIGTERM', () => end({ kind: 'quit', exitCode: 143 })],
-    [signals, 'SIGHUP', hungUp],
-    [signals, 'uncaughtException', threw],
-    [signals, 'unhandledRejection', threw],
+    [signals, 'SIGHUP', onHangup],
+    [signals, 'uncaughtException', onError],
+    [signals, 'unhandledRejection', onError],
     [signals, 'exit', restore],
-    [stdin, 'end', hungUp],
-    [stdin, 'error', hungUp],
+    [stdin, 'end', onHangup],
+    [stdin, 'error', onHangup],
   ]
-  for (const [source, name, listener] of heard) source.on(name, listener)
-  // Kept for good: what is written to a terminal that is gone fails later.
-  stdout.on('error', hungUp)
+  for (const [source, name, listener] of listeners) source.on(name, listener)
+  // Never removed, because writes to a closed terminal fail asynchronously.
+  stdout.on('error', onHangup)
   return () => {
-    for (const [source, name, listener] of heard) source.off(name, listener)
+    for (const [source, name, listener] of listeners) source.off(name, listener)
   }
 }
 
-const widestReport = 100
+const maxReportWidth = 100

@@ -14,75 +14,61 @@ import type { TaskStatus } from '../text/track-text.ts'
 import type { SolutionSources } from './run/state.ts'
 import type { StudyTexts } from './study/items.ts'
 
-/**
- * Everything the screens need from the rest of the workbench. What goes wrong in here is shown on the screen, which
- * stays usable: a UserError by its own sentence, anything else as the workbench's mistake.
- */
+/** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
 export type TuiServices = {
   track: Track
-  /** Starts the processes that a grading needs, so that they're ready when it's asked for. */
+  /** Starts the sandbox processes early, so that the first grading is fast. */
   prepare(): void
-  /** Asked again whenever it may have changed. */
-  progressOf(task: Task): TaskProgressSummary
-  textOf(task: Task): TaskSections
-  hintsOf(task: Task): Hint[]
-  /** All that there is to study. */
+  getProgress(task: Task): TaskProgressSummary
+  readTask(task: Task): TaskSections
+  readHints(task: Task): Hint[]
   studyTexts(): Promise<StudyTexts>
-  /** Runs the race of the two rules, on our own stores. */
-  race(setting: RaceConfig): Promise<LwwDemo>
+  /** Runs the lost write demo on the reference stores. */
+  race(config: RaceConfig): Promise<LwwDemo>
   /** The learner's file, as an absolute path. */
-  fileOf(task: Task): string
+  getFile(task: Task): string
   /** The folder that paths are shown relative to. */
   base: string
-  /**
-   * Grades the learner's file. `onEvent` hears of each step as it happens; the promise resolves with the report that
-   * `done` carried. Stops soon after `signal` aborts, by resolving or rejecting, no matter which. After `smallEnough`
-   * aborts, a failing run is made no smaller, and the report comes at once. `again` is the plan of the run that was on
-   * the screen: it is run first, and the event `again` tells what it shows now.
-   */
+  /** Settles soon after `signal` aborts. `shrinkSignal` only stops shrinking. `rerunPlan` runs before the other plans. */
   grade(
     task: Task,
     onEvent: (event: GradeEvent) => void,
     signal: AbortSignal,
-    smallEnough?: AbortSignal,
-    again?: Plan,
+    shrinkSignal?: AbortSignal,
+    rerunPlan?: Plan,
   ): Promise<Report>
-  /** Searches the schedules of the learner's file for some seconds. Rejects soon after `signal` aborts. */
+  /** Model-checks the learner's program for a few seconds. Rejects soon after `signal` aborts. */
   explore(
     task: Task,
-    onProgress: (soFar: ExplorationProgress) => void,
+    onProgress: (progress: ExplorationProgress) => void,
     signal: AbortSignal,
   ): Promise<ProgramExploration>
-  /** The learner's program and ours, which is noted as seen. */
-  solutionOf(task: Task): SolutionSources
-  /** What the last grading of the learner's file found, here or in another terminal, and the run that shows it. */
+  /** Returns the learner's code and the model solution, and records that the solution was viewed. */
+  revealSolution(task: Task): SolutionSources
+  /** The task's saved result, which may come from another terminal. */
   lastResult(task: Pick<Task, 'number'>): LastGradingResult | undefined
-  /** The run that the newest grading of any of the learner's files showed. */
+  /** The featured run of the most recently graded task. */
   lastRun(): Trace | undefined
-  /** Whether the file still is the program that was graded. */
+  /** Whether the program is unchanged since it was graded. */
   isCurrent(report: Report): Promise<boolean>
-  /** Calls `onChange` after a grading was recorded, here or in another terminal, until the returned function is called. */
+  /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */
   watchRecord(onChange: () => void): () => void
-  /** Notes that the learner has seen the hints up to this level. */
   recordHint(task: Task, level: number): void | Promise<void>
-  /** Calls `onChange` after each change of the file, until the returned function is called. */
+  /** Returns a function that stops watching. */
   watch(file: string, onChange: () => void): () => void
-  /** Why there is no editor to open, as a sentence that says what to do; undefined when there is one. */
-  noEditor: string | undefined
-  /**
-   * At a line, if one is given. Resolves when the learner has left the editor, with whether he changed the file; until
-   * then it has the terminal.
-   */
+  /** Explains why no editor is available, if none is. */
+  editorError: string | undefined
+  /** Resolves when the editor exits, to whether the file changed. */
   openEditor(file: string, line?: number): Promise<boolean>
   clock: TuiClock
 }
 
 export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
 
-/** `hints` are the levels of those that were shown, in the order in which they were. */
+/** `hints` lists the revealed hint levels, oldest first. */
 export type TaskProgressSummary = { status: TaskStatus; stars: number; attempts: number; hints: number[] }
 
-/** Real time, in milliseconds from any beginning. */
+/** Monotonic real time, in milliseconds. */
 export type TuiClock = {
   now(): number
   /** Calls `run` every `ms`, until the returned function is called. */

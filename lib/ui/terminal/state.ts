@@ -9,32 +9,27 @@ import type { StudyState } from './study/state.ts'
 import type { TaskState } from './task/state.ts'
 import type { TrackState } from './track/state.ts'
 
-/** All that the screens show is computed from this and nothing else. */
 export type AppState = {
   size: TerminalSize
   screen: 'track' | 'task' | 'run' | 'explore' | 'fanout' | 'lww' | 'order' | 'study'
   isHelpOpen: boolean
   /** The hint that is open over the task or run screen. */
   hintLevel: number | undefined
-  /** A sentence about the last key, until the next one. */
+  /** Shown above the footer until the next key press. */
   notice: string
   track: TrackState
-  /** The task that is open. */
   task: TaskState | undefined
-  /** Its last grading, or the one that is going on. */
+  /** The current or most recent grading. */
   run: RunState | undefined
   explore: ExploreState
-  /** The fanout calculator, with what was last set on it. */
   fanout: FanoutState | undefined
-  /** The race that loses a write, at the step that was last looked at. */
   lww: LwwState | undefined
-  /** Which of two events came first, and the screen on which that was asked for. */
+  /** The happens-before quiz, and the screen to return to. */
   order: (OrderState & { from: AppState['screen'] }) | undefined
-  /** The study material, at what was last looked at. */
   study: StudyState | undefined
-  /** Why there is no editor to open, if so. */
-  noEditor: string | undefined
-  /** Whether a screen reader reads the screens out: then nothing moves by itself. */
+  /** Explains why no editor is available, if none is. */
+  editorError: string | undefined
+  /** Screen-reader mode disables animation. */
   isScreenReader: boolean
   /** Paths are shown relative to this folder. */
   baseFolder: string
@@ -42,9 +37,9 @@ export type AppState = {
 
 export type TerminalSize = { columns: number; rows: number }
 
-/** The beginning: on the list, at the first task of the track that is still to be done. */
+/** Starts on the track, at the warm-up for a new user and otherwise at the first unfinished task. */
 export function initialState(
-  given: Pick<AppState, 'size' | 'noEditor' | 'isScreenReader' | 'baseFolder'>,
+  environment: Pick<AppState, 'size' | 'editorError' | 'isScreenReader' | 'baseFolder'>,
   subtracks: Subtrack[],
   entries: TrackEntry[],
 ): AppState {
@@ -52,7 +47,7 @@ export function initialState(
   const candidates = isNewUser ? entries : excludeOptionalTasks(entries)
   const first = candidates.find(({ status }) => status !== 'passed') ?? candidates[0]
   return {
-    ...given,
+    ...environment,
     screen: 'track',
     isHelpOpen: false,
     hintLevel: undefined,

@@ -1,7 +1,7 @@
 /** How far a key moves: one line, one page, or all the way. */
 export type Stride = 'line-up' | 'line-down' | 'page-up' | 'page-down' | 'first' | 'last'
 
-/** In lines, where `page` of them are seen at once: a page leaves one line of the last in view. */
+/** Converts a stride to a signed row count. Consecutive pages overlap by one row. */
 export function distance(by: Stride, page: number): number {
   switch (by) {
     case 'line-up':

@@ -1,22 +1,22 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { TerminalSize } from './state.ts'
 
-/** The first two are terminals, and the variable CI is unset: Ink draws nothing otherwise. */
+/** Ink requires that stdin and stdout are TTYs and that `CI` is unset. */
 export type TerminalStreams = {
   stdin: NodeJS.ReadStream
   stdout: NodeJS.WriteStream
   stderr: NodeJS.WriteStream
 }
 
-export function sizeOf({ columns, rows }: NodeJS.WriteStream): TerminalSize {
+export function getTerminalSize({ columns, rows }: NodeJS.WriteStream): TerminalSize {
   return { columns: columns || 80, rows: rows || 24 }
 }
 
-/** The screens' hold on the terminal. Both may be called twice. */
+/** Switches terminal modes for the UI. */
 export type Terminal = {
-  /** Turns to the alternate screen, if that is to be used. */
+  /** Enables raw mode, bracketed paste and, optionally, the alternate screen. */
   enter(): void
-  /** Gives back what the screens took: screen, cursor, line editing. Does its work at once, so that it may come last. */
+  /** Restores the terminal. It's synchronous and idempotent, so it's safe in an exit handler. */
   leave(): void
 }
 
@@ -31,7 +31,7 @@ export function createTerminal(
   return {
     enter() {
       entered = true
-      // Ink does so too, but only after its first frame: keys typed until then would show up in it.
+      // Ink enables raw mode only after its first frame, so earlier keys would be echoed.
       stdin.setRawMode?.(true)
       stdout.write(bracketedPaste + (alternate ? alternateScreen + clearScreen + hideCursor : ''))
       stdout.on('resize', clear)
@@ -47,10 +47,7 @@ export function createTerminal(
   }
 }
 
-/**
- * Stops reading the keyboard, so that another program may. Taking Ink's listener away is not enough, and a stream that
- * was read by "readable" events does not know that it can be paused before a turn of the event loop has passed.
- */
+/** Releases stdin for a child process. After Ink removes its "readable" listener, pausing works only on a later tick. */
 export async function stopReading(stdin: NodeJS.ReadStream): Promise<void> {
   await nextTurn()
   stdin.resume()
@@ -71,15 +68,14 @@ export function preserveScrollback(stdout: NodeJS.WriteStream): NodeJS.WriteStre
   })
 }
 
-/** The terminal then says where pasted text begins and ends, so that it is not taken for keys. */
+/** Makes the terminal delimit pasted text, so that it isn't mistaken for key presses. */
 const bracketedPaste = '\u001b[?2004h'
 const plainPaste = '\u001b[?2004l'
 const alternateScreen = '\u001b[?1049h'
 const normalScreen = '\u001b[?1049l'
-/** And the cursor to the first line. */
 const clearScreen = '\u001b[2J\u001b[H'
 const eraseScrollback = '\u001b[3J'
 const hideCursor = '\u001b[?25l'
 const showCursor = '\u001b[?25h'
-/** A terminal shows what comes between these two all at once. */
+/** Ends synchronized output, in case Ink was interrupted during a frame. */
 const endOfUpdate = '\u001b[?2026l'

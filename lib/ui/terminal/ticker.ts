@@ -1,16 +1,15 @@
 import type { TuiClock } from './services.ts'
 
-/** Lets time pass on the screen while there is something that moves, and not otherwise. */
+/** Drives animations. It's stopped while nothing moves, so that an idle screen renders no frames. */
 export type Ticker = {
-  /** To be called whenever that may have changed. */
-  keep(moving: boolean): void
+  setRunning(isRunning: boolean): void
 }
 
 export function createTicker(clock: TuiClock, tick: (now: number) => void): Ticker {
   let stop: (() => void) | undefined
   return {
-    keep(moving) {
-      if (moving) stop ??= clock.every(tickMs, () => tick(clock.now()))
+    setRunning(isRunning) {
+      if (isRunning) stop ??= clock.every(tickMs, () => tick(clock.now()))
       else {
         stop?.()
         stop = undefined
@@ -19,5 +18,4 @@ export function createTicker(clock: TuiClock, tick: (now: number) => void): Tick
   }
 }
 
-/** As often as anything is drawn. */
 export const tickMs = 66

@@ -8,26 +8,26 @@ import { passedReport } from '../text/report/reports.ts'
 import { studyTexts } from './study/texts.ts'
 import { basicBroadcast, hints, text, track } from './track.ts'
 
-/** Services that keep everything in memory; a test replaces what it is about. */
+/** In-memory services. Tests override the ones they exercise. */
 export function fakeServices(
-  changes: Partial<TuiServices> = {},
+  overrides: Partial<TuiServices> = {},
 ): TuiServices & { progress: TaskProgressSummary } {
   const progress: TaskProgressSummary = { status: 'started', stars: 0, attempts: 2, hints: [] }
   return {
     progress,
     track,
-    progressOf: (task) =>
+    getProgress: (task) =>
       task === basicBroadcast ? { ...progress } : { status: 'new', stars: 0, attempts: 0, hints: [] },
     prepare() {},
-    textOf: () => text,
-    hintsOf: () => hints,
+    readTask: () => text,
+    readHints: () => hints,
     studyTexts: async () => studyTexts,
     race: async (setting) => runRaceInProcess(setting),
-    fileOf: () => passedReport.file,
+    getFile: () => passedReport.file,
     base: '/home/ada',
-    grade: async (_task, onEvent) => gradeAtOnce(passedReport, onEvent),
+    grade: async (_task, onEvent) => gradeImmediately(passedReport, onEvent),
     explore: async () => ({}),
-    solutionOf: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
+    revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
     lastResult: () => undefined,
     lastRun: () => ringTrace(),
     isCurrent: async () => true,
@@ -36,14 +36,14 @@ export function fakeServices(
       progress.hints = [...progress.hints, level]
     },
     watch: () => () => {},
-    noEditor: undefined,
+    editorError: undefined,
     openEditor: async () => false,
     clock: manualClock(),
-    ...changes,
+    ...overrides,
   }
 }
 
-/** All the events of a grading, one after the other. */
+/** The events of a 12-run grading. Any failures occur in the ninth run. */
 export function gradeEvents(report: Report, featuredRun: Trace = ringTrace()): GradeEvent[] {
   const checks = report.checks.map(({ id, name, required }) => ({ id, name, required }))
   const failed = report.checks.filter(({ status }) => status === 'failed')
@@ -51,14 +51,17 @@ export function gradeEvents(report: Report, featuredRun: Trace = ringTrace()): G
   return [
     { kind: 'planned', checks, runs },
     ...Array.from({ length: runs }, (_, index) => ({
-      ...{ kind: 'run' as const, done: index + 1, runs, failed: index === 8 ? failed : [] },
+      kind: 'run' as const,
+      done: index + 1,
+      runs,
+      failed: index === 8 ? failed : [],
       trace: ringTrace(index + 1),
     })),
     { kind: 'done', report, featuredRun },
   ]
 }
 
-export function gradeAtOnce(report: Report, onEvent: (event: GradeEvent) => void): Report {
+export function gradeImmediately(report: Report, onEvent: (event: GradeEvent) => void): Report {
   for (const event of gradeEvents(report)) onEvent(event)
   return report
 }
@@ -67,7 +70,7 @@ function ringTrace(seed = 3): Trace {
   return floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed })
 }
 
-/** Time that passes only when it is told to. */
+/** A clock that only advances when `pass` is called. */
 export function manualClock(): TuiClock & { pass(ms: number): void; readonly running: number } {
   let now = 1000
   let timers: { ms: number; run: () => void; due: number }[] = []
@@ -86,7 +89,7 @@ export function manualClock(): TuiClock & { pass(ms: number): void; readonly run
     pass(ms) {
       const until = now + ms
       for (;;) {
-        const next = timers.filter(({ due }) => due <= until).sort((one, two) => one.due - two.due)[0]
+        const next = timers.filter(({ due }) => due <= until).sort((a, b) => a.due - b.due)[0]
         if (next === undefined) break
         now = next.due
         next.due += next.ms

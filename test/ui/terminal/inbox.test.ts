@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { createInbox } from '../../../lib/ui/terminal/inbox.ts'
 
-it('an inbox gives out in the order of coming in, whoever waits first', async () => {
+it('delivers items in order', async () => {
   const inbox = createInbox<number>()
   const first = inbox.next()
   inbox.put(1)
@@ -9,7 +9,7 @@ it('an inbox gives out in the order of coming in, whoever waits first', async ()
   expect([await first, await inbox.next()]).toEqual([1, 2])
 })
 
-it('an inbox takes what is offered only while it is empty', async () => {
+it("accepts an offer only while it's empty", async () => {
   const inbox = createInbox<string>()
   inbox.offer('edit')
   inbox.offer('quit')
@@ -17,10 +17,10 @@ it('an inbox takes what is offered only while it is empty', async () => {
   expect([await inbox.next(), await inbox.next()]).toEqual(['edit', 'SIGTERM'])
 })
 
-it('an inbox tells of what came without taking it out', async () => {
+it('waits for an item without removing it', async () => {
   const inbox = createInbox<number>()
-  const filled = inbox.filled()
+  const waitForItem = inbox.waitForItem()
   inbox.put(1)
-  await filled
+  await waitForItem
   expect(await inbox.next()).toBe(1)
 })

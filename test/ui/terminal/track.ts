@@ -3,51 +3,52 @@ import type { Subtrack, Task, TaskLevel } from '../../../lib/course/track/task.t
 import type { TaskSections } from '../../../lib/course/track/task-sections.ts'
 import type { Hint } from '../../../lib/course/track/task-text.ts'
 
-/** A track of the real one's size, with an optional task before it. */
+/** The same size as the real track, with one optional warm-up task. */
 export const track: Track = { subtracks: [], tasks: [], optional: [] }
 
-const b: TaskLevel = 'beginner'
-const i: TaskLevel = 'intermediate'
-const a: TaskLevel = 'advanced'
-
-add('Warm-up', [['echo', 'Echo What You Are Sent', b]])
-add('Naive broadcast', [
-  ['basic-broadcast', 'Implement Basic Broadcast to All Nodes', b],
-  ['tree-topology', 'Build Flat Tree Topology Gossip', i],
-  ['random-gossip', 'Implement Peer-to-Peer Gossip with Random Neighbors', i],
-  ['batching', 'Add Message Batching to Reduce Network Overhead', i],
-  ['partition-healing', 'Handle Network Partition Healing and Resynchronization', a],
+addSubtrack('Warm-up', [['echo', 'Echo What You Are Sent', 'beginner']])
+addSubtrack('Naive broadcast', [
+  ['basic-broadcast', 'Implement Basic Broadcast to All Nodes', 'beginner'],
+  ['tree-topology', 'Build Flat Tree Topology Gossip', 'intermediate'],
+  ['random-gossip', 'Implement Peer-to-Peer Gossip with Random Neighbors', 'intermediate'],
+  ['batching', 'Add Message Batching to Reduce Network Overhead', 'intermediate'],
+  ['partition-healing', 'Handle Network Partition Healing and Resynchronization', 'advanced'],
 ])
-add('Gossip protocol', [
-  ['gossip-fanout', 'Implement Gossip Fanout with Random Peer Selection', i],
-  ['fanout-probability', 'Calculate Minimum Fanout for Reliable Delivery', a],
-  ['gossip-timer', 'Add Periodic Gossip Rounds on a Timer', i],
-  ['anti-entropy', 'Implement Anti-Entropy with Digest Comparison', a],
-  ['tuning', 'Tune Gossip Parameters for Maelstrom Broadcast', a],
+addSubtrack('Gossip protocol', [
+  ['gossip-fanout', 'Implement Gossip Fanout with Random Peer Selection', 'intermediate'],
+  ['fanout-probability', 'Calculate Minimum Fanout for Reliable Delivery', 'advanced'],
+  ['gossip-timer', 'Add Periodic Gossip Rounds on a Timer', 'intermediate'],
+  ['anti-entropy', 'Implement Anti-Entropy with Digest Comparison', 'advanced'],
+  ['tuning', 'Tune Gossip Parameters for Maelstrom Broadcast', 'advanced'],
 ])
-add('Topology-aware gossip', [
-  ['tree-broadcast', 'Implement Tree-Based Broadcast Overlay', i],
-  ['tree-failure', 'Handle Tree Node Failure with Direct Fallback', a],
-  ['hybrid-gossip', 'Implement Hybrid Tree and Gossip Broadcast', a],
-  ['partition-simulation', 'Simulate Network Partition and Healing', a],
+addSubtrack('Topology-aware gossip', [
+  ['tree-broadcast', 'Implement Tree-Based Broadcast Overlay', 'intermediate'],
+  ['tree-failure', 'Handle Tree Node Failure with Direct Fallback', 'advanced'],
+  ['hybrid-gossip', 'Implement Hybrid Tree and Gossip Broadcast', 'advanced'],
+  ['partition-simulation', 'Simulate Network Partition and Healing', 'advanced'],
 ])
-add('Epidemic algorithms and CRDT gossip', [
-  ['gset', 'Implement Grow-Only Set (G-Set) with Gossip', i],
-  ['twopset', 'Implement Two-Phase Set (2P-Set)', a],
-  ['lww-kv', 'Implement Last-Writer-Wins Key-Value Store', a],
-  ['lww-data-loss', 'Demonstrate LWW Data Loss with Version Vectors', a],
-  ['kv-benchmark', 'Benchmark Gossip KV Store Performance', a],
+addSubtrack('Epidemic algorithms and CRDT gossip', [
+  ['gset', 'Implement Grow-Only Set (G-Set) with Gossip', 'intermediate'],
+  ['twopset', 'Implement Two-Phase Set (2P-Set)', 'advanced'],
+  ['lww-kv', 'Implement Last-Writer-Wins Key-Value Store', 'advanced'],
+  ['lww-data-loss', 'Demonstrate LWW Data Loss with Version Vectors', 'advanced'],
+  ['kv-benchmark', 'Benchmark Gossip KV Store Performance', 'advanced'],
 ])
 
-function add(title: string, tasks: [string, string, TaskLevel][]): void {
+function addSubtrack(title: string, tasks: [string, string, TaskLevel][]): void {
   const number = track.subtracks.length
   const subtrack: Subtrack = { number, slug: title.toLowerCase().replaceAll(' ', '-'), title }
   track.subtracks.push(subtrack)
   for (const [index, [slug, name, level]] of tasks.entries()) {
     const list = number === 0 ? track.optional : track.tasks
     list.push({
-      ...{ number: `${number}.${index + 1}`, slug, title: name, level, subtrack },
-      ...{ builds: index === 0 ? [] : [`${number}.${index}`], folder: `/exercises/${slug}` },
+      number: `${number}.${index + 1}`,
+      slug,
+      title: name,
+      level,
+      subtrack,
+      builds: index === 0 ? [] : [`${number}.${index}`],
+      folder: `/exercises/${slug}`,
     })
   }
 }
@@ -78,13 +79,13 @@ export const text: TaskSections = {
     { name: 'Every value reaches every node', gold: false, rule: 'It stays there.' },
     { name: 'Replies to every request', gold: false, rule: 'Such as `broadcast_ok`.' },
     { name: 'Traffic stops when idle', gold: false, rule: 'After the last operation.' },
-    { name: 'Never back to the sender', gold: true, rule: 'Who told you knows.' },
+    { name: 'Never back to the sender', gold: true, rule: 'The sender already has the value.' },
   ],
   details,
 }
 
 export const hints: Hint[] = [
   { level: 1, checks: [], text: 'Have I seen this one? A node needs a memory for that.' },
-  { level: 2, checks: [], text: 'The **first** time, store it and tell your neighbours.' },
+  { level: 2, checks: [], text: 'The **first** time, store it and forward it to your neighbors.' },
   { level: 3, checks: ['silent'], text: 'Nearly all of it:\n\n```ts\nconst seen = new Set()\n```' },
 ]

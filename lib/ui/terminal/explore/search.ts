@@ -1,5 +1,5 @@
 import type { Task } from '../../../course/track/task.ts'
-import { errorSentence } from '../error-sentence.ts'
+import { formatError } from '../format-error.ts'
 import type { AppAction } from '../reduce.ts'
 import type { TuiServices } from '../services.ts'
 import type { ExploreState } from './state.ts'
@@ -13,6 +13,6 @@ export function startSearch(services: TuiServices, task: Task, dispatch: (action
   dispatch({ kind: 'explore-start' })
   services
     .explore(task, (progress) => update({ progress }), controller.signal)
-    .then(update, (error: unknown) => update({ error: errorSentence(error) }))
+    .then(update, (error: unknown) => update({ error: formatError(error) }))
   return () => controller.abort()
 }

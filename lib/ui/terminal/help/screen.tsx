@@ -3,17 +3,17 @@ import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import { keymapBelow } from '../keys/current-keymap.ts'
-import { showKeys, whyDisabled } from '../keys/keymap.ts'
+import { getScreenKeymap } from '../keys/current-keymap.ts'
+import { formatKeys, getDisabledReason } from '../keys/keymap.ts'
 import type { AppState } from '../state.ts'
 
 /** Every key of the current screen, with the reason if it's unavailable. */
 export function HelpScreen({ state }: { state: AppState }) {
   const { paint, symbols } = useTheme()
-  const rows = keymapBelow(state).bindings.map((binding) => ({
-    keys: showKeys(binding.keys, symbols),
+  const rows = getScreenKeymap(state).bindings.map((binding) => ({
+    keys: formatKeys(binding.keys, symbols),
     help: binding.help,
-    reason: whyDisabled(binding, state),
+    reason: getDisabledReason(binding, state),
   }))
   const keysWidth = Math.max(...rows.map(({ keys }) => keys.length)) + 2
   return (

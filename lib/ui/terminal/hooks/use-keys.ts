@@ -1,6 +1,6 @@
 import { useInput } from 'ink'
 import { useRef } from 'react'
-import { keyNames } from '../keys/key-names.ts'
+import { parseKeys } from '../keys/key-names.ts'
 import type { KeyName } from '../keys/keymap.ts'
 
 // Ink passes on the bracketed paste markers without their leading Esc.
@@ -16,6 +16,6 @@ export function useKeys(onKey: (key: KeyName) => void, onPaste: (text: string) =
       onPaste(pasted.current ?? '')
       pasted.current = undefined
     } else if (pasted.current !== undefined) pasted.current += input
-    else for (const name of keyNames(input, key)) onKey(name)
+    else for (const name of parseKeys(input, key)) onKey(name)
   })
 }

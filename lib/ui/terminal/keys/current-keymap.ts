@@ -11,13 +11,12 @@ import { taskKeys } from '../task/keys.ts'
 import { searchKeys, trackKeys } from '../track/keys.ts'
 import type { Keymap } from './keymap.ts'
 
-/** The keys of whatever is on the screen. */
-export function keymapOf(state: AppState): Keymap {
-  return state.isHelpOpen ? helpKeys : keymapBelow(state)
+export function getKeymap(state: AppState): Keymap {
+  return state.isHelpOpen ? helpKeys : getScreenKeymap(state)
 }
 
-/** The keys that the list of keys is about: those of the screen below it. */
-export function keymapBelow(state: AppState): Keymap {
+/** Ignores the help overlay, which lists these keys. */
+export function getScreenKeymap(state: AppState): Keymap {
   const { screen, track, fanout } = state
   if (state.hintLevel !== undefined) return hintKeys
   switch (screen) {

@@ -1,9 +1,9 @@
 import type { Key } from 'ink'
 import type { KeyName } from './keymap.ts'
 
-/** The names of the keys in one of Ink's inputs: several when they were typed faster than they were read. */
-export function keyNames(input: string, key: Key): KeyName[] {
-  // Ink sets `meta` for Esc too, so Esc is asked for first.
+/** One Ink input event can hold several keys, if they were typed quickly. */
+export function parseKeys(input: string, key: Key): KeyName[] {
+  // Ink also sets `meta` for Esc, so check Esc first.
   if (key.escape) return ['esc']
   if (key.tab && key.shift) return ['shift-tab']
   const special = specialKeys.find(({ flag }) => key[flag])
@@ -25,7 +25,7 @@ const specialKeys = [
   { flag: 'return', name: 'enter' },
   { flag: 'tab', name: 'tab' },
   { flag: 'backspace', name: 'backspace' },
-  // What most terminals send for Backspace, Ink calls Delete.
+  // Ink reports most terminals' Backspace as Delete.
   { flag: 'delete', name: 'backspace' },
 ] as const satisfies { flag: keyof Key; name: KeyName }[]
 

@@ -6,45 +6,43 @@ import type { Stride } from '../stride.ts'
 /** A key by name: "up", "enter", "esc", "space", "ctrl-c", or the character itself. */
 export type KeyName = string
 
-/** What a key asks for: a change of the state as it is, or something that the session has to work out or to do. */
-export type Intent = Request | Exclude<AppAction, { kind: Request['kind'] }>
+/** Either a plain reducer action, or a command that needs the session's services. */
+export type Intent = SessionCommand | Exclude<AppAction, { kind: SessionCommand['kind'] }>
 
-type Request =
+type SessionCommand =
   | { kind: 'select' | 'scroll' | 'study-select'; by: Stride }
   | { kind: 'hint-reveal' | 'open' | 'back' | 'quit' }
   | { kind: 'grade' | 'explore' | 'hint' | 'edit' | 'watch' }
-  /** Asks about the run that is looked at, or else about the last one. */
+  /** Starts the happens-before quiz on the displayed run, or else the last saved one. */
   | { kind: 'order' }
   | { kind: 'lww-play' | 'study' | 'study-task' | 'next-task' | 'solution' }
-  /** Opens the study material at what this task is about. */
-  | { kind: 'read-about'; shelf: 'interview' | 'mistakes' | 'concepts' }
+  /** Opens the study material for the current task. */
+  | { kind: 'read-about'; tab: 'interview' | 'mistakes' | 'concepts' }
 
-/** A key of a screen, for the footer, the list of keys, and whoever presses it. */
 export type KeyBinding = {
   keys: KeyName[]
-  /** A word or two for the footer; absent on a key that only the list of keys shows. */
+  /** The footer label. Bindings without one appear only in the help. */
   label?: string | ((state: AppState) => string)
   /** The keys to show in the footer. Defaults to the first of `keys`. */
   footerKeys?: KeyName[]
-  /** What it does, as a sentence without its full stop. */
+  /** The description in the help, without a final period. */
   help: string
-  /** Where several keys ask for different things, what each does. */
+  /** Use a function if the intent depends on which key was pressed. */
   intent: Intent | ((key: KeyName) => Intent)
-  /** True, or why not, as a sentence. */
+  /** Returns true, or the reason that the key is disabled. */
   enabled?(state: AppState): true | string
 }
 
-/** `typed` says what becomes of a character that is not in the list. */
+/** `typed` handles unbound characters, for text fields. */
 export type Keymap = { bindings: KeyBinding[]; typed?(character: string): Intent }
 
-export function bindingFor({ bindings }: Keymap, key: KeyName): KeyBinding | undefined {
+export function findBinding({ bindings }: Keymap, key: KeyName): KeyBinding | undefined {
   return bindings.find(({ keys }) => keys.includes(key))
 }
 
-/** Why a key does nothing at the moment; undefined when it does something. */
-export function whyDisabled({ enabled }: KeyBinding, state: AppState): string | undefined {
-  const answer = enabled?.(state) ?? true
-  return answer === true ? undefined : answer
+export function getDisabledReason({ enabled }: KeyBinding, state: AppState): string | undefined {
+  const result = enabled?.(state) ?? true
+  return result === true ? undefined : result
 }
 
 export type KeyHint = { keys: string; label: string }
@@ -55,8 +53,8 @@ export function listKeyHints({ bindings }: Keymap, state: AppState, symbols: Sym
     .toSorted((a, b) => Number(isHelp(a)) - Number(isHelp(b)))
     .flatMap((binding) => {
       const label = typeof binding.label === 'function' ? binding.label(state) : binding.label
-      if (!label || whyDisabled(binding, state) !== undefined) return []
-      return { keys: showKeys(binding.footerKeys ?? binding.keys.slice(0, 1), symbols), label }
+      if (!label || getDisabledReason(binding, state) !== undefined) return []
+      return { keys: formatKeys(binding.footerKeys ?? binding.keys.slice(0, 1), symbols), label }
     })
 }
 
@@ -64,8 +62,7 @@ function isHelp({ intent }: KeyBinding): boolean {
   return typeof intent !== 'function' && intent.kind === 'help'
 }
 
-/** How keys are written for people. */
-export function showKeys(keys: KeyName[], { arrows }: Symbols): string {
+export function formatKeys(keys: KeyName[], { arrows }: Symbols): string {
   const names: { [key: KeyName]: string } = {
     ...arrows,
     'page-up': 'PgUp',

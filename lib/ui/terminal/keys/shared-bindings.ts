@@ -1,22 +1,20 @@
 import type { KeyBinding } from './keymap.ts'
 
-// Keys that mean the same on several screens.
-
 export const quit: KeyBinding = {
   keys: ['q'],
   label: 'quit',
-  help: 'Leave the workbench',
+  help: 'Quit the workbench',
   intent: { kind: 'quit' },
 }
 export const interrupt: KeyBinding = {
   keys: ['ctrl-c'],
-  help: 'Leave at once, whatever is going on',
+  help: 'Quit immediately',
   intent: { kind: 'quit' },
 }
 export const help: KeyBinding = {
   keys: ['?'],
   label: 'help',
-  help: 'Show what every key does',
+  help: 'List all keys',
   intent: { kind: 'help', open: true },
 }
 
@@ -31,8 +29,8 @@ export const scrolling: KeyBinding[] = [
 
 export const back: KeyBinding = { keys: ['esc'], label: 'back', help: 'Go back', intent: { kind: 'back' } }
 
-/** Why a key that plays something does not. */
-export const stillWhileSpoken = 'Nothing moves by itself for a screen reader; the left and right arrows step.'
+export const playbackDisabledReason =
+  'Playback is off for screen readers. Step with the left and right arrows.'
 
 /** Moves a list's selection. While the user is typing, j and k are text. */
 export function selecting(kind: 'select' | 'study-select', { isTyping = false } = {}): KeyBinding[] {

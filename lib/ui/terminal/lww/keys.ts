@@ -1,5 +1,5 @@
 import type { Keymap } from '../keys/keymap.ts'
-import { back, help, interrupt, quit, scrolling, stillWhileSpoken } from '../keys/shared-bindings.ts'
+import { back, help, interrupt, playbackDisabledReason, quit, scrolling } from '../keys/shared-bindings.ts'
 
 export const lwwKeys: Keymap = {
   bindings: [
@@ -16,7 +16,7 @@ export const lwwKeys: Keymap = {
       label: ({ lww }) => (lww?.shownSince === undefined ? 'play' : 'pause'),
       help: 'Play or pause',
       intent: { kind: 'lww-play' },
-      enabled: ({ isScreenReader }) => !isScreenReader || stillWhileSpoken,
+      enabled: ({ isScreenReader }) => !isScreenReader || playbackDisabledReason,
     },
     {
       keys: ['+', '=', '-'],

@@ -1,4 +1,4 @@
-import { errorSentence } from '../error-sentence.ts'
+import { formatError } from '../format-error.ts'
 import type { AppAction } from '../reduce.ts'
 import type { TuiServices } from '../services.ts'
 import type { AppState } from '../state.ts'
@@ -17,7 +17,7 @@ export function createRaceLoader(
       try {
         dispatch({ kind: 'lww-loaded', demo: await services.race(lww.config) })
       } catch (error) {
-        if (state().lww?.config === lww.config) dispatch({ kind: 'lww-failed', error: errorSentence(error) })
+        if (state().lww?.config === lww.config) dispatch({ kind: 'lww-failed', error: formatError(error) })
       }
     }
     isRunning = false

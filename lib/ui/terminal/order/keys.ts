@@ -2,7 +2,7 @@ import type { CausalOrder } from '../../../simulator/trace/causality.ts'
 import type { KeyBinding, Keymap } from '../keys/keymap.ts'
 import { back, help, interrupt, quit, scrolling } from '../keys/shared-bindings.ts'
 
-export const askOrder: KeyBinding = {
+export const orderQuiz: KeyBinding = {
   keys: ['o'],
   help: 'Take a happens-before quiz on your last run',
   intent: { kind: 'order' },

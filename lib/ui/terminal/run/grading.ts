@@ -2,7 +2,7 @@ import type { Task } from '../../../course/track/task.ts'
 import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
 import type { Report } from '../../../grading/grade/report.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
-import { errorSentence } from '../error-sentence.ts'
+import { formatError } from '../format-error.ts'
 import type { AppAction } from '../reduce.ts'
 import type { TuiServices } from '../services.ts'
 import type { AppState } from '../state.ts'
@@ -45,7 +45,7 @@ export function createGrading(
       const report = await services.grade(task, onEvent, signal, shrinkSignal, rerunPlan)
       send({ kind: 'ended', outcome: { kind: 'graded', report } })
     } catch (error) {
-      const message = errorSentence(error)
+      const message = formatError(error)
       // Keep the report if only a later step failed, such as saving it.
       if (state().run?.outcome.kind === 'graded') send({ kind: 'notice', text: message })
       else

@@ -1,7 +1,7 @@
 import { hasRounds } from '../../text/propagation/rounds.ts'
 import type { Intent, KeyBinding, Keymap } from '../keys/keymap.ts'
-import { back, help, interrupt, quit, scrolling, stillWhileSpoken } from '../keys/shared-bindings.ts'
-import { askOrder } from '../order/keys.ts'
+import { back, help, interrupt, playbackDisabledReason, quit, scrolling } from '../keys/shared-bindings.ts'
+import { orderQuiz } from '../order/keys.ts'
 import type { AppState } from '../state.ts'
 import { edit, grade, hint, reRun, watch } from '../task/keys.ts'
 import { listFindings } from './failures.ts'
@@ -37,7 +37,7 @@ const followUpKeys: KeyBinding[] = [
     keys: ['x'],
     label: 'mistake',
     help: 'Read about the likely cause',
-    intent: { kind: 'read-about', shelf: 'mistakes' },
+    intent: { kind: 'read-about', tab: 'mistakes' },
     enabled: ({ run }) => Boolean(getReport(run)?.mistakes.length) || 'No known mistake was detected.',
   },
 ]
@@ -47,13 +47,13 @@ const studyKeys: KeyBinding[] = [
     keys: ['i'],
     label: 'question',
     help: 'Answer an interview question about this task',
-    intent: { kind: 'read-about', shelf: 'interview' },
+    intent: { kind: 'read-about', tab: 'interview' },
     enabled: isFinished,
   },
   {
     keys: ['c'],
     help: "Look up this task's concepts",
-    intent: { kind: 'read-about', shelf: 'concepts' },
+    intent: { kind: 'read-about', tab: 'concepts' },
     enabled: isFinished,
   },
 ]
@@ -79,7 +79,7 @@ const play: KeyBinding = {
   label: ({ run }) => (run?.viewer?.isPlaying ? 'pause' : 'play'),
   help: 'Play or pause the run',
   intent: { kind: 'play' },
-  enabled: (state) => (state.isScreenReader ? stillWhileSpoken : hasViewer(state)),
+  enabled: (state) => (state.isScreenReader ? playbackDisabledReason : hasViewer(state)),
 }
 const openDetails: KeyBinding = {
   keys: ['enter'],
@@ -130,7 +130,7 @@ const navigationKeys: KeyBinding[] = [
   { keys: ['m'], help: 'Open the Messages tab', intent: { kind: 'show-tab', tab: 'Messages' } },
   bindPair(['{', '}'], 'cycle-run', 'Previous or next run'),
   bindPair(['<', '>'], 'speed', 'Halve or double the playback speed'),
-  { ...askOrder, enabled: hasViewer },
+  { ...orderQuiz, enabled: hasViewer },
 ]
 
 const seekKeys: KeyBinding[] = [

@@ -1,4 +1,4 @@
-import { errorSentence } from '../error-sentence.ts'
+import { formatError } from '../format-error.ts'
 import type { AppAction } from '../reduce.ts'
 import { getReport } from '../run/state.ts'
 import type { TuiServices } from '../services.ts'
@@ -21,6 +21,6 @@ export async function showStudy(
     if (tab && run)
       dispatch({ kind: 'study-about', tab, task: run.task, slug: getReport(run)?.mistakes[0]?.slug })
   } catch (error) {
-    dispatch({ kind: 'notice', text: errorSentence(error) })
+    dispatch({ kind: 'notice', text: formatError(error) })
   }
 }

@@ -1,6 +1,6 @@
 import type { KeyBinding, Keymap } from '../keys/keymap.ts'
 import { back, help, interrupt, quit, scrolling } from '../keys/shared-bindings.ts'
-import { askOrder } from '../order/keys.ts'
+import { orderQuiz } from '../order/keys.ts'
 import type { AppState } from '../state.ts'
 
 export const grade: KeyBinding = {
@@ -36,7 +36,7 @@ export const edit: KeyBinding = {
   },
   help: 'Open your program in $EDITOR, then grade it if it changed',
   intent: { kind: 'edit' },
-  enabled: ({ noEditor }) => noEditor ?? true,
+  enabled: ({ editorError }) => editorError ?? true,
 }
 
 export const watch: KeyBinding = {
@@ -69,7 +69,7 @@ export const taskKeys: Keymap = {
     back,
     watch,
     reRun,
-    askOrder,
+    orderQuiz,
     quit,
     help,
     ...scrolling,

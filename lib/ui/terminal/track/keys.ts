@@ -1,6 +1,6 @@
 import type { KeyBinding, Keymap } from '../keys/keymap.ts'
 import { help, interrupt, quit, selecting } from '../keys/shared-bindings.ts'
-import { askOrder } from '../order/keys.ts'
+import { orderQuiz } from '../order/keys.ts'
 import { selectedEntry } from './state.ts'
 
 const open: KeyBinding = {
@@ -29,7 +29,7 @@ export const trackKeys: Keymap = {
       help: 'Open the study material: interview questions, mistakes, concepts, reading, prerequisites',
       intent: { kind: 'study' },
     },
-    askOrder,
+    orderQuiz,
     {
       keys: ['esc'],
       label: 'clear',

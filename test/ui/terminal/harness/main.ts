@@ -61,9 +61,9 @@ const services = fakeServices({
       })
     return startWatching(file, onChange)
   },
-  ...(process.env.HARNESS_FILE && { fileOf: () => process.env.HARNESS_FILE ?? '' }),
+  ...(process.env.HARNESS_FILE && { getFile: () => process.env.HARNESS_FILE ?? '' }),
   // A hint that is none makes the drawing of a task throw.
-  ...(mode === 'throw' && { hintsOf: () => [null as never] }),
+  ...(mode === 'throw' && { readHints: () => [null as never] }),
 })
 if (mode === 'throw') services.progress.hints = [1]
 

@@ -25,7 +25,7 @@ it('starts with the failed check, and returns to the run screen', async () => {
 })
 
 it('asks before giving the solution away', async () => {
-  const services = fakeServices({ hintsOf: () => [{ level: 1, checks: [], text: '```ts\nsecret()\n```' }] })
+  const services = fakeServices({ readHints: () => [{ level: 1, checks: [], text: '```ts\nsecret()\n```' }] })
   const { press } = await renderApp(services)
   expect(await press('enter', 'h', 'h')).toContain('gives away')
   expect(services.progress.hints).toEqual([])

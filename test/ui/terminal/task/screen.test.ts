@@ -11,7 +11,7 @@ beforeAll(preloadMarkdown)
 
 it.each(allTasks(loadTrack(findPackageRoot())))('fits the overview of $number in 80×24', async (task) => {
   const sections = readTaskSections(task)
-  const { press } = await renderApp(fakeServices({ textOf: () => sections }))
+  const { press } = await renderApp(fakeServices({ readTask: () => sections }))
   const frame = await press('enter')
   expect(frame).not.toMatch(/↓ \d+ more/)
   for (const { name } of sections.checks) expect(frame).toContain(name)
@@ -21,7 +21,7 @@ it("shows each check's last result", async () => {
   const checks = violatedReport.checks.map(({ name, required }) => ({ name, gold: !required, rule: '' }))
   const { press } = await renderApp(
     fakeServices({
-      textOf: () => ({ overview: '', details: '', checks }),
+      readTask: () => ({ overview: '', details: '', checks }),
       lastResult: () => ({ report: violatedReport }),
     }),
   )

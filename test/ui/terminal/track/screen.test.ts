@@ -7,7 +7,7 @@ beforeAll(preloadMarkdown)
 
 it('starts a new user on the warm-up, without labeling untouched tasks', async () => {
   const { text } = await renderApp(
-    fakeServices({ progressOf: () => ({ status: 'new', stars: 0, attempts: 0, hints: [] }) }),
+    fakeServices({ getProgress: () => ({ status: 'new', stars: 0, attempts: 0, hints: [] }) }),
   )
   expect(text()).toMatch(/▸ +0\.1/)
   expect(text()).toContain('0 of 19 passed')

@@ -1,0 +1,34 @@
+import fc from 'fast-check'
+import stringWidth from 'string-width'
+import { beforeAll, expect, it } from 'vitest'
+import { preloadMarkdown } from '../../../lib/ui/terminal/hooks/use-markdown.ts'
+import { fakeServices } from './fakes.ts'
+import { renderApp } from './render.tsx'
+
+beforeAll(preloadMarkdown)
+
+const anyKey = fc.constantFrom('enter', 'esc', 'tab', 'down', 'right', 'end', ...'ghos/?')
+
+it.each([
+  { columns: 40, rows: 12 },
+  { columns: 80, rows: 24 },
+  { columns: 120, rows: 40 },
+  { columns: 200, rows: 60 },
+])('stays within $columns × $rows after random keys', async (size) => {
+  const { press } = await renderApp(fakeServices(), size)
+  for (const key of ['enter', 'h', ...fc.sample(anyKey, { seed: size.rows, numRuns: 25 })]) {
+    const lines = (await press(key)).split('\n')
+    expect(lines).toHaveLength(size.rows - 1)
+    expect(lines.filter((line) => stringWidth(line) > size.columns)).toEqual([])
+  }
+})
+
+it('explains disabled keys in the help', async () => {
+  const { press } = await renderApp(fakeServices())
+  expect(await press('enter', '?')).toContain('Show the last result. No result yet.')
+})
+
+it('wraps a long notice, and keeps the help key in a narrow footer', async () => {
+  const { press } = await renderApp(fakeServices(), { columns: 40, rows: 12 })
+  expect(await press('enter', 'enter')).toMatch(/No result yet.*program\..*\? help/s)
+})

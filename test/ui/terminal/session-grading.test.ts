@@ -1,0 +1,201 @@
+import { describe, expect, it } from 'vitest'
+import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
+import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
+import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
+import { selectedEntry } from '../../../lib/ui/terminal/track/state.ts'
+import { passedReport, violatedReport } from '../text/report/reports.ts'
+import { gradeEvents, gradeImmediately, manualClock } from './fakes.ts'
+import { deferGrading, flushPromises, getOutcome, startSession } from './start-session.ts'
+
+describe('grading', () => {
+  it('stores the result and refreshes progress', async () => {
+    const { session, services, press } = startSession()
+    services.progress.status = 'started'
+    press('enter')
+    services.progress.status = 'passed'
+    press('g')
+    await flushPromises()
+    expect(getOutcome(session)).toBe('graded')
+    expect(session.lastReport).toEqual(passedReport)
+    expect(session.state.task?.progress.status).toBe('passed')
+    expect(selectedEntry(session.state.track)?.status).toBe('passed')
+  })
+
+  it('reports an internal error and can be retried', async () => {
+    let attempts = 0
+    const { session, press } = startSession({
+      grade: async (_task, onEvent) => {
+        if (attempts++ === 0) throw new Error('no more processes')
+        return gradeImmediately(passedReport, onEvent)
+      },
+    })
+    press('enter', 'g')
+    await flushPromises()
+    expect(session.state.run?.outcome).toEqual({
+      kind: 'error',
+      message: 'Internal error: no more processes',
+      isInternal: true,
+    })
+    press('r')
+    await flushPromises()
+    expect(getOutcome(session)).toBe('graded')
+  })
+
+  it('reports a user error', async () => {
+    const { session, press } = startSession({
+      grade: async () => {
+        throw new UserError('no-file', 'Your file is gone; `npx workbench reset 1.1` brings it back.')
+      },
+    })
+    press('enter', 'g')
+    await flushPromises()
+    expect(session.state.run?.outcome).toMatchObject({
+      isInternal: false,
+      message: expect.stringContaining('reset 1.1'),
+    })
+  })
+
+  it('shows the result even if saving it fails', async () => {
+    const { session, press } = startSession({
+      grade: async (_task, onEvent) => {
+        gradeImmediately(passedReport, onEvent)
+        throw new UserError('disk-full', 'The disk is full.')
+      },
+    })
+    press('enter', 'g')
+    await flushPromises()
+    expect(session.state).toMatchObject({ notice: 'The disk is full.', run: { outcome: { kind: 'graded' } } })
+    expect(session.lastReport).toBe(passedReport)
+  })
+
+  it('stops on esc and ignores late events', async () => {
+    const { gradings, grade } = deferGrading()
+    const { session, press } = startSession({ grade })
+    press('enter', 'g')
+    gradings[0]?.emit(gradeEvents(violatedReport)[0] as GradeEvent)
+    press('esc')
+    expect(gradings[0]?.signal.aborted).toBe(true)
+    expect(session.state).toMatchObject({ screen: 'task', notice: 'Grading stopped.' })
+    for (const event of gradeEvents(violatedReport)) gradings[0]?.emit(event)
+    gradings[0]?.finish(violatedReport)
+    await flushPromises()
+    expect(getOutcome(session)).toBe('stopped')
+    expect(session.lastReport).toBeUndefined()
+  })
+
+  it('reruns the displayed failure first', async () => {
+    const plans: (number | undefined)[] = []
+    const { session, press } = startSession({
+      grade: async (_task, onEvent, _signal, _shrinkSignal, rerunPlan) => {
+        plans.push(rerunPlan?.seed)
+        return gradeImmediately(violatedReport, onEvent)
+      },
+    })
+    press('enter', 'g')
+    await flushPromises()
+    const shown = session.state.run?.viewer?.network.trace.plan.seed
+    press('r')
+    await flushPromises()
+    expect(plans).toEqual([undefined, shown])
+  })
+
+  it('stops shrinking on a key press', async () => {
+    let receivedSignal: AbortSignal | undefined
+    const { press } = startSession({
+      grade: (_task, onEvent, _signal, shrinkSignal) => {
+        receivedSignal = shrinkSignal
+        const [run] = gradeEvents(violatedReport).filter(
+          (event) => event.kind === 'run' && event.failed.length > 0,
+        )
+        if (run?.kind === 'run' && run.failed[0])
+          onEvent({ kind: 'shrinking', trace: run.trace, failed: run.failed[0] })
+        return new Promise(() => {})
+      },
+    })
+    press('enter', 'g')
+    expect(receivedSignal?.aborted).toBe(false)
+    press('right')
+    expect(receivedSignal?.aborted).toBe(true)
+  })
+
+  it('ignores g while running, and restarts on r', async () => {
+    const { gradings, grade } = deferGrading()
+    const { session, press } = startSession({ grade })
+    press('enter', 'g', 'g')
+    expect(gradings).toHaveLength(1)
+    expect(session.state.notice).toContain('Grading is in progress')
+    press('r')
+    expect(gradings).toHaveLength(2)
+    expect(gradings.map(({ signal }) => signal.aborted)).toEqual([true, false])
+    gradings[0]?.fail(new Error('aborted'))
+    await flushPromises()
+    expect(getOutcome(session)).toBe('running')
+    gradings[1]?.finish(passedReport)
+    await flushPromises()
+    expect(getOutcome(session)).toBe('graded')
+  })
+
+  it('runs the ticker only while animating', async () => {
+    const clock = manualClock()
+    const { gradings, grade } = deferGrading()
+    const { session, press } = startSession({ clock, grade })
+    press('enter')
+    expect(clock.running).toBe(0)
+    press('g')
+    expect(clock.running).toBe(1)
+    for (const event of gradeEvents(passedReport)) gradings[0]?.emit(event)
+    expect(session.state.run?.viewer?.isPlaying).toBe(true)
+    clock.pass(10_000)
+    expect(session.state.run?.viewer?.isPlaying).toBe(false)
+    expect(clock.running).toBe(0)
+    press('space')
+    expect(clock.running).toBe(1)
+    clock.pass(10_000)
+    expect(clock.running).toBe(0)
+  })
+
+  it('disables playback in screen-reader mode', async () => {
+    const clock = manualClock()
+    const { session, press } = startSession({ clock }, { isScreenReader: true })
+    press('enter', 'g')
+    await flushPromises()
+    expect(clock.running).toBe(0)
+    expect(session.state.run?.viewer?.isPlaying).toBe(false)
+    press('space')
+    expect(session.state.notice).toContain('screen reader')
+  })
+})
+
+describe('after a result', () => {
+  const violated: TuiServices['grade'] = async (_task, onEvent) => gradeImmediately(violatedReport, onEvent)
+
+  it('opens the next task once this one is passed', async () => {
+    const { session, press } = startSession()
+    press('enter', 'g')
+    await flushPromises()
+    press('n')
+    expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '1.2' } } })
+    press('esc')
+    expect(session.state).toMatchObject({ screen: 'track', track: { selected: '1.2' } })
+    const failing = startSession({ grade: violated })
+    failing.press('enter', 'g')
+    await flushPromises()
+    failing.press('n')
+    expect(failing.session.state.notice).toContain('Pass this task first')
+  })
+
+  it('opens the detected mistake, then returns to the result', async () => {
+    const { session, press } = startSession({ grade: violated })
+    press('enter', 'g')
+    await flushPromises()
+    press('x')
+    await flushPromises()
+    const { study } = session.state
+    expect(study?.selected.mistakes).toMatchObject({ slug: 'no-dedup' })
+    expect(session.state).toMatchObject({ screen: 'study', study: { tab: 'mistakes', task: '1.1' } })
+    press('esc')
+    expect(session.state.screen).toBe('run')
+    press('i')
+    expect(session.state.study).toMatchObject({ tab: 'interview' })
+  })
+})

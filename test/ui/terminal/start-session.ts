@@ -1,0 +1,36 @@
+import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
+import type { Report } from '../../../lib/grading/grade/report.ts'
+import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
+import { createSession, type LeaveRequest, type TuiSession } from '../../../lib/ui/terminal/session.ts'
+import { fakeServices } from './fakes.ts'
+
+export function startSession(changes: Partial<TuiServices> = {}, { isScreenReader = false } = {}) {
+  const leaveRequests: LeaveRequest[] = []
+  const services = fakeServices(changes)
+  const session = createSession(services, {
+    size: { columns: 80, rows: 24 },
+    isScreenReader,
+    onLeave: (request) => leaveRequests.push(request),
+  })
+  const press = (...keys: string[]) => {
+    for (const key of keys) session.press(key)
+  }
+  return { session, services, leaveRequests, press }
+}
+
+/** A `grade` service whose calls stay pending until the test settles them. */
+export function deferGrading() {
+  const gradings: {
+    emit: (event: GradeEvent) => void
+    finish: (report: Report) => void
+    fail: (error: unknown) => void
+    signal: AbortSignal
+  }[] = []
+  const grade: TuiServices['grade'] = (_task, emit, signal) =>
+    new Promise((finish, fail) => gradings.push({ emit, finish, fail, signal }))
+  return { gradings, grade }
+}
+
+export const flushPromises = () => new Promise((resolve) => setImmediate(resolve))
+
+export const getOutcome = ({ state }: TuiSession) => state.run?.outcome.kind
