@@ -1,4 +1,4 @@
-import { Box, Text } from 'ink'
+import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
@@ -31,6 +31,7 @@ export function CheckList({ checks, report }: CheckListProps) {
 
 /** Two columns, which stack if they don't fit side by side. */
 export function CheckColumns({ checks, report }: CheckListProps) {
+  if (useIsScreenReaderEnabled()) return <CheckList checks={checks} report={report} />
   const half = Math.ceil(checks.length / 2)
   return (
     <Box flexWrap="wrap" columnGap={2}>
