@@ -18,8 +18,8 @@ export function buildTimeline(times: number[]): Timeline {
   })
 }
 
-export function positionToTime(timeline: Timeline, place: number): number {
-  return interpolate(timeline, 'position', 'at', place)
+export function positionToTime(timeline: Timeline, position: number): number {
+  return interpolate(timeline, 'position', 'at', position)
 }
 
 /** Clamps times outside the timeline. */

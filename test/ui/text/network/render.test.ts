@@ -109,7 +109,7 @@ describe('renderNetwork', () => {
     const text = draw(grid(10), 115, { cursor: { node: 'n57' }, size: { width: 60, height: 12 } })
     expect(text[1]).toMatch(/^1-2 hops +◉ ◉ ○ ○ ○$/)
     expect(text.join('\n').match(/n\d+/g)).toEqual(['n57'])
-    expect(text.join('').match(/[◆◉○](?! just| had| not)/g)).toHaveLength(100)
+    expect(text.join('').match(/[◆◉○](?! just| origin| not)/g)).toHaveLength(100)
   })
 
   it('fits every node on canvases of different sizes', () => {
