@@ -15,8 +15,8 @@ export async function measureExtras(
   const { loadGrader } = await import('../grade/load-grader.ts')
   const grader = await loadGrader(findPackageRoot(), task)
   const job = { task, grader, file, seed, sandbox }
-  const landmarks =
+  const references =
     grader.references && (await (await import('../grade/references.ts')).compareWithReferences(job))
   const benchmark = grader.benchmark && (await (await import('../grade/benchmark.ts')).benchmarkStore(job))
-  return { ...(landmarks && { references: landmarks }), ...(benchmark && { benchmark }) }
+  return { ...(references && { references }), ...(benchmark && { benchmark }) }
 }

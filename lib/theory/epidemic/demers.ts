@@ -95,9 +95,9 @@ export class RumorExperiment {
     const entries = rumorMetrics.map((metric, index) => {
       const { sum, squares } = this.#sums[index] ?? { sum: 0, squares: 0 }
       const mean = sum / this.#runs
-      const deviation = Math.sqrt(Math.max(0, squares / this.#runs - mean ** 2))
-      const step = metric === 'residue' || metric === 'traffic' ? 1 / this.#nodes : 1
-      return [metric, { mean, deviation, step }]
+      const standardDeviation = Math.sqrt(Math.max(0, squares / this.#runs - mean ** 2))
+      const resolution = metric === 'residue' || metric === 'traffic' ? 1 / this.#nodes : 1
+      return [metric, { mean, standardDeviation, resolution }]
     })
     return Object.fromEntries(entries) as RumorStats
   }
