@@ -4,7 +4,7 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { BenchmarkResult } from '../grade/benchmark.ts'
 import type { ReferenceComparison } from '../grade/references.ts'
 
-/** Ungraded comparisons with reference programs, which some tasks define. The field names are part of `--json`. */
+/** Ungraded comparisons with reference programs, which some tasks define. */
 export type ExtraMeasurements = { references?: ReferenceComparison; benchmark?: BenchmarkResult }
 
 export async function measureExtras(
