@@ -41,10 +41,16 @@ export function chooseLayout(
   const allCounters = listCounters(model, 'duplicates')
   const counters = listCounters(model, 'dups')
   const totalOnly = counters.slice(0, 1)
+  const measured = {
+    text: measureColumns(model, 'text'),
+    short: measureColumns(model, 'short'),
+    spaced: measureColumns(model, 'spaced'),
+    packed: measureColumns(model, 'packed'),
+  }
   const create = (density: CellDensity, shown: PropagationLayout['counters']): PropagationLayout => ({
     density,
     labelWidth,
-    columns: measureColumns(model, density),
+    columns: measured[density],
     counters: shown,
     blockCount,
   })
@@ -79,7 +85,7 @@ export function chooseLayout(
   ]
   const details = (['text', 'short'] as const).map((density) => ({
     density,
-    columns: measureColumns(model, density).filter(({ index }) => index === model.focusColumn),
+    columns: measured[density].filter(({ index }) => index === model.focusColumn),
   }))
   const withDetail = hasSelection
     ? plain.flatMap((layout) => details.map((detail) => ({ ...layout, detail })))

@@ -34,13 +34,8 @@ export function buildValueModel(
     const interval = presenceAt(value, node, at)
     if (interval?.hops === 0) return { state: 'origin', changedAt: interval.from }
     if (interval) {
-      const latency = interval.from - getOriginTime(value)
-      return {
-        state: 'present',
-        text: formatShortTime(latency),
-        shortText: latency < 999.5 ? String(Math.round(latency)) : `${Math.round(latency / 1000)}s`,
-        changedAt: interval.from,
-      }
+      const text = formatShortTime(interval.from - getOriginTime(value))
+      return { state: 'present', text, shortText: text.replace(' ', ''), changedAt: interval.from }
     }
     const removal = findRemoval(network, value, node, at)
     if (removal) return { state: removal.state, changedAt: removal.at }
@@ -67,12 +62,11 @@ export function buildValueModel(
     columns: values.map((value) => ({
       label: formatValueLabel(value),
       textWidth: 'in flight'.length,
-      shortTextWidth: 3,
+      shortTextWidth: '999ms'.length,
     })),
     focusColumn: Math.max(0, selected ? values.indexOf(selected) : written.length - 1),
     summary: summarize(),
     legend: ['origin', 'present', 'in flight', 'dropped', ...listRemovalStates(network), 'absent'],
-    shortTextLegend: 'ms',
     totals: { row: 'has', column: 'reach' },
     isUpToDate: (node, column) => presenceAt(getValue(column), node, at) !== undefined,
     getCell,

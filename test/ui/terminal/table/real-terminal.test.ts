@@ -26,6 +26,7 @@ it.each([
   terminal.press('\r')
   await terminal.shows('e edit')
   terminal.press('g')
+  await terminal.drawn(hasPassed)
   // Playback advances by a bounded step per tick, so a slow machine still draws the intermediate frames.
   await terminal.drawn((frame) => hasPassed(frame) && frame.lines.some((line) => line.includes('space play')))
   terminal.press('q')
@@ -83,7 +84,7 @@ function matchesJson(text: string, value: unknown): boolean {
   return text.endsWith('…') ? json.startsWith(text.slice(0, -1)) : json === text
 }
 
-/** Parses "20", "20 ms" or "1.25 s". The precision is half of the last digit, in ms. */
+/** Parses "20ms", "20 ms" or "1.25 s". The precision is half of the last digit, in ms. */
 function parseTime(text: string) {
   const unit = /\d ?s$/.test(text) ? 1000 : 1
   const decimals = /\.(\d+)/.exec(text)?.[1]?.length ?? 0
