@@ -12,37 +12,35 @@ import type { AppState } from '../state.ts'
 import { CheckColumns, CheckList, summarizeChecks } from './checks.tsx'
 import type { TaskState } from './state.ts'
 
-type LayoutProps = { task: TaskState; report: Report | undefined; title: string }
+type LayoutProps = { task: TaskState; report: Report | undefined; fileLabel: string }
 
 export function TaskScreen({ state }: { state: AppState }) {
   const { paint, symbols } = useTheme()
   const { task, size } = state
   if (!task) return null
-  const Layout = size.columns >= 120 && size.rows >= 30 && !state.isScreenReader ? WideLayout : CompactLayout
+  const isWide = size.columns >= 120 && size.rows >= 30 && !state.isScreenReader
   const file = sanitize(formatPath(task.file, state.baseFolder))
-  const title = `Edit ${truncateStart(file, Math.min(size.columns, 80) - 11, symbols.ellipsis)}`
+  const fileLabel = `Edit ${truncateStart(file, Math.min(size.columns, 80) - 11, symbols.ellipsis)}`
   const { attempts } = task.progress
   const tags = [
-    size.columns >= 80 && task.task.level,
+    size.columns >= 80 && !task.watching && task.task.level,
     size.columns >= 100 && attempts > 0 && pluralize(attempts, 'attempt'),
     task.watching && paint('accent', 'watching'),
   ]
+  const title = `${task.task.number} ${task.task.title}`
+  const status = tags.filter(Boolean).join(symbols.separator)
+  const layout = { task, report: getReport(state.run), fileLabel }
+  if (!isWide && !task.isDetailed)
+    return <CompactLayout {...layout} title={status ? title + symbols.separator + status : title} />
   return (
-    <Screen
-      title={`${task.task.number} ${task.task.title}`}
-      status={tags.filter(Boolean).join(symbols.separator)}
-    >
-      {task.isDetailed ? (
-        <DetailsPane task={task} />
-      ) : (
-        <Layout task={task} report={getReport(state.run)} title={title} />
-      )}
+    <Screen title={title} status={status}>
+      {task.isDetailed ? <DetailsPane task={task} /> : <WideLayout {...layout} />}
     </Screen>
   )
 }
 
-/** Overviews are written for 78×19 cells, so an 80×24 window has no room for padding or a second pane. */
-function CompactLayout({ task, report, title }: LayoutProps) {
+/** Overviews need up to 78×20 cells. To fit an 80×24 window, the title and the file name go in the borders. */
+function CompactLayout({ task, report, fileLabel, title }: LayoutProps & { title: string }) {
   const theme = useTheme()
   const { paint, symbols } = theme
   const { columns } = useWindowSize()
@@ -59,16 +57,19 @@ function CompactLayout({ task, report, title }: LayoutProps) {
         </Box>
         <CheckColumns checks={task.text.checks} report={report} />
       </ScrollView>
+      <Box marginBottom={-1} flexShrink={0} alignSelf="flex-end">
+        <Text> {fileLabel} </Text>
+      </Box>
     </Pane>
   )
 }
 
-function WideLayout({ task, report, title }: LayoutProps) {
+function WideLayout({ task, report, fileLabel }: LayoutProps) {
   const theme = useTheme()
   return (
     <>
       <Box flexShrink={0}>
-        <Pane title={title} width={82}>
+        <Pane title={fileLabel} width={82}>
           <Markdown text={task.text.overview} />
         </Pane>
         <Pane title={`Checks${theme.symbols.separator}${summarizeChecks(report, theme)}`}>
