@@ -97,11 +97,8 @@ export const neighborsOnlyCheck = (scenarios: string[]): Check => ({
 })
 
 export const noPhantomElementsCheck = (scenarios: string[], workload: SetWorkload): Check => ({
-  id: 'no-phantoms',
+  ...noPhantomValuesCheck(scenarios, workload),
   name: 'No duplicate or phantom elements',
-  scenarios,
-  acceptsPartialRuns: true,
-  evaluate: (run) => checkNoPhantoms(run, workload),
 })
 
 export const mergeLawsCheck = (scenarios: string[], laws: MergeLawsSpec): Check => ({

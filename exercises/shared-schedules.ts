@@ -64,7 +64,7 @@ export const floodSchedules: ScheduleSpace = {
   countsMessages: true,
 }
 
-/** The scenario that counterexamples from the search belong to. It has no seeds; its plan is a fault-free example. */
+/** Labels the model checker's counterexamples. It has no seeds, and its plan is only a fault-free example. */
 export const searchScenario = ({ scenario, requests, plan }: ScheduleSpace): Scenario => ({
   name: scenario,
   title: 'A small cluster runs a schedule found by the model checker.',
@@ -88,6 +88,7 @@ export const staleAckScenario = ({ plan }: ScheduleSpace, write: (value: string)
   plan() {
     const times = evenlySpacedTimes({ from: 10, to: 910, everyMs: 100 })
     const requests = times.map((at, i) => ({ at, node: 'n1', body: write(`e${i + 1}`) }))
+    // Maps "sender>receiver#n" to the delivery delays of that link's nth message, in ms.
     const lost = [2, 7, 12].map((i) => [`n1>n2#${i}`, []])
     const duplicated = Array.from({ length: 11 }, (_, i) => [`n2>n1#${i + 1}`, [10, 210]])
     return {

@@ -8,6 +8,7 @@ import {
   fullMeshTopology,
   gridTopology,
   lineTopology,
+  nodeIds,
   pickRandom,
   randomDistinctValues,
   readStep,
@@ -52,7 +53,7 @@ export const scenarios: Scenario[] = [
     seeds: 2,
     plan(rng) {
       const [first = 0, second = 0] = randomDistinctValues(rng, 2)
-      const nodes = Object.keys(ringTopology(6))
+      const nodes = nodeIds(6)
       return buildBroadcastPlan(
         ringTopology(6),
         [
@@ -94,7 +95,7 @@ export const scenarios: Scenario[] = [
     title: 'Six nodes in a ring; one value is broadcast four times in a minute, with many others in between.',
     seeds: 2,
     plan(rng) {
-      const nodes = Object.keys(ringTopology(6))
+      const nodes = nodeIds(6)
       const [repeated = 0, ...others] = randomDistinctValues(rng, 25)
       const broadcastAt = (ms: number, message: Value): BroadcastWorkloadRequest => ({
         at: ms,
@@ -129,7 +130,7 @@ export const scenarios: Scenario[] = [
     coverageGoals: [
       {
         name: 'several values are in flight at once',
-        isMet: ({ index }) => [...index.replicaState.values()].length > 1,
+        isMet: ({ index }) => index.replicaState.size > 1,
       },
     ],
   },

@@ -35,7 +35,7 @@ import { samplesWithReplacement } from './mistakes/with-replacement.ts'
 import { getLoadWindow } from './scenarios/load.ts'
 import { convergenceMs, forwardRateLimit, quietAfterMs, quietForMs, scenarios, script } from './scenarios.ts'
 
-const round = { intervalMs: 200, minPeers: 2, maxPeers: 3 }
+const roundLimits = { intervalMs: 200, minPeers: 2, maxPeers: 3 }
 /** The significance level of each of the six χ² tests (three per scenario). */
 const alpha = 1e-7
 
@@ -85,7 +85,7 @@ const checks: Check[] = [
     acceptsPartialRuns: true,
     evaluate(run) {
       const finding = checkDistinctPeers(run)
-      return finding.kind === 'fails' ? finding : checkFanout(run, round.minPeers, round.maxPeers)
+      return finding.kind === 'fails' ? finding : checkFanout(run, roundLimits.minPeers, roundLimits.maxPeers)
     },
   },
   {
@@ -93,7 +93,7 @@ const checks: Check[] = [
     name: 'Gossips at least every 200 ms',
     needsExactTiming: true,
     scenarios: clusterScenarios,
-    evaluate: (run) => checkRoundInterval(run, round.intervalMs),
+    evaluate: (run) => checkRoundInterval(run, roundLimits.intervalMs),
   },
   {
     id: 'rate',

@@ -152,9 +152,9 @@ export const scenarios: Scenario[] = [
       const nodes = Object.keys(topology)
       const node = pickRandom(rng, nodes)
       // Enough values that resending only the most recent ones can't restore the restarted node.
-      const [ownValue = 0, ...others] = randomDistinctValues(rng, 40)
+      const [localValue = 0, ...others] = randomDistinctValues(rng, 40)
       const requests = [
-        { at: 251, node, message: ownValue },
+        { at: 251, node, message: localValue },
         ...buildBroadcasts(rng, nodes, others, 300, 100),
       ]
       const restartAt = 9801

@@ -106,7 +106,7 @@ const checks: Check[] = [
     id: 'forwards',
     name: `${savingsFactor}× fewer forwards than flooding`,
     scenarios: ['complete-5'],
-    // In real-time runs, flooding itself causes lag. Nodes too slow to fill batches also fail the deadline check.
+    // Tolerates extra lag in real-time runs, because a program that floods causes lag itself.
     slackMs: 250,
     acceptsPartialRuns: true,
     evaluate: (run) => checkMessageSavings(run, workload, savingsFactor),

@@ -8,6 +8,7 @@ import {
   edgeCaseValues,
   fullMeshTopology,
   lineTopology,
+  nodeIds,
   pickRandom,
   type Rng,
   randInt,
@@ -45,6 +46,19 @@ export const script: ScriptStep[] = [
   readStep(edgeCaseValues),
 ]
 
+const batchingGoal: CoverageGoal = {
+  name: 'a node receives a second value before it must flush the first',
+  isMet({ index }) {
+    const lastAt = new Map<string, number>()
+    return index.operations.some(({ node, request, invokedAt }) => {
+      if (request.type !== 'broadcast') return false
+      const previousAt = lastAt.get(node)
+      lastAt.set(node, invokedAt)
+      return previousAt !== undefined && invokedAt < previousAt + defaultLimits.maxDelayMs
+    })
+  },
+}
+
 const singleNode = singleNodeScenario(script, contract, { caps })
 
 export const scenarios: Scenario[] = [
@@ -60,14 +74,14 @@ export const scenarios: Scenario[] = [
     title: 'A full mesh of five nodes; 200 values in one second, at random nodes.',
     seeds: 3,
     plan: (rng) => buildSteadyPlan(rng, fullMeshTopology(5)),
-    coverageGoals: [createBatchingGoal()],
+    coverageGoals: [batchingGoal],
   },
   {
     name: 'line-of-5',
     title: 'Five nodes in a line; 200 values in one second, at random nodes.',
     seeds: 2,
     plan: (rng) => buildSteadyPlan(rng, lineTopology(5)),
-    coverageGoals: [createBatchingGoal()],
+    coverageGoals: [batchingGoal],
   },
   {
     name: 'single-value',
@@ -80,7 +94,7 @@ export const scenarios: Scenario[] = [
     title: 'Five nodes in a line; one receives eight values less than 50 ms apart.',
     seeds: 3,
     plan(rng) {
-      const node = pickRandom(rng, Object.keys(lineTopology(5)))
+      const node = pickRandom(rng, nodeIds(5))
       let at = 100
       const requests = randomDistinctValues(rng, 8).map((message): BroadcastWorkloadRequest => {
         at += randInt(rng, 25, 45)
@@ -88,7 +102,7 @@ export const scenarios: Scenario[] = [
       })
       return buildPlan(lineTopology(5), requests)
     },
-    coverageGoals: [createBatchingGoal()],
+    coverageGoals: [batchingGoal],
   },
   ...[9, 10, 11].map(
     (size): Scenario => ({
@@ -124,7 +138,7 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan(rng) {
       const [message = 0] = randomDistinctValues(rng, 1)
-      const node = pickRandom(rng, Object.keys(fullMeshTopology(5)))
+      const node = pickRandom(rng, nodeIds(5))
       return buildCrashPlan([{ at: 100, node, message }], 101)
     },
   },
@@ -133,7 +147,7 @@ export const scenarios: Scenario[] = [
     title: 'A full mesh of five nodes; one receives a value every 10 ms and crashes midstream.',
     seeds: 3,
     plan(rng) {
-      const node = pickRandom(rng, Object.keys(fullMeshTopology(5)))
+      const node = pickRandom(rng, nodeIds(5))
       const at = 1250 + randInt(rng, 0, 99)
       const count = Math.floor((at - 100) / 10) + 1
       const requests = randomDistinctValues(rng, count).map(
@@ -236,19 +250,4 @@ function configureBody({ maxBatch, maxDelayMs }: BatchLimits) {
 
 function configureAt(at: number, node: string, client: string, limits: BatchLimits): PlannedOperation {
   return { at, client, node, body: configureBody(limits) }
-}
-
-function createBatchingGoal(): CoverageGoal {
-  return {
-    name: 'a node receives a second value before it must flush the first',
-    isMet({ index }) {
-      const lastAt = new Map<string, number>()
-      return index.operations.some(({ node, request, invokedAt }) => {
-        if (request.type !== 'broadcast') return false
-        const previousAt = lastAt.get(node)
-        lastAt.set(node, invokedAt)
-        return previousAt !== undefined && invokedAt < previousAt + defaultLimits.maxDelayMs
-      })
-    },
-  }
 }

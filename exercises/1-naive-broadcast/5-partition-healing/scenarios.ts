@@ -7,6 +7,7 @@ import {
   isolateNode,
   lineTopology,
   majoritiesRing,
+  nodeIds,
   partitionOneWay,
   pickRandom,
   type Rng,
@@ -51,8 +52,8 @@ function messageLossUntil(to: number): Fault {
   return { kind: 'loss', from: 0, to, probability: 0.2 }
 }
 
-const fiveNodes = Object.keys(lineTopology(5))
-const gridNodes = Object.keys(gridTopology(5))
+const fiveNodes = nodeIds(5)
+const gridNodes = nodeIds(25)
 
 export const scenarios: Scenario[] = [
   singleNodeScenario(script, contract),
@@ -145,7 +146,12 @@ export const scenarios: Scenario[] = [
       return buildPartitionPlan(rng, {
         topology: lineTopology(5),
         partitions: startTimes.map((from, index) =>
-          twoWayPartition(`cut ${index + 1}`, from, from + 3000, splitAt(fiveNodes, splitPoints[index] ?? 2)),
+          twoWayPartition(
+            `split ${index + 1}`,
+            from,
+            from + 3000,
+            splitAt(fiveNodes, splitPoints[index] ?? 2),
+          ),
         ),
         writes: 8,
         writesAroundHeal: true,

@@ -81,17 +81,17 @@ export const scenarios: Scenario[] = [
     name: 'few-peers',
     title: 'Three nodes with fanout 1, 2, 3 and then 10, although each has only two peers.',
     seeds: 3,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(3)
-      const values = randomDistinctValues(random, 12)
+      const values = randomDistinctValues(rng, 12)
       const requests = [1, 2, 3, 10].flatMap((fanout, phase) => [
         ...nodes.map((node) => configure(100 + 3000 * phase, node, fanout)),
         ...values
           .slice(3 * phase, 3 * phase + 3)
           .map((message, index) =>
-            broadcastRequest(300 + 3000 * phase + 200 * index, pickRandom(random, nodes), message),
+            broadcastRequest(300 + 3000 * phase + 200 * index, pickRandom(rng, nodes), message),
           ),
-        { at: 2900 + 3000 * phase, node: pickRandom(random, nodes), body: { type: 'gossip_stats' } },
+        { at: 2900 + 3000 * phase, node: pickRandom(rng, nodes), body: { type: 'gossip_stats' } },
       ])
       return buildPlan(3, requests)
     },
@@ -110,8 +110,8 @@ export const scenarios: Scenario[] = [
     name: 'pair',
     title: 'Two nodes with the default fanout: the receiver has no peer to forward to.',
     seeds: 1,
-    plan(random) {
-      const requests = randomBroadcasts(random, ['n1', 'n2'], { count: 4, from: 100, everyMs: 200 })
+    plan(rng) {
+      const requests = randomBroadcasts(rng, ['n1', 'n2'], { count: 4, from: 100, everyMs: 200 })
       return buildPlan(2, requests)
     },
   },
@@ -119,15 +119,15 @@ export const scenarios: Scenario[] = [
     name: 'five-nodes',
     title: 'Five nodes with the default fanout and many values, some of them broadcast twice.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(5)
-      const values = [...toShuffled(random, edgeCaseValues), ...randomDistinctValues(random, 70)]
+      const values = [...toShuffled(rng, edgeCaseValues), ...randomDistinctValues(rng, 70)]
       const requests = values.map((message, index) =>
-        broadcastRequest(100 + 100 * index, pickRandom(random, nodes), message),
+        broadcastRequest(100 + 100 * index, pickRandom(rng, nodes), message),
       )
       const duplicates = values.slice(0, 20).flatMap((message, index) => [
         // Alternates between a concurrent duplicate and one sent after the value has spread.
-        broadcastRequest(100 + 100 * index + (index % 2) * 1500, pickRandom(random, nodes), message),
+        broadcastRequest(100 + 100 * index + (index % 2) * 1500, pickRandom(rng, nodes), message),
       ])
       return buildPlan(5, [...requests, ...duplicates])
     },
@@ -146,13 +146,13 @@ export const scenarios: Scenario[] = [
     name: 'ten-nodes',
     title: 'Ten nodes, each with its own fanout, reconfigured halfway through.',
     seeds: 3,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(10)
-      const values = randomDistinctValues(random, 16)
+      const values = randomDistinctValues(rng, 16)
       const phase = (from: number, phaseValues: number[]) => [
-        ...nodes.map((node) => configure(from, node, randInt(random, 1, 4))),
+        ...nodes.map((node) => configure(from, node, randInt(rng, 1, 4))),
         ...phaseValues.map((message, index) =>
-          broadcastRequest(from + 100 + 50 * index, pickRandom(random, nodes), message),
+          broadcastRequest(from + 100 + 50 * index, pickRandom(rng, nodes), message),
         ),
       ]
       return buildPlan(10, [...phase(100, values.slice(0, 8)), ...phase(4000, values.slice(8))])
@@ -162,7 +162,7 @@ export const scenarios: Scenario[] = [
         name: 'a node receives a duplicate',
         isMet: ({ index }) =>
           index.serverMessages.length >
-          [...index.replicaState.values()].reduce((n, k) => n + k.learned.size, 0),
+          [...index.replicaState.values()].reduce((total, replicas) => total + replicas.learned.size, 0),
       },
     ],
   },
@@ -170,9 +170,9 @@ export const scenarios: Scenario[] = [
     name: 'many-waves',
     title: 'Twenty-five nodes with the default fanout and 2,000 values.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(25)
-      const requests = randomBroadcasts(random, nodes, { count: 2000, from: 100, everyMs: 10 })
+      const requests = randomBroadcasts(rng, nodes, { count: 2000, from: 100, everyMs: 10 })
       // Observing node state after every event would cost more than the gossip itself.
       const { observe: _, ...plan } = buildPlan(25, requests)
       return { ...plan, caps: { messages: 200_000, events: 800_000 } }

@@ -7,7 +7,7 @@ import { countsFailedTrialsInAverage } from './mistakes/counts-failed-trials-in-
 import { floatDrift } from './mistakes/float-drift.ts'
 import { nInsteadOfNMinus1 } from './mistakes/n-instead-of-n-minus-1.ts'
 import { offByOneK } from './mistakes/off-by-one-k.ts'
-import { usesPerNodeMissProbability } from './mistakes/per-node-for-all-nodes.ts'
+import { usesClusterMissProbability } from './mistakes/per-node-for-all-nodes.ts'
 import { simulatesForwardOnce } from './mistakes/simulates-forward-once.ts'
 import { strictTarget } from './mistakes/strict-target.ts'
 import { contract, scenarios } from './scenarios.ts'
@@ -88,7 +88,7 @@ const checks: Check[] = [
 const mistakes: Mistake[] = [
   nInsteadOfNMinus1,
   offByOneK,
-  usesPerNodeMissProbability,
+  usesClusterMissProbability,
   floatDrift,
   strictTarget,
   simulatesForwardOnce,

@@ -66,14 +66,14 @@ function repeat(times: number, request: Body): Body[] {
 }
 
 /** Retries until success is likely enough for the average number of rounds to be defined. */
-function randomSimulation(random: Rng): Body {
+function randomSimulation(rng: Rng): Body {
   const params = {
-    nodes: randInt(random, 4, 15),
-    fanout: randInt(random, 1, 3),
-    rounds: randInt(random, 2, 6),
+    nodes: randInt(rng, 4, 15),
+    fanout: randInt(rng, 1, 3),
+    rounds: randInt(rng, 2, 6),
     trials: 100,
   }
-  return computeSuccessProbability(params) > 0.3 ? simulateRequest(params) : randomSimulation(random)
+  return computeSuccessProbability(params) > 0.3 ? simulateRequest(params) : randomSimulation(rng)
 }
 
 const exactTargetGoal: CoverageGoal = {
@@ -95,14 +95,14 @@ export const scenarios: Scenario[] = [
     name: 'edges',
     title: 'One node computes fanouts for edge cases.',
     seeds: 1,
-    plan: (random) => buildPlan(toShuffled(random, edgeCases)),
+    plan: (rng) => buildPlan(toShuffled(rng, edgeCases)),
   },
   {
     name: 'many',
     title: 'One node computes 60 fanouts for clusters of various sizes.',
     seeds: 2,
-    plan: (random) => {
-      const cases = generateTypicalCases(random, 60)
+    plan: (rng) => {
+      const cases = generateTypicalCases(rng, 60)
       return buildPlan(cases.map((params) => calcRequest(params)))
     },
   },
@@ -110,11 +110,8 @@ export const scenarios: Scenario[] = [
     name: 'close',
     title: 'One node computes fanouts where the target is met exactly, barely met or barely missed.',
     seeds: 2,
-    plan(random) {
-      const cases = toShuffled(random, [
-        ...generateExactCases(random, 40),
-        ...generateNearBoundaryCases(random, 20),
-      ])
+    plan(rng) {
+      const cases = toShuffled(rng, [...generateExactCases(rng, 40), ...generateNearBoundaryCases(rng, 20)])
       return buildPlan(cases.map((params) => calcRequest(params)))
     },
     coverageGoals: [exactTargetGoal],
@@ -123,10 +120,10 @@ export const scenarios: Scenario[] = [
     name: 'simulations',
     title: 'One node runs repeated gossip simulations.',
     seeds: 1,
-    plan(random) {
-      const randomSimulations = Array.from({ length: 4 }, () => randomSimulation(random))
+    plan(rng) {
+      const randomSimulations = Array.from({ length: 4 }, () => randomSimulation(rng))
       return buildPlan(
-        toShuffled(random, [...repeatedSimulations, ...deterministicSimulations, ...randomSimulations]),
+        toShuffled(rng, [...repeatedSimulations, ...deterministicSimulations, ...randomSimulations]),
       )
     },
   },
@@ -134,15 +131,15 @@ export const scenarios: Scenario[] = [
     name: 'epidemic',
     title: 'One node computes the fanout that an epidemic needs to reach every node.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const requests: Body[] = [
         calcRequest({ nodes: 25, target: 0.99, rounds: 5 }, 'epidemic'),
         calcRequest({ nodes: 25, target: 0.99, rounds: 10 }, 'epidemic'),
         calcRequest({ nodes: 1, target: 0.99, rounds: 1 }, 'epidemic'),
         calcRequest({ nodes: 25, target: 1, rounds: 5 }, 'epidemic'),
-        ...generateEpidemicCases(random, 16).map((params) => calcRequest(params, 'epidemic')),
+        ...generateEpidemicCases(rng, 16).map((params) => calcRequest(params, 'epidemic')),
       ]
-      return buildPlan(toShuffled(random, requests))
+      return buildPlan(toShuffled(rng, requests))
     },
   },
 ]

@@ -98,17 +98,17 @@ const isolatedValuesGoal: CoverageGoal = {
 }
 
 /** Broadcasts to random nodes, about 150 ms apart. */
-function scheduleBroadcasts(random: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
-  return randomDistinctValues(random, count).map((message, index) =>
-    broadcastRequest(from + 150 * index + randInt(random, 0, 99), pickRandom(random, nodes), message),
+function scheduleBroadcasts(rng: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
+  return randomDistinctValues(rng, count).map((message, index) =>
+    broadcastRequest(from + 150 * index + randInt(rng, 0, 99), pickRandom(rng, nodes), message),
   )
 }
 
 /** `gossip_round` requests to random nodes, about 200 ms apart. */
-function scheduleRounds(random: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
+function scheduleRounds(rng: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
   return Array.from({ length: count }, (_, index) => ({
-    at: from + 200 * index + randInt(random, 0, 199),
-    node: pickRandom(random, nodes),
+    at: from + 200 * index + randInt(rng, 0, 199),
+    node: pickRandom(rng, nodes),
     body: { type: 'gossip_round' },
   }))
 }
@@ -147,10 +147,10 @@ const lossyScenario = (name: string, size: number, title: string): Scenario => (
   name,
   title,
   seeds: 2,
-  plan(random) {
+  plan(rng) {
     const nodes = nodeIds(size)
     return buildPlan(nodes, {
-      requests: [...scheduleBroadcasts(random, nodes, 5, 300), ...scheduleRounds(random, nodes, 12, 1000)],
+      requests: [...scheduleBroadcasts(rng, nodes, 5, 300), ...scheduleRounds(rng, nodes, 12, 1000)],
       lastAt: 1000,
       settleMs: getDeadlineMs({ nodes: size, loss }),
       loss,
@@ -181,10 +181,10 @@ export const scenarios: Scenario[] = [
     name: 'timer-alone',
     title: 'Five nodes, all isolated for one second while clients broadcast values.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(5)
       return buildPlan(nodes, {
-        requests: scheduleBroadcasts(random, nodes, 4, 350),
+        requests: scheduleBroadcasts(rng, nodes, 4, 350),
         lastAt: 1301,
         settleMs: getDeadlineMs({ nodes: nodes.length, loss: 0 }),
         faults: [isolateAllNodes(nodes, 251, 1301)],
@@ -196,14 +196,14 @@ export const scenarios: Scenario[] = [
     name: 'late-join',
     title: 'Nine nodes. One starts four seconds late and gets no values from clients.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(9)
-      const [late = '', ...early] = toShuffled(random, nodes)
+      const [lateNode = '', ...initialNodes] = toShuffled(rng, nodes)
       return buildPlan(nodes, {
-        requests: scheduleBroadcasts(random, early, 4, 300),
+        requests: scheduleBroadcasts(rng, initialNodes, 4, 300),
         lastAt: 4500,
         settleMs: getDeadlineMs({ nodes: nodes.length, loss: 0 }),
-        faults: [{ kind: 'crash', node: late, at: 1, restartAt: 4500 }],
+        faults: [{ kind: 'crash', node: lateNode, at: 1, restartAt: 4500 }],
       })
     },
     coverageGoals: [lateJoinGoal],
@@ -212,10 +212,10 @@ export const scenarios: Scenario[] = [
     name: 'reconfigured',
     title: 'Six nodes converge. Then clients change fanouts and intervals, and request rounds.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(6)
-      const [a = '', b = '', c = '', d = '', e = ''] = toShuffled(random, nodes)
-      const jitter = () => randInt(random, 0, 199)
+      const [a = '', b = '', c = '', d = '', e = ''] = toShuffled(rng, nodes)
+      const jitter = () => randInt(rng, 0, 199)
       const roundRequest = (at: number, node: string): TimedRequest => ({
         at,
         node,
@@ -223,7 +223,7 @@ export const scenarios: Scenario[] = [
       })
       return buildPlan(nodes, {
         requests: [
-          ...scheduleBroadcasts(random, nodes, 2, 300),
+          ...scheduleBroadcasts(rng, nodes, 2, 300),
           configureRequest(50, e, 2, 500),
           ...[4100, 4700, 5300].map((at) => roundRequest(at + jitter(), a)),
           configureRequest(4000 + jitter(), b, 3, 100),
@@ -245,13 +245,13 @@ export const scenarios: Scenario[] = [
     name: 'one-active',
     title: 'Five nodes. Four are slowed to one round per minute, and the fifth keeps its interval.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(5)
-      const [, ...slowNodes] = toShuffled(random, nodes)
+      const [, ...slowNodes] = toShuffled(rng, nodes)
       return buildPlan(nodes, {
         requests: [
           ...slowNodes.map((node, index) => configureRequest(11 + index, node, 2, 60_000)),
-          ...scheduleBroadcasts(random, slowNodes, 4, 350),
+          ...scheduleBroadcasts(rng, slowNodes, 4, 350),
         ],
         lastAt: 1301,
         settleMs: getDeadlineMs({ nodes: nodes.length, active: 1 }),

@@ -88,8 +88,8 @@ function readDigestsAndValues(at: number, nodes: string[]): TimedRequest[] {
 }
 
 /** Long values make a state transfer much more expensive than a digest. */
-function randomLongStrings(random: Rng, count: number, length: number): Value[] {
-  return randomDistinctValues(random, count).map((value) => `value ${value} `.padEnd(length, '.'))
+function randomLongStrings(rng: Rng, count: number, length: number): Value[] {
+  return randomDistinctValues(rng, count).map((value) => `value ${value} `.padEnd(length, '.'))
 }
 
 /** Writes start late, to check that nodes initiate exchanges even with an empty state. */
@@ -107,7 +107,7 @@ export const scenarios: Scenario[] = [
       const { node, other } = scriptNodes
       const partition: Fault = {
         kind: 'partition',
-        name: 'apart',
+        name: 'split',
         from: 0,
         to: until,
         links: partitionBetween([node], [other]),
@@ -155,13 +155,13 @@ export const scenarios: Scenario[] = [
     name: 'few',
     title: 'Three nodes. After one second, two of them receive 20 long strings, and then writes stop.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(3)
-      const values = randomLongStrings(random, 20, 200)
+      const values = randomLongStrings(rng, 20, 200)
       const convergedBy = firstWriteAt + 100 + convergenceDeadlineMs
       return buildPlan(nodes, {
         requests: [
-          ...distributeValues(toShuffled(random, nodes).slice(1), values, firstWriteAt),
+          ...distributeValues(toShuffled(rng, nodes).slice(1), values, firstWriteAt),
           ...readDigestsAndValues(convergedBy + 100, nodes),
         ],
         until: convergedBy + settledAfterMs + idleBudget.forMs + 500,
@@ -172,16 +172,16 @@ export const scenarios: Scenario[] = [
     name: 'halves',
     title: 'Ten nodes, partitioned in half for five seconds while both sides accept writes.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(10)
-      const from = 3000 + randInt(random, 0, 499)
-      const order = toShuffled(random, nodes)
+      const from = 3000 + randInt(rng, 0, 499)
+      const order = toShuffled(rng, nodes)
       const sides = [order.slice(0, 5), order.slice(5)]
-      const values = randomDistinctValues(random, 42)
+      const values = randomDistinctValues(rng, 42)
       const lateWrites = values
         .slice(30)
         .map((message, index) =>
-          broadcastRequest(from + 300 * index + 50, pickRandom(random, sides[index % 2] ?? nodes), message),
+          broadcastRequest(from + 300 * index + 50, pickRandom(rng, sides[index % 2] ?? nodes), message),
         )
       const to = from + 5000
       return buildPlan(nodes, {
@@ -200,11 +200,11 @@ export const scenarios: Scenario[] = [
     name: 'many',
     title: 'Ten nodes share 2,000 values. Much later, five of them receive three more.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(10)
-      const values = randomDistinctValues(random, sharedValueCount + 3)
+      const values = randomDistinctValues(rng, sharedValueCount + 3)
       const lateWritesAt = settledMs + idleBudget.forMs
-      const lateWrites = toShuffled(random, nodes)
+      const lateWrites = toShuffled(rng, nodes)
         .slice(0, 5)
         .flatMap((node) =>
           values.slice(sharedValueCount).map((message) => broadcastRequest(lateWritesAt, node, message)),
@@ -225,21 +225,21 @@ export const scenarios: Scenario[] = [
     title:
       'Two nodes share 2,000 strings. During a partition, one receives two more and the other receives one.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const nodes = nodeIds(2)
-      const values = randomLongStrings(random, sharedValueCount + 3, 40)
-      const [left = '', other = ''] = toShuffled(random, nodes)
+      const values = randomLongStrings(rng, sharedValueCount + 3, 40)
+      const [left = '', right = ''] = toShuffled(rng, nodes)
       const [a = '', b = '', c = ''] = values.slice(sharedValueCount)
-      const interval = { from: 6000 + randInt(random, 0, 499), to: 9000 + randInt(random, 0, 499) }
+      const interval = { from: 6000 + randInt(rng, 0, 499), to: 9000 + randInt(rng, 0, 499) }
       return buildPlan(nodes, {
         requests: [
           ...distributeValues(nodes, values.slice(0, sharedValueCount)),
           broadcastRequest(7000, left, a),
           broadcastRequest(7300, left, b),
-          broadcastRequest(7600, other, c),
+          broadcastRequest(7600, right, c),
           ...readDigestsAndValues(interval.to + convergenceDeadlineMs + 100, nodes),
         ],
-        faults: [{ kind: 'partition', name: 'apart', ...interval, links: partitionInHalf(nodes) }],
+        faults: [{ kind: 'partition', name: 'split', ...interval, links: partitionInHalf(nodes) }],
         until: interval.to + convergenceDeadlineMs + 500,
       })
     },

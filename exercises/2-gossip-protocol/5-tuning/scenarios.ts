@@ -26,7 +26,7 @@ import {
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
-import type { Fault, Plan, PlanDraft, Topology } from '#trace'
+import type { Fault, PartitionLinks, Plan, PlanDraft, Topology } from '#trace'
 import { messageLossGoal } from '../../shared-scenarios.ts'
 import { contract, fastSettings, healWithinMs, slowSettings } from './bounds.ts'
 import { findMeasurementWindow } from './checks/configured-traffic.ts'
@@ -75,26 +75,26 @@ function buildPlan(
 }
 
 /** A fault-free load, followed by two seconds for traffic to drain. */
-function buildLoadPlan(random: Rng, { from, to }: { from: number; to: number }): PlanDraft {
+function buildLoadPlan(rng: Rng, { from, to }: { from: number; to: number }): PlanDraft {
   const topology = gridTopology(5)
-  const requests = buildSteadyLoad(random, Object.keys(topology), { from, to, perSecond })
+  const requests = buildSteadyLoad(rng, Object.keys(topology), { from, to, perSecond })
   return buildPlan(topology, { requests, until: to + 2000 })
 }
 
 /** A three-second load for comparing programs side by side. */
-export function buildComparisonPlan(random: Rng): PlanDraft {
-  return buildLoadPlan(random, { from: benchmarkLoad.from, to: benchmarkLoad.from + 3000 })
+export function buildComparisonPlan(rng: Rng): PlanDraft {
+  return buildLoadPlan(rng, { from: benchmarkLoad.from, to: benchmarkLoad.from + 3000 })
 }
 
 const reconfiguredAt = 5000
 
 /** Retries the roughly 1% of loads whose halves are too uneven to compare, since any program would pass on them. */
-function buildBalancedLoad(random: Rng, nodes: string[]): TimedRequest[] {
-  const load = buildSteadyLoad(random, nodes, { from: 1000, to: 9000, perSecond })
-  return findMeasurementWindow(load, reconfiguredAt) === undefined ? buildBalancedLoad(random, nodes) : load
+function buildBalancedLoad(rng: Rng, nodes: string[]): TimedRequest[] {
+  const load = buildSteadyLoad(rng, nodes, { from: 1000, to: 9000, perSecond })
+  return findMeasurementWindow(load, reconfiguredAt) === undefined ? buildBalancedLoad(rng, nodes) : load
 }
 
-function createPartition(name: string, from: number, links: ReturnType<typeof partitionInHalf>): Fault {
+function createPartition(name: string, from: number, links: PartitionLinks): Fault {
   return { kind: 'partition', name, from, to: from + 3000, links }
 }
 
@@ -128,18 +128,18 @@ export const scenarios: Scenario[] = [
     name: 'few',
     title: 'Five fully connected nodes, 20 values and frequent stats requests.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const topology = fullMeshTopology(5)
       const nodes = Object.keys(topology)
-      const values = randomDistinctValues(random, 20)
+      const values = randomDistinctValues(rng, 20)
       return buildPlan(topology, {
         requests: [
           ...requestStats(7, nodes),
           ...values.map((message, index) =>
-            broadcastRequest(500 + 101 * index, pickRandom(random, nodes), message),
+            broadcastRequest(500 + 101 * index, pickRandom(rng, nodes), message),
           ),
           ...Array.from({ length: 12 }, (_, index) =>
-            requestStats(600 + 203 * index + randInt(random, 0, 99), [pickRandom(random, nodes)]),
+            requestStats(600 + 203 * index + randInt(rng, 0, 99), [pickRandom(rng, nodes)]),
           ).flat(),
           ...requestStats(8000, nodes),
           ...readAllNodes(8000, nodes),
@@ -152,18 +152,18 @@ export const scenarios: Scenario[] = [
     name: 'cut-5',
     title: 'Five nodes, partitioned for 12 seconds. Both sides accept writes during the last three.',
     seeds: 2,
-    plan(random) {
+    plan(rng) {
       const topology = fullMeshTopology(5)
       const nodes = Object.keys(topology)
-      const order = toShuffled(random, nodes)
+      const order = toShuffled(rng, nodes)
       const sides = [order.slice(0, 2), order.slice(2)]
-      const values = randomDistinctValues(random, 10)
+      const values = randomDistinctValues(rng, 10)
       // Long enough for a program that evicts unresponsive peers to evict the entire other side.
       const to = 13_000
       return buildPlan(topology, {
         requests: [
           ...values.map((message, index) =>
-            broadcastRequest(to - 3000 + 150 * index, pickRandom(random, sides[index % 2] ?? nodes), message),
+            broadcastRequest(to - 3000 + 150 * index, pickRandom(rng, sides[index % 2] ?? nodes), message),
           ),
           ...requestStats(to + healWithinMs + 100, nodes),
           ...readAllNodes(to + healWithinMs + 100, nodes),
@@ -178,27 +178,27 @@ export const scenarios: Scenario[] = [
     name: 'load',
     title: 'Twenty-five nodes in a grid with 100 ms latency, at 100 requests/s for 20 seconds.',
     seeds: 1,
-    plan: (random) => buildLoadPlan(random, benchmarkLoad),
+    plan: (rng) => buildLoadPlan(rng, benchmarkLoad),
   },
   {
     name: 'partitions',
-    title: 'The same load for 12 seconds, with three partitions of three seconds each.',
+    title: '25 nodes at 100 requests/s for 12 seconds, with three partitions of three seconds each.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const topology = gridTopology(5)
       const nodes = Object.keys(topology)
-      const withJitter = (ms: number) => ms + randInt(random, 0, 499)
+      const withJitter = (ms: number) => ms + randInt(rng, 0, 499)
       const until = partitionLoad.to + healWithinMs
       return buildPlan(topology, {
         requests: [
-          ...buildSteadyLoad(random, nodes, partitionLoad),
+          ...buildSteadyLoad(rng, nodes, partitionLoad),
           ...requestStats(until + 100, nodes),
           ...readAllNodes(until + 100, nodes),
         ],
         faults: [
-          createPartition('two halves', withJitter(2000), partitionInHalf(toShuffled(random, nodes))),
-          createPartition('one alone', withJitter(5600), isolateNode(nodes, pickRandom(random, nodes))),
-          createPartition('two others', withJitter(9200), partitionInHalf(toShuffled(random, nodes))),
+          createPartition('two halves', withJitter(2000), partitionInHalf(toShuffled(rng, nodes))),
+          createPartition('one isolated', withJitter(5600), isolateNode(nodes, pickRandom(rng, nodes))),
+          createPartition('new halves', withJitter(9200), partitionInHalf(toShuffled(rng, nodes))),
         ],
         until: until + 500,
       })
@@ -208,15 +208,15 @@ export const scenarios: Scenario[] = [
   {
     name: 'knob',
     title:
-      'The same load for eight seconds with 10% message loss. Halfway through, all nodes are configured to gossip faster.',
+      '25 nodes at 100 requests/s for eight seconds with 10% message loss. Halfway through, all nodes are configured to gossip faster.',
     seeds: 1,
-    plan(random) {
+    plan(rng) {
       const topology = gridTopology(5)
       const nodes = Object.keys(topology)
       return buildPlan(topology, {
         requests: [
           ...nodes.map((node) => configureRequest(500, node, slowSettings.fanout, slowSettings.intervalMs)),
-          ...buildBalancedLoad(random, nodes),
+          ...buildBalancedLoad(rng, nodes),
           ...nodes.map((node) =>
             configureRequest(reconfiguredAt, node, fastSettings.fanout, fastSettings.intervalMs),
           ),

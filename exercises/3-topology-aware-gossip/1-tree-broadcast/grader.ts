@@ -85,7 +85,6 @@ const checks: Check[] = [
   noPhantomValuesCheck(allScenarios, workload),
 ]
 
-/** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
   usesOnlyTopologyEdges,
   childIndexOutOfBounds,

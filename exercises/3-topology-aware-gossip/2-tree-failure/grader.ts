@@ -97,7 +97,6 @@ const checks: Check[] = [
   },
 ]
 
-/** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
   acksMissing,
   pendingKeyCollision,

@@ -12,6 +12,7 @@ import {
   noLostValuesCheck,
   noPhantomValuesCheck,
   readYourWritesCheck,
+  repliesCheck,
   singleNodeValuesCheck,
 } from '../../shared-checks.ts'
 import {
@@ -55,9 +56,7 @@ const faultFreeScenarios = allScenarios.filter((name) => !faultScenarios.include
 
 const checks: Check[] = [
   {
-    id: 'answers',
-    name: 'Replies to every request',
-    scenarios: allScenarios,
+    ...repliesCheck(allScenarios, replySchemas),
     evaluate(run) {
       const finding = checkReplies(run, replySchemas)
       return finding.kind === 'fails' ? finding : checkDeliveryInfoReplies(run)
@@ -123,7 +122,6 @@ const checks: Check[] = [
   },
 ]
 
-/** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
   gossipOnly,
   treeOnly,

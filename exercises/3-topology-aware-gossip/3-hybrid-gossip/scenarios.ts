@@ -1,4 +1,4 @@
-import { activePartitionAt, findPartitions, type Run, type Scenario, type ScriptStep } from '#checks'
+import { activePartitionAt, findPartitions, type Scenario, type ScriptStep } from '#checks'
 import {
   broadcastRequest,
   broadcastStep,
@@ -21,7 +21,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Fault, PlanDraft, Topology, Value } from '#trace'
-import { singleNodeScenario } from '../../shared-scenarios.ts'
+import { messageLossGoal, singleNodeScenario } from '../../shared-scenarios.ts'
 import { contract, hopMs, repairMs } from './bounds.ts'
 
 const caps = { messages: 40_000, bytes: 60_000_000 }
@@ -84,23 +84,23 @@ type Workload = {
 function buildPlan(rng: Rng, workload: Workload): PlanDraft {
   const { topology, values, faults = [], loss, finalAt, down = [] } = workload
   const nodes = Object.keys(topology)
-  const up = nodes.filter((node) => !down.includes(node))
+  const liveNodes = nodes.filter((node) => !down.includes(node))
   const distinctValues = [...new Set(values.map(({ body }) => body.message as Value))]
   const from = Math.min(...values.map(({ at }) => at))
   const to = Math.max(...values.map(({ at }) => at))
   const probes = Array.from({ length: 24 }, () => randInt(rng, from, to + 100)).flatMap((at, index) =>
     index % 2 === 0
-      ? requestStats(at, [pickRandom(rng, up)])
-      : [requestDeliveryInfo(at, pickRandom(rng, up), pickRandom(rng, distinctValues))],
+      ? requestStats(at, [pickRandom(rng, liveNodes)])
+      : [requestDeliveryInfo(at, pickRandom(rng, liveNodes), pickRandom(rng, distinctValues))],
   )
   const requests = [
     ...requestStats(startAt - 50, nodes),
     requestDeliveryInfo(startAt - 40, pickRandom(rng, nodes), pickRandom(rng, distinctValues)),
     ...values,
     ...probes,
-    ...requestStats(finalAt, up),
-    ...distinctValues.flatMap((value) => up.map((node) => requestDeliveryInfo(finalAt, node, value))),
-    ...readAllNodes(finalAt, up),
+    ...requestStats(finalAt, liveNodes),
+    ...distinctValues.flatMap((value) => liveNodes.map((node) => requestDeliveryInfo(finalAt, node, value))),
+    ...readAllNodes(finalAt, liveNodes),
   ]
   return buildPeriodicPlan(nodes, requests, {
     contract,
@@ -230,11 +230,11 @@ export const scenarios: Scenario[] = [
       const topology = fullMeshTopology(7)
       const nodes = nodeIds(7)
       const down = [0, 1].map((offset) => nodes[(2 * (seed % 4) + offset) % 7] as string)
-      const up = nodes.filter((node) => !down.includes(node))
+      const liveNodes = nodes.filter((node) => !down.includes(node))
       const before = nodes.flatMap((node, index) =>
         randomBroadcasts(rng, [node], { count: 1, from: startAt + 40 * index, everyMs: 0 }),
       )
-      const after = randomBroadcasts(rng, up, { count: 12, from: 2950, everyMs: 100 })
+      const after = randomBroadcasts(rng, liveNodes, { count: 12, from: 2950, everyMs: 100 })
       const faults = down.map((node, index): Fault => ({ kind: 'crash', node, at: 3000 + 500 * index }))
       return buildPlan(rng, {
         topology,
@@ -260,10 +260,8 @@ export const scenarios: Scenario[] = [
     },
     coverageGoals: [
       {
-        name: 'a message between nodes is lost',
-        isMet: ({ trace, index }: Run) =>
-          index.serverMessages.length === 0 ||
-          trace.events.some((event) => event.kind === 'drop' && event.reason === 'loss'),
+        ...messageLossGoal,
+        isMet: (run) => run.index.serverMessages.length === 0 || messageLossGoal.isMet(run),
       },
     ],
   },

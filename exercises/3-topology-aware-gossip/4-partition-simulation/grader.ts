@@ -74,7 +74,6 @@ const checks: Check[] = [
   noPhantomValuesCheck(allScenarios, workload),
 ]
 
-/** Diagnosis tries these in order. */
 const mistakes: Mistake[] = [
   propagatesBlockToPeer,
   blocksClients,

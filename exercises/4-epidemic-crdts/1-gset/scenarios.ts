@@ -131,14 +131,19 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan(rng) {
       // Catches programs that track their peers' elements as strings: after 1 has spread, they never send "1".
-      const [number = 0, text = 0] = randomDistinctValues(rng, 2)
+      const [addedAsNumber = 0, addedAsString = 0] = randomDistinctValues(rng, 2)
       const lateWriteAt = 7000
       return buildReplicaPlan(contract, {
         requests: [
-          ...randomWrites(rng, toShuffled(rng, [...edgeCaseValues, number, String(text)]), 50, 900),
+          ...randomWrites(
+            rng,
+            toShuffled(rng, [...edgeCaseValues, addedAsNumber, String(addedAsString)]),
+            50,
+            900,
+          ),
           ...randomWrites(rng, toShuffled(rng, edgeCaseValues).slice(0, 4), 50, 900),
-          { at: lateWriteAt, node: pickRandom(rng, nodes), body: mergeRequest([String(number)]) },
-          { at: lateWriteAt, node: pickRandom(rng, nodes), body: addRequest(text) },
+          { at: lateWriteAt, node: pickRandom(rng, nodes), body: mergeRequest([String(addedAsNumber)]) },
+          { at: lateWriteAt, node: pickRandom(rng, nodes), body: addRequest(addedAsString) },
         ],
         lastUpdateAt: lateWriteAt,
       })

@@ -1,5 +1,6 @@
-import { type Check, checkMergeLaws, type Grader, type MergeLawsSpec, type Mistake } from '#checks'
+import type { Check, Grader, MergeLawsSpec, Mistake } from '#checks'
 import { canonicalJson } from '#trace'
+import { mergeLawsCheck } from '../../shared-checks.ts'
 import { contract, convergeWithinMs, replySchemas, replyWithinMs } from './bounds.ts'
 import { checkConvergence } from './checks/convergence.ts'
 import { checkIsolatedReplies } from './checks/isolated-replies.ts'
@@ -27,9 +28,11 @@ import { shiftTimestamps } from './scenarios/shift-timestamps.ts'
 import { scenarios } from './scenarios.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
-const singleNode = ['talk', 'step-back']
-const isolatedReplicas = ['pairs', 'orders']
-const clusters = allScenarios.filter((name) => !singleNode.includes(name) && !isolatedReplicas.includes(name))
+const singleNodeScenarios = ['talk', 'step-back']
+const isolatedScenarios = ['pairs', 'orders']
+const clusterScenarios = allScenarios.filter(
+  (name) => !singleNodeScenarios.includes(name) && !isolatedScenarios.includes(name),
+)
 
 const mergeLaws: MergeLawsSpec = {
   splitUpdate(request, reply) {
@@ -59,55 +62,49 @@ const checks: Check[] = [
   {
     id: 'alone',
     name: 'Works correctly on a single node',
-    scenarios: singleNode,
+    scenarios: singleNodeScenarios,
     evaluate: checkIsolatedReplies,
   },
   {
     id: 'clock',
     name: 'Timestamps track the clock',
-    scenarios: [...singleNode, ...clusters],
+    scenarios: [...singleNodeScenarios, ...clusterScenarios],
     evaluate: checkTimestamps,
   },
-  {
-    id: 'laws',
-    name: 'Merges are order-independent',
-    scenarios: isolatedReplicas,
-    evaluate: (run) => checkMergeLaws(run, mergeLaws),
-  },
+  mergeLawsCheck(isolatedScenarios, mergeLaws),
   {
     id: 'order',
     name: 'Orders entries by ts, then node ID',
-    scenarios: isolatedReplicas,
+    scenarios: isolatedScenarios,
     evaluate: checkIsolatedReplies,
   },
   {
     id: 'never-older',
     name: 'Never reverts to an older entry',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: checkNoRegressions,
   },
   {
     id: 'writes-win',
     name: 'Writes supersede observed entries',
     isPrerequisite: true,
-    scenarios: ['step-back', ...clusters],
+    scenarios: ['step-back', ...clusterScenarios],
     evaluate: checkWritesWin,
   },
   {
     id: 'equal',
     name: 'Converges within 5 s',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'nothing-foreign',
     name: 'No phantom entries',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: checkNoPhantomEntries,
   },
 ]
 
-/** Detectors run in this order. */
 const mistakes: Mistake[] = [
   objectAsMap,
   nullIsMissing,

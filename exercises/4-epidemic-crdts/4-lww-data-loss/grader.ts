@@ -127,7 +127,6 @@ function withoutFailedReads({ trace, index }: Run): Run {
   return { trace, index: { ...index, operations } }
 }
 
-/** Detectors run in this order. */
 const mistakes: Mistake[] = [
   plainObjectStore,
   forwardsRequestInsteadOfVersion,

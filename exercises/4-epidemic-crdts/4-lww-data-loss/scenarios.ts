@@ -122,7 +122,7 @@ function buildPartitionPlan(mode: ConflictMode, seed: number): PlanDraft {
       const node = pickRandom(rng, nodes)
       return [
         key,
-        workload.write({ at: 100 + 50 * index, client: clientOf(node), node, key, value: `${key} at first` }),
+        workload.write({ at: 100 + 50 * index, client: clientOf(node), node, key, value: `initial ${key}` }),
       ]
     }),
   )
@@ -152,7 +152,7 @@ function buildPartitionPlan(mode: ConflictMode, seed: number): PlanDraft {
     const node = pickRandom(rng, nodes)
     const at = to + readDelayMs + 100 + 50 * index
     const context = workload.contextAt(node, key)
-    workload.write({ at, client: clientOf(node), node, key, value: `${key} at last`, context })
+    workload.write({ at, client: clientOf(node), node, key, value: `resolved ${key}`, context })
   }
   const readAt = to + 2 * readDelayMs + 200
   workload.readAll(readAt)
@@ -168,7 +168,7 @@ function buildPartitionPlan(mode: ConflictMode, seed: number): PlanDraft {
 
 /** Values of mixed types, including a falsy one. */
 function shuffleEdgeCaseValues(rng: Rng, key: string) {
-  return toShuffled(rng, [0, { a: [1], b: '1' }, `${key} in words`, ['1', 1]])
+  return toShuffled(rng, [0, { a: [1], b: '1' }, `updated ${key}`, ['1', 1]])
 }
 
 const pairwiseKeys = Array.from({ length: 8 }, (_, index) => `k${index + 1}`)
@@ -185,9 +185,9 @@ function buildPairwisePlan(rng: Rng): PlanDraft {
   const end = phases.length * phaseMs
   workload.setMode('vv')
   const writes = pairwiseKeys.flatMap((key) =>
-    [0, 1, 2, 3].map((step) => ({ key, step, at: randInt(rng, 50, end - 100) })),
+    [0, 1, 2, 3].map((writeIndex) => ({ key, step: writeIndex, at: randInt(rng, 50, end - 100) })),
   )
-  for (const { key, step, at } of writes.toSorted((a, b) => a.at - b.at)) {
+  for (const { key, step: writeIndex, at } of writes.toSorted((a, b) => a.at - b.at)) {
     const node = pickRandom(rng, nodes)
     const context = rng() < 0.5 ? {} : workload.contextAt(node, key)
     workload.write({
@@ -195,7 +195,7 @@ function buildPairwisePlan(rng: Rng): PlanDraft {
       client: clientOf(node),
       node,
       key,
-      value: `${key}${'abcd'[step]}`,
+      value: `${key}${'abcd'[writeIndex]}`,
       context,
     })
   }
@@ -240,7 +240,7 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'talk-lww',
-    title: 'One node handles the same requests in lww mode.',
+    title: 'One node in lww mode handles writes with empty, stale and current contexts.',
     seeds: 1,
     plan: () => buildSingleNodePlan('lww'),
   },
@@ -254,7 +254,7 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'race-lww',
-    title: 'The same race in lww mode.',
+    title: 'Three nodes in lww mode; two clients write a key concurrently.',
     seeds: 2,
     plan: (_, seed) => buildRacePlan('lww', seed),
     coverageGoals: [concurrentWritesGoal],
@@ -281,7 +281,7 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'halves-lww',
-    title: 'The same partition in lww mode.',
+    title: 'Five nodes in lww mode, partitioned while both sides accept writes.',
     seeds: 1,
     plan: (_, seed) => buildPartitionPlan('lww', seed),
     coverageGoals: [divergenceGoal],

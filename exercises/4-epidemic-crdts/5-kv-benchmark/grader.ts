@@ -25,7 +25,7 @@ import { script } from './scenarios/script.ts'
 import { measuredRuns, scenarios } from './scenarios.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
-const clusters = allScenarios.filter((name) => name !== 'talk')
+const clusterScenarios = allScenarios.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
   repliesCheck(allScenarios, replySchemas),
@@ -34,32 +34,32 @@ const checks: Check[] = [
     id: 'reads',
     name: 'Reads are accurate and read-only',
     validatesReads: true,
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: checkStoreReads,
   },
   {
     id: 'writes',
     name: 'Writes are visible and numbered',
     isPrerequisite: true,
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: checkWrites,
   },
   {
     id: 'converges',
     name: 'Converges within 5 s',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'newest',
     name: 'Overwritten values never return',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: (run) => checkNewestKept(run, convergeWithinMs),
   },
   {
     id: 'reports',
     name: 'Reported metrics are accurate',
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     slackMs: 150,
     evaluate: checkCostReports,
   },
@@ -67,12 +67,11 @@ const checks: Check[] = [
     id: 'gold',
     name: 'Reports replication lag',
     gold: true,
-    scenarios: clusters,
+    scenarios: clusterScenarios,
     evaluate: (run) => checkLagReports(run, lagToleranceMs),
   },
 ]
 
-/** Detectors run in this order. */
 const mistakes: Mistake[] = [
   nanOnEmpty,
   plainObjectStore,

@@ -10,7 +10,7 @@ import {
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
-import type { Fault, Json, ObserverConfig, Plan, PlanDraft } from '#trace'
+import type { Body, Fault, Json, ObserverConfig, Plan, PlanDraft } from '#trace'
 import { inFlightWritesScenario } from '../../shared-scenarios.ts'
 import { contract, convergeWithinMs, faults, maxMessages, reportType, requestTypes, sizes } from './bounds.ts'
 import { edgeCases, script } from './scenarios/script.ts'
@@ -51,8 +51,8 @@ const incomparablePairs: [Json, Json][] = [
  * siblings and returns the highest or lowest may then revert to a value it had replaced.
  */
 const races = [1, 2, 3].flatMap((round) => [
-  { key: `cross ${round}`, values: [`${round} m`, `${round} z`, `${round} a`] as const },
-  { key: `across ${round}`, values: [`${round} m`, `${round} a`, `${round} z`] as const },
+  { key: `race high ${round}`, values: [`${round} m`, `${round} z`, `${round} a`] as const },
+  { key: `race low ${round}`, values: [`${round} m`, `${round} a`, `${round} z`] as const },
 ])
 const racesStartAt = 1810
 const raceIntervalMs = 30
@@ -60,25 +60,17 @@ const raceIntervalMs = 30
 function buildEdgeCasePlan(rng: Rng): PlanDraft {
   const nodes = nodeIds(3)
   const [first, second, third] = toShuffled(rng, nodes) as [string, string, string]
-  const requestAt = (ms: number, node: string, body: TimedRequest['body']): TimedRequest => ({
-    at: ms,
-    node,
-    body,
-  })
-  const writeBody = (key: string, value: (typeof edgeCases)[number]['value']) => ({
-    type: writeType,
-    key,
-    value,
-  })
+  const requestAt = (at: number, node: string, body: Body): TimedRequest => ({ at, node, body })
+  const writeBody = (key: string, value: Json) => ({ type: writeType, key, value })
   const requestReports = (ms: number) => nodes.map((node) => requestAt(ms, node, { type: reportType }))
   const tiedWrites = [
     requestAt(2000, first, writeBody('tie', 'one')),
     requestAt(2000, second, writeBody('tie', 'other')),
     requestAt(2000, first, writeBody('twice', 'first')),
     requestAt(2000, first, writeBody('twice', 'second')),
-    requestAt(2000, second, writeBody('tie too', 2)),
-    requestAt(2000, first, writeBody('tie too', 1)),
-    requestAt(2000, third, writeBody('tie too', 10)),
+    requestAt(2000, second, writeBody('three-way tie', 2)),
+    requestAt(2000, first, writeBody('three-way tie', 1)),
+    requestAt(2000, third, writeBody('three-way tie', 10)),
     ...incomparablePairs.flatMap(([a, b], index) => [
       requestAt(2000, first, writeBody(`tie ${index}`, a)),
       requestAt(2000, third, writeBody(`tie ${index}`, b)),
@@ -112,7 +104,7 @@ function buildEdgeCasePlan(rng: Rng): PlanDraft {
   const observedKeys = [
     ...new Set([
       ...edgeCases.map(({ key }) => key),
-      ...['later', 'tie', 'twice', 'tie too', 'never written'],
+      ...['later', 'tie', 'twice', 'three-way tie', 'never written'],
       ...incomparablePairs.map((_, index) => `tie ${index}`),
       ...races.map(({ key }) => key),
     ]),

@@ -12,11 +12,11 @@ import { staleEntriesCountAsHeartbeats } from './mistakes/repeats-count-as-news.
 import { wallClockGaps } from './mistakes/wall-clock-gaps.ts'
 import { scenarios } from './scenarios.ts'
 
-const required = scenarios.map(({ name }) => name).filter((name) => name !== 'normal')
+const requiredScenarios = scenarios.map(({ name }) => name).filter((name) => name !== 'normal')
 
 /** Shrinking is off: there are no requests to remove, and the first scenarios have only two or three nodes. */
 const checks: Check[] = [
-  repliesCheck(required, replySchemas),
+  repliesCheck(requiredScenarios, replySchemas),
   {
     id: 'pace',
     name: 'Sends one heartbeat per second',
@@ -27,20 +27,20 @@ const checks: Check[] = [
     id: 'entries',
     name: 'Advances only its own entry',
     isPrerequisite: true,
-    scenarios: required,
+    scenarios: requiredScenarios,
     evaluate: checkEntries,
   },
   {
     id: 'phi',
     name: 'φ matches the heartbeat history',
     needsExactTiming: true,
-    scenarios: required,
+    scenarios: requiredScenarios,
     evaluate: checkPhi,
   },
   {
     id: 'suspects',
     name: 'Suspects nodes above the threshold',
-    scenarios: required,
+    scenarios: requiredScenarios,
     evaluate: checkSuspects,
   },
   { id: 'passed-on', name: "Relays peers' heartbeats", scenarios: ['calm'], evaluate: checkUpdateInterval },

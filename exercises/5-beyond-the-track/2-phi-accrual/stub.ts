@@ -4,8 +4,7 @@ export default function (node: Node) {
   // node.now() survives a crash, but may jump. performance.now() restarts at 0, and never jumps.
 
   node.every(1000, () => {
-    // Send one peer { type: 'heartbeats', table: { n1: [generation, version], … } }, including your own
-    // entry.
+    // Send one peer the table, including your own entry: { type: 'heartbeats', table }
   })
 
   // table: { n1: [generation, version], … }

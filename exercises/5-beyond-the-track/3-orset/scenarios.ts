@@ -58,8 +58,13 @@ function buildPartitionPlan(rng: Rng): PlanDraft {
     const before = startsPresent
       ? [nodeOn.A, nodeOn.B].map((node) => createRequest(addedAt, node, 'add', element))
       : []
-    const during = steps.map(({ side, kind }, step) =>
-      createRequest(partition.from + 300 + 2000 * step + randInt(rng, 0, 900), nodeOn[side], kind, element),
+    const during = steps.map(({ side, kind }, stepIndex) =>
+      createRequest(
+        partition.from + 300 + 2000 * stepIndex + randInt(rng, 0, 900),
+        nodeOn[side],
+        kind,
+        element,
+      ),
     )
     return [...before, ...during]
   })
@@ -94,12 +99,12 @@ export const scenarios: Scenario[] = [
       const requests = randomDistinctValues(rng, 30).flatMap((element, index) => {
         const first = pickRandom(rng, nodes)
         // Even-numbered elements are re-added on the node that first added them.
-        const nodeOf = (step: number) =>
-          step === 0 || (step === 2 && index % 2 === 0) ? first : pickRandom(rng, nodes)
+        const nodeOf = (stepIndex: number) =>
+          stepIndex === 0 || (stepIndex === 2 && index % 2 === 0) ? first : pickRandom(rng, nodes)
         return lifecycle
           .slice(0, 1 + (index % lifecycle.length))
-          .map((kind, step) =>
-            createRequest(50 + step * stepMs + randInt(rng, 0, 900), nodeOf(step), kind, element),
+          .map((kind, stepIndex) =>
+            createRequest(50 + stepIndex * stepMs + randInt(rng, 0, 900), nodeOf(stepIndex), kind, element),
           )
       })
       const lastAt = Math.max(...requests.map(({ at }) => at))

@@ -11,7 +11,7 @@ import {
 import {
   buildPeriodicPlan,
   createRng,
-  gridTopology,
+  nodeIds,
   pickRandom,
   randomBroadcasts,
   broadcastWorkload as workload,
@@ -19,7 +19,7 @@ import {
 import type { Plan, PlanDraft } from '#trace'
 
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
-const nodes = Object.keys(gridTopology(5))
+const nodes = nodeIds(25)
 const valueCount = 20
 const everyMs = 150
 const latencyMs = 10

@@ -3,7 +3,7 @@ import {
   broadcastRequest,
   buildPeriodicPlan,
   createRng,
-  fullMeshTopology,
+  nodeIds,
   partitionInHalf,
   pickRandom,
   type Rng,
@@ -14,7 +14,7 @@ import {
 import type { Fault, PlanDraft } from '#trace'
 
 const taskDir = 'solutions/2-gossip-protocol/4-anti-entropy'
-const nodes = Object.keys(fullMeshTopology(10))
+const nodes = nodeIds(10)
 const initialCount = 200
 const addedCount = { few: 3, many: 20 }
 /** The initial values have reached every node well before this time. */

@@ -10,7 +10,7 @@ import {
 import {
   buildPeriodicPlan,
   createRng,
-  gridTopology,
+  nodeIds,
   periodicContract,
   randomBroadcasts,
   type TimedRequest,
@@ -20,7 +20,7 @@ import type { Plan, PlanDraft } from '#trace'
 
 const forwardOnce = 'solutions/2-gossip-protocol/1-gossip-fanout/solution.ts'
 const periodic = 'solutions/2-gossip-protocol/5-tuning/references/periodic.ts'
-const nodes = Object.keys(gridTopology(5))
+const nodes = nodeIds(25)
 const valueCount = 60
 const everyMs = 40
 const lingerMs = 2000

@@ -10,7 +10,7 @@ import {
 import {
   buildPeriodicPlan,
   createRng,
-  gridTopology,
+  nodeIds,
   partitionInHalf,
   randomBroadcasts,
   broadcastWorkload as workload,
@@ -18,7 +18,7 @@ import {
 import type { Fault, Plan, PlanDraft } from '#trace'
 
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
-const nodes = Object.keys(gridTopology(5))
+const nodes = nodeIds(25)
 const valueCount = 30
 const everyMs = 100
 const lastWriteAt = 50 + (valueCount - 1) * everyMs

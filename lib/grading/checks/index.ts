@@ -111,6 +111,7 @@ export {
   checkNoLostValues,
   checkNoPhantoms,
   coerceToOtherType,
+  findNodesMissingValue,
   getRemovalsByValue,
   getWritesByValue,
   isAcknowledged,

@@ -12,13 +12,13 @@ export const sharedRequestVariable: Mistake = {
     for (const echo of echoes) {
       const { operation, returned, isCorrect } = echo
       if (isCorrect || returned === undefined) continue
-      const ownArrival = getArrival(echo)
+      const requestArrival = getArrival(echo)
       const laterEcho = echoes.find((other) => {
         const arrival = getArrival(other)
         return (
           other.operation.node === operation.node &&
           other.operation.client !== operation.client &&
-          arrival.id > ownArrival.id &&
+          arrival.id > requestArrival.id &&
           arrival.at <= (operation.reply?.at ?? 0) &&
           isJsonEqual(other.value, returned)
         )

@@ -3,6 +3,7 @@ import {
   describeMessageTypes,
   type Finding,
   fail,
+  findTriggeringSender,
   formatNumber,
   formatValue,
   getWrittenValues,
@@ -95,12 +96,7 @@ function explainRedundantForward(forwards: SentMessage[], value: Value | undefin
 }
 
 /** Counts the nodes that learned a value directly from a client. */
-function countOrigins({ trace, index }: Run, value: Value): number {
-  const learned = index.replicaState.get(valueKey(value))?.learned ?? new Map()
-  let origins = 0
-  for (const { cause } of learned.values()) {
-    const event = trace.events[cause ?? -1]
-    if (event?.kind === 'deliver' && isClient(event.src)) origins++
-  }
-  return Math.max(1, origins)
+function countOrigins(run: Run, value: Value): number {
+  const learnEvents = [...(run.index.replicaState.get(valueKey(value))?.learned.values() ?? [])]
+  return Math.max(1, learnEvents.filter((event) => isClient(findTriggeringSender(run, event) ?? '')).length)
 }

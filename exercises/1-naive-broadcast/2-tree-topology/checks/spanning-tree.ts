@@ -59,13 +59,15 @@ export function checkTreeBudget(run: Run, workload: SetWorkload): Finding {
 /** Fails if the edges that carry forwards form a cycle. */
 export function checkSingleTree(run: Run, workload: SetWorkload): Finding {
   const forest = new Forest()
-  const firstUses = new Map<string, ValueForward>()
-  for (const use of findValueForwards(run, workload)) {
-    const { src, dest } = use.forward.event
-    if (!firstUses.has(edgeKey(src, dest))) firstUses.set(edgeKey(src, dest), use)
+  const firstForwardByEdge = new Map<string, ValueForward>()
+  for (const edge of findValueForwards(run, workload)) {
+    const { src, dest } = edge.forward.event
+    if (!firstForwardByEdge.has(edgeKey(src, dest))) firstForwardByEdge.set(edgeKey(src, dest), edge)
     const path = forest.add(src, dest)
     if (path === undefined) continue
-    const cycle = path.flatMap((node, index) => firstUses.get(edgeKey(node, path[index + 1] ?? src)) ?? [])
+    const cycle = path.flatMap(
+      (node, index) => firstForwardByEdge.get(edgeKey(node, path[index + 1] ?? src)) ?? [],
+    )
     return fail({
       reason: 'edges-form-cycle',
       message: `Messages used the cycle ${[...path, src].join('–')}. They should all stay on the ${run.trace.plan.nodes.length - 1} edges of one spanning tree.`,
@@ -77,14 +79,16 @@ export function checkSingleTree(run: Run, workload: SetWorkload): Finding {
 
 /** Blames an edge whose endpoints disagree about it, or else the last edge, which closed the cycle. */
 function explainCycle(run: Run, cycle: ValueForward[]): Step[] {
-  const oneWay = cycle.findLast(({ forward }) => isOneWayEdge(run, forward))
-  const culprit = oneWay ?? cycle.at(-1)
-  const shown = cycle.filter((use, index) => use === culprit || index >= cycle.length - 4)
-  return shown.map((use) => {
-    const { src, dest } = use.forward.event
-    const sent = step.sent(use.forward, use.values[0])
-    if (use !== culprit) return sent
-    const problem = oneWay ? `${dest} never used this edge to forward to ${src}.` : 'This closed the cycle.'
+  const oneWayEdge = cycle.findLast(({ forward }) => isOneWayEdge(run, forward))
+  const culprit = oneWayEdge ?? cycle.at(-1)
+  const edgesToShow = cycle.filter((edge, index) => edge === culprit || index >= cycle.length - 4)
+  return edgesToShow.map((edge) => {
+    const { src, dest } = edge.forward.event
+    const sent = step.sent(edge.forward, edge.values[0])
+    if (edge !== culprit) return sent
+    const problem = oneWayEdge
+      ? `${dest} never used this edge to forward to ${src}.`
+      : 'This closed the cycle.'
     return step.cause({ ...sent, text: `${sent.text} ${problem}` })
   })
 }

@@ -12,7 +12,7 @@ import {
   type Run,
   step,
 } from '#checks'
-import { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare } from '#statistics'
+import { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare, sum } from '#statistics'
 
 /** Histograms with a lower expected count per bin are too sparse for a χ² test. */
 const minExpectedCount = 2
@@ -149,8 +149,4 @@ function isWithin({ at }: GossipRound, { from, to }: TimeWindow): boolean {
 function chiSquare({ counts, total }: Histogram): number {
   const expected = counts.map(() => total / counts.length)
   return pearsonChiSquare(counts, expected)
-}
-
-function sum(numbers: number[]): number {
-  return numbers.reduce((total, number) => total + number, 0)
 }

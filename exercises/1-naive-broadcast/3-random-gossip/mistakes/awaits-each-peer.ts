@@ -1,4 +1,1 @@
-import type { Mistake } from '#checks'
-import { sequentialRpcsMistake } from '#mistakes'
-
-export const awaitsEachPeer: Mistake = sequentialRpcsMistake
+export { sequentialRpcsMistake as awaitsEachPeer } from '#mistakes'

@@ -1,4 +1,5 @@
 import { findGossipRounds, formatList, getSelectedPeers, type Mistake } from '#checks'
+import { binomialCoefficient, significanceLevel } from '#statistics'
 
 export const fixedNeighbors: Mistake = {
   slug: 'fixed-neighbours',
@@ -17,31 +18,16 @@ export const fixedNeighbors: Mistake = {
       const neighbors = topology[node] ?? []
       if (first === undefined || first.length < 2 || first.length >= neighbors.length) continue
       if (!first.every((peer) => liveNodes.has(peer))) continue
-      if (
-        !selections.every(
-          (peers) => peers.length === first.length && peers.every((peer) => first.includes(peer)),
-        )
+      const isAlwaysSame = selections.every(
+        (peers) => peers.length === first.length && peers.every((peer) => first.includes(peer)),
       )
-        continue
       // Selecting k of d neighbors at random repeats the first round with probability 1 / C(d, k).
-      if (
-        nodes.length * countCombinations(neighbors.length, first.length) ** (1 - selections.length) >
-        maxFalsePositiveRate
-      )
-        continue
+      const probability = binomialCoefficient(neighbors.length, first.length) ** (1 - selections.length)
+      if (!isAlwaysSame || nodes.length * probability > significanceLevel) continue
       const skipped = neighbors.filter((peer) => !first.includes(peer) && liveNodes.has(peer))
       if (skipped.length === 0) continue
       return `${node} sent all ${selections.length} rounds to ${formatList(first)}, and never selected ${formatList(skipped)}.`
     }
     return undefined
   },
-}
-
-/** Per run, across all nodes. */
-const maxFalsePositiveRate = 1e-6
-
-function countCombinations(n: number, k: number): number {
-  let product = 1
-  for (let i = 1; i <= k; i++) product *= (n - k + i) / i
-  return product
 }

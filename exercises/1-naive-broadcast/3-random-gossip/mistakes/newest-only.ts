@@ -1,10 +1,10 @@
 import {
+  findNodesMissingValue,
   formatOccurrences,
   formatTime,
   formatValue,
   getReplicaHistory,
   type Mistake,
-  type Run,
 } from '#checks'
 import { isForward, valueKey } from '#trace'
 
@@ -19,7 +19,9 @@ export const newestOnly: Mistake = {
     const history = getReplicaHistory(run)
     const newest = new Map<string, string>()
     const sends = new Map(index.serverMessages.filter(isForward).map((sent) => [sent.event.id, sent]))
-    const missed = new Set([...history.values.keys()].filter((key) => isMissingOnLiveNode(run, key)))
+    const missed = new Set(
+      [...history.values.keys()].filter((key) => findNodesMissingValue(run, key).length > 0),
+    )
     const repeated = new Map<string, RepeatedSends>()
     let sampleSize = 0
     for (const event of trace.events) {
@@ -71,9 +73,4 @@ type RepeatedSends = {
   from: number
   count: number
   sendTimes: Set<number>
-}
-
-function isMissingOnLiveNode({ index }: Run, key: string): boolean {
-  const holders = index.replicaState.get(key)?.holders
-  return holders !== undefined && [...index.liveNodes].some((node) => !holders.has(node))
 }

@@ -1,6 +1,7 @@
 import {
   type Finding,
   fail,
+  findTriggeringSender,
   formatTime,
   formatType,
   formatValue,
@@ -31,19 +32,11 @@ export function findBufferEntries(run: Run): BufferEntry[] {
   const findFirstBatch = indexFirstBatches(run)
   const limitsAt = indexLimits(run)
   const entries: BufferEntry[] = []
-  for (const { value, learned: byNode } of run.index.replicaState.values()) {
-    for (const [node, learned] of byNode) {
-      const cause = run.trace.events[learned.cause ?? -1]
-      const isFromClient = cause?.kind === 'deliver' && isClient(cause.src)
-      const limits = limitsAt(node, learned.id)
-      entries.push({
-        node,
-        value,
-        learnEvent: learned,
-        flush: findFirstBatch(node, value),
-        isFromClient,
-        limits,
-      })
+  for (const { value, learned } of run.index.replicaState.values()) {
+    for (const [node, learnEvent] of learned) {
+      const isFromClient = isClient(findTriggeringSender(run, learnEvent) ?? '')
+      const limits = limitsAt(node, learnEvent.id)
+      entries.push({ node, value, learnEvent, flush: findFirstBatch(node, value), isFromClient, limits })
     }
   }
   return entries.sort((a, b) => a.learnEvent.id - b.learnEvent.id)

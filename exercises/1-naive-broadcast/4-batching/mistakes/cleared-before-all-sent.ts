@@ -1,5 +1,6 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
-import { type Batch, findBatches } from '../checks/batches.ts'
+import { type SentMessage, valueKey } from '#trace'
+import { findBatches } from '../checks/batches.ts'
 import { findBufferEntries } from '../checks/time-in-buffer.ts'
 
 export const clearedBeforeAllSent: Mistake = {
@@ -23,16 +24,13 @@ export const clearedBeforeAllSent: Mistake = {
         recipients.set(key, dest)
       }
     }
-    const holders = new Map(
-      [...run.index.replicaState.values()].map((replicas) => [replicas.value, replicas.holders]),
-    )
     for (const { node, value, flush, isFromClient } of findBufferEntries(run)) {
       if (!isFromClient || flush === undefined) continue
       const empty = batches.find(
         ({ sent, values }) =>
           values?.length === 0 &&
           isLaterInSameHandler(flush, sent) &&
-          !holders.get(value)?.has(sent.event.dest),
+          !run.index.replicaState.get(valueKey(value))?.holders.has(sent.event.dest),
       )
       if (empty === undefined) continue
       const { dest } = empty.sent.event
@@ -42,6 +40,6 @@ export const clearedBeforeAllSent: Mistake = {
   },
 }
 
-function isLaterInSameHandler({ event: first }: Batch['sent'], { event: next }: Batch['sent']): boolean {
+function isLaterInSameHandler({ event: first }: SentMessage, { event: next }: SentMessage): boolean {
   return next.src === first.src && next.cause === first.cause && next.at === first.at && next.id > first.id
 }

@@ -5,7 +5,7 @@ export const emptyFlushes: Mistake = {
   slug: 'empty-flushes',
   title: 'Empty batches',
   cause:
-    "The node sends batches without checking their size. The buffer may be empty when the timer fires, or after filtering out a neighbor's own values.",
+    'The node sends batches without checking their size. The buffer may be empty when the timer fires, or after filtering out the values that came from that neighbor.',
   fix: "Check each neighbor's batch after filtering, and skip it if it's empty.",
   needsExactTiming: true,
   evidence(run) {

@@ -51,17 +51,17 @@ export function findRetryBurst(
   limits: RetryLimits,
   filter: (sent: SentMessage) => boolean = () => true,
 ): Burst | undefined {
-  // The model checker shifts messages by microseconds to reorder them, which mustn't pull in the next second's retry.
-  const width = run.trace.plan.calmAt === undefined ? secondMs : secondMs - 0.5
+  // The model checker (which sets `calmAt`) shifts messages by microseconds. Narrow the window to compensate.
+  const windowMs = run.trace.plan.calmAt === undefined ? secondMs : secondMs - 0.5
   const bursts = groupBlockedSends(run, workload, filter).flatMap(
     ({ partition, value, messages }): Burst[] => {
       const limit = value === undefined ? limits.withoutValue : limits.perValue
       const { from, items } = findBusiestWindow(
         messages.map(({ event }) => ({ at: event.at, amount: 1 })),
-        width,
+        windowMs,
       )
       if (items <= limit) return []
-      const inWindow = messages.filter(({ event }) => event.at >= from && event.at < from + width)
+      const inWindow = messages.filter(({ event }) => event.at >= from && event.at < from + windowMs)
       return [{ partition, value, from, limit, messages: inWindow }]
     },
   )

@@ -7,7 +7,7 @@ export const fireAndForget: Mistake = {
   slug: 'fire-and-forget',
   title: 'No retries',
   cause:
-    'A dropped value is never resent. The node may not detect the loss, may ignore errors from node.rpc or use too long a timeoutMs, or its retry code may never run.',
+    'A dropped value is never resent. Look for missing acks, ignored node.rpc errors, a timeoutMs that is too long or retry code that never runs.',
   fix: 'Track unacked values per neighbor and resend them every 500 ms to 1 s until they are acked. Use node.rpc, which throws after timeoutMs, or your own ack message.',
   /** Every forward must carry a value. Other traffic, such as digests, suggests a repair mechanism with a different bug. */
   evidence(run) {

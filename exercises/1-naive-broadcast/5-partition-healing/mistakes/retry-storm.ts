@@ -7,8 +7,8 @@ export const retryStorm: Mistake = {
   slug: 'retry-storm',
   title: 'Retry storm',
   cause:
-    "Retries flood the partitioned link with messages that can't arrive. Either the interval is too short, or each value, loss or start adds another timer.",
-  fix: 'Wait 500 ms to 1 s between retries. Use one timer per neighbor instead of one per value or loss.',
+    "Retries flood the partitioned link with messages that can't arrive. Either the interval is too short, or the node keeps starting new timers.",
+  fix: 'Wait 500 ms to 1 s between retries. Use one timer per neighbor instead of one per value or failed attempt.',
   /** Counts only sends from timers. A send in response to a message isn't a retry. */
   evidence(run) {
     const limits = { ...retryLimits, withoutValue: Number.POSITIVE_INFINITY }

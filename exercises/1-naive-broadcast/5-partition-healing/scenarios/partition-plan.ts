@@ -37,8 +37,8 @@ const writeFraction = 0.65
 const finalReadsMs = 5500
 
 /**
- * How far the `writesAroundHeal` are from the heal. They are too close together for a retry to come between them,
- * which catches programs that treat an ack of the second as an ack of both.
+ * The time between the heal and the writes on either side of it. No retry fits between the two writes, which catches
+ * programs that treat an ack of the second as an ack of both.
  */
 const aroundHealMs = { min: 15, max: 90 }
 

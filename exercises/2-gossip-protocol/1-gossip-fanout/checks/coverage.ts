@@ -1,10 +1,9 @@
 import { type Finding, fail, formatNumber, holds, pluralize, type Run, step } from '#checks'
-import { binomialBounds, chernoffBound } from '#statistics'
+import { binomialBounds, chernoffBound, sum } from '#statistics'
 import { computeReachDistribution } from '#theory'
 import type { Json, Operation } from '#trace'
 import { createFanoutLookup } from './configured-fanout.ts'
 import { dkwBound, ksStatistic } from './ks-statistic.ts'
-import { sum } from './statistics.ts'
 
 export type Coverage = {
   nodes: number
@@ -51,7 +50,7 @@ export function checkCoverage(
   { nodes, fanout, reached, worstBroadcast }: Coverage,
   errorRate: number,
 ): Finding {
-  const theory = computeReachDistribution({ nodes, fanout, excludesSource: true })
+  const reachPmf = computeReachDistribution({ nodes, fanout, excludesSource: true })
   const n = reached.length
   const ratePerTest = errorRate / 3
   const failWith = (reason: string, message: string, expected: Json, actual: number) =>
@@ -71,31 +70,31 @@ export function checkCoverage(
 
   const mean = sum(reached) / n
   // Doubled because the test is two-sided.
-  if (2 * chernoffBound(mean, n, theory) < ratePerTest) {
-    const expected = sum(theory.map((p, reach) => p * reach))
-    const message = `Values reached ${percent(mean / nodes)} of the nodes on average, but theory predicts ${percent(expected / nodes)}.`
+  if (2 * chernoffBound(mean, n, reachPmf) < ratePerTest) {
+    const expected = sum(reachPmf.map((p, reach) => p * reach))
+    const message = `Values reached ${formatPercent(mean / nodes)} of the nodes on average, but theory predicts ${formatPercent(expected / nodes)}.`
     return failWith('wrong-mean-coverage', message, expected, mean)
   }
 
-  const histogram = theory.map((_, reach) => reached.filter((count) => count === reach).length)
+  const histogram = reachPmf.map((_, reach) => reached.filter((count) => count === reach).length)
   const complete = histogram[nodes] ?? 0
-  const pComplete = theory[nodes] ?? 0
+  const pComplete = reachPmf[nodes] ?? 0
   const { min, max } = binomialBounds(n, pComplete, ratePerTest)
   if (complete < min || complete > max) {
-    const message = `${pluralize(complete, 'value')} reached every node, but theory predicts ${percent(pComplete)}, or ${min} to ${max}.`
+    const message = `${pluralize(complete, 'value')} reached every node, but theory predicts ${formatPercent(pComplete)}, or ${min} to ${max}.`
     return failWith('wrong-full-coverage-rate', message, { min, max }, complete)
   }
 
   const maxGap = dkwBound(n, ratePerTest)
-  if (ksStatistic(histogram, theory) <= maxGap) return holds
+  if (ksStatistic(histogram, reachPmf) <= maxGap) return holds
   const actualCdf = (reach: number) => sum(histogram.slice(0, reach + 1)) / n
-  const expectedCdf = (reach: number) => sum(theory.slice(0, reach + 1))
-  const gaps = theory.map((_, reach) => Math.abs(actualCdf(reach) - expectedCdf(reach)))
+  const expectedCdf = (reach: number) => sum(reachPmf.slice(0, reach + 1))
+  const gaps = reachPmf.map((_, reach) => Math.abs(actualCdf(reach) - expectedCdf(reach)))
   const worst = gaps.indexOf(Math.max(...gaps))
-  const message = `${percent(actualCdf(worst))} of the values reached at most ${worst} nodes, but theory predicts ${percent(expectedCdf(worst))} ± ${percent(maxGap)}.`
+  const message = `${formatPercent(actualCdf(worst))} of the values reached at most ${worst} nodes, but theory predicts ${formatPercent(expectedCdf(worst))} ± ${formatPercent(maxGap)}.`
   return failWith('wrong-coverage-distribution', message, expectedCdf(worst), actualCdf(worst))
 }
 
-function percent(fraction: number): string {
+function formatPercent(fraction: number): string {
   return `${(100 * fraction).toFixed(2)}%`
 }

@@ -1,4 +1,4 @@
-import { sum } from './statistics.ts'
+import { sum } from '#statistics'
 
 /** The Kolmogorov–Smirnov statistic: the largest gap between the empirical and the expected CDF. */
 export function ksStatistic(counts: readonly number[], probabilities: readonly number[]): number {

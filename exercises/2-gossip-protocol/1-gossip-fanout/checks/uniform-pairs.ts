@@ -1,6 +1,5 @@
 import { type Finding, fail, formatList, formatNumber, holds, pluralize, type Run, step } from '#checks'
-import { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare } from '#statistics'
-import { sum } from './statistics.ts'
+import { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare, sum } from '#statistics'
 import { findWaves, getExpectedSize, isValidWave } from './waves.ts'
 
 /** The χ² test is skipped if any pair has a lower expected count. */

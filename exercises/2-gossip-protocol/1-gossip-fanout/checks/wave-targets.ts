@@ -25,7 +25,7 @@ import {
 const slackMs = 1
 
 /**
- * A node must forward each new value once, within `withinMs`, to `fanout` distinct peers other than the source (or to
+ * A node must forward each new value once, within `maxDelayMs`, to `fanout` distinct peers other than the source (or to
  * all of them, if there are fewer). Missing sends are ignored if the run was stopped early.
  */
 export function checkWaves(run: Run, maxDelayMs: number): Finding {

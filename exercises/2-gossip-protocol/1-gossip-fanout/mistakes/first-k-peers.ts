@@ -1,5 +1,5 @@
 import { formatAllOf, formatList, type Mistake } from '#checks'
-import { binomialCoefficient, significanceLevel } from '../checks/statistics.ts'
+import { binomialCoefficient, significanceLevel } from '#statistics'
 import { findWaves, getCandidates, getExpectedSize, type Wave } from '../checks/waves.ts'
 
 export const firstKPeers: Mistake = {
@@ -11,20 +11,20 @@ export const firstKPeers: Mistake = {
   supersedes: ['fixed-targets'],
   evidence(run) {
     let probability = 1
-    let choices = 0
-    let sample: Wave | undefined
+    let waveCount = 0
+    let example: Wave | undefined
     for (const wave of findWaves(run).waves) {
       const candidates = getCandidates(run, wave)
       const size = getExpectedSize(run, wave)
       if (wave.sends.length !== size || size >= candidates.length) continue
-      const first = new Set(candidates.slice(0, size))
-      if (!wave.sends.every(({ event }) => first.has(event.dest))) return undefined
+      const firstPeers = new Set(candidates.slice(0, size))
+      if (!wave.sends.every(({ event }) => firstPeers.has(event.dest))) return undefined
       probability /= binomialCoefficient(candidates.length, size)
-      choices++
-      sample ??= wave
+      waveCount++
+      example ??= wave
     }
-    if (probability > significanceLevel || sample === undefined) return undefined
-    const dests = sample.sends.map(({ event }) => event.dest)
-    return `In ${formatAllOf(choices, 'wave')}, the value went to the first eligible peers in the list. For example, ${sample.node} selected ${formatList(dests)}.`
+    if (probability > significanceLevel || example === undefined) return undefined
+    const dests = example.sends.map(({ event }) => event.dest)
+    return `In ${formatAllOf(waveCount, 'wave')}, the value went to the first eligible peers in the list. For example, ${example.node} selected ${formatList(dests)}.`
   },
 }

@@ -1,5 +1,5 @@
 import { formatList, type Mistake, pluralize } from '#checks'
-import { binomialCoefficient, significanceLevel } from '../checks/statistics.ts'
+import { binomialCoefficient, significanceLevel } from '#statistics'
 import { findWaves, getExpectedSize, type Wave } from '../checks/waves.ts'
 
 export const fixedTargets: Mistake = {

@@ -17,6 +17,6 @@ export const samplesWithReplacement: Mistake = {
     const [first] = withDuplicates
     if (first === undefined) return undefined
     const { node, value, dests, at } = first
-    return `At ${formatTime(at)} ${node} sent ${formatValue(value)} to ${formatList(dests, 8)}. In this run that happened in ${withDuplicates.length} of ${pluralize(waves.length, 'wave')}.`
+    return `At ${formatTime(at)}, ${node} sent ${formatValue(value)} to ${formatList(dests, 8)}. A peer was selected twice in ${withDuplicates.length} of ${pluralize(waves.length, 'wave')}.`
   },
 }

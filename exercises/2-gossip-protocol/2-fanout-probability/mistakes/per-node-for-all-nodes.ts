@@ -2,12 +2,12 @@ import type { Mistake } from '#checks'
 import { computeSingleSenderMiss } from '#theory'
 import { detectWrongFormula } from '../checks/fanout-results.ts'
 
-export const usesPerNodeMissProbability: Mistake = {
+export const usesClusterMissProbability: Mistake = {
   slug: 'per-node-for-all-nodes',
-  title: 'Missing any node confused with missing a given node',
+  title: 'Cluster-wide instead of per-node miss probability',
   cause:
     'The independent model uses the probability of missing one given node. The program uses the probability of missing any node, which needs a larger fanout.',
-  fix: 'Compare (1 - K/(N - 1))^R directly with 1 - target_prob. Missing any node belongs to the epidemic model, where every informed node forwards.',
+  fix: 'Compare (1 - K/(N - 1))^R directly with 1 - target_prob. Only the epidemic model uses the probability of missing any node.',
   evidence: (run) =>
     detectWrongFormula(
       run,

@@ -13,7 +13,7 @@ export const simulatesForwardOnce: Mistake = {
   /** The delivery rates match the infect-and-die model instead of infect-forever. */
   evidence(run) {
     const pools = findTestablePools(run)
-    let sample: PooledSimulations | undefined
+    let example: PooledSimulations | undefined
     for (const pool of pools) {
       const { nodes, fanout, rounds } = pool.params
       const model = { nodes, fanout, loss: 0, crashed: 0 }
@@ -23,13 +23,13 @@ export const simulatesForwardOnce: Mistake = {
       if (pool.successes < binomialBounds(pool.trials, pOnce, significanceLevel).min) return undefined
       if (pool.successes > binomialBounds(pool.trials, pOnceMax, significanceLevel).max) return undefined
       const pForever = solveInfectForever(model, rounds)[rounds]?.pAll ?? 0
-      if (pool.successes < binomialBounds(pool.trials, pForever, significanceLevel).min) sample ??= pool
+      if (pool.successes < binomialBounds(pool.trials, pForever, significanceLevel).min) example ??= pool
     }
-    if (sample === undefined) return undefined
+    if (example === undefined) return undefined
     const others =
       pools.length === 1
         ? ''
         : ` So do the results for the other ${pluralize(pools.length - 1, 'parameter set')}.`
-    return `For ${describePool(sample)}, ${formatNumber(sample.successes)} of ${pluralize(sample.trials, 'trial')} reached every node. That matches a model where each node forwards only once.${others}`
+    return `For ${describePool(example)}, ${formatNumber(example.successes)} of ${pluralize(example.trials, 'trial')} reached every node. That matches a model where each node forwards only once.${others}`
   },
 }

@@ -22,24 +22,24 @@ export function simulateRequest(params: Simulation): Body {
 }
 
 /** Cases with various cluster sizes and targets of up to four decimal places. */
-export function generateTypicalCases(random: Rng, count: number): Calculation[] {
+export function generateTypicalCases(rng: Rng, count: number): Calculation[] {
   return generateDistinctCases(count, () => {
-    const places = randInt(random, 1, 4)
+    const places = randInt(rng, 1, 4)
     return {
-      nodes: randInt(random, 3, pickRandom(random, [12, 60, 300])),
-      target: roundTo(random(), places) || 0.5,
-      rounds: randInt(random, 1, 12),
+      nodes: randInt(rng, 3, pickRandom(rng, [12, 60, 300])),
+      target: roundTo(rng(), places) || 0.5,
+      rounds: randInt(rng, 1, 12),
     }
   })
 }
 
 /** Cases where some fanout meets the target exactly. */
-export function generateExactCases(random: Rng, count: number): Calculation[] {
+export function generateExactCases(rng: Rng, count: number): Calculation[] {
   return generateDistinctCases(count, () => {
     // Denominators made mostly of 2s and 5s tend to give terminating decimals.
-    const peers = pickRandom(random, [2, 4, 5, 8, 10, 16, 20, 25, 30, 40, 50, 60, 80, 100])
-    const fanout = randInt(random, 1, peers - 1)
-    const rounds = randInt(random, 1, 6)
+    const peers = pickRandom(rng, [2, 4, 5, 8, 10, 16, 20, 25, 30, 40, 50, 60, 80, 100])
+    const fanout = randInt(rng, 1, peers - 1)
+    const rounds = randInt(rng, 1, 6)
     const target = roundTo(1 - ((peers - fanout) / peers) ** rounds, 10)
     const params = { nodes: peers + 1, target, rounds }
     return meetsTargetExactly(params, fanout, target) && target <= 0.999 ? params : undefined
@@ -47,24 +47,24 @@ export function generateExactCases(random: Rng, count: number): Calculation[] {
 }
 
 /** Cases where some fanout meets or misses the target by 2·10⁻⁶ to 10⁻⁴. */
-export function generateNearBoundaryCases(random: Rng, count: number): Calculation[] {
+export function generateNearBoundaryCases(rng: Rng, count: number): Calculation[] {
   return generateDistinctCases(count, () => {
-    const nodes = randInt(random, 3, 100)
-    const rounds = randInt(random, 1, 6)
-    const miss = computeSingleSenderMiss({ nodes, rounds }, randInt(random, 1, nodes - 2))
-    const offset = (random() < 0.5 ? 1 : -1) * (2e-6 + random() * 98e-6)
+    const nodes = randInt(rng, 3, 100)
+    const rounds = randInt(rng, 1, 6)
+    const miss = computeSingleSenderMiss({ nodes, rounds }, randInt(rng, 1, nodes - 2))
+    const offset = (rng() < 0.5 ? 1 : -1) * (2e-6 + rng() * 98e-6)
     const target = roundTo(1 - miss + offset, 8)
     return miss >= 0.001 ? { nodes, target, rounds } : undefined
   })
 }
 
-export function generateEpidemicCases(random: Rng, count: number): Calculation[] {
+export function generateEpidemicCases(rng: Rng, count: number): Calculation[] {
   const cases: Calculation[] = []
   while (cases.length < count) {
     const params = {
-      nodes: randInt(random, 3, pickRandom(random, [8, 14, 20])),
-      target: pickRandom(random, [0.5, 0.9, 0.95, 0.99, 0.999]),
-      rounds: randInt(random, 3, 8),
+      nodes: randInt(rng, 3, pickRandom(rng, [8, 14, 20])),
+      target: pickRandom(rng, [0.5, 0.9, 0.95, 0.99, 0.999]),
+      rounds: randInt(rng, 3, 8),
     }
     const { fanout } = solveEpidemic(params)
     const isUnambiguous = (k: number) =>

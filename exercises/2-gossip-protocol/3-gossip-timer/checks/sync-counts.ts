@@ -23,7 +23,7 @@ export function findSyncExchanges(run: Run): SyncExchange[] {
     const [arrival] = deliveries
     if (body.type !== 'gossip_sync' || arrival === undefined || reply?.event.body.type !== 'gossip_sync_ok')
       return []
-    if (!Array.isArray(body.messages) || trace.plan.nodes.includes(node) === false) return []
+    if (!Array.isArray(body.messages) || !trace.plan.nodes.includes(node)) return []
     const values = body.messages as Value[]
     const newValues = [...new Set(values)].filter(
       (value) => !history.hadValue(node, valueKey(value), arrival),

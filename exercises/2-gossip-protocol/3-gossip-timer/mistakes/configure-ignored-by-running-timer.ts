@@ -47,7 +47,7 @@ export const configureIgnoredByRunningTimer: Mistake = {
     )
     if (increase === undefined) return undefined
     const { period, rounds: roundCount, oldIntervalMs } = increase
-    return `At ${formatTime(period.start.at)} ${period.node} was configured to an interval of ${period.settings.intervalMs} ms. Its next ${pluralize(roundCount, 'round')} came ${oldIntervalMs} ms apart, as before.`
+    return `At ${formatTime(period.start.at)}, ${period.node} was configured with an interval of ${period.settings.intervalMs} ms. Its next ${pluralize(roundCount, 'round')} came ${oldIntervalMs} ms apart, as before.`
   },
 }
 

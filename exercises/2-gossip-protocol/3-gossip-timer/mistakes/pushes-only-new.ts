@@ -1,4 +1,5 @@
 import {
+  findNodesMissingValue,
   findTimerRounds,
   formatList,
   formatTime,
@@ -6,9 +7,7 @@ import {
   getReplicaHistory,
   type Mistake,
   pluralize,
-  type Run,
 } from '#checks'
-import { valueKey } from '#trace'
 
 export const pushesOnlyNew: Mistake = {
   slug: 'pushes-only-new',
@@ -31,23 +30,16 @@ export const pushesOnlyNew: Mistake = {
       }
       for (const [key, index] of roundByKey) {
         const laterRounds = rounds.length - 1 - index
-        if (laterRounds < minLaterRounds || findNodesMissing(run, key).length === 0) continue
+        if (laterRounds < minLaterRounds || findNodesMissingValue(run, key).length === 0) continue
         if (bestExample === undefined || laterRounds > bestExample.laterRounds)
           bestExample = { node, key, at: rounds[index]?.at ?? 0, laterRounds }
       }
     }
     if (bestExample === undefined) return undefined
     const { node, key, at, laterRounds } = bestExample
-    const missingNodes = findNodesMissing(run, key)
+    const missingNodes = findNodesMissingValue(run, key)
     return `${node} pushed ${formatValue(history.values.get(key))} at ${formatTime(at)} but not in the next ${pluralize(laterRounds, 'round')}, and ${formatList(missingNodes)} ended up without it. No node pushed any value in two rounds.`
   },
 }
 
 const minLaterRounds = 3
-
-function findNodesMissing({ index }: Run, key: string): string[] {
-  for (const { value, holders } of index.replicaState.values()) {
-    if (valueKey(value) === key) return [...index.liveNodes].filter((node) => !holders.has(node))
-  }
-  return []
-}

@@ -1,5 +1,5 @@
 import { getReplicaHistory, type Run } from '#checks'
-import { type Value, valueKey } from '#trace'
+import { type Body, type Value, valueKey } from '#trace'
 
 /** A new value that a client sent to a node, and whether the node stored it. */
 export type ClientWrite = {
@@ -18,31 +18,24 @@ export function findClientWrites(run: Run): ClientWrite[] {
   const writes = new Map<string, ClientWrite>()
   for (const { request, node, sent, reply } of run.index.operations) {
     const [arrival] = sent.deliveries
-    const list = getValuesToStore(request, reply?.body)
-    if (arrival === undefined || list === undefined) continue
-    for (const value of list) {
+    const requestValues = getValuesToStore(request, reply?.body)
+    if (arrival === undefined || requestValues === undefined) continue
+    for (const value of requestValues) {
       const key = valueKey(value)
       if (writes.has(`${node} ${key}`) || history.hadValue(node, key, arrival)) continue
       const isStored = history.spans(node, key).length > 0
-      const type = request.type === 'broadcast' ? 'broadcast' : 'digest_sync'
-      writes.set(`${node} ${key}`, {
-        node,
-        at: arrival.at,
-        value,
-        requestType: type,
-        requestValues: list,
-        isStored,
-      })
+      const requestType = request.type === 'broadcast' ? 'broadcast' : 'digest_sync'
+      writes.set(`${node} ${key}`, { node, at: arrival.at, value, requestType, requestValues, isStored })
     }
   }
   return [...writes.values()]
 }
 
 function getValuesToStore(
-  { type, message, remote_messages: list }: { [field: string]: unknown },
-  reply: { [field: string]: unknown } | undefined,
+  { type, message, remote_messages: remoteValues }: Body,
+  reply: Body | undefined,
 ): Value[] | undefined {
   if (type === 'broadcast') return reply?.type === 'broadcast_ok' ? [message as Value] : undefined
   if (type !== 'digest_sync' || reply?.match !== false) return undefined
-  return Array.isArray(list) ? (list as Value[]) : undefined
+  return Array.isArray(remoteValues) ? (remoteValues as Value[]) : undefined
 }

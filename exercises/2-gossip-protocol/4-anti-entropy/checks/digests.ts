@@ -39,11 +39,9 @@ export const findDigestSamples = memoizePerRun((run): readonly DigestSample[] =>
     if (arrival === undefined || reply === undefined) return []
     const keys = history.keysAt(node, arrival)
     const values = keys.map((key) => history.values.get(key) as Value)
-    const set = [...keys].sort().join()
+    const setKey = [...keys].sort().join()
     const { digest, count } = reply.body
-    return [
-      { operation, node, at: arrival.at, deliveryEventId: arrival.id, values, setKey: set, digest, count },
-    ]
+    return [{ operation, node, at: arrival.at, deliveryEventId: arrival.id, values, setKey, digest, count }]
   })
 })
 

@@ -16,8 +16,8 @@ import { countBytes, describeLargestMessage } from './idle-traffic.ts'
 /** Traffic still counts for this long after convergence, while exchanges finish. */
 const drainMs = 500
 
-/** From the heal until convergence, total traffic must not exceed `share` times the size of one full-state message. */
-export function checkRepairCost(run: Run, share: number): Finding {
+/** From the heal until convergence, total traffic must not exceed `maxFraction` times the size of one full-state message. */
+export function checkRepairCost(run: Run, maxFraction: number): Finding {
   const { index, trace } = run
   const healedAt = lastHealTime(findPartitions(run))
   if (healedAt === undefined) return holds
@@ -27,7 +27,7 @@ export function checkRepairCost(run: Run, share: number): Finding {
   const [src = '', dest = src] = trace.plan.nodes
   const values = [...index.replicaState.values()].map(({ value }) => value)
   const fullStateBytes = envelopeBytes(src, dest, { type: 'sync', messages: values })
-  const maxBytes = Math.floor(share * fullStateBytes)
+  const maxBytes = Math.floor(maxFraction * fullStateBytes)
   const sent = index.serverMessages.filter(
     ({ event }) => event.at >= healedAt && event.at < convergedAt + drainMs,
   )
@@ -36,7 +36,7 @@ export function checkRepairCost(run: Run, share: number): Finding {
   const repairedCount = new Set(repairs.map((event) => (event.kind === 'learn' ? event.value : ''))).size
   return fail({
     reason: 'repair-too-expensive',
-    message: `Repairing ${repairedCount} of ${pluralize(values.length, 'value')} took ${formatNumber(total)} bytes. The limit is ${formatNumber(maxBytes)}: ${formatNumber(share * 100)}% of one ${formatNumber(fullStateBytes)}-byte message with all values.`,
+    message: `Repairing ${repairedCount} of ${pluralize(values.length, 'value')} took ${formatNumber(total)} bytes. The limit is ${formatNumber(maxBytes)}: ${formatNumber(maxFraction * 100)}% of one ${formatNumber(fullStateBytes)}-byte message with all values.`,
     at: healedAt,
     expected: maxBytes,
     actual: total,

@@ -18,7 +18,7 @@ export const alwaysFullState: Mistake = {
     if (example === undefined || transfers.length < minTransfers) return undefined
     if (findDigestConflicts(findDigestSamples(run)).some(({ kind }) => kind === 'same-set')) return undefined
     const { src, dest, at } = example.first.event
-    return `After convergence, a node's timer sent most of the state within a second ${formatOccurrences(transfers.length)}. For example, at ${formatTime(at)}, ${src} started sending ${formatNumber(example.unsolicited.size)} of ${pluralize(example.stateSize, 'value')} to ${dest}.`
+    return `After convergence, nodes sent most of their state unprompted ${formatOccurrences(transfers.length)}. For example, at ${formatTime(at)}, ${src} started sending ${formatNumber(example.unsolicited.size)} of ${pluralize(example.stateSize, 'value')} to ${dest}.`
   },
 }
 

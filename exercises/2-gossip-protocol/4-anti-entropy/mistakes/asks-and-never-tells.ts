@@ -11,6 +11,6 @@ export const pullWithoutPush: Mistake = {
     const flow = detectOneWayFlow(run)
     if (flow === undefined || !isPullOnly(run, flow)) return undefined
     const { exchanges, first } = flow
-    return `The initiator learned values in ${pluralize(exchanges, 'exchange')}, such as ${first.learn.node} at ${formatTime(first.learn.at)}. Nodes sent values only in responses.`
+    return `The initiator learned values in ${pluralize(exchanges, 'exchange')}. For example, ${first.learn.node} did at ${formatTime(first.learn.at)}. Nodes sent values only in responses.`
   },
 }

@@ -10,12 +10,12 @@ const { node, other } = scriptNodes
 
 const syncRequest = (messages: Value[] | null): Body => ({
   type: 'digest_sync',
-  remote_digest: 'of nobody',
+  remote_digest: 'mismatch',
   remote_messages: messages,
 })
 
-/** Sends a digest that doesn't match. `after` is the expected state after the merge. */
-const syncMismatch = (messages: Value[] | null, transferred: number, after: Value[]): NodeStep => ({
+/** Sends a digest that doesn't match. */
+const syncMismatch = (messages: Value[] | null, transferred: number, mergedValues: Value[]): NodeStep => ({
   node,
   request: syncRequest(messages),
   expect(reply) {
@@ -27,15 +27,19 @@ const syncMismatch = (messages: Value[] | null, transferred: number, after: Valu
     if (reported !== transferred) {
       return `expected transferred: ${transferred}, the number of new values in ${JSON.stringify(messages)}`
     }
-    if (toSetKey(local_messages) !== toSetKey(after))
-      return `expected local_messages: ${JSON.stringify(after)}, the full state after the merge`
+    if (toSetKey(local_messages) !== toSetKey(mergedValues))
+      return `expected local_messages: ${JSON.stringify(mergedValues)}, the full state after the merge`
     return extra === undefined ? undefined : `the field "${extra}" is not documented`
   },
 })
 
 /** Sends a digest that matches only after the merge, to catch nodes that merge before comparing. */
-const syncMismatchUntilMerged = (messages: Value[], transferred: number, after: Value[]): NodeStep => ({
-  ...syncMismatch(messages, transferred, after),
+const syncMismatchUntilMerged = (
+  messages: Value[],
+  transferred: number,
+  mergedValues: Value[],
+): NodeStep => ({
+  ...syncMismatch(messages, transferred, mergedValues),
   copies: { remote_digest: 'digest' },
 })
 
@@ -81,8 +85,8 @@ const readUnchanged = (messages: Value[]): NodeStep => ({
       ? undefined
       : `expected ${JSON.stringify(messages)}, because a "digest_sync" with a matching digest must not change the state`,
 })
-const add = (message: Value, to: string = node): NodeStep => ({
-  node: to,
+const add = (message: Value, target: string = node): NodeStep => ({
+  node: target,
   request: { type: 'broadcast', message },
   expect: { type: 'broadcast_ok' },
 })

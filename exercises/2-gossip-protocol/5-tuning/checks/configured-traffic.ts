@@ -2,7 +2,7 @@ import { type Finding, fail, formatNumber, formatTime, holds, type Run, step } f
 import type { TimedRequest } from '#scenarios'
 import type { Operation } from '#trace'
 
-/** Messages per second before and after the nodes were reconfigured. */
+/** Messages per second before (`slow`) and after (`fast`) the nodes were reconfigured. */
 type TrafficChange = { slow: number; fast: number; settings: [string, string]; reconfigure: Operation }
 
 /** The time allowed for new settings to take effect. */

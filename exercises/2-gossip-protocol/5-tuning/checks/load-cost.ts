@@ -39,7 +39,7 @@ export function measureCost(run: Run, workload: SetWorkload): LoadCost | undefin
   const [from, to] = [Math.min(...times), Math.max(...times) + drainMs]
   const messages = index.serverMessages.filter(({ event }) => event.at >= from && event.at < to).length
   const latencies = measurePropagation(run, workload)
-    .map(({ ms }) => ms)
+    .map(({ latencyMs }) => latencyMs)
     .sort((a, b) => a - b)
   return {
     operations: times.length,
@@ -50,7 +50,7 @@ export function measureCost(run: Run, workload: SetWorkload): LoadCost | undefin
   }
 }
 
-type Propagation = { key: string; from: number; ms: number; last: string }
+type Propagation = { key: string; requestedAt: number; latencyMs: number; lastNode: string }
 
 /** For each acknowledged value, the time from the client's request until the last node stored it. */
 function measurePropagation({ index, trace }: Run, workload: SetWorkload): Propagation[] {
@@ -63,8 +63,8 @@ function measurePropagation({ index, trace }: Run, workload: SetWorkload): Propa
       if (at > last.at) last = { node, at }
     }
     // Start at the request. Otherwise nodes could cheat by hiding a value and revealing it simultaneously.
-    const from = Math.min(...operations.map(({ invokedAt }) => invokedAt))
-    return [{ key, from, ms: last.at - from, last: last.node }]
+    const requestedAt = Math.min(...operations.map(({ invokedAt }) => invokedAt))
+    return [{ key, requestedAt, latencyMs: last.at - requestedAt, lastNode: last.node }]
   })
 }
 
@@ -97,12 +97,12 @@ export function checkLatency(
 ): Finding {
   const cost = measureCost(run, workload)
   if (cost === undefined || (cost.medianMs < medianMs && cost.maxMs < maxMs)) return holds
-  const [slowest] = measurePropagation(run, workload).sort((a, b) => b.ms - a.ms)
+  const [slowest] = measurePropagation(run, workload).sort((a, b) => b.latencyMs - a.latencyMs)
   const isComplete = Number.isFinite(cost.maxMs)
   return fail({
     reason: isComplete ? 'latency-too-high' : 'incomplete-propagation',
     message: `The median time from a request until every node had the value was ${formatLatency(cost.medianMs)}, and the maximum was ${formatLatency(cost.maxMs)}. They should be under ${formatTime(medianMs)} and ${formatTime(maxMs)}.`,
-    at: slowest?.from,
+    at: slowest?.requestedAt,
     expected: { medianMs, maxMs },
     actual: isComplete ? { medianMs: cost.medianMs, maxMs: cost.maxMs } : undefined,
     steps: slowest === undefined ? [] : describeSlowestPath(run, slowest),
@@ -112,20 +112,23 @@ export function checkLatency(
 const maxPathSteps = 30
 
 /** Traces the value back from the last node that stored it. */
-function describeSlowestPath({ index, trace }: Run, { key, from, last }: Propagation): Step[] {
+function describeSlowestPath({ index, trace }: Run, { key, requestedAt, lastNode }: Propagation): Step[] {
   const value = parseValueKey(key)
   const learned = index.replicaState.get(key)?.learned
   const path: Step[] = []
-  let event = learned?.get(last)
+  let event = learned?.get(lastNode)
   if (event === undefined)
-    path.push(step.missing(trace.end.at, `${last} never stored it.`, { node: last, value }))
+    path.push(step.missing(trace.end.at, `${lastNode} never stored it.`, { node: lastNode, value }))
   while (event !== undefined && path.length < maxPathSteps) {
     const cause = trace.events[event.cause ?? -1]
     const delivered = cause?.kind === 'deliver' ? index.sent[cause.message] : undefined
     path.unshift(delivered === undefined ? step.stateChanged(event) : step.received(delivered, value))
     event = delivered && learned?.get(delivered.event.src)
   }
-  return [step.note(from, `A client broadcast ${formatValue(value)}, the slowest value.`, { value }), ...path]
+  return [
+    step.note(requestedAt, `A client broadcast ${formatValue(value)}, the slowest value.`, { value }),
+    ...path,
+  ]
 }
 
 export function formatLatency(ms: number): string {

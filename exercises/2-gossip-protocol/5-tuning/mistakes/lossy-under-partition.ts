@@ -5,12 +5,13 @@ import {
   formatValue,
   getWritesByValue,
   getWrittenValues,
+  isAcknowledged,
   lastHealTime,
   type Mistake,
   pluralize,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { isForward, type SentMessage } from '#trace'
+import { isForward, type SentMessage, type Value } from '#trace'
 
 export const lossyUnderPartition: Mistake = {
   slug: 'lossy-under-partition',
@@ -26,7 +27,7 @@ export const lossyUnderPartition: Mistake = {
     const healedAt = lastHealTime(findPartitions(run))
     if (healedAt === undefined || run.trace.end.kind !== 'finished') return undefined
     const values = getWrittenValues(run, workload)
-    const dropped = new Map<unknown, { src: string; dest: string; at: number; by: string }>()
+    const dropped = new Map<unknown, { src: string; dest: string; at: number; partition: string }>()
     const resent = new Set<unknown>()
     if (run.index.serverMessages.some((sent) => isControlMessageAfter(sent, healedAt, values)))
       return undefined
@@ -36,11 +37,12 @@ export const lossyUnderPartition: Mistake = {
       if (partitionDrop === undefined && at < healedAt) continue
       for (const value of findValuesInBody(body, values)) {
         if (at >= healedAt || dropped.get(value)?.dest === dest) resent.add(value)
-        else if (!dropped.has(value)) dropped.set(value, { src, dest, at, by: partitionDrop?.by ?? '' })
+        else if (!dropped.has(value))
+          dropped.set(value, { src, dest, at, partition: partitionDrop?.by ?? '' })
       }
     }
     const lost = [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
-      const acknowledged = operations.some(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
+      const acknowledged = operations.some(isAcknowledged)
       const replicas = run.index.replicaState.get(key)
       const drop = dropped.get(replicas?.value)
       const isEverywhere = [...run.index.liveNodes].every((node) => replicas?.holders.has(node))
@@ -49,16 +51,12 @@ export const lossyUnderPartition: Mistake = {
     })
     const [first] = lost
     if (first === undefined) return undefined
-    const { src, dest, at, by } = first.drop
-    return `${src} sent ${formatValue(first.value)} to ${dest} at ${formatTime(at)}, and the partition "${by}" dropped it. No node resent it after the last heal at ${formatTime(healedAt)}. This affected ${pluralize(lost.length, 'value')}.`
+    const { src, dest, at, partition } = first.drop
+    return `${src} sent ${formatValue(first.value)} to ${dest} at ${formatTime(at)}, and the partition "${partition}" dropped it. No node resent it after the last heal at ${formatTime(healedAt)}. This affected ${pluralize(lost.length, 'value')}.`
   },
 }
 
-function isControlMessageAfter(
-  sent: SentMessage,
-  healedAt: number,
-  values: ReturnType<typeof getWrittenValues>,
-): boolean {
+function isControlMessageAfter(sent: SentMessage, healedAt: number, values: ReadonlySet<Value>): boolean {
   const { at, body } = sent.event
   return at >= healedAt && isForward(sent) && findValuesInBody(body, values).size === 0
 }

@@ -41,7 +41,7 @@ export function checkOneCopyPerNode(run: Run, workload: SetWorkload): Finding {
       const expected = run.trace.plan.nodes.length - 1
       const total =
         copies.length > expected
-          ? ` That makes n − 1 = ${expected}, but the nodes sent ${copies.length}.`
+          ? ` The total should be n − 1 = ${expected}, but the nodes sent ${copies.length}.`
           : ''
       return fail({
         reason: 'duplicate-copy',

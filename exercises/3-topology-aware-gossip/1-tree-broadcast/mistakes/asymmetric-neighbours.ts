@@ -4,7 +4,7 @@ export const asymmetricNeighbors: Mistake = {
   slug: 'asymmetric-neighbours',
   title: 'Asymmetric neighbor lists',
   cause:
-    "Nodes compute their neighbors from data that differs per node, such as node.peers, which omits the node itself. Alternatively, neighbors omits the parent, or the parent and child formulas don't match.",
+    'Nodes compute their neighbors from data that differs per node, such as node.peers, which omits the node itself. The list may also omit the parent, or the parent and child formulas may not match.',
   fix: 'Compute the tree from node.nodeIds, which is identical on every node. List the parent, plus exactly the nodes whose parent is this node.',
   supersedes: ['cyclic-overlay'],
   evidence(run) {

@@ -13,7 +13,7 @@ export const chainShapedTree: Mistake = {
   title: 'The tree is a chain',
   cause:
     'Each node forwards values to the adjacent nodes in the list, which forms the deepest possible tree.',
-  fix: `Give each node two children or more. ${binaryTreeAdvice}`,
+  fix: `Give each node at least two children. ${binaryTreeAdvice}`,
   evidence(run) {
     if (checkDiameter(run).kind !== 'fails') return undefined
     if (checkAcyclic(run).kind !== 'holds' || checkConnected(run).kind !== 'holds') return undefined

@@ -37,7 +37,7 @@ export function checkAckCounts(run: Run, workload: SetWorkload): Finding {
   const findLastStart = createStartLookup(run)
   const replies = findRepliesWithValues(run, workload)
   const direct = [...traffic.direct.filter(({ sent }) => !sent.isReply), ...replies]
-  const optional = new Set([...retries, ...replies, ...findCatchUpMessages(run, direct)])
+  const optionalSends = new Set([...retries, ...replies, ...findCatchUpMessages(run, direct)])
   const ackChecks = findCounterReplies(run, 'check_acks')
   const reported = new Map<string, number>()
   const allReplies = [...ackChecks, ...findCounterReplies(run, 'failure_stats')]
@@ -51,7 +51,7 @@ export function checkAckCounts(run: Run, workload: SetWorkload): Finding {
       ({ sent: { event } }) => event.src === node && event.id > startId && event.id < replyEventId,
     )
     const getDirectRange = (messages: ValueMessage[]): Range => ({
-      min: messages.filter((delivery) => !optional.has(delivery)).length,
+      min: messages.filter((delivery) => !optionalSends.has(delivery)).length,
       max: messages.length,
     })
     if (body.type === 'check_acks_ok') {
@@ -152,12 +152,12 @@ function getFailureRange(
   ackChecks: CounterReply[],
 ): Range {
   const before = ackChecks.filter((check) => check.node === node && check.replyEventId < arrival.id)
-  const isNoticed = (wait: AckWait) =>
+  const mustBeCounted = (wait: AckWait) =>
     before.some(
       (check) => check.at > wait.timeoutAt && (wait.ack === undefined || wait.ack.id > check.arrival.id),
     )
   const timeouts = nodeWaits.filter((wait) => isTimedOut(wait, at) && wait.send.id < replyEventId)
-  return { min: timeouts.filter(isNoticed).length, max: timeouts.length }
+  return { min: timeouts.filter(mustBeCounted).length, max: timeouts.length }
 }
 
 function isSentWhileHandling(

@@ -8,6 +8,7 @@ import {
   getReplicaHistory,
   getWritesByValue,
   holds,
+  isAcknowledged,
   type Run,
   runEndTime,
   type SetWorkload,
@@ -94,7 +95,7 @@ function findLateValue(
 ): LateValue | undefined {
   const history = getReplicaHistory(run)
   for (const [key, writes] of getWritesByValue(run, workload)) {
-    const write = writes.find(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
+    const write = writes.find(isAcknowledged)
     if (write === undefined) continue
     const late = run.trace.plan.nodes.flatMap((node) => {
       const deadline = getDeadline(node, write)

@@ -29,17 +29,17 @@ export function explainTreePath(
   const learned = getLearnEvents(run, value)
   const lastIndex = path.findLastIndex((node) => learned.has(node))
   const lastLearn = learned.get(path[lastIndex] ?? '')
-  const next = path[lastIndex + 1]
-  if (lastLearn === undefined || next === undefined) return explainMissingValue(run, value, missing, write)
-  const { node: last, at } = lastLearn
+  const nextHop = path[lastIndex + 1]
+  if (lastLearn === undefined || nextHop === undefined) return explainMissingValue(run, value, missing, write)
+  const { node: lastHolder, at } = lastLearn
   const steps = [step.requested(write, value)]
   if (path.length > 2)
     steps.push(step.note(write.invokedAt, `The tree path to ${target} is ${path.join('–')}.`))
   if (lastIndex > 0) steps.push(describeArrival(run, lastLearn))
   const sent = findValueMessages(run, workload).find(
-    ({ sent: { event }, keys }) => event.src === last && event.dest === next && keys.includes(key),
+    ({ sent: { event }, keys }) => event.src === lastHolder && event.dest === nextHop && keys.includes(key),
   )?.sent
-  steps.push(sent === undefined ? step.neverSent(at, last, next, value) : step.sent(sent, value))
+  steps.push(sent === undefined ? step.neverSent(at, lastHolder, nextHop, value) : step.sent(sent, value))
 
   const { waits, direct } = getTreeTraffic(run, workload)
   const fallback = direct.filter(({ keys }) => keys.includes(key)).map((message) => message.sent)
@@ -56,16 +56,16 @@ export function explainTreePath(
   // A crashed node can't fall back, so the closest live node before the break is responsible.
   const sender = path.slice(0, lastIndex + 1).findLast((node) => run.index.liveNodes.has(node))
   const wait = waits.find((wait) => wait.node === sender && wait.key === key && path.includes(wait.neighbor))
-  const ownFallback = fallback.map(({ event }) => event).filter(({ src }) => src === sender)
+  const senderFallback = fallback.map(({ event }) => event).filter(({ src }) => src === sender)
   if (wait !== undefined) {
     const { node, neighbor, timeoutAt } = wait
     const outcome = isTimedOut(wait, runEndTime(run)) ? 'had no ack' : 'had an ack'
     const text = `${node} ${outcome} from ${neighbor}, and never delivered the value directly to ${target}.`
     steps.push(step.missing(timeoutAt, text, { node, link: { from: node, to: target }, value }))
   }
-  if (ownFallback[0] !== undefined) {
-    const targets = formatList([...new Set(ownFallback.map(({ dest }) => dest))], 8)
-    steps.push(step.event(ownFallback[0], `${sender} sent it directly only to ${targets}.`, value))
+  if (senderFallback[0] !== undefined) {
+    const targets = formatList([...new Set(senderFallback.map(({ dest }) => dest))], 8)
+    steps.push(step.event(senderFallback[0], `${sender} sent it directly only to ${targets}.`, value))
   }
   return steps
 }
@@ -76,9 +76,9 @@ function findTreePath(run: Run, from: string, to: string): string[] {
   const path = [from]
   for (let node = from; node !== to; path.push(node)) {
     const distance = distances.get(node) ?? Number.NaN
-    const next = (tree[node] ?? []).find((other) => distances.get(other) === distance - 1)
-    if (next === undefined) return []
-    node = next
+    const nextHop = (tree[node] ?? []).find((other) => distances.get(other) === distance - 1)
+    if (nextHop === undefined) return []
+    node = nextHop
   }
   return path
 }

@@ -4,8 +4,8 @@ import { type SentMessage, type Value, valueKey } from '#trace'
 export type ValueMessage = { sent: SentMessage; values: Value[]; keys: string[] }
 
 /**
- * Finds the node-to-node messages that deliver values, in send order. Replies, `*_ack` messages and receipts (messages
- * to a node that had the value first) only mention values. They count only if some node learned a value from that type.
+ * Finds the node-to-node messages that deliver values, in send order. Replies, `*_ack` messages and messages to a node
+ * that had the value first are treated as acks, unless some node learned a value from a message of the same type.
  */
 export function findValueMessages(run: Run, workload: SetWorkload): ValueMessage[] {
   const values = getWrittenValues(run, workload)
@@ -16,9 +16,7 @@ export function findValueMessages(run: Run, workload: SetWorkload): ValueMessage
     const payload = findPayloadValues(sent.event.body, values).filter(
       (value) => isDeliveryType || !didReceiverLearnFirst(run, sent, value),
     )
-    return payload.length === 0
-      ? []
-      : [{ sent, values: payload, keys: payload.map((value) => valueKey(value)) }]
+    return payload.length === 0 ? [] : [{ sent, values: payload, keys: payload.map(valueKey) }]
   })
 }
 
@@ -28,9 +26,7 @@ export function findRepliesWithValues(run: Run, workload: SetWorkload): ValueMes
   return run.index.serverMessages.flatMap((sent): ValueMessage[] => {
     if (!sent.isReply || isAck(sent)) return []
     const payload = findPayloadValues(sent.event.body, values)
-    return payload.length === 0
-      ? []
-      : [{ sent, values: payload, keys: payload.map((value) => valueKey(value)) }]
+    return payload.length === 0 ? [] : [{ sent, values: payload, keys: payload.map(valueKey) }]
   })
 }
 

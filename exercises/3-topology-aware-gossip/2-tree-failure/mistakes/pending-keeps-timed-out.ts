@@ -13,7 +13,7 @@ export const pendingKeepsTimedOut: Mistake = {
   slug: 'pending-keeps-timed-out',
   title: 'pending includes timed-out values',
   cause: 'A value that times out is marked as handled but stays in the pending set.',
-  fix: 'Remove it. pending counts only the acks still awaited after the call.',
+  fix: 'Remove each entry when it times out, so that pending counts only outstanding acks.',
   /** Every `pending` in the run equals the number of unacked sends, including ones that already triggered a fallback. */
   evidence(run) {
     const { waits, direct } = getTreeTraffic(run, workload)

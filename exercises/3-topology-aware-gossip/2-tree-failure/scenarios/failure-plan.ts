@@ -42,15 +42,19 @@ export function buildFailurePlan(rng: Rng, nodes: string[], workload: FailureWor
     latency: { kind: 'constant', ms: 10 },
     polls: [
       { from: treeReadyAt, everyMs: finalAt - treeReadyAt, rounds: [[{ type: 'tree_info' }]] },
-      { from: firstCheckAt, everyMs: pollIntervalMs, rounds: [[check], [stats, check, stats]] },
+      {
+        from: firstCheckAt,
+        everyMs: pollIntervalMs,
+        rounds: [[checkAcks], [failureStats, checkAcks, failureStats]],
+      },
     ],
     faults,
     until,
   })
 }
 
-const check: Body = { type: 'check_acks' }
-const stats: Body = { type: 'failure_stats' }
+const checkAcks: Body = { type: 'check_acks' }
+const failureStats: Body = { type: 'failure_stats' }
 
 export function buildBroadcasts(
   ...values: [at: number, node: string | undefined, value: Value | undefined][]

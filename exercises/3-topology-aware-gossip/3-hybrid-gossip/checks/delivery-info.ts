@@ -94,14 +94,8 @@ export function findDeliveryQueries(run: Run): DeliveryQuery[] {
     const { request, reply, sent } = operation
     const [arrival] = sent.deliveries
     if (request.type !== 'delivery_info' || reply === undefined || arrival === undefined) return []
-    return [
-      {
-        operation: { ...operation, reply },
-        at: arrival.at,
-        requestEventId: arrival.id,
-        replyEventId: sent.reply?.event.id ?? arrival.id,
-      },
-    ]
+    const replyEventId = sent.reply?.event.id ?? arrival.id
+    return [{ operation: { ...operation, reply }, at: arrival.at, requestEventId: arrival.id, replyEventId }]
   })
 }
 

@@ -14,6 +14,6 @@ export const alwaysReportsTree: Mistake = {
     // If no value arrived in a tree message, the bug may be the message type instead.
     if (!reports.some(({ arrival }) => arrival.type === treeMessageType)) return undefined
     const { arrival, at } = first
-    return `${arrival.node} first received ${formatValue(arrival.value)} from ${arrival.from} at ${formatTime(arrival.delivery.at)}, in ${formatType(arrival.type)}, but reported "tree" at ${formatTime(at)}. So did ${formatAllOf(reports.length, 'reply', 'replies')}, including ${gossip.length} about gossiped values.`
+    return `${arrival.node} first received ${formatValue(arrival.value)} from ${arrival.from} at ${formatTime(arrival.delivery.at)}, in ${formatType(arrival.type)}, but reported "tree" at ${formatTime(at)}. The route was "tree" in ${formatAllOf(reports.length, 'reply', 'replies')}, including ${gossip.length} about gossiped values.`
   },
 }

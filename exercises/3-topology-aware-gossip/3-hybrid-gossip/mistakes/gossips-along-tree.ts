@@ -1,5 +1,6 @@
 import {
   Forest,
+  findNodesMissingValue,
   formatList,
   formatValue,
   getWrittenValues,
@@ -9,7 +10,6 @@ import {
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, valueKey } from '#trace'
-import { findNodesMissingValue } from '../checks/missing-value.ts'
 
 export const gossipsAlongTree: Mistake = {
   slug: 'gossips-along-tree',

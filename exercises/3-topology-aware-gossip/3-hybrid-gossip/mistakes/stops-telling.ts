@@ -1,4 +1,5 @@
 import {
+  findNodesMissingValue,
   findValuesInBody,
   formatList,
   formatOccurrences,
@@ -13,7 +14,6 @@ import {
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, type SentMessage, type Value, valueKey } from '#trace'
-import { findNodesMissingValue } from '../checks/missing-value.ts'
 
 export const oldValuesNotGossiped: Mistake = {
   slug: 'stops-telling',

@@ -30,12 +30,12 @@ export class BlocklistHistory {
       const { reply } = sent
       const [arrival] = sent.deliveries
       if ((request.type !== 'partition' && request.type !== 'heal') || arrival === undefined) continue
-      const list = request.type === 'heal' ? [] : [...new Set(request.blocked as string[])].sort()
+      const blocklist = request.type === 'heal' ? [] : [...new Set(request.blocked as string[])].sort()
       const ackId =
         reply?.event.body.type === `${request.type}_ok` ? reply.event.id : Number.POSITIVE_INFINITY
       this.#commands
         .get(node)
-        ?.push({ node, kind: request.type, blocklist: list, operation, arrivalId: arrival.id, ackId })
+        ?.push({ node, kind: request.type, blocklist, operation, arrivalId: arrival.id, ackId })
     }
     for (const commands of this.#commands.values()) {
       for (const [index, command] of commands.entries()) {
@@ -71,7 +71,7 @@ export class BlocklistHistory {
     const cached = this.#cache.get(key)
     if (cached !== undefined) return cached
     const [first = [], ...others] = lists
-    const definitely = new Set(first.filter((name) => others.every((list) => list.includes(name))))
+    const definitely = new Set(first.filter((peer) => others.every((list) => list.includes(peer))))
     const state = { definitely, possibly: new Set(lists.flat()) }
     this.#cache.set(key, state)
     return state

@@ -199,16 +199,16 @@ export function inferSuppressedSends(
       event.id > (command?.arrivalId ?? 0) &&
       event.id < before.arrivalId,
   )
-  const others = run.trace.plan.nodes.filter((name) => name !== node)
+  const others = run.trace.plan.nodes.filter((peer) => peer !== node)
   const { definitely, possibly } = blocklists.at(node, before.arrivalId)
-  const blocked = others.filter((name) => possibly.has(name))
-  const recipients = others.filter((name) => !possibly.has(name))
+  const blocked = others.filter((peer) => possibly.has(peer))
+  const recipients = others.filter((peer) => !possibly.has(peer))
   if (command === undefined || learnedSince || recipients.length < 2 || definitely.size !== possibly.size)
     return undefined
   const sent = run.index.serverMessages.filter(
     ({ event }) => event.src === node && before.arrivalId < event.id && event.id < after.arrivalId,
   )
-  const counts = recipients.map((name) => sent.filter(({ event }) => event.dest === name).length)
+  const counts = recipients.map((peer) => sent.filter(({ event }) => event.dest === peer).length)
   const [sendsPerPeer = 0] = counts
   if (sendsPerPeer === 0 || counts.some((count) => count !== sendsPerPeer)) return undefined
   return { request, recipients, sendsPerPeer, blocked, maxCount: sendsPerPeer * blocked.length }

@@ -17,14 +17,14 @@ export const blocklistsAccumulate: Mistake = {
       const reported = status.blocked
       if (command === undefined || command.blocklist.length === 0 || !Array.isArray(reported)) continue
       if (status.at < command.operation.invokedAt + gracePeriodMs) continue
-      const stale = reported.filter((name) => !command.blocklist.includes(name as string)) as string[]
+      const stale = reported.filter((peer) => !command.blocklist.includes(peer as string)) as string[]
       const sinceHeal = commands.slice(commands.findLastIndex(({ kind }) => kind === 'heal') + 1, -1)
-      const earlier = sinceHeal.findLast(({ blocklist }) => stale.some((name) => blocklist.includes(name)))
-      const isUnion = command.blocklist.every((name) => reported.includes(name))
+      const earlier = sinceHeal.findLast(({ blocklist }) => stale.some((peer) => blocklist.includes(peer)))
+      const isUnion = command.blocklist.every((peer) => reported.includes(peer))
       if (
         earlier === undefined ||
         !isUnion ||
-        !stale.every((name) => sinceHeal.some(({ blocklist }) => blocklist.includes(name)))
+        !stale.every((peer) => sinceHeal.some(({ blocklist }) => blocklist.includes(peer)))
       )
         continue
       return `${status.node} was told to block ${formatList(earlier.blocklist)} at ${formatTime(earlier.operation.invokedAt)}, then ${formatList(command.blocklist)} at ${formatTime(command.operation.invokedAt)}. At ${formatTime(status.at)}, it reported ${formatValue(reported)}, which still includes ${formatList(stale)}.`

@@ -26,10 +26,10 @@ export const gossipStopsDuringPartition: Mistake = {
           nodes.includes(node) &&
           at > from &&
           at < to &&
-          nodes.some((name) => [blocked].flat().includes(name)),
+          nodes.some((peer) => [blocked].flat().includes(peer)),
       )
       if (serverMessages.some(isGroupTraffic) || !resumesLater || blocksOwnGroup) continue
-      return `From ${formatTime(from)} to ${formatTime(to)}, ${formatList(nodes)} blocked other nodes but not each other. They exchanged no messages until that ended.`
+      return `From ${formatTime(from)} to ${formatTime(to)}, ${formatList(nodes)} blocked other nodes but not each other. They exchanged no messages during that time.`
     }
     return undefined
   },

@@ -8,12 +8,12 @@ export const acksWithoutSequenceNumber: Mistake = {
     "A delayed or duplicated ack looks like the ack for the next batch. If that batch was lost, it's never resent.",
   fix: 'Number the batches, echo the number in the ack, and ignore acks with any other number. `node.rpc` does this for you.',
   supersedes: ['tells-once', 'no-timer'],
-  evidence,
+  evidence: detectStaleAck,
   // Losing an element without a stale ack points to a more general retry bug.
-  isRefutedBy: (run) => evidence(run) === undefined,
+  isRefutedBy: (run) => detectStaleAck(run) === undefined,
 }
 
-function evidence(run: Run): string | undefined {
+function detectStaleAck(run: Run): string | undefined {
   const { replicaState, serverMessages, liveNodes } = run.index
   for (const { value, learned } of replicaState.values()) {
     if (learned.size === liveNodes.size) continue

@@ -76,7 +76,7 @@ function explainWhyUnsent(run: Run, winner: Update, node: string, deadline: numb
   }))
 }
 
-/** Presents each replica as a set of search tokens, so that the broadcast diagnostics can match it against messages. */
+/** Reindexes replica state by the string or number that identifies each value, as the broadcast diagnostics expect. */
 function indexBySearchToken(run: Run): Run {
   const replicaState = new Map<string, ValueReplicas>()
   for (const replicas of run.index.replicaState.values()) {

@@ -13,12 +13,8 @@ export function checkTimestamps(run: Run): Finding {
   const readClock = createClockReader(run.trace)
   let highestTs = 0
   for (const update of getUpdates(run)) {
-    const {
-      entry: { ts },
-      node,
-      received,
-      acknowledged,
-    } = update
+    const { node, received, acknowledged } = update
+    const { ts } = update.entry
     const readSeconds = (id: string) => [readClock(id, received) / 1000, readClock(id, acknowledged) / 1000]
     const clock = Math.min(...readSeconds(node))
     const upperBound = Math.max(highestTs, ...run.trace.plan.nodes.flatMap(readSeconds))

@@ -17,15 +17,14 @@ export const counterAcrossKeys: Mistake = {
       lastByClient.set(client, write)
       const isFirst =
         getVectorEntry(write.vc, client) === 1 && previous !== undefined && previous.key !== write.key
-      return isFirst ? [{ written: write, before: previous }] : []
+      return isFirst ? [{ write, previous }] : []
     })
     const continuesCount = firstWrites.every(
-      ({ written: write, before: previous }) =>
-        getReportedCounter(write) === getReportedCounter(previous) + 1,
+      ({ write, previous }) => getReportedCounter(write) === getReportedCounter(previous) + 1,
     )
     const [first] = firstWrites
     if (first === undefined || firstWrites.length < minOccurrences || !continuesCount) return undefined
-    const { before: previous, written: write } = first
+    const { previous, write } = first
     const { client } = write.operation
     return `${formatWrite(write)} That was its first write to this key. Its previous write, to ${formatValue(previous.key)}, got ${client}:${getReportedCounter(previous)}.`
   },

@@ -5,7 +5,7 @@ export const emptyInsteadOfError: Mistake = {
   slug: 'empty-instead-of-error',
   title: 'Empty result for a missing key',
   cause: 'Reading an unknown key returns an empty array instead of an error.',
-  fix: "if (!store.has(key)) throw node.error(20, 'key does not exist')",
+  fix: "If the store doesn't have the key, throw node.error(20, 'key does not exist').",
   evidence(run) {
     const read = getReads(run).find(
       ({ earlierWrites, operation, versions }) =>

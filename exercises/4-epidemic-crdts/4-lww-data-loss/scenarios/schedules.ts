@@ -26,5 +26,5 @@ export const schedules: ScheduleSpace = {
     return buildVersionsPlan(workload, { until: readAt + 100 })
   },
   settleMs: convergeWithinMs,
-  replyWithinMs: replyWithinMs,
+  replyWithinMs,
 }

@@ -22,7 +22,7 @@ export function checkConvergence(run: Run, withinMs: number): Finding {
   if (deadline === undefined)
     return {
       kind: 'skipped',
-      skipReason: 'There were no writes, or the run ended before the convergence deadline.',
+      skipReason: 'Not checked: there were no writes, or the run ended before the convergence deadline.',
     }
   const rule = `Replicas should converge within ${formatTime(withinMs)} of the last write or heal`
   const divergence = findDivergence(run, deadline)
@@ -47,7 +47,7 @@ export function checkConvergence(run: Run, withinMs: number): Finding {
     if (event.at <= deadline || (event.kind !== 'learn' && event.kind !== 'forget')) continue
     return fail({
       reason: 'changed-after-deadline',
-      message: `${rule}, which was by ${formatTime(deadline)}. ${event.node}'s store changed after that.`,
+      message: `${rule}, but ${event.node}'s store changed after the deadline at ${formatTime(deadline)}.`,
       value: event.value,
       steps: [describeStoreChange(run, event)],
     })

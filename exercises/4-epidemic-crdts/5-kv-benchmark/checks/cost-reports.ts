@@ -43,7 +43,7 @@ export type CostReport = {
   max: Record<Counter, number>
 }
 
-/** Counts something on a node, up to the given event. */
+/** A per-node counter's value as of the given event. */
 type RunningCount = (node: string, eventId: number) => number
 
 /** Rounding allowances for `msgs_per_write`. The larger one applies. */

@@ -6,7 +6,7 @@ export const constantReport: Mistake = {
   slug: 'constant-report',
   title: 'Reported metric never changes',
   cause:
-    'A metric is hard-coded, computed once or never incremented, such as assuming one message per peer per write. The benchmark then reports an assumption instead of a measurement.',
+    'A metric is hard-coded, computed once or never incremented. For example, the program may assume one message per peer per write instead of counting.',
   fix: 'Increment counters on every bench_write and every send, and divide them when building the report.',
   evidence(run) {
     const field = fields.find((candidate) => isConstant(selectReports(run, candidate), candidate))

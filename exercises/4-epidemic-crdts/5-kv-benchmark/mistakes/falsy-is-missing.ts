@@ -22,6 +22,6 @@ export const falsyIsMissing: Mistake = {
     const [first] = misses
     if (first === undefined || misses.some(({ write }) => Boolean(write.value))) return undefined
     const { read, write } = first
-    return `${write.node} acknowledged the write ${formatKeyValue(write)} from ${formatTime(write.received.at)}, but returned error 20 for that key at ${formatTime(read.invokedAt)}.`
+    return `${write.node} acknowledged ${formatKeyValue(write)}, written at ${formatTime(write.received.at)}, but returned error 20 for that key at ${formatTime(read.invokedAt)}.`
   },
 }

@@ -31,13 +31,11 @@ export function buildStoreLoad(rng: Rng, nodes: readonly string[], load: StoreLo
       body: { type: load.writeType, key, value },
     }
   })
-  const reads = Array.from({ length: load.reads }, (_, index): TimedRequest => {
-    return {
-      at: pickTime(load.reads, index),
-      node: pickRandom(rng, nodes),
-      body: { type: load.readType, key: pickRandom(rng, keys) },
-    }
-  })
+  const reads = Array.from({ length: load.reads }, (_, index) => ({
+    at: pickTime(load.reads, index),
+    node: pickRandom(rng, nodes),
+    body: { type: load.readType, key: pickRandom(rng, keys) },
+  }))
   return [...writes, ...reads].sort((a, b) => a.at - b.at)
 }
 

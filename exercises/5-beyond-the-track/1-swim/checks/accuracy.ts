@@ -1,7 +1,7 @@
 import { type Finding, fail, getMemberHistory, holds, type MembershipEntry, type Run, step } from '#checks'
 import { describeChange, findCrash, findRefutation, getAllChanges } from './history.ts'
 
-// These findings blame the observer. Their `value` is the affected member, which the membership chart follows.
+// An observer is the node that owns a membership list. A finding's `value` selects the member to show in the chart.
 
 /** The first drop where neither the observer nor the member had crashed. */
 export function findFalseDrop(run: Run): MembershipEntry | undefined {

@@ -53,14 +53,14 @@ export function describeChange(run: Run, entry: MembershipEntry): Step {
 
 /** Whether a message pairs `node` with `value`. Programs choose their own formats, so this can miss a match. */
 export function mentionsPair(
-  part: Json | SentMessage['event']['body'] | undefined,
+  json: Json | SentMessage['event']['body'] | undefined,
   node: string,
   value: string | number,
 ): boolean {
-  if (typeof part !== 'object' || part === null) return false
-  const items = Object.values(part)
+  if (typeof json !== 'object' || json === null) return false
+  const items = Object.values(json)
   if (items.includes(node) && items.includes(value)) return true
-  return Object.entries(part).some(
+  return Object.entries(json).some(
     ([key, item]) => (key === node && containsValue(item, value)) || mentionsPair(item, node, value),
   )
 }

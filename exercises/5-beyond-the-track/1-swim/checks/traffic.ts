@@ -27,7 +27,7 @@ export function checkMessageSize({ index }: Run): Finding {
     if (nodeCount <= maxNodesPerMessage) continue
     return fail({
       reason: 'message-too-large',
-      message: `A message from ${sent.event.src} mentions ${nodeCount} nodes. The limit for the star is ${maxNodesPerMessage}.`,
+      message: `A message from ${sent.event.src} mentions ${nodeCount} nodes. The limit is ${maxNodesPerMessage}.`,
       expected: maxNodesPerMessage,
       actual: nodeCount,
       steps: [step.sent(sent)],

@@ -6,7 +6,7 @@ export const refutesWithOldIncarnation: Mistake = {
   slug: 'denies-with-old-number',
   title: "A suspect doesn't raise its incarnation",
   cause: 'At the same incarnation, "suspect" overrides "alive", so the refutation has no effect.',
-  fix: 'When an update says that you are suspected or dropped, take its incarnation plus 1 and gossip "alive" with that.',
+  fix: 'When a node learns that it is suspected or dropped at incarnation i, have it gossip "alive" with incarnation i + 1.',
   supersedes: ['returns-with-old-number'],
   evidence(run) {
     const drop = findFalseDrop(run)

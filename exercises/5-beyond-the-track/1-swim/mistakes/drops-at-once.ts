@@ -6,7 +6,7 @@ export const noSuspicionPeriod: Mistake = {
   slug: 'drops-at-once',
   title: 'No suspicion period',
   cause: "A slow node is dropped before it can show that it's alive.",
-  fix: 'Mark an unresponsive node as "suspect", and drop it only if it has not refuted that after 10 s.',
+  fix: 'Mark an unresponsive node as "suspect", and drop it only if it does not refute the suspicion within 10 s.',
   isRefutedBy: (run) => getAllChanges(run).some(({ state }) => state === 'suspect'),
   evidence(run) {
     const drop = findFalseDrop(run)

@@ -7,7 +7,7 @@ export const raisesPeerIncarnation: Mistake = {
   slug: 'raises-for-others',
   title: "A node raises a peer's incarnation",
   cause:
-    "A higher incarnation should prove that a node outlived the suspicion. If a peer raises it, it proves nothing and can override the node's refutation.",
+    "A higher incarnation should prove that a node outlived the suspicion. An incarnation raised by a peer proves nothing, and can override the node's refutation.",
   fix: "Never change a peer's incarnation, whether you suspect it or get an ack. Notify the suspect and let it raise its own.",
   evidence(run) {
     const entry = findForgedIncarnation(run)

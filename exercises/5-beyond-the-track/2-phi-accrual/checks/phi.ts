@@ -64,13 +64,13 @@ export function checkNormalPhi(run: Run): Finding {
   return holds
 }
 
-function normalPhi({ peerState, at, expected }: PhiReading, correction: 0 | 1): number | undefined {
+function normalPhi({ peerState, at, expected }: PhiReading, besselCorrection: 0 | 1): number | undefined {
   if (peerState === undefined || peerState.gaps.length < minGaps) return expected
   const meanGap = mean(peerState.gaps)
   const squares = peerState.gaps.reduce((sum, gap) => sum + (gap - meanGap) ** 2, 0)
   const deviation = Math.max(
     normalModel.minDeviationMs,
-    Math.sqrt(squares / (peerState.gaps.length - correction)),
+    Math.sqrt(squares / (peerState.gaps.length - besselCorrection)),
   )
   const z = (at - peerState.at - meanGap) / deviation
   const tail = gammaTail(0.5, (z * z) / 2) / 2
@@ -135,7 +135,7 @@ function describeMismatch({ node, peer, at, actual, expected }: PhiReading): str
   return `At ${formatTime(at)}, ${node}'s φ for ${peer} should be ${expected === undefined ? 'omitted' : formatNumber(expected)}, but it reported ${formatPhi(actual)}.`
 }
 
-/** Blames the node that computed φ. The finding's `value` is the peer, which the chart follows. */
+/** The finding's `value` selects the peer to show in the chart. */
 function failReading(reading: PhiReading): Finding {
   const { node, peer, at, peerState, reply, expected, actual } = reading
   const gaps = peerState?.gaps ?? []

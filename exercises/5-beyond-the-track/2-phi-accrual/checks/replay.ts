@@ -66,15 +66,8 @@ export function replay(
       for (const peer of trace.plan.nodes) {
         const peerState = tables.get(node)?.get(peer)
         const expected = peerState && computePhi(peerState, at + (clockOffsets.get(node) ?? 0), rules)
-        readings.push({
-          node,
-          peer,
-          at,
-          reply: event,
-          peerState,
-          expected,
-          actual: asRecord(event.body.phi)?.[peer],
-        })
+        const actual = asRecord(event.body.phi)?.[peer]
+        readings.push({ node, peer, at, reply: event, peerState, expected, actual })
       }
     }
   }

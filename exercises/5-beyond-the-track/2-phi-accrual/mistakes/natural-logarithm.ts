@@ -4,7 +4,8 @@ import { detectRuleChange } from '../checks/phi.ts'
 export const naturalLogarithm: Mistake = {
   slug: 'natural-logarithm',
   title: 'φ is 2.3 times too large',
-  cause: 't / m is the negative natural logarithm of the probability of this silence. φ uses base 10.',
-  fix: 'Divide by Math.LN10 as well.',
+  cause:
+    'The elapsed time divided by the mean gap (t / m) gives −ln P, where P is the probability of so long a gap. φ is −log₁₀ P.',
+  fix: 'Divide the result by Math.LN10.',
   evidence: (run) => detectRuleChange(run, 't / m is not divided by ln 10', { divisor: 1 }),
 }

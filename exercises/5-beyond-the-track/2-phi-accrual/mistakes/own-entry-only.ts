@@ -6,13 +6,13 @@ export const ownEntryOnly: Mistake = {
   slug: 'own-entry-only',
   title: "Peers' entries are not relayed",
   cause:
-    'Heartbeats arrive only directly from their source, so in a larger cluster they are rarer and φ rises more slowly.',
+    'Each node sends only its own heartbeat. As the cluster grows, updates become less frequent and φ rises more slowly.',
   fix: 'Send your newest entry for every node, not just your own.',
   evidence(run) {
     if (run.trace.plan.scenario !== 'calm' || checkUpdateInterval(run).kind !== 'fails') return undefined
     const sent = findHeartbeats(run)
     if (sent.length === 0 || sent.some(({ src, body }) => Object.keys(parseTable(body) ?? {}).join() !== src))
       return undefined
-    return `In ${formatAllOf(sent.length, 'table')} the only entry was the sender's.`
+    return `In ${formatAllOf(sent.length, 'table')}, the only entry was the sender's.`
   },
 }

@@ -81,16 +81,16 @@ export function checkSoldOut(run: Run): Finding {
   const [seats, sales] = [countSeats(run), findSales(run)]
   const buys = findBuyRequests(run)
   if (sales.length >= Math.min(seats, buys.length)) return holds
-  const left = seatsLeftAt(run, { id: Number.POSITIVE_INFINITY })
+  const balances = seatsLeftAt(run, { id: Number.POSITIVE_INFINITY })
   const lastSale = sales.at(-1)
   const at = lastSale?.repliedAt ?? 0
   const unserved = buys.filter(({ outcome }) => outcome !== 'sold')
   const laterBuys = unserved.filter(({ invokedAt }) => invokedAt > at)
   const example = laterBuys[0] ?? unserved.at(-1)
-  const areSeatsLost = sum(left.values()) === 0
+  const areSeatsLost = sum(balances.values()) === 0
   const summary = areSeatsLost
     ? `No node had any seats left: transfers lost ${pluralize(seats - sales.length, 'seat')}.`
-    : `Seats left: ${formatSeatCounts(left)}.`
+    : `Seats left: ${formatSeatCounts(balances)}.`
   return fail({
     reason: areSeatsLost ? 'seats-lost' : 'seats-unsold',
     message: `The nodes sold only ${sales.length} of ${pluralize(seats, 'seat')}, then turned away ${pluralize(laterBuys.length, 'buyer')}.`,

@@ -27,24 +27,22 @@ export function findSales(run: Run): BuyRequest[] {
     .sort((a, b) => a.repliedAt - b.repliedAt)
 }
 
-/**
- * A change in a node's balance from `seatsBefore` to `seatsLeft`. `amount` is the seats gained (negative if given away), excluding
- * sales. `claimed` is all sales so far plus all balances, which must never exceed the number of seats.
- */
 export type SeatTransfer = {
   node: string
   at: number
   cause: TraceEvent
+  /** The seats gained, or given away if negative. Excludes sales. */
   amount: number
   seatsBefore: number
   seatsLeft: number
+  /** All sales so far plus all balances. Must never exceed the number of seats. */
   claimed: number
 }
 
 /** Infers transfers from the balances that nodes report after each event. */
 const findBalanceChanges = memoizePerRun(({ trace }: Run): SeatTransfer[] => {
-  const left = new Map<string, number>()
-  const changesByCause = new Map<number, { node: string; left?: number | undefined; sold: number }>()
+  const balances = new Map<string, number>()
+  const changesByCause = new Map<number, { node: string; balance?: number | undefined; sold: number }>()
   for (const event of trace.events) {
     if (event.cause === undefined) continue
     const isSale = event.kind === 'send' && event.body.type === 'buy_ok' && isClient(event.dest)
@@ -52,30 +50,19 @@ const findBalanceChanges = memoizePerRun(({ trace }: Run): SeatTransfer[] => {
     const node = event.kind === 'learn' ? event.node : event.src
     const change = changesByCause.get(event.cause) ?? { node, sold: 0 }
     changesByCause.set(event.cause, change)
-    if (event.kind === 'learn') change.left = getBalance(event)
+    if (event.kind === 'learn') change.balance = getBalance(event)
     else change.sold++
   }
   let totalSold = 0
-  return [...changesByCause].flatMap(([id, { node, left: after, sold }]) => {
+  return [...changesByCause].flatMap(([id, { node, balance, sold }]) => {
     const cause = trace.events[id] as TraceEvent
-    const before = left.get(node) ?? 0
-    const balance = after ?? before
-    left.set(node, balance)
+    const seatsBefore = balances.get(node) ?? 0
+    const seatsLeft = balance ?? seatsBefore
+    balances.set(node, seatsLeft)
     totalSold += sold
-    const amount = balance - before + sold
-    return amount === 0
-      ? []
-      : [
-          {
-            node,
-            at: cause.at,
-            cause,
-            amount,
-            seatsBefore: before,
-            seatsLeft: balance,
-            claimed: totalSold + sum(left.values()),
-          },
-        ]
+    const amount = seatsLeft - seatsBefore + sold
+    const claimed = totalSold + sum(balances.values())
+    return amount === 0 ? [] : [{ node, at: cause.at, cause, amount, seatsBefore, seatsLeft, claimed }]
   })
 })
 
@@ -99,12 +86,12 @@ function isOpenRequest({ index }: Run, cause: TraceEvent): boolean {
 
 /** Each node's reported balance as of the given event. */
 export function seatsLeftAt(run: Run, { id }: { id: number }): Map<string, number> {
-  const left = new Map(run.trace.plan.nodes.map((node) => [node, 0]))
+  const balances = new Map(run.trace.plan.nodes.map((node) => [node, 0]))
   for (const event of run.trace.events) {
     if (event.id > id) break
-    if (event.kind === 'learn') left.set(event.node, getBalance(event) ?? 0)
+    if (event.kind === 'learn') balances.set(event.node, getBalance(event) ?? 0)
   }
-  return left
+  return balances
 }
 
 export function sum(amounts: Iterable<number>): number {

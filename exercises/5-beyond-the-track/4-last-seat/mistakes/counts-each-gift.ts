@@ -6,19 +6,19 @@ export const nonIdempotentTransfers: Mistake = {
   title: 'Transfers are not idempotent',
   cause:
     'Seats are transferred as increments, so a duplicated message creates seats and a lost message destroys them.',
-  fix: "Send the total that you have ever granted to that node. It only grows, so it's safe to resend.",
+  fix: "Send the cumulative number of seats granted to that node. It only grows, so it's safe to resend.",
   evidence: (run) => detectDuplicatedTransfer(run) ?? detectLostTransfer(run),
 }
 
 function detectDuplicatedTransfer(run: Run): string | undefined {
-  const gains = new Map<number, { at: number; amount: number; left: number }>()
+  const gains = new Map<number, { at: number; amount: number; seatsLeft: number }>()
   for (const { node, at, cause, amount, seatsLeft } of findTransfers(run)) {
     if (cause.kind !== 'deliver' || amount <= 0) continue
     const first = gains.get(cause.message)
     // An assignment, unlike an increment, would leave the same balance both times.
-    if (first !== undefined && first.amount === amount && first.left !== seatsLeft)
+    if (first !== undefined && first.amount === amount && first.seatsLeft !== seatsLeft)
       return `A "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src} gave ${node} ${pluralize(first.amount, 'seat')} at ${formatTime(first.at)}. A duplicate arrived at ${formatTime(at)} and added ${amount} more.`
-    gains.set(cause.message, { at, amount, left: seatsLeft })
+    gains.set(cause.message, { at, amount, seatsLeft })
   }
   return undefined
 }

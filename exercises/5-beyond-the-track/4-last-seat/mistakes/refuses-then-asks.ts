@@ -7,7 +7,7 @@ export const rejectsBeforePeersReply: Mistake = {
   title: 'Buyers are rejected before peers reply',
   cause:
     'A node with no seats rejects the buyer and then asks its peers. Their seats arrive too late for that buyer.',
-  fix: 'Ask first and wait for the replies: a buyer waits 1 s. An async handler can await node.rpc before replying.',
+  fix: 'Request seats with node.rpc, and await the replies before responding to the buyer. Buyers time out after 1 s.',
   supersedes: ['shares-stay'],
   evidence(run) {
     for (const buy of findBuyRequests(run)) {

@@ -10,7 +10,7 @@ export const sellsFromFullInventory: Mistake = {
   supersedes: ['gives-and-keeps', 'takes-old-copies', 'shares-stay', 'counts-each-gift', 'refuses-then-asks'],
   evidence(run) {
     const [seats, sales] = [countSeats(run), findSales(run)]
-    const fullShares = [...getInitialShares(run)].filter(([, left]) => left >= seats)
+    const fullShares = [...getInitialShares(run)].filter(([, balance]) => balance >= seats)
     const excessSale = sales[seats]
     if (fullShares.length < 2 || excessSale === undefined) return undefined
     return `${fullShares.length} nodes each started with all ${pluralize(seats, 'seat')}. ${excessSale.node} sold seat ${seats + 1} at ${formatTime(excessSale.repliedAt)}, and sales reached ${sales.length}.`

@@ -12,7 +12,7 @@ export const noRebalancing: Mistake = {
       const rejection = sent.reply?.event
       if (outcome !== 'rejected' || rejection === undefined) continue
       const peersWithSeats = [...seatsLeftAt(run, rejection)].filter(
-        ([other, left]) => other !== node && left > 0,
+        ([other, balance]) => other !== node && balance > 0,
       )
       const hasContactedPeers = run.index.serverMessages.some(
         ({ event }) => event.src === node && event.cause === sent.deliveries[0]?.id,

@@ -2,6 +2,7 @@
 
 export { lgamma } from 'mathjs/number'
 export { biasedShuffleMistake, detectPositionBias, significanceLevel } from '../mistakes/biased-shuffle.ts'
+export { binomialCoefficient, sum } from './arithmetic.ts'
 export { binomialBounds } from './binomial-bounds.ts'
 export { chernoffBound } from './chernoff-bound.ts'
 export { chiSquareCriticalValue } from './chi-square-critical-value.ts'

@@ -152,3 +152,9 @@ export function coerceToOtherType(value: Value): Value | undefined {
   if (typeof value === 'number') return String(value)
   return value.trim() !== '' && Number.isFinite(Number(value)) ? Number(value) : undefined
 }
+
+/** The live nodes that don't have a value at the end of the run. Empty if no node ever stored it. */
+export function findNodesMissingValue({ index }: Run, key: string): string[] {
+  const replicas = index.replicaState.get(key)
+  return replicas === undefined ? [] : [...index.liveNodes].filter((node) => !replicas.holders.has(node))
+}

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { sum } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/statistics.ts'
 import {
   checkUniformPeers,
   countPeerSelections,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/uniform-peers.ts'
+import { sum } from '../../../../lib/grading/checks/statistics/arithmetic.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import {
   buildMeshPlan,

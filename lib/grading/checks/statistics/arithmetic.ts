@@ -1,6 +1,3 @@
-/** A pattern less probable than this under uniform sampling counts as evidence of a mistake. */
-export const significanceLevel = 1e-6
-
 export function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0)
 }
