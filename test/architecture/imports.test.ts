@@ -46,10 +46,12 @@ it('no folder imports from a higher layer', () => {
 })
 
 it.each(Object.entries(allowedImports))('%s imports only from %j', (folder, allowed) => {
-  const own = withinLib.filter(({ from }) => from.startsWith(`lib/${folder}/`) && !entryFiles.includes(from))
-  expect(own.filter(({ to }) => ![folder, ...allowed].some((name) => to.startsWith(`lib/${name}`)))).toEqual(
-    [],
+  const folderImports = withinLib.filter(
+    ({ from }) => from.startsWith(`lib/${folder}/`) && !entryFiles.includes(from),
   )
+  expect(
+    folderImports.filter(({ to }) => ![folder, ...allowed].some((name) => to.startsWith(`lib/${name}`))),
+  ).toEqual([])
 })
 
 it('exercises import lib only through the entry points', () => {

@@ -39,7 +39,7 @@ it('leaks no file from outside a submission', async () => {
   expect(outputs.filter(([, text]) => text?.includes(marker)).map(([name]) => name)).toEqual([])
 })
 
-it("imports a learner's own helpers and packages, but not another learner's program or ours", async () => {
+it("allows imports of a learner's helpers and packages, but not of other submissions or solutions", async () => {
   const cwd = createTempDir({
     'in/ada/src/0.1.ts': reexport('../lib/helper.js'),
     'in/ada/lib/helper.ts': reexport('echo'),

@@ -26,32 +26,34 @@ type ComparisonJson = {
 
 const runJson = async (...args: string[]): Promise<ComparisonJson[]> =>
   JSON.parse(await compare(...args, '--json'))
-const findResult = (entry: ComparisonJson | undefined, trial: string, contender: string) =>
-  entry?.trials.find(({ name }) => name === trial)?.results.find((result) => result.contender === contender)
+const findResult = (comparison: ComparisonJson | undefined, trial: string, contender: string) =>
+  comparison?.trials
+    .find(({ name }) => name === trial)
+    ?.results.find((result) => result.contender === contender)
 
 describe('workbench compare', () => {
-  let entries: ComparisonJson[] = []
+  let comparisons: ComparisonJson[] = []
   let text = ''
 
   beforeAll(async () => {
-    entries = await runJson('--all')
+    comparisons = await runJson('--all')
     text = await compare('spreading', 'push-pull')
   })
 
   it("runs every comparison, and every contender's program exists", () => {
     const files = readdirSync(path.join(repository, 'exercises', 'study', 'comparisons'))
-    expect(entries.map(({ slug }, index) => `${index + 1}-${slug}.ts`).sort()).toEqual(files.sort())
-    for (const { program } of entries.flatMap(({ contenders }) => contenders))
+    expect(comparisons.map(({ slug }, index) => `${index + 1}-${slug}.ts`).sort()).toEqual(files.sort())
+    for (const { program } of comparisons.flatMap(({ contenders }) => contenders))
       expect(existsSync(path.join(repository, program)), program).toBe(true)
   })
 
   it('lists every comparison in its help', async () => {
     const help = await compare('--help')
-    for (const { slug } of entries) expect(help).toMatch(new RegExp(`[\\s,]${slug}\\b`))
+    for (const { slug } of comparisons) expect(help).toMatch(new RegExp(`[\\s,]${slug}\\b`))
   })
 
   it('reports every metric for every contender', () => {
-    for (const { contenders, trials } of entries) {
+    for (const { contenders, trials } of comparisons) {
       for (const { figures, results } of trials) {
         expect(results.map(({ contender }) => contender)).toEqual(contenders.map(({ name }) => name))
         const ids = ['contender', ...figures.map(({ id }) => id)]
@@ -61,13 +63,13 @@ describe('workbench compare', () => {
   })
 
   it('counts 2E − (n − 1) messages for flooding and n − 1 for a tree', () => {
-    const [spreading] = entries
+    const [spreading] = comparisons
     expect(findResult(spreading, 'calm', 'flood')?.messagesPerValue).toBe(2 * 40 - 24)
     expect(findResult(spreading, 'calm', 'tree')?.messagesPerValue).toBe(24)
   })
 
   it('reaches the predicted 84.55% of 25 nodes when forwarding once with fanout 2', () => {
-    const forwarding = entries.find(({ slug }) => slug === 'forwarding')
+    const forwarding = comparisons.find(({ slug }) => slug === 'forwarding')
     const missing = Number(findResult(forwarding, 'calm', 'once to 2')?.copiesMissing)
     const copies = 60 * 25
     // Coverage varies by about 2 nodes per broadcast, so the mean of 60 is within a few percent.
@@ -76,7 +78,7 @@ describe('workbench compare', () => {
   })
 
   it('shows that only designs that retransmit survive a partition', () => {
-    const [spreading] = entries
+    const [spreading] = comparisons
     for (const name of ['flood', 'tree']) {
       expect(findResult(spreading, 'partition', name)).toMatchObject({ equalAgainMs: null })
       expect(findResult(spreading, 'partition', name)?.valuesLost).toBeGreaterThan(0)
@@ -87,14 +89,14 @@ describe('workbench compare', () => {
   })
 
   it('shows that digests save bandwidth when replicas are in sync', () => {
-    const antiEntropy = entries.find(({ slug }) => slug === 'anti-entropy')
+    const antiEntropy = comparisons.find(({ slug }) => slug === 'anti-entropy')
     const idleBytes = (name: string) => Number(findResult(antiEntropy, 'few', name)?.idleBytesPerNodeSecond)
     expect(idleBytes('digest')).toBeLessThan(idleBytes('full state') / 4)
     expect(idleBytes('buckets')).toBeLessThan(idleBytes('full state') / 4)
   })
 
   it('shows how each CRDT set handles removals', () => {
-    const sets = entries.find(({ slug }) => slug === 'crdt-sets')
+    const sets = comparisons.find(({ slug }) => slug === 'crdt-sets')
     const sequentialResult = (name: string) => {
       const result = findResult(sets, 'in-turn', name)
       return { stillThere: result?.stillThere, gone: result?.gone }
@@ -109,7 +111,7 @@ describe('workbench compare', () => {
   })
 
   it('shows that LWW loses writes while version vectors keep siblings', () => {
-    const versions = entries.find(({ slug }) => slug === 'lww-vv')
+    const versions = comparisons.find(({ slug }) => slug === 'lww-vv')
     for (const trial of ['eight', 'skewed']) {
       expect(findResult(versions, trial, 'last writer wins')?.writesLost).toBeGreaterThan(0)
       expect(findResult(versions, trial, 'last writer wins')?.valuesToSettle).toBe(1)
@@ -119,11 +121,11 @@ describe('workbench compare', () => {
   })
 
   it('is deterministic', async () => {
-    expect(await runJson('push-pull')).toEqual(entries.filter(({ slug }) => slug === 'push-pull'))
+    expect(await runJson('push-pull')).toEqual(comparisons.filter(({ slug }) => slug === 'push-pull'))
   })
 
   it('shows that a CRDT set oversells during a partition, unlike quorums and escrow', () => {
-    const seats = entries.find(({ slug }) => slug === 'seats')
+    const seats = comparisons.find(({ slug }) => slug === 'seats')
     const [set, majority, escrow] = ['set', 'majority', 'escrow'].map((name) =>
       findResult(seats, 'cut', name),
     )
@@ -147,7 +149,7 @@ describe('workbench compare', () => {
   it('only lists the comparisons when given no arguments', async () => {
     const { code, stdout, stderr } = await runWorkbench(['compare'])
     expect(code).toBe(0)
-    for (const { slug, title, contenders, trials } of entries) {
+    for (const { slug, title, contenders, trials } of comparisons) {
       expect(stdout).toContain(`${slug}: ${title}\n`)
       expect(stdout).toMatch(new RegExp(`${contenders.length} programs\\D+${trials.length} `))
     }

@@ -12,34 +12,35 @@ import { addFiles } from '../course/track/exercises.ts'
 import { createTempDir, spawnWorkbench, track } from './workbench.ts'
 
 /** A copy of the repository to create tasks in. */
-const copy = createTempDir({ 'test/course/track/task-numbers.test.ts': '' })
+const repoCopy = createTempDir({ 'test/course/track/task-numbers.test.ts': '' })
 const number = `1.${track.tasks.filter(({ subtrack }) => subtrack.number === 1).length + 1}`
-const folder = `1-naive-broadcast/${number.slice(2)}-who-is-it`
-const readFromCopy = (file: string) => readFileSync(path.join(copy, file), 'utf8')
-const dev = (...args: string[]) => spawnWorkbench(['dev', ...args], { installDir: copy })
-const node = (...args: string[]) => execFileSync(process.execPath, args, { cwd: copy, encoding: 'utf8' })
+const folder = `1-naive-broadcast/${number.slice(2)}-node-id`
+const readFromCopy = (file: string) => readFileSync(path.join(repoCopy, file), 'utf8')
+const runDev = (...args: string[]) => spawnWorkbench(['dev', ...args], { installDir: repoCopy })
+const runNode = (...args: string[]) =>
+  execFileSync(process.execPath, args, { cwd: repoCopy, encoding: 'utf8' })
 
 beforeAll(() => {
   const repository = findPackageRoot()
   for (const name of readdirSync(repository)) {
     if (!['.git', 'node_modules', 'test'].includes(name))
-      cpSync(path.join(repository, name), path.join(copy, name), { recursive: true })
+      cpSync(path.join(repository, name), path.join(repoCopy, name), { recursive: true })
   }
-  symlinkSync(path.join(repository, 'node_modules'), path.join(copy, 'node_modules'), 'junction')
+  symlinkSync(path.join(repository, 'node_modules'), path.join(repoCopy, 'node_modules'), 'junction')
 })
 
 describe('dev new', () => {
   const expectRejection = async (taskNumber: string, slug: string) => {
-    const { stderr, ...result } = await dev('new', taskNumber, slug)
+    const { stderr, ...result } = await runDev('new', taskNumber, slug)
     expect(result).toEqual({ code: 2, stdout: '' })
     expect(stderr).toMatch(/^.+\n$/)
     return stderr
   }
 
   it.each([
-    ['1.99', 'who-is-it', number],
-    ['99.1', 'who-is-it', 'subtrack.md'],
-    [number, 'Who is it?', '"Who is it?"'],
+    ['1.99', 'node-id', number],
+    ['99.1', 'node-id', 'subtrack.md'],
+    [number, 'Not a slug', '"Not a slug"'],
     [number, 'batching', '1.4'],
   ])('rejects %s %s with an error that mentions %s', async (taskNumber, slug, detail) => {
     expect(await expectRejection(taskNumber, slug)).toContain(detail)
@@ -47,31 +48,31 @@ describe('dev new', () => {
 
   it("doesn't overwrite existing files", async () => {
     const existing = `solutions/${folder}/solution.ts`
-    addFiles(copy, { [existing]: '// mine\n' })
-    expect(await expectRejection(number, 'who-is-it')).toContain(existing)
+    addFiles(repoCopy, { [existing]: '// mine\n' })
+    expect(await expectRejection(number, 'node-id')).toContain(existing)
     expect(readFromCopy(existing)).toBe('// mine\n')
-    rmSync(path.join(copy, existing))
+    rmSync(path.join(repoCopy, existing))
   })
 })
 
 describe('a scaffolded task', () => {
   beforeAll(async () => {
-    expect(await dev('new', number, 'who-is-it')).toMatchObject({ code: 0, stderr: '' })
-    expect((await dev('check', '--task', number)).stderr).toContain('npm run build')
-    node('bin/build.mjs')
+    expect(await runDev('new', number, 'node-id')).toMatchObject({ code: 0, stderr: '' })
+    expect((await runDev('check', '--task', number)).stderr).toContain('npm run build')
+    runNode('bin/build.mjs')
   })
 
   const taskFolders = ['exercises', 'solutions'].map((area) => `${area}/${folder}`)
   const runDevCheck = async () =>
-    JSON.parse((await dev('check', '--task', number, '--seeds', '1', '--json')).stdout)
+    JSON.parse((await runDev('check', '--task', number, '--seeds', '1', '--json')).stdout)
 
   it('compiles', () => {
-    addFiles(copy, { 'task.json': JSON.stringify({ extends: './tsconfig.json', include: taskFolders }) })
-    expect(node(resolvePackageBin('typescript', 'tsc'), '-p', 'task.json')).toBe('')
+    addFiles(repoCopy, { 'task.json': JSON.stringify({ extends: './tsconfig.json', include: taskFolders }) })
+    expect(runNode(resolvePackageBin('typescript', 'tsc'), '-p', 'task.json')).toBe('')
   })
 
   it('passes the formatter and linter', () => {
-    const output = node(
+    const output = runNode(
       resolvePackageBin('@biomejs/biome', 'biome'),
       'check',
       '--error-on-warnings',
@@ -93,7 +94,7 @@ describe('a scaffolded task', () => {
   })
 
   it('fails dev check if a mistake has no program, or a program has no mistake', async () => {
-    const program = (slug: string) => path.join(copy, 'solutions', folder, 'mistakes', `${slug}.ts`)
+    const program = (slug: string) => path.join(repoCopy, 'solutions', folder, 'mistakes', `${slug}.ts`)
     renameSync(program('always-first-node'), program('undeclared'))
     const { mistakes } = await runDevCheck()
     renameSync(program('undeclared'), program('always-first-node'))
@@ -104,25 +105,25 @@ describe('a scaffolded task', () => {
   })
 
   it('is complete once every lint problem is fixed', () => {
-    const loadTask = () => requireTask(loadTrack(copy), number, copy)
+    const loadTask = () => requireTask(loadTrack(repoCopy), number, repoCopy)
     const checks = [{ name: 'Replies to every request' }, { name: 'Replies with its own node ID' }]
     const lint = (...extraChecks: typeof checks) =>
-      lintTask(copy, loadTrack(copy), loadTask(), [...checks, ...extraChecks])
-    const write = (file: string, text: string) => addFiles(copy, { [file]: text })
+      lintTask(repoCopy, loadTrack(repoCopy), loadTask(), [...checks, ...extraChecks])
+    const write = (file: string, text: string) => addFiles(repoCopy, { [file]: text })
     const taskFile = `exercises/${folder}/task.md`
     const addTaskTo = (file: string) =>
       write(file, readFromCopy(file).replace(/^tasks: .*/m, `$&, ${number}`))
     const fixes = [
       () => {
-        for (const [file, text] of buildTaskScaffold(copy, loadTask()))
-          write(path.relative(copy, file), `${text}\n`)
+        for (const [file, text] of buildTaskScaffold(repoCopy, loadTask()))
+          write(path.relative(repoCopy, file), `${text}\n`)
       },
       () => write(`exercises/${folder}/hints.md`, hints),
       () => write(`solutions/${folder}/variants/one.ts`, ''),
       () => write(`solutions/${folder}/variants/two.js`, ''),
       () => addTaskTo('exercises/study/interview.md'),
       () => addTaskTo('exercises/study/concepts.md'),
-      // Adds a dependency, and also an untested number for the next fix to cover.
+      // Adds a dependency. The "12.75" causes a new lint problem (an untested number), which the next fix resolves.
       () =>
         write(taskFile, readFromCopy(taskFile).replace('\n---\n', '\nbuilds: 1.1\n---\nIt takes 12.75 s.\n')),
       () => write('test/course/track/task-numbers.test.ts', `'${number}'`),
@@ -134,7 +135,7 @@ describe('a scaffolded task', () => {
     }
     expect(lint()).toEqual([])
     expect(lint({ name: 'Undocumented check' })).toEqual([expect.stringContaining('Undocumented check')])
-    rmSync(path.join(copy, 'solutions', folder, 'mistakes'), { recursive: true })
+    rmSync(path.join(repoCopy, 'solutions', folder, 'mistakes'), { recursive: true })
     expect(lint()).toHaveLength(1)
   })
 })

@@ -42,7 +42,7 @@ describe('explore', () => {
   it('explores the same schedules if the program keeps its state in a global', async () => {
     const withGlobalState = patchSolution(
       'const elements = new Set<Element>()',
-      'const elements = (globalThis.kept ??= new Set())',
+      'const elements = (globalThis.state ??= new Set())',
     )
     const getVerifiedSizes = async (file: string) => {
       const args = '--nodes 2 --values 1 --faults 0 --seconds 100 --json'.split(' ')
@@ -84,10 +84,10 @@ describe('the model-checking star', () => {
   it('is withheld from a passing program whose bug only shows with two nodes', async () => {
     const greetsOnce = patchSolution(
       /node\.every\(gossipIntervalMs, \(\) => \{\s+for \(const peer of node\.peers\)/,
-      `const met = new Set()
-       node.on('hello', (_, { src }) => void met.add(src))
+      `const greeted = new Set()
+       node.on('hello', (_, { src }) => void greeted.add(src))
        for (const peer of node.peers) node.send(peer, { type: 'hello' })
-       node.every(gossipIntervalMs, () => { for (const peer of met)`,
+       node.every(gossipIntervalMs, () => { for (const peer of greeted)`,
     )
     const star = await gradeStar(greetsOnce)
     expect(star).toMatchObject({ verdict: 'passed', stars: 0, status: 'failed' })
@@ -101,10 +101,8 @@ describe('the model-checking star', () => {
 
 /** Writes a copy of the 4.1 solution with one replacement, and returns its path. */
 function patchSolution(from: string | RegExp, to: string): string {
-  const [file, source] = [
-    path.join(createTempDir(), 'program.ts'),
-    readFileSync(gsetProgram('solution'), 'utf8'),
-  ]
+  const file = path.join(createTempDir(), 'program.ts')
+  const source = readFileSync(gsetProgram('solution'), 'utf8')
   expect(source).toMatch(from)
   writeFileSync(file, source.replace(from, to))
   return file

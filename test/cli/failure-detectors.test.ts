@@ -16,7 +16,7 @@ it.each([
     const checks: CheckResult[] = JSON.parse(stdout).reports[0].checks
     const failure = checks.find((check) => check.reason === reason)
     expect(findCauseStep(failure?.steps ?? [])?.node).toBe(observer)
-    // The chart follows the member in `value`.
+    // The report uses `value` to choose which member to chart.
     expect(failure?.value).toBe(member)
   },
 )

@@ -16,9 +16,9 @@ function testBroadcast(source: string, ...flags: string[]) {
   })
 }
 
-const sendToAll = `const spread = (value) => node.peers.forEach((peer) => node.send(peer, { type: 'gossip', value, by: node.id }));`
+const sendToAll = `const spread = (value) => node.peers.forEach((peer) => node.send(peer, { type: 'gossip', value, sender: node.id }));`
 const forwardsDuplicates = `${sendToAll} node.on('gossip', ({ value }) => spread(value))`
-const repliesToReplies = `${sendToAll} node.on('gossip', ({ by }) => { node.send(by, { type: 'gossip', by: node.id }) })`
+const repliesToReplies = `${sendToAll} node.on('gossip', ({ sender }) => { node.send(sender, { type: 'gossip', sender: node.id }) })`
 
 it.each([
   ['forwards duplicates', forwardsDuplicates, []],
@@ -27,8 +27,8 @@ it.each([
   [
     'loops with a hop counter',
     repliesToReplies
-      .replace('{ by }', '{ by, value }')
-      .replace("'gossip', by", "'gossip', value: value + 1, by"),
+      .replace('{ sender }', '{ sender, value }')
+      .replace("'gossip', sender", "'gossip', value: value + 1, sender"),
     [],
   ],
 ])('stops a node that %s, and shows the loop', async (_, program, flags) => {
@@ -46,16 +46,16 @@ it('stops a message storm deterministically', async () => {
 it.each([
   [
     'retries all at once',
-    'for (let round = 0; round < 40; round++) for (const value of own) send(peer, value)',
+    'for (let round = 0; round < 40; round++) for (const value of localValues) send(peer, value)',
   ],
   [
     'drains a queue with sequential RPCs',
-    'for (let round = 0; round < 40; round++) for (const value of own) await send(peer, value, round)',
+    'for (let round = 0; round < 40; round++) for (const value of localValues) await send(peer, value, round)',
   ],
 ])("doesn't report a storm for a node that %s", async (_, sendLoop) => {
   const { stdout } = await testBroadcast(
-    `const own = []
-    const spread = (value) => own.push(value)
+    `const localValues = []
+    const spread = (value) => localValues.push(value)
     const send = (peer, value, round = 0) => node.rpc(peer, { type: 'gossip', value, round })
     node.on('gossip', ({ value }) => { known.add(value); return { type: 'gossip_ok' } })
     setTimeout(() => node.peers.forEach(async (peer) => { ${sendLoop} }), 11_000)`,

@@ -27,7 +27,7 @@ it('speaks the Maelstrom protocol until stdin closes', async () => {
     { type: 'broadcast', message: 'ü' },
     { type: 'read' },
     { type: 'broadcast' },
-    { type: 'unheard-of' },
+    { type: 'unsupported' },
   )
   const reply = (in_reply_to: number, body: object) => ({
     src: 'n1',
@@ -41,29 +41,29 @@ it('speaks the Maelstrom protocol until stdin closes', async () => {
     reply(2, { type: 'broadcast_ok' }),
     reply(3, { type: 'read_ok', messages: ['ü'] }),
     reply(4, { type: 'error', code: 12, text: expect.stringContaining('"message"') }),
-    reply(5, { type: 'error', code: 10, text: expect.stringContaining('unheard-of') }),
+    reply(5, { type: 'error', code: 10, text: expect.stringContaining('unsupported') }),
   ])
   expect([stderr, code]).toEqual(['', 0])
 })
 
 it('times out RPCs in real time and logs to stderr', async () => {
   const file = writeProgram(`export default function (node) {
-  console.log('begins', node.id)
+  console.log('started', node.id)
   setInterval(() => {}, 1)
-  node.rpc('n2', { type: 'hello' }, { timeoutMs: 5 }).catch(({ code }) => node.send('n2', { type: 'late', code }))
+  node.rpc('n2', { type: 'hello' }, { timeoutMs: 5 }).catch(({ code }) => node.send('n2', { type: 'timed_out', code }))
 }`)
   const child = startWorkbench(['node', '1.1', '--file', file], { stdio: 'pipe' })
   const exited = waitForExit(child)
   child.stdin?.write(
     `${JSON.stringify({ src: 'c1', dest: 'n1', body: { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1', 'n2'] } })}\n`,
   )
-  child.stdout?.on('data', (text: string) => text.includes('late') && child.stdin?.end())
+  child.stdout?.on('data', (text: string) => text.includes('timed_out') && child.stdin?.end())
   const { stdout, stderr, code } = await exited
   expect(stdout.split('\n').filter((line) => line.includes('n2'))).toEqual([
     '{"src":"n1","dest":"n2","body":{"type":"hello","msg_id":1}}',
-    '{"src":"n1","dest":"n2","body":{"type":"late","code":0}}',
+    '{"src":"n1","dest":"n2","body":{"type":"timed_out","code":0}}',
   ])
-  expect([stderr, code]).toEqual(['begins n1\n', 0])
+  expect([stderr, code]).toEqual(['started n1\n', 0])
 })
 
 it.each([

@@ -47,7 +47,7 @@ it.each(Object.entries(pipelines))(
     const bin = join(folder, 'node_modules', '.bin')
     mkdirSync(bin, { recursive: true })
     symlinkSync(executable, join(bin, 'workbench'))
-    const shell = (command: string, env = {}) => {
+    const runShell = (command: string, env = {}) => {
       const path = `${bin}${delimiter}${process.env.PATH}`
       return promisify(execFile)('sh', ['-c', command], {
         cwd: folder,
@@ -56,10 +56,13 @@ it.each(Object.entries(pipelines))(
     }
     await Promise.all(
       shards.map((shard) =>
-        shell(grade.replaceAll(/\$\{\{ matrix.part }}/g, `${shard}`).replace(/^npx /, ''), getJobEnv(shard)),
+        runShell(
+          grade.replaceAll(/\$\{\{ matrix.part }}/g, `${shard}`).replace(/^npx /, ''),
+          getJobEnv(shard),
+        ),
       ),
     )
-    await shell(merge)
+    await runShell(merge)
     const rows = readFileSync(join(folder, 'report', 'grades.csv'), 'utf8').split('\n')
     expect(rows.slice(1).map((row) => row.split(',').slice(0, 3))).toEqual([
       [learner, '1.1', 'build-error'],

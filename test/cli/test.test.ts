@@ -26,11 +26,11 @@ it('injects a partition even in a short test, and explains the lost value', asyn
 
 it('enforces --availability', async () => {
   const cwd = createTempDir({
-    'some.js': `export default (node) => node.on('echo', ({ echo }) =>
-      node.id === 'n0' ? { type: 'error', code: 11, text: 'not here' } : { type: 'echo_ok', echo })`,
+    'node.js': `export default (node) => node.on('echo', ({ echo }) =>
+      node.id === 'n0' ? { type: 'error', code: 11, text: 'unavailable' } : { type: 'echo_ok', echo })`,
   })
   const testWithAvailability = (availability: string) =>
-    runWorkbench(['test', '-w', 'echo', '--bin', 'some.js', '--availability', availability], { cwd })
+    runWorkbench(['test', '-w', 'echo', '--bin', 'node.js', '--availability', availability], { cwd })
   expect((await testWithAvailability('0.7')).code).toBe(0)
   expect((await testWithAvailability('total')).code).toBe(1)
 })
@@ -53,12 +53,12 @@ it('fails a node that rejects every write, and shows its error and log', async (
   const { stdout, stderr, code } = await testCounter(
     `export default (node) => {
       node.on('read', () => ({ type: 'read_ok', value: 0 }))
-      node.on('add', () => { node.log('no luck'); throw node.error(11, 'try later') })
+      node.on('add', () => { node.log('rejecting'); throw node.error(11, 'try later') })
     }`,
     '--log-stderr',
   )
   expect(collapseWhitespace(stdout)).toMatch(/error 11.*try later/)
-  expect(stderr).toContain('n0: no luck\n')
+  expect(stderr).toContain('n0: rejecting\n')
   expect(code).toBe(1)
 })
 

@@ -60,7 +60,7 @@ export function createLwwStore(overrides: LwwStoreOverrides = {}): ProgramMain {
     })
     node.on('kv_read', ({ key }) => {
       const entry = readEntry(stored.get(key), key)
-      if (entry === undefined) throw node.error(20, 'nothing there')
+      if (entry === undefined) throw node.error(20, 'key does not exist')
       return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
     })
     node.on('kv_merge', ({ entries }) => {
@@ -124,7 +124,7 @@ export function runLwwStore(
 
 const partition: Fault = {
   kind: 'partition',
-  name: 'apart',
+  name: 'halves',
   from: 0,
   to: 7000,
   links: partitionBetween(['n1'], ['n2']),

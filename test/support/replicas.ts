@@ -10,7 +10,7 @@ import { simulateProgram } from './run.ts'
 
 // State-based replicas with correct and buggy merge functions, for testing the merge-law checks.
 
-export type MergeFunction = (mine: Value[], theirs: Value[]) => Value[]
+export type MergeFunction = (local: Value[], remote: Value[]) => Value[]
 
 /** `view` maps the replica's state to the elements that a read returns. */
 function createReplica(
@@ -59,7 +59,7 @@ export const arbitraryStates: fc.Arbitrary<Value[][]> = fc.array(
   { minLength: 2, maxLength: 4 },
 )
 
-const union: MergeFunction = (mine, theirs) => [...new Set([...mine, ...theirs])]
+const union: MergeFunction = (local, remote) => [...new Set([...local, ...remote])]
 
 const isTombstone = (value: Value) => String(value).startsWith('-')
 
@@ -68,22 +68,22 @@ const withoutRemoved = (state: Value[]) =>
   state.filter((value) => !isTombstone(value) && !state.includes(`-${String(value).slice(1)}`))
 
 /** Buggy: discards a tombstone as soon as it has removed its element. */
-const mergeAndDropTombstones: MergeFunction = (mine, theirs) => {
-  const all = union(mine, theirs)
+const mergeAndDropTombstones: MergeFunction = (local, remote) => {
+  const all = union(local, remote)
   return withoutRemoved(all).concat(
     all.filter((value) => isTombstone(value) && !all.includes(`+${String(value).slice(1)}`)),
   )
 }
 
 /** A max register, ordered by JSON encoding. */
-const keepMax: MergeFunction = (mine, theirs) => {
-  const [max] = [...mine, ...theirs].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? 1 : -1))
+const keepMax: MergeFunction = (local, remote) => {
+  const [max] = [...local, ...remote].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? 1 : -1))
   return max === undefined ? [] : [max]
 }
 
 export const correctReplicas: { [name: string]: ProgramMain } = {
   'a union': createReplica(union),
-  'a union of reversed lists': createReplica((mine, theirs) => union([...theirs].reverse(), mine)),
+  'a union of reversed lists': createReplica((local, remote) => union([...remote].reverse(), local)),
   'a union with tombstones': createReplica(union, withoutRemoved),
   'a max register': createReplica(keepMax),
   'an always-empty set': createReplica(() => []),
@@ -91,16 +91,16 @@ export const correctReplicas: { [name: string]: ProgramMain } = {
 
 export const buggyReplicas: { [name: string]: ProgramMain } = {
   'discarded tombstones': createReplica(mergeAndDropTombstones, withoutRemoved),
-  'last merge wins': createReplica((_, theirs) => theirs),
-  'first merge wins': createReplica((mine, theirs) => (mine.length > 0 ? mine : theirs)),
-  'a set capped at three elements': createReplica((mine, theirs) => union(mine, theirs).slice(0, 3)),
-  'a symmetric difference': createReplica((mine, theirs) => [
-    ...mine.filter((value) => !theirs.includes(value)),
-    ...theirs.filter((value) => !mine.includes(value)),
+  'last merge wins': createReplica((_, remote) => remote),
+  'first merge wins': createReplica((local, remote) => (local.length > 0 ? local : remote)),
+  'a set capped at three elements': createReplica((local, remote) => union(local, remote).slice(0, 3)),
+  'a symmetric difference': createReplica((local, remote) => [
+    ...local.filter((value) => !remote.includes(value)),
+    ...remote.filter((value) => !local.includes(value)),
   ]),
   'a count': createReplica(
-    (mine, theirs) => [...mine, ...theirs],
+    (local, remote) => [...local, ...remote],
     (state) => [state.length],
   ),
-  'larger state wins': createReplica((mine, theirs) => (theirs.length > mine.length ? theirs : mine)),
+  'larger state wins': createReplica((local, remote) => (remote.length > local.length ? remote : local)),
 }

@@ -15,16 +15,16 @@ import { statePath, type Workspace } from '../../../lib/course/workspace/workspa
 import { setUpWorkspace } from './fixture.ts'
 
 /** For a longer stress test, run with KILLS=200. */
-const kills = Number(process.env.KILLS ?? 10)
+const killCount = Number(process.env.KILLS ?? 10)
 const rng = xoroshiro128plus(20_260_101)
 
 describe('a writer killed at a random time', () => {
   it(
-    `loses no recorded attempts and leaves no partial files (${kills} kills)`,
+    `loses no recorded attempts and leaves no partial files (${killCount} kills)`,
     async () => {
       const { workspace, root } = setUpWorkspace()
       const writer = await bundleWriter(root)
-      for (let kill = 0; kill < kills; kill++) {
+      for (let kill = 0; kill < killCount; kill++) {
         const firstSeed = kill * 100_000
         const child = spawnWriter(writer, workspace, [firstSeed])
         const recorded = await killAfter(child, {
@@ -41,7 +41,7 @@ describe('a writer killed at a random time', () => {
         expect(tempFiles.filter((name) => !name.startsWith(`${child.pid}-`))).toEqual([])
       }
     },
-    10_000 + kills * 3_000,
+    10_000 + killCount * 3_000,
   )
 })
 

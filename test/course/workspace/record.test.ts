@@ -92,7 +92,7 @@ describe('the journal', () => {
     '{"kind":"attempt","task":"__proto__","at":"x","verdict":"passed","stars":1,"seed":1}',
     '{"kind":"attempt","task":"1.1","at":"x","verdict":"passed","stars":-1,"seed":1}',
     '{"kind":"hint","task":"1.1","at":"x"}',
-    '{"kind":"of a newer version","task":"1.1","at":"x"}',
+    '{"kind":"future-kind","task":"1.1","at":"x"}',
   ])('skips an unrecognized line: %s', (line) => {
     const { workspace } = setUpWorkspace()
     appendFileSync(journalFile(workspace), `${line}\n`)

@@ -21,7 +21,7 @@ const nodes = ['n1', 'n2', 'n3', 'n4']
 const writes = [broadcast(1000, 'n1', 1001, 'c1'), broadcast(2000, 'n2', 1002, 'c2')]
 const partition: Fault = {
   kind: 'partition',
-  name: 'alone',
+  name: 'n4 isolated',
   from: 1500,
   to: 4000,
   links: isolateNode(nodes, 'n4'),
@@ -31,11 +31,11 @@ const crash: Fault = { kind: 'crash', node: 'n4', at: 3000, restartAt: 4000 }
 /** Sends its full state to every peer every 500 ms. */
 const gossiper = (node: Node) => {
   const seen = installBroadcastHandlers(node)
-  node.on('all', ({ messages }) => {
+  node.on('sync', ({ messages }) => {
     for (const message of messages) seen.add(message)
   })
   node.every(500, () => {
-    for (const peer of node.peers) node.send(peer, { type: 'all', messages: [...seen] })
+    for (const peer of node.peers) node.send(peer, { type: 'sync', messages: [...seen] })
   })
 }
 

@@ -27,7 +27,7 @@ const sequential = [op(100, 'n1', 'add', 'c1'), op(1000, 'n2', 'remove', 'c2'), 
 const concurrent = [op(100, 'n1', 'add', 'c1'), op(2000, 'n2', 'remove', 'c2'), op(2300, 'n1', 'add', 'c3')]
 const partition: Fault = {
   kind: 'partition',
-  name: 'cut',
+  name: 'halves',
   from: 1500,
   to: 3000,
   links: [

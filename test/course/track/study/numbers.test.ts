@@ -75,7 +75,7 @@ function computeClaims(): string[] {
     `raises the fanout by only ln 10 ≈ ${Math.LN10.toFixed(1)}`,
     // The same command with --loss 0.1
     `Each sender reaches ${1 - 0.1}·K`,
-    // npx workbench fanout --nodes 25 --target 0.99 --rounds 5, and 7
+    // npx workbench fanout --nodes 25 --target 0.99 --rounds 5 (or --rounds 7)
     `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds with probability ${fiveRounds.deliveryAt(3).reach.pAll.toFixed(4)}`,
     `the formula's ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} beside it`,
     `missing any of the ${25 - 1} peers is up to ${25 - 1} times`,
@@ -216,9 +216,9 @@ describe("numbers in a compared program's description appear in its source", asy
 
   it.each(contenders.map(({ name, description, program }) => [name, description, program]))(
     '%s: %s',
-    (_, what, program) => {
+    (_, description, program) => {
       const source = readFileSync(join(root, program), 'utf8')
-      const digits = what.replace('5×5 grid', '').match(/\bn?\d+\b/g) ?? []
+      const digits = description.replace('5×5 grid', '').match(/\bn?\d+\b/g) ?? []
       expect(digits.filter((digit) => !source.includes(digit))).toEqual([])
     },
   )
