@@ -1,6 +1,6 @@
 /**
  * Escapes control characters and GitHub Actions workflow commands (`::` at the start of a line, `##[` anywhere).
- * JSON keeps its data: no line of it starts with `::`, and the rest occurs only in strings and becomes `\uXXXX`.
+ * Escaped JSON parses to the same data, because matches occur only inside strings and become `\uXXXX`.
  */
 export function escapeOutput(text: string, allow: AllowedSequences = 'none'): string {
   return text

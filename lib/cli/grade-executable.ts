@@ -8,6 +8,7 @@ import { loadGrader } from '../grading/grade/load-grader.ts'
 import { defaultSeed, isPassed } from '../grading/submission/grade-submission.ts'
 import { resolveCommand } from '../runtime/process/resolve-command.ts'
 import type { SpawnCommand } from '../runtime/process/subprocess.ts'
+import { emptySourceMap } from '../runtime/sandbox/source-location.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import type { Invocation } from './command.ts'
 import { showProgress } from './grading-progress.ts'
@@ -52,14 +53,4 @@ function identifyProgram({ program, args, cwd }: SpawnCommand) {
     program
   const code = createHash('sha256').update(readFileSync(file)).update(JSON.stringify(args)).digest('hex')
   return { file, bundled: { kind: 'built' as const, bundle: { file, code, sourceMap: emptySourceMap } } }
-}
-
-const emptySourceMap = {
-  version: 3,
-  sources: [],
-  names: [],
-  mappings: '',
-  file: '',
-  sourceRoot: '',
-  sourcesContent: [],
 }

@@ -20,6 +20,7 @@ export function createReporter({ options, context }: Invocation): Reporter | und
     const reports: object[] = []
     return {
       async add({ report }, extras) {
+        // `landmarks` is the legacy JSON key for the reference comparison.
         reports.push({ ...report, landmarks: extras?.references, benchmark: extras?.benchmark })
       },
       async print() {

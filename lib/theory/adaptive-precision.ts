@@ -1,6 +1,5 @@
 import type { ReachStats } from './gossip-params.ts'
 
-/** `finalReach` is the reach after the final round, and `prunedProbability` is the total probability mass pruned. */
 export type PrunedResult<Result> = { result: Result; finalReach: ReachStats; prunedProbability: number }
 
 /** The maximum relative error that pruning may cause in pMiss and pAll. */

@@ -32,7 +32,7 @@ export function solveToExtinction(
       if (distribution.multiplications > budget) return undefined
     }
     ended[0] = distribution.take(0)
-    const last = summarizeReach(ended)
-    return { result: last, finalReach: last, prunedProbability: distribution.dropped }
+    const finalReach = summarizeReach(ended)
+    return { result: finalReach, finalReach, prunedProbability: distribution.dropped }
   })
 }

@@ -41,8 +41,8 @@ export function findMinFanout(goal: ReachGoal): MinFanoutResult {
   }
   const minFanout = search(exact)
   // Reports show the answer and the fanout below it, so both must be exact.
-  const shown = minFanout ?? max
-  if (minFanout !== undefined && exact(shown) && exact(Math.max(min, shown - 1)))
+  const reportedFanout = minFanout ?? max
+  if (minFanout !== undefined && exact(reportedFanout) && exact(Math.max(min, reportedFanout - 1)))
     return { minFanout, method: 'exact', deliveryAt: (fanout) => exact(fanout) ?? hybrid(fanout) }
   return { minFanout: search(hybrid) ?? null, method: 'hybrid', deliveryAt: hybrid }
 }

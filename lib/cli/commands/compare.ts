@@ -11,7 +11,7 @@ import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { renameKeys } from '../rename-keys.ts'
 
-const jsonFieldNames = { description: 'what', incrementTimes: 'moments', partitions: 'cuts' }
+const legacyJsonKeys = { description: 'what', incrementTimes: 'moments', partitions: 'cuts' }
 
 export async function run(invocation: Invocation): Promise<number> {
   const { options, context } = invocation
@@ -65,7 +65,7 @@ function toJson({ slug, title, question, seed, contenders, trials }: ComparisonR
     title,
     question,
     seed,
-    contenders: renameKeys(contenders, jsonFieldNames),
+    contenders: renameKeys(contenders, legacyJsonKeys),
     trials: trials.map(({ name, title, metrics, rows, chart }) => ({
       name,
       title,
@@ -74,7 +74,7 @@ function toJson({ slug, title, question, seed, contenders, trials }: ComparisonR
         contender: contenders[index]?.name,
         ...Object.fromEntries(metrics.map(({ id }, column) => [id, row[column] ?? null])),
       })),
-      chart: renameKeys(chart, jsonFieldNames),
+      chart: renameKeys(chart, legacyJsonKeys),
     })),
   }
 }

@@ -10,8 +10,8 @@ import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { renameKeys } from '../rename-keys.ts'
 
-const jsonFieldNames = { failedAsExpected: 'asMeant', diagnoses: 'named_as', isDiagnosed: 'named' }
-const confusionJsonFieldNames = { isAllCorrect: 'clear', diagnoses: 'named', isCorrect: 'right' }
+const legacyJsonKeys = { failedAsExpected: 'asMeant', diagnoses: 'named_as', isDiagnosed: 'named' }
+const legacyConfusionKeys = { isAllCorrect: 'clear', diagnoses: 'named', isCorrect: 'right' }
 
 export async function run({ options, context }: Invocation): Promise<number> {
   const { cwd, now, notify, print, signal } = context
@@ -36,8 +36,8 @@ export async function run({ options, context }: Invocation): Promise<number> {
   })
   signal.throwIfAborted()
   if (options.json) {
-    const confusion = renameKeys(report.confusion, confusionJsonFieldNames)
-    context.printJson(renameKeys({ ...report, confusion }, jsonFieldNames))
+    const confusion = renameKeys(report.confusion, legacyConfusionKeys)
+    context.printJson(renameKeys({ ...report, confusion }, legacyJsonKeys))
   } else print(...renderDevCheck(report, root, context.style))
   return report.ok ? 0 : 1
 }

@@ -11,7 +11,7 @@ import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { renameKeys } from '../rename-keys.ts'
 
-const jsonFieldNames = { passingSeeds: 'passedWith', passRateUpperBound: 'atMost' }
+const legacyJsonKeys = { passingSeeds: 'passedWith', passRateUpperBound: 'atMost' }
 
 export async function run({ args: files, options, context }: Invocation): Promise<number> {
   const { cwd, now, notify, print, signal, style } = context
@@ -32,7 +32,7 @@ export async function run({ args: files, options, context }: Invocation): Promis
     signal.throwIfAborted()
   }
   const anyPassed = results.some((result) => result.passed > 0)
-  if (options.json) context.printJson(renameKeys(results, jsonFieldNames))
+  if (options.json) context.printJson(renameKeys(results, legacyJsonKeys))
   else
     print(
       ...renderTable({ head, rows: results.map(toRow), align: ['left', 'left'] }, style.width, style.paint),

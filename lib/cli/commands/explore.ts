@@ -10,7 +10,7 @@ import { printReport } from '../print-report.ts'
 import { renameKeys } from '../rename-keys.ts'
 import { createStatusLine } from '../status-line.ts'
 
-const jsonFieldNames = {
+const legacyJsonKeys = {
   canDrop: 'loses',
   canDuplicate: 'doubles',
   maxExtraDelayMs: 'lateMs',
@@ -19,7 +19,7 @@ const jsonFieldNames = {
   countsRetries: 'countsTries',
   maxMessagesPerLink: 'messages',
 }
-const jsonEndNames = { complete: 'all', counterexample: 'breaks', timeout: 'time', error: 'broken' }
+const legacyEndNames = { complete: 'all', counterexample: 'breaks', timeout: 'time', error: 'broken' }
 
 export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
   const task = resolveTask(name, context)
@@ -53,9 +53,9 @@ function toJson(
     version: 1,
     task: number,
     file,
-    model: renameKeys(model, jsonFieldNames),
+    model: renameKeys(model, legacyJsonKeys),
     finished,
-    end: end === undefined ? 'build-error' : jsonEndNames[end.kind],
+    end: end === undefined ? 'build-error' : legacyEndNames[end.kind],
     report: gradeResult?.report,
   }
   if (end?.kind !== 'counterexample')

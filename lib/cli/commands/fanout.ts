@@ -95,6 +95,7 @@ async function findExactFraction(
   return computeExactFraction(query, rounds)
 }
 
+/** The JSON format calls the error bounds `promise`, and the single-sender miss probability `independent`. */
 function fanoutToJson(
   query: MinFanoutQuery,
   { minFanout, method }: MinFanoutResult,

@@ -55,9 +55,9 @@ export async function run(invocation: Invocation): Promise<number> {
     context.signal.throwIfAborted()
     const { verdict } = result.report
     const ranToCompletion = verdict === 'passed' || verdict === 'violated'
-    return { submission, graded: result, extras: ranToCompletion && extras !== undefined ? await extras : {} }
+    return { submission, result, extras: ranToCompletion && extras !== undefined ? await extras : {} }
   })
-  for await (const { submission, graded: result, extras } of results) {
+  for await (const { submission, result, extras } of results) {
     const recordError = tryToRecord(submission, result, seed, context)
     if (recordError !== undefined) recordErrors.push(recordError)
     const { report, featuredRun } = result

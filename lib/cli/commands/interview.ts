@@ -1,6 +1,7 @@
-import { type InterviewQuestion, loadInterviewQuestions } from '../../course/track/study/interview.ts'
+import { loadInterviewQuestions } from '../../course/track/study/interview.ts'
+import { toShuffled } from '../../grading/scenarios/sampling.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { createRng, type Rng } from '../../simulator/random.ts'
+import { createRng } from '../../simulator/random.ts'
 import { renderQuestionWithAnswer } from '../../ui/text/study/question-text.ts'
 import type { Invocation } from '../command.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../study.ts'
@@ -17,15 +18,10 @@ export async function run(invocation: Invocation): Promise<number> {
         '--practice needs a terminal. Omit it to print a question and answer.',
       )
     const { runPracticeSession } = await import('../practice.ts')
-    await runPracticeSession(shuffle(questions, rng), context)
+    await runPracticeSession(toShuffled(rng, questions), context)
     return 0
   }
-  const selected = scope.task || options.all ? questions : shuffle(questions, rng).slice(0, 1)
+  const selected = scope.task || options.all ? questions : toShuffled(rng, questions).slice(0, 1)
   await printEntries(selected, renderQuestionWithAnswer, invocation)
   return 0
-}
-
-function shuffle(questions: InterviewQuestion[], rng: Rng): InterviewQuestion[] {
-  const rest = [...questions]
-  return questions.flatMap(() => rest.splice(Math.floor(rng() * rest.length), 1))
 }

@@ -12,7 +12,7 @@ import { openSandbox } from '../open-sandbox.ts'
 import type { CliOptions } from '../options.ts'
 import { renameKeys } from '../rename-keys.ts'
 
-const jsonFieldNames = {
+const legacyJsonKeys = {
   outcome: 'fate',
   receivedAt: 'takenAt',
   localTime: 'clock',
@@ -80,7 +80,7 @@ function toJson({ config, stores, outcomes }: LwwDemo, lossStats: LostWriteStats
   return {
     ...config,
     files: { lww: stores.lww.file, vv: stores.vv.file },
-    race: renameKeys({ lww, vv }, jsonFieldNames),
+    race: renameKeys({ lww, vv }, legacyJsonKeys),
     losses: { trials, replicas: lossReplicas, writesPerClient: lossWrites, cells: lossStats },
   }
 }

@@ -12,7 +12,7 @@ import type { CliContext } from '../context.ts'
 import { renameKeys } from '../rename-keys.ts'
 import { parseSimulationRequest } from '../simulation-request.ts'
 
-const jsonFieldNames = {
+const legacyJsonKeys = {
   direction: 'way',
   feedbackMode: 'when',
   stopRule: 'stop',
@@ -64,7 +64,7 @@ async function printRumor(
   context: CliContext,
 ): Promise<void> {
   const result = await runToCompletion(new RumorSimulation(rumor).cycles(createRng(seed, 'rumor')), context)
-  if (json) context.printJson(renameKeys({ ...rumor, seed, ...result }, jsonFieldNames))
+  if (json) context.printJson(renameKeys({ ...rumor, seed, ...result }, legacyJsonKeys))
   else {
     const { renderRumor } = await import('../../ui/text/epidemic/rumor-text.ts')
     context.print(...renderRumor(rumor, seed, result, context.style))
@@ -75,7 +75,7 @@ async function printDemers(runs: number, seed: number, json: boolean, context: C
   const rowCount = demersPaper.tables.flatMap(({ rows }) => rows).length
   context.notify(`Simulating ${rowCount} rows of ${runs} runs each. Use --trials to change the run count.`)
   const result = await reproduceDemers(runs, seed, context.signal)
-  if (json) return context.printJson(renameKeys({ paper: 'demers', ...result }, jsonFieldNames))
+  if (json) return context.printJson(renameKeys({ paper: 'demers', ...result }, legacyJsonKeys))
   const { renderDemersTables } = await import('../../ui/text/epidemic/demers-text.ts')
   context.print(...renderDemersTables({ ...result, assumedRuns: assumedPaperRuns }, context.style))
 }

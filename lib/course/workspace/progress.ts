@@ -1,3 +1,4 @@
+import { isRecord } from '../../simulator/protocol/message.ts'
 import type { Task } from '../track/task.ts'
 import { isNonNegativeInteger, type JournalEntry } from './journal-entry.ts'
 
@@ -61,7 +62,7 @@ export type ParsedProgress = { kind: 'valid'; progress: Progress } | { kind: 'co
 export function parseProgress(text: string): ParsedProgress {
   const file = parseObject(text)
   if (isNonNegativeInteger(file?.version) && file.version > 1) return { kind: 'newer' }
-  if (file?.version !== 1 || !isNonNegativeInteger(file.counted) || !isObject(file.tasks))
+  if (file?.version !== 1 || !isNonNegativeInteger(file.counted) || !isRecord(file.tasks))
     return { kind: 'corrupt' }
   for (const task of Object.values(file.tasks)) migrateHints(task)
   if (!Object.values(file.tasks).every(isTaskProgress)) return { kind: 'corrupt' }
@@ -70,7 +71,7 @@ export function parseProgress(text: string): ParsedProgress {
 
 /** Earlier versions stored only the highest level shown, and counted the lower levels as seen. */
 function migrateHints(task: unknown): void {
-  if (isObject(task) && isNonNegativeInteger(task.hintsSeen) && task.hintsSeen <= maxHintLevel)
+  if (isRecord(task) && isNonNegativeInteger(task.hintsSeen) && task.hintsSeen <= maxHintLevel)
     task.hintsSeen = Array.from({ length: task.hintsSeen }, (_, index) => index + 1)
 }
 
@@ -80,7 +81,7 @@ const maxHintLevel = 100
 function parseObject(text: string): { [field: string]: unknown } | undefined {
   try {
     const value: unknown = JSON.parse(text)
-    return isObject(value) ? value : undefined
+    return isRecord(value) ? value : undefined
   } catch {
     return undefined
   }
@@ -88,7 +89,7 @@ function parseObject(text: string): { [field: string]: unknown } | undefined {
 
 function isTaskProgress(value: unknown): value is TaskProgress {
   return (
-    isObject(value) &&
+    isRecord(value) &&
     ['new', 'started', 'passed'].includes(String(value.status)) &&
     isNonNegativeInteger(value.stars) &&
     isNonNegativeInteger(value.attempts) &&
@@ -97,8 +98,4 @@ function isTaskProgress(value: unknown): value is TaskProgress {
     value.hintsSeen.every(isNonNegativeInteger) &&
     typeof value.solutionSeen === 'boolean'
   )
-}
-
-function isObject(value: unknown): value is { [field: string]: unknown } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

@@ -16,7 +16,6 @@ export type Contender = {
   name: string
   /** A path relative to the package root. */
   program: string
-  /** A short description of the design. */
   description: string
 }
 
@@ -42,7 +41,6 @@ type Chart = {
 export type ComparisonMetric = {
   /** The key in JSON output. */
   id: string
-  /** The column heading. */
   heading: string
   unit: 'count' | 'bytes' | 'ms'
   /** Labels the contender with the lowest value, such as "fewest messages". Omit it if lower isn't better. */

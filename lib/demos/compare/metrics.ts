@@ -11,13 +11,12 @@ import {
 } from './measurements.ts'
 
 export function messagesPerValueMetric(workload: SetWorkload): ComparisonMetric {
-  const measure: ComparisonMetric['measure'] = (run) => messagesPerValue(run, workload)
   return {
     id: 'messagesPerValue',
     heading: 'messages/value',
     unit: 'count',
     winnerLabel: 'fewest messages',
-    measure,
+    measure: (run) => messagesPerValue(run, workload),
   }
 }
 
@@ -43,35 +42,32 @@ export function maxLatencyMetric(workload: SetWorkload): ComparisonMetric {
 }
 
 export function lostValuesMetric(workload: SetWorkload): ComparisonMetric {
-  const measure: ComparisonMetric['measure'] = (run) => countLostValues(run, workload)
   return {
     id: 'valuesLost',
     heading: 'values lost',
     unit: 'count',
     winnerLabel: 'fewest values lost',
-    measure,
+    measure: (run) => countLostValues(run, workload),
   }
 }
 
 export function missingCopiesMetric(workload: SetWorkload): ComparisonMetric {
-  const measure: ComparisonMetric['measure'] = (run) => countMissingCopies(run, workload)
   return {
     id: 'copiesMissing',
     heading: 'copies missing',
     unit: 'count',
     winnerLabel: 'fewest copies missing',
-    measure,
+    measure: (run) => countMissingCopies(run, workload),
   }
 }
 
 export function convergenceTimeMetric(workload: SetWorkload): ComparisonMetric {
-  const measure: ComparisonMetric['measure'] = (run) => timeToConverge(run, workload)
   return {
     id: 'equalAgainMs',
     heading: 'convergence',
     unit: 'ms',
     winnerLabel: 'fastest convergence',
-    measure,
+    measure: (run) => timeToConverge(run, workload),
   }
 }
 

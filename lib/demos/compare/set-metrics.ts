@@ -15,10 +15,10 @@ export function lingeringElementsMetric(elements: (run: Run) => Value[]): Compar
 }
 
 /** Counts the given elements that some live node lacks at the end. */
-export function missingElementsMetric(head: string, elements: (run: Run) => Value[]): ComparisonMetric {
+export function missingElementsMetric(heading: string, elements: (run: Run) => Value[]): ComparisonMetric {
   return {
     id: 'gone',
-    heading: head,
+    heading,
     unit: 'count',
     winnerLabel: 'fewest adds lost',
     measure: (run) =>

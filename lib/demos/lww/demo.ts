@@ -74,16 +74,16 @@ export async function measureLostWrites(
   const modes: ConflictMode[] = ['lww', 'vv']
   const trials = lostWriteGrid.flatMap((params) =>
     modes.flatMap((mode) =>
-      Array.from({ length: seeds }, (_, index) => ({ cell: params, mode, seed: seed + index })),
+      Array.from({ length: seeds }, (_, index) => ({ params, mode, seed: seed + index })),
     ),
   )
-  const plans = trials.map(({ cell: params, mode, seed }) =>
+  const plans = trials.map(({ params, mode, seed }) =>
     buildLostWritePlan(params, replicas, writes, seed, mode),
   )
   const runs = await runStore(store, plans, sandbox, countLostWrites)
   return lostWriteGrid.map((params) => {
     const runsFor = (mode: ConflictMode) =>
-      runs.filter((_, index) => trials[index]?.cell === params && trials[index].mode === mode)
+      runs.filter((_, index) => trials[index]?.params === params && trials[index].mode === mode)
     const totalLost = (mode: ConflictMode) => runsFor(mode).reduce((sum, { lost }) => sum + lost, 0)
     return {
       ...params,

@@ -43,14 +43,14 @@ export function analyzeRace({ writes, resolution }: PlannedRace, run: Run): Race
   const changes = findReplicaChanges(run)
   const nodes = run.trace.plan.nodes
   const raceChanges = changes.filter(({ at }) => at < raceTimeline.settledAt)
-  const settled = getLatestValues(nodes, raceChanges)
-  const results = writes.map((write) => analyzeWrite(write, run, writes, settled, raceChanges))
+  const settledValues = getLatestValues(nodes, raceChanges)
+  const results = writes.map((write) => analyzeWrite(write, run, writes, settledValues, raceChanges))
   const resolvingWrite = resolution === undefined ? undefined : analyzeWrite(resolution, run, [], {}, [])
   return {
     writes: results,
     replicaChanges: changes,
-    settledValues: settled,
-    convergedAt: hasConverged(settled) ? raceChanges.at(-1)?.at : undefined,
+    settledValues,
+    convergedAt: hasConverged(settledValues) ? raceChanges.at(-1)?.at : undefined,
     resolution:
       resolvingWrite === undefined
         ? undefined
@@ -65,20 +65,21 @@ function analyzeWrite(
   write: PlannedWrite,
   run: Run,
   writes: PlannedWrite[],
-  settled: RaceOutcome['settledValues'],
+  settledValues: RaceOutcome['settledValues'],
   changes: ReplicaChange[],
 ): RaceWrite {
   const operation = findOperation(write, run)
   const arrival = operation?.sent.deliveries[0]
-  const takenAt = arrival?.at ?? write.at
-  const clock = arrival === undefined ? takenAt : createClockReader(run.trace)(write.node, arrival) - epochMs
+  const receivedAt = arrival?.at ?? write.at
+  const localTime =
+    arrival === undefined ? receivedAt : createClockReader(run.trace)(write.node, arrival) - epochMs
   const isAcked = operation?.reply !== undefined && operation.reply.body.type !== 'error'
   return {
     ...write,
-    receivedAt: takenAt,
-    localTime: clock,
+    receivedAt,
+    localTime,
     vc: isVersionVector(operation?.reply?.body.vc) ? operation.reply.body.vc : undefined,
-    outcome: isAcked ? classifyWrite(write, writes, settled, changes) : { kind: 'refused' },
+    outcome: isAcked ? classifyWrite(write, writes, settledValues, changes) : { kind: 'refused' },
   }
 }
 
@@ -89,10 +90,10 @@ function findOperation({ client, name }: PlannedWrite, { index }: Run): Operatio
 function classifyWrite(
   { name, node, at }: PlannedWrite,
   writes: PlannedWrite[],
-  settled: RaceOutcome['settledValues'],
+  settledValues: RaceOutcome['settledValues'],
   changes: ReplicaChange[],
 ): WriteOutcome {
-  const replicaValues = Object.values(settled)
+  const replicaValues = Object.values(settledValues)
   if (replicaValues.every((names) => names.includes(name))) {
     const siblings = new Set(replicaValues.flat())
     siblings.delete(name)
@@ -130,6 +131,6 @@ function getLatestValues(nodes: readonly string[], changes: ReplicaChange[]): { 
   )
 }
 
-function hasConverged(settled: { [node: string]: string[] }): boolean {
-  return new Set(Object.values(settled).map((names) => names.join(' '))).size === 1
+function hasConverged(settledValues: { [node: string]: string[] }): boolean {
+  return new Set(Object.values(settledValues).map((names) => names.join(' '))).size === 1
 }

@@ -3,7 +3,7 @@ import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
 import { formatList, formatTime, formatValue } from './format.ts'
 
-/** One step in the explanation of a failure. Pictures and the shrinker use the fields; `text` is only displayed. */
+/** One step in the explanation of a failure. Diagrams and the shrinker use the fields; `text` is only displayed. */
 export type Step = {
   /** `missing` is something that should have happened, and `note` is context. Neither has a trace event. */
   kind: TraceEvent['kind'] | 'missing' | 'note'

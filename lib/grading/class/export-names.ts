@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 
-/** What the name of a top-level file or folder in a class export says about its author. */
+/** The parsed name of a top-level file or folder in a class export. */
 export type ExportName = {
   learner: string
   platform?: 'moodle' | 'canvas'

@@ -5,7 +5,7 @@ import yauzl, { type Entry } from 'yauzl'
 import { createDiskFullError, getErrorCode } from '../../course/workspace/disk-error.ts'
 import type { SkippedFile } from './skipped.ts'
 
-/** What may still be written. Shared by all of a learner's archives, and decremented as they are extracted. */
+/** The remaining quota. Shared by all of a learner's archives, and decremented as they are extracted. */
 export type ExtractionBudget = { fileBytes: number; totalBytes: number; files: number }
 
 /**

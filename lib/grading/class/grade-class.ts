@@ -22,7 +22,7 @@ export type ClassJob = {
   builder: ConfinedBuilder
   sandbox: Sandbox
   signal: AbortSignal
-  /** Records keep no traces, so anything drawn from one is rendered right after grading. */
+  /** Renders the parts of the report that need traces, which aren't saved. */
   render(
     graded: GradeResult,
     title: string,
@@ -32,14 +32,14 @@ export type ClassJob = {
 }
 
 /** Keeps the runners busy while the last runs of one submission finish. */
-const submissionsAhead = 3
+const lookahead = 3
 
 /** Grades the submissions and saves each record as soon as it's ready. Unchanged programs aren't run again. */
 export async function gradeClass(submissions: ClassSubmission[], job: ClassJob): Promise<void> {
-  const gradings = mapInOrder(submissions, submissionsAhead, async (submission) => {
+  const gradings = mapInOrder(submissions, lookahead, async (submission) => {
     const key = { learner: submission.learner.name, task: submission.task.number }
     const previous = job.report.readRecord(key)
-    const result = await gradeOne(submission, previous?.outcome, job).catch(describeFailure)
+    const result = await gradeSubmission(submission, previous?.outcome, job).catch(describeFailure)
     // Ctrl-C kills the runners, which must not count against the learner.
     job.signal.throwIfAborted()
     const record = { ...key, title: submission.task.title, ...result }
@@ -50,7 +50,7 @@ export async function gradeClass(submissions: ClassSubmission[], job: ClassJob):
 
 type Result = Pick<ClassRecord, 'outcome' | 'inputs'>
 
-async function gradeOne(
+async function gradeSubmission(
   submission: ClassSubmission,
   previous: ClassOutcome | undefined,
   job: ClassJob,

@@ -76,7 +76,7 @@ function loadRecord({ folder, manifest }: FinishedShard, name: string): ClassRec
   return record.data
 }
 
-/** What all shards of a run agree on. */
+/** Settings that must match across shards. */
 const sharedSettings: Record<string, (manifest: ClassManifest) => (string | number)[]> = {
   'workbench versions': ({ version }) => [version],
   seeds: ({ seed }) => [seed],

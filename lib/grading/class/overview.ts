@@ -8,12 +8,12 @@ export type ClassOverview = {
   tasks: { task: string; title: string }[]
   learners: { learner: string; standings: Standing[] }[]
   mistakes: { task: string; slug: string; title: string; learners: string[] }[]
-  /** Failing learners, grouped by task and by `at`: the first failed check, or else the verdict. */
+  /** Failing learners, grouped by task and by the first failed check, or else the verdict. */
   stuck: { task: string; firstFailure: string; learners: string[] }[]
   skipped: SkippedFile[]
 }
 
-/** A learner's result on one task. */
+/** A learner's result on one task. records.ts defines the kinds. */
 export type Standing =
   | { kind: 'graded'; task: string; report: Report }
   | { kind: 'missing' | 'refused' | 'broke'; task: string; why: string }
@@ -36,8 +36,8 @@ export function summarizeClass(
     for (const { slug, title } of standing.report.mistakes)
       addToGroup(mistakes, `${task} ${slug}`, { task, slug, title }, learner)
     const failed = standing.report.checks.find((check) => check.required && check.status === 'failed')
-    const at = failed?.name ?? describeVerdict(standing.report)
-    addToGroup(stuck, `${task} ${at}`, { task, firstFailure: at }, learner)
+    const firstFailure = failed?.name ?? describeVerdict(standing.report)
+    addToGroup(stuck, `${task} ${firstFailure}`, { task, firstFailure }, learner)
   }
   return {
     tasks: [...tasks.values()].sort((a, b) => compareTasks(a.task, b.task)),

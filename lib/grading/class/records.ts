@@ -69,7 +69,7 @@ const outcomeSchema = z.discriminatedUnion('kind', [
     /** HTML for the learner's page. */
     section: z.string(),
   }),
-  /** Not submitted, submitted but not gradable, or a failure on the grading machine. The kinds appear in grades.csv. */
+  /** missing: not submitted. refused: not gradable. broke: the grading machine failed. These appear in grades.csv. */
   z.object({ kind: z.enum(['missing', 'refused', 'broke']), why: z.string() }),
 ])
 

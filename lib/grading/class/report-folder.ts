@@ -134,7 +134,7 @@ export const pageFile = (learner: string) => `${toFileName(learner)}.html`
 
 /** Distinct learners get distinct file names, on case-insensitive file systems too. */
 function toFileName(learner: string): string {
-  // Without the last alternative, a learner could choose the hashed name of another.
+  // Names that end in a hash are reserved too, so that a learner can't take another's file name.
   const isReserved = /^(index|con|prn|aux|nul|com\d|lpt\d)$|-[0-9a-f]{8}$/.test(learner)
   if (/^[a-z0-9][a-z0-9.-]{0,58}$/.test(learner) && !isReserved) return learner
   const slug = learner

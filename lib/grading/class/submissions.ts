@@ -60,7 +60,7 @@ export function listSkipCandidates(learner: RosterEntry): SkippedFile[] {
 }
 
 function select(candidates: SubmittedFile[], { skipped }: RosterEntry): Selection {
-  const [program, ...rivals] = preferences.reduce((files, isPreferred) => {
+  const [program, ...otherMatches] = preferences.reduce((files, isPreferred) => {
     const preferred = files.length > 1 ? files.filter(isPreferred) : files
     return preferred.length > 0 ? preferred : files
   }, candidates)
@@ -70,8 +70,8 @@ function select(candidates: SubmittedFile[], { skipped }: RosterEntry): Selectio
       ? { kind: 'missing', why: 'Not submitted.' }
       : { kind: 'refused', why: `No program found, but ${problem.path} was skipped (${problem.reason}).` }
   }
-  if (rivals.length === 0) return { kind: 'program', program }
-  const paths = [program, ...rivals].slice(0, 3).map(({ path }) => path)
+  if (otherMatches.length === 0) return { kind: 'program', program }
+  const paths = [program, ...otherMatches].slice(0, 3).map(({ path }) => path)
   return { kind: 'refused', why: `Several files match. Choose one with --map: ${paths.join(', ')}` }
 }
 

@@ -1,9 +1,7 @@
 import { solutionFile } from '../../course/track/solutions.ts'
-import type { Task } from '../../course/track/task.ts'
-import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import { measureStore, type StoreMetrics } from '../../simulator/trace/store-metrics.ts'
-import type { Grader } from './grader.ts'
+import type { GradeOptions } from './grade.ts'
 import { planRuns } from './planned-runs.ts'
 import { runPlans } from './run-plans.ts'
 
@@ -13,23 +11,17 @@ export type BenchmarkCell = {
   seed: number
   replicas: number
   fault: string
-  /** Undefined if the program failed to build or to finish the run. */
+  /** The learner's store. Undefined if it failed to build or to finish the run. */
   own: StoreMetrics | undefined
   reference: StoreMetrics
 }
 
 export type BenchmarkResult = { seed: number; cells: BenchmarkCell[] }
 
-export type BenchmarkOptions = {
-  task: Task
-  grader: Grader
-  file: string
-  seed: number
-  sandbox: ProgramRunner
-}
-
 /** Compares a store with the reference solution across cluster sizes and faults. Undefined if the task has no benchmark. */
-export async function benchmarkStore(options: BenchmarkOptions): Promise<BenchmarkResult | undefined> {
+export async function benchmarkStore(
+  options: Omit<GradeOptions, 'now'>,
+): Promise<BenchmarkResult | undefined> {
   const { task, grader, file, seed, sandbox } = options
   if (grader.benchmark === undefined) return undefined
   const { requests, runs } = grader.benchmark

@@ -12,7 +12,7 @@ export type ConfusionRow = {
 
 export type ProgramDiagnoses = Omit<ConfusionRow, 'isCorrect'>
 
-/** The matrix is only clear if every slug also has a program that makes that mistake. */
+/** `isAllCorrect` also requires an example program for every slug. */
 export function buildConfusionMatrix(
   task: string,
   slugs: string[],

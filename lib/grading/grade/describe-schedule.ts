@@ -1,4 +1,5 @@
 import { toMicros } from '../../simulator/cluster/event-queue.ts'
+import { harnessClientId } from '../../simulator/protocol/message.ts'
 import { formatTime, formatValue } from '../checks/format.ts'
 import type { Run } from '../checks/run.ts'
 import { type Step, step } from '../checks/steps.ts'
@@ -8,7 +9,7 @@ export function describeSchedule(run: Run): Step[] {
   const { plan, events } = run.trace
   const scheduleEnd = toMicros(plan.calmAt ?? plan.until)
   const requests = run.index.operations
-    .filter(({ client, invokedAt }) => client !== 'c0' && toMicros(invokedAt) <= scheduleEnd)
+    .filter(({ client, invokedAt }) => client !== harnessClientId && toMicros(invokedAt) <= scheduleEnd)
     .map((operation) => step.requested(operation))
   const partitions = events.filter((event) => event.kind === 'cut' || event.kind === 'heal').map(step.fault)
   return [...requests, ...partitions, ...describeMessageFaults(run)].sort((a, b) => a.at - b.at)

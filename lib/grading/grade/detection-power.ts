@@ -36,15 +36,15 @@ export async function measureDetectionPower(
   const results: DetectionPower[] = []
   for (const file of files) {
     const program = path.parse(file).name
-    const passedWith = await findPassingSeeds(grader, file, options)
-    const passed = passedWith.length
+    const passingSeeds = await findPassingSeeds(grader, file, options)
+    const passed = passingSeeds.length
     onProgram(`${task.number} ${program}`)
     results.push({
       task: task.number,
       program,
       seeds,
       passed,
-      passingSeeds: passedWith,
+      passingSeeds,
       passRateUpperBound: wilsonInterval(passed, seeds, alpha).high,
     })
   }

@@ -2,9 +2,14 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { solutionFile } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
-import { type BundleResult, bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
+import { bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import { type BuildError, type Bundle, readCodeFrame } from '../../runtime/sandbox/source-location.ts'
+import {
+  type BuildError,
+  type Bundle,
+  type BundleResult,
+  readCodeFrame,
+} from '../../runtime/sandbox/source-location.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
@@ -34,7 +39,7 @@ export type GradeOptions = {
   /** A monotonic clock in ms, for the report's duration. */
   now(): number
   onEvent?: (event: GradeEvent) => void
-  /** A previously failing plan to run first. Its result is emitted as an `again` event and doesn't affect the report. */
+  /** A previously failing plan to run first. Its result is emitted as a `rerun` event and doesn't affect the report. */
   rerunPlan?: Plan
   /** Stops shrinking early and keeps the smallest counterexample found so far. */
   shrinkSignal?: AbortSignal
@@ -161,9 +166,9 @@ async function shrinkFirstFailure(
   if (reference.kind === 'build-error') throw new HarnessFailure(reference.problem.message)
   const { task, grader, sandbox, onEvent = () => {}, shrinkSignal } = options
   const { check } = first
-  const onShrink = (failing: FailingRun) => {
-    const failed = buildFailedResult(check, task.number, failing)
-    onEvent({ kind: 'shrinking', trace: failing.run.trace, failed })
+  const onShrink = (failingRun: FailingRun) => {
+    const failed = buildFailedResult(check, task.number, failingRun)
+    onEvent({ kind: 'shrinking', trace: failingRun.run.trace, failed })
   }
   const shrunk = await shrinkFailure({
     ...first,

@@ -1,5 +1,6 @@
 import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Fault, Plan, Topology } from '../../simulator/trace/plan.ts'
+import { distancesFrom } from '../checks/network/graph.ts'
 import type { PlanReduction } from './reduction.ts'
 import { sharedItemReduction, sharedRequestReduction } from './request-reductions.ts'
 
@@ -21,7 +22,7 @@ export const nodeReduction: PlanReduction = {
   keep(plan, isKept) {
     const kept = new Set(plan.nodes.filter((_, part) => isKept(part)))
     const bridged = plan.nodes.reduce(
-      (bridged, node) => (kept.has(node) ? bridged : bypassNode(bridged, node)),
+      (result, node) => (kept.has(node) ? result : bypassNode(result, node)),
       plan,
     )
     const [restricted, reconnected] = [restrictToNodes(plan, kept), restrictToNodes(bridged, kept)]
@@ -62,7 +63,8 @@ function restrictToNodes(plan: Plan, kept: Set<string>): Plan | undefined {
   const topology: Topology = Object.fromEntries(
     nodes.map((node) => [node, (plan.topology?.[node] ?? []).filter((other) => kept.has(other))]),
   )
-  return isConnected(topology) ? { ...smaller, topology } : undefined
+  const isConnected = distancesFrom(topology, nodes[0] as string).size === nodes.length
+  return isConnected ? { ...smaller, topology } : undefined
 }
 
 /** Detaches a node and connects its first neighbor to its other neighbors, so that a ring stays a ring. */
@@ -99,11 +101,4 @@ function restrictFault(fault: Fault, kept: Set<string>): Fault[] {
     case 'loss':
       return [fault]
   }
-}
-
-function isConnected(topology: Topology): boolean {
-  const [first] = Object.keys(topology)
-  const reached = new Set(first === undefined ? [] : [first])
-  for (const node of reached) for (const other of topology[node] ?? []) reached.add(other)
-  return reached.size === Object.keys(topology).length
 }

@@ -1,18 +1,18 @@
 import path from 'node:path'
 import { solutionsFolder } from '../../course/track/solutions.ts'
-import type { Task } from '../../course/track/task.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import { computeMetrics } from '../../simulator/trace/metrics.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { Grader, PerformanceLimits } from './grader.ts'
+import type { GradeOptions } from './grade.ts'
+import type { PerformanceLimits } from './grader.ts'
 import { buildSeededPlan } from './planned-runs.ts'
 import { runPlans } from './run-plans.ts'
 
 /** Messages per client operation, and the time for a value to reach every node. */
 export type ProgramCost = { name: string; perOp: number; medianMs: number; maxMs: number }
 
-/** The graded program and the reference programs, all on the same plan. */
+/** The learner's program (`own`) and the reference programs (`others`), all on the same plan. */
 export type ReferenceComparison = {
   seed: number
   own: ProgramCost | undefined
@@ -20,24 +20,17 @@ export type ReferenceComparison = {
   limits: PerformanceLimits[]
 }
 
-export type ReferenceComparisonOptions = {
-  task: Task
-  grader: Grader
-  file: string
-  seed: number
-  sandbox: ProgramRunner
-}
-
 /**
  * Returns undefined if the task has no reference programs. `own` is undefined if the learner's program fails to build,
  * crashes, or doesn't deliver every value to every node.
  */
 export async function compareWithReferences(
-  options: ReferenceComparisonOptions,
+  options: Omit<GradeOptions, 'now'>,
 ): Promise<ReferenceComparison | undefined> {
   const { task, grader, file, seed, sandbox } = options
   if (grader.references === undefined) return undefined
   const { plan: buildPlan, programs, limits } = grader.references
+  // The name is only a label for the RNG stream. Changing it would change the measurements.
   const plan = buildSeededPlan({ name: 'glance', plan: buildPlan }, seed)
   const measure = (name: string, program: string) =>
     measureCost(name, program, plan, grader.writeType, sandbox)

@@ -54,9 +54,9 @@ export class ResultCollector {
       tally.evaluated++
       if (finding.kind === 'skipped') tally.skipReasons.push(finding.skipReason)
       if (finding.kind === 'fails') {
-        const failing = { run, finding }
-        tally.failingRuns.push(failing)
-        failed.push({ check, failingRun: failing })
+        const failingRun = { run, finding }
+        tally.failingRuns.push(failingRun)
+        failed.push({ check, failingRun })
       }
     }
     if (evaluation.findings.some(isRequiredFailure) || trace.end.kind !== 'finished')
@@ -97,15 +97,15 @@ export class ResultCollector {
   /** The first required check that failed, and the smallest of its failing runs. */
   firstFailure(): FailedCheck | undefined {
     for (const check of this.#grader.checks) {
-      const failing = findSmallestFailure(this.#getTally(check).failingRuns)
-      if (check.gold !== true && failing !== undefined) return { check, failingRun: failing }
+      const failingRun = findSmallestFailure(this.#getTally(check).failingRuns)
+      if (check.gold !== true && failingRun !== undefined) return { check, failingRun }
     }
     return undefined
   }
 
   replaceFailure(check: Check, original: FailingRun, shrunk: FailingRun): void {
     const tally = this.#getTally(check)
-    tally.failingRuns = tally.failingRuns.map((failing) => (failing === original ? shrunk : failing))
+    tally.failingRuns = tally.failingRuns.map((failingRun) => (failingRun === original ? shrunk : failingRun))
   }
 
   /** The most useful run to display. */
@@ -119,9 +119,9 @@ export class ResultCollector {
   failures(task: string): { id: string; trace: Trace }[] {
     const byId = new Map<string, Trace>()
     for (const check of this.#grader.checks) {
-      const failing = findSmallestFailure(this.#getTally(check).failingRuns)
-      if (failing === undefined) continue
-      const { trace } = failing.run
+      const failingRun = findSmallestFailure(this.#getTally(check).failingRuns)
+      if (failingRun === undefined) continue
+      const { trace } = failingRun.run
       byId.set(runIdForPlan(task, trace.plan), trace)
     }
     return [...byId].map(([id, trace]) => ({ id, trace }))

@@ -30,7 +30,7 @@ export function buildSearchConfig(schedules: ScheduleSpace, size: SearchSize): S
   }
 }
 
-/** Converts a model checker schedule to a plan that reproduces it in the simulator. */
+/** Converts a model checker schedule to a plan that reproduces it. `fates` and `calmAt` are saved-run keys; see `Plan`. */
 export function scheduleToPlan(
   schedules: ScheduleSpace,
   size: SearchSize,

@@ -19,7 +19,7 @@ export type ShrinkOptions = {
   reference: Bundle
   sandbox: ProgramRunner
   /** Called with the initial run, and then with each smaller one. */
-  onShrink(failing: FailingRun): void
+  onShrink(failingRun: FailingRun): void
   /** Stops shrinking early and keeps the smallest counterexample found so far. */
   shrinkSignal?: AbortSignal | undefined
 }
@@ -125,10 +125,10 @@ class Shrinker {
     // Give up after a storm, hang or crash: further attempts would be slow and no easier to read.
     if (traces.some(({ end }) => end.kind !== 'finished')) this.#eventsUsed = eventBudget
     for (const [index, trace] of traces.entries()) {
-      const failing = await this.#confirmFailure(trace)
-      if (failing === undefined) continue
-      this.best = failing
-      this.#options.onShrink(failing)
+      const failingRun = await this.#confirmFailure(trace)
+      if (failingRun === undefined) continue
+      this.best = failingRun
+      this.#options.onShrink(failingRun)
       return index
     }
     return undefined

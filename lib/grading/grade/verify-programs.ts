@@ -28,7 +28,6 @@ type TaskVerification = {
   confusion: ConfusionMatrix
 }
 
-/** `asMeant` is true if the stub failed in the intended way. */
 export type StubResult = { task: string; failed: boolean; failedAsExpected: boolean; message: string }
 
 export type CorrectProgramResult = {
@@ -69,13 +68,13 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     const message = getFailureMessage(report)
     onProgram(`${task.number} stub`)
     const failed = report.verdict !== 'passed'
-    const asMeant =
+    const failedAsExpected =
       grader.expectedStubFailure === undefined
         ? (featuredRun?.events ?? []).some(
             (event) => event.kind === 'send' && String(event.body.text).includes(stubErrorText),
           )
         : report.checks.some(({ id, status }) => id === grader.expectedStubFailure && status === 'failed')
-    return { task: task.number, failed, failedAsExpected: asMeant, message }
+    return { task: task.number, failed, failedAsExpected, message }
   }
 
   const verifyCorrect = async (file: string): Promise<CorrectProgramResult> => {
@@ -88,8 +87,8 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
       const { report } = await gradeRuns(getGradeOptions(file, seed), selectedRuns, { shouldShrink: true })
       stars = Math.min(stars, report.stars)
       if (report.verdict === 'passed' && report.mistakes.length === 0) continue
-      const [named_as, message] = [getMistakeSlugs(report), getFailureMessage(report)]
-      return { task: task.number, file, passed: false, seeds: seed, stars, diagnoses: named_as, message }
+      const [diagnoses, message] = [getMistakeSlugs(report), getFailureMessage(report)]
+      return { task: task.number, file, passed: false, seeds: seed, stars, diagnoses, message }
     }
     onProgram(`${task.number} ${path.basename(file)}`)
     return { task: task.number, file, passed: true, seeds, stars, diagnoses: [], message: '' }
@@ -112,7 +111,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
       shouldShrink: false,
       shouldStop,
     })
-    const [failed, named_as] = [report.verdict !== 'passed', getMistakeSlugs(report)]
+    const [failed, diagnoses] = [report.verdict !== 'passed', getMistakeSlugs(report)]
     onProgram(`${task.number} ${slug}`)
     const stepsValid = stepProblems.size === 0
     const message = stepsValid ? getFailureMessage(report) : [...stepProblems].join(' ')
@@ -120,9 +119,9 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
       task: task.number,
       slug,
       failed,
-      isDiagnosed: named_as[0] === slug,
+      isDiagnosed: diagnoses[0] === slug,
       stepsValid,
-      diagnoses: named_as,
+      diagnoses,
       message,
     }
   }
@@ -145,7 +144,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
       const message =
         file === undefined
           ? `No program makes this mistake: write ${pathIn(solutionsFolder(task))}.`
-          : `The grader does not know this mistake: define it in ${pathIn(task.folder)}, and list it in grader.ts.`
+          : `The grader doesn't declare this mistake: define it in ${pathIn(task.folder)}, and list it in grader.ts.`
       mistakes.push({
         task: task.number,
         slug,

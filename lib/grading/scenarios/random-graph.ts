@@ -1,5 +1,6 @@
 import type { Rng } from '../../simulator/random.ts'
 import type { Topology } from '../../simulator/trace/plan.ts'
+import { buildAdjacency } from '../checks/network/graph.ts'
 import { pickRandom, toShuffled } from './sampling.ts'
 import { nodeIds } from './topologies.ts'
 
@@ -24,11 +25,7 @@ function treeEdges(rng: Rng, nodes: string[]): [string, string][] {
 }
 
 function shuffledTopology(rng: Rng, count: number, edges: [string, string][]): Topology {
-  const topology: Topology = Object.fromEntries(nodeIds(count).map((node) => [node, []]))
-  for (const [a, b] of edges) {
-    topology[a]?.push(b)
-    topology[b]?.push(a)
-  }
+  const topology = buildAdjacency(nodeIds(count), edges)
   for (const node of nodeIds(count)) topology[node] = toShuffled(rng, topology[node] ?? [])
   return topology
 }

@@ -2,34 +2,20 @@ import { findPackageRoot } from '../../course/track/root.ts'
 import type { UserSession } from '../../course/workspace/learner.ts'
 import { recordAttempt } from '../../course/workspace/record.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
-import type { BundleResult } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
-import type { GradeResult } from '../grade/grade.ts'
-import type { GradeEvent } from '../grade/grade-event.ts'
+import type { GradeOptions, GradeResult } from '../grade/grade.ts'
 import type { Report } from '../grade/report.ts'
 import { saveRuns } from './saved-runs.ts'
 
 /** Fixed, so that the same program always gets the same verdict. */
 export const defaultSeed = 1
 
-export type GradingOptions = {
-  seed: number
-  onEvent?: (event: GradeEvent) => void
-  /** The program's bundle, if it's already built. */
-  bundled?: BundleResult
-  /** An earlier run to repeat first. */
-  rerunPlan?: Plan
-  /** Stops shrinking early and keeps the smallest counterexample found so far. */
-  shrinkSignal?: AbortSignal
-}
-
 /** Grades a submission without recording the attempt. */
 export async function gradeSubmission(
   sandbox: ProgramRunner,
   { task, file }: TaskSubmission,
   { now }: Pick<UserSession, 'now'>,
-  options: GradingOptions,
+  options: Omit<GradeOptions, 'task' | 'grader' | 'file' | 'sandbox' | 'now'>,
 ): Promise<GradeResult> {
   const [{ grade }, { loadGrader }] = await Promise.all([
     import('../grade/grade.ts'),

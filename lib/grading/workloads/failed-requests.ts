@@ -1,3 +1,4 @@
+import { harnessClientId } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../checks/finding.ts'
@@ -8,7 +9,7 @@ import { classifyOperation } from './outcome.ts'
 
 /** Explains the first request that failed or timed out, if any. */
 export function explainFailedRequests(trace: Trace, index: TraceIndex): Violation | undefined {
-  const operations = index.operations.filter(({ client }) => client !== 'c0')
+  const operations = index.operations.filter(({ client }) => client !== harnessClientId)
   const failed = operations.filter((operation) => classifyOperation(operation) !== 'ok')
   const [first] = failed
   if (first === undefined) return undefined

@@ -1,4 +1,4 @@
-import { isClient } from '../../simulator/protocol/message.ts'
+import { isClient, withoutIds } from '../../simulator/protocol/message.ts'
 import type { EventOf, RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
@@ -55,7 +55,7 @@ function isRepetitive(events: TraceEvent[], length: number): boolean {
   const sends = getRecentSends(length, events)
   const reactions = sends.flatMap((send) => {
     const cause = findTrigger(send, events)
-    return cause && findTrigger(cause, events) ? getKey(send) + JSON.stringify(getPayload(cause)) : []
+    return cause && findTrigger(cause, events) ? getKey(send) + JSON.stringify(withoutIds(cause.body)) : []
   })
   return reactions.length - new Set(reactions).size > 0.9 * sends.length
 }
@@ -113,10 +113,6 @@ function findTrigger({ cause }: Send, events: TraceEvent[]): Send | undefined {
   return events[delivery.cause ?? -1] as Send
 }
 
-function getPayload({ body: { msg_id: _id, in_reply_to: _request, ...content } }: Send) {
-  return content
-}
+const getKey = (send: Send) => JSON.stringify([send.src, send.dest, withoutIds(send.body)])
 
-const getKey = (send: Send) => JSON.stringify([send.src, send.dest, getPayload(send)])
-
-const describeSend = (send: Send) => `${send.src} sent ${formatValue(getPayload(send))} to ${send.dest}`
+const describeSend = (send: Send) => `${send.src} sent ${formatValue(withoutIds(send.body))} to ${send.dest}`

@@ -2,6 +2,7 @@ import { type Body, serviceIds } from '../../simulator/protocol/message.ts'
 import { createRng, type Rng } from '../../simulator/random.ts'
 import type { Fault, Latency, Plan, PlannedOperation, Topology } from '../../simulator/trace/plan.ts'
 import { isolateNode, majoritiesRing, partitionInHalf, partitionOneWay } from '../scenarios/partitions.ts'
+import { pickRandom } from '../scenarios/sampling.ts'
 import {
   fullMeshTopology,
   lineTopology,
@@ -154,7 +155,7 @@ function planFaults(
   let from = Math.round(rng() * Math.min(nemesisIntervalMs, timeLimitMs / 2))
   while (nemesis.length > 0 && from < timeLimitMs) {
     const to = Math.min(from + interval(), timeLimitMs)
-    const kind = nemesis[Math.floor(rng() * nemesis.length)] as NemesisName
+    const kind = pickRandom(rng, nemesis)
     faults.push(createFault(kind, from, to, nodes, rng))
     from = to + interval()
   }
@@ -162,14 +163,14 @@ function planFaults(
 }
 
 function createFault(kind: NemesisName, from: number, to: number, nodes: string[], rng: Rng): Fault {
-  const node = nodes[Math.floor(rng() * nodes.length)] as string
+  const node = pickRandom(rng, nodes)
   const others = nodes.filter((other) => other !== node)
   const name = `cut-${from}`
   switch (kind) {
     case 'partition': {
       const shuffled = shuffle(nodes, rng)
       const partitions = [partitionInHalf(shuffled), isolateNode(nodes, node), majoritiesRing(shuffled)]
-      return { kind, name, from, to, links: partitions[Math.floor(rng() * partitions.length)] ?? [] }
+      return { kind, name, from, to, links: pickRandom(rng, partitions) }
     }
     case 'one-way':
       return { kind: 'partition', name, from, to, links: partitionOneWay(others, [node]) }

@@ -1,4 +1,4 @@
-import { isClient, valueKey } from '../../simulator/protocol/message.ts'
+import { harnessClientId, isClient, valueKey } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import { checkCounterWorkload } from './counter-checker.ts'
@@ -22,7 +22,7 @@ export type TestResults = {
 /** `availability` is the fraction of requests that must succeed. */
 export function computeTestResults(trace: Trace, availability?: number): TestResults {
   const index = indexTrace(trace)
-  const operations = index.operations.filter(({ client }) => client !== 'c0')
+  const operations = index.operations.filter(({ client }) => client !== harnessClientId)
   const workload = checkWorkload(trace.plan.scenario as WorkloadName, operations, finalReadsAt(trace.plan))
   const count = (outcome: OperationOutcome) =>
     operations.filter((operation) => classifyOperation(operation) === outcome).length

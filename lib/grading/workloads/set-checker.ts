@@ -2,6 +2,7 @@ import { type Json, valueKey } from '../../simulator/protocol/message.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import type { WorkloadResult } from './workload-result.ts'
 
+/** `write` is the request type that adds a value, `field` holds that value, and `list` holds a read's values. */
 export const setRequests = {
   broadcast: { write: 'broadcast', field: 'message', list: 'messages' },
   'g-set': { write: 'add', field: 'element', list: 'value' },

@@ -104,11 +104,11 @@ export class ProcessNode implements ProgramInstance {
     this.fireTimer()
   }
 
-  receive(message: Message, malformed: string | undefined): void {
+  receive(message: Message, contractViolation: string | undefined): void {
     // Poll twice: a multithreaded program may reply to the first poll before it handles the message.
     this.#pollsDue = 2
     this.#lastDelivery = { message, at: this.#now(), needsReply: isClient(message.src), isPolled: false }
-    this.#stdio.receive(message, malformed)
+    this.#stdio.receive(message, contractViolation)
   }
 
   /** Whether to keep holding the next message because the node is still handling the previous one. */

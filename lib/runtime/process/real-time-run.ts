@@ -2,7 +2,7 @@ import { toMicros, toMs } from '../../simulator/cluster/event-queue.ts'
 import type { NodeHost } from '../../simulator/cluster/program.ts'
 import { createMemoryRecorder, type NewEvent } from '../../simulator/cluster/recorder.ts'
 import { Simulation } from '../../simulator/cluster/simulate.ts'
-import { isClient } from '../../simulator/protocol/message.ts'
+import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { epochMs } from '../../simulator/trace/clock.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
@@ -190,7 +190,7 @@ export class RealTimeRun {
       return this.#lastDelivery.get(event.node) as number
     const id = this.#recorder.record(event)
     if (event.kind === 'deliver') this.#lastDelivery.set(event.dest, id)
-    const isReply = event.kind === 'deliver' && isClient(event.dest) && event.dest !== 'c0'
+    const isReply = event.kind === 'deliver' && isClient(event.dest) && event.dest !== harnessClientId
     if (isReply || event.kind === 'give-up') this.#completedRequests++
     // The run has already failed, and each further timeout would take another five seconds.
     if (event.kind === 'give-up' && this.#options.isGraded && this.#plan.nodes.length === 1)

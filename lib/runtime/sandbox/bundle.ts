@@ -9,18 +9,17 @@ import { programScriptName } from './script-names.ts'
 import {
   type BuildError,
   type Bundle,
+  type BundleResult,
   formatLocation,
   parseStackLocations,
   readCodeFrame,
   type SourceLocation,
 } from './source-location.ts'
 
-export type BundleResult = { kind: 'built'; bundle: Bundle } | { kind: 'build-error'; problem: BuildError }
-
 /**
  * Bundles the learner's file and its local imports into one script, without type checking. A program that reads stdin,
  * like a Maelstrom node, is bundled for the Node.js shim.
- * With `confinement` (see confined/imports.ts), that plugin supplies every file in location of the file system.
+ * With `confinement` (see confined/imports.ts), that plugin supplies every file in place of the file system.
  */
 export async function bundleProgram(file: string, confinement?: Plugin): Promise<BundleResult> {
   if (file.endsWith('.go')) return (await import('./go/build.ts')).buildGo(file)

@@ -1,5 +1,5 @@
 import type { NewEvent } from '../../simulator/cluster/recorder.ts'
-import type { Body, Value } from '../../simulator/protocol/message.ts'
+import { type Body, harnessClientId, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 
@@ -24,7 +24,7 @@ export function packEvent(event: NewEvent, { topology }: Plan, packed: PackedEve
   switch (event.kind) {
     case 'send': {
       const { src, dest, body } = event
-      if (src === 'c0' && topology !== undefined && body.topology === topology)
+      if (src === harnessClientId && topology !== undefined && body.topology === topology)
         packed.push(topologyTag, micros, cause, src, dest, { ...body, topology: null })
       else packed.push(sendTag, micros, cause, src, dest, body)
       break

@@ -35,7 +35,7 @@ export type RunnerMessage =
   | { kind: 'searched'; stats: SearchStats; rejection?: UnhandledRejection }
   | { kind: 'internal-error'; detail: string }
 
-/** One call into the program. `at` is in simulated milliseconds. */
+/** One call into the program. `during` names the handler or timer, and `at` is in simulated ms. */
 export type RunnerStep = { node: string; during: string; at: number }
 
 export type UnhandledRejection = { node: string; error: string; stack: string }

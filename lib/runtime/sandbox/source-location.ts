@@ -8,8 +8,20 @@ import { programScriptName } from './script-names.ts'
 /** The learner's program as one script. */
 export type Bundle = { file: string; code: string; sourceMap: ConstructorParameters<typeof SourceMap>[0] }
 
+export const emptySourceMap = {
+  version: 3,
+  file: '',
+  sourceRoot: '',
+  sources: [],
+  sourcesContent: [],
+  names: [],
+  mappings: '',
+}
+
 /** `line` and `column` are 1-based. */
 export type SourceLocation = { file: string; line: number; column: number; name?: string }
+
+export type BundleResult = { kind: 'built'; bundle: Bundle } | { kind: 'build-error'; problem: BuildError }
 
 export type BuildError = {
   message: string

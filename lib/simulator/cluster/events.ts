@@ -31,12 +31,12 @@ export function createDeliverEvent(
 export function createDropEvent(
   { message: { src, dest }, messageId: message, causeId: cause }: InFlightMessage,
   reason: DropReason,
-  by: string | undefined,
+  partition: string | undefined,
   at: number,
 ): NewEvent {
-  return by === undefined
+  return partition === undefined
     ? { kind: 'drop', message, src, dest, reason, cause, at }
-    : { kind: 'drop', message, src, dest, reason, by, cause, at }
+    : { kind: 'drop', message, src, dest, reason, by: partition, cause, at }
 }
 
 export function createTimerEvent(node: string, cause: Cause, at: number): NewEvent {

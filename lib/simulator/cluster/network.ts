@@ -19,7 +19,7 @@ type Link = {
   sentCount: number
 }
 
-const lost: DeliveryOutcome = { kind: 'dropped', reason: 'loss' }
+const lostOutcome: DeliveryOutcome = { kind: 'dropped', reason: 'loss' }
 
 /** Models latency, loss, duplication, reordering and partitions between nodes. */
 export class SimNetwork {
@@ -41,11 +41,11 @@ export class SimNetwork {
       return { kind: 'dropped', reason: 'cut', by: link.partitions[0] as string }
     const planned = deliveryOverrides?.[`${link.name}#${link.sentCount}`]
     if (planned !== undefined)
-      return planned.length === 0 ? lost : { kind: 'delivered', delays: planned.map(toMicros) }
+      return planned.length === 0 ? lostOutcome : { kind: 'delivered', delays: planned.map(toMicros) }
     link.rng ??= createRng(seed, `link ${link.name}`)
     const { rng, latency } = link
-    if (loss > 0 && rng() < loss) return lost
-    for (const probability of this.#losses) if (probability > 0 && rng() < probability) return lost
+    if (loss > 0 && rng() < loss) return lostOutcome
+    for (const probability of this.#losses) if (probability > 0 && rng() < probability) return lostOutcome
     const delays = [this.#sampleDelay(latency, rng)]
     if (duplicate !== undefined && rng() < duplicate) delays.push(this.#sampleDelay(latency, rng))
     return { kind: 'delivered', delays }

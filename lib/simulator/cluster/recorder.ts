@@ -13,7 +13,7 @@ export type Recorder = {
   /** Called exactly once per run. */
   end(end: RunEnd): void
   /** Called before each step, so that a watchdog can distinguish a hung program from a slow one. */
-  heartbeat(node: string, during: string, at: number): void
+  heartbeat(node: string, activity: string, at: number): void
 }
 
 export function createMemoryRecorder(): Recorder & { events: TraceEvent[]; runEnd: RunEnd | undefined } {

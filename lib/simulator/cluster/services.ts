@@ -83,9 +83,9 @@ export class MaelstromServices {
 }
 
 function createMissingKeyError(key: Json): Body {
-  return { type: 'error', code: 20, text: `there is nothing under ${canonicalJson(key)}` }
+  return { type: 'error', code: 20, text: `key ${canonicalJson(key)} does not exist` }
 }
 
 function createUnsupportedError(service: string, { type }: Body): Body {
-  return { type: 'error', code: 10, text: `${service} does not know "${type}"` }
+  return { type: 'error', code: 10, text: `${service} does not support "${type}"` }
 }

@@ -8,9 +8,9 @@ import { CrashAfterSend, type InFlightMessage } from './crash-after-send.ts'
 import { EventQueue, type Micros, toMicros, toMs } from './event-queue.ts'
 import * as events from './events.ts'
 import { scheduleFaults } from './faults.ts'
+import { HarnessClient } from './harness-client.ts'
 import { SimNetwork } from './network.ts'
 import { type SimContext, SimNode } from './node.ts'
-import { schedulePolls } from './polls.ts'
 import { type NodeProgram, RunAborted, type UncaughtError } from './program.ts'
 import type { Recorder, UntimedEvent } from './recorder.ts'
 import { MaelstromServices } from './services.ts'
@@ -34,8 +34,8 @@ export class Simulation implements SimContext {
   readonly #budget: ResourceBudget
   readonly #crashAfterSend = new CrashAfterSend()
   readonly #services: MaelstromServices
+  readonly #harness: HarnessClient
   #nextMessageId = 0
-  #lastHarnessMsgId = 0
   #end: RunEnd | undefined
   #activity = startupLabel
   /** The message being handled. Its `causeId` is the deliver event. */
@@ -49,6 +49,7 @@ export class Simulation implements SimContext {
     this.maxMessageBytes = this.#budget.maxMessageBytes
     this.#network = new SimNetwork(plan)
     this.#services = new MaelstromServices(plan)
+    this.#harness = new HarnessClient(plan, (message) => this.#dispatch(message, undefined))
     this.#nodes = new Map(plan.nodes.map((id) => [id, new SimNode(id, this)]))
     this.#clients = createClients(plan.operations, {
       now: () => this.#queue.now,
@@ -94,14 +95,10 @@ export class Simulation implements SimContext {
     })
     for (const node of this.#nodes.values()) this.#startNode(node, false)
     scheduleAt(0, () => {
-      for (const node of this.#nodes.values()) this.#sendTopology(node)
+      for (const id of this.#nodes.keys()) this.#harness.sendTopology(id)
     })
     for (const client of this.#clients.values()) scheduleAt(0, () => client.sendNext())
-    schedulePolls(
-      this.plan,
-      scheduleAt,
-      (id, body) => this.#getNode(id).isUp && this.#sendHarnessRequest(id, body),
-    )
+    this.#harness.schedulePolls(scheduleAt, (id) => this.#getNode(id).isUp)
   }
 
   #execute(action: SimAction): void {
@@ -111,22 +108,10 @@ export class Simulation implements SimContext {
     if (exceeded !== undefined) this.#abortAtCap(exceeded, undefined)
   }
 
-  // Node inputs
-
   #startNode(node: SimNode, isRestart: boolean): void {
     const id = this.#record({ kind: 'start', node: node.id, again: isRestart })
     this.#step(node, createRecordedCause(id), startupLabel, () => node.start())
-    if (isRestart) this.#sendTopology(node)
-  }
-
-  #sendTopology(node: SimNode): void {
-    const { topology } = this.plan
-    if (topology !== undefined) this.#sendHarnessRequest(node.id, { type: 'topology', topology })
-  }
-
-  /** Sends a request from the harness (client c0) without waiting for the reply. */
-  #sendHarnessRequest(dest: string, body: Body): void {
-    this.#dispatch({ src: 'c0', dest, body: { ...body, msg_id: ++this.#lastHarnessMsgId } }, undefined)
+    if (isRestart) this.#harness.sendTopology(node.id)
   }
 
   #deliver(inFlight: InFlightMessage): void {
@@ -175,10 +160,10 @@ export class Simulation implements SimContext {
   }
 
   /** Runs program code, drains its microtasks, and records any change in the node's state. */
-  #step(node: SimNode, cause: EventCause, during: string, run: () => void): void {
+  #step(node: SimNode, cause: EventCause, activity: string, run: () => void): void {
     if (this.#end !== undefined) return
-    this.#activity = during
-    this.#recorder.heartbeat(node.id, during, this.#nowMs)
+    this.#activity = activity
+    this.#recorder.heartbeat(node.id, activity, this.#nowMs)
     node.cause = cause
     try {
       run()
@@ -257,8 +242,6 @@ export class Simulation implements SimContext {
     }
     return this.#end
   }
-
-  // Messages
 
   /** Records and sends a message, and returns its ID. */
   #dispatch(message: Message, cause: number | undefined): number {

@@ -1,6 +1,6 @@
 import type { Micros } from '../cluster/event-queue.ts'
 import type { NodeProgram } from '../cluster/program.ts'
-import { isClient } from '../protocol/message.ts'
+import { harnessClientId, isClient } from '../protocol/message.ts'
 import type { Plan } from '../trace/plan.ts'
 import { Actor } from './actor.ts'
 import type { ActorEffects, ActorInput } from './actor-step.ts'
@@ -146,7 +146,7 @@ export class HistoryCache {
     const sentIds: number[] = []
     for (const { dest, body } of effects.sent) {
       const text = `${node} ${dest} ${JSON.stringify(body)}`
-      if (isClient(dest) && dest !== 'c0') observations.push(text)
+      if (isClient(dest) && dest !== harnessClientId) observations.push(text)
       sentIds.push(this.#intern(text))
     }
     const observationId =

@@ -5,9 +5,7 @@ import type { Envelope, ScheduleChoice } from './cluster-state.ts'
 /** The faults that a task allows between nodes. Times are in milliseconds. */
 export type NetworkModel = {
   latencyMs: number
-  /** Messages may be lost. */
   canDrop?: true
-  /** Messages may be duplicated. */
   canDuplicate?: true
   /** The maximum extra delay of a message or its duplicate. */
   maxExtraDelayMs?: number

@@ -22,7 +22,7 @@ export type SearchConfig = {
   requests: Body[]
   /** Whether requests must be sent in array order. */
   inOrder?: boolean
-  /** Whether schedules that differ only in how many messages cross each link are judged separately. */
+  /** Whether schedules that differ only in how many messages cross each link are checked separately. */
   countsMessages?: boolean
   maxFaults: number
   /**

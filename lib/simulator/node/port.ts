@@ -14,7 +14,7 @@ export type NodePort = {
   random(): number
   log(text: string, level?: 'error'): void
   /** Reports an uncaught error. The stack of `registeredAt` shows where the handler was registered. */
-  fail(error: unknown, during: string, registeredAt?: Error): void
+  fail(error: unknown, activity: string, registeredAt?: Error): void
   /** Reports that the current message was rejected by `node.filter` or has no handler. */
   dropMessage(reason: 'filter' | 'unhandled'): void
 }

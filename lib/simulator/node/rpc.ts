@@ -27,7 +27,7 @@ export function createRpcClient(port: NodePort, timers: TimerRegistry): RpcClien
     call(dest, body, options) {
       const timeoutMs = options?.timeoutMs ?? defaultTimeoutMs
       const msgId = ++lastMsgId
-      const text = `no answer to "${body?.type}" from ${dest} within ${timeoutMs} ms`
+      const text = `no reply to "${body?.type}" from ${dest} within ${timeoutMs} ms`
       // Create the error now, so that its stack trace points at the caller.
       const timeoutError = port.skipStackTraces ? undefined : createNodeError(0, text)
       port.send(dest, body, msgId, undefined)

@@ -1,5 +1,5 @@
 import { defineOwnProperty } from '../protocol/json-copy.ts'
-import type { Body, Message } from '../protocol/message.ts'
+import { type Body, harnessClientId, type Message } from '../protocol/message.ts'
 import { getHandlerLabel } from '../trace/event.ts'
 import type * as Api from './api.ts'
 import { createNodeError, isNodeError } from './node-error.ts'
@@ -180,7 +180,7 @@ export function createRuntime(port: NodePort): NodeRuntime {
         // Mutate in place: this runs after every event, and a spread costs more than most handlers.
         if ('msg_id' in body) defineOwnProperty(body, 'msg_id', --lastQueryId)
         else body.msg_id = --lastQueryId
-        handle({ src: 'c0', dest: port.id, body })
+        handle({ src: harnessClientId, dest: port.id, body })
       }
     },
     setTimer: timers.set,

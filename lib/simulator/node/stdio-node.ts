@@ -1,5 +1,5 @@
 import { unquoteBigIntegers } from '../protocol/big-integers.ts'
-import { type Body, isClient, isService, type Message } from '../protocol/message.ts'
+import { type Body, harnessClientId, isClient, isService, type Message } from '../protocol/message.ts'
 import {
   type OutgoingMessage,
   parseMessageLine,
@@ -12,8 +12,7 @@ import type { NodePort } from './port.ts'
 // Captured before the program can replace it.
 const { stringify } = JSON
 
-/** `init` and observer queries come from this client, with message IDs above any that a plan uses. */
-const harnessClient = 'c0'
+/** `init` and observer queries use message IDs above any that a plan uses. */
 const baseMsgId = 1_000_000_000
 
 /** Measured from the first message that has to wait for `init_ok`. */
@@ -140,7 +139,7 @@ export class StdioNode {
     // Go encodes a nil slice as null, which Maelstrom treats as an empty array.
     if (body.type === 'read_ok' && isClient(dest))
       for (const field of ['messages', 'elements']) if (body[field] === null) body[field] = []
-    if (dest === harnessClient && (in_reply_to ?? 0) >= baseMsgId) {
+    if (dest === harnessClientId && (in_reply_to ?? 0) >= baseMsgId) {
       this.#handleHarnessReply(body)
       return
     }
@@ -163,7 +162,11 @@ export class StdioNode {
   }
 
   #sendHarnessRequest(body: Body): void {
-    const message = { src: harnessClient, dest: this.#port.id, body: { ...body, msg_id: ++this.#lastMsgId } }
+    const message = {
+      src: harnessClientId,
+      dest: this.#port.id,
+      body: { ...body, msg_id: ++this.#lastMsgId },
+    }
     this.#program.writeLine(stringify(message), body.type)
   }
 
@@ -173,7 +176,7 @@ export class StdioNode {
     if (this.#isReady || requestId !== baseMsgId + 1) return
     if (body.type !== 'init_ok') {
       this.#fail(
-        `${this.#port.id} answered "init" with ${truncateLine(stringify(body))} instead of "init_ok"`,
+        `${this.#port.id} replied to "init" with ${truncateLine(stringify(body))} instead of "init_ok"`,
       )
       return
     }

@@ -1,11 +1,11 @@
 import type { Timer } from './api.ts'
 import type { NodePort } from './port.ts'
 
-type Task = { run: () => unknown; everyMs: number | undefined; during: string }
+type Task = { run: () => unknown; everyMs: number | undefined; activity: string }
 
 /** Holds a node's timer callbacks. The port decides when they fire. */
 export type TimerRegistry = {
-  set(ms: number, run: () => unknown, repeat: boolean, during: string): number
+  set(ms: number, run: () => unknown, repeat: boolean, activity: string): number
   clear(timer: number): void
   fire(timer: number): void
   createHandle(timer: number): Timer
@@ -25,21 +25,21 @@ export function createTimers(port: NodePort): TimerRegistry {
     port.clearTimer(timer)
   }
 
-  async function reportRejection(result: PromiseLike<unknown>, during: string): Promise<void> {
+  async function reportRejection(result: PromiseLike<unknown>, activity: string): Promise<void> {
     try {
       await result
     } catch (error) {
-      port.fail(error, during)
+      port.fail(error, activity)
     }
   }
 
   return {
-    set(ms, run, repeat, during) {
+    set(ms, run, repeat, activity) {
       if (typeof run !== 'function')
-        throw new TypeError(`${during} needs a function to call, not ${run === null ? 'null' : typeof run}`)
+        throw new TypeError(`${activity} needs a function to call, not ${run === null ? 'null' : typeof run}`)
       const delay = clampDelay(ms)
       const timer = ++lastTimerId
-      tasks[timer] = { run, everyMs: repeat ? delay : undefined, during }
+      tasks[timer] = { run, everyMs: repeat ? delay : undefined, activity }
       port.setTimer(timer, delay)
       return timer
     },
@@ -53,9 +53,9 @@ export function createTimers(port: NodePort): TimerRegistry {
       try {
         const { run } = task
         const result = run()
-        if (isThenable(result)) void reportRejection(result, task.during)
+        if (isThenable(result)) void reportRejection(result, task.activity)
       } catch (error) {
-        port.fail(error, task.during)
+        port.fail(error, task.activity)
       }
     },
     createHandle: (timer) => ({ cancel: () => clear(timer) }),

@@ -17,6 +17,9 @@ export function isRecord(value: unknown): value is { [field: string]: Json } {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
+/** The client that sends setup messages and polls, which aren't part of the workload. */
+export const harnessClientId = 'c0'
+
 /** Client IDs are c0, c1, and so on. */
 export function isClient(id: string): boolean {
   // Equivalent to /^c\d+$/, but faster. This runs several times per message.

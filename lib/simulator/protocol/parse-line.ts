@@ -1,7 +1,7 @@
 import { quoteBigIntegers } from './big-integers.ts'
 import { type Body, isRecord } from './message.ts'
 
-/** The `while` label for a program that wrote invalid output or exited. */
+/** The `AbnormalExit.while` label for a program that wrote invalid output or exited. */
 export const protocolViolation = 'a protocol violation'
 
 // Captured before the learner's code can replace them.

@@ -1,4 +1,4 @@
-import { type Body, isClient } from '../protocol/message.ts'
+import { type Body, harnessClientId, isClient } from '../protocol/message.ts'
 import type { EventOf, TraceEvent } from './event.ts'
 
 /** A send or delivery, and the node or client where it happened. */
@@ -85,13 +85,16 @@ function listPairs(excerpt: MessageStep[], window: MessageStep[]): OrderQuestion
 /** A crash erases a node's state and breaks causal chains, so no window may span one. */
 const crash = 'crash'
 
-/** Excludes the harness's own traffic (client c0). */
 function listMessageSteps(events: TraceEvent[]): (MessageStep | typeof crash)[] {
   const bodies = new Map<number, Body>()
   return events.flatMap((event): (MessageStep | typeof crash)[] => {
     if (event.kind === 'crash') return [crash]
     if (event.kind === 'send') bodies.set(event.message, event.body)
-    if ((event.kind !== 'send' && event.kind !== 'deliver') || event.src === 'c0' || event.dest === 'c0')
+    if (
+      (event.kind !== 'send' && event.kind !== 'deliver') ||
+      event.src === harnessClientId ||
+      event.dest === harnessClientId
+    )
       return []
     const participant = event.kind === 'send' ? event.src : event.dest
     return [{ event, participant, body: bodies.get(event.message) ?? { type: '' } }]

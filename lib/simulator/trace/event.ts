@@ -3,9 +3,9 @@ import type { Body, Json, Value } from '../protocol/message.ts'
 /**
  * An event in a run. `id` is its index in `Trace.events`, and `at` is simulated milliseconds with microsecond
  * precision. `cause` is the ID of the event that triggered it. Kinds and fields are part of the saved-run format.
+ * A `start` event has `again` set if it's a restart.
  */
-export type TraceEvent = { id: number; at: number; cause?: number } & /** `again` is true for a restart. */
-(
+export type TraceEvent = { id: number; at: number; cause?: number } & (
   | { kind: 'start'; node: string; again: boolean }
   | { kind: 'crash'; node: string }
   | { kind: 'pause'; node: string }

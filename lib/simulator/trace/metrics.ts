@@ -1,4 +1,4 @@
-import type { Body } from '../protocol/message.ts'
+import { type Body, harnessClientId } from '../protocol/message.ts'
 import type { TraceIndex } from './trace-index.ts'
 
 /** A run's cost and latency. Times are simulated milliseconds, and byte counts include the JSON envelope. */
@@ -17,7 +17,7 @@ export type Metrics = {
 
 /** `writeType` is the request type that adds a value, such as "broadcast". */
 export function computeMetrics(index: TraceIndex, writeType: string | undefined): Metrics {
-  const operations = index.operations.filter(({ client }) => client !== 'c0')
+  const operations = index.operations.filter(({ client }) => client !== harnessClientId)
   const writes = operations.filter(({ request }) => request.type === writeType)
   // Without client writes, there are no values whose propagation could be measured.
   const times = writeType === undefined ? [] : listPropagationTimes(index)

@@ -45,7 +45,6 @@ export type TraceIndex = {
   replicaState: Map<string, ValueReplicas>
   /** Nodes that are up at the end. */
   liveNodes: Set<string>
-  /** When the last client request was made. */
   lastInvokedAt: number
 }
 

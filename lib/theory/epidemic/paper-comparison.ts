@@ -9,7 +9,7 @@ export type PaperComparison = {
 }
 
 export type ComparedTable = Pick<PaperTable, 'direction' | 'feedbackMode' | 'stopRule'> & {
-  rows: ({ k: number } & { [measure in RumorMetric]: PaperComparison })[]
+  rows: ({ k: number } & { [metric in RumorMetric]: PaperComparison })[]
 }
 
 /** The paper doesn't say how many runs it averaged. */
@@ -20,7 +20,7 @@ export const assumedPaperRuns = 10
  * rounding. `agrees` is null if the paper has no value. With zero variance, the margin comes from the rule of three.
  */
 export function compareWithPaper(
-  paper: string,
+  published: string,
   { mean, standardDeviation, resolution }: { mean: number; standardDeviation: number; resolution: number },
   runs: number,
   z: number,
@@ -28,10 +28,11 @@ export function compareWithPaper(
   const marginOfError = (count: number) =>
     standardDeviation > 0 ? (z * standardDeviation) / Math.sqrt(count) : (3 * resolution) / count
   const halfWidth = marginOfError(runs)
-  if (paper === '') return { published: paper, simulated: mean, halfWidth, agrees: null }
+  if (published === '') return { published, simulated: mean, halfWidth, agrees: null }
   const agrees =
-    Math.abs(Number(paper) - mean) <= halfWidth + marginOfError(assumedPaperRuns) + maxRoundingError(paper)
-  return { published: paper, simulated: mean, halfWidth, agrees }
+    Math.abs(Number(published) - mean) <=
+    halfWidth + marginOfError(assumedPaperRuns) + maxRoundingError(published)
+  return { published, simulated: mean, halfWidth, agrees }
 }
 
 /** Half a unit in the last printed digit. */

@@ -45,13 +45,13 @@ class EpidemicState {
     this.#isInformed = new Uint8Array(nodes)
     this.#order = new Int32Array(this.#alive)
     this.#uninformed = new Int32Array(usesPull(config) ? this.#alive - 1 : 0).map((_, index) => index + 1)
-    const learnedIn = new Int32Array(nodes).fill(-1)
-    learnedIn[0] = 0
+    const informedInRound = new Int32Array(nodes).fill(-1)
+    informedInRound[0] = 0
     this.#isInformed[0] = 1
     this.result = {
       informed: [1],
       messages: [0],
-      informedInRound: learnedIn,
+      informedInRound,
       informedBy: new Int32Array(nodes).fill(-1),
     }
   }

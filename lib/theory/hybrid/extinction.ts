@@ -66,14 +66,13 @@ function applySenders(
   bucket: StateMoments,
   { logSingle, logPairRatio }: EscapeProbabilities,
 ): StateMoments {
-  const { probability, uninformed, uninformedVariance } = bucket
+  const { uninformed, uninformedVariance } = bucket
   const escaped = Math.exp(logSingle * senders)
   const addedVariance =
     uninformed * uninformed * escaped ** 2 * Math.expm1(logPairRatio * senders) +
     uninformed * escaped * (1 - escaped * Math.exp(logPairRatio * senders))
   return {
     ...bucket,
-    probability,
     uninformed: uninformed * escaped,
     uninformedVariance: escaped ** 2 * uninformedVariance + addedVariance,
   }

@@ -7,11 +7,11 @@ import { renderClassJunit, renderGradesCsv, renderSkippedCsv } from '../text/cla
 import { formatVerdictLabel } from '../text/report/verdict-label.ts'
 import { renderClassPage, renderLearnerPage } from './class-pages.ts'
 
-/** Writes the learners' pages and the teacher's summaries from the saved records. Equal records give equal bytes. */
+/** Writes the learners' pages and the teacher's summaries from the saved records. The output is deterministic. */
 export function writeClassReport(folder: ReportFolder, manifest: ClassManifest): ClassOverview {
   const learners = manifest.learners.filter((learner) => isInShard(manifest.shard, learner))
   const records = learners.flatMap((learner) => {
-    const own = manifest.tasks.map((task) => {
+    const learnerRecords = manifest.tasks.map((task) => {
       const record = folder.readRecord({ learner, task })
       if (record !== undefined) return record
       throw new UserError(
@@ -19,8 +19,8 @@ export function writeClassReport(folder: ReportFolder, manifest: ClassManifest):
         `The result for ${learner} disappeared from ${folder.path}. Give each run its own --report folder.`,
       )
     })
-    folder.write(pageFile(learner), renderLearnerPage(learner, own))
-    return own.map(dropHtml)
+    folder.write(pageFile(learner), renderLearnerPage(learner, learnerRecords))
+    return learnerRecords.map(dropHtml)
   })
   const overview = summarizeClass(records, manifest, ({ verdict }) => formatVerdictLabel(verdict))
   folder.write('index.html', renderClassPage(overview))

@@ -1,19 +1,19 @@
 export const stylesheet = `
 :root {
   color-scheme: light dark;
-  --paper: #fff; --ink: #1c2026; --quiet: #5d6673; --line: #d6dbe2;
+  --background: #fff; --text: #1c2026; --muted: #5d6673; --line: #d6dbe2;
   --red: #b3261e; --green: #1a7431; --yellow: #8a5a00; --cyan: #0b6684;
 }
 @media screen and (prefers-color-scheme: dark) {
   :root {
-    --paper: #16191f; --ink: #dfe3ea; --quiet: #98a2b0; --line: #353b45;
+    --background: #16191f; --text: #dfe3ea; --muted: #98a2b0; --line: #353b45;
     --red: #ff8a80; --green: #7ee787; --yellow: #e9b949; --cyan: #6cc7e8;
   }
 }
 * { box-sizing: border-box; }
 body {
   margin: 0 auto; padding: 1.5rem 1rem 4rem; max-width: 86ch;
-  background: var(--paper); color: var(--ink);
+  background: var(--background); color: var(--text);
   font: 1rem/1.5 ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace;
   overflow-wrap: anywhere;
 }
@@ -31,10 +31,10 @@ i { font-style: normal; }
 pre i { display: inline-block; width: 1ch; height: 1.25em; vertical-align: top; }
 b { font-weight: normal; }
 .ansi-bold { font-weight: bold; }
-.ansi-dim { color: var(--quiet); }
+.ansi-dim { color: var(--muted); }
 .ansi-red { color: var(--red); } .ansi-green { color: var(--green); }
 .ansi-yellow { color: var(--yellow); } .ansi-cyan { color: var(--cyan); }
-.ansi-reverse { background: var(--ink); color: var(--paper); }
+.ansi-reverse { background: var(--text); color: var(--background); }
 ol { padding-left: 3ch; }
 button {
   font: inherit; color: inherit; background: none; border: 0; border-left: 3px solid transparent;

@@ -5,7 +5,7 @@ export function renderConfusionMatrix({ task, slugs, rows }: ConfusionMatrix): s
   const mistakeNumber = (slug: string) => `${slugs.indexOf(slug) + 1}`
   const label = ({ program, expected }: ConfusionRow) =>
     `${(expected === null ? '' : mistakeNumber(expected)).padStart(2)} ${program}`
-  const title = `${task} named as`
+  const title = `${task} diagnosis`
   const labelWidth = Math.max(title.length, ...rows.map((row) => label(row).length))
   const cells = (texts: string[]) => texts.map((text) => text.padStart(3)).join('')
   return [

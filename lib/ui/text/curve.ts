@@ -1,30 +1,20 @@
-import { formatDuration, formatMetric } from '../../grading/checks/format.ts'
+import { formatMetric } from '../../grading/checks/format.ts'
 import type { Canvas } from './render-options.ts'
 
-/** `until` and `total` are the maxima of the x-axis and y-axis. Ticks are formatted as durations by default. */
-type Scale = {
-  at: number
-  until: number
-  total: number
-  caption: string
-  formatTick?: (time: number) => string
-}
-
-/**
- * Draws a filled step curve up to the time `at`. `points` must be sorted by time. `height` includes two lines for
- * the axis and its labels.
- */
-export function renderCurve(
-  points: readonly { at: number; pairs: number }[],
-  { width, height, paint, symbols, at, until, total, caption, formatTick = formatDuration }: Canvas & Scale,
+/** A filled step curve of `informed[r]`, the informed nodes after round r. `height` includes the axis and its labels. */
+export function renderRoundCurve(
+  informed: readonly number[],
+  total: number,
+  { width, height, paint, symbols, caption }: Canvas & { caption: string },
 ): string[] {
+  const lastRound = Math.max(1, informed.length - 1)
   const topLabel = formatMetric(total)
   const columns = width - topLabel.length - 2
   const rows = height - 2
   if (columns < 8 || rows < 1) return []
   const heights = Array.from({ length: columns }, (_, column) => {
-    const time = (column / (columns - 1)) * until
-    return time > at ? 0 : (pairsAt(points, time) / Math.max(1, total)) * rows * symbols.levels.length
+    const round = Math.min(informed.length - 1, Math.floor((column / (columns - 1)) * lastRound))
+    return ((informed[round] ?? 0) / Math.max(1, total)) * rows * symbols.levels.length
   })
   const lines: string[] = []
   for (let row = rows - 1; row >= 0; row--) {
@@ -41,14 +31,10 @@ export function renderCurve(
   lines.push(
     paint(
       'quiet',
-      `${' '.repeat(topLabel.length + 2)}${renderAxisLabels(formatTick(0), formatTick(Math.round(until)), caption, columns)}`,
+      `${' '.repeat(topLabel.length + 2)}${renderAxisLabels('round 0', `round ${lastRound}`, caption, columns)}`,
     ),
   )
   return lines
-}
-
-function pairsAt(points: readonly { at: number; pairs: number }[], time: number): number {
-  return points.findLast((point) => point.at <= time)?.pairs ?? 0
 }
 
 /** The block glyph for a cell filled to `height`, where `levels.length` is a full cell. */

@@ -53,10 +53,10 @@ function isWithin(size: SearchSize, other: SearchSize): boolean {
   return size.nodes === other.nodes && size.values <= other.values && size.faults <= other.faults
 }
 
-/** "All 14,878 schedules of 2 nodes and 2 values with at most 1 fault: none breaks it." */
+/** "All 14,878 schedules of 2 nodes and 2 values with at most 1 fault: no counterexample." */
 function describeVerifiedSize({ schedules, nodes, values, faults }: CompletedSearch): string {
   const faultText = faults === 0 ? 'without a fault' : `with at most ${pluralize(faults, 'fault')}`
-  return `All ${pluralize(schedules, 'schedule')} of ${pluralize(nodes, 'node')} and ${pluralize(values, 'value')} ${faultText}: none breaks it.`
+  return `All ${pluralize(schedules, 'schedule')} of ${pluralize(nodes, 'node')} and ${pluralize(values, 'value')} ${faultText}: no counterexample.`
 }
 
 const describeTimeout = (task: string, size: SearchSize) =>

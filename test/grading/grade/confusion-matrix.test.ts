@@ -35,7 +35,7 @@ it("renders a row per program and a column per mistake, with each diagnosis's ra
   expect(
     renderConfusionMatrix(buildConfusionMatrix('1.1', slugs, withDiagnoses('solution.ts', ['one-shot']))),
   ).toEqual([
-    '1.1 named as    1  2',
+    '1.1 diagnosis   1  2',
     ' 1 no-dedup     1  2',
     ' 2 one-shot     .  1',
     '   solution.ts  .  1  wrong',

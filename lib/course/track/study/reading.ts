@@ -4,7 +4,7 @@ import { requireFragment } from './entries.ts'
 import { parseTaskNumbers, parseUrl } from './references.ts'
 import { readStudyFile } from './study-file.ts'
 
-/** The text fields are Markdown. `about` may be empty. */
+/** `by` lists the authors. The text fields are Markdown. `about` may be empty. */
 export type ReadingItem = {
   title: string
   by: string

@@ -1,5 +1,14 @@
 import type { Topology } from '../../../simulator/trace/plan.ts'
 
+export function buildAdjacency(nodes: string[], edges: [string, string][]): Topology {
+  const adjacency: Topology = Object.fromEntries(nodes.map((node) => [node, []]))
+  for (const [a, b] of edges) {
+    adjacency[a]?.push(b)
+    adjacency[b]?.push(a)
+  }
+  return adjacency
+}
+
 /** The hop count from `start` to each reachable node, nearest first. */
 export function distancesFrom(topology: Topology, start: string): Map<string, number> {
   const distances = new Map([[start, 0]])

@@ -1,3 +1,4 @@
+import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatOccurrences, formatTime, pluralize } from '../format.ts'
@@ -9,7 +10,7 @@ export function checkQuiescence({ trace: { end }, index }: Run, quietAfterMs: nu
   const { serverMessages, operations } = index
   const lastRequest = operations.at(-1)
   if (end.kind === 'capped' && (end.cap === 'messages' || end.cap === 'bytes')) {
-    const requests = operations.filter(({ client }) => client !== 'c0').length
+    const requests = operations.filter(({ client }) => client !== harnessClientId).length
     return fail({
       reason: 'message-storm',
       message: `Message storm: ${pluralize(requests, 'client request')} caused ${pluralize(serverMessages.length, 'message')}, so the run was stopped. Traffic should die down by itself.`,

@@ -1,4 +1,4 @@
-import { type Body, isHeader, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
+import { type Body, isHeader, isRecord, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation, SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, formatTime, formatValue } from '../format.ts'
@@ -128,8 +128,7 @@ function validateBody(body: Body, schema: ReplySchema): SchemaError | undefined 
     })
     if (!Array.isArray(items)) return reject('not-an-array', items, "isn't an array")
     for (const item of items) {
-      if (typeof item !== 'object' || item === null || Array.isArray(item))
-        return reject('not-an-object', item, "isn't an object")
+      if (!isRecord(item)) return reject('not-an-object', item, "isn't an object")
       const itemError = validateFields(Object.keys(item), itemFields)
       if (itemError !== undefined) return reject(itemError.reason, item, itemError.problem)
     }

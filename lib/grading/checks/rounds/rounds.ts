@@ -22,8 +22,8 @@ export function findGossipRounds({ trace, index }: Run): GossipRound[] {
     if (!isForward(sent)) continue
     const { src, dest, cause, at } = sent.event
     const trigger = trace.events[cause ?? -1]
-    const from = trigger?.kind === 'deliver' ? trigger.src : undefined
-    const round = rounds.get(cause) ?? { node: src, at, sends: [], peers: [], triggeredBy: from }
+    const triggeredBy = trigger?.kind === 'deliver' ? trigger.src : undefined
+    const round = rounds.get(cause) ?? { node: src, at, sends: [], peers: [], triggeredBy }
     rounds.set(cause, round)
     round.sends.push(sent)
     if (!round.peers.includes(dest)) round.peers.push(dest)

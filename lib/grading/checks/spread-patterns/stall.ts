@@ -17,7 +17,7 @@ export function findStall(link: StalledLink): PropagationStall | undefined {
   const key = valueKey(link.value)
   const learned = run.index.replicaState.get(key)?.learned.get(from)
   if (learned === undefined) return undefined
-  const since = getOutgoingGossip(run, from).findLast(({ keys }) => keys.has(key))?.event ?? learned
+  const startEvent = getOutgoingGossip(run, from).findLast(({ keys }) => keys.has(key))?.event ?? learned
   const cause = run.trace.events[learned.cause ?? -1]
-  return { ...link, startEvent: since, learnedFrom: cause?.kind === 'deliver' ? cause.src : undefined }
+  return { ...link, startEvent, learnedFrom: cause?.kind === 'deliver' ? cause.src : undefined }
 }

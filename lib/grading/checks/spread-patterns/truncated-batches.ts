@@ -36,10 +36,10 @@ export function matchTruncatedBatches({
     const previous = batches.slice(0, index).findLast((batch) => batch.event.at < event.at)
     return previous === undefined || [...keys].some((key) => previous.keys.has(key))
   })
-  const known = [...run.index.replicaState.values()].filter(
+  const knownCount = [...run.index.replicaState.values()].filter(
     ({ learned, holders }) => holders.has(from) && (learned.get(from)?.id ?? first.event.id) < first.event.id,
   ).length
-  return isOverlapping && size > 1 && known > size
-    ? { kind: 'sliding-window', ...common, values: size, knownCount: known }
+  return isOverlapping && size > 1 && knownCount > size
+    ? { kind: 'sliding-window', ...common, values: size, knownCount }
     : undefined
 }

@@ -32,7 +32,7 @@ export function describeStoreChange({ trace, index }: Run, event: EventOf<'learn
   return step.event(event, `${text}.`)
 }
 
-/** A part of a value that is distinctive enough to search messages for. Small numbers could be counters, and short strings IDs. */
+/** Finds a distinctive part of a value to search messages for. Small numbers and short strings match by accident. */
 export function findSearchToken(value: Json): Value | undefined {
   if (typeof value === 'number') return Math.abs(value) >= 1000 ? value : undefined
   if (typeof value === 'string') return value.length >= 4 ? value : undefined

@@ -93,8 +93,8 @@ export function checkNewCount(run: Run, workload: SetWorkload): Finding {
   })
 }
 
-function countNewValues(list: Value[], keys: ReadonlySet<string>): number {
-  return new Set(list.map(valueKey).filter((key) => !keys.has(key))).size
+function countNewValues(values: Value[], keys: ReadonlySet<string>): number {
+  return new Set(values.map(valueKey).filter((key) => !keys.has(key))).size
 }
 
 export function parseValueKeys(keys: Iterable<string>): Value[] {

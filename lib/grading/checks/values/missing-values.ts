@@ -29,12 +29,7 @@ export function explainMissingValue(run: Run, value: Value, missing: string[], w
 }
 
 /** Explains why `message`, the last of `attempts` that carried the value, didn't get it stored at the receiver. */
-export function describeDeliveryOutcome(
-  run: Run,
-  message: SentMessage,
-  value: Value,
-  attempts: number,
-): Step[] {
+function describeDeliveryOutcome(run: Run, message: SentMessage, value: Value, attempts: number): Step[] {
   const { event, deliveries, drops, isReply, reply } = message
   const { src, dest, body } = event
   const sent = step.sent(message, value)
@@ -81,11 +76,11 @@ export function getLearnEvents({ index }: Run, value: Value): Map<string, EventO
 }
 
 /** The heal or restart after which a retry could have succeeded. */
-function findRecovery({ trace }: Run, { id, reason, by, dest }: EventOf<'drop'>) {
+function findRecovery({ trace }: Run, { id, reason, by: partition, dest }: EventOf<'drop'>) {
   return trace.events.find(
     (event): event is EventOf<'heal' | 'start'> =>
       event.id > id &&
-      ((reason === 'cut' && event.kind === 'heal' && event.name === by) ||
+      ((reason === 'cut' && event.kind === 'heal' && event.name === partition) ||
         (reason === 'crashed' && event.kind === 'start' && event.node === dest)),
   )
 }

@@ -90,8 +90,8 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
   }
   const [first] = lost
   if (!isCheckable) {
-    const why = `Not checked: no ${formatWriteTypes(workload)} was acknowledged, and no "${workload.readType}" returned a value.`
-    return { kind: 'skipped', skipReason: why }
+    const skipReason = `Not checked: no ${formatWriteTypes(workload)} was acknowledged, and no "${workload.readType}" returned a value.`
+    return { kind: 'skipped', skipReason }
   }
   if (first === undefined) return holds
   const { value, missing, write } = first

@@ -1,3 +1,4 @@
+import { isRecord } from '../../../simulator/protocol/message.ts'
 /** The number of writes from each client that a version has seen. A missing entry means 0. */
 export type VersionVector = { [client: string]: number }
 
@@ -44,6 +45,6 @@ export function formatVector(vector: VersionVector): string {
 }
 
 export function isVersionVector(value: unknown): value is VersionVector {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return false
+  if (!isRecord(value)) return false
   return Object.values(value).every((entry) => Number.isInteger(entry) && (entry as number) >= 0)
 }

@@ -1,4 +1,4 @@
-import type { Body, Json } from '../../../simulator/protocol/message.ts'
+import { type Body, isRecord, type Json } from '../../../simulator/protocol/message.ts'
 import { isVersionVector, type VersionVector } from './version-vector.ts'
 
 /** How concurrent writes are resolved: version vectors or last write wins. */
@@ -15,7 +15,7 @@ export function parseReadVersions(reply: Body | undefined): VersionedValue[] | u
 }
 
 function isVersionedValue(item: Json): boolean {
-  if (typeof item !== 'object' || item === null || Array.isArray(item)) return false
+  if (!isRecord(item)) return false
   const fields = Object.keys(item)
   return fields.length === 2 && fields.includes('value') && isVersionVector(item.vc)
 }

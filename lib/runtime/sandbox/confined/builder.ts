@@ -1,8 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import path from 'node:path'
 import { HarnessFailure } from '../../../simulator/protocol/harness-failure.ts'
-import type { BundleResult } from '../bundle.ts'
+import { signalGroup } from '../../process/subprocess.ts'
 import { Reaper } from '../reaper.ts'
+import type { BundleResult } from '../source-location.ts'
 
 /** `file` is a regular file under `root`, the only folder that the build may read. Both are real paths. */
 export type BuildRequest = { file: string; root: string }
@@ -83,11 +84,7 @@ export class ConfinedBuilder {
     this.#child = undefined
     if (pid === undefined) return
     this.#reaper.unwatch(-pid)
-    try {
-      process.kill(isWindows ? pid : -pid, 'SIGKILL')
-    } catch {
-      // It has already exited.
-    }
+    signalGroup(isWindows ? pid : -pid, 'SIGKILL')
   }
 }
 

@@ -29,7 +29,7 @@ export async function hasComputedImport(
       if (/\brequire\W*$/.test(code.slice(callee.start, callee.end))) paths.push(path)
     },
   })
-  return paths.some((path) => path !== undefined && !neverGlobs.includes(path.type))
+  return paths.some((path) => path !== undefined && !nonGlobNodeTypes.includes(path.type))
 }
 
-const neverGlobs = ['Literal', 'Identifier', 'MemberExpression', 'CallExpression']
+const nonGlobNodeTypes = ['Literal', 'Identifier', 'MemberExpression', 'CallExpression']

@@ -1,7 +1,6 @@
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import type { BundleResult } from '../bundle.ts'
 import {
   compileWasm,
   findModuleRoot,
@@ -12,6 +11,7 @@ import {
   toBundleResult,
   wasmTarget,
 } from '../go/build.ts'
+import type { BundleResult } from '../source-location.ts'
 import { isWithin, readBounded, realPathWithin, submissionLimits } from './files.ts'
 
 /** The submission's path in the binary and its stack traces, on every machine. */

@@ -1,5 +1,7 @@
 // Entry point of the child process that ConfinedBuilder starts.
-import { type BundleResult, bundleProgram } from '../bundle.ts'
+
+import { bundleProgram } from '../bundle.ts'
+import type { BundleResult } from '../source-location.ts'
 import type { BuildReply, BuildRequest } from './builder.ts'
 import { submissionLimits } from './files.ts'
 import { buildConfinedGo } from './go.ts'

@@ -4,8 +4,13 @@ import { existsSync } from 'node:fs'
 import { mkdir, readdir, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import type { BundleResult } from '../bundle.ts'
-import { type BuildError, formatLocation, readCodeFrame } from '../source-location.ts'
+import {
+  type BuildError,
+  type BundleResult,
+  emptySourceMap,
+  formatLocation,
+  readCodeFrame,
+} from '../source-location.ts'
 import { encodeGoProgram } from './code.ts'
 import { writeStdlibOverlay } from './stdlib-overlay.ts'
 
@@ -82,8 +87,6 @@ async function toBuildError(error: unknown, file: string): Promise<BuildError> {
   if (stderr === undefined) throw error
   return parseGoErrors(stderr, file)
 }
-
-const emptySourceMap = { version: 3, file: '', sources: [], sourcesContent: [], names: [], mappings: '' }
 
 export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
 

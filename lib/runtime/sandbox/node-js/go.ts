@@ -19,7 +19,7 @@ export function runGo(
   runtime: NodeRuntime,
   { wasm, maxLogLines }: { wasm: WasmContext; maxLogLines: number },
 ): MessageReceiver {
-  let during = startupLabel
+  let activity = startupLabel
   // Nodes log every message, so decode this only if the program exits.
   const stderrTail = new Uint8Array(2 * stderrTailBytes)
   let size = 0
@@ -29,7 +29,7 @@ export function runGo(
   const machine = wasm.acquireMachine(() => new GoMachine(program, wasm)) as GoMachine
   const node = new StdioNode(port, {
     writeLine(line, type) {
-      during = getHandlerLabel(type)
+      activity = getHandlerLabel(type)
       machine.writeStdin(`${line}\n`)
     },
     after: (ms, task) => runtime.setTimer(ms, task, false, 'init'),
@@ -59,7 +59,7 @@ export function runGo(
       const { problem, stack } = parseExit(code, decoder.decode(stderrTail.subarray(0, size)))
       port.fail({ message: `${port.id} ${problem}`, stack }, protocolViolation)
     },
-    onError: (error) => port.fail(error, during),
+    onError: (error) => port.fail(error, activity),
   })
   node.start()
   return node

@@ -27,12 +27,12 @@ export function run(
     }
   let exported: unknown
   let logLineCount = 0
-  let during = startupLabel
+  let activity = startupLabel
   const runGuarded = (task: () => void) => {
     try {
       task()
     } catch (error) {
-      port.fail(error, during)
+      port.fail(error, activity)
     }
   }
   const nodeJs = createNodeJsShim({
@@ -49,7 +49,7 @@ export function run(
   })
   const { input, output, globals } = nodeJs
   const writeLine = (line: string, type: string) => {
-    during = getHandlerLabel(type)
+    activity = getHandlerLabel(type)
     if (input.isClosed)
       port.fail({ message: `${port.id} closed stdin while messages were still arriving` }, protocolViolation)
     else runGuarded(() => input.push(`${line}\n`))

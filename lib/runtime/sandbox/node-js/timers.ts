@@ -41,8 +41,6 @@ class Timeout {
 // The realm's simulated timers, which return numeric IDs.
 type StartTimer = (task: Task, ms?: number, ...args: unknown[]) => number
 const { setTimeout: startTimeout, setInterval: startInterval } = globalThis as unknown as {
-  [name: string]: StartTimer
-} & {
   setTimeout: StartTimer
   setInterval: StartTimer
 }

@@ -30,7 +30,7 @@ export type HostBridge = {
   uptime(): number
   random(): number
   log(text: string, level?: 'error'): string | undefined
-  fail(during: string, error: string, stack: string): void
+  fail(activity: string, error: string, stack: string): void
   dropMessage(reason: 'filter' | 'unhandled'): void
 }
 
@@ -39,7 +39,7 @@ export type ProgramFactory = (globals?: object) => unknown
 
 /** Implemented by the node runtime and by the stdio adapter. */
 export type MessageReceiver = {
-  receive(message: Message, malformed: string | undefined): void
+  receive(message: Message, contractViolation: string | undefined): void
   /** `reply` is undefined until the node is initialized. */
   query(requests: readonly Body[], onReply: (index: number, reply: object | undefined) => void): void
 }
@@ -70,7 +70,7 @@ export type LoadedProgram =
 export type RealmInstance = {
   /** Returns an error message if the program's default export is invalid. */
   start(program: ProgramFactory, nodeJs?: () => NodeJsModule, module?: object): string | undefined
-  receive(message: Message, malformed: string | undefined): void
+  receive(message: Message, contractViolation: string | undefined): void
   fireTimer(timer: number): void
   query(requests: readonly Body[], onReply: (index: number, reply: Body | string | undefined) => void): void
   captureStack(): string

@@ -85,10 +85,10 @@ export function boot(bridge: HostBridge): RealmInstance {
       }
       return undefined
     },
-    receive(message, malformed) {
+    receive(message, contractViolation) {
       current = incarnation
       const copy = tryCopyIn(message)
-      if (copy !== undefined) receiver.receive(copy, malformed)
+      if (copy !== undefined) receiver.receive(copy, contractViolation)
     },
     fireTimer(timer) {
       current = incarnation
@@ -174,11 +174,11 @@ function createPort(bridge: HostBridge): NodePort {
       const problem = callHost(() => log(text, level))
       if (problem !== undefined) throw new ErrorConstructor(problem)
     },
-    fail(error, during, callSite) {
+    fail(error, activity, callSite) {
       const stack = getStack(error)
       callHost(() =>
         fail(
-          during,
+          activity,
           describeError(error),
           callSite === undefined ? stack : `${stack}\n${getStack(callSite)}`,
         ),

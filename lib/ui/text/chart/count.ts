@@ -22,10 +22,10 @@ export function createCountChart(
     ],
     summary: (at) => `${valueAt(at)} of ${limit} ${caption}`,
     render(at, _node, canvas) {
-      const { cut } = canvas.symbols.network
+      const { cut: partitionGlyph } = canvas.symbols.network
       const markerAt = (time: number) =>
-        partitions.some(({ from, to }) => from <= time && time < to) ? cut : undefined
-      const legend = partitions.length === 0 ? caption : `${caption}; ${cut} partitioned`
+        partitions.some(({ from, to }) => from <= time && time < to) ? partitionGlyph : undefined
+      const legend = partitions.length === 0 ? caption : `${caption}; ${partitionGlyph} partitioned`
       return renderAreaChart(
         {
           valueAt,

@@ -40,8 +40,8 @@ export function createLevelsChart(
         .map((observer) => `${formatNumber(valueOn(observer, at))} on ${observer}`)
         .join(', ')}`,
     render(at, node, canvas) {
-      const shown = pickObservers(node).slice(0, canvas.width < minSideBySideWidth ? 1 : 2)
-      const width = Math.floor((canvas.width + 2) / shown.length) - 2
+      const observers = pickObservers(node).slice(0, canvas.width < minSideBySideWidth ? 1 : 2)
+      const width = Math.floor((canvas.width + 2) / observers.length) - 2
       const { down } = canvas.symbols.network
       const markerAt = (time: number) => (isDown(subject, time) ? down : undefined)
       const legend = propagation.health.has(subject) ? `; ${down} ${subject} is down` : ''
@@ -52,7 +52,7 @@ export function createLevelsChart(
         thresholds,
         markerAt,
       }
-      const [left = [], right = []] = shown.map((observer) =>
+      const [left = [], right = []] = observers.map((observer) =>
         renderAreaChart(
           { ...scale, valueAt: (time) => valueOn(observer, time), caption: `on ${observer}${legend}` },
           { ...canvas, width },

@@ -34,12 +34,12 @@ export function createMembershipChart(
 
   function renderRow(node: string, now: number, columns: number, style: RenderOptions): string {
     const entries = history.filter(({ observer }) => observer === node)
-    const step = (to - from) / columns
+    const msPerColumn = (to - from) / columns
     let current = membershipEntryAt(entries, node, from)
     return Array.from({ length: columns }, (_, column) => {
-      const start = from + column * step
+      const start = from + column * msPerColumn
       if (start > now) return ' '
-      const at = Math.min(now, start + step)
+      const at = Math.min(now, start + msPerColumn)
       const health = healthAt(propagation, node, at)
       if (health !== 'up') return style.paint('bad', style.symbols.network[health])
       const previous = current
@@ -59,10 +59,10 @@ export function createMembershipChart(
     const blocks = Math.min(Math.ceil(nodes.length / maxRows), Math.floor(width / minBlockWidth))
     const capacity = blocks * maxRows - 1
     const skipped = Math.max(0, others.indexOf(selected) + 1 - capacity)
-    const shown = [subject, ...others.slice(skipped, skipped + capacity)]
+    const visibleNodes = [subject, ...others.slice(skipped, skipped + capacity)]
     const labelWidth = Math.max(...nodes.map(({ length }) => length))
     const columns = Math.floor((width + 1) / blocks) - labelWidth - 2
-    const rows = shown.map(
+    const rows = visibleNodes.map(
       (node) =>
         `${paint(node === selected ? 'selected' : 'strong', node.padStart(labelWidth))} ${renderRow(node, at, columns, canvas)}`,
     )
@@ -72,7 +72,7 @@ export function createMembershipChart(
       justify(formatDuration(from), formatDuration(to), columns, symbols.ellipsis)
     const healthStates = new Set([...propagation.health.values()].flat().map(({ state }) => state))
     const legend = [
-      ...(shown.length < nodes.length ? [`${shown.length} of ${nodes.length} rows`] : []),
+      ...(visibleNodes.length < nodes.length ? [`${visibleNodes.length} of ${nodes.length} rows`] : []),
       ...states.map((state) => `${getStateGlyph(state, canvas)} ${state}`),
       ...(healthStates.has('down') ? [`${symbols.network.down} down`] : []),
       ...(healthStates.has('paused') ? [`${symbols.network.paused} stalled`] : []),

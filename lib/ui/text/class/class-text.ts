@@ -108,5 +108,5 @@ function formatLearners(learners: string[]): string {
 const columnWidth = 4
 const maxSkippedShown = 20
 const maxNamesShown = 5
-export const mistakesTitle = 'Mistakes, by how many made them'
-export const stuckTitle = 'Where people are stuck'
+export const mistakesTitle = 'Most common mistakes'
+export const stuckTitle = 'Where learners are stuck'

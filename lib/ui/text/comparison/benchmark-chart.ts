@@ -31,7 +31,7 @@ export function renderBenchmarkChart(
     ...renderTable({ head, rows: cells.flatMap(tableRows), align }, width, paint),
     '',
     ...wrap(legend, width),
-    ...(cells.some(({ own }) => own === undefined)
+    ...(cells.some(({ own: submission }) => submission === undefined)
       ? wrap('A missing result means that your store did not finish that run.', width)
       : []),
   ]
@@ -52,7 +52,7 @@ function renderBars(cells: BenchmarkCell[], barWidth: number, paint: Paint): str
   const maxima = barMetrics.map(({ select }) =>
     Math.max(
       ...cells
-        .flatMap(({ own, reference }) => [own && select(own), select(reference)])
+        .flatMap(({ own: submission, reference }) => [submission && select(submission), select(reference)])
         .map((value) => value ?? 0),
     ),
   )
@@ -70,17 +70,17 @@ function renderBars(cells: BenchmarkCell[], barWidth: number, paint: Paint): str
   const headings = barMetrics.map(({ name }) => padEnd(` ${name}`, barWidth + valueWidth + 2)).join('')
   return [
     paint('strong', `${' '.repeat(labelWidth)}${headings}`.trimEnd()),
-    ...cells.flatMap(({ replicas, fault, own, reference }) => [
-      line(`${padEnd(fault, 10)}${padStart(String(replicas), 3)} ${glyphs.own}  `, glyphs.own, own),
+    ...cells.flatMap(({ replicas, fault, own: submission, reference }) => [
+      line(`${padEnd(fault, 10)}${padStart(String(replicas), 3)} ${glyphs.own}  `, glyphs.own, submission),
       line(`${' '.repeat(14)}${glyphs.reference}  `, glyphs.reference, reference),
     ]),
   ]
 }
 
-const head = ['fault', 'nodes', '', 'median', '95 %', 'longest', 'msgs', 'bytes', 'stale']
+const head = ['fault', 'nodes', '', 'median', 'p95', 'max', 'msgs', 'bytes', 'stale']
 const align = ['left', 'right', 'left'] as const
 
-function tableRows({ fault, replicas, own, reference }: BenchmarkCell): string[][] {
+function tableRows({ fault, replicas, own: submission, reference }: BenchmarkCell): string[][] {
   const row = (owner: string, metrics: StoreMetrics) => {
     const { convergenceMs: times, unconverged, msgsPerWrite, bytesPerWrite, reads, staleReads } = metrics
     const formatMs = (ms: number | undefined) => (ms === undefined ? placeholder : formatDuration(ms))
@@ -96,7 +96,7 @@ function tableRows({ fault, replicas, own, reference }: BenchmarkCell): string[]
       `${staleReads}/${reads}`,
     ]
   }
-  return [...(own === undefined ? [] : [row('yours', own)]), row('ours', reference)]
+  return [...(submission === undefined ? [] : [row('yours', submission)]), row('ours', reference)]
 }
 
 const glyphs = { own: '@', reference: 'o' }

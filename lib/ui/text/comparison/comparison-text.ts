@@ -98,4 +98,4 @@ const legends = [
   ['equalAgainMs', 'Convergence: measured from the last value or the end of the fault.'],
 ] as const
 const describeDisqualified = (disqualified: string[]) =>
-  `${capitalize(formatFullList(disqualified))} lost values, and so ${disqualified.length === 1 ? 'is' : 'are'} ranked in nothing else.`
+  `${capitalize(formatFullList(disqualified))} lost values, and so ${disqualified.length === 1 ? 'is' : 'are'} excluded from the other rankings.`

@@ -15,9 +15,9 @@ type Point = ProgramCost & { glyph: string }
 
 /** A scatter plot and a table of each program's message cost and latency. */
 export function renderCostChart(comparison: ReferenceComparison, { width, paint }: RenderOptions): string[] {
-  const { own, others, limits } = comparison
+  const { own: submission, others, limits } = comparison
   const points: Point[] = [
-    ...(own === undefined ? [] : [{ ...own, glyph: '@' }]),
+    ...(submission === undefined ? [] : [{ ...submission, glyph: '@' }]),
     ...others.map((other) => ({ ...other, glyph: other.name.charAt(0).toUpperCase() })),
   ]
   const columns = Math.min(maxPlotWidth, width - axisWidth - 1)
@@ -28,9 +28,9 @@ export function renderCostChart(comparison: ReferenceComparison, { width, paint 
     '',
     ...renderCostTable(points),
     '',
-    ...(own === undefined
+    ...(submission === undefined
       ? wrap('Yours is not shown: it did not deliver every value to every node.', width)
-      : limits.flatMap((limit) => wrapIndented('  ', describeLimits(own, limit), width))),
+      : limits.flatMap((limit) => wrapIndented('  ', describeLimits(submission, limit), width))),
   ]
 }
 
@@ -84,8 +84,11 @@ function renderCostTable(points: Point[]): string[] {
   return renderTable({ head, rows: cells, align: ['left', 'left'] }, Number.POSITIVE_INFINITY, paintPlain)
 }
 
-function describeLimits(own: ProgramCost, { name, perOp, medianMs, maxMs }: PerformanceLimits): string {
-  const isWithin = own.perOp < perOp && own.medianMs < medianMs && own.maxMs < maxMs
+function describeLimits(
+  submission: ProgramCost,
+  { name, perOp, medianMs, maxMs }: PerformanceLimits,
+): string {
+  const isWithin = submission.perOp < perOp && submission.medianMs < medianMs && submission.maxMs < maxMs
   return `${isWithin ? 'within' : 'outside'} the ${name} limits: under ${perOp} messages/op, ${formatDuration(medianMs)} median, ${formatDuration(maxMs)} maximum`
 }
 

@@ -1,11 +1,11 @@
 import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import type { EpidemicConfig, EpidemicResult, GossipMode } from '../../../theory/epidemic/epidemic.ts'
 import { computeExpectedRounds } from '../../../theory/expected-rounds.ts'
+import { renderRoundCurve } from '../curve.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple, wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatClusterSize, formatLossClause } from './cluster-text.ts'
-import { renderRoundCurve } from './round-curve.ts'
 
 const maxListedNodes = 40
 /** Computing the exact expectation is too slow for larger clusters. */
@@ -77,12 +77,12 @@ function renderCounts(
     `${((100 * count) / alive).toFixed(2)} %`,
     formatMetric(messages[round] ?? 0),
   ])
-  const shown =
+  const visibleRows =
     rows.length <= maxRows
       ? rows
       : [...rows.slice(0, maxRows - 4), rows[0]?.map(() => symbols.ellipsis) ?? [], ...rows.slice(-3)]
   const head = ['round', 'informed', 'new', 'share', 'messages']
-  return renderTable({ head, rows: shown }, width, paint)
+  return renderTable({ head, rows: visibleRows }, width, paint)
 }
 
 function summarize({ nodes, crashed }: EpidemicConfig, { informed, messages }: EpidemicResult): string {

@@ -11,7 +11,7 @@ const labelWidth = 7
 /** The axis, the fanouts, the probabilities and the verdicts. */
 const reservedRows = 4
 
-/** One bar per fanout. Bars that reach `minFanout` are ticked, and `selected` is in brackets. */
+/** One bar per fanout. Bars that reach `minFanout` get a check mark, and `selected` is in brackets. */
 export function renderFanoutChart(
   { rows, minFanout, selected }: { rows: FanoutRow[]; minFanout: number | null; selected?: number },
   { width, height, paint, symbols }: Canvas,

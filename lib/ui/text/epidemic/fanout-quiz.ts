@@ -27,7 +27,7 @@ export function renderFanoutQuiz(
 
 export function formatQuizQuestion(curves: readonly ReachCurve[]): string {
   const [smallest, largest] = getExtremes(curves)
-  return `Every node that gets a value sends it to K peers, once. With ${formatMetric(smallest.nodes)} nodes K = ${smallest.minFanout} reaches all of them ${formatMetric(targetProbability * 100)} times in 100. Which K does that with ${formatMetric(largest.nodes)}?`
+  return `Every node that gets a value sends it to K peers, once. With ${formatMetric(smallest.nodes)} nodes, K = ${smallest.minFanout} reaches all of them ${formatMetric(targetProbability * 100)}% of the time. What K do ${formatMetric(largest.nodes)} nodes need?`
 }
 
 export function formatQuizAnswer(curves: readonly ReachCurve[], guess: number): string {
@@ -38,7 +38,7 @@ export function formatQuizAnswer(curves: readonly ReachCurve[], guess: number): 
   return `${verdict}: ${formatMetric(largest.nodes)} nodes need K = ${largest.minFanout}, versus ${others}. The curve keeps its shape and moves to the right.`
 }
 
-export const logScalingExplanation = `It moves with ln N: subtract that, and the curves nearly meet. Ten times as many nodes need ln 10 = ${formatMetric(Math.LN10)} more, at any cluster size.`
+export const logScalingExplanation = `Fanout grows with ln N: subtract it, and the curves nearly coincide. Ten times as many nodes need ln 10 = ${formatMetric(Math.LN10)} more peers, at any cluster size.`
 
 function getExtremes(curves: readonly ReachCurve[]): [smallest: ReachCurve, largest: ReachCurve] {
   return [curves.at(0) as ReachCurve, curves.at(-1) as ReachCurve]

@@ -8,13 +8,13 @@ import {
   computeTextbookEstimates,
   type TextbookEstimate,
 } from '../../../theory/textbook.ts'
+import { renderRoundCurve } from '../curve.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatClusterSize, formatLossClause } from './cluster-text.ts'
 import { type FanoutRow, fanoutChartTitle, renderFanoutChart } from './fanout-chart.ts'
 import { formatProbability, formatProbabilityDelta, formatSmallProbability } from './probability.ts'
-import { renderRoundCurve } from './round-curve.ts'
 
 export type FanoutAssumptions = Omit<GossipParams, 'fanout'> & { model: InfectionModel; rounds: RoundLimit }
 
@@ -32,7 +32,6 @@ export type FanoutReport = {
   trials: TrialSummary | undefined
 }
 
-/** The answer, then the inputs, the chart and the other formulas. */
 export function renderFanoutReport(report: FanoutReport, style: RenderOptions): string[] {
   const { question, answer, rows, delivery, fraction, trials } = report
   const { width, paint } = style
@@ -88,7 +87,7 @@ function renderTextbookFanout(
   // (1 − K ÷ (N − 1))^R ≤ 1 − target, solved for K.
   const fanout = Math.ceil((nodes - 1) * (1 - (1 - target) ** (1 / rounds)) - 1e-9)
   const caveat = assumptions.loss > 0 ? ' It ignores message loss.' : ''
-  const text = `The textbook's (1-K/(N-1))^R, the probability that a single sender misses a given node, asks for ${formatMetric(Math.max(1, fanout))}.`
+  const text = `The textbook's (1-K/(N-1))^R, the probability that a single sender misses a given node, suggests K = ${formatMetric(Math.max(1, fanout))}.`
   return wrapSimple(text + caveat, width)
 }
 
@@ -209,8 +208,8 @@ function formatExponential(number: number): string {
 }
 
 const strategies = [
-  { name: 'distinct others (meant above)', sampling: { distinct: true, includesSelf: false } },
+  { name: 'distinct peers (used above)', sampling: { distinct: true, includesSelf: false } },
   { name: 'with replacement', sampling: { distinct: false, includesSelf: false } },
-  { name: 'distinct, itself included', sampling: { distinct: true, includesSelf: true } },
+  { name: 'including self', sampling: { distinct: true, includesSelf: true } },
   { name: 'both', sampling: { distinct: false, includesSelf: true } },
 ]

@@ -28,9 +28,9 @@ export function renderRoundsReport(
 ): string[] {
   const { nodes, crashed, loss, fanout, model, target } = question
   const { minRounds, delivery, method } = answer
-  const shown = minRounds === null ? delivery.byRound : delivery.byRound.slice(0, minRounds + 2)
-  const first = Math.max(0, shown.length - maxRows)
-  const rows = shown
+  const byRound = minRounds === null ? delivery.byRound : delivery.byRound.slice(0, minRounds + 2)
+  const first = Math.max(0, byRound.length - maxRows)
+  const rows = byRound
     .slice(first)
     .map(({ pAll, pMiss, missed }, index) => [
       `${first + index === minRounds ? style.symbols.pointer : ' '} ${first + index}`,
@@ -56,7 +56,7 @@ export function renderRoundsReport(
     ...renderTable({ head, rows }, style.width, style.paint),
     ...renderTrialSummary(trials, finalRound?.pAll ?? 0, style),
     '',
-    ...renderInformedCurve({ ...delivery, byRound: shown }, nodes - crashed, style),
+    ...renderInformedCurve({ ...delivery, byRound }, nodes - crashed, style),
     '',
     ...wrapSimple(
       describeAccuracy(method, getErrorBounds(question, method, delivery.byRound.length - 1)),

@@ -1,11 +1,11 @@
 import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import type { RumorConfig, RumorResult } from '../../../theory/epidemic/rumor.ts'
 import { computeCounterResidue } from '../../../theory/residue.ts'
+import { renderRoundCurve } from '../curve.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatSmallProbability } from './probability.ts'
-import { renderRoundCurve } from './round-curve.ts'
 
 /** Limits the table only. The curve shows every cycle. */
 const maxRows = 40
@@ -38,21 +38,21 @@ export function renderRumor(
 }
 
 /** Whether the textbook residue formula applies. */
-function hasFormula({ direction, feedbackMode, stopRule }: RumorConfig): boolean {
-  return direction === 'push' && feedbackMode === 'feedback' && stopRule === 'coin'
+function hasFormula({ direction, feedbackMode, stopRule: stopCondition }: RumorConfig): boolean {
+  return direction === 'push' && feedbackMode === 'feedback' && stopCondition === 'coin'
 }
 
-function describeRules({ direction, feedbackMode, stopRule: stop, k }: RumorConfig): string {
+function describeRules({ direction, feedbackMode, stopRule, k }: RumorConfig): string {
   const calls =
     direction === 'push'
       ? 'each interested node calls another node in every cycle'
       : 'every node pulls from another in every cycle'
   const countedCall = feedbackMode === 'feedback' ? 'useless call' : 'call'
-  const stopRule =
-    stop === 'counter'
+  const stopCondition =
+    stopRule === 'counter'
       ? `after ${pluralize(k, countedCall)} in a row`
       : `with probability 1/${k} after each ${countedCall}`
-  return `${calls}, and loses interest ${stopRule}.`
+  return `${calls}, and loses interest ${stopCondition}.`
 }
 
 const formatTextbookNote = (residue: number) =>

@@ -79,7 +79,7 @@ function describeConfig({ config }: LwwDemo): string {
 }
 
 function describeStrategy({ stores }: LwwDemo, mode: ConflictMode): string {
-  return `${rules[mode]} (${stores[mode].isSubmission ? 'Yours.' : 'The model solution.'})`
+  return `${rules[mode]} (${stores[mode].isSubmission ? 'Yours.' : 'The reference solution.'})`
 }
 
 const rules: { [mode in ConflictMode]: string } = {

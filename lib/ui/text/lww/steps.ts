@@ -23,7 +23,7 @@ export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescrip
       }
     case 'write': {
       const { client, name, node } = step.write.lww
-      const status = step.write.lww.outcome.kind === 'refused' ? 'refused' : 'ok'
+      const status = step.write.lww.outcome.kind === 'refused' ? 'rejected' : 'ok'
       return { event: `${client} writes ${name} at ${node}: ${status}`, ...describeWrite(step, demo) }
     }
     case 'heal':
@@ -59,13 +59,13 @@ function describeWrite({ write: { lww, vv }, before }: WriteStep, { config, outc
   const old = before.lww[lww.node] ?? []
   const replaced =
     old.length === 0 ? '' : ` It replaces ${formatFullList(old)}, which ${lww.client} had read.`
-  return { lww: stamp + replaced, vv: describeVector(vv, before.vv[vv.node] ?? [], { config, outcomes }) }
+  return { lww: stamp + replaced, vv: describeVector(vv, before.vv[vv.node] ?? [], { outcomes }) }
 }
 
 function describeVector(
   { name, client, vc }: RaceWrite,
   old: string[],
-  { outcomes }: Pick<LwwDemo, 'outcomes' | 'config'>,
+  { outcomes }: Pick<LwwDemo, 'outcomes'>,
 ) {
   if (vc === undefined) return `${name} is kept.`
   const vector = formatVector(vc)
@@ -155,6 +155,6 @@ const describeLwwRule = (config: RaceConfig) =>
 const describeStart = ({ outcomes: { lww } }: LwwDemo) =>
   `${formatFullList([...new Set(lww.writes.map(({ client }) => client))].sort())} will write "${raceKey}"`
 const vectorRule =
-  'Each write carries a vector that counts the writes it includes, per client. A version is dropped only if another vector dominates it: is at least as large for every client.'
+  'Each write carries a vector that counts the writes it includes, per client. A version is dropped only if another vector dominates it by being at least as large for every client.'
 const describePartition = ({ after }: RaceStep) =>
   `${formatFullList(Object.keys(after.lww))} are replicas of one store. They are now partitioned, and each keeps serving its clients.`

@@ -68,9 +68,9 @@ function listOutcomes({
 function formatOutcome(outcome: WriteOutcome): string {
   switch (outcome.kind) {
     case 'refused':
-      return 'refused'
+      return 'rejected'
     case 'kept':
-      return outcome.siblings.length === 0 ? 'kept' : `kept, beside ${outcome.siblings.join(', ')}`
+      return outcome.siblings.length === 0 ? 'kept' : `sibling of ${outcome.siblings.join(', ')}`
     case 'built-on':
       return `replaced by ${outcome.supersededBy}`
     case 'lost':
@@ -125,14 +125,14 @@ function explainTimestamps(lost: StampedWrite, winner: StampedWrite, skewMs: num
 function summarizeLww(outcome: RaceOutcome): string {
   const lost = findLostWrites(outcome).map(({ name }) => name)
   const total = pluralize(countAcknowledged(outcome), 'acknowledged write')
-  if (lost.length === 0) return `Last writer wins: of ${total} none was lost this time.`
-  return `Last writer wins: of ${total} ${lost.length === 1 ? 'one was' : `${lost.length} were`} lost: ${formatFullList(lost)}.`
+  if (lost.length === 0) return `Last writer wins: of ${total}, none was lost this time.`
+  return `Last writer wins: of ${total}, ${lost.length === 1 ? 'one was' : `${lost.length} were`} lost: ${formatFullList(lost)}.`
 }
 
 function summarizeVectors(outcome: RaceOutcome): string {
   const lost = findLostWrites(outcome).length
   const total = pluralize(countAcknowledged(outcome), 'write')
-  return `Version vectors: of the same ${total} ${lost === 0 ? 'none was lost' : `${lost} were lost`}.`
+  return `Version vectors: of the same ${total}, ${lost === 0 ? 'none was lost' : `${lost} were lost`}.`
 }
 
 function countAcknowledged({ writes }: RaceOutcome): number {
@@ -149,7 +149,7 @@ function explainSiblings(vv: RaceOutcome): string {
   const { write, convergedAt } = vv.resolution
   const agreed =
     convergedAt === undefined
-      ? 'The replicas have not agreed on it.'
+      ? 'The replicas have not converged on it.'
       : `At ${formatTimestamp(convergedAt)} every replica held only that version.`
   return `${kept} Then ${write.client}, having read them, wrote ${formatVersion(write.name, 'vv', vv)}, whose vector dominates them all. ${agreed} ${costNote}`
 }

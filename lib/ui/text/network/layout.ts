@@ -1,5 +1,5 @@
-import { distancesFrom } from '../../../grading/checks/network/graph.ts'
-import { buildAdjacency, type TopologyShape } from './shape.ts'
+import { buildAdjacency, distancesFrom } from '../../../grading/checks/network/graph.ts'
+import type { TopologyShape } from './shape.ts'
 
 export type NodePosition = { x: number; y: number; labelSide: 'left' | 'right' }
 

@@ -1,4 +1,4 @@
-import { distancesFrom } from '../../../grading/checks/network/graph.ts'
+import { buildAdjacency, distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { Topology } from '../../../simulator/trace/plan.ts'
 
 /**
@@ -51,15 +51,6 @@ function listEdges(nodes: string[], topology: Topology): [string, string][] {
     }
   }
   return [...edges.values()]
-}
-
-export function buildAdjacency(nodes: string[], edges: [string, string][]): Topology {
-  const adjacency: Topology = Object.fromEntries(nodes.map((node) => [node, []]))
-  for (const [a, b] of edges) {
-    adjacency[a]?.push(b)
-    adjacency[b]?.push(a)
-  }
-  return adjacency
 }
 
 function walkRing(adjacency: Topology, start: string): string[] {

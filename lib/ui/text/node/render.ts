@@ -113,8 +113,8 @@ function lastLog(events: NetworkView['trace']['events'], node: string, at: numbe
 }
 
 function joinTruncated(texts: string[]): string {
-  const shown = texts.slice(0, maxValuesShown).join(', ')
-  return texts.length <= maxValuesShown ? shown : `${shown} and ${texts.length - maxValuesShown} more`
+  const joined = texts.slice(0, maxValuesShown).join(', ')
+  return texts.length <= maxValuesShown ? joined : `${joined} and ${texts.length - maxValuesShown} more`
 }
 
 const maxValuesShown = 4

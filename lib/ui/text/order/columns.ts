@@ -1,9 +1,10 @@
+import { permutations } from '../../../grading/scenarios/isolated.ts'
 import type { MessageStep } from '../../../simulator/trace/causality.ts'
 
 /** Picks the column order in which the fewest arrows cross an unrelated event. Ties go to name order. */
 export function chooseColumnOrder(steps: readonly MessageStep[]): string[] {
   const names = [...new Set(steps.map(({ participant }) => participant))].sort(byName)
-  const orders = permutationsOf(names).map((order) => ({ order, crossings: countCrossings(order, steps) }))
+  const orders = permutations(names).map((order) => ({ order, crossings: countCrossings(order, steps) }))
   return orders.reduce((best, other) => (other.crossings < best.crossings ? other : best)).order
 }
 
@@ -29,14 +30,6 @@ export function findMessageRows(steps: readonly MessageStep[]): { sendRow: numbe
     )
     return sendRow === -1 ? [] : [{ sendRow, deliverRow }]
   })
-}
-
-/** The original order comes first. */
-function permutationsOf(names: readonly string[]): string[][] {
-  if (names.length < 2) return [[...names]]
-  return names.flatMap((name, index) =>
-    permutationsOf(names.toSpliced(index, 1)).map((others) => [name, ...others]),
-  )
 }
 
 /** n2 before n10. */

@@ -29,12 +29,12 @@ export function renderSpaceTime(trace: Trace, options: SpaceTimeOptions): string
   const all = buildDiagramEvents(trace)
   const events = dropNoisyLogs(all, options.maxEvents)
   const parts = fold(events, options)
-  const shown = parts.flatMap((part) => (part.kind === 'shown' ? part.events : []))
+  const visibleEvents = parts.flatMap((part) => (part.kind === 'shown' ? part.events : []))
   const failure = anchors.at(-1)
-  const byRelevance = failure === undefined ? shown : shown.toSorted(byDistanceTo(failure.at))
+  const byRelevance = failure === undefined ? visibleEvents : visibleEvents.toSorted(byDistanceTo(failure.at))
   const grid = layoutGrid(
     trace.plan.nodes,
-    involvesClients(shown),
+    involvesClients(visibleEvents),
     listParticipantColumns(byRelevance),
     width,
   )
@@ -76,10 +76,10 @@ function fold(events: DiagramEvent[], { maxEvents, anchors = [] }: SpaceTimeOpti
     const last = parts.at(-1)
     // Folding a single event would save no space.
     const skipped = index - next
-    const shown = events.slice(skipped === 1 ? next : index, index + 1)
+    const visibleEvents = events.slice(skipped === 1 ? next : index, index + 1)
     if (skipped > 1) parts.push({ kind: 'folded', count: skipped })
-    if (last?.kind === 'shown' && skipped <= 1) last.events.push(...shown)
-    else parts.push({ kind: 'shown', events: shown })
+    if (last?.kind === 'shown' && skipped <= 1) last.events.push(...visibleEvents)
+    else parts.push({ kind: 'shown', events: visibleEvents })
     next = index + 1
   }
   return next === events.length ? parts : [...parts, { kind: 'folded', count: events.length - next }]

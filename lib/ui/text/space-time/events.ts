@@ -1,5 +1,6 @@
 import {
   type Body,
+  harnessClientId,
   isClient,
   type Json,
   type Value,
@@ -123,10 +124,10 @@ function toDiagramEvent(
         at,
         to: event.node,
         kind: 'event',
-        text: `${event.node} no longer shows ${formatLabel(event.value)}`,
+        text: `${event.node} no longer has ${formatLabel(event.value)}`,
       }
     case 'give-up':
-      return { at, to: event.src, kind: 'event', text: `${event.src} gives up waiting for ${event.dest}` }
+      return { at, to: event.src, kind: 'event', text: `${event.src} times out waiting for ${event.dest}` }
     case 'log':
       return { at, to: event.node, kind: 'note', text: `${event.node} logs: ${event.text}` }
     case 'unreadable':
@@ -154,15 +155,15 @@ function isSetupMessage(send: EventOf<'send'> | undefined, contract: object): bo
   if (send === undefined) return false
   const { src, dest, body } = send
   if (body.type === 'error' && 'topology' in contract) return false
-  return src === 'c0' || dest === 'c0' || (isClient(src) && isClient(dest))
+  return src === harnessClientId || dest === harnessClientId || (isClient(src) && isClient(dest))
 }
 
-function describeDrop({ reason, by, src, dest }: EventOf<'drop'>): string {
+function describeDrop({ reason, by: partition, src, dest }: EventOf<'drop'>): string {
   switch (reason) {
     case 'loss':
       return 'lost'
     case 'cut':
-      return `dropped by partition "${by}"`
+      return `dropped by partition "${partition}"`
     case 'crashed':
       return `${dest} is down`
     case 'sender-crashed':
@@ -179,8 +180,8 @@ function describeDrop({ reason, by, src, dest }: EventOf<'drop'>): string {
 /** The body's type and field values, without message IDs. */
 export function summarizeBody(body: Body): string {
   const { type, ...fields } = withoutIds(body)
-  const shown = Object.values(fields).map((field) => abbreviate(field as Json))
-  return [type, ...shown].join(' ')
+  const values = Object.values(fields).map((field) => abbreviate(field as Json))
+  return [type, ...values].join(' ')
 }
 
 function abbreviate(value: Json): string {

@@ -1,5 +1,5 @@
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import type { Tone } from '../paint.ts'
+import { paintPlain } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { sanitize, truncate } from '../text.ts'
 import { buildDiagramEvents, type DiagramEvent } from './events.ts'
@@ -93,12 +93,12 @@ export function renderDiagramViewport(
   options: DiagramViewport,
 ): string[] {
   const { first, height, width, since = Number.POSITIVE_INFINITY, now = Number.POSITIVE_INFINITY } = options
-  const shown = rows.slice(first, first + Math.max(0, height - 1))
+  const visibleRows = rows.slice(first, first + Math.max(0, height - 1))
   const lifelines = layoutGrid(diagram.nodes, diagram.hasClients, [], width)
   // With only some of the lifelines, most rows would have no arrow.
   const grid = lifelines.hiddenNodeCount === 0 ? lifelines : { ...lifelines, columns: [] }
-  const plain = { ...options, paint: (_: Tone, text: string) => text }
-  const lines = shown.map((row) => {
+  const plain = { ...options, paint: paintPlain }
+  const lines = visibleRows.map((row) => {
     if (row.kind === 'failure') return renderFailureRow(row, grid, options)
     if (row.at > now) return options.paint('quiet', renderEventRow(row.event, grid, plain))
     return renderEventRow(row.event, grid, options, row.at > since)

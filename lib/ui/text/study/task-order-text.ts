@@ -41,7 +41,7 @@ export function renderDependencies(
 
 /** "1.4, 2.3; indirectly 1.1, 1.3, 2.1" */
 function formatDependencies(task: Task, tasks: readonly Task[]): string {
-  if (task.builds.length === 0) return isOptional(task) ? 'optional; no task needs it' : 'nothing: begin here'
+  if (task.builds.length === 0) return isOptional(task) ? 'optional; no task needs it' : 'none: start here'
   const transitive = findDependencies(task, tasks).filter((number) => !task.builds.includes(number))
   return task.builds.join(', ') + (transitive.length === 0 ? '' : `; indirectly ${transitive.join(', ')}`)
 }

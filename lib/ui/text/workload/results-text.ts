@@ -86,7 +86,7 @@ export function renderTestResults(
   ]
 }
 
-const truncatedVerdict = 'No verdict: the run was cut off.'
+const truncatedVerdict = 'No verdict: the run was stopped early.'
 const slowDownHint =
   'If your nodes are meant to send this much, slow them down with a higher --latency, or with --real.'
 

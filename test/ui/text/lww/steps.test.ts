@@ -90,24 +90,24 @@ describe('race summary', () => {
 
   it('names the lost write and the winner, and notes that the loss was silent', () => {
     const text = renderRaceSummary(demo, style).join(' ')
-    expect(text).toContain('of 4 acknowledged writes one was lost: a2.')
+    expect(text).toContain('of 4 acknowledged writes, one was lost: a2.')
     expect(text).toContain('although it was written 264 ms after b2')
     expect(text).toContain('the loss was silent')
   })
 
   it('names the siblings and the write that resolves them', () => {
     const text = renderRaceSummary(demo, style).join(' ')
-    expect(text).toContain('of the same 4 writes none was lost.')
+    expect(text).toContain('of the same 4 writes, none was lost.')
     expect(text).toMatch(/a2 \{c1:2\} and b2 \{c2:2\} are concurrent/)
     expect(text).toMatch(/c2, having read them, wrote a2\+b2 \{c1:2, c2:3\}/)
   })
 
   it('lists the outcome of every write, as a table and as sentences', () => {
     expect(renderWriteOutcomeTable(demo, style).join('\n')).toMatch(
-      /^ +a2 +c1 at n1 +2\.464 s +2\.464 s +LOST +kept, beside b2$/m,
+      /^ +a2 +c1 at n1 +2\.464 s +2\.464 s +LOST +sibling of b2$/m,
     )
     expect(describeWriteOutcomes(demo)).toContain(
-      'a2, by c1 at n1: last writer wins: LOST; version vectors: kept, beside b2.',
+      'a2, by c1 at n1: last writer wins: LOST; version vectors: sibling of b2.',
     )
   })
 })

@@ -97,7 +97,7 @@ describe('task order', () => {
 
   it('lists direct and transitive dependencies', () => {
     expect(lineOf('0.1')).toMatch(/echo +optional; no task needs it$/)
-    expect(lineOf('1.1')).toMatch(/basic-broadcast +nothing: begin here$/)
+    expect(lineOf('1.1')).toMatch(/basic-broadcast +none: start here$/)
     expect(lineOf('1.5')).toMatch(/partition-healing +1\.1, 1\.3$/)
     expect(lineOf('2.5')).toMatch(/tuning +1\.4, 2\.3; indirectly 1\.1, 1\.3, 2\.1$/)
   })
