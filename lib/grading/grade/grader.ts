@@ -16,6 +16,7 @@ export type Grader = {
   writeType?: string
   scenarios: Scenario[]
   checks: Check[]
+  /** Detectors run in this order. */
   mistakes: Mistake[]
   references?: ReferenceSpec
   schedules?: ScheduleSpace
