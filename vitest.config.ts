@@ -27,6 +27,8 @@ export default defineConfig({
     // Some tests install and run the whole package, possibly on slow machines.
     testTimeout: 120_000,
     hookTimeout: 120_000,
+    // Keeps output independent of where a test runs. test/package/tarball.test.ts covers the detection.
+    env: { WORKBENCH_COMMAND: 'npx workbench' },
     globalSetup: ['test/support/folders.ts'],
     projects: [
       {

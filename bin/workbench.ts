@@ -8,6 +8,6 @@ if (env.NO_COLOR || env.TERM === 'dumb' || argv.includes('--no-color')) {
 }
 
 const { main } = await import('../lib/cli/main.ts')
-process.exitCode = await main(argv)
+process.exitCode = await main(argv, import.meta.filename)
 
 export {}

@@ -1,4 +1,5 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
+import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
 import type { CliCommand, UsageExamples } from './command.ts'
 import { commands, helpGroups } from './commands.ts'
 import type { CliContext } from './context.ts'
@@ -25,6 +26,9 @@ export async function runCommandLine(argv: string[], version: string, context: C
       getOutHelpWidth: () => context.style.width,
       getErrHelpWidth: () => context.style.width,
     })
+    .configureHelp({
+      commandUsage: (command) => localizeCommands(`${getFullName(command)} ${command.usage()}`),
+    })
     .exitOverride()
   configureHelp(
     program,
@@ -36,7 +40,7 @@ export async function runCommandLine(argv: string[], version: string, context: C
     const command = parent
       .command(definition.name)
       .summary(definition.summary)
-      .description(definition.description)
+      .description(localizeCommands(definition.description))
     if (definition.arguments) command.arguments(definition.arguments)
     for (const name of definition.options) command.addOption(createOption(name))
     configureHelp(command, definition.examples, context)
@@ -114,7 +118,7 @@ function formatExamples(examples: UsageExamples): string {
   const lines = Object.entries(examples).map(
     ([args, text]) => `  npx workbench ${args.padEnd(width)}  ${text}\n`,
   )
-  return `Examples:\n${lines.join('')}`
+  return `Examples:\n${localizeCommands(lines.join(''))}`
 }
 
 /** Puts Commander's error on one line, followed by its suggestion or a pointer to the help. */
@@ -127,7 +131,7 @@ function formatUsageError(text: string, command: Command): string {
 }
 
 function getFullName(command: Command): string {
-  return command.parent ? `${getFullName(command.parent)} ${command.name()}` : command.name()
+  return command.parent ? `${getFullName(command.parent)} ${command.name()}` : defaultLauncher
 }
 
 const helpFooter = `

@@ -1,4 +1,5 @@
 import { isatty } from 'node:tty'
+import { localizeCommands } from '../course/launcher.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import { paintAnsi, paintPlain, shouldUseColor } from '../ui/text/paint.ts'
 import type { RenderOptions } from '../ui/text/render-options.ts'
@@ -55,7 +56,7 @@ export function createContext(
       out.write(lines.map((line) => `${line}\n`).join(''), stdoutIsTty ? 'colors' : 'none'),
     printJson: (data) => out.write(`${JSON.stringify(data, null, 2)}\n`),
     printRaw: (line) => out.writeRaw(`${line}\n`),
-    notify: (message) => err.write(`${message}\n`, stdoutIsTty ? 'colors' : 'none'),
+    notify: (message) => err.write(`${localizeCommands(message)}\n`, stdoutIsTty ? 'colors' : 'none'),
     writeStderr: (text) => err.write(text, stderrIsTty ? 'progress' : 'none'),
     isStdoutClosed: () => out.isClosed,
     signal: interruption.signal,

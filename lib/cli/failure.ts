@@ -1,4 +1,5 @@
 import { arch, platform, release } from 'node:os'
+import { localizeCommands } from '../course/launcher.ts'
 import { HarnessFailure } from '../simulator/protocol/harness-failure.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 
@@ -9,7 +10,8 @@ export function toCliFailure(
   error: unknown,
   { version, argv }: { version: string; argv: string[] },
 ): CliFailure {
-  if (error instanceof UserError) return { exitCode: error.exitCode, message: error.message }
+  if (error instanceof UserError)
+    return { exitCode: error.exitCode, message: localizeCommands(error.message) }
   if (error instanceof Error && 'syscall' in error && error.syscall === 'uv_cwd')
     return { exitCode: 2, message: 'The current folder no longer exists. Change folders and try again.' }
   const lines = [

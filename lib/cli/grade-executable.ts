@@ -41,7 +41,7 @@ export async function gradeExecutable(invocation: Invocation, commandLine: strin
   context.signal.throwIfAborted()
   const { report, featuredRun } = result
   await reporter?.add(result)
-  if (reporter === undefined) await printReport(report, featuredRun, undefined, context)
+  if (reporter === undefined) await printReport(report, featuredRun, options, context)
   else await reporter.print()
   return isPassed(report) ? 0 : 1
 }

@@ -1,13 +1,15 @@
 import { version } from '../../package.json'
+import { setLauncher } from '../course/launcher.ts'
 import { runCommandLine } from './command-line.ts'
 import { createContext } from './context.ts'
+import { detectLauncher } from './detect-launcher.ts'
 import { InterruptedError, listenForInterrupts } from './interruption.ts'
 import { OutputStream } from './output.ts'
 
 // Keep static imports to a minimum: they add to the startup time of every command.
 
 /** Runs the CLI. Resolves to the exit code after cleaning up and flushing the output. */
-export async function main(argv: string[]): Promise<number> {
+export async function main(argv: string[], entry: string): Promise<number> {
   const interruption = listenForInterrupts(process)
   const stdout = new OutputStream(() => process.stdout)
   const stderr = new OutputStream(() => process.stderr)
@@ -15,6 +17,7 @@ export async function main(argv: string[]): Promise<number> {
   const runCommand = async () => {
     const onExit = (cleanUp: () => void) => cleanUps.unshift(cleanUp)
     const context = createContext(process, { out: stdout, err: stderr, interruption, onExit })
+    setLauncher(detectLauncher(entry, context.cwd, context.env))
     const hasArgs = argv.some((arg) => arg !== '--no-color')
     const args = hasArgs ? argv : [context.interactive ? 'start' : '--help']
     try {

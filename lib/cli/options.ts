@@ -58,6 +58,7 @@ export type CliOptions = {
   uninstall?: true
   values?: number
   variants?: true
+  verbose?: true
   watch?: true
   writes?: number
 }
@@ -211,6 +212,7 @@ export const optionSpecs: { [name in OptionName]: OptionSpec } = {
   uninstall: { flags: '--uninstall', help: 'undo --install' },
   values: { flags: '--values <n>', help: 'number of client requests', integer: { min: 1, max: 9 } },
   variants: { flags: '--variants', help: 'also print alternative solutions' },
+  verbose: { flags: '--verbose', help: 'show every check in full, the metrics and a diagram' },
   watch: { flags: '--watch', help: 'regrade on every save', conflicts: ['json', 'all'] },
   workload: { flags: '-w, --workload <name>', help: 'workload to run', choices: [...workloadNames] },
   writes: { flags: '--writes <n>', help: 'writes per client', integer: { min: 1, max: 9 } },

@@ -3,19 +3,23 @@ import type { Report } from '../grading/grade/report.ts'
 import { runIdForPlan } from '../grading/grade/run-id.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import type { CliContext } from './context.ts'
+import type { CliOptions } from './options.ts'
 
-/** Prints a report, followed by a diagram of the first failure. */
+/** Prints a report. After a pass or with `verbose`, a diagram and `charts` follow it. */
 export async function printReport(
   report: Report,
   trace: Trace | undefined,
-  fileArg: string | undefined,
+  { file: fileArg, verbose }: Pick<CliOptions, 'file' | 'verbose'>,
   { style, cwd, print }: CliContext,
+  charts: string[] = [],
 ): Promise<void> {
   const { renderReport } = await import('../ui/text/report/report-text.ts')
-  print(...renderReport(report, { ...style, base: cwd, fileArg }))
+  const { renderBriefReport, renderNextStep } = await import('../ui/text/report/brief-report.ts')
+  const render = verbose ? renderReport : renderBriefReport
+  print(...render(report, { ...style, base: cwd, fileArg }))
+  if (!verbose && report.verdict !== 'passed') return
   await printDiagram(report, trace, { style, print })
-  const { renderNextSteps } = await import('../ui/text/report/next-steps.ts')
-  print('', ...renderNextSteps(report))
+  print(...charts, '', ...renderNextStep(report, style))
 }
 
 async function printDiagram(
@@ -25,22 +29,19 @@ async function printDiagram(
 ): Promise<void> {
   const { failedChecks } = await import('../ui/text/report/check-text.ts')
   const [failed] = failedChecks(report)
-  if (failed === undefined || trace === undefined) return
+  if (trace === undefined || (failed === undefined && report.verdict !== 'passed')) return
   const { renderSpaceTime } = await import('../ui/text/space-time/diagram.ts')
   const { buildNetworkView } = await import('../ui/text/network/network.ts')
   const { getDiagramAnchors, buildExplanation } = await import('../ui/text/explanation/steps.ts')
   const { wrap } = await import('../ui/text/text.ts')
   const network = buildNetworkView(trace)
-  const explanation = buildExplanation(failed, network)
-  const anchors = getDiagramAnchors(explanation)
+  const explanation = failed && buildExplanation(failed, network)
+  const anchors = explanation ? getDiagramAnchors(explanation) : []
   const chart =
     trace.plan.chart && (await import('../ui/text/chart/chart.ts')).createRunChart(network, explanation)
-  const node = explanation.violation.node ?? ''
+  const { at, node = '' } = explanation?.violation ?? { at: trace.end.at }
   const chartLines = chart && [
-    ...wrap(
-      `At ${formatTime(explanation.violation.at)}, ${chart.summary(explanation.violation.at, node)}`,
-      style.width,
-    ),
+    ...wrap(`At ${formatTime(at)}, ${chart.summary(at, node)}`, style.width),
     ...chart.render(trace.end.at, node, { ...style, height: diagramRows }),
   ]
   print(
@@ -50,5 +51,5 @@ async function printDiagram(
   )
 }
 
-/** Small enough for the diagram and the report to fit on one screen. */
+/** Small enough for the diagram and its legend to fit on one screen. */
 const diagramRows = 14

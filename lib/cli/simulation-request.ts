@@ -22,12 +22,15 @@ const defaultDemersRuns = 2000
 export function parseSimulationRequest(options: CliOptions): SimulationRequest {
   if (options.reproduce !== undefined) return { kind: 'demers', runs: options.trials ?? defaultDemersRuns }
   if (options.trials !== undefined)
-    throw new UserError('trials-without-tables', '--trials requires --reproduce, or `workbench fanout`.')
+    throw new UserError('trials-without-tables', '--trials requires --reproduce, or `npx workbench fanout`.')
   const { nodes, model = 'push' } = options
   if (nodes === undefined)
     throw new UserError('no-nodes', 'Specify a cluster size, such as --nodes 25, or use --reproduce demers.')
   if (nodes > maxNodes)
-    throw new UserError('too-many-nodes', 'The limit is 10,000,000 nodes. For more, use `workbench fanout`.')
+    throw new UserError(
+      'too-many-nodes',
+      'The limit is 10,000,000 nodes. For more, use `npx workbench fanout`.',
+    )
   const rumor = rumorModelPattern.exec(model)
   if (rumor !== null) return parseRumor(rumor, nodes, options)
   if (!gossipModes.includes(model))

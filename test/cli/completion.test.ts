@@ -49,6 +49,8 @@ it.for(['bash', 'zsh', 'fish'])(
     await terminal.shows('replay 1.1-ring-of-6-s7')
     terminal.press('\u0015npx workbench grade --file gos\t')
     await terminal.shows('--file gossip-workspace')
+    terminal.press('\u0015gossip-workbench gr\t')
+    await terminal.shows('gossip-workbench grade')
     terminal.signal('SIGKILL')
     await terminal.exited
   },

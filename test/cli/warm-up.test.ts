@@ -37,7 +37,7 @@ describe.concurrent('the warm-up', () => {
   it('supports replay and reset', async () => {
     const cwd = await createDirWithWorkspace()
     copyFileSync(join(solutions, 'mistakes', 'same-type.ts'), join(cwd, program))
-    const { code, stdout } = await runWorkbench(['grade', 'echo'], { cwd })
+    const { code, stdout } = await runWorkbench(['grade', 'echo', '--verbose'], { cwd })
     expect(code).toBe(1)
     expect(stdout).toContain('(same-type)')
     const [, id = ''] = /npx workbench replay (\S+)/.exec(stdout) ?? []

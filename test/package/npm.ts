@@ -16,7 +16,7 @@ export async function npm(folder: string, ...args: string[]): Promise<Output> {
 }
 
 /** Removes the variables set by an outer `npm test`, which would point npm at the wrong project. */
-function createCleanEnv(): NodeJS.ProcessEnv {
+export function createCleanEnv(): NodeJS.ProcessEnv {
   const inherited = Object.entries(process.env)
   return Object.fromEntries(inherited.filter(([name]) => !/^(npm_|INIT_CWD$|NODE_ENV$)/i.test(name)))
 }

@@ -1,11 +1,12 @@
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { npm, repository } from './npm.ts'
+import { createTempDir } from '../cli/workbench.ts'
+import { createCleanEnv, npm, repository } from './npm.ts'
 
 const run = promisify(execFile)
 
@@ -59,7 +60,7 @@ describe('the installed package', () => {
     const dev = (...args: string[]) => npm(folder, 'exec', '--no', '--', 'workbench', 'dev', ...args)
     const { stdout } = await dev('check', '--task', '0.1', '--seeds', '1', '--json')
     expect(JSON.parse(stdout).ok).toBe(true)
-    await expect(dev('new', '0.2', 'unique-ids')).rejects.toThrow('clone it and run the command there')
+    await expect(dev('new', '0.2', 'unique-ids')).rejects.toThrow('Clone the repository first')
   })
 
   it('can be imported, and exports nothing but types', async () => {
@@ -85,6 +86,45 @@ describe('the installed package', () => {
     const problems = (await typeCheck('src/outside.ts')).trim().split('\n')
     expect(problems.filter((line) => line.startsWith('src'))).toHaveLength(1)
     expect(problems[0]).toContain("'process'")
+  })
+})
+
+describe.skipIf(process.platform === 'win32')('a suggested command runs when pasted', () => {
+  /** Starts the workbench with `launcher`, then runs the command that it suggests in a new shell. */
+  async function pasteSuggestion(launcher: string, cwd: string, PATH = process.env.PATH): Promise<string> {
+    // If detection is wrong, npx must fail instead of installing an unrelated package.
+    const env = { ...createCleanEnv(), PATH, WORKBENCH_COMMAND: '', npm_config_yes: 'false' }
+    const { stderr } = await run('sh', ['-c', `${launcher} hint 1.1`], { cwd, env })
+    const [, command = ''] = /Next hint: (.*)/.exec(stderr) ?? []
+    expect((await run('sh', ['-c', command], { cwd, env })).stdout).toMatch(/^Hint \d/)
+    return command
+  }
+
+  it('in a clone', async () => {
+    expect(await pasteSuggestion('node ../dist/workbench.js', path.join(repository, 'docs'))).toMatch(
+      /^npx workbench hint/,
+    )
+  })
+
+  it('under a local install', async () => {
+    await write('nested/package.json', '{}')
+    expect(await pasteSuggestion('npx gossip-workbench', path.join(folder, 'nested'))).toMatch(
+      /^npx workbench hint/,
+    )
+  })
+
+  it('with gossip-workbench on the PATH', async () => {
+    const bin = createTempDir()
+    await symlink(packagePath('dist', 'workbench.js'), path.join(bin, 'gossip-workbench'))
+    expect(await pasteSuggestion('gossip-workbench', createTempDir(), `${bin}:${process.env.PATH}`)).toMatch(
+      /^gossip-workbench hint/,
+    )
+  })
+
+  it("with gossip-workbench only on npx's temporary PATH", async () => {
+    expect(await pasteSuggestion(`npx --prefix '${folder}' gossip-workbench`, createTempDir())).toMatch(
+      /^node .*workbench\.js'? hint/,
+    )
   })
 })
 

@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { version } from '../../../package.json'
+import { withDefaultLauncher } from '../../course/launcher.ts'
 import { loadTrack } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
@@ -83,7 +84,9 @@ const render: ClassJob['render'] = async (result, title, file) => {
   const featuredRun = result.report.verdict === 'passed' ? undefined : result.featuredRun
   return {
     lines: await findFailureLines(result),
-    section: renderReportSection({ title, report: { ...result.report, file }, featuredRun }),
+    section: withDefaultLauncher(() =>
+      renderReportSection({ title, report: { ...result.report, file }, featuredRun }),
+    ),
   }
 }
 

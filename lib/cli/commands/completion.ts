@@ -1,4 +1,5 @@
 import { basename, join } from 'node:path'
+import { localizeCommands } from '../../course/launcher.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Invocation } from '../command.ts'
@@ -27,8 +28,14 @@ export async function run({ args: [shellArg], options, context }: Invocation): P
   ])
   if (options.install) {
     print(...installCompletion(shell, script, env))
-    print('To try it, open a new terminal, type `npx workbench gr` and press Tab.')
-    print(`To undo: npx workbench completion ${shell} --uninstall`)
+    const example = localizeCommands('npx workbench gr')
+    // Shells complete by command name, so `node <path>` can't be completed.
+    print(
+      /^(npx |gossip-)workbench /.test(example)
+        ? `To try it, open a new terminal, type \`${example}\` and press Tab.`
+        : 'Completion works once gossip-workbench is on your PATH or installed in your project.',
+    )
+    print(localizeCommands(`To undo: npx workbench completion ${shell} --uninstall`))
   } else print(script)
   return 0
 }

@@ -38,7 +38,8 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
         ...renderExploration(task.number, exploration, context.style),
         ...(gradeResult ? [''] : []),
       )
-    if (gradeResult) await printReport(gradeResult.report, gradeResult.featuredRun, options.file, context)
+    if (gradeResult)
+      await printReport(gradeResult.report, gradeResult.featuredRun, { ...options, verbose: true }, context)
   }
   return gradeResult !== undefined || exploration?.end.kind === 'error' ? 1 : 0
 }

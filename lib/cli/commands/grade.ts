@@ -33,7 +33,7 @@ export async function run(invocation: Invocation): Promise<number> {
     return (await import('../grade-executable.ts')).gradeExecutable(invocation, options.bin)
   const submissions = selectSubmissions(invocation)
   const sandbox = openSandbox(context)
-  if (options.watch) return watchAndGrade(sandbox, submissions, options.file, seed, context)
+  if (options.watch) return watchAndGrade(sandbox, submissions, options, seed, context)
   const reporter = createReporter(invocation)
   const reports: Report[] = []
   const recordErrors: unknown[] = []
@@ -63,8 +63,7 @@ export async function run(invocation: Invocation): Promise<number> {
     const { report, featuredRun } = result
     if (reporter === undefined) {
       if (reports.length > 0) context.print('', context.style.symbols.rule.repeat(context.style.width), '')
-      await printReport(report, featuredRun, options.file, context)
-      context.print(...(await renderExtras(extras, context)))
+      await printReport(report, featuredRun, options, context, await renderExtras(extras, context))
     }
     reports.push(report)
     await reporter?.add(result, extras)
@@ -127,7 +126,7 @@ const taskLookahead = 2
 async function watchAndGrade(
   sandbox: ProgramRunner,
   submissions: TaskSubmission[],
-  fileArg: string | undefined,
+  options: Invocation['options'],
   seed: number,
   context: CliContext,
 ): Promise<number> {
@@ -157,7 +156,7 @@ async function watchAndGrade(
       context.signal.throwIfAborted()
       const recordError = tryToRecord(submission, result, seed, context)
       const { report, featuredRun } = result
-      await printReport(report, featuredRun, fileArg, context)
+      await printReport(report, featuredRun, options, context)
       passed = isPassed(report)
       failingPlan = passed ? undefined : (featuredRun?.plan ?? failingPlan)
       if (recordError !== undefined) throw recordError

@@ -7,7 +7,7 @@ import { getTaskProgress } from '../../course/workspace/progress.ts'
 import { readAttempts } from '../../course/workspace/record.ts'
 import { taskFilePath } from '../../course/workspace/workspace.ts'
 import { formatVerdictLabel } from '../../ui/text/report/verdict-label.ts'
-import { formatPath, pluralize, wrapIndented } from '../../ui/text/text.ts'
+import { formatInlineCommand, formatPath, pluralize, wrapIndented } from '../../ui/text/text.ts'
 import { formatTrackSummary, renderTaskLine, type TrackEntry } from '../../ui/text/track-text.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
@@ -43,7 +43,7 @@ function describeProgress(task: Task, { workspace, progress }: Learner, { cwd }:
 }
 
 function suggestCommand({ task: { number }, status }: TrackEntry): string {
-  return status === 'new' ? `npx workbench show ${number}` : `npx workbench grade ${number}`
+  return formatInlineCommand(`npx workbench ${status === 'new' ? 'show' : 'grade'} ${number}`)
 }
 
 const allPassedMessage =

@@ -5,7 +5,7 @@ export const shells = ['bash', 'zsh', 'fish'] as const
 export type Shell = (typeof shells)[number]
 
 /**
- * Builds the script that completes "workbench" and "npx workbench". `program` is the command that starts the
+ * Builds the script that completes both bins and "npx workbench". `program` is the command that starts the
  * workbench directly, because npx is too slow to run on every Tab press.
  */
 export function buildCompletionScript(shell: Shell, program: string[]): string {
@@ -36,7 +36,7 @@ __workbench_complete() {
         esac
     done < <(WORKBENCH complete -- "\${args[@]}" "$2" 2> /dev/null)
 }
-complete -o default -F __workbench_complete workbench
+complete -o default -F __workbench_complete workbench gossip-workbench
 
 __workbench_npx() {
     if ((COMP_CWORD == 1)); then
@@ -50,7 +50,7 @@ __workbench_npx() {
 complete -o default -F __workbench_npx npx
 `
 
-const zshTemplate = `#compdef workbench
+const zshTemplate = `#compdef workbench gossip-workbench
 (( $+functions[compdef] )) || { autoload -Uz compinit && compinit }
 
 _workbench() {
@@ -65,7 +65,7 @@ _workbench() {
         _describe completions lines
     fi
 }
-compdef _workbench workbench
+compdef _workbench workbench gossip-workbench
 
 _workbench_npx() {
     if (( CURRENT > 2 )) && [[ \${words[2]} == workbench ]]; then
@@ -90,5 +90,6 @@ function __workbench_npx
         __fish_complete_path "$current"
     end
 end
+complete -c gossip-workbench --wraps workbench
 complete -c npx -n 'test "$(commandline -opc)[2]" = workbench' -f -a '(__workbench_npx)'
 `

@@ -44,14 +44,15 @@ export const learnCommands: CliCommand[] = [
     examples: {
       'grade 1.1': 'your workspace file',
       'grade 1.1 --watch': 'regrade on every save',
+      'grade 1.1 --verbose': 'the full report',
       'grade 1.1 --file mine.js': 'another file',
       'grade 1.1 --bin ./node': 'any executable, in real time',
       'grade --all --json': 'every task, as JSON',
       'grade 1.1 --reporter github': 'in CI',
     },
     description:
-      "Runs your program on simulated clusters in all of the task's scenarios, and reports the result of each check. With --watch, it regrades on every save, starting with the run that failed. Exits with 0 if the program passes and 1 if it fails.",
-    options: ['all', 'file', 'bin', 'seed', 'watch', 'json', 'reporter'],
+      "Runs your program on simulated clusters in all of the task's scenarios, and explains the first failure. With --watch, it regrades on every save, starting with the run that failed. Exits with 0 if the program passes and 1 if it fails.",
+    options: ['all', 'file', 'bin', 'seed', 'watch', 'verbose', 'json', 'reporter'],
     runsPrograms: true,
     load: () => import('../commands/grade.ts'),
   },

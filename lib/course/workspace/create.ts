@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { localizeCommands } from '../launcher.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './ensure-folder.ts'
@@ -26,7 +27,7 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
   refreshTypes(workspace, types)
   const files = [
     { path: join(workspace.folder, 'tsconfig.json'), text: () => tsconfig },
-    { path: join(workspace.folder, 'README.md'), text: () => readme },
+    { path: join(workspace.folder, 'README.md'), text: () => localizeCommands(readme) },
     { path: join(workspace.folder, '.gitignore'), text: () => gitignore },
     ...allTasks(track).map((task) => ({
       path: taskFilePath(workspace, task),

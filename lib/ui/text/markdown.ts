@@ -3,7 +3,7 @@ import { renderMarkdownTable } from './markdown-table.ts'
 import type { Paint, Tone } from './paint.ts'
 import type { RenderOptions } from './render-options.ts'
 import type { Symbols } from './symbols.ts'
-import { makeNonBreaking, wrapIndented } from './text.ts'
+import { formatInlineCommand, makeNonBreaking, wrapIndented } from './text.ts'
 
 export type MarkdownRenderer = (markdown: string, style: RenderOptions) => string[]
 
@@ -71,7 +71,7 @@ function wrapProse(line: string, width: number, bullet: string): string[] {
 /** Caps the indent of an overflowing line at half the width. */
 function wrapCode(line: string, width: number): string[] {
   const indent = /^\s*/.exec(line)?.[0] ?? ''
-  const text = line.slice(indent.length)
+  const text = line.slice(indent.length).replace(/npx workbench( \S+)*/, formatInlineCommand)
   const isTooDeep = indent.length > width / 2 && stringWidth(line) > width
   return wrapIndented(isTooDeep ? indent.slice(0, width / 2) : indent, text, width)
 }
@@ -107,7 +107,8 @@ function createStyles(paint: Paint, width: number) {
 
 /** Commands and short code spans never wrap. */
 function codespan(text: string, style: (text: string) => string): string {
-  return style(text.startsWith('npx ') || text.length <= maxUnbrokenLength ? makeNonBreaking(text) : text)
+  if (text.startsWith('npx ')) return style(formatInlineCommand(text))
+  return style(text.length <= maxUnbrokenLength ? makeNonBreaking(text) : text)
 }
 
 const maxUnbrokenLength = 30

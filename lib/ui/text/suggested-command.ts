@@ -1,3 +1,4 @@
+import { localizeCommands } from '../../course/launcher.ts'
 import type { RenderOptions } from './render-options.ts'
 import { fitsOnOneLine } from './simple-line.ts'
 
@@ -8,6 +9,6 @@ export function renderSuggestedCommand(
   { width, paint, hideCommandHints }: RenderOptions,
 ): string[] {
   if (hideCommandHints) return []
-  const painted = paint('accent', command)
+  const painted = paint('accent', localizeCommands(command))
   return fitsOnOneLine(label, painted, width) ? [`${label} ${painted}`] : [label.trimEnd(), `  ${painted}`]
 }

@@ -2,6 +2,7 @@ import { relative } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import stringWidth from 'string-width'
 import wrapAnsi from 'wrap-ansi'
+import { localizeCommands } from '../../course/launcher.ts'
 
 export { formatDuration, formatMetric, pluralize } from '../../grading/checks/format.ts'
 
@@ -18,13 +19,18 @@ const controlCharacters = /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u2028-\u202e
  * overflow instead of breaking, so they can be clicked or copied.
  */
 export function wrap(text: string, width: number): string[] {
-  const protectedText = text.replace(quotedCommand, makeNonBreaking)
+  const protectedText = text.replace(quotedCommand, formatInlineCommand)
   return wrapLines(protectedText, width, false).map((line) => line.replaceAll(spacePlaceholder, ' '))
 }
 
 /** Prevents `wrap` from breaking the text at its spaces. */
 export function makeNonBreaking(text: string): string {
   return text.replaceAll(' ', spacePlaceholder)
+}
+
+/** Prepares a suggested command for `wrap`: in the form that runs on this machine, and unbreakable. */
+export function formatInlineCommand(command: string): string {
+  return makeNonBreaking(localizeCommands(command))
 }
 
 const quotedCommand = /`npx workbench [^`\n]*`/g

@@ -1,4 +1,5 @@
 import papaparse from 'papaparse'
+import { withDefaultLauncher } from '../../../course/launcher.ts'
 import type { ClassRecord } from '../../../grading/class/records.ts'
 import type { SkippedFile } from '../../../grading/class/skipped.ts'
 import { buildJunitSuite, type JunitSuite, renderJunitSuites } from '../reporters/junit.ts'
@@ -36,7 +37,7 @@ function renderCsv(rows: string[][]): string {
 
 /** One test suite for each learner and task. */
 export function renderClassJunit(records: ClassRecord[]): string {
-  return `${renderJunitSuites(records.map(buildSuite)).join('\n')}\n`
+  return `${renderJunitSuites(withDefaultLauncher(() => records.map(buildSuite))).join('\n')}\n`
 }
 
 function buildSuite({ learner, task, title, outcome }: ClassRecord): JunitSuite {

@@ -1,4 +1,5 @@
 import stringWidth from 'string-width'
+import { quoteForShell } from '../../../course/launcher.ts'
 import { formatTime, pluralize } from '../../../grading/checks/format.ts'
 import type { Step } from '../../../grading/checks/steps.ts'
 import { formatStepTime } from '../../../grading/grade/failure-details.ts'
@@ -106,8 +107,4 @@ export function formatRunSize({ nodes, requests }: RunSize): string {
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
   const command = `npx workbench replay ${replay}`
   return fileArg === undefined ? command : `${command} --file ${quoteForShell(sanitize(fileArg))}`
-}
-
-function quoteForShell(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 }

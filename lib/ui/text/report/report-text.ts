@@ -23,15 +23,18 @@ import {
   renderCheck,
 } from './check-text.ts'
 
-/** The graded file's path is shown relative to `base`. */
+/** The full report, with every check and diagnosis. */
 export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
-  const file = wrap(style.paint('quiet', formatPath(sanitize(report.file), style.base)), style.width)
   return [
-    ...renderVerdict(report, style),
-    ...file,
-    ...renderRealTimeNote(report, style),
+    ...renderHeader(report, style),
     ...renderReportDetails(report, style).flatMap((lines) => ['', ...lines]),
   ]
+}
+
+/** The graded file's path is shown relative to `base`. */
+export function renderHeader(report: Report, style: RenderOptions & { base: string }): string[] {
+  const file = wrap(style.paint('quiet', formatPath(sanitize(report.file), style.base)), style.width)
+  return [...renderVerdict(report, style), ...file, ...renderRealTimeNote(report, style)]
 }
 
 function renderRealTimeNote({ realTime }: Report, { width, paint }: RenderOptions): string[] {
@@ -63,9 +66,13 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
       renderCheck(check, style),
     ),
     renderMetrics(report, style),
-    (report.takeaways ?? []).flatMap((text) => wrapIndented(`${style.symbols.bullet} `, text, style.width)),
+    renderTakeaways(report, style),
   ]
   return sections.filter((lines) => lines.length > 0)
+}
+
+export function renderTakeaways({ takeaways = [] }: Report, { symbols, width }: RenderOptions): string[] {
+  return takeaways.flatMap((text) => wrapIndented(`${symbols.bullet} `, text, width))
 }
 
 /** Consecutive skipped checks with the same message show it only once, after the last of them. */

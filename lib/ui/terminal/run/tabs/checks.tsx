@@ -1,4 +1,5 @@
 import { Box } from 'ink'
+import { localizeCommands } from '../../../../course/launcher.ts'
 import { getCheckBadge } from '../../../text/report/check-text.ts'
 import { sanitize } from '../../../text/text.ts'
 import { Pane } from '../../components/pane.tsx'
@@ -36,7 +37,7 @@ export function CheckList({ run, isDetailed = false }: { run: RunState; isDetail
               {sanitize(name)}
             </Field>
           )
-        const message = sanitize(result?.message ?? '')
+        const message = sanitize(localizeCommands(result?.message ?? ''))
         const lines = [
           paint('strong', sanitize(name)),
           result?.status === 'failed' ? message : paint('quiet', message),

@@ -1,5 +1,6 @@
 import { Box, type DOMElement, Text } from 'ink'
 import { type Ref, useLayoutEffect, useRef, useState } from 'react'
+import { localizeCommands } from '../../../../course/launcher.ts'
 import type { CheckResult } from '../../../../grading/grade/report.ts'
 import { formatRunSize, formatStepTimes, getCheckBadge } from '../../../text/report/check-text.ts'
 import { describeVerdict, renderMetrics } from '../../../text/report/report-text.ts'
@@ -173,7 +174,7 @@ function Summary({ run }: { run: RunState }) {
       <Text>{paint(report?.verdict === 'passed' ? 'fresh' : 'strong', heading)}</Text>
       {report?.takeaways?.map((text) => (
         <Field key={text} label={symbols.bullet}>
-          {text}
+          {localizeCommands(text)}
         </Field>
       ))}
       <CheckList run={run} />

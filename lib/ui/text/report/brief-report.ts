@@ -1,0 +1,111 @@
+import type { CheckResult, Diagnosis, Report } from '../../../grading/grade/report.ts'
+import type { RenderOptions } from '../render-options.ts'
+import { renderSuggestedCommand } from '../suggested-command.ts'
+import { pluralize, sanitize, wrap, wrapIndented } from '../text.ts'
+import {
+  failedChecks,
+  formatReplayCommand,
+  getCheckBadge,
+  type ReportRenderOptions,
+  renderSteps,
+} from './check-text.ts'
+import { renderHeader, renderMetrics, renderProblem, renderTakeaways } from './report-text.ts'
+
+/** The default output of `grade`. It explains only the first failure, so that it usually fits in 24 lines. */
+export function renderBriefReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
+  const sections = report.verdict === 'passed' ? renderPass(report, style) : renderFailure(report, style)
+  return [
+    ...renderHeader(report, style),
+    ...sections.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])),
+  ]
+}
+
+export function renderNextStep({ task, verdict }: Report, style: RenderOptions): string[] {
+  return verdict === 'passed'
+    ? renderSuggestedCommand('See the reference solution:', `npx workbench solution ${task}`, style)
+    : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}`, style)
+}
+
+function renderPass(report: Report, style: RenderOptions): string[][] {
+  const missedGold = report.checks.filter(({ status }) => status === 'failed')
+  return [
+    [...missedGold.flatMap((check) => renderFinding(check, style)), ...renderTally(report, style)],
+    renderMetrics(report, style),
+    renderTakeaways(report, style),
+  ]
+}
+
+function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
+  // A fatal error takes the place of the first failed check.
+  const [first] = report.problem === '' ? failedChecks(report) : []
+  const others = report.checks.filter((check) => check.status === 'failed' && check !== first)
+  const summary = [...others.flatMap((check) => renderTitle(check, style)), ...renderTally(report, style)]
+  const [mistake] = report.mistakes
+  if (first === undefined)
+    return [
+      renderProblem(report, style),
+      [...renderCause(mistake, style), ...renderNextStep(report, style)],
+      summary,
+    ]
+  const inner = { ...style, width: style.width - 2 }
+  const advice = [
+    ...renderCause(mistake, inner),
+    ...renderReplay(first, inner),
+    ...renderNextStep(report, inner),
+  ]
+  return [
+    renderFinding(first, style),
+    renderSteps(first.steps ?? [], style.width),
+    advice.map((line) => `  ${line}`),
+    summary,
+  ]
+}
+
+function renderTitle(check: CheckResult, { paint, symbols, width }: RenderOptions): string[] {
+  const { glyph, label, tone } = getCheckBadge(check, symbols)
+  const suffix = check.required ? '' : ` (${label})`
+  return wrapIndented(`${paint(tone, glyph)} `, paint('strong', check.name) + suffix, width)
+}
+
+function renderFinding(check: CheckResult, style: RenderOptions): string[] {
+  return [...renderTitle(check, style), ...wrapIndented('  ', sanitize(check.message), style.width)]
+}
+
+function renderCause(mistake: Diagnosis | undefined, { paint, width }: RenderOptions): string[] {
+  if (mistake === undefined) return []
+  return wrap(
+    `${paint('warn', 'Likely cause:')} ${paint('strong', sanitize(mistake.title))}. ${sanitize(mistake.fix)}`,
+    width,
+  )
+}
+
+function renderReplay(check: CheckResult, style: ReportRenderOptions): string[] {
+  const shrinking = describeShrinking(check)
+  if (check.replay === undefined) return shrinking === '' ? [] : wrap(shrinking, style.width)
+  return renderSuggestedCommand(
+    `${shrinking} Replay:`.trim(),
+    formatReplayCommand(check.replay, style.fileArg),
+    style,
+  )
+}
+
+function describeShrinking({ shrunkFrom, size }: CheckResult): string {
+  if (shrunkFrom === undefined || size === undefined) return ''
+  if (size.nodes < shrunkFrom.nodes) return `Shrunk from ${shrunkFrom.nodes} nodes to ${size.nodes}.`
+  if (size.requests < shrunkFrom.requests)
+    return `Shrunk from ${pluralize(shrunkFrom.requests, 'request')} to ${size.requests}.`
+  return ''
+}
+
+/** Counts gold checks separately, so that the numbers agree with the verdict line. */
+function renderTally({ checks }: Report, { paint, width }: RenderOptions): string[] {
+  if (checks.every(({ status }) => status === 'skipped')) return []
+  const describe = (status: CheckResult['status']) => {
+    const matching = checks.filter((check) => check.status === status)
+    const required = matching.filter((check) => check.required).length
+    const gold = matching.length - required
+    const counts = [required > 0 && pluralize(required, 'check'), gold > 0 && `${gold} gold`].filter(Boolean)
+    return counts.length === 0 ? '' : `${counts.join(' and ')} ${status}. `
+  }
+  return wrap(paint('quiet', `${describe('passed')}${describe('skipped')}Add --verbose for details.`), width)
+}

@@ -1,0 +1,41 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { createTempDir, solutionPath, spawnWorkbench } from './workbench.ts'
+
+const launcher = "node '/a $& b/workbench.js'"
+const env = { WORKBENCH_COMMAND: launcher }
+const files = {
+  'in/ada/1-naive-broadcast/1-basic-broadcast.ts': readFileSync(solutionPath('mistakes/no-dedup.ts'), 'utf8'),
+}
+
+it.each([
+  '--help',
+  'show',
+  'status',
+  'show 2.2 --all',
+  'interview --all',
+  'mistakes no-dedup',
+  `grade 1.1 --file ${Object.keys(files)[0]}`,
+])('%s suggests commands in the local form, unbroken', async (args) => {
+  const { stdout, stderr } = await spawnWorkbench(args.split(' '), { cwd: createTempDir(files), env })
+  expect(stdout + stderr).toContain(launcher)
+  expect((stdout + stderr).replaceAll(`${launcher} `, '')).not.toMatch(/npx|workbench\.js/)
+})
+
+it('uses the local form in the workspace README', async () => {
+  const cwd = createTempDir()
+  await spawnWorkbench(['start'], { cwd, env })
+  expect(readFileSync(join(cwd, 'gossip-workspace', 'README.md'), 'utf8')).toContain(`${launcher} grade 1.1`)
+})
+
+it('keeps class reports independent of the machine', async () => {
+  const cwd = createTempDir(files)
+  await spawnWorkbench(['class', 'in', '--report', 'out'], { cwd, env })
+  const text = readdirSync(join(cwd, 'out'), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'))
+    .join()
+  expect(text).toContain('npx workbench mistakes no-dedup')
+  expect(text).not.toContain('workbench.js')
+})
