@@ -37,6 +37,8 @@ describe('side effects outside the CLI', () => {
       )
       .flatMap(({ path, text }) =>
         stripComments(text)
+          // Messages may mention these APIs.
+          .replace(/'(?:\\.|[^'\\\n])*'/g, '')
           .split('\n')
           .flatMap((line, index) => (pattern.test(line) ? [`${path}:${index + 1}: ${line.trim()}`] : [])),
       )

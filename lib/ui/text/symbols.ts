@@ -34,7 +34,7 @@ type NetworkSymbols = {
   /** A node that got the value from a client, just learned it, has it, or will get it later. */
   origin: string
   fresh: string
-  knows: string
+  present: string
   pending: string
   /** A node that never gets the value, dropped it, crashed, or is paused. */
   never: string
@@ -48,7 +48,7 @@ type NetworkSymbols = {
   /** Edge markers: never sent, lost, partitioned, or sent outside the topology. */
   unsent: string
   lost: string
-  cut: string
+  partition: string
   stray: string
   /** The left and right corners of an edge routed below a row of nodes. */
   detour: readonly [string, string]
@@ -78,7 +78,7 @@ export const unicodeSymbols: Symbols = {
   network: {
     origin: '◆',
     fresh: '◉',
-    knows: '●',
+    present: '●',
     pending: '○',
     never: '⊘',
     forgot: '◌',
@@ -89,7 +89,7 @@ export const unicodeSymbols: Symbols = {
     missing: ['╌', '┆'],
     unsent: '∅',
     lost: '×',
-    cut: '╳',
+    partition: '╳',
     stray: '≠',
     detour: ['╰', '╯'],
     arrowheads: { up: '▴', down: '▾', left: '◂', right: '▸' },
@@ -121,7 +121,7 @@ export const asciiSymbols: Symbols = {
   network: {
     origin: '@',
     fresh: '*',
-    knows: '#',
+    present: '#',
     pending: 'o',
     never: '!',
     forgot: '?',
@@ -132,7 +132,7 @@ export const asciiSymbols: Symbols = {
     missing: ['.', ':'],
     unsent: '0',
     lost: '~',
-    cut: '/',
+    partition: '/',
     stray: '%',
     detour: ['\\', '/'],
     arrowheads: { up: '^', down: 'v', left: '<', right: '>' },

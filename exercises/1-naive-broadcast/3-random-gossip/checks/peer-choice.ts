@@ -112,7 +112,7 @@ function checkUniformity(histograms: Histogram[], alpha: number, format: Failure
     message: `${format.summary} Over ${pluralize(forwards, 'forward')}, χ² is ${formatNumber(Math.round(statistic))}; uniform selection exceeds ${formatNumber(criticalValue)} less than once in ${formatNumber(Math.round(1 / alpha))} runs.`,
     expected: { criticalValue },
     actual: { statistic, counts: worst.counts },
-    steps: [step.note(round.at, format.describe(worst, round.node), { node: round.node })],
+    steps: round.sends.slice(-1).map(({ event }) => step.event(event, format.describe(worst, round.node))),
   })
 }
 

@@ -50,13 +50,14 @@ export function checkUniformPeers(run: Run, errorRate: number): Finding {
   if (degreesOfFreedom === 0 || chiSquareTail(statistic, degreesOfFreedom) > errorRate) return holds
   const [worst] = rows.toSorted((a, b) => computeChiSquare(b) - computeChiSquare(a))
   const total = sum(rows.flatMap(({ counts }) => counts))
+  const lastSend = run.index.serverMessages.findLast(({ event }) => event.src === worst?.node)
   const bound = chiSquareCriticalValue(degreesOfFreedom, errorRate)
   return fail({
     reason: 'biased-peers',
     message: `Peer selection isn't uniform: χ² is ${formatNumber(Math.round(statistic))} over ${pluralize(total, 'forward')}. Uniform sampling exceeds ${formatNumber(Math.round(bound))} less than once in ${formatNumber(Math.round(1 / errorRate))} runs.`,
     expected: bound,
     actual: statistic,
-    steps: [worst && step.note(run.trace.end.at, describeCounts(worst), { node: worst.node })],
+    steps: [worst && lastSend && step.event(lastSend.event, describeCounts(worst))],
   })
 }
 

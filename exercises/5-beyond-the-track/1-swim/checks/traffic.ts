@@ -8,15 +8,18 @@ export function checkLoad({ trace: { plan, end }, index }: Run): Finding {
   if (load <= maxLoad) return holds
   const countSent = (node: string) => index.serverMessages.filter(({ event }) => event.src === node).length
   const busiest = plan.nodes.reduce((a, b) => (countSent(b) > countSent(a) ? b : a))
+  const last = index.serverMessages.findLast(({ event }) => event.src === busiest)
   return fail({
     reason: 'load-too-high',
     message: `${pluralize(plan.nodes.length, 'node')} sent ${pluralize(length, 'message')} in ${formatTime(end.at)} without any faults: at least ${formatNumber(Math.floor(load * 10) / 10)} per node per second. The limit is ${maxLoad}.`,
     expected: maxLoad,
     actual: load,
     steps: [
-      step.note(end.at, `${busiest} had sent ${pluralize(countSent(busiest), 'message')}.`, {
-        node: busiest,
-      }),
+      last &&
+        step.event(
+          last.event,
+          `${busiest} had sent ${pluralize(countSent(busiest), 'message')}, the most of any node.`,
+        ),
     ],
   })
 }

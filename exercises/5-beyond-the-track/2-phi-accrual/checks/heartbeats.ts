@@ -30,14 +30,17 @@ export function checkHeartbeatRate(run: Run): Finding {
   const heartbeats = findHeartbeats(run)
   const seconds = until / 1000
   for (const node of nodes) {
-    const { length } = heartbeats.filter(({ src }) => src === node)
+    const sent = heartbeats.filter(({ src }) => src === node)
+    const { length } = sent
     if (Math.abs(length - seconds) <= seconds / 10) continue
+    const excess = length > seconds && sent.at(-1)
+    const text = `${node} had sent ${pluralize(length, '"heartbeats" message')}.`
     return fail({
       reason: 'wrong-heartbeat-rate',
       message: `${node} should send one heartbeat per second, or about ${seconds} in ${formatTime(until)}.`,
       expected: seconds,
       actual: length,
-      steps: [step.note(until, `${node} had sent ${pluralize(length, '"heartbeats" message')}.`, { node })],
+      steps: [excess ? step.event(excess, text) : step.missing(until, text, { node })],
     })
   }
   return holds

@@ -5,6 +5,6 @@ export const wallClockGaps: Mistake = {
   slug: 'wall-clock-gaps',
   title: 'Silence is measured by the wall clock',
   cause: 'When the clock jumps, every peer seems to have been silent for that long.',
-  fix: 'Measure elapsed time with the monotonic `performance` clock. Use node.now() only for the generation.',
+  fix: 'Measure elapsed time with performance.now(), which is monotonic. Use node.now() only for the generation.',
   evidence: (run) => detectRuleChange(run, 'a clock jump counts as elapsed time', { usesWallClock: true }),
 }

@@ -19,7 +19,10 @@ export function ScrollView({ children, ...options }: ScrollOptions & { children:
           {children}
         </Box>
       </Box>
-      <OverflowMarker above={first} below={content.height - first - visibleRows} />
+      {/* A screen reader gets all of the content. */}
+      <Box aria-hidden flexDirection="column" flexShrink={0}>
+        <OverflowMarker above={first} below={content.height - first - visibleRows} />
+      </Box>
     </Box>
   )
 }

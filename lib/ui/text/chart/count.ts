@@ -22,7 +22,7 @@ export function createCountChart(
     ],
     summary: (at) => `${valueAt(at)} of ${limit} ${caption}`,
     render(at, _node, canvas) {
-      const { cut: partitionGlyph } = canvas.symbols.network
+      const { partition: partitionGlyph } = canvas.symbols.network
       const markerAt = (time: number) =>
         partitions.some(({ from, to }) => from <= time && time < to) ? partitionGlyph : undefined
       const legend = partitions.length === 0 ? caption : `${caption}; ${partitionGlyph} partitioned`

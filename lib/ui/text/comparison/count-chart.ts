@@ -47,10 +47,10 @@ export function renderCountChart(
     return partitions.some(({ from, to }) => from <= time && time < to)
   }
   const axis = Array.from({ length: columns }, (_, column) =>
-    isPartitioned(column) ? symbols.network.cut : symbols.axis.horizontal,
+    isPartitioned(column) ? symbols.network.partition : symbols.axis.horizontal,
   )
   const [start, end] = [formatDuration(0), formatDuration(until)]
-  const legend = `${caption}${partitions.length === 0 ? '' : `; ${symbols.network.cut} partitioned`}`
+  const legend = `${caption}${partitions.length === 0 ? '' : `; ${symbols.network.partition} partitioned`}`
   return [
     ...cells.map(
       (line, row) =>

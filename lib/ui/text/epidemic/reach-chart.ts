@@ -64,7 +64,7 @@ function getMarkers({ network }: Symbols): Marker[] {
   return [
     { glyph: network.pending, tone: 'good' },
     { glyph: network.origin, tone: 'gold' },
-    { glyph: network.knows, tone: 'accent' },
+    { glyph: network.present, tone: 'accent' },
   ]
 }
 

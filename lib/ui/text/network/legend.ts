@@ -5,7 +5,7 @@ import type { Symbols } from '../symbols.ts'
 import type { NodeMarker } from './network.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors. */
-export type EdgeMarker = 'unsent' | 'lost' | 'cut' | 'stray' | 'inFlight'
+export type EdgeMarker = 'unsent' | 'lost' | 'partition' | 'stray' | 'inFlight'
 
 /** Explains as many of the markers in use as fit on one line, most important first. */
 export function renderNetworkLegend(
@@ -29,7 +29,7 @@ function getGlyph(marker: NodeMarker | EdgeMarker, { network }: Symbols): string
 export const markerTones: { [marker in NodeMarker | EdgeMarker]: Tone } = {
   origin: 'accent',
   fresh: 'fresh',
-  knows: 'accent',
+  present: 'accent',
   pending: 'quiet',
   never: 'bad',
   forgot: 'bad',
@@ -37,7 +37,7 @@ export const markerTones: { [marker in NodeMarker | EdgeMarker]: Tone } = {
   paused: 'warn',
   unsent: 'bad',
   lost: 'bad',
-  cut: 'warn',
+  partition: 'warn',
   stray: 'accent',
   inFlight: 'warn',
 }
@@ -47,13 +47,13 @@ const labels: { [marker in NodeMarker | EdgeMarker]: string } = {
   unsent: 'never sent',
   stray: 'not a neighbor',
   lost: 'dropped',
-  cut: 'partition',
+  partition: 'partition',
   down: 'down',
   forgot: 'lost it',
   paused: 'paused',
   inFlight: 'in flight',
   fresh: 'just learned',
   origin: 'origin',
-  knows: 'knows it',
+  present: 'present',
   pending: 'not yet',
 }

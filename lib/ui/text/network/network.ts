@@ -45,7 +45,7 @@ export type NetworkCursor = {
   focus: FocusedLink | undefined
 }
 
-export type NodeMarker = 'origin' | 'fresh' | 'knows' | 'pending' | 'never' | 'forgot' | 'down' | 'paused'
+export type NodeMarker = 'origin' | 'fresh' | 'present' | 'pending' | 'never' | 'forgot' | 'down' | 'paused'
 
 export function buildNetworkView(trace: Trace): NetworkView {
   const index = indexTrace(trace)
@@ -89,7 +89,7 @@ export function getNodeMarker(
   const presence = presenceAt(value, node, at)
   if (presence !== undefined) {
     if (value.written?.node === node && presence.hops === 0) return 'origin'
-    return presence.from > since ? 'fresh' : 'knows'
+    return presence.from > since ? 'fresh' : 'present'
   }
   if (hasDroppedValue(value, node, at)) return 'forgot'
   const intervals = value.presence.get(node) ?? []

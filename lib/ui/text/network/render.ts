@@ -119,7 +119,7 @@ function drawEdges(
   if (focus?.unsent === true) unsent.push(focus)
   for (const link of unsent) drawMarker(drawEdge(link, 'missing', 'bad'), 0.5, 'unsent', glyphs.unsent)
   for (const link of findPartitionedLinks(network, at))
-    drawMarker(drawEdge(link, 'idle', 'warn'), 0.5, 'cut', glyphs.cut)
+    drawMarker(drawEdge(link, 'idle', 'warn'), 0.5, 'partition', glyphs.partition)
   for (const transmission of latest) {
     if (transmission.endsAt > at) {
       const points = drawTransmission(transmission, 'used', 'warn')
@@ -135,7 +135,7 @@ function drawEdges(
       const isPartitioned =
         transmission.outcome === 'cut' &&
         findPartitionOnLink(network.partitions, transmission.from, transmission.to, at) !== undefined
-      const kind = isPartitioned ? 'cut' : 'lost'
+      const kind = isPartitioned ? 'partition' : 'lost'
       drawMarker(drawTransmission(transmission, 'missing', markerTones[kind]), 0.7, kind, glyphs[kind])
     }
   }

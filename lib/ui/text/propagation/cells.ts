@@ -11,7 +11,7 @@ export const isGlyphOnly = (density: CellDensity) => density === 'spaced' || den
 
 const appearances: Record<CellState, { tone: Tone; glyph(symbols: Symbols): string }> = {
   origin: { tone: 'accent', glyph: ({ network }) => network.origin },
-  present: { tone: 'good', glyph: ({ network }) => network.knows },
+  present: { tone: 'good', glyph: ({ network }) => network.present },
   absent: { tone: 'quiet', glyph: ({ empty }) => empty },
   'in flight': { tone: 'warn', glyph: ({ network }) => network.arrowheads.right },
   dropped: { tone: 'bad', glyph: ({ network }) => network.lost },
@@ -19,7 +19,7 @@ const appearances: Record<CellState, { tone: Tone; glyph(symbols: Symbols): stri
   forgotten: { tone: 'bad', glyph: ({ network }) => network.forgot },
   siblings: { tone: 'accent', glyph: () => '&' },
   stale: { tone: 'warn', glyph: ({ network }) => network.pending },
-  alive: { tone: 'good', glyph: ({ network }) => network.knows },
+  alive: { tone: 'good', glyph: ({ network }) => network.present },
   suspect: { tone: 'warn', glyph: ({ shades }) => shades[1] ?? '' },
   down: { tone: 'bad', glyph: ({ network }) => network.down },
 }
