@@ -82,7 +82,7 @@ function checkCalculations(
         ? `The fanout is correct, but miss_prob should be ${formatProbability(solution.missProbability)}, not ${formatValue(miss)}.`
         : `min_fanout was ${formatValue(fanout)}, expected ${solution.fanout} with a miss_prob of ${formatProbability(solution.missProbability)}.`,
       at: operation.invokedAt,
-      expected: solution,
+      expected: { fanout: solution.fanout, miss: solution.missProbability },
       actual: { fanout: fanout ?? null, miss: miss ?? null },
       steps: describeOperation(operation, notes),
     })
