@@ -45,7 +45,7 @@ const checks: Check[] = [
   },
   {
     id: 'acks',
-    name: 'Acks values within 500 ms',
+    name: 'Acks within 500 ms when healthy',
     scenarios: clusterScenarios,
     evaluate: (run) => checkAcksInTime(run, workload),
   },

@@ -11,7 +11,7 @@ export function renderTaskOverview(
   style: RenderOptions,
 ): string[] {
   const { symbols, paint, width } = style
-  const title = `${symbols.rule.repeat(2)} What is graded `.trimStart()
+  const title = `${symbols.rule.repeat(2)} Checks (${symbols.star} optional) `.trimStart()
   const rule = symbols.rule.repeat(Math.max(0, width - title.length))
   return [...render(overview, style), paint('quiet', title + rule), ...renderChecks(checks, style)]
 }
