@@ -47,7 +47,7 @@ const checks: Check[] = [
   noPhantomValuesCheck(allScenarios, workload),
   {
     id: 'into-the-cut',
-    name: 'At most 3 retries/s per value',
+    name: 'At most 3 attempts/s per value',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate: (run) => checkRetryRate(run, workload, retryLimits),

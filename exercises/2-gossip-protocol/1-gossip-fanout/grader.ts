@@ -64,7 +64,7 @@ const checks: Check[] = [
   },
   {
     id: 'pairs',
-    name: 'Picks all peer pairs equally often',
+    name: 'All peer pairs are equally likely',
     scenarios: ['many-waves'],
     // Shrinking would reduce the sample size.
     shrinkable: false,

@@ -23,7 +23,7 @@ export function loadPrerequisites(root: string, track: Track): Prerequisite[] {
   const { entries, file } = readStudyFile(root, 'prerequisites.md', {
     fields: ['from'],
     optional: ['practice'],
-    sections: ['Who may skip this', 'What to read'],
+    sections: ['When to skip this', 'What to read'],
   })
   return entries.map(({ title, line, fields, text, sections }) => {
     const from = parseTaskNumbers(requireFragment(fields, 'from'), file, track)
@@ -35,7 +35,7 @@ export function loadPrerequisites(root: string, track: Track): Prerequisite[] {
       tasks: withDependents(from, allTasks(track)),
       practice: practice === undefined ? [] : parseTaskNumbers(practice, file, track),
       about: text.text,
-      whoMaySkip: requireFragment(sections, 'Who may skip this').text,
+      whoMaySkip: requireFragment(sections, 'When to skip this').text,
       sources: parseLinks(requireFragment(sections, 'What to read'), file),
     }
   })

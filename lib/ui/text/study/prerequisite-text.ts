@@ -20,7 +20,7 @@ export function renderPrerequisite(
     '',
     ...renderIndented(about, style),
     '',
-    ...renderSection('Who may skip this', whoMaySkip, style),
+    ...renderSection('When to skip this', whoMaySkip, style),
     '',
     style.paint('strong', 'What to read'),
     ...renderLinks(sources, style),

@@ -43,7 +43,6 @@ const ignoredPhrases: { [phrase: string]: string } = {
   'Gossip Glomers': 'a title',
   silent: 'defined and used only in task 3.2',
   relaxed: 'the name of a limit in task 2.5',
-  greatest: 'emphasis',
 }
 
 describe('the glossary', () => {

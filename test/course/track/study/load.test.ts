@@ -149,7 +149,7 @@ from: 1.2
 practice: 1.1
 
 Words.
-### Who may skip this
+### When to skip this
 Talkers.
 ### What to read
 - ${link}`

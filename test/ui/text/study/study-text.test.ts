@@ -72,7 +72,7 @@ describe('a question', () => {
 })
 
 describe('a prerequisite', () => {
-  it('shows the tasks that need it, who may skip it, and what to read', () => {
+  it('shows the tasks that need it, when to skip it, and what to read', () => {
     const clocks: Prerequisite = {
       title: 'Clocks',
       from: ['4.3'],
@@ -84,7 +84,7 @@ describe('a prerequisite', () => {
     }
     expect(renderPrerequisite(clocks, studyStyle(60))).toEqual([
       ...['Clocks', 'Needed in 4.3 and tasks that build on it · practiced in 0.1', ''],
-      ...['  They `differ`.', '', 'Who may skip this', '  Whoever has two.', ''],
+      ...['  They `differ`.', '', 'When to skip this', '  Whoever has two.', ''],
       ...['What to read', '  • A paper', '    https://example.org/a'],
     ])
   })
