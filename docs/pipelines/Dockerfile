@@ -1,4 +1,4 @@
-# The workbench in a container, for programs of strangers. `npm pack` in a clone of the workbench makes the package; then
+# An image for grading untrusted code. Run `npm pack` in a clone of the workbench, then:
 #
 #   docker build --tag workbench --file docs/pipelines/Dockerfile .
 #   docker run --rm --network none --read-only --tmpfs /tmp --cap-drop ALL --security-opt no-new-privileges \
@@ -6,7 +6,7 @@
 #     --volume "$PWD/submissions:/class/submissions:ro" --volume "$PWD/out:/class/out" \
 #     workbench class submissions --report out
 #
-# grades a class without a network, on a disk that can only be read, but for the folder of the report.
+# The container has no network access, and can write only to the report folder and /tmp.
 FROM node:24-slim
 COPY gossip-workbench-*.tgz /tmp/workbench.tgz
 RUN npm install --global /tmp/workbench.tgz && rm /tmp/workbench.tgz

@@ -1,5 +1,5 @@
-# Grades a class on eight machines of GitHub Actions. Put it into .github/workflows/ of a repository that has the workbench
-# among its packages, and the class export under submissions/. The report is an artifact of the run.
+# Grades a class in eight parallel jobs and uploads the report as an artifact. Save this in .github/workflows/ in a
+# repository that depends on the workbench and has the class export in submissions/.
 name: Grade the class
 on: workflow_dispatch
 permissions:
@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # Nothing that a program could use is left on the machine.
+          # Don't leave the token on disk, where a submission might read it.
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:

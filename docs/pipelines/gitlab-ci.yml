@@ -1,5 +1,5 @@
-# Grades a class in eight jobs of GitLab CI. Put it as .gitlab-ci.yml into a project that has the workbench among its
-# packages, and the class export under submissions/. The last job has the report, and GitLab shows what failed.
+# Grades a class in eight parallel jobs. Save this as .gitlab-ci.yml in a project that depends on the workbench and has
+# the class export in submissions/. The last job uploads the report, and GitLab displays its JUnit results.
 default:
   image: node:24-slim
 

@@ -1,6 +1,6 @@
-# Grades a class in eight pods, for programs of strangers: no network, a disk that can only be read, limits. Needs the image
-# of the Dockerfile beside it, and a volume claim "class" that several pods can mount, with the class export under
-# submissions/. When all are done, this makes one report of what is in out/:
+# Grades untrusted code in eight pods with no network, a read-only root filesystem and resource limits. Requires the
+# image from ./Dockerfile and a ReadWriteMany volume claim named "class", with the class export in submissions/.
+# When the job completes, merge the shards in out/:
 #
 #   npx workbench class merge out/* --report report
 apiVersion: batch/v1
@@ -31,7 +31,7 @@ spec:
           image: workbench
           workingDir: /class
           command: [sh, -c]
-          # A pod that is started again goes on where the one before it was.
+          # A replacement pod resumes from the saved results.
           args:
             - workbench class submissions --shard $((JOB_COMPLETION_INDEX + 1))/8 --report out/$JOB_COMPLETION_INDEX
           securityContext:
@@ -63,7 +63,7 @@ spec:
           persistentVolumeClaim:
             claimName: class
 ---
-# No rules: nothing comes in, and nothing goes out.
+# A policy with no rules denies all ingress and egress.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

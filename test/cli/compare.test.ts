@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { readCodeBlock } from '../package/docs.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
@@ -140,10 +141,8 @@ describe('workbench compare', () => {
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80)
   })
 
-  it('matches the sample output in the README', () => {
-    const readme = readFileSync(path.join(repository, 'README.md'), 'utf8')
-    const [, sample] = /\n## Designs side by side\n.*?```text\n(.*?)```/s.exec(readme) ?? []
-    expect(text).toContain(sample)
+  it('matches the sample output in the experiments guide', () => {
+expect(text).toContain(readCodeBlock('docs/experiments.md', 'text'))
   })
 
   it('only lists the comparisons when given no arguments', async () => {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
@@ -10,25 +10,18 @@ import { RealTimeRunner } from '../../lib/runtime/process/real-time-runner.ts'
 import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
 import { realTime } from '../support/real-time.ts'
 import { buildScenarioPlan, findFailedChecks } from '../support/task-grading.ts'
+import { readCodeBlock } from './docs.ts'
 
 const root = findPackageRoot()
 const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-languages-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-function readCodeBlock(file: string, language: string, after = ''): string {
-  const text = readFileSync(join(root, file), 'utf8')
-  const [, code] =
-    new RegExp(`\n\`\`\`${language}\\n(.*?)\n\`\`\``, 's').exec(text.slice(text.indexOf(after))) ?? []
-  if (code === undefined) throw new Error(`${file} has no ${language} code block`)
-  return `${code}\n`
-}
-
 const canRun = (command: string, ...args: string[]) => spawnSync(command, args).status === 0
 
 /** Returns the output regardless of the exit code. */
-function replay(program: string): string {
+function runWithGoProgram(command: string[], program: string): string {
   writeFileSync(join(folder, 'main.go'), program)
-  const args = ['replay', '1.1-line-of-5-s1001-min', '--file', 'main.go']
+  const args = [...command, '--file', 'main.go']
   return spawnSync(process.execPath, [join(root, 'dist/workbench.js'), ...args], {
     cwd: folder,
     encoding: 'utf8',
@@ -36,16 +29,16 @@ function replay(program: string): string {
 }
 
 it.skipIf(!canRun('go', 'version'))(
-  "the Go example passes, and produces the README's report if it forwards only client values",
+  "the Go example passes, and produces the Maelstrom guide's report if it forwards only client values",
   { timeout: 600_000 },
   () => {
     const program = readCodeBlock('docs/other-languages.md', 'go')
-    expect(replay(program)).toContain('No failures in this run')
-    const forwardCall = '\t\t\t\ttell(value, m.Src)\n'
-    const clientBranch = 'if m.Body["msg_id"] != nil {\n'
+    expect(runWithGoProgram(['replay', '1.1-line-of-5-s1001-min'], program)).toContain('No failures in this run')
+    const forwardCall = '\t\t\t\tforward(value, msg.Src)\n'
+    const clientBranch = 'if msg.Body["msg_id"] != nil {\n'
     expect(
-      replay(program.replace(forwardCall, '').replace(clientBranch, clientBranch + forwardCall)),
-    ).toContain(readCodeBlock('README.md', 'text', 'Of a node in Go').trimEnd())
+      runWithGoProgram(['grade', '1.1'], program.replace(forwardCall, '').replace(clientBranch, clientBranch + forwardCall)),
+    ).toContain(readCodeBlock('docs/maelstrom.md', 'text').trimEnd())
   },
 )
 

@@ -1,31 +1,76 @@
-import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, expect, it } from 'vitest'
-import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { dirname, join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { commands } from '../../lib/cli/commands.ts'
+import { readCodeBlock, readCodeBlocks, readDoc } from './docs.ts'
+import { repository } from './npm.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-readme-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-function readCodeBlock(language: string): string {
-  const readme = readFileSync(join(findPackageRoot(), 'README.md'), 'utf8')
-  const [, text] = new RegExp(`\n\`\`\`${language}\\n(.*?)\n\`\`\``, 's').exec(readme) ?? []
-  if (text === undefined) throw new Error(`README.md has no ${language} code block`)
-  return text
+const tutorial = 'docs/getting-started.md'
+beforeAll(() => writeFileSync(join(folder, 'tour.ts'), readCodeBlock(tutorial, 'ts')))
+
+function runCommand(command: string) {
+  const args = [join(repository, 'dist', 'workbench.js'), ...command.trim().split(' ')]
+  return spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
 }
 
-const stripDuration = (text: string) => text.replace(/failed\. \(.*?\)/, 'failed.')
+describe('the README', () => {
+  it('has at most 900 words', () => {
+    expect(readDoc('README.md').trim().split(/\s+/).length).toBeLessThanOrEqual(900)
+  })
 
-it("the README's example program produces the report shown there", () => {
-  writeFileSync(join(folder, 'tour.ts'), `${readCodeBlock('ts')}\n`)
-  const workbench = join(findPackageRoot(), 'dist', 'workbench.js')
-  const args = [workbench, 'grade', '1.1', '--file', 'tour.ts']
-  let output = ''
-  try {
-    execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8', stdio: 'pipe' })
-  } catch (error) {
-    output = (error as { stdout: string }).stdout
-  }
-  expect(stripDuration(output.trimEnd())).toBe(stripDuration(readCodeBlock('text')))
+  it('has commands that run and print the output shown', () => {
+    const script = readCodeBlocks('README.md', 'sh').join('')
+    let output = ''
+    for (const [command] of script.matchAll(/(?<=npx workbench )[^#\n]+/g)) {
+      // The README shows the report for the tutorial's buggy program.
+      const isGrade = command.startsWith('grade')
+      if (isGrade)
+        copyFileSync(join(folder, 'tour.ts'), join(folder, 'gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts'))
+      const { status, stdout, stderr } = runCommand(command)
+      expect(status, `${command}: ${stderr}`).toBe(isGrade ? 1 : 0)
+      output += stdout
+    }
+    for (const transcript of readCodeBlocks('README.md', 'text')) expect(output).toContain(transcript)
+  })
 })
+
+it("the tutorial's program produces the report shown there", () => {
+  const stripDuration = (text: string) => text.replace(/ \([\d.]+ m?s\)/, '')
+  const { stdout } = runCommand('grade 1.1 --file tour.ts')
+  expect(stripDuration(stdout)).toBe(stripDuration(readCodeBlock(tutorial, 'text')))
+})
+
+it('the command reference lists every command', () => {
+  const documented = readDoc('docs/commands.md').match(/(?<=^\| `)[\w-]+/gm)
+  expect(new Set(documented)).toEqual(new Set(commands.map(({ name }) => name)))
+})
+
+const guides = readdirSync(join(repository, 'docs'))
+  .filter((name) => name.endsWith('.md'))
+  .map((name) => `docs/${name}`)
+
+it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...guides])('%s has no broken relative links', (file) => {
+  const links = readDoc(file).match(/(?<=\]\()(?!https?:)[^)]+/g) ?? []
+  const broken = links.filter((link) => {
+    const [path, anchor] = link.split('#')
+    const target = path ? join(dirname(file), path) : file
+    return !existsSync(join(repository, target)) || (anchor && !listAnchors(target).includes(anchor))
+  })
+  expect(broken).toEqual([])
+})
+
+it('the source paths in CONTRIBUTING.md exist', () => {
+  const paths = readDoc('CONTRIBUTING.md').match(/(?<=`)(lib|test|exercises)\/[\w./-]+(?=`)/g)
+  expect(paths?.filter((path) => !existsSync(join(repository, path)))).toEqual([])
+})
+
+/** The anchors that GitHub generates for a file's headings. */
+function listAnchors(file: string): string[] {
+  const headings = readDoc(file).match(/(?<=^#+ ).+/gm) ?? []
+  return headings.map((heading) => heading.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-'))
+}
