@@ -142,7 +142,7 @@ describe('workbench compare', () => {
   })
 
   it('matches the sample output in the experiments guide', () => {
-expect(text).toContain(readCodeBlock('docs/experiments.md', 'text'))
+    expect(text).toContain(readCodeBlock('docs/experiments.md', 'text'))
   })
 
   it('only lists the comparisons when given no arguments', async () => {

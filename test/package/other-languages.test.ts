@@ -33,11 +33,16 @@ it.skipIf(!canRun('go', 'version'))(
   { timeout: 600_000 },
   () => {
     const program = readCodeBlock('docs/other-languages.md', 'go')
-    expect(runWithGoProgram(['replay', '1.1-line-of-5-s1001-min'], program)).toContain('No failures in this run')
+    expect(runWithGoProgram(['replay', '1.1-line-of-5-s1001-min'], program)).toContain(
+      'No failures in this run',
+    )
     const forwardCall = '\t\t\t\tforward(value, msg.Src)\n'
     const clientBranch = 'if msg.Body["msg_id"] != nil {\n'
     expect(
-      runWithGoProgram(['grade', '1.1'], program.replace(forwardCall, '').replace(clientBranch, clientBranch + forwardCall)),
+      runWithGoProgram(
+        ['grade', '1.1'],
+        program.replace(forwardCall, '').replace(clientBranch, clientBranch + forwardCall),
+      ),
     ).toContain(readCodeBlock('docs/maelstrom.md', 'text').trimEnd())
   },
 )

@@ -30,7 +30,10 @@ describe('the README', () => {
       // The README shows the report for the tutorial's buggy program.
       const isGrade = command.startsWith('grade')
       if (isGrade)
-        copyFileSync(join(folder, 'tour.ts'), join(folder, 'gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts'))
+        copyFileSync(
+          join(folder, 'tour.ts'),
+          join(folder, 'gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts'),
+        )
       const { status, stdout, stderr } = runCommand(command)
       expect(status, `${command}: ${stderr}`).toBe(isGrade ? 1 : 0)
       output += stdout
@@ -54,15 +57,18 @@ const guides = readdirSync(join(repository, 'docs'))
   .filter((name) => name.endsWith('.md'))
   .map((name) => `docs/${name}`)
 
-it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...guides])('%s has no broken relative links', (file) => {
-  const links = readDoc(file).match(/(?<=\]\()(?!https?:)[^)]+/g) ?? []
-  const broken = links.filter((link) => {
-    const [path, anchor] = link.split('#')
-    const target = path ? join(dirname(file), path) : file
-    return !existsSync(join(repository, target)) || (anchor && !listAnchors(target).includes(anchor))
-  })
-  expect(broken).toEqual([])
-})
+it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...guides])(
+  '%s has no broken relative links',
+  (file) => {
+    const links = readDoc(file).match(/(?<=\]\()(?!https?:)[^)]+/g) ?? []
+    const broken = links.filter((link) => {
+      const [path, anchor] = link.split('#')
+      const target = path ? join(dirname(file), path) : file
+      return !existsSync(join(repository, target)) || (anchor && !listAnchors(target).includes(anchor))
+    })
+    expect(broken).toEqual([])
+  },
+)
 
 it('the source paths in CONTRIBUTING.md exist', () => {
   const paths = readDoc('CONTRIBUTING.md').match(/(?<=`)(lib|test|exercises)\/[\w./-]+(?=`)/g)
@@ -72,5 +78,10 @@ it('the source paths in CONTRIBUTING.md exist', () => {
 /** The anchors that GitHub generates for a file's headings. */
 function listAnchors(file: string): string[] {
   const headings = readDoc(file).match(/(?<=^#+ ).+/gm) ?? []
-  return headings.map((heading) => heading.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-'))
+  return headings.map((heading) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  )
 }
