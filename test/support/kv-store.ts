@@ -64,7 +64,7 @@ export function createKvStore(overrides: KvStoreOverrides = {}): ProgramMain {
       stats.rounds++
       for (const peer of overrides.selectPeers?.(node) ?? node.peers) {
         stats.sent++
-        const body = { type: 'tell', entry }
+        const body = { type: 'gossip', entry }
         if (overrides.acksGossip) void node.rpc(peer, body).catch(() => {})
         else node.send(peer, body)
       }
@@ -80,11 +80,11 @@ export function createKvStore(overrides: KvStoreOverrides = {}): ProgramMain {
       return { type: 'bench_write_ok', write_id: overrides.writeId?.(stats.writes) ?? stats.writes }
     })
     node.on('tick', () => {})
-    node.on('tell', ({ entry }) => {
+    node.on('gossip', ({ entry }) => {
       if (merge(entry)) stats.lags.push(node.now() - entry.at)
       stats.received++
       if (overrides.acksGossip) stats.replies++
-      return { type: 'tell_ok' }
+      return { type: 'gossip_ok' }
     })
     node.on('bench_read', ({ key }) => {
       const entry = store.get(key)

@@ -69,14 +69,14 @@ export function createLwwStore(overrides: LwwStoreOverrides = {}): ProgramMain {
       overrides.onClientUpdate?.(node, pairs)
       return { type: 'kv_merge_ok', updated: reportUpdatedCount(updated, pairs.length) }
     })
-    node.on('tell', ({ entries }) => {
+    node.on('gossip', ({ entries }) => {
       for (const [key, entry] of Object.entries<Entry>(entries))
         merge(key, entry, overrides.shouldReplaceFromPeer)
     })
     if (overrides.everyMs === Number.POSITIVE_INFINITY) return
     node.every(overrides.everyMs ?? 100, () => {
       const entries = Object.fromEntries(selectEntries(stored, node))
-      for (const peer of node.peers) node.send(peer, { type: 'tell', entries })
+      for (const peer of node.peers) node.send(peer, { type: 'gossip', entries })
     })
   }
 }

@@ -31,9 +31,9 @@ describe('findMinFanout', () => {
           .map(({ target, minFanout }) => ({
             target,
             minFanout,
-            ours: findMinFanout({ ...params, target }).minFanout,
+            actual: findMinFanout({ ...params, target }).minFanout,
           }))
-          .filter(({ minFanout, ours }) => minFanout !== ours),
+          .filter(({ minFanout, actual }) => minFanout !== actual),
       )
     expect(mismatches).toEqual([])
   })

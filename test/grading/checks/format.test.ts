@@ -16,7 +16,7 @@ it.each([
   [1000, '1 s'],
   [1250, '1.25 s'],
   [61_004, '61 s'],
-])('%d milliseconds read as %s', (ms, text) => {
+])('formatTime formats %d ms as %s', (ms, text) => {
   expect(formatTime(ms)).toBe(text)
 })
 
@@ -27,7 +27,7 @@ it.each([
   [1_234_567, '1,234,567'],
   [1234.567, '1,234.57'],
   [0.1234, '0.12'],
-])('%d reads as %s', (amount, text) => {
+])('formatNumber formats %d as %s', (amount, text) => {
   expect(formatNumber(amount)).toBe(text)
 })
 
@@ -35,28 +35,28 @@ it.each([
   [0, '0 messages'],
   [1, '1 message'],
   [50_000, '50,000 messages'],
-])('%d of something reads as %s', (amount, text) => {
+])('pluralize formats a count of %d as %s', (amount, text) => {
   expect(pluralize(amount, 'message')).toBe(text)
 })
 
-it('a noun may have a plural of its own', () => {
+it('pluralize accepts an irregular plural', () => {
   expect(pluralize(2, 'reply', 'replies')).toBe('2 replies')
 })
 
-describe('a list of names', () => {
+describe('formatList', () => {
   it.each<[string[], string]>([
     [[], 'none'],
     [['n1'], 'n1'],
     [['n1', 'n2'], 'n1 and n2'],
     [['n1', 'n2', 'n3', 'n4'], 'n1, n2, n3 and n4'],
     [['n1', 'n2', 'n3', 'n4', 'n5'], 'n1, n2, n3 and 2 others'],
-  ])('%j reads as %s', (list, text) => {
+  ])('formats %j as %s', (list, text) => {
     expect(formatList(list)).toBe(text)
   })
 })
 
-describe('a value', () => {
-  it('reads as its JSON, so that 1 and "1" differ', () => {
+describe('formatValue', () => {
+  it('uses JSON, to distinguish 1 from "1"', () => {
     expect([formatValue(1), formatValue('1'), formatValue({ type: 'a' })]).toEqual([
       '1',
       '"1"',
@@ -64,11 +64,11 @@ describe('a value', () => {
     ])
   })
 
-  it('is cut short when long', () => {
+  it('truncates long values', () => {
     expect(formatValue('x'.repeat(100))).toHaveLength(60)
   })
 
-  it('that is missing reads as nothing', () => {
+  it('formats undefined as "nothing"', () => {
     expect(formatValue(undefined)).toBe('nothing')
   })
 })
@@ -78,6 +78,6 @@ it.each([
   ['offer_ok', 'an "offer_ok"'],
   ['update', 'an "update"'],
   ['unicast', 'a "unicast"'],
-])('a message of type %s is called %s', (type, text) => {
+])('formatType formats %s as %s', (type, text) => {
   expect(formatType(type)).toBe(text)
 })

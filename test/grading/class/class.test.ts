@@ -9,8 +9,8 @@ import { isInShard, parseShard } from '../../../lib/grading/class/shard.ts'
 import { track } from '../../cli/workbench.ts'
 
 it('gives every learner a distinct, portable page name', () => {
-  const impostor = pageFile('Ada').replace('.html', '')
-  const names = ['ada', 'Ada', 'ADA', 'a/da', '../ada', 'index', '.ada', 'Ада', 'con?', impostor]
+  const collidingName = pageFile('Ada').replace('.html', '')
+  const names = ['ada', 'Ada', 'ADA', 'a/da', '../ada', 'index', '.ada', 'Ада', 'con?', collidingName]
   const files = names.map(pageFile)
   expect(new Set([...files, 'index.html']).size).toBe(names.length + 1)
   expect(files.filter((file) => !/^[a-z0-9][a-z0-9.-]*$/.test(file))).toEqual([])
@@ -18,14 +18,15 @@ it('gives every learner a distinct, portable page name', () => {
 })
 
 it('puts each learner in exactly one shard, and balances the shards', () => {
-  const all = Array.from({ length: 200 }, (_, index) => `learner-${index}`)
-  const shards = [1, 2, 3].map((part) => all.filter((learner) => isInShard({ part, of: 3 }, learner)))
-  expect(shards.flat().sort()).toEqual(all.toSorted())
+  const learners = Array.from({ length: 200 }, (_, index) => `learner-${index}`)
+  const shards = [1, 2, 3].map((part) => learners.filter((learner) => isInShard({ part, of: 3 }, learner)))
+  expect(shards.flat().sort()).toEqual(learners.toSorted())
   expect(Math.min(...shards.map(({ length }) => length))).toBeGreaterThan(40)
   expect(['0/3', '4/3', '3', '1/0', '-1/3'].map(parseShard)).toEqual(Array(5).fill(undefined))
 })
 
-it('knows every current stub (add the missing hashes to stub-hashes.json, and keep the old ones)', () => {
+it('lists the hash of every current stub in stub-hashes.json', () => {
+  // If this fails, append the new hashes. Keep the old ones, which identify stubs from earlier releases.
   const hashes = allTasks(track).map(({ folder }) => hashStub(readFileSync(join(folder, 'stub.ts'), 'utf8')))
   expect(hashes.filter((hash) => !stubHashes.includes(hash))).toEqual([])
 })

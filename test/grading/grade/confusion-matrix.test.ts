@@ -8,11 +8,11 @@ const diagnoses: ProgramDiagnoses[] = [
   { program: 'one-shot', expected: 'one-shot', diagnoses: ['one-shot'] },
   { program: 'solution.ts', expected: null, diagnoses: [] },
 ]
-const withDiagnoses = (program: string, named: string[]) =>
-  diagnoses.map((row) => (row.program === program ? { ...row, diagnoses: named } : row))
+const withDiagnoses = (program: string, detected: string[]) =>
+  diagnoses.map((row) => (row.program === program ? { ...row, diagnoses: detected } : row))
 
 describe('buildConfusionMatrix', () => {
-  it('is clear if every primary diagnosis matches and correct programs have none', () => {
+  it('passes if every primary diagnosis matches and correct programs have none', () => {
     expect(buildConfusionMatrix('1.1', slugs, diagnoses).isAllCorrect).toBe(true)
   })
 
@@ -20,14 +20,14 @@ describe('buildConfusionMatrix', () => {
     ['the primary diagnosis is wrong', 'no-dedup', ['one-shot', 'no-dedup']],
     ['a mistake goes undiagnosed', 'one-shot', []],
     ['a correct program gets a diagnosis', 'solution.ts', ['one-shot']],
-  ])('is not clear if %s', (_, program, named) => {
-    const { isAllCorrect, rows } = buildConfusionMatrix('1.1', slugs, withDiagnoses(program, named))
+  ])('fails if %s', (_, program, detected) => {
+    const { isAllCorrect, rows } = buildConfusionMatrix('1.1', slugs, withDiagnoses(program, detected))
     expect(isAllCorrect).toBe(false)
     expect(rows.filter(({ isCorrect }) => !isCorrect).map((row) => row.program)).toEqual([program])
   })
 
-  it('is not clear if a mistake has no program', () => {
-    expect(buildConfusionMatrix('1.1', [...slugs, 'never-shown'], diagnoses).isAllCorrect).toBe(false)
+  it('fails if a mistake has no program', () => {
+    expect(buildConfusionMatrix('1.1', [...slugs, 'no-program'], diagnoses).isAllCorrect).toBe(false)
   })
 })
 

@@ -126,10 +126,10 @@ describe('summarizeCheck', () => {
       node.on('broadcast', () => {
         throw node.error(11)
       })
-    const idle = tally([runSmallScenario(rejectingProgram)])
-    expect(summarizeCheck(lostValuesCheck, '1.1', idle)).toMatchObject({
+    const allSkipped = tally([runSmallScenario(rejectingProgram)])
+    expect(summarizeCheck(lostValuesCheck, '1.1', allSkipped)).toMatchObject({
       status: 'skipped',
-      message: idle.skipReasons[0],
+      message: allSkipped.skipReasons[0],
     })
   })
 
@@ -252,12 +252,12 @@ describe('diagnose', () => {
     const evidence = ({ trace }: Run) =>
       trace.end.kind === 'threw' ? trace.end.error : 'something is missing'
     const known = [
-      createMistake('silent', evidence),
-      { ...createMistake('ends', evidence), explainsCrashes: true },
+      createMistake('unrelated', evidence),
+      { ...createMistake('crash', evidence), explainsCrashes: true },
     ]
     expect(
       diagnoseRuns([runSmallScenario(throwing)], known).map(({ slug, evidence: text }) => [slug, text]),
-    ).toEqual([['ends', 'Error: oops']])
+    ).toEqual([['crash', 'Error: oops']])
   })
 
   it('takes its evidence from the smallest run', () => {

@@ -24,7 +24,7 @@ const complexPlan = createPlan({
   faults: [
     {
       kind: 'partition',
-      name: 'wall',
+      name: 'split',
       from: 100,
       to: 200,
       links: [{ from: ['n1', 'n2'], to: ['n8', 'n9'] }],

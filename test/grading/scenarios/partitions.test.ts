@@ -47,10 +47,11 @@ it('isolateNode blocks every link to and from the node', () => {
 describe.each([3, 4, 5, 6, 7, 25])('the majorities ring of %i nodes', (size) => {
   const nodes = nodeIds(size)
   const blocked = new Set(listLinks(majoritiesRing(nodes)))
-  const seenBy = (node: string) => nodes.filter((other) => other === node || !blocked.has(`${node}>${other}`))
+  const reachableFrom = (node: string) =>
+    nodes.filter((other) => other === node || !blocked.has(`${node}>${other}`))
 
   it('leaves each node a majority', () => {
-    for (const node of nodes) expect(seenBy(node).length).toBeGreaterThan(size / 2)
+    for (const node of nodes) expect(reachableFrom(node).length).toBeGreaterThan(size / 2)
   })
 
   it('is symmetric', () => {

@@ -23,10 +23,10 @@ function listLiveProcesses(groups: number[]): string[] {
 }
 
 /** A minimal broadcast node. Tests override `handle`, which receives every message. */
-const nodeSource = `let id, last = 0
+const nodeSource = `let id, lastMsgId = 0
 const known = []
 const write = (text) => process.stdout.write(text)
-const send = (dest, body, msg_id = ++last) => write(JSON.stringify({ src: id, dest, body: { msg_id, ...body } }) + '\\n')
+const send = (dest, body, msg_id = ++lastMsgId) => write(JSON.stringify({ src: id, dest, body: { msg_id, ...body } }) + '\\n')
 const baseHandle = ({ src, body }) => {
   const reply = (fields) => send(src, { ...fields, in_reply_to: body.msg_id })
   if (body.type === 'init') id = body.node_id, reply({ type: 'init_ok' })
@@ -86,9 +86,9 @@ describe('a program that runs as a process', () => {
   it.each([
     [
       'sends messages to itself',
-      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') send(id, { type: 'own' }) }",
+      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') send(id, { type: 'ping' }) }",
     ],
-    ['numbers its messages from 0', 'last = -1'],
+    ['numbers its messages from 0', 'lastMsgId = -1'],
     [
       'replies late',
       "handle = (m) => m.body.type === 'broadcast' ? setTimeout(baseHandle, 30, m) : baseHandle(m)",

@@ -5,10 +5,10 @@ import { getLogs, setUpHarness } from './harness.ts'
 
 const harness = await setUpHarness()
 
-/** Runs `code` as the body of a program on two nodes, and returns the values that n1 passes to `show`. */
+/** Runs `code` as the body of a program on two nodes, and returns the values that n1 passes to `emit`. */
 async function evaluate(code: string, overrides: Partial<Plan> = {}): Promise<unknown[]> {
   const [trace] = await harness.run(
-    `const show = (...values: any[]) => console.log(JSON.stringify(values.length === 1 ? values[0] : values))
+    `const emit = (...values: any[]) => console.log(JSON.stringify(values.length === 1 ? values[0] : values))
 export default function (node: any) {
   node.on('read', () => ({ type: 'read_ok', messages: [] }))
   ${code}
@@ -26,21 +26,21 @@ const epoch = Date.parse('2026-01-01T00:00:00Z')
 
 describe('the clock', () => {
   it('starts on 2026-01-01 and follows simulated time in every API', async () => {
-    const showTime =
-      'show([Date.now(), new Date().getTime(), node.now(), Date.parse(Date()), performance.now()])'
-    expect(await evaluate(`${showTime}; setTimeout(() => ${showTime}, 3000)`)).toEqual([
+    const emitTime =
+      'emit([Date.now(), new Date().getTime(), node.now(), Date.parse(Date()), performance.now()])'
+    expect(await evaluate(`${emitTime}; setTimeout(() => ${emitTime}, 3000)`)).toEqual([
       [epoch, epoch, epoch, epoch, 0],
       [epoch + 3000, epoch + 3000, epoch + 3000, epoch + 3000, 3000],
     ])
   })
 
   it('applies skew and clock steps to Date.now but not to performance.now', async () => {
-    const showTime = 'show([Date.now(), performance.now()])'
+    const emitTime = 'emit([Date.now(), performance.now()])'
     const overrides: Partial<Plan> = {
       skew: { n1: 1500 },
       faults: [{ kind: 'clock-step', node: 'n1', at: 100, stepMs: -5000 }],
     }
-    expect(await evaluate(`${showTime}; setTimeout(() => ${showTime}, 200)`, overrides)).toEqual([
+    expect(await evaluate(`${emitTime}; setTimeout(() => ${emitTime}, 200)`, overrides)).toEqual([
       [epoch + 1500, 0],
       [epoch + 200 + 1500 - 5000, 200],
     ])
@@ -49,7 +49,7 @@ describe('the clock', () => {
   it('resets performance.now on restart', async () => {
     const faults: Plan['faults'] = [{ kind: 'crash', node: 'n1', at: 1000, restartAt: 2000 }]
     expect(
-      await evaluate('setTimeout(() => show([Date.now(), performance.now(), performance.timeOrigin]), 500)', {
+      await evaluate('setTimeout(() => emit([Date.now(), performance.now(), performance.timeOrigin]), 500)', {
         faults,
       }),
     ).toEqual([
@@ -60,7 +60,7 @@ describe('the clock', () => {
 
   it('keeps standard Date behavior, in UTC', async () => {
     const code = `class Day extends Date { isDay() { return true } }
-    show([
+    emit([
       new Date(0).toISOString(), new Date('2020-02-03').getDate(), new Date(2020, 1, 3).toISOString(),
       Date.UTC(2020, 1, 3), new Date(0).getTimezoneOffset(), new Date() instanceof Date, new Date(0).constructor === Date,
       new Day(5).getTime(), new Day().isDay(), Date.length, Date.name,
@@ -84,13 +84,13 @@ describe('the clock', () => {
 })
 
 describe('the RNG', () => {
-  const showRandom = 'show([Math.random(), node.random(), crypto.randomUUID()])'
+  const emitRandom = 'emit([Math.random(), node.random(), crypto.randomUUID()])'
 
   it('is determined by the seed and the node', async () => {
     const [first, again, other] = [
-      await evaluate(showRandom),
-      await evaluate(showRandom),
-      await evaluate(showRandom, { seed: 2 }),
+      await evaluate(emitRandom),
+      await evaluate(emitRandom),
+      await evaluate(emitRandom, { seed: 2 }),
     ]
     expect(again).toEqual(first)
     expect(other).not.toEqual(first)
@@ -103,14 +103,14 @@ describe('the RNG', () => {
 
   it('is reseeded on restart', async () => {
     const faults: Plan['faults'] = [{ kind: 'crash', node: 'n1', at: 1000, restartAt: 2000 }]
-    const [before, after] = await evaluate(showRandom, { faults })
+    const [before, after] = await evaluate(emitRandom, { faults })
     expect(before).toBeDefined()
     expect(after).not.toEqual(before)
   })
 
   it('is uniform on [0, 1)', async () => {
     const code =
-      'const counts = Array(10).fill(0); for (let i = 0; i < 1e5; i++) counts[Math.floor(Math.random() * 10)]++; show(counts)'
+      'const counts = Array(10).fill(0); for (let i = 0; i < 1e5; i++) counts[Math.floor(Math.random() * 10)]++; emit(counts)'
     const [counts] = (await evaluate(code)) as [number[]]
     expect(counts).toHaveLength(10)
     // Six standard deviations of a count of 10,000 (binomial, 1 in 10): √(10⁵ × 0.1 × 0.9) ≈ 95.
@@ -118,7 +118,7 @@ describe('the RNG', () => {
   })
 
   it('generates distinct version 4 UUIDs', async () => {
-    const [uuids] = (await evaluate('show(Array.from({ length: 100 }, () => crypto.randomUUID()))')) as [
+    const [uuids] = (await evaluate('emit(Array.from({ length: 100 }, () => crypto.randomUUID()))')) as [
       string[],
     ]
     expect(new Set(uuids).size).toBe(100)
@@ -130,7 +130,7 @@ describe('the RNG', () => {
 
 describe('timers', () => {
   it('fire on schedule with their arguments', async () => {
-    const code = `const at = (name: string) => (...args: any[]) => show([name, node.now() - ${epoch}, ...args])
+    const code = `const at = (name: string) => (...args: any[]) => emit([name, node.now() - ${epoch}, ...args])
     setTimeout(at('timeout'), 100, 'a', 1)
     setImmediate(at('immediate'), 'b')
     let count = 0
@@ -145,32 +145,32 @@ describe('timers', () => {
   })
 
   it('can be canceled by any clear function, which ignores invalid IDs', async () => {
-    const code = `clearTimeout(setInterval(() => show('never'), 10)); clearInterval(setTimeout(() => show('never'), 10))
-    clearImmediate(setImmediate(() => show('never'))); clearTimeout(undefined); clearTimeout('1' as any); clearTimeout({} as any)
-    const late = setTimeout(() => { clearTimeout(late); show('once') }, 10)`
+    const code = `clearTimeout(setInterval(() => emit('never'), 10)); clearInterval(setTimeout(() => emit('never'), 10))
+    clearImmediate(setImmediate(() => emit('never'))); clearTimeout(undefined); clearTimeout('1' as any); clearTimeout({} as any)
+    const late = setTimeout(() => { clearTimeout(late); emit('once') }, 10)`
     expect(await evaluate(code)).toEqual(['once'])
   })
 
   it('with the same deadline fire in creation order', async () => {
-    const code = `setTimeout(() => show(1), 20); setTimeout(() => { setTimeout(() => show(4), 10) }, 10)
-    node.after(20, () => show(2)); setTimeout(() => show(3), 20)`
+    const code = `setTimeout(() => emit(1), 20); setTimeout(() => { setTimeout(() => emit(4), 10) }, 10)
+    node.after(20, () => emit(2)); setTimeout(() => emit(3), 20)`
     expect(await evaluate(code)).toEqual([1, 2, 3, 4])
   })
 
   it('wait at least 1 ms', async () => {
-    const code = `for (const ms of [undefined, 0, -5, NaN, 'soon', null, 0.2]) setTimeout(() => show(node.now() - ${epoch}), ms as any)`
+    const code = `for (const ms of [undefined, 0, -5, NaN, 'soon', null, 0.2]) setTimeout(() => emit(node.now() - ${epoch}), ms as any)`
     expect(await evaluate(code)).toEqual([1, 1, 1, 1, 1, 1, 1])
   })
 })
 
 describe('microtasks', () => {
   it('run in FIFO order, before timers', async () => {
-    const code = `setTimeout(() => show('timer'), 0)
-    setImmediate(() => show('immediate'))
-    queueMicrotask(() => show('microtask 1'))
-    Promise.resolve().then(() => show('promise 1')).then(() => show('promise 2'))
-    queueMicrotask(() => { show('microtask 2'); queueMicrotask(() => show('microtask 3')) })
-    show('now')`
+    const code = `setTimeout(() => emit('timer'), 0)
+    setImmediate(() => emit('immediate'))
+    queueMicrotask(() => emit('microtask 1'))
+    Promise.resolve().then(() => emit('promise 1')).then(() => emit('promise 2'))
+    queueMicrotask(() => { emit('microtask 2'); queueMicrotask(() => emit('microtask 3')) })
+    emit('now')`
     expect(await evaluate(code)).toEqual([
       'now',
       'microtask 1',
@@ -187,8 +187,8 @@ describe('microtasks', () => {
     const code = `let spins = 0
     const spin = async () => { for (; spins < 100; spins++) await null }
     node.on('go', () => { void spin() })
-    node.on('look', () => { show(spins) })`
-    const operations = [request(100, 'n1', 'go', 'c1'), request(100, 'n1', 'look', 'c2')]
+    node.on('check', () => { emit(spins) })`
+    const operations = [request(100, 'n1', 'go', 'c1'), request(100, 'n1', 'check', 'c2')]
     expect(await evaluate(code, { operations })).toEqual([100])
   })
 })
@@ -226,7 +226,7 @@ describe('structuredClone', () => {
     }
     const copy: any = structuredClone(original)
     original.list[3] = 'changed'; original.map.clear(); original.bytes[0] = 9
-    show([
+    emit([
       copy !== original, copy.list.length, 1 in copy.list, copy.list[3], [...copy.map].map(([key, value]: any) => [key, [...value]]),
       copy.date.getTime(), String(copy.pattern), [...copy.bytes], copy.bytes instanceof Uint8Array, copy.view.byteLength, copy.buffer.byteLength,
       copy.error instanceof RangeError, copy.error.message, copy.nothing, 'absent' in copy, String(copy.big),
@@ -256,19 +256,19 @@ describe('structuredClone', () => {
   it('preserves shared and circular references', async () => {
     const code = `const day = new Date(); const a: any = { day, again: day }; a.self = a; a.list = [a]
     const copy = structuredClone(a)
-    show([copy.self === copy, copy.list[0] === copy, copy.day === copy.again, copy.day === day])`
+    emit([copy.self === copy, copy.list[0] === copy, copy.day === copy.again, copy.day === day])`
     expect(await evaluate(code)).toEqual([[true, true, true, false]])
   })
 
   it('keeps "__proto__" as a key like any other', async () => {
-    const code = `const copy = structuredClone(JSON.parse('{ "__proto__": { "a": 1 } }')); show([Object.keys(copy), copy.a === undefined])`
+    const code = `const copy = structuredClone(JSON.parse('{ "__proto__": { "a": 1 } }')); emit([Object.keys(copy), copy.a === undefined])`
     expect(await evaluate(code)).toEqual([[['__proto__'], true]])
   })
 
   it.each(['() => 1', `Symbol('s')`, '{ deep: [() => 1] }', 'new WeakMap()', 'Promise.resolve()'])(
     'rejects %s',
     async (value) => {
-      const code = `try { structuredClone(${value.startsWith('{') ? `(${value})` : value}); show('copied') } catch (error: any) { show(error instanceof Error) }`
+      const code = `try { structuredClone(${value.startsWith('{') ? `(${value})` : value}); emit('copied') } catch (error: any) { emit(error instanceof Error) }`
       expect(await evaluate(code)).toEqual([true])
     },
   )
@@ -279,14 +279,14 @@ describe('the realm', () => {
     const names = `process require module Buffer global fetch XMLHttpRequest WebSocket Worker
       Intl Temporal WeakRef FinalizationRegistry SharedArrayBuffer Atomics WebAssembly
       ShadowRealm localStorage navigator URL AbortController EventTarget gc`.split(/\s+/)
-    expect(await evaluate(`show(${JSON.stringify(names)}.filter((name) => name in globalThis))`)).toEqual([
+    expect(await evaluate(`emit(${JSON.stringify(names)}.filter((name) => name in globalThis))`)).toEqual([
       [],
     ])
   })
 
   it('disallows code generation from strings', async () => {
     const code = `const attempts: any[] = [() => eval('1'), () => (0, eval)('1'), () => new Function('1'), () => (async () => {}).constructor('1'), () => (function* () {}).constructor('1')]
-    show(attempts.map((attempt) => { try { return attempt() } catch (error: any) { return error instanceof EvalError } }))`
+    emit(attempts.map((attempt) => { try { return attempt() } catch (error: any) { return error instanceof EvalError } }))`
     expect(await evaluate(code)).toEqual([[true, true, true, true, true]])
   })
 })

@@ -9,29 +9,29 @@ const harness = await setUpHarness(2)
 
 describe("nodes can't share state through", () => {
   it.each([
-    ['a module variable', 'all.add(message); for (const v of all) seen.add(v)'],
+    ['a module variable', 'shared.add(message); for (const v of shared) seen.add(v)'],
     [
       'globalThis',
-      '((globalThis as any).all ??= new Set()).add(message); for (const v of (globalThis as any).all) seen.add(v)',
+      '((globalThis as any).shared ??= new Set()).add(message); for (const v of (globalThis as any).shared) seen.add(v)',
     ],
     [
       'a built-in prototype',
-      '((Array.prototype as any).all ??= new Set()).add(message); for (const v of (Array.prototype as any).all) seen.add(v)',
+      '((Array.prototype as any).shared ??= new Set()).add(message); for (const v of (Array.prototype as any).shared) seen.add(v)',
     ],
     [
       'a built-in object',
-      '((Math as any).all ??= new Set()).add(message); for (const v of (Math as any).all) seen.add(v)',
+      '((Math as any).shared ??= new Set()).add(message); for (const v of (Math as any).shared) seen.add(v)',
     ],
     [
       'a registered symbol',
-      'const key = Symbol.for("all"); ((globalThis as any)[key] ??= new Set()).add(message); for (const v of (globalThis as any)[key]) seen.add(v)',
+      'const key = Symbol.for("shared"); ((globalThis as any)[key] ??= new Set()).add(message); for (const v of (globalThis as any)[key]) seen.add(v)',
     ],
     [
       'the console',
-      '((console as any).all ??= new Set()).add(message); for (const v of (console as any).all) seen.add(v)',
+      '((console as any).shared ??= new Set()).add(message); for (const v of (console as any).shared) seen.add(v)',
     ],
   ])('%s', async (_name, snippet) => {
-    const { report } = await harness.grade(`const all = new Set()\n${inHandler(snippet)}`)
+    const { report } = await harness.grade(`const shared = new Set()\n${inHandler(snippet)}`)
     expect(report.verdict).toBe('violated')
     expect(report.checks.find(({ id }) => id === 'nothing-lost')?.status).toBe('failed')
   })
@@ -129,9 +129,9 @@ describe('a correct program', () => {
   })
 
   it('may import a local file', async () => {
-    harness.write('helper.ts', 'export function fresh(): Set<string | number> {\n  return new Set()\n}\n')
-    const program = `import { fresh } from './helper'\n${harness.solution.replace('new Set<Value>()', 'fresh()')}`
-    expect(program).toContain('= fresh()')
+    harness.write('helper.ts', 'export function createSet(): Set<string | number> {\n  return new Set()\n}\n')
+    const program = `import { createSet } from './helper'\n${harness.solution.replace('new Set<Value>()', 'createSet()')}`
+    expect(program).toContain('= createSet()')
     const { report } = await harness.grade(program)
     expect([report.verdict, report.problem]).toEqual(['passed', ''])
   })
@@ -155,7 +155,7 @@ describe('a correct program', () => {
   ])('may be written with %s', async (_name, file, transform) => {
     const program = file.endsWith('.js')
       ? transform(
-          "export default function (node) { const seen = new Set(); let neighbors = []; const waiting = []\n const pass = (m, from) => neighbors.forEach((n) => n !== from && node.send(n, { type: 'broadcast', message: m }))\n node.on('topology', ({ topology }) => { neighbors = topology[node.id]; waiting.splice(0).forEach(([m, f]) => pass(m, f)); return { type: 'topology_ok' } })\n node.on('broadcast', ({ message }, { src }) => { if (!seen.has(message)) { seen.add(message); if (neighbors.length) pass(message, src); else waiting.push([message, src]) } return { type: 'broadcast_ok' } })\n node.on('read', () => ({ type: 'read_ok', messages: [...seen] })) }",
+          "export default function (node) { const seen = new Set(); let neighbors = []; const waiting = []\n const forward = (m, from) => neighbors.forEach((n) => n !== from && node.send(n, { type: 'broadcast', message: m }))\n node.on('topology', ({ topology }) => { neighbors = topology[node.id]; waiting.splice(0).forEach(([m, f]) => forward(m, f)); return { type: 'topology_ok' } })\n node.on('broadcast', ({ message }, { src }) => { if (!seen.has(message)) { seen.add(message); if (neighbors.length) forward(message, src); else waiting.push([message, src]) } return { type: 'broadcast_ok' } })\n node.on('read', () => ({ type: 'read_ok', messages: [...seen] })) }",
         )
       : transform(harness.solution)
     const { report } = await harness.grade(program, file)

@@ -58,9 +58,9 @@ it('runs concurrent programs independently, each in plan order', async () => {
     await sandbox.run(bundle, plans, ({ end, plan }) => ends.push(`${plan.seed} ${end.kind}`))
     return ends
   }
-  const all = await Promise.all([correct, buggy, correct].map(collectEnds))
+  const results = await Promise.all([correct, buggy, correct].map(collectEnds))
   const finished = ['1 finished', '2 finished', '3 finished', '4 finished', '5 finished']
-  expect(all).toEqual([finished, ['1 threw'], finished])
+  expect(results).toEqual([finished, ['1 threw'], finished])
   sandbox.close()
 })
 
@@ -73,10 +73,10 @@ it('prioritizes the earlier reservation across calls', async () => {
     const plans = seeds.map((seed) => createPlan({ seed }))
     await runner.run(correct, plans, ({ plan }) => reported.push(`${name} ${plan.seed}`))
   }
-  const late = runSeeds(second, 'second', [1, 2, 3])
+  const secondRun = runSeeds(second, 'second', [1, 2, 3])
   await runSeeds(first, 'first', [1, 2])
   await runSeeds(first, 'first', [3, 4])
-  await late
+  await secondRun
   // The runner is free between the first reservation's two calls.
   expect(reported).toEqual(['second 1', 'first 1', 'first 2', 'second 2', 'first 3', 'first 4', 'second 3'])
   sandbox.close()
@@ -122,9 +122,9 @@ describe('a faulty runner', () => {
   ])('that %s is replaced transparently', async (_name, fault) => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
     onTestFinished(() => void vi.useRealTimers())
-    // Only the replacement runner has this flag.
-    const first = `if (!process.execArgv.includes('--trace-sigint')) ${fault}`
-    const sandbox = createSandbox(`${first}\n${readFileSync(path.join(dist, 'runner.cjs'), 'utf8')}`)
+    // Only the replacement runner has this flag, so only the first runner fails.
+    const prelude = `if (!process.execArgv.includes('--trace-sigint')) ${fault}`
+    const sandbox = createSandbox(`${prelude}\n${readFileSync(path.join(dist, 'runner.cjs'), 'utf8')}`)
     const correct = await bundleSource('export default function () {}')
     const ends: unknown[] = []
     const running = sandbox.run(correct, [createPlan()], ({ end }) => ends.push(end))

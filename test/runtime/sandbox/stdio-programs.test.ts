@@ -12,10 +12,10 @@ const harness = await setUpHarness()
 /** A Maelstrom-style flooding node. Each test defines `write` and passes input lines to `handle`. */
 const flood = `let id
 let neighbors
-let last = 0
+let nextMsgId = 0
 const seen = new Set()
 function send(dest, body) {
-  write(JSON.stringify({ src: id, dest, body: { msg_id: last++, ...body } }) + '\\n')
+  write(JSON.stringify({ src: id, dest, body: { msg_id: nextMsgId++, ...body } }) + '\\n')
 }
 function forward(message, src) {
   for (const peer of neighbors) if (peer !== src) send(peer, { type: 'broadcast', message })
@@ -179,8 +179,8 @@ describe('reports the error when a stdio program', () => {
     ],
     [
       'throws',
-      buildNode('body.no.where'),
-      { ...atLine(3, 11), at: 0, while: getHandlerLabel('init'), error: expect.stringContaining("'where'") },
+      buildNode('body.no.field'),
+      { ...atLine(3, 11), at: 0, while: getHandlerLabel('init'), error: expect.stringContaining("'field'") },
     ],
     [
       'exits',

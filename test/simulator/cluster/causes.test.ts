@@ -6,6 +6,7 @@ import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { containsValue } from '../../../lib/simulator/trace/trace-index.ts'
 import { installBroadcastHandlers, sendOnceProgram } from '../../support/programs.ts'
 import { broadcast, eventsOfKind, getLogs, read, request, simulateProgram } from '../../support/run.ts'
+import { allNeighbors, createForwardingProgram } from '../../support/tree-programs.ts'
 
 type Run = ReturnType<typeof simulateProgram>
 
@@ -84,7 +85,7 @@ describe('a causal chain', () => {
   })
 
   it('includes every hop', () => {
-    const run = simulateProgram(relay, {
+    const run = simulateProgram(createForwardingProgram(allNeighbors), {
       topology: { n1: ['n2'], n2: ['n3'], n3: [] },
       operations: [broadcast(100, 'n1', 42)],
     })
@@ -188,18 +189,6 @@ describe('a timer tick', () => {
     ])
   })
 })
-
-/** Forwards each value to the node's neighbors. */
-function relay(node: Node): void {
-  let neighbors: string[] = []
-  installBroadcastHandlers(node, (message) => {
-    for (const neighbor of neighbors) node.send(neighbor, { type: 'broadcast', message })
-  })
-  node.on('topology', ({ topology }) => {
-    neighbors = topology[node.id]
-    return { type: 'topology_ok' }
-  })
-}
 
 /** Returns an event followed by its chain of causes. */
 function getCausalChain({ trace }: Run, from: TraceEvent): TraceEvent[] {

@@ -36,12 +36,12 @@ describe('a client', () => {
 
   it('copies fields from its last reply, skipping missing ones', () => {
     const main = (node: Node) => {
-      node.on('take', () => ({ type: 'take_ok', ticket: [4711] }))
-      node.on('show', () => ({ type: 'show_ok' }))
+      node.on('login', () => ({ type: 'login_ok', token: [4711] }))
+      node.on('query', () => ({ type: 'query_ok' }))
     }
-    const show = { ...request(0, 'n2', 'show'), copies: { shown: 'ticket', other: 'price' } }
-    const { index } = simulateProgram(main, { operations: [request(0, 'n1', 'take'), show] })
-    expect(index.operations[1]?.request).toEqual({ type: 'show', shown: [4711], msg_id: 2 })
+    const query = { ...request(0, 'n2', 'query'), copies: { auth: 'token', other: 'missing' } }
+    const { index } = simulateProgram(main, { operations: [request(0, 'n1', 'login'), query] })
+    expect(index.operations[1]?.request).toEqual({ type: 'query', auth: [4711], msg_id: 2 })
   })
 
   it('does not wait for other clients', () => {

@@ -17,10 +17,10 @@ function createProgram(types: string[]): (node: Node) => void {
     node.on('topology', () => ({ type: 'topology_ok' }))
     node.on('read', () => ({ type: 'read_ok', messages: [] }))
     node.on('go', () => {
-      node.send('n2', { type: 'ask' })
+      node.send('n2', { type: 'ping' })
       return { type: 'go_ok' }
     })
-    node.on('ask', () => {
+    node.on('ping', () => {
       for (const type of types) node.send(type === 'ack' ? 'n1' : 'n3', { type })
       node.after(5, () => node.send('n3', { type: 'later' }))
     })

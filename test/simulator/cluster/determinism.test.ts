@@ -74,6 +74,6 @@ it('a partition does not change latencies on other links', () => {
     { from: ['n3'], to: ['n1', 'n2'] },
     { from: ['n1', 'n2'], to: ['n3'] },
   ]
-  const partitioned = listDeliveries([{ kind: 'partition', name: 'alone', from: 0, to: 300, links }])
+  const partitioned = listDeliveries([{ kind: 'partition', name: 'split', from: 0, to: 300, links }])
   expect(partitioned).toEqual(listDeliveries([]))
 })

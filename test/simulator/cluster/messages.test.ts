@@ -90,10 +90,10 @@ describe('a client’s request', () => {
 it('the client contract does not apply to requests between nodes', () => {
   const main = (node: Node) => {
     node.on('go', () => void node.rpc('n2', { type: 'broadcast' }).catch(() => {}))
-    node.on('broadcast', () => ({ type: 'fine' }))
+    node.on('broadcast', () => ({ type: 'ok' }))
   }
   const run = simulateProgram(main, { operations: [request(0, 'n1', 'go')] })
-  expect(getSentBodies(run, 'n2')).toMatchObject([{ type: 'fine' }])
+  expect(getSentBodies(run, 'n2')).toMatchObject([{ type: 'ok' }])
 })
 
 /** Runs `action` on n1 at 100 ms. Every node logs the notes that it receives. */

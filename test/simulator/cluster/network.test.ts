@@ -88,6 +88,7 @@ describe('duplication', () => {
 })
 
 describe('a per-message delivery override', () => {
+  // `fates` maps the nth message on a link to the delay of each delivered copy, in ms.
   const plan: Partial<Plan> = { loss: 1, fates: { 'n1>n2#1': [30], 'n1>n2#3': [5, 200], 'n2>n1#2': [] } }
 
   it('takes precedence over random loss for that message only', () => {

@@ -167,7 +167,7 @@ describe('an observer query', () => {
   })
 
   it('suppresses logging', () => {
-    const main = (node: Node) => node.on('read', () => node.log('asked') as never)
+    const main = (node: Node) => node.on('read', () => node.log('read') as never)
     expect(eventsOfKind(simulateProgram(main), 'log')).toEqual([])
   })
 
@@ -198,14 +198,14 @@ describe('an observer query', () => {
   it('ends the run if the handler throws', () => {
     const main = (node: Node) =>
       node.on('read', () => {
-        throw new TypeError('no list')
+        throw new TypeError('oops')
       })
     expect(simulateProgram(main).trace.end).toMatchObject({
       kind: 'threw',
       at: 0,
       node: 'n1',
       while: getHandlerLabel('read'),
-      error: 'TypeError: no list',
+      error: 'TypeError: oops',
     })
   })
 
@@ -240,7 +240,7 @@ function observeStore(writes: unknown[][], options: { each?: boolean; part?: str
       return { type: 'put_ok' }
     })
     node.on('get', ({ key }) => {
-      if (!entries.has(key)) throw node.error(20, 'nothing there')
+      if (!entries.has(key)) throw node.error(20, 'no such key')
       return { type: 'get_ok', value: entries.get(key) as never }
     })
   }

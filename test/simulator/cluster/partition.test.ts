@@ -4,11 +4,16 @@ import type { Fault } from '../../../lib/simulator/trace/plan.ts'
 import { noteSender } from '../../support/programs.ts'
 import { deliveryTimes, eventsOfKind, request, simulateProgram } from '../../support/run.ts'
 
-const bothWays: PartitionLinks = [
+const bidirectional: PartitionLinks = [
   { from: ['n1'], to: ['n2'] },
   { from: ['n2'], to: ['n1'] },
 ]
-const partition = (from: number, to: number, links: PartitionLinks = bothWays, name = 'split'): Fault => ({
+const partition = (
+  from: number,
+  to: number,
+  links: PartitionLinks = bidirectional,
+  name = 'split',
+): Fault => ({
   kind: 'partition',
   name,
   from,
@@ -68,7 +73,7 @@ describe('a partition', () => {
   it('blocks a link until every overlapping partition heals', () => {
     const run = sendNotesAt(
       [150, 250, 350],
-      [partition(100, 300, bothWays, 'long'), partition(120, 200, bothWays, 'short')],
+      [partition(100, 300, bidirectional, 'long'), partition(120, 200, bidirectional, 'short')],
     )
     expect(eventsOfKind(run, 'drop').map(({ at, by }) => [at, by])).toEqual([
       [150, 'long'],
@@ -85,7 +90,7 @@ describe('a partition', () => {
   it('is recorded when it starts and heals', () => {
     const run = sendNotesAt([], [partition(100, 200)])
     expect(run.trace.events.filter(({ kind }) => kind === 'cut' || kind === 'heal')).toMatchObject([
-      { at: 100, kind: 'cut', name: 'split', links: bothWays },
+      { at: 100, kind: 'cut', name: 'split', links: bidirectional },
       { at: 200, kind: 'heal', name: 'split' },
     ])
   })

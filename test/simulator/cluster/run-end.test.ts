@@ -41,7 +41,7 @@ describe('a run ends', () => {
 
   it('when startup throws', () => {
     const main = () => {
-      throw new Error('no start')
+      throw new Error('oops')
     }
     expect(simulateProgram(main).trace.end).toMatchObject({
       kind: 'threw',

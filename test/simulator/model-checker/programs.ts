@@ -24,9 +24,9 @@ export function unnumberedAckProgram(node: Node): void {
   })
   node.on('batch', ({ messages }, { src }) => {
     for (const message of messages) seen.add(message)
-    node.send(src, { type: 'received' })
+    node.send(src, { type: 'ack' })
   })
-  node.on('received', (_, { src }) => {
+  node.on('ack', (_, { src }) => {
     const link = links.get(src)
     if (link !== undefined) link.sent = []
   })

@@ -96,7 +96,7 @@ function toPlan(
   return {
     nodes: listNodeIds(nodes),
     fates: deliveryDelays,
-    faults: partitions.map((partition) => ({ kind: 'partition', name: 'cut', ...partition })),
+    faults: partitions.map((partition) => ({ kind: 'partition', name: 'split', ...partition })),
     operations: requestNodes.map((node, request) => ({
       at: requestTimes[request] as number,
       client: `c${request + 1}`,

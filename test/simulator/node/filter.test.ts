@@ -17,9 +17,9 @@ describe('node.filter', () => {
     const outcomes: unknown[] = []
     const harness = createNodeHarness((node) => {
       node.filter(() => false)
-      node.rpc('n2', { type: 'ask' }).catch(({ code }) => outcomes.push(code))
+      node.rpc('n2', { type: 'ping' }).catch(({ code }) => outcomes.push(code))
     })
-    harness.receive('n2', { type: 'ask_ok', in_reply_to: 1 })
+    harness.receive('n2', { type: 'ping_ok', in_reply_to: 1 })
     harness.advanceTime(1000)
     await flushPromises()
     expect([outcomes, harness.rejections]).toEqual([[0], ['filter']])
@@ -33,11 +33,11 @@ describe('node.filter', () => {
 
   it('replaces the previous filter', () => {
     const harness = createNodeHarness((node) => {
-      node.on('ask', () => ({ type: 'ask_ok' }))
+      node.on('ping', () => ({ type: 'ping_ok' }))
       node.filter(() => false)
       node.filter(() => true)
     })
-    harness.receive('c1', { type: 'ask' }, 1)
+    harness.receive('c1', { type: 'ping' }, 1)
     expect(harness.sent).toHaveLength(1)
   })
 
@@ -54,11 +54,11 @@ describe('node.filter', () => {
   it('ends the run when it throws', () => {
     const harness = createNodeHarness((node) =>
       node.filter(() => {
-        throw new Error('no idea')
+        throw new Error('oops')
       }),
     )
     harness.receive('n2', { type: 'note' })
-    expect(harness.failures).toEqual([{ during: 'node.filter', error: 'Error: no idea' }])
+    expect(harness.failures).toEqual([{ during: 'node.filter', error: 'Error: oops' }])
   })
 
   it('must be a function', () => {

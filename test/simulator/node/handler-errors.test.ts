@@ -4,7 +4,7 @@ import { getHandlerLabel } from '../../../lib/simulator/trace/event.ts'
 import { createNodeHarness, flushPromises } from '../../support/node-harness.ts'
 
 describe('an uncaught handler error is reported for', () => {
-  const withHandler = (handler: () => unknown) => (node: Node) => node.on('ask', handler as never)
+  const withHandler = (handler: () => unknown) => (node: Node) => node.on('ping', handler as never)
 
   it.each<[string, (node: Node) => void, string]>([
     [
@@ -17,9 +17,9 @@ describe('an uncaught handler error is reported for', () => {
     [
       'a thrown plain object that has a code',
       withHandler(() => {
-        throw { code: 20, message: 'mine' }
+        throw { code: 20, message: 'oops' }
       }),
-      'mine',
+      'oops',
     ],
     ['a string reply', withHandler(() => 'done'), 'string: done'],
     ['a number reply', withHandler(() => 0), 'number: 0'],
@@ -33,10 +33,10 @@ describe('an uncaught handler error is reported for', () => {
     ],
   ])('%s', async (_, main, error) => {
     const harness = createNodeHarness(main)
-    harness.receive('c1', { type: 'ask' }, 1)
+    harness.receive('c1', { type: 'ping' }, 1)
     await flushPromises()
     expect(harness.failures).toEqual([
-      { during: getHandlerLabel('ask'), error: expect.stringContaining(error) },
+      { during: getHandlerLabel('ping'), error: expect.stringContaining(error) },
     ])
     expect(harness.sent).toEqual([])
   })
@@ -44,26 +44,26 @@ describe('an uncaught handler error is reported for', () => {
   it('an unserializable error reply', () => {
     const harness = createNodeHarness(
       (node) =>
-        node.on('ask', () => {
+        node.on('ping', () => {
           throw node.error(Number.NaN, 'invalid code')
         }),
       { shouldReject: ({ code }) => Number.isNaN(code) },
     )
-    harness.receive('c1', { type: 'ask' }, 1)
-    expect(harness.failures).toEqual([{ during: getHandlerLabel('ask'), error: 'TypeError: not JSON' }])
+    harness.receive('c1', { type: 'ping' }, 1)
+    expect(harness.failures).toEqual([{ during: getHandlerLabel('ping'), error: 'TypeError: not JSON' }])
   })
 
   it('an unserializable error reply from an async handler', async () => {
     const harness = createNodeHarness(
       (node) =>
-        node.on('ask', async () => {
+        node.on('ping', async () => {
           throw node.error(Number.NaN)
         }),
       { shouldReject: ({ code }) => Number.isNaN(code) },
     )
-    harness.receive('c1', { type: 'ask' }, 1)
+    harness.receive('c1', { type: 'ping' }, 1)
     await flushPromises()
-    expect(harness.failures).toEqual([{ during: getHandlerLabel('ask'), error: 'TypeError: not JSON' }])
+    expect(harness.failures).toEqual([{ during: getHandlerLabel('ping'), error: 'TypeError: not JSON' }])
   })
 
   it.each<[string, () => unknown]>([
@@ -89,7 +89,7 @@ describe('an uncaught handler error is reported for', () => {
     ],
   ])('%s', (_, handler) => {
     const harness = createNodeHarness(withHandler(handler))
-    harness.receive('c1', { type: 'ask' }, 1)
-    expect(harness.failures).toEqual([{ during: getHandlerLabel('ask'), error: 'Error: access denied' }])
+    harness.receive('c1', { type: 'ping' }, 1)
+    expect(harness.failures).toEqual([{ during: getHandlerLabel('ping'), error: 'Error: access denied' }])
   })
 })

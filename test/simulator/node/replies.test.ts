@@ -86,10 +86,10 @@ describe('a message without a msg_id', () => {
   it('gets no reply, regardless of the return value', () => {
     const harness = createNodeHarness((node) => {
       node.on('note', () => ({ type: 'note_ok' }))
-      node.on('odd', () => 'not even a body' as never)
+      node.on('invalid', () => 'not even a body' as never)
     })
     harness.receive('n2', { type: 'note' })
-    harness.receive('n2', { type: 'odd' })
+    harness.receive('n2', { type: 'invalid' })
     expect(harness).toMatchObject({ sent: [], failures: [] })
   })
 
@@ -143,49 +143,49 @@ describe('an error made with node.error', () => {
 
   it('is an Error with its code', () => {
     const { node } = createNodeHarness(() => {})
-    const error = node.error(22, 'changed meanwhile')
+    const error = node.error(22, 'conflict')
     expect(error).toBeInstanceOf(Error)
-    expect(error).toMatchObject({ name: 'NodeError', code: 22, message: 'changed meanwhile' })
+    expect(error).toMatchObject({ name: 'NodeError', code: 22, message: 'conflict' })
   })
 })
 
 describe('a handler', () => {
   it('replaces the previous handler for its type', () => {
     const harness = createNodeHarness((node) => {
-      node.on('ask', () => ({ type: 'old' }))
-      node.on('ask', () => ({ type: 'new' }))
+      node.on('ping', () => ({ type: 'old' }))
+      node.on('ping', () => ({ type: 'new' }))
     })
-    harness.receive('c1', { type: 'ask' }, 1)
+    harness.receive('c1', { type: 'ping' }, 1)
     expect(harness.sent.map(({ body }) => body)).toEqual([{ type: 'new' }])
   })
 
   it('supports types named after Object.prototype properties', () => {
     const harness = createNodeHarness((node) => {
-      node.on('__proto__', () => ({ type: 'fine' }))
-      node.on('toString', () => ({ type: 'fine, too' }))
+      node.on('__proto__', () => ({ type: 'ok' }))
+      node.on('toString', () => ({ type: 'also_ok' }))
     })
     harness.receive('c1', { type: '__proto__' }, 1)
     harness.receive('c1', { type: 'toString' }, 2)
-    expect(harness.sent.map(({ body }) => body)).toEqual([{ type: 'fine' }, { type: 'fine, too' }])
+    expect(harness.sent.map(({ body }) => body)).toEqual([{ type: 'ok' }, { type: 'also_ok' }])
   })
 
   it('receives the body and the full message', () => {
     const seen: [unknown, Message][] = []
     const harness = createNodeHarness((node) =>
-      node.on('ask', (body, message) => void seen.push([body, message])),
+      node.on('ping', (body, message) => void seen.push([body, message])),
     )
-    harness.receive('n3', { type: 'ask', n: 1 })
+    harness.receive('n3', { type: 'ping', n: 1 })
     expect(seen).toEqual([
       [
-        { type: 'ask', n: 1 },
-        { src: 'n3', dest: 'n1', body: { type: 'ask', n: 1 } },
+        { type: 'ping', n: 1 },
+        { src: 'n3', dest: 'n1', body: { type: 'ping', n: 1 } },
       ],
     ])
   })
 
   it('must be a function', () => {
-    expect(() => createNodeHarness((node) => node.on('ask', { type: 'ask_ok' } as never))).toThrow(
-      'node.on("ask", …)',
+    expect(() => createNodeHarness((node) => node.on('ping', { type: 'ping_ok' } as never))).toThrow(
+      'node.on("ping", …)',
     )
   })
 })

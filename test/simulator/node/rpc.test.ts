@@ -6,7 +6,7 @@ import { createNodeHarness, flushPromises } from '../../support/node-harness.ts'
 function startRpc(options?: { timeoutMs?: number }) {
   const outcomes: unknown[] = []
   const harness = createNodeHarness((node: Node) => {
-    node.rpc('n2', { type: 'ask' }, options).then(
+    node.rpc('n2', { type: 'ping' }, options).then(
       (body) => outcomes.push(body),
       (error) => outcomes.push({ code: error.code, text: error.message, isError: error instanceof Error }),
     )
@@ -16,7 +16,7 @@ function startRpc(options?: { timeoutMs?: number }) {
 
 describe('an rpc', () => {
   it('is a request with a msg_id', () => {
-    expect(startRpc().harness.sent).toEqual([{ dest: 'n2', body: { type: 'ask' }, msgId: 1 }])
+    expect(startRpc().harness.sent).toEqual([{ dest: 'n2', body: { type: 'ping' }, msgId: 1 }])
   })
 
   it('gets a unique msg_id', () => {
@@ -29,9 +29,9 @@ describe('an rpc', () => {
 
   it('resolves to the body of the reply', async () => {
     const { harness, outcomes } = startRpc()
-    harness.receive('n2', { type: 'ask_ok', n: 5, in_reply_to: 1 })
+    harness.receive('n2', { type: 'ping_ok', n: 5, in_reply_to: 1 })
     await flushPromises()
-    expect(outcomes).toEqual([{ type: 'ask_ok', n: 5, in_reply_to: 1 }])
+    expect(outcomes).toEqual([{ type: 'ping_ok', n: 5, in_reply_to: 1 }])
   })
 
   it('rejects on an error reply', async () => {
@@ -55,7 +55,7 @@ describe('an rpc', () => {
     expect(outcomes).toEqual([])
     harness.advanceTime(1)
     await flushPromises()
-    expect(outcomes).toEqual([{ code: 0, text: expect.stringMatching(/"ask".*n2.*1000 ms/), isError: true }])
+    expect(outcomes).toEqual([{ code: 0, text: expect.stringMatching(/"ping".*n2.*1000 ms/), isError: true }])
   })
 
   it('honors timeoutMs', async () => {
@@ -67,7 +67,7 @@ describe('an rpc', () => {
 
   it('clears its timeout on a reply', async () => {
     const { harness, outcomes } = startRpc()
-    harness.receive('n2', { type: 'ask_ok', in_reply_to: 1 })
+    harness.receive('n2', { type: 'ping_ok', in_reply_to: 1 })
     const pendingTimers = harness.timers
     harness.advanceTime(5000)
     await flushPromises()
@@ -77,7 +77,7 @@ describe('an rpc', () => {
   it('ignores a late reply', async () => {
     const { harness, outcomes } = startRpc()
     harness.advanceTime(1000)
-    harness.receive('n2', { type: 'ask_ok', in_reply_to: 1 })
+    harness.receive('n2', { type: 'ping_ok', in_reply_to: 1 })
     await flushPromises()
     expect(outcomes).toMatchObject([{ code: 0 }])
     expect(harness.failures).toEqual([])
@@ -85,22 +85,22 @@ describe('an rpc', () => {
 
   it('ignores a reply from the wrong node', async () => {
     const { harness, outcomes } = startRpc()
-    harness.receive('n3', { type: 'ask_ok', in_reply_to: 1 })
+    harness.receive('n3', { type: 'ping_ok', in_reply_to: 1 })
     await flushPromises()
     expect(outcomes).toEqual([])
   })
 
   it('ignores a second reply', async () => {
     const { harness, outcomes } = startRpc()
-    harness.receive('n2', { type: 'ask_ok', n: 1, in_reply_to: 1 })
-    harness.receive('n2', { type: 'ask_ok', n: 2, in_reply_to: 1 })
+    harness.receive('n2', { type: 'ping_ok', n: 1, in_reply_to: 1 })
+    harness.receive('n2', { type: 'ping_ok', n: 2, in_reply_to: 1 })
     await flushPromises()
     expect(outcomes).toMatchObject([{ n: 1 }])
   })
 
   it('ignores a reply with an unknown in_reply_to', async () => {
     const { harness, outcomes } = startRpc()
-    harness.receive('n2', { type: 'ask_ok', in_reply_to: 99 })
+    harness.receive('n2', { type: 'ping_ok', in_reply_to: 99 })
     await flushPromises()
     expect([outcomes, harness.failures]).toEqual([[], []])
   })

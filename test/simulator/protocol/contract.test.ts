@@ -60,7 +60,7 @@ describe('a request is invalid', () => {
   })
 
   it('when a field is only inherited from Object.prototype', () => {
-    expect(findContractViolation({ ask: { toString: 'any' } as never }, { type: 'ask' })).toContain(
+    expect(findContractViolation({ ping: { toString: 'any' } as never }, { type: 'ping' })).toContain(
       '"toString"',
     )
   })

@@ -19,7 +19,7 @@ describe('copyBody', () => {
   it('matches a JSON round trip', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
-        const body = { type: 'any', value, left: undefined }
+        const body = { type: 'any', value, omitted: undefined }
         expect(JSON.stringify(copy(body))).toBe(JSON.stringify(body))
       }),
       { seed: 2, numRuns: 300 },
@@ -34,7 +34,7 @@ describe('copyBody', () => {
   })
 
   it('omits undefined fields', () => {
-    expect(Object.keys(copy({ type: 'a', gone: undefined, kept: null }))).toEqual(['type', 'kept'])
+    expect(Object.keys(copy({ type: 'a', omitted: undefined, kept: null }))).toEqual(['type', 'kept'])
   })
 
   it('normalizes -0 in fields and arrays', () => {
@@ -60,10 +60,10 @@ describe('copyBody', () => {
     const body = {
       type: 'a',
       get broken(): never {
-        throw new RangeError('mine')
+        throw new RangeError('oops')
       },
     }
-    expect(() => copy(body)).toThrow(new RangeError('mine'))
+    expect(() => copy(body)).toThrow(new RangeError('oops'))
   })
 })
 

@@ -47,7 +47,7 @@ function computeVectorClocks({
 describe.each([
   ['a line of 3', lineTrace, questionsByTrace[0] ?? []],
   ['a grid of 25', gridTrace, questionsByTrace[1] ?? []],
-])('questions about %s', (_name, run, questions) => {
+])('happens-before quiz questions for %s', (_name, run, questions) => {
   it('agree with vector clocks computed over the whole run', () => {
     const clocks = computeVectorClocks(run)
     const happensBefore = ({ excerpt }: OrderQuestion, first: number, second: number) => {

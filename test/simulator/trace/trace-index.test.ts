@@ -104,13 +104,13 @@ describe('indexed messages', () => {
 
   it('are forwards unless they are replies', () => {
     const main = (node: Node) => {
-      node.on('go', () => void node.rpc('n2', { type: 'ask' }).catch(() => {}))
-      node.on('ask', () => ({ type: 'ask_ok' }))
+      node.on('go', () => void node.rpc('n2', { type: 'ping' }).catch(() => {}))
+      node.on('ping', () => ({ type: 'ping_ok' }))
     }
     const { index } = simulateProgram(main, { operations: [request(100, 'n1', 'go')] })
     expect(index.serverMessages.map((sent) => [sent.event.body.type, isForward(sent)])).toEqual([
-      ['ask', true],
-      ['ask_ok', false],
+      ['ping', true],
+      ['ping_ok', false],
     ])
   })
 
@@ -124,9 +124,9 @@ describe('indexed messages', () => {
 
   it('count as replies at most once per delivery of the request', () => {
     const main = (node: Node) => {
-      node.on('go', () => void node.rpc('n2', { type: 'ask' }).catch(() => {}))
-      node.on('ask', ({ msg_id }, { src }) => {
-        for (let copy = 0; copy < 2; copy++) node.send(src, { type: 'ask_ok', in_reply_to: msg_id })
+      node.on('go', () => void node.rpc('n2', { type: 'ping' }).catch(() => {}))
+      node.on('ping', ({ msg_id }, { src }) => {
+        for (let copy = 0; copy < 2; copy++) node.send(src, { type: 'ping_ok', in_reply_to: msg_id })
       })
     }
     const countReplies = (duplicate: number) => {

@@ -36,15 +36,16 @@ describe('rumor mongering', () => {
     expect(Math.abs(runExperiment({ k }, runs).residue.mean - residue)).toBeLessThan(maxZScore * error)
   })
 
-  it("reproduces the paper's s, m and t_last, but not t_ave", () => {
+  it("reproduces Demers et al.'s residue, traffic and maximum delay, but not their mean delay", () => {
     const runs = 100
     const mismatches = new Set<string>()
     for (const { direction, feedbackMode, stopRule, rows } of demersPaper.tables) {
       for (const [index, paper] of rows.entries()) {
-        const ours = runExperiment({ direction, feedbackMode, stopRule, k: index + 1 }, runs)
+        const measured = runExperiment({ direction, feedbackMode, stopRule, k: index + 1 }, runs)
         for (const metric of rumorMetrics) {
           // At three standard errors, a false mismatch among about 50 values is unlikely.
-          if (compareWithPaper(paper[metric], ours[metric], runs, 3).agrees === false) mismatches.add(metric)
+          if (compareWithPaper(paper[metric], measured[metric], runs, 3).agrees === false)
+            mismatches.add(metric)
         }
       }
     }

@@ -1,9 +1,8 @@
 import { nodeIds } from '../../../lib/grading/scenarios/topologies.ts'
-import type { Node } from '../../../lib/simulator/node/api.ts'
-import type { Value } from '../../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation, Topology } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { simulateProgram } from '../../support/run.ts'
+import { allNeighbors, createForwardingProgram } from '../../support/tree-programs.ts'
 
 export { lineTopology as line } from '../../../lib/grading/scenarios/topologies.ts'
 export { broadcast } from '../../support/run.ts'
@@ -14,6 +13,7 @@ export function floodTrace(
   operations: PlannedOperation[],
   overrides: Partial<Plan> = {},
 ): Trace {
+  const flood = createForwardingProgram(allNeighbors)
   return simulateProgram(flood, { scenario: 'drawing', topology, operations, ...overrides }).trace
 }
 
@@ -44,22 +44,4 @@ export function grid(side: number): Topology {
         .map((neighbor) => `n${neighbor + 1}`),
     ]),
   )
-}
-
-function flood(node: Node): void {
-  const seen = new Set<Value>()
-  let neighbors: string[] = []
-  node.on('topology', (body) => {
-    neighbors = body.topology[node.id] ?? []
-    return { type: 'topology_ok' }
-  })
-  node.on('broadcast', ({ message }, { src }) => {
-    if (!seen.has(message)) {
-      seen.add(message)
-      for (const neighbor of neighbors)
-        if (neighbor !== src) node.send(neighbor, { type: 'broadcast', message })
-    }
-    return { type: 'broadcast_ok' }
-  })
-  node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }

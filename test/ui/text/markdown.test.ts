@@ -73,13 +73,12 @@ describe('tables', () => {
   })
 
   it('wrap their widest column to fit', () => {
-    const wide =
-      '| n | what happens |\n| --: | --- |\n| 5 | cut in two for ten seconds |\n| 25 | all is quiet |'
+    const wide = '| n | what happens |\n| --: | --- |\n| 5 | partitioned for 10 seconds |\n| 25 | no faults |'
     expect(lines(wide, 24)).toEqual([
       '   n  what happens',
-      '   5  cut in two for ten',
+      '   5  partitioned for 10',
       '      seconds',
-      '  25  all is quiet',
+      '  25  no faults',
     ])
   })
 

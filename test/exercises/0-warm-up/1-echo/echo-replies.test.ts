@@ -37,7 +37,7 @@ describe('checkEchoedValues', () => {
     })
   })
 
-  it('is idle if no value is returned', () => {
+  it('is skipped if no value is returned', () => {
     expect(checkEchoedValues(simulate(() => {}, echoRequest(1))).kind).toBe('skipped')
   })
 

@@ -40,7 +40,7 @@ describe('value-as-text', () => {
     ['strings change too', (echo) => JSON.stringify(echo)],
     ['only numbers are converted', (echo) => (typeof echo === 'number' ? String(echo) : echo)],
     ['arrays become an unrelated string', (echo) => (Array.isArray(echo) ? 'list' : String(echo))],
-    ['all non-strings become an unrelated string', (echo) => (typeof echo === 'string' ? echo : 'no text')],
+    ['all non-strings become an unrelated string', (echo) => (typeof echo === 'string' ? echo : 'unrelated')],
   ])('is not detected if %s', (_, transform) => {
     expect(evidence('value-as-text', simulate(replyWith(transform)))).toBeUndefined()
   })

@@ -15,23 +15,15 @@ import type { Topology } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import batchingProgram from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/variants/class-with-lists.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
+import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
 
 const simulate = (main: ProgramMain, topology: Topology, operations = [broadcast(100, 'n1', 42)]) =>
   simulateProgram(main, { topology, operations, until: 2000 })
 
 /** Floods to every neighbor, including the sender. */
-const floodWith = (send: (node: Node, neighbor: string, message: Value) => void) => (node: Node) => {
-  let neighbors: string[] = []
-  installBroadcastHandlers(node, (message) => {
-    for (const neighbor of neighbors) send(node, neighbor, message)
-  })
-  node.on('topology', ({ topology }) => {
-    neighbors = topology[node.id]
-    return { type: 'topology_ok' }
-  })
-}
+const floodWith = (send: (node: Node, neighbor: string, message: Value) => void) =>
+  createForwardingProgram(allNeighbors, send, { echoes: true })
 
 const echoBySend = floodWith((node, neighbor, message) => node.send(neighbor, { type: 'broadcast', message }))
 const echoByRpc = floodWith((node, neighbor, message) => {
@@ -89,7 +81,7 @@ describe('checkFloodBudget', () => {
 
   it('rejects batches over the total budget', () => {
     const main = floodWith((node, neighbor, message) => {
-      for (let copy = 0; copy < 3; copy++) node.send(neighbor, { type: 'broadcast', message, also: 1 })
+      for (let copy = 0; copy < 3; copy++) node.send(neighbor, { type: 'broadcast', message, extra: 1 })
     })
     const operations = [broadcast(100, 'n1', 1), broadcast(300, 'n1', 2)]
     const finding = checkFloodBudget(simulate(main, lineTopology(2), operations), workload)

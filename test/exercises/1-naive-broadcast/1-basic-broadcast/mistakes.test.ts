@@ -61,17 +61,13 @@ describe('acks-the-ack', () => {
         node.send('n2', { type: 'gossip', message })
         return { type: 'broadcast_ok' }
       })
-      node.on('gossip', (_, { src }) => node.send(src, { type: 'thanks', remaining: 1 }))
-      node.on('thanks', ({ remaining }, { src }) => {
-        if (remaining > 0) node.send(src, { type: 'thanks', remaining: remaining - 1 })
+      node.on('gossip', (_, { src }) => node.send(src, { type: 'ack', remaining: 1 }))
+      node.on('ack', ({ remaining }, { src }) => {
+        if (remaining > 0) node.send(src, { type: 'ack', remaining: remaining - 1 })
       })
     }
     const run = simulateProgram(main, { operations: [broadcast(100, 'n1', 42)] })
-    expect(run.index.serverMessages.map(({ event: { body } }) => body.type)).toEqual([
-      'gossip',
-      'thanks',
-      'thanks',
-    ])
+    expect(run.index.serverMessages.map(({ event: { body } }) => body.type)).toEqual(['gossip', 'ack', 'ack'])
     expect(acksTheAck.evidence(run)).toBeUndefined()
   })
 })

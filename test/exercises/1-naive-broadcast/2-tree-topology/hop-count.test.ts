@@ -20,7 +20,7 @@ function encodingProgram(node: Node): void {
   const receive = (message: number, src: string) =>
     node.after(5, () => {
       seen.add(message)
-      for (const to of neighbors) if (to !== src) node.send(to, { type: 'hidden', text: `<${message}>` })
+      for (const to of neighbors) if (to !== src) node.send(to, { type: 'encoded', text: `<${message}>` })
     })
   node.on('topology', ({ topology }) => {
     neighbors = lineNeighbors(node, topology)
@@ -30,7 +30,7 @@ function encodingProgram(node: Node): void {
     receive(message, src)
     return { type: 'broadcast_ok' }
   })
-  node.on('hidden', ({ text }, { src }) => void receive(Number(text.slice(1, -1)), src))
+  node.on('encoded', ({ text }, { src }) => void receive(Number(text.slice(1, -1)), src))
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 

@@ -16,7 +16,7 @@ import {
   detectMistakes,
   loadBuggyPrograms,
 } from '../../../support/task-grading.ts'
-import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
+import { allNeighbors, createForwardingProgram, lineNeighbors } from '../../../support/tree-programs.ts'
 
 const buggyProgram = await loadBuggyPrograms('1-naive-broadcast/2-tree-topology')
 const evidence = createEvidenceFinder(grader)
@@ -36,9 +36,7 @@ const storesLate: ProgramMain = (node) => {
   const seen = new Set<Value>()
   let neighbors: string[] = []
   node.on('topology', ({ topology }) => {
-    const names = Object.keys(topology)
-    const index = names.indexOf(node.id)
-    neighbors = [names[index - 1], names[index + 1]].filter((name) => name !== undefined)
+    neighbors = lineNeighbors(node, topology)
     return { type: 'topology_ok' }
   })
   node.on('broadcast', ({ message }, { src }) => {
@@ -160,10 +158,10 @@ describe('diagnosis does not report', () => {
     const flood = createForwardingProgram(allNeighbors)
     const run = simulate((node) => {
       flood(node)
-      node.on('got', () => {})
+      node.on('ack', () => {})
       node.filter(({ src, body }) => {
         if (body.type === 'broadcast' && src.startsWith('n'))
-          node.send(src, { type: 'got', message: body.message })
+          node.send(src, { type: 'ack', message: body.message })
         return true
       })
     }, lineTopology(2))

@@ -81,10 +81,10 @@ describe('checkTreeBudget', () => {
   it("counts acks that aren't sent as replies", () => {
     const main = (node: Node) => {
       solution(node)
-      node.on('got', () => {})
+      node.on('ack', () => {})
       node.filter(({ src, body }) => {
         if (body.type === 'broadcast' && src.startsWith('n'))
-          node.send(src, { type: 'got', message: body.message })
+          node.send(src, { type: 'ack', message: body.message })
         return true
       })
     }
@@ -125,9 +125,9 @@ describe('checkTreeBudget', () => {
     const main = (node: Node) => {
       flood(node)
       const send = node.send
-      node.send = (to, { message }) => send(to, { type: 'hidden', text: `<${message}>` })
-      node.on('hidden', ({ text }, { src }) => {
-        if (src === 'n1') send(node.id === 'n2' ? 'n3' : 'n2', { type: 'hidden', text })
+      node.send = (to, { message }) => send(to, { type: 'encoded', text: `<${message}>` })
+      node.on('encoded', ({ text }, { src }) => {
+        if (src === 'n1') send(node.id === 'n2' ? 'n3' : 'n2', { type: 'encoded', text })
       })
     }
     const finding = checkTreeBudget(simulate(main, fullMeshTopology(3), oneBroadcast), workload)

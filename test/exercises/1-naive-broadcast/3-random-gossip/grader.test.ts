@@ -79,15 +79,15 @@ const corners = ['n1', 'n5', 'n21', 'n25']
 
 /**
  * A union bound, per scenario, on the probability that a correct program misses the deadline. A run's last two values
- * travel together. The previous one is at least 102 ms older, and each earlier one another 200 ms.
+ * are broadcast together. The value before them has a head start of at least 102 ms, and each earlier value 200 ms more.
  */
 function estimateRejectionRates(protocol: Protocol): { [scenario: string]: number } {
   const estimate = (name: string, topology: Topology, origins: string[], maxRounds: number) =>
     estimateMissRates(topology, origins, protocol, maxRounds, createRng(1, `${name} ${protocol}`))
   const sumOverValues = (name: string, topology: Topology, values: number) => {
     const probabilities = estimate(name, topology, ['n1'], rounds + values)
-    const ages = [0, ...Array.from({ length: values - 2 }, (_, index) => index)]
-    return ages.reduce((sum, age) => sum + (probabilities[rounds + age] ?? 0), 0)
+    const headStarts = [0, ...Array.from({ length: values - 2 }, (_, index) => index)]
+    return headStarts.reduce((sum, extraRounds) => sum + (probabilities[rounds + extraRounds] ?? 0), 0)
   }
   const lastGridValue = estimate('corners', gridTopology(5), corners, rounds)[rounds] ?? 0
   const earlierGridValues = 5 * (estimate('corner', gridTopology(5), ['n1'], rounds + 14)[rounds + 14] ?? 0)

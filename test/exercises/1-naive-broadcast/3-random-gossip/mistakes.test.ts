@@ -22,8 +22,7 @@ const plan: Partial<Plan> = {
 const buggyProgram = await loadBuggyPrograms('1-naive-broadcast/3-random-gossip')
 const diagnose = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
   detectMistakes(grader, simulateProgram(main, { ...plan, ...overrides }))
-/** Runs a mistake's detector on its own example program. */
-const findOwnEvidence = (slug: string, overrides: Partial<Plan> = {}) =>
+const detectInExample = (slug: string, overrides: Partial<Plan> = {}) =>
   evidence(slug, simulateProgram(buggyProgram(slug), { ...plan, ...overrides }))
 
 describe('diagnosis', () => {
@@ -60,32 +59,32 @@ describe('diagnosis', () => {
   })
 
   it('detects one-shot if the only message is lost', () => {
-    expect(findOwnEvidence('one-shot', { topology: fullMeshTopology(2), loss: 1 })).toBeDefined()
+    expect(detectInExample('one-shot', { topology: fullMeshTopology(2), loss: 1 })).toBeDefined()
   })
 })
 
 describe('diagnosis does not report', () => {
   it('fixed-neighbours after only a few rounds', () => {
-    expect(findOwnEvidence('fixed-neighbours', { until: 1000 })).toBeUndefined()
+    expect(detectInExample('fixed-neighbours', { until: 1000 })).toBeUndefined()
   })
 
   it('fixed-neighbours if there are no other neighbors', () => {
-    expect(findOwnEvidence('fixed-neighbours', { topology: fullMeshTopology(4) })).toBeUndefined()
+    expect(detectInExample('fixed-neighbours', { topology: fullMeshTopology(4) })).toBeUndefined()
   })
 
   it('one-shot if every message arrived', () => {
-    expect(findOwnEvidence('one-shot', { topology: fullMeshTopology(2), loss: 0 })).toBeUndefined()
+    expect(detectInExample('one-shot', { topology: fullMeshTopology(2), loss: 0 })).toBeUndefined()
   })
 
   it('one-shot if the run was too short', () => {
     expect(
-      findOwnEvidence('one-shot', { topology: fullMeshTopology(2), loss: 1, until: 900 }),
+      detectInExample('one-shot', { topology: fullMeshTopology(2), loss: 1, until: 900 }),
     ).toBeUndefined()
   })
 
   it('newest-only if there was only one value', () => {
     expect(
-      findOwnEvidence('newest-only', { operations: [broadcast(300, 'n1', 1001)], loss: 1 }),
+      detectInExample('newest-only', { operations: [broadcast(300, 'n1', 1001)], loss: 1 }),
     ).toBeUndefined()
   })
 })

@@ -37,10 +37,10 @@ const gossipWith = (select: (node: Node, neighbors: string[], round: number) => 
   })
 }
 
-const byShuffle = gossipWith((node, neighbors) => toShuffled(() => node.random(), neighbors).slice(0, 3))
+const uniformShuffle = gossipWith((node, neighbors) => toShuffled(() => node.random(), neighbors).slice(0, 3))
 const firstThree = gossipWith((_node, neighbors) => neighbors.slice(0, 3))
-const bySorting = gossipWith((node, list) => [...list].sort(() => node.random() - 0.5).slice(0, 3))
-const byNaiveSwaps = gossipWith((node, list) => {
+const randomSort = gossipWith((node, list) => [...list].sort(() => node.random() - 0.5).slice(0, 3))
+const naiveShuffle = gossipWith((node, list) => {
   const copy = [...list]
   for (let i = 0; i < copy.length; i++) {
     const j = Math.floor(node.random() * copy.length)
@@ -54,7 +54,7 @@ const roundRobin = gossipWith((_node, list, round) =>
 const sharedSeed = gossipWith((_node, list, round) => toShuffled(createRng(round, 'same'), list).slice(0, 3))
 
 describe('uniform peer selection', () => {
-  const run = simulateProgram(byShuffle, plan)
+  const run = simulateProgram(uniformShuffle, plan)
 
   it('passes all three checks', () => {
     expect(checkUniformPeers(run, window, alpha)).toEqual({ kind: 'holds' })
@@ -94,11 +94,11 @@ describe('biased peer selection', () => {
 
   it('fails if nodes shuffle with a random comparator', () => {
     // The sort more than doubles the probability of some positions, so 10 s of rounds is enough.
-    expect(checkUniformPeers(simulateProgram(bySorting, plan), window, alpha).kind).toBe('fails')
+    expect(checkUniformPeers(simulateProgram(randomSort, plan), window, alpha).kind).toBe('fails')
   })
 
   it('fails the pooled test if all nodes share a small bias', () => {
-    const run = simulateProgram(byNaiveSwaps, plan)
+    const run = simulateProgram(naiveShuffle, plan)
     expect(testUniformity(countBySender(run, window)).p).toBeGreaterThan(alpha)
     expect(checkUniformPositions(run, window, alpha)).toMatchObject({ reason: 'biased-positions' })
   })
@@ -107,8 +107,9 @@ describe('biased peer selection', () => {
     const operations = [broadcast(window.from, 'n1', 1), broadcast(window.to, 'n1', 2)]
     const detect = (main: ProgramMain) =>
       biasedShuffle.evidence(simulateProgram(main, { ...plan, operations }))
-    for (const main of [bySorting, byNaiveSwaps]) expect(detect(main)).toBeDefined()
-    for (const main of [byShuffle, firstThree, roundRobin, sharedSeed]) expect(detect(main)).toBeUndefined()
+    for (const main of [randomSort, naiveShuffle]) expect(detect(main)).toBeDefined()
+    for (const main of [uniformShuffle, firstThree, roundRobin, sharedSeed])
+      expect(detect(main)).toBeUndefined()
   })
 
   it.each([

@@ -96,9 +96,9 @@ describe('checkForwardRate', () => {
 
   it('ignores replies', () => {
     const main = (node: Node) => {
-      node.on('ask', () => ({ type: 'ask_ok' }))
+      node.on('ping', () => ({ type: 'ping_ok' }))
       if (node.id !== 'n1') return
-      for (let count = 0; count < 18; count++) void node.rpc('n2', { type: 'ask' })
+      for (let count = 0; count < 18; count++) void node.rpc('n2', { type: 'ping' })
     }
     expect(check(main)).toEqual({ kind: 'holds' })
   })

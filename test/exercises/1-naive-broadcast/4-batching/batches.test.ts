@@ -112,10 +112,10 @@ describe('checkValuesUseBatches', () => {
       node.on('broadcast', ({ message }) => {
         stored.add(message)
         node.send('n2', { type: 'batch', messages: [message] })
-        node.send('n2', { type: 'show' })
+        node.send('n2', { type: 'commit' })
       })
       node.on('batch', ({ messages }) => pending.add(messages[0]) && undefined)
-      node.on('show', () => {
+      node.on('commit', () => {
         for (const value of pending) stored.add(value)
       })
     }

@@ -16,9 +16,7 @@ const crashPlan: Partial<Plan> = {
 
 describe('checkDurability', () => {
   it('accepts a value that was forwarded before the crash', () => {
-    expect(checkDurability(simulateProgram(sendOnceProgram, crashPlan), workload)).toEqual({
-      kind: 'holds',
-    })
+    expect(checkDurability(simulateProgram(sendOnceProgram, crashPlan), workload)).toEqual({ kind: 'holds' })
   })
 
   it('rejects an acknowledged value that was only stored locally', () => {

@@ -16,12 +16,12 @@ const slowestProgram: ProgramMain = (node: Node) => {
     neighbors = topology[node.id]
     return { type: 'topology_ok' }
   })
-  node.on('all', ({ messages }: { messages: Value[] }) => {
+  node.on('sync', ({ messages }: { messages: Value[] }) => {
     for (const message of messages) seen.add(message)
   })
   node.after(1000 * node.random(), () => {
     node.every(1000, () => {
-      for (const neighbor of neighbors) node.send(neighbor, { type: 'all', messages: [...seen] })
+      for (const neighbor of neighbors) node.send(neighbor, { type: 'sync', messages: [...seen] })
     })
   })
 }

@@ -111,13 +111,13 @@ describe('diagnosis does not report', () => {
   it('gives-up-retrying if values are sent only in replies', () => {
     const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
-      node.on('newer', ({ than }) => ({
-        type: 'newer_ok',
-        values: [...seen].filter((value) => value > than),
+      node.on('pull', ({ after }) => ({
+        type: 'pull_ok',
+        values: [...seen].filter((value) => value > after),
       }))
       node.every(400, () => {
         for (const peer of node.peers)
-          node.rpc(peer, { type: 'newer', than: Math.max(0, ...([...seen] as number[])) }).then(
+          node.rpc(peer, { type: 'pull', after: Math.max(0, ...([...seen] as number[])) }).then(
             ({ values }) => {
               for (const value of values) seen.add(value)
             },
@@ -127,7 +127,7 @@ describe('diagnosis does not report', () => {
     }
     const oneWay: Fault = {
       kind: 'partition',
-      name: 'one',
+      name: 'one-way',
       from: 1000,
       to: 6000,
       links: [{ from: ['n1'], to: ['n2'] }],
@@ -141,19 +141,19 @@ describe('diagnosis does not report', () => {
   it('retry-storm if a node only acks each incoming message', () => {
     const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
-      node.on('news', ({ message }, { src }) => {
+      node.on('gossip', ({ message }, { src }) => {
         seen.add(message)
-        node.send(src, { type: 'noted', message })
+        node.send(src, { type: 'ack', message })
       })
-      node.on('noted', () => {})
+      node.on('ack', () => {})
       node.every(125, () => {
         for (const message of seen)
-          for (const peer of node.peers) if (node.id === 'n1') node.send(peer, { type: 'news', message })
+          for (const peer of node.peers) if (node.id === 'n1') node.send(peer, { type: 'gossip', message })
       })
     }
     const oneWay: Fault = {
       kind: 'partition',
-      name: 'one',
+      name: 'one-way',
       from: 1000,
       to: 6000,
       links: [{ from: ['n2'], to: ['n1'] }],

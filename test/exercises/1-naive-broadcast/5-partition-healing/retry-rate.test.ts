@@ -43,8 +43,8 @@ describe('checkRetryRate accepts', () => {
     const oneWayPartition: Fault = { ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) } as Fault
     const main = (node: Node) => {
       storeOnlyProgram(node)
-      node.on('what', () => ({ type: 'this', messages: [4711] }))
-      if (node.id === 'n1') node.every(50, () => void node.rpc('n2', { type: 'what' }).catch(() => {}))
+      node.on('pull', () => ({ type: 'pull_ok', messages: [4711] }))
+      if (node.id === 'n1') node.every(50, () => void node.rpc('n2', { type: 'pull' }).catch(() => {}))
     }
     expect(check(main, { faults: [oneWayPartition] })).toEqual({ kind: 'holds' })
   })
@@ -65,7 +65,7 @@ describe('checkRetryRate rejects', () => {
   it('four sends of a value inside an array', () => {
     const main = (node: Node) => {
       storeOnlyProgram(node)
-      if (node.id === 'n1') node.every(250, () => node.send('n2', { type: 'all', messages: [1, 4711] }))
+      if (node.id === 'n1') node.every(250, () => node.send('n2', { type: 'sync', messages: [1, 4711] }))
     }
     expect(check(main)).toMatchObject({ value: 4711, actual: 4 })
   })

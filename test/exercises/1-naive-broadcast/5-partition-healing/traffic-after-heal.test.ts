@@ -13,7 +13,7 @@ const check = (main: ProgramMain, plan: Parameters<typeof runPartitioned>[1] = {
 const createSpikeProgram = (characters: number) => (node: Node) => {
   storeOnlyProgram(node)
   if (node.id !== 'n1') return
-  node.after(3000, () => node.send('n2', { type: 'all', text: 'x'.repeat(characters) }))
+  node.after(3000, () => node.send('n2', { type: 'sync', text: 'x'.repeat(characters) }))
   node.every(1000, () => node.send('n2', { type: 'ping' }))
 }
 

@@ -32,13 +32,13 @@ function sample(random: Rng, count: number, distribution: number[]): number[] {
 function measureRejectionRate(
   trials: number,
   generate: (random: Rng) => number[],
-  level: number,
+  significance: number,
   rngLabel: string,
 ): number {
   const random = createRng(1, rngLabel)
   let failed = 0
   for (let trial = 0; trial < trials; trial++) {
-    if (check(generate(random), level).kind === 'fails') failed++
+    if (check(generate(random), significance).kind === 'fails') failed++
   }
   return failed / trials
 }

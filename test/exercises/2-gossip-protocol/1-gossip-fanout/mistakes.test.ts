@@ -71,9 +71,9 @@ describe('mistake detection', () => {
         if (peer !== undefined) node.send(peer, { type: 'gossip', message })
       }
       const seen = installBroadcastHandlers(node, next)
-      node.on('thanks', ({ message }) => next(message))
+      node.on('ack', ({ message }) => next(message))
       node.on('gossip', ({ message }, { src }) => {
-        node.send(src, { type: 'thanks', message })
+        node.send(src, { type: 'ack', message })
         if (!seen.has(message)) next(message)
         seen.add(message)
       })

@@ -110,7 +110,7 @@ describe('checkOnlyGossip', () => {
   })
 
   it.each([
-    ['unexpected-message-type', { type: 'tell', message: 42 }],
+    ['unexpected-message-type', { type: 'other', message: 42 }],
     ['malformed-gossip', { type: 'gossip', message: [42] }],
   ])('reports %s', (reason, body) => {
     expect(checkOnlyGossip(runWith(body))).toMatchObject({ reason, actual: body, at: 100 })
@@ -119,7 +119,7 @@ describe('checkOnlyGossip', () => {
   it('accepts replies of any type', () => {
     const program = (node: Node) => {
       installBroadcastHandlers(node, () => void node.rpc('n2', { type: 'gossip', message: 42 }))
-      node.on('gossip', () => ({ type: 'thanks' }))
+      node.on('gossip', () => ({ type: 'ack' }))
     }
     expect(checkOnlyGossip(simulateProgram(program, buildMeshPlan(2, [broadcast(100, 'n1', 42)])))).toEqual({
       kind: 'holds',

@@ -14,7 +14,7 @@ export function runRequests(requests: Body[], respond: Responder): Run {
     for (const type of ['calc_fanout', 'simulate_gossip']) {
       node.on(type, (body) => {
         const reply = respond(body, requestCount++)
-        if (typeof reply === 'number') throw node.error(reply, 'no')
+        if (typeof reply === 'number') throw node.error(reply)
         return reply === undefined ? undefined : { type: `${type}_ok`, ...reply }
       })
     }

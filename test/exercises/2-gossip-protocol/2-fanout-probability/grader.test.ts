@@ -32,12 +32,12 @@ const example: Calculation = { nodes: 25, target: 0.99, rounds: 5 }
 /** P(a single sender misses any of its 24 peers), by inclusion–exclusion. */
 function missAnyPeer(fanout: number): number {
   let probability = 0
-  // `leftOut` is the probability that one round skips j given peers.
-  let [combinations, leftOut] = [1, 1]
+  // `skipProbability` is the probability that one round skips j given peers.
+  let [combinations, skipProbability] = [1, 1]
   for (let j = 1; j <= 24 - fanout; j++) {
     combinations *= (25 - j) / j
-    leftOut *= (25 - j - fanout) / (25 - j)
-    probability -= (-1) ** j * combinations * leftOut ** example.rounds
+    skipProbability *= (25 - j - fanout) / (25 - j)
+    probability -= (-1) ** j * combinations * skipProbability ** example.rounds
   }
   return probability
 }
@@ -116,7 +116,7 @@ describe('the numbers in task.md and hints.md', () => {
 const maxMiss = ({ target }: Calculation) => 1 - target
 
 /** Plausible implementations that ignore rounding errors. */
-const naive: { [name: string]: (example: Calculation) => number } = {
+const naiveFormulas: { [name: string]: (example: Calculation) => number } = {
   'a power of a difference': (params) =>
     findMinFanout(params, (k) => (1 - k / (params.nodes - 1)) ** params.rounds <= maxMiss(params)),
   'a power of a quotient': (params) =>
@@ -142,7 +142,7 @@ const naive: { [name: string]: (example: Calculation) => number } = {
 }
 
 /** Implementations that allow for rounding errors. */
-const careful: typeof naive = {
+const tolerantFormulas: typeof naiveFormulas = {
   'a tolerance of 10⁻⁶': (params) =>
     findMinFanout(params, (k) => computeSingleSenderMiss(params, k) <= maxMiss(params) + 1e-6),
   'a tolerance of 10⁻⁹': (params) =>
@@ -169,7 +169,7 @@ const countErrors = (cases: Calculation[], formula: (example: Calculation) => nu
 
 describe('boundary cases', () => {
   const exact = generateExactCases(createRng(1, 'exact'), 400)
-  const close = generateNearBoundaryCases(createRng(1, 'close'), 400)
+  const nearBoundary = generateNearBoundaryCases(createRng(1, 'close'), 400)
 
   it('are exactly on the boundary or within 10⁻⁴ of it', () => {
     expect(
@@ -179,7 +179,7 @@ describe('boundary cases', () => {
     ).toBe(true)
     const gap = (params: Calculation, k: number) =>
       Math.abs(computeSingleSenderMiss(params, k) - maxMiss(params))
-    const nearest = close.map((params) =>
+    const nearest = nearBoundary.map((params) =>
       Math.min(
         gap(params, findSingleSenderFanout(params, params.target)),
         gap(params, Math.max(1, findSingleSenderFanout(params, params.target) - 1)),
@@ -190,19 +190,19 @@ describe('boundary cases', () => {
   })
 
   // Grading uses 80 exact cases, and a naive program has to get all of them right to pass.
-  it.each(Object.entries(naive))('catch %s with probability above 99.9%%', (_, formula) => {
+  it.each(Object.entries(naiveFormulas))('catch %s with probability above 99.9%%', (_, formula) => {
     const errorRate = countErrors(exact, formula) / exact.length
     expect((1 - errorRate) ** 80).toBeLessThan(1e-3)
   })
 
-  it.each(Object.entries(careful))('accept %s', (_, formula) => {
-    expect(countErrors([...exact, ...close], formula)).toBe(0)
+  it.each(Object.entries(tolerantFormulas))('accept %s', (_, formula) => {
+    expect(countErrors([...exact, ...nearBoundary], formula)).toBe(0)
   })
 
   it.each([1e-3, 1e-4])('catch a tolerance that is too large: %f', (tolerance) => {
-    const generous = (params: Calculation) =>
+    const tooTolerant = (params: Calculation) =>
       findMinFanout(params, (k) => computeSingleSenderMiss(params, k) <= maxMiss(params) + tolerance)
-    const errorRate = countErrors(close, generous) / close.length
+    const errorRate = countErrors(nearBoundary, tooTolerant) / nearBoundary.length
     expect((1 - errorRate) ** 40).toBeLessThan(1e-3)
   })
 })

@@ -40,7 +40,7 @@ describe('mistake detection', () => {
     ['configure-ignored-by-running-timer', { ignoresInterval: true }, {}],
     ['timer-drift-pileup', { leaksTimers: true }, sameIntervalPlan],
     ['pushes-only-new', { selectValues: (_, newValues) => newValues }, totalLoss],
-    ['new-count-counts-all', { reportNewCount: (_, all) => all }, {}],
+    ['new-count-counts-all', { reportNewCount: (_, total) => total }, {}],
   ])('detects only %s', (slug, overrides, planOverrides) => {
     expect(detect(overrides, planOverrides)).toEqual([slug])
   })

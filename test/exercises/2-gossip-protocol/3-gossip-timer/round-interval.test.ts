@@ -84,9 +84,7 @@ describe('checkIdleTraffic', () => {
 
   it('uses the configured fanout, capped at the peer count', () => {
     expect(checkIdle({}, { operations: [configure(10, 'n1', 1, 200), configure(12, 'n2', 9, 200)] })).toEqual(
-      {
-        kind: 'holds',
-      },
+      { kind: 'holds' },
     )
   })
 
@@ -105,7 +103,7 @@ describe('checkIdleTraffic', () => {
     ],
     [
       'an extra message per sync',
-      { onSync: (node, src) => node.send(src, { type: 'gossip_rest' }) },
+      { onSync: (node, src) => node.send(src, { type: 'extra' }) },
       'unexpected-message-type',
     ],
   ])('rejects %s', (_, overrides, reason) => {

@@ -23,7 +23,7 @@ describe('checkNewCounts', () => {
   })
 
   it('rejects counting known values', () => {
-    const run = simulateProgram(createGossiper({ reportNewCount: (_, all) => all }), {
+    const run = simulateProgram(createGossiper({ reportNewCount: (_, total) => total }), {
       ...baseGossipPlan,
       operations,
     })

@@ -6,7 +6,7 @@ import losesFalsy from '../../../../solutions/2-gossip-protocol/4-anti-entropy/m
 import oneWay from '../../../../solutions/2-gossip-protocol/4-anti-entropy/mistakes/one-way-merge.ts'
 import repeats from '../../../../solutions/2-gossip-protocol/4-anti-entropy/mistakes/repeat-changes-digest.ts'
 import stale from '../../../../solutions/2-gossip-protocol/4-anti-entropy/mistakes/stale-digest.ts'
-import threeLegs from '../../../../solutions/2-gossip-protocol/4-anti-entropy/variants/three-legs.ts'
+import threeWayExchange from '../../../../solutions/2-gossip-protocol/4-anti-entropy/variants/three-legs.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, testScenarios } from '../../../support/task-grading.ts'
@@ -50,13 +50,13 @@ it('fails to converge in eight rounds with probability below 10⁻⁷', () => {
 // The scenarios with 2,000 values are too slow for a unit test.
 const fastScenarios = grader.scenarios.filter(({ name }) => !['many', 'three-differ'].includes(name))
 
-testScenarios(grader, { 'a three-message exchange': threeLegs }, { scenarios: fastScenarios })
+testScenarios(grader, { 'a three-message exchange': threeWayExchange }, { scenarios: fastScenarios })
 
 describe('the scripted scenario', () => {
   const plan = buildScenarioPlan(grader, 'talk')
 
   it.each<[string, ProgramMain, string[]]>([
-    ['no mistake in a correct program', threeLegs, []],
+    ['no mistake in a correct program', threeWayExchange, []],
     ['no mistake in a program that merges requests but not replies', oneWay, []],
     ['a stale digest', stale, ['stale-digest']],
     ['a digest that counts duplicates', repeats, ['repeat-changes-digest']],

@@ -54,7 +54,7 @@ describe('traffic after convergence', () => {
   })
 
   it('is limited per node over the whole window', () => {
-    const bytes = envelopeBytes('n1', 'n2', { type: 'ask', digest: 20 })
+    const bytes = envelopeBytes('n1', 'n2', { type: 'peer_digest', digest: 20 })
     // Each node sends five digests in two seconds.
     const budget = { perSecond: (5 * bytes) / 2, forMs: 2000 }
     expect(checkIdleBandwidth(runWith({}), budget)).toEqual({ kind: 'holds' })
@@ -76,7 +76,7 @@ describe('checkRepairCost', () => {
   const partitioned: Partial<Plan> = {
     operations: [...(plan.operations ?? []), broadcast(2500, 'n2', 4711, 'c99')],
     faults: [
-      { kind: 'partition', name: 'apart', from: 2000, to: 3000, links: partitionInHalf(['n1', 'n2']) },
+      { kind: 'partition', name: 'halves', from: 2000, to: 3000, links: partitionInHalf(['n1', 'n2']) },
     ],
   }
 

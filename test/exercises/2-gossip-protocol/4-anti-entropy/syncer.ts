@@ -43,29 +43,29 @@ export function createSyncer(options: SyncerOptions = {}): ProgramMain {
         if (options.delayMs === undefined) handle(body, src)
         else node.after(options.delayMs, () => handle(body, src))
       })
-    let turn = 0
+    let round = 0
     node.every(everyMs, () => {
-      const peer = node.peers[turn++ % node.peers.length]
+      const peer = node.peers[round++ % node.peers.length]
       if (peer === undefined) return
       const { parts = 0 } = options
       for (let part = 0; part < parts; part++)
-        node.send(peer, { type: 'part', values: [...seen].filter((_, index) => index % parts === part) })
+        node.send(peer, { type: 'chunk', values: [...seen].filter((_, index) => index % parts === part) })
       node.send(peer, {
-        type: 'ask',
+        type: 'peer_digest',
         digest: localDigest(),
         ...(options.sendsFullState ? { values: [...seen] } : {}),
       })
     })
-    onPeer('ask', (body, src) => {
+    onPeer('peer_digest', (body, src) => {
       if (JSON.stringify(body.digest) !== JSON.stringify(localDigest()))
-        node.send(src, { type: 'mine', values: [...seen] })
+        node.send(src, { type: 'state', values: [...seen] })
     })
-    onPeer('mine', ({ values }, src) => {
-      if (!options.pullOnly) node.send(src, { type: 'rest', values: [...seen] })
+    onPeer('state', ({ values }, src) => {
+      if (!options.pullOnly) node.send(src, { type: 'state_reply', values: [...seen] })
       if (!options.pushOnly) merge(values)
     })
-    onPeer('part', ({ values }) => void merge(values))
-    onPeer('rest', ({ values }) => void merge(values))
+    onPeer('chunk', ({ values }) => void merge(values))
+    onPeer('state_reply', ({ values }) => void merge(values))
     node.on('broadcast', ({ message }) => {
       seen.add(message)
       return { type: 'broadcast_ok' }

@@ -23,13 +23,13 @@ function createProgram(
       seen.add(message)
       for (const peer of node.peers) {
         sent++
-        node.send(peer, { type: 'tell', message })
+        node.send(peer, { type: 'gossip', message })
       }
       if (sendsToSelf) node.send(node.id, { type: 'tick' })
       return { type: 'broadcast_ok' }
     })
     node.on('tick', () => {})
-    node.on('tell', ({ message }) => void seen.add(message))
+    node.on('gossip', ({ message }) => void seen.add(message))
     node.on('gossip_stats', () => {
       const stats = {
         broadcasts_received: received,
@@ -133,9 +133,9 @@ describe('lossy-under-partition', () => {
   it('is not reported when the nodes attempt anti-entropy', () => {
     const program: ProgramMain = (node) => {
       sendOnceProgram(node)
-      node.on('have', () => {})
+      node.on('digest', () => {})
       node.every(1000, () => {
-        for (const peer of node.peers) node.send(peer, { type: 'have', amount: 1 })
+        for (const peer of node.peers) node.send(peer, { type: 'digest', count: 1 })
       })
     }
     expect(lossyUnderPartition.evidence(runPartitioned(program))).toBeUndefined()

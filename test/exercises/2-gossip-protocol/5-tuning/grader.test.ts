@@ -12,7 +12,7 @@ import { buildScenarioPlan, findFailedChecks } from '../../../support/task-gradi
 
 describe('the reference programs', () => {
   const measure = (main: ProgramMain) =>
-    computeMetrics(simulateProgram(main, buildComparisonPlan(createRng(1, 'glance'))).index, 'broadcast')
+    computeMetrics(simulateProgram(main, buildComparisonPlan(createRng(1, 'comparison'))).index, 'broadcast')
 
   // 2E − (n − 1) for a flood without echo over a 5×5 grid, and n − 1 for a tree.
   it('send the theoretical number of messages', () => {

@@ -108,11 +108,11 @@ describe('checkLatency', () => {
       const revealAt = (message: Value, at: number) => node.after(at - node.now(), () => visible.add(message))
       node.on('broadcast', ({ message }) => {
         const at = node.now() + 300
-        for (const peer of node.peers) node.send(peer, { type: 'secret', message, at })
+        for (const peer of node.peers) node.send(peer, { type: 'gossip', message, at })
         revealAt(message, at)
         return { type: 'broadcast_ok' }
       })
-      node.on('secret', ({ message, at }) => void revealAt(message, at))
+      node.on('gossip', ({ message, at }) => void revealAt(message, at))
       node.on('read', () => ({ type: 'read_ok', messages: [...visible] }))
     }
     const failure = expectFailure(checkLatency(simulateProgram(program, load), workload, limits))

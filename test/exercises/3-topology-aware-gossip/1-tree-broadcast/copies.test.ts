@@ -98,10 +98,10 @@ describe('missing copies', () => {
       node.on('topology', () => ({ type: 'topology_ok' }))
       node.on('broadcast', ({ message }) => {
         seen.add(message)
-        for (const peer of node.peers) node.send(peer, { type: 'hidden', text: `=${message}` })
+        for (const peer of node.peers) node.send(peer, { type: 'encoded', text: `=${message}` })
         return { type: 'broadcast_ok' }
       })
-      node.on('hidden', ({ text }) => void seen.add(Number(text.slice(1))))
+      node.on('encoded', ({ text }) => void seen.add(Number(text.slice(1))))
       node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: node.peers, message_count: 0 }))
       node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
     }
@@ -135,12 +135,12 @@ it('treats a retried request as one copy, and accepts a message_count of 1 or 2'
     node.on('topology', () => ({ type: 'topology_ok' }))
     node.on('broadcast', ({ message }) => {
       seen.add(message)
-      const send = () => void node.rpc('n2', { type: 'tell', message }, { timeoutMs: 300 }).catch(() => {})
+      const send = () => void node.rpc('n2', { type: 'gossip', message }, { timeoutMs: 300 }).catch(() => {})
       send()
       node.after(300, send)
       return { type: 'broadcast_ok' }
     })
-    node.on('tell', ({ message }) => void seen.add(message))
+    node.on('gossip', ({ message }) => void seen.add(message))
     node.on('tree_info', () => ({
       type: 'tree_info_ok',
       neighbors: node.peers,

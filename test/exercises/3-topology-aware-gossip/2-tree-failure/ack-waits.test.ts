@@ -69,12 +69,12 @@ describe('findValueMessages', () => {
   it('finds values in fields and arrays', () => {
     const run = simulate((node, message) => {
       node.send('n2', { type: 'broadcast', message })
-      node.send('n2', { type: 'lists', all: [1, message] })
-      node.send('n2', { type: 'pulse', beat: 7 })
+      node.send('n2', { type: 'batch', messages: [1, message] })
+      node.send('n2', { type: 'heartbeat', sequence: 7 })
     })
     expect(findValueMessages(run, workload).map(({ sent }) => sent.event.body.type)).toEqual([
       'broadcast',
-      'lists',
+      'batch',
     ])
   })
 

@@ -39,20 +39,13 @@ const numberAndString: Scenario = [
   ],
   [crash('n2', 1050)],
 ]
-const scenarios = {
-  inner: childCrash,
-  parent: parentCrash,
-  dying: crashAfterAcking,
-  slow: longPause,
-  returning: restart,
-  twin: numberAndString,
-}
+const scenarios = [childCrash, parentCrash, crashAfterAcking, longPause, restart, numberAndString]
 
 const simulate = (main: ProgramMain, [broadcasts, faults]: Scenario) =>
   simulateTree(main, broadcasts, faults, { until: 6000, size: 9 })
 
 const correctRuns = [solution, waitsForSubtree, heartbeats as ProgramMain].flatMap((program) =>
-  Object.values(scenarios).map((scenario) => simulate(program, scenario)),
+  scenarios.map((scenario) => simulate(program, scenario)),
 )
 
 describe.each<[string, Scenario]>([
@@ -96,9 +89,7 @@ it.each([
 
 describe('a program that tracks one pending value per neighbor', () => {
   it.each(['mixes-up-twins', 'timeout-never-fires'])("isn't misdiagnosed as %s", (slug) => {
-    const runs = Object.values(scenarios).map((scenario) =>
-      simulate(getBuggyProgram('one-wait-per-neighbour'), scenario),
-    )
+    const runs = scenarios.map((scenario) => simulate(getBuggyProgram('one-wait-per-neighbour'), scenario))
     expect(runs.flatMap((run) => findEvidence(slug, run) ?? [])).toEqual([])
   })
 })

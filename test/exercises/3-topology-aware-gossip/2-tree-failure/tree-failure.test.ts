@@ -64,7 +64,7 @@ describe.each<[string, Fault[]]>([
   })
 })
 
-describe('a receipt to a node that had the value first', () => {
+describe("a custom ack to the value's sender", () => {
   it("doesn't count toward the message limit, regardless of its type", () => {
     const sendsReceipts: ProgramMain = (node) => {
       const send: Node['send'] = (dest, body) => {

@@ -15,10 +15,10 @@ const createProgram =
     const seen = new Set<Value>()
     node.on('broadcast', ({ message }) => {
       seen.add(message)
-      for (const peer of node.peers) node.send(peer, { type: 'tell', ...encode(message) })
+      for (const peer of node.peers) node.send(peer, { type: 'gossip', ...encode(message) })
       return { type: 'broadcast_ok' }
     })
-    node.on('tell', (body) => {
+    node.on('gossip', (body) => {
       seen.add(decode(body))
     })
     node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: [], message_count: 0 }))

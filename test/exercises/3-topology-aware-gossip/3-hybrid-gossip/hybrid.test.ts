@@ -46,7 +46,7 @@ describe('findFirstArrivals', () => {
   })
 
   it('classifies other message types as gossip', () => {
-    const others = [...arrivals(createChainProgram({ type: 'told' })).values()].filter(
+    const others = [...arrivals(createChainProgram({ type: 'gossip' })).values()].filter(
       ({ from }) => from !== undefined,
     )
     expect(others.map(({ via }) => via)).toEqual(['gossip', 'gossip', 'gossip'])
@@ -76,15 +76,15 @@ describe('findFirstArrivals', () => {
   it('uses the message that delivered the value, not an earlier announcement', () => {
     const announcesFirst = (node: Node) => {
       createChainProgram({})(node)
-      node.on('soon', () => {})
+      node.on('announce', () => {})
       node.filter(({ src, body }) => {
         if (src.startsWith('c') && body.type === 'broadcast')
-          for (const peer of node.peers) node.send(peer, { type: 'soon', message: body.message })
+          for (const peer of node.peers) node.send(peer, { type: 'announce', message: body.message })
         return true
       })
     }
     const run = simulateHybrid(announcesFirst, 2, [broadcast(100, 'n1', 4242)])
-    expect(run.index.serverMessages[0]?.event.body.type).toBe('soon')
+    expect(run.index.serverMessages[0]?.event.body.type).toBe('announce')
     expect(findFirstArrivals(run).get('n2 4242')).toMatchObject({ via: 'tree', type: 'tree_broadcast' })
   })
 })
@@ -254,8 +254,8 @@ describe('latency and cost checks', () => {
   it("don't count replies", () => {
     const usesRpc = (node: Node) => {
       createChainProgram({})(node)
-      node.on('ask', () => ({ type: 'ask_ok' }))
-      node.every(100, () => void node.rpc(node.peers[0] ?? '', { type: 'ask' }).catch(() => {}))
+      node.on('ping', () => ({ type: 'ping_ok' }))
+      node.every(100, () => void node.rpc(node.peers[0] ?? '', { type: 'ping' }).catch(() => {}))
     }
     const run = simulateHybrid(usesRpc, 2, [broadcast(100, 'n1', 4242)])
     expect(run.index.serverMessages.length).toBeGreaterThan(150)
@@ -265,10 +265,10 @@ describe('latency and cost checks', () => {
   it('measure redundant payload in bytes', () => {
     const eager = (node: Node) => {
       createChainProgram({})(node)
-      node.on('all', () => {})
-      node.after(1000, () => node.send(node.peers[0] ?? '', { type: 'all', messages: ['a letter', 'ü'] }))
+      node.on('sync', () => {})
+      node.after(1000, () => node.send(node.peers[0] ?? '', { type: 'sync', messages: ['abcdefgh', 'ü'] }))
     }
-    const operations = [broadcast(100, 'n1', 'a letter'), broadcast(150, 'n1', 'ü', 'c2')]
+    const operations = [broadcast(100, 'n1', 'abcdefgh'), broadcast(150, 'n1', 'ü', 'c2')]
     // The tree sends 10 + 4 bytes, and then each node resends both values.
     expect(
       expectFailure(checkPayloadBytes(simulateHybrid(eager, 2, operations), workload, 1.2)),

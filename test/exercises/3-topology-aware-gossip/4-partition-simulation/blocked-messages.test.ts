@@ -10,7 +10,7 @@ import {
   bugs,
   createProgram,
   heal,
-  oneBlocksOne,
+  oneWayBlock,
   partition,
   simulate,
   twoGroups,
@@ -21,7 +21,7 @@ const sendsToAll = createProgram(bugs.sendsToAll)
 
 describe('the blocking checks pass', () => {
   it.each([
-    ['one node blocks another', oneBlocksOne],
+    ['one node blocks another', oneWayBlock],
     ['two groups block each other', twoGroups],
   ])('when the program filters both directions and %s', (_name, operations) => {
     const run = simulate(createProgram(), operations)
@@ -48,7 +48,7 @@ describe('the blocking checks pass', () => {
 
 describe('the blocking checks fail', () => {
   it('when a node keeps sending to a blocked peer', () => {
-    expect(expectFailure(checkOutgoingBlocked(simulate(sendsToAll, oneBlocksOne)))).toMatchObject({
+    expect(expectFailure(checkOutgoingBlocked(simulate(sendsToAll, oneWayBlock)))).toMatchObject({
       reason: 'sent-to-blocked-peer',
       steps: [{ at: 1000.2 }, { at: 1000.3, link: { from: 'n1', to: 'n2' } }],
     })
@@ -57,17 +57,17 @@ describe('the blocking checks fail', () => {
   it('when a node replies to a blocked peer', () => {
     const repliesToAll = (node: Node) => {
       createProgram({ accepts: () => true })(node)
-      node.on('ask', () => ({ type: 'ask_ok' }))
-      if (node.id === 'n2') node.after(1100, () => void node.rpc('n1', { type: 'ask' }).catch(() => {}))
+      node.on('ping', () => ({ type: 'ping_ok' }))
+      if (node.id === 'n2') node.after(1100, () => void node.rpc('n1', { type: 'ping' }).catch(() => {}))
     }
-    expect(checkOutgoingBlocked(simulate(repliesToAll, oneBlocksOne))).toMatchObject({
+    expect(checkOutgoingBlocked(simulate(repliesToAll, oneWayBlock))).toMatchObject({
       reason: 'replied-to-blocked-peer',
       steps: [{ node: 'n1' }, { at: 1110, link: { from: 'n2' } }, { link: { from: 'n1', to: 'n2' } }],
     })
   })
 
   it('when a node stores a value from a blocked peer', () => {
-    expect(expectFailure(checkIncomingBlocked(simulate(acceptsAll, oneBlocksOne)))).toMatchObject({
+    expect(expectFailure(checkIncomingBlocked(simulate(acceptsAll, oneWayBlock)))).toMatchObject({
       reason: 'accepted-blocked-message',
       at: 1510,
       value: 1002,

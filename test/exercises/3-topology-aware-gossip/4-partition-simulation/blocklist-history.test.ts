@@ -15,6 +15,13 @@ function blockedAt(run: Run, at: number): { definitely: string[]; possibly: stri
   return { definitely: [...definitely], possibly: [...possibly] }
 }
 
+const createLateAcker = (delayMs: number) => (node: Node) => {
+  createProgram()(node)
+  node.on('partition', (_body, message) => {
+    node.after(delayMs, () => node.reply(message, { type: 'partition_ok' }))
+  })
+}
+
 describe('BlocklistHistory', () => {
   const run = simulate(createProgram(), commands)
 
@@ -33,27 +40,18 @@ describe('BlocklistHistory', () => {
   })
 
   it('allows either list until a command is acked', () => {
-    const acksLate = (node: Node) => {
-      createProgram()(node)
-      node.on('partition', (_body, message) => {
-        node.after(100, () => node.reply(message, { type: 'partition_ok' }))
-      })
-    }
-    const slow = simulate(acksLate, commands.slice(0, 2))
+    const slow = simulate(createLateAcker(100), commands.slice(0, 2))
     expect(blockedAt(slow, 1050)).toEqual({ definitely: [], possibly: ['n2', 'n3'] })
     expect(blockedAt(slow, 1100.1)).toEqual({ definitely: ['n2', 'n3'], possibly: ['n2', 'n3'] })
     expect(blockedAt(slow, 2050)).toEqual({ definitely: ['n3'], possibly: ['n2', 'n3'] })
   })
 
   it('ignores a late ack for a superseded command', () => {
-    const acksLate = (node: Node) => {
-      createProgram()(node)
-      node.on('partition', (_body, message) => {
-        node.after(300, () => node.reply(message, { type: 'partition_ok' }))
-      })
-    }
-    const overtaken = simulate(acksLate, [partition(1000, 'n1', 'n2', 'n3'), partition(1200, 'n1', 'n3')])
-    expect(blockedAt(overtaken, 1400)).toEqual({ definitely: [], possibly: ['n2', 'n3'] })
-    expect(blockedAt(overtaken, 1501)).toEqual({ definitely: ['n3'], possibly: ['n3'] })
+    const run = simulate(createLateAcker(300), [
+      partition(1000, 'n1', 'n2', 'n3'),
+      partition(1200, 'n1', 'n3'),
+    ])
+    expect(blockedAt(run, 1400)).toEqual({ definitely: [], possibly: ['n2', 'n3'] })
+    expect(blockedAt(run, 1501)).toEqual({ definitely: ['n3'], possibly: ['n3'] })
   })
 })

@@ -3,14 +3,14 @@ import { checkDropCount } from '../../../../exercises/3-topology-aware-gossip/4-
 import {
   bugs,
   createProgram,
-  oneBlocksOne,
+  oneWayBlock,
   type ProgramOverrides,
   sendUnlessBlocked,
   simulate,
   status,
 } from './fixtures.ts'
 
-const check = (overrides: ProgramOverrides, operations = oneBlocksOne) =>
+const check = (overrides: ProgramOverrides, operations = oneWayBlock) =>
   checkDropCount(simulate(createProgram(overrides), operations, { nodes: ['n1', 'n2', 'n3', 'n4'] }))
 
 describe('checkDropCount accepts', () => {

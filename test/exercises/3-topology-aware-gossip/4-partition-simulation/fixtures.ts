@@ -125,7 +125,7 @@ export function simulate(
 }
 
 /** n1 blocks n2, but not vice versa. Each receives one broadcast during the block. */
-export const oneBlocksOne: PlannedOperation[] = [
+export const oneWayBlock: PlannedOperation[] = [
   status(1000.1, 'n1'),
   partition(1000.2, 'n1', 'n2'),
   status(1000.3, 'n1'),

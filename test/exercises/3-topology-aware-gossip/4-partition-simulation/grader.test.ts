@@ -14,14 +14,14 @@ import { buildScenarioPlan, testScenarios } from '../../../support/task-grading.
 import { createProgram } from './fixtures.ts'
 
 /** Correct but slow: gossips round-robin, reaching all four peers in 2.8 s. */
-const slow = (node: Node) => {
+const roundRobinProgram = (node: Node) => {
   createProgram({
     skipsGossip: () => true,
     setup(state) {
-      let turn = 0
+      let round = 0
       node.on('topology', () => ({ type: 'topology_ok' }))
       node.every(700, () => {
-        const peer = node.peers[turn++ % node.peers.length]
+        const peer = node.peers[round++ % node.peers.length]
         if (peer === undefined) return
         if (state.blocked.has(peer)) state.dropped++
         else node.send(peer, { type: 'state', messages: [...state.seen] })
@@ -30,26 +30,28 @@ const slow = (node: Node) => {
   })(node)
 }
 
-const quick = (node: Node) => {
+const eagerProgram = (node: Node) => {
   createProgram({ setup: () => node.on('topology', () => ({ type: 'topology_ok' })) })(node)
 }
 
 testScenarios(
   grader,
   {
-    'a program that sends to all peers immediately': quick,
-    'a program that gossips to one peer every 700 ms': slow,
+    'a program that sends to all peers immediately': eagerProgram,
+    'a program that gossips to one peer every 700 ms': roundRobinProgram,
   },
   { seeds: [1, 2] },
 )
 
 it('the slow-link scenario starts a block while a message is in flight', () => {
-  const blockedArrivals = findBlockedArrivals(simulateProgram(quick, buildScenarioPlan(grader, 'under-way')))
+  const blockedArrivals = findBlockedArrivals(
+    simulateProgram(eagerProgram, buildScenarioPlan(grader, 'under-way')),
+  )
   expect(blockedArrivals.some(({ sent, command }) => sent.event.id < command.arrivalId)).toBe(true)
 })
 
 it('one-blocks-one has an interval in which suppressed sends can be inferred', () => {
-  const run = simulateProgram(quick, buildScenarioPlan(grader, 'one-blocks-one'))
+  const run = simulateProgram(eagerProgram, buildScenarioPlan(grader, 'one-blocks-one'))
   const suppressed = findStatusIntervals(run).flatMap(
     (interval) => inferSuppressedSends(run, new BlocklistHistory(run), interval) ?? [],
   )
@@ -57,7 +59,7 @@ it('one-blocks-one has an interval in which suppressed sends can be inferred', (
 })
 
 it.each(['two-groups', 'replaced'])('%s gives each group time to converge', (name) => {
-  const groups = findGroups(simulateProgram(quick, buildScenarioPlan(grader, name))).filter(
+  const groups = findGroups(simulateProgram(eagerProgram, buildScenarioPlan(grader, name))).filter(
     ({ isWholeCluster, from, to }) => !isWholeCluster && to - from > convergenceMs,
   )
   expect(groups.map(({ nodes }) => nodes.length).sort()).toEqual([2, 3])

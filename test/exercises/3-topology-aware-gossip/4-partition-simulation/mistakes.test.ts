@@ -10,7 +10,7 @@ import {
   bugs,
   createProgram,
   heal,
-  oneBlocksOne,
+  oneWayBlock,
   type ProgramOverrides,
   partition,
   simulate,
@@ -49,13 +49,13 @@ const sendsOnce = (node: Node) => {
 }
 
 /** Asks each blocked peer to block it in return. */
-const mutual = createProgram({
+const blocksMutually = createProgram({
   onPartition(state, blocked) {
     state.blocked = new Set(blocked)
-    for (const peer of blocked) state.node.send(peer, { type: 'me_too' })
+    for (const peer of blocked) state.node.send(peer, { type: 'block_me' })
   },
   setup(state) {
-    state.node.on('me_too', (_body, { src }) => void state.blocked.add(src))
+    state.node.on('block_me', (_body, { src }) => void state.blocked.add(src))
   },
 })
 
@@ -80,20 +80,21 @@ const simulateBug = (bug: ProgramOverrides, operations = isolatedNode) =>
 
 /** A run that exhibits each mistake. */
 const runs: { [slug: string]: () => Run } = {
-  'tells-the-others': () => simulate(mutual, [partition(1000, 'n1', 'n2'), status(1500, 'n2')], fourNodes),
+  'tells-the-others': () =>
+    simulate(blocksMutually, [partition(1000, 'n1', 'n2'), status(1500, 'n2')], fourNodes),
   'blocks-clients': () =>
     simulateBug(rejectsClients, [status(500, 'n1'), partition(1000, 'n1', 'n2'), status(1500, 'n1')]),
   'adds-instead-of-replaces': () => simulateBug(accumulatesLists, changingLists.slice(0, 4)),
   'empty-list-ignored': () => simulateBug(ignoresEmptyList, changingLists),
-  'drop-count-reset-by-heal': () => simulateBug(bugs.resetsCount, oneBlocksOne),
+  'drop-count-reset-by-heal': () => simulateBug(bugs.resetsCount, oneWayBlock),
   'blocks-outgoing-only': () => simulateBug(bugs.acceptsAll),
   'blocks-incoming-only': () => simulateBug(bugs.sendsToAll),
   'blocks-nothing': () => simulateBug({ ...bugs.acceptsAll, ...bugs.sendsToAll }),
   'kept-for-later': () => simulateBug(bugs.buffersUntilHeal),
-  'counts-sends-twice': () => simulateBug(bugs.countsSendsTwice, oneBlocksOne),
+  'counts-sends-twice': () => simulateBug(bugs.countsSendsTwice, oneWayBlock),
   // The extra status interval falls between gossip rounds, so it contains only n2's incoming message.
   'counts-sends-only': () =>
-    simulateBug(bugs.countsSendsOnly, [...oneBlocksOne, status(1500.1, 'n1'), status(1511, 'n1')]),
+    simulateBug(bugs.countsSendsOnly, [...oneWayBlock, status(1500.1, 'n1'), status(1511, 'n1')]),
   'idle-in-partition': () =>
     simulate(createProgram({ skipsGossip: ({ blocked }) => blocked.size > 0 }), twoGroups),
   'no-merge-after-heal': () =>
@@ -106,7 +107,7 @@ describe.each(grader.mistakes.map(({ slug }) => slug))('%s', (slug) => {
     expect(evidence !== undefined).toBe(slug === other)
   })
 
-  it.each([oneBlocksOne, twoGroups, changingLists, isolatedNode])(
+  it.each([oneWayBlock, twoGroups, changingLists, isolatedNode])(
     "isn't detected in a correct program",
     (...operations) => {
       const run = simulate(createProgram(), operations, fourNodes)
@@ -139,7 +140,7 @@ describe('a program that resends old values once, on heal', () => {
 it.each([
   ['empty-list-ignored', 'n4'],
   ['adds-instead-of-replaces', 'n3'],
-  ['tells-the-others', 'me_too'],
+  ['tells-the-others', 'block_me'],
   ['kept-for-later', '4711'],
 ])('the evidence for %s cites %s from the run', (slug, detail) => {
   expect(findEvidence(slug, (runs[slug] as () => Run)())).toContain(detail)

@@ -5,7 +5,7 @@ import {
 } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/reachable-groups.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { workload } from '../../../support/run.ts'
-import { createProgram, oneBlocksOne, type ProgramOverrides, simulate, twoGroups } from './fixtures.ts'
+import { createProgram, oneWayBlock, type ProgramOverrides, simulate, twoGroups } from './fixtures.ts'
 
 const check = (overrides: ProgramOverrides, scope: 'partitions' | 'cluster') =>
   checkGroupConvergence(simulate(createProgram(overrides), twoGroups), workload, 3000, scope)
@@ -25,7 +25,7 @@ describe('findGroups', () => {
   })
 
   it('finds no group when one node blocks another and both can reach a third', () => {
-    const during = findGroups(simulate(createProgram(), oneBlocksOne)).filter(
+    const during = findGroups(simulate(createProgram(), oneWayBlock)).filter(
       ({ from }) => from > 1000 && from < 3000,
     )
     expect(during).toEqual([])

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
-import { noRetransmission as tellsOnceMistake } from '../../../../exercises/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
+import { noRetransmission as sendsOnceMistake } from '../../../../exercises/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
 import { laws } from '../../../../exercises/4-epidemic-crdts/1-gset/scenarios/histories.ts'
 import { findMergeViolation } from '../../../../lib/grading/checks/values/merge-laws.ts'
 import { convergeWithinMs, replicaLossRate } from '../../../../lib/grading/scenarios/replicas.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { solveInfectForever } from '../../../../lib/theory/infect-forever.ts'
-import tellsOnce from '../../../../solutions/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
+import sendsOnce from '../../../../solutions/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/1-gset/solution.ts'
 import eagerPush from '../../../../solutions/4-epidemic-crdts/1-gset/variants/news-and-digests.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
@@ -33,7 +33,7 @@ const createCappedSet =
     node.on('read', () => ({ type: 'read_ok', elements: [...stored] }))
   }
 
-describe('the "orders" scenario', () => {
+describe('the merge order scenario', () => {
   it('covers all 24 orders, with and without a duplicate', () => {
     const plan = buildScenarioPlan(grader, 'orders')
     const histories = plan.nodes.map((node) =>
@@ -55,7 +55,7 @@ describe('the "orders" scenario', () => {
   })
 })
 
-it('copies every element to the target replicas in "handed-on"', () => {
+it('copies every element to the target replicas in the state transfer scenario', () => {
   const { index, trace } = simulateProgram(solution, buildScenarioPlan(grader, 'handed-on'))
   const targets = trace.plan.nodes.slice(6)
   const sizes = targets.map(
@@ -67,7 +67,7 @@ it('copies every element to the target replicas in "handed-on"', () => {
 })
 
 it('catches missing retransmission when no writes follow a partition', () => {
-  expect(findFailedChecks(grader, simulateProgram(tellsOnce, buildScenarioPlan(grader, 'halves')))).toEqual([
+  expect(findFailedChecks(grader, simulateProgram(sendsOnce, buildScenarioPlan(grader, 'halves')))).toEqual([
     'equal',
   ])
 })
@@ -123,10 +123,10 @@ describe.each([1, 2, 3])('with seed %i', (seed) => {
 
 it('diagnoses missing retransmission only if a message was dropped', () => {
   expect(
-    tellsOnceMistake.evidence(simulateProgram(tellsOnce, buildScenarioPlan(grader, 'halves'))),
+    sendsOnceMistake.evidence(simulateProgram(sendsOnce, buildScenarioPlan(grader, 'halves'))),
   ).toBeDefined()
   expect(
-    tellsOnceMistake.evidence(
+    sendsOnceMistake.evidence(
       simulateProgram(createAckingSet('all elements'), buildScenarioPlan(grader, 'busy')),
     ),
   ).toBeUndefined()

@@ -16,12 +16,12 @@ const evidence = createEvidenceFinder(grader)
 
 /** Overrides for injecting bugs. By default, the set merges correctly and doesn't gossip. */
 type SetOptions = {
-  merges?: (mine: Value[], theirs: Value[]) => Value[]
-  counts?: (before: Value[], theirs: Value[], after: Value[]) => number
+  merges?: (local: Value[], remote: Value[]) => Value[]
+  counts?: (before: Value[], remote: Value[], after: Value[]) => number
   gossips?: (stored: Value[], added: Value[]) => Value[]
 }
 
-const union = (mine: Value[], theirs: Value[]) => [...new Set([...mine, ...theirs])]
+const union = (local: Value[], remote: Value[]) => [...new Set([...local, ...remote])]
 
 function createGSet({ merges = union, counts, gossips }: SetOptions = {}) {
   return (node: Node) => {
@@ -85,7 +85,7 @@ describe('merges', () => {
   })
 
   it('must be visible once acknowledged', () => {
-    const run = simulate({ merges: (mine) => mine })
+    const run = simulate({ merges: (local) => local })
     expect(checkAckedWritesVisible(run, workload)).toMatchObject({
       reason: 'acked-write-not-visible',
       at: 20,
@@ -102,11 +102,11 @@ describe('new_count', () => {
   })
 
   it.each<[string, Required<SetOptions>['counts']]>([
-    ['the array length', (_, theirs) => theirs.length],
-    ['the number of distinct elements', (_, theirs) => new Set(theirs).size],
-    ['the set size', (_before, _theirs, after) => after.length],
+    ['the array length', (_, remote) => remote.length],
+    ['the number of distinct elements', (_, remote) => new Set(remote).size],
+    ['the set size', (_before, _remote, after) => after.length],
     ['always zero', () => 0],
-    ['inflated by duplicates', (before, theirs) => theirs.filter((value) => !before.includes(value)).length],
+    ['inflated by duplicates', (before, remote) => remote.filter((value) => !before.includes(value)).length],
   ])('fails with a diagnosis when it is %s', (_, counts) => {
     // The diagnosis needs two wrong replies, so add a second merge with a duplicate.
     const run = simulate({ counts }, [...defaultOperations, merge(50, 'u', 'u', 'x')])
@@ -138,21 +138,21 @@ describe('mistake detection', () => {
   it.each<[string, SetOptions, string[]]>([
     ['a correct union', {}, []],
     ['a correct union with gossip', { gossips: (stored) => stored }, []],
-    ['a list', { merges: (mine, theirs) => [...mine, ...theirs] }, ['list-not-set', 'new-count-off']],
-    ['a replacement', { merges: (_, theirs) => [...new Set(theirs)] }, ['replaces-on-merge']],
+    ['a list', { merges: (local, remote) => [...local, ...remote] }, ['list-not-set', 'new-count-off']],
+    ['a replacement', { merges: (_, remote) => [...new Set(remote)] }, ['replaces-on-merge']],
     [
       'a truthiness filter',
-      { merges: (mine, theirs) => union(mine, theirs.filter(Boolean)) },
+      { merges: (local, remote) => union(local, remote.filter(Boolean)) },
       ['loses-falsy-elements'],
     ],
     ['gossip that omits merged elements', { gossips: (_, added) => added }, ['merge-not-gossiped']],
-    ['a merge that does nothing', { merges: (mine) => mine }, []],
+    ['a merge that does nothing', { merges: (local) => local }, []],
   ])('classifies %s', (_, options, slugs) => {
     expect(diagnose(options)).toEqual(slugs)
   })
 
   it('detects an intersection only if the sets overlap', () => {
-    const intersection = (mine: Value[], theirs: Value[]) => mine.filter((value) => theirs.includes(value))
+    const intersection = (local: Value[], remote: Value[]) => local.filter((value) => remote.includes(value))
     const overlapping = [add(10, 'x'), add(20, 'y'), merge(30, 'y', 'z')]
     expect(diagnose({ merges: intersection }, overlapping)).toEqual(['intersection'])
     expect(diagnose({ merges: intersection }, defaultOperations.slice(0, 1))).toEqual([])

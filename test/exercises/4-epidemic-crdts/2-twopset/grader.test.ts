@@ -26,7 +26,7 @@ const stringKeyedSet: ProgramMain = (node: Node) => {
     return { type: 'add_ok' }
   })
   node.on('remove', ({ element }) => {
-    if (!getElements().map(String).includes(String(element))) throw node.error(20, 'no')
+    if (!getElements().map(String).includes(String(element))) throw node.error(20)
     removed.add(String(element))
     return { type: 'remove_ok' }
   })

@@ -35,7 +35,7 @@ export function createTwoPhaseSet(options: SetOptions = {}): ProgramMain {
       const isPresent =
         rejectRemove === 'if never added' ? added.has(element) : getElements().includes(element)
       if (rejectRemove === 'after tombstoning') remove(element)
-      if ((!isPresent && rejectRemove !== 'never') || rejectRemove === 'always') throw node.error(20, 'no')
+      if ((!isPresent && rejectRemove !== 'never') || rejectRemove === 'always') throw node.error(20)
       if (isPresent && hardDelete) added.delete(element)
       else if (isPresent) remove(element)
       return { type: 'remove_ok' }

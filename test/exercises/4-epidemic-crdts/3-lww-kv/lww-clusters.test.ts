@@ -127,7 +127,7 @@ describe('checkConvergence', () => {
       everyMs: Number.POSITIVE_INFINITY,
       onClientUpdate: (node, entries) => {
         const selected = Object.fromEntries([...entries].filter(([key]) => key === 'x'))
-        if (Object.keys(selected).length > 0) node.send('n2', { type: 'tell', entries: selected })
+        if (Object.keys(selected).length > 0) node.send('n2', { type: 'gossip', entries: selected })
       },
     }
     const writes = [write(50, 'n1', 1001, 'y'), write(300, 'n1', 1002, 'x')]
@@ -141,7 +141,7 @@ describe('checkConvergence', () => {
     const overrides: LwwStoreOverrides = {
       everyMs: Number.POSITIVE_INFINITY,
       onClientUpdate: (node, entries) =>
-        node.send('n2', { type: 'tell', entries: Object.fromEntries(entries) }),
+        node.send('n2', { type: 'gossip', entries: Object.fromEntries(entries) }),
     }
     const run = runLwwStore(overrides, [write(50, 'n1', 1001)], { loss: 1 })
     const { steps } = expectFailure(checkConvergence(run, 5000))
@@ -153,7 +153,7 @@ describe('checkConvergence', () => {
     expect(checkConvergence(run, 5000)).toMatchObject({ expected: { value: 1002 }, actual: { value: 1001 } })
   })
 
-  it('is idle if the run ends before the deadline', () => {
+  it('is skipped if the run ends before the deadline', () => {
     expect(checkConvergence(runLwwStore({}, [write(50, 'n1', 1)], { until: 4000 }), 5000).kind).toBe(
       'skipped',
     )

@@ -247,12 +247,19 @@ describe('replication mistakes', () => {
 
   it('detects a dropped write that is never resent', () => {
     const faults = [
-      { kind: 'partition' as const, name: 'cut', from: 0, to: 500, links: partitionBetween(['n1'], ['n2']) },
+      {
+        kind: 'partition' as const,
+        name: 'halves',
+        from: 0,
+        to: 500,
+        links: partitionBetween(['n1'], ['n2']),
+      },
     ]
     const sendsOnce: LwwStoreOverrides = {
       everyMs: Number.POSITIVE_INFINITY,
       onClientUpdate: (node, entries) => {
-        for (const peer of node.peers) node.send(peer, { type: 'tell', entries: Object.fromEntries(entries) })
+        for (const peer of node.peers)
+          node.send(peer, { type: 'gossip', entries: Object.fromEntries(entries) })
       },
     }
     expect(findEvidence('sent-once', runLwwStore(sendsOnce, operations(), { faults }))).toBeDefined()

@@ -204,7 +204,7 @@ describe('checkConvergence', () => {
     expect(finding.steps).toContainEqual(expect.objectContaining({ kind: 'missing', node: 'n1' }))
   })
 
-  it('is idle if every read precedes the deadline', () => {
+  it('is skipped if every read precedes the deadline', () => {
     expect(checkConvergence(runRace(correctStore), 5500).kind).toBe('skipped')
   })
 })

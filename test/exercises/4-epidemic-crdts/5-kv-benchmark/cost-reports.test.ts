@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { checkCostReports } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/cost-reports.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
 import { detectDivisionByZero } from '../../../../lib/grading/checks/mistakes/division-by-zero.ts'
-import leavesOutSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/leaves-out-a-kind.ts'
+import omitsSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/leaves-out-a-kind.ts'
 import {
   buildStorePlan,
   createKvStore,
@@ -113,7 +113,7 @@ describe('counting mistakes', () => {
 
   it('distinguishes an uncounted message type from a constant ratio', () => {
     const diagnose = (name: string) => {
-      const run = simulateProgram(leavesOutSummaries, buildScenarioPlan(grader, name))
+      const run = simulateProgram(omitsSummaries, buildScenarioPlan(grader, name))
       return ['leaves-out-a-kind', 'constant-report'].map((slug) => findEvidence(slug, run))
     }
     expect(diagnose('replicas-5')).toEqual([undefined, undefined])

@@ -130,7 +130,7 @@ describe('keys-in-an-object', () => {
       node.on('bench_write', ({ key, value }) => {
         const entries: { [key: string]: unknown } = {}
         entries[key] = value
-        node.send('n2', { type: 'tell', entries })
+        node.send('n2', { type: 'gossip', entries })
         return { type: 'bench_write_ok', write_id: 1 }
       })
     }

@@ -34,7 +34,7 @@ describe('checkConvergence', () => {
     })
   })
 
-  it('is idle without writes, or if the run is too short', () => {
+  it('is skipped without writes, or if the run is too short', () => {
     expect(checkConvergence(runStore({}, [readKey(100, 'n1', 'x')]), 5000).kind).toBe('skipped')
     expect(checkConvergence(runStore({}, twoWrites, { until: 3000 }), 5000).kind).toBe('skipped')
   })

@@ -10,24 +10,24 @@ import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../su
 const alive = (node: string) => ({ node, state: 'alive', incarnation: 0 })
 type Entry = ReturnType<typeof alive>
 
-/** A node that sends nothing and reports `list` as its members. The timer makes the observer read it every second. */
-const createProgram = (list: (all: Entry[], at: number) => Entry[]) => (node: Node) => {
+/** A node that sends nothing and reports `listMembers()`. Its no-op timer makes the simulator sample it every second. */
+const createProgram = (listMembers: (members: Entry[], at: number) => Entry[]) => (node: Node) => {
   node.every(1000, () => {})
   const start = node.now()
   node.on('members', () => ({
     type: 'members_ok',
-    members: list(node.nodeIds.map(alive), node.now() - start),
+    members: listMembers(node.nodeIds.map(alive), node.now() - start),
   }))
 }
 
-it.each<[string, string | undefined, (all: Entry[]) => Entry[]]>([
-  ['initial-member-missing', 'n1', (all) => all.slice(1)],
-  ['duplicate-member', 'n1', (all) => [...all, alive('n1')]],
-  ['duplicate-member', 'n2', (all) => [...all, { ...alive('n2'), state: 'suspect' }]],
-  ['invalid-member-state', undefined, (all) => all.map((entry) => ({ ...entry, state: 'dead' }))],
-])('rejects a malformed list with %s', (reason, member, list) => {
+it.each<[string, string | undefined, (members: Entry[]) => Entry[]]>([
+  ['initial-member-missing', 'n1', (members) => members.slice(1)],
+  ['duplicate-member', 'n1', (members) => [...members, alive('n1')]],
+  ['duplicate-member', 'n2', (members) => [...members, { ...alive('n2'), state: 'suspect' }]],
+  ['invalid-member-state', undefined, (members) => members.map((entry) => ({ ...entry, state: 'dead' }))],
+])('rejects a malformed list with %s', (reason, member, listMembers) => {
   const finding = expectFailure(
-    checkMembershipLists(runPlan(createProgram(list), buildScenarioPlan(grader, 'join'))),
+    checkMembershipLists(runPlan(createProgram(listMembers), buildScenarioPlan(grader, 'join'))),
   )
   expect([finding.reason, finding.value]).toEqual([reason, member])
 })
@@ -39,7 +39,7 @@ it.each<[string, (at: number) => boolean, string[]]>([
   ['and listed again', (at) => at >= 14_000 && at < 36_000, ['dropped', 'together']],
 ])('grades a crashed node that is dropped %s, without a diagnosis', (_, isDropped, failed) => {
   const run = runPlan(
-    createProgram((all, at) => all.slice(isDropped(at) ? 1 : 0)),
+    createProgram((members, at) => members.slice(isDropped(at) ? 1 : 0)),
     {
       ...buildScenarioPlan(grader, 'lossy'),
       faults: [{ kind: 'crash', node: 'n1', at: 2000 }],

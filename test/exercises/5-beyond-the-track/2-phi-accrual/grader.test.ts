@@ -29,11 +29,11 @@ function runWith(entry: EntryFactory) {
 const run = runWith((startedAt, now) => [startedAt, now])
 
 it.each([
-  ['with four gaps', 5510, 0],
-  ['with five gaps', 6510, 0.217],
+  ['from four inter-arrival times', 5510, 0],
+  ['from five inter-arrival times', 6510, 0.217],
   ['after 18.5 s of silence', 28_510, 8.034],
   ['in a new generation', 31_510, 0],
-  ['excluding the outage from the gaps', 36_510, 0.217],
+  ['without counting the outage as an inter-arrival time', 36_510, 0.217],
 ])('computes φ %s', (_, time, phi) => {
   const reading = replayReference(run).readings.find(
     ({ node, peer, at }) => node === 'n1' && peer === 'n2' && at === time,

@@ -17,9 +17,7 @@ const linePlan: Partial<Plan> = {
 describe('checkNoEchoes passes', () => {
   it('when nodes skip the sender', () => {
     expect(checkNoEchoes(simulateProgram(createForwardingProgram(allNeighbors), linePlan), workload)).toEqual(
-      {
-        kind: 'holds',
-      },
+      { kind: 'holds' },
     )
   })
 
@@ -84,7 +82,7 @@ describe('checkNoEchoes fails', () => {
     const main = (node: Node) => {
       createForwardingProgram(allNeighbors)(node)
       node.on('broadcast', ({ message }, { src }) => {
-        node.send(src === 'c1' ? 'n2' : src, { type: src === 'c1' ? 'broadcast' : 'got', message })
+        node.send(src === 'c1' ? 'n2' : src, { type: src === 'c1' ? 'broadcast' : 'ack', message })
         return { type: 'broadcast_ok' }
       })
     }
@@ -94,14 +92,14 @@ describe('checkNoEchoes fails', () => {
 
   it("without that hint when the echo's message type also spreads values", () => {
     const viaRoot = (node: Node) => {
-      const seen = installBroadcastHandlers(node, (v) =>
-        node.send(node.id === 'n1' ? 'n2' : 'n1', { type: 'climb', v }),
+      const seen = installBroadcastHandlers(node, (value) =>
+        node.send(node.id === 'n1' ? 'n2' : 'n1', { type: 'up', value }),
       )
-      node.on('climb', ({ v }) => {
-        seen.add(v)
-        for (const child of ['n2', 'n3']) node.send(child, { type: 'down', v })
+      node.on('up', ({ value }) => {
+        seen.add(value)
+        for (const child of ['n2', 'n3']) node.send(child, { type: 'down', value })
       })
-      node.on('down', ({ v }) => void seen.add(v))
+      node.on('down', ({ value }) => void seen.add(value))
     }
     const topology = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] }
     const run = simulateProgram(viaRoot, { topology, operations: [broadcast(100, 'n2', 4242)], until: 2000 })

@@ -142,12 +142,12 @@ describe('checkReplies fails', () => {
 
 it('explains a missing reply with both the wait chain and a logged error', () => {
   const main = (node: Node) => {
-    node.on('help', () =>
-      node.id === 'n2' ? node.rpc('n1', { type: 'help' }, { timeoutMs: 60_000 }) : new Promise(() => {}),
+    node.on('lookup', () =>
+      node.id === 'n2' ? node.rpc('n1', { type: 'lookup' }, { timeoutMs: 60_000 }) : new Promise(() => {}),
     )
     handleReads(() => {
-      node.log('TypeError: no luck')
-      return node.rpc('n2', { type: 'help' }, { timeoutMs: 60_000 })
+      node.log('TypeError: oops')
+      return node.rpc('n2', { type: 'lookup' }, { timeoutMs: 60_000 })
     })(node)
   }
   expect(expectFailure(check(main)).steps.slice(1)).toMatchObject([

@@ -51,7 +51,7 @@ describe('findGossipRounds', () => {
   it('ignores messages sent only back to the sender', () => {
     const main = (node: Node) => {
       gossipTo(['n2', 'n3'])(node)
-      node.on('gossip', (_body, { src }) => node.send(src, { type: 'thanks' }))
+      node.on('gossip', (_body, { src }) => node.send(src, { type: 'ack' }))
     }
     expect(getRoundPeers(main)).toEqual([['n2', 'n3']])
   })
@@ -137,7 +137,7 @@ describe('the check for a fanout of 2 or 3', () => {
     const main = (node: Node) => {
       gossipTo(['n2', 'n3'])(node)
       node.on('gossip', () => {
-        if (node.id === 'n2') for (const id of ['n1', 'n3', 'n4', 'n5']) node.send(id, { type: 'more' })
+        if (node.id === 'n2') for (const id of ['n1', 'n3', 'n4', 'n5']) node.send(id, { type: 'relay' })
       })
     }
     expect(checkFanoutOf(main)).toEqual({ kind: 'holds' })

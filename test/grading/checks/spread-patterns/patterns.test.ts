@@ -105,20 +105,20 @@ describe('findStallPattern', () => {
     const main = (node: Node) => {
       const seen = installHandlers(node)
       const newest = () => Math.max(0, ...([...seen] as number[]))
-      node.on('newer', ({ than }) => ({
-        type: 'newer_ok',
-        values: [...seen].filter((value) => value > than),
+      node.on('pull', ({ after }) => ({
+        type: 'pull_ok',
+        values: [...seen].filter((value) => value > after),
       }))
       node.filter(({ body }) => {
-        for (const value of body.type === 'newer_ok' ? body.values : []) seen.add(value)
+        for (const value of body.type === 'pull_ok' ? body.values : []) seen.add(value)
         return true
       })
-      if (node.id === 'n2') node.every(100, () => void node.rpc('n1', { type: 'newer', than: newest() }))
+      if (node.id === 'n2') node.every(100, () => void node.rpc('n1', { type: 'pull', after: newest() }))
     }
     expect(findPattern(main, { 5: 110, 3: 350 }, { until: 1000 })).toMatchObject({
       kind: 'failed-pull',
       times: 6,
-      requestBody: { than: 5 },
+      requestBody: { after: 5 },
       replyBody: { values: [] },
     })
   })

@@ -11,11 +11,11 @@ describe('findPayloadValues', () => {
   it.each([
     ['finds a value in any field', { type: 'x', value: 1234 }, [1234]],
     ['distinguishes numbers from strings', { type: 'x', value: '1234' }, ['1234']],
-    ['deduplicates array items', { type: 'x', all: [1234, 5678, 5678] }, [1234, 5678]],
-    ['finds nested values', { type: 'x', all: [{ v: 1234 }, { v: '1234' }] }, [1234, '1234']],
+    ['deduplicates array items', { type: 'x', values: [1234, 5678, 5678] }, [1234, 5678]],
+    ['finds nested values', { type: 'x', values: [{ v: 1234 }, { v: '1234' }] }, [1234, '1234']],
     ['ignores headers', { type: '1234', msg_id: 1234, in_reply_to: 5678 }, []],
     ['ignores substrings', { type: 'x', value: '1234!' }, []],
-    ['prefers an array to a scalar field', { type: 'x', all: [1234], id: 5678 }, [1234]],
+    ['prefers an array to a scalar field', { type: 'x', values: [1234], id: 5678 }, [1234]],
     ['finds nothing when two scalar fields match', { type: 'x', value: 1234, id: 5678 }, []],
   ])('%s', (_, body, expected) => {
     expect(findPayloadValues(body, values)).toEqual(expected)

@@ -153,8 +153,8 @@ describe('shrinking', () => {
     'reduces a violation by %s to at most two replicas and four updates',
     async (_, main) => {
       const sandbox = createInProcessSandbox({
-        broken: main,
-        right: correctReplicas['a union'] as ProgramMain,
+        buggy: main,
+        correct: correctReplicas['a union'] as ProgramMain,
       })
       const failingRun = {
         run: runIsolated(main, allHistories(fourUpdates)),
@@ -165,8 +165,8 @@ describe('shrinking', () => {
         check,
         failingRun,
         sandbox,
-        program: createFakeBundle('broken'),
-        reference: createFakeBundle('right'),
+        program: createFakeBundle('buggy'),
+        reference: createFakeBundle('correct'),
         onShrink() {},
       })
       const { nodes, operations } = shrunk.run.trace.plan

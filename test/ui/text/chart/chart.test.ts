@@ -8,7 +8,7 @@ import { createRunChart } from '../../../../lib/ui/text/chart/chart.ts'
 import type { RunChart } from '../../../../lib/ui/text/chart/run-chart.ts'
 import { buildNetworkView } from '../../../../lib/ui/text/network/network.ts'
 import roundRobin from '../../../../solutions/5-beyond-the-track/1-swim/variants/round-robin.ts'
-import sharesStay from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/shares-stay.ts'
+import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/shares-stay.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 import { plainStyle } from '../style.ts'
@@ -18,35 +18,35 @@ const buildChart = (...run: Parameters<typeof runPlan>) =>
 const render = (chart: RunChart, { at = 1e6, width = 80, height = 14 } = {}) =>
   chart.render(at, 'n1', { ...plainStyle(width), height })
 
-const members = buildChart(roundRobin, { ...buildScenarioPlan(swim, 'stall'), until: 15_000 })
+const membershipChart = buildChart(roundRobin, { ...buildScenarioPlan(swim, 'stall'), until: 15_000 })
 const oversold = buildChart(mergedSet, { ...buildScenarioPlan(seats, 'cut'), until: 9000 })
-const levels = buildChart(
+const phiChart = buildChart(
   (node: Node) => {
     node.on('suspicion', () => ({ type: 'suspicion_ok', phi: { n3: node.id === 'n1' ? 9 : 2 } }))
   },
   buildScenarioPlan(phi, 'far'),
 )
 
-it('shows a stall, the suspicion and its refutation', () => {
-  const [subjectRow, ...others] = render(members)
+it('shows a paused member being suspected and refuting the suspicion', () => {
+  const [subjectRow, ...others] = render(membershipChart)
   expect(subjectRow).toMatch(/ ─+‖+1─+$/)
   expect(others.join('\n')).toMatch(/─░+1─/)
-  expect(members.summary(15_000, 'n1')).toMatch(/: 11 alive$/)
+  expect(membershipChart.summary(15_000, 'n1')).toMatch(/: 11 alive$/)
 })
 
 it('draws only up to the current time', () => {
-  expect(render(members, { at: 4000 })[0]).toMatch(/ ─+‖+$/)
+  expect(render(membershipChart, { at: 4000 })[0]).toMatch(/ ─+‖+$/)
 })
 
-it('draws above the limit only if too many were sold', () => {
+it('draws above the limit only if seats are oversold', () => {
   const above = (chart: RunChart) => render(chart).join('\n').split('52 │')[0]
   expect(above(oversold)).toContain('█')
-  expect(above(buildChart(sharesStay, buildScenarioPlan(seats, 'cut')))).toMatch(/^[\s│]+$/)
+  expect(above(buildChart(fixedShares, buildScenarioPlan(seats, 'cut')))).toMatch(/^[\s│]+$/)
 })
 
 it('plots two nodes side by side against the thresholds', () => {
-  expect(render(levels).join('\n')).toMatch(/^8 │.█+ {2}8 │╌+$/m)
-  expect(levels.summary(5000, 'n1')).toBe('phi of n3: 9 on n1, 2 on n2')
+  expect(render(phiChart).join('\n')).toMatch(/^8 │.█+ {2}8 │╌+$/m)
+  expect(phiChart.summary(5000, 'n1')).toBe('phi of n3: 9 on n1, 2 on n2')
 })
 
 it.each([
@@ -55,7 +55,7 @@ it.each([
   [57, 6],
   [120, 30],
 ])('stays within %i columns and %i lines', (width, height) => {
-  for (const chart of [members, oversold, levels]) {
+  for (const chart of [membershipChart, oversold, phiChart]) {
     const lines = render(chart, { width, height })
     expect(lines.length).toBeLessThanOrEqual(height)
     expect(lines.filter(({ length }) => length > width)).toEqual([])

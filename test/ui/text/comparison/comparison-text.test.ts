@@ -10,30 +10,30 @@ const messages = {
   winnerLabel: 'fewest messages',
 } as const
 const convergence = {
-  id: 'equal',
-  heading: 'equal again',
+  id: 'convergence',
+  heading: 'convergence',
   unit: 'ms',
-  winnerLabel: 'soonest equal again',
+  winnerLabel: 'fastest convergence',
 } as const
 
 const result: ComparisonResult = {
-  slug: 'cards',
-  title: 'Postcards and letters',
-  question: 'Which of them gets there sooner, and what does it cost to send one to everybody you know?',
+  slug: 'broadcast',
+  title: 'Broadcast strategies',
+  question: 'Which strategy delivers a value soonest, and how many messages does it need for each value?',
   seed: 4,
   contenders: [
-    { name: 'card', program: 'card.ts', description: 'no envelope' },
+    { name: 'tree', program: 'tree.ts', description: 'a spanning tree' },
     {
-      name: 'letter',
-      program: 'letter.ts',
-      description: 'an envelope, a stamp, and a good deal of patience besides',
+      name: 'gossip',
+      program: 'gossip.ts',
+      description: 'sends its full state to three random peers in every round',
     },
-    { name: 'pigeon', program: 'pigeon.ts', description: 'grain' },
+    { name: 'hybrid', program: 'hybrid.ts', description: 'both' },
   ],
   trials: [
     {
-      name: 'calm',
-      title: 'A fine day.',
+      name: 'healthy',
+      title: 'No faults.',
       metrics: [messages, convergence],
       rows: [
         [24, 50],
@@ -41,8 +41,8 @@ const result: ComparisonResult = {
         [30.88, 1510.4],
       ],
     },
-    { name: 'storm', title: 'A storm.', metrics: [convergence], rows: [[null], [null], [null]] },
-    { name: 'still', title: 'No wind.', metrics: [convergence], rows: [[0], [0], [0]] },
+    { name: 'loss', title: 'Total loss.', metrics: [convergence], rows: [[null], [null], [null]] },
+    { name: 'idle', title: 'No writes.', metrics: [convergence], rows: [[0], [0], [0]] },
   ],
 }
 
@@ -52,38 +52,38 @@ describe('renderComparison', () => {
   it('lists the contenders and a table for each trial', () => {
     const lines = render(80)
     expect(lines.slice(0, 7)).toEqual([
-      'Postcards and letters',
-      'Which of them gets there sooner, and what does it cost to send one to everybody',
-      'you know?',
+      'Broadcast strategies',
+      'Which strategy delivers a value soonest, and how many messages does it need for',
+      'each value?',
       '',
-      '  card    no envelope',
-      '  letter  an envelope, a stamp, and a good deal of patience besides',
-      '  pigeon  grain',
+      '  tree    a spanning tree',
+      '  gossip  sends its full state to three random peers in every round',
+      '  hybrid  both',
     ])
-    const start = lines.indexOf('A fine day.')
+    const start = lines.indexOf('No faults.')
     expect(lines.slice(start, start + 5)).toEqual([
-      'A fine day.',
-      '          messages/value  equal again',
-      '  card                24        50 ms',
-      '  letter           1,235        50 ms',
-      '  pigeon            30.9       1.51 s',
+      'No faults.',
+      '          messages/value  convergence',
+      '  tree                24        50 ms',
+      '  gossip           1,235        50 ms',
+      '  hybrid            30.9       1.51 s',
     ])
   })
 
   it('names the winners, including ties', () => {
-    expect(render(80)).toContain('  Fewest messages: card. Soonest equal again: card and letter.')
+    expect(render(80)).toContain('  Fewest messages: tree. Fastest convergence: tree and gossip.')
   })
 
   it('prints "never" for missing results and no winner if all tie', () => {
     const lines = render(80)
     expect(lines.filter((line) => / {2}never$/.test(line))).toHaveLength(3)
-    expect(lines.slice(lines.indexOf('A storm.')).filter((line) => line.includes('Soonest'))).toEqual([])
+    expect(lines.slice(lines.indexOf('Total loss.')).filter((line) => line.includes('Fastest'))).toEqual([])
   })
 
   it('shows the seed and how to change it', () => {
     expect(render(120).slice(-2)).toEqual([
       'Measured just now, all on the same requests and faults (seed 4).',
-      'Another seed: npx workbench compare cards --seed 5',
+      'Another seed: npx workbench compare broadcast --seed 5',
     ])
   })
 

@@ -12,7 +12,7 @@ const chart = {
 }
 
 describe('renderCountChart', () => {
-  const lines = renderCountChart(chart, ['mill', 'shop'], plainStyle(46))
+  const lines = renderCountChart(chart, ['majority', 'set'], plainStyle(46))
 
   it('draws a cumulative line for each contender', () => {
     expect(lines[0]).toMatch(/^ +9 │ +M+$/)
@@ -32,6 +32,6 @@ describe('renderCountChart', () => {
   })
 
   it('renders nothing on a narrow terminal', () => {
-    expect(renderCountChart(chart, ['mill', 'shop'], plainStyle(30))).toEqual([])
+    expect(renderCountChart(chart, ['majority', 'set'], plainStyle(30))).toEqual([])
   })
 })

@@ -44,13 +44,13 @@ describe('buildExplanation', () => {
     ])
   })
 
-  it("follows the check's value, then a step's, then the one in the cause's message", () => {
+  it('takes its value from the check, falling back to a step and then to the message that was sent', () => {
     expect(explain({ value: 42, steps: [neverSent] }).value?.value).toBe(42)
     expect(explain({ steps: [step.note(0, '', { value: 42 }), sent] }).value?.value).toBe(42)
     expect(explain({ steps: [sent] }).value?.value).toBe(7)
   })
 
-  it('opens on a missing action, but not before it was due', () => {
+  it('focuses on a missing action, no earlier than its deadline', () => {
     const steps = [sent, neverSent, received]
     expect(explain({ steps, at: 1254 }).violation).toMatchObject({ at: 1267, step: 1 })
     expect(explain({ steps, at: 1280 }).violation).toMatchObject({

@@ -16,7 +16,7 @@ const rowsUntil = ({ rows }: SpaceTimeDiagram, until: number) => rows.filter(({ 
 describe('buildDiagram', () => {
   const times = (until: number, failedAt?: number) =>
     rowsUntil(
-      buildDiagram(trace, failedAt === undefined ? undefined : { at: failedAt, check: 'Silence' }),
+      buildDiagram(trace, failedAt === undefined ? undefined : { at: failedAt, check: 'Quiescence' }),
       until,
     ).map(({ kind, at }) => (kind === 'failure' ? `failure from ${at}` : at))
 
@@ -26,15 +26,15 @@ describe('buildDiagram', () => {
   })
 
   it('marks an unsent message with a dashed arrow', () => {
-    const failure = { at: 110, check: 'Silence', unsent: { from: 'n2', to: 'n1' } }
+    const failure = { at: 110, check: 'Quiescence', unsent: { from: 'n2', to: 'n1' } }
     const silent = buildDiagram(trace, failure)
     const rows = rowsUntil(silent, 110)
     expect(rows.map(({ kind }) => kind)).toEqual(['event', 'event', 'event', 'failure'])
     expect(renderDiagramViewport(silent, rows, style).at(-1)).toBe(
-      '✗ 110 ms  │    │∅╌╌╌•    │    FAILED from here on: Silence',
+      '✗ 110 ms  │    │∅╌╌╌•    │    FAILED from here on: Quiescence',
     )
     expect(describeDiagramViewport(rows.slice(-1), { first: 0, height: 1 })).toEqual([
-      'At 110 ms: n2 sends n1 nothing. FAILED from here on: Silence.',
+      'At 110 ms: n2 sends n1 nothing. FAILED from here on: Quiescence.',
     ])
   })
 })

@@ -79,12 +79,12 @@ describe('a prerequisite', () => {
       tasks: ['4.3', '4.4'],
       practice: ['0.1'],
       about: 'They `differ`.',
-      whoMaySkip: 'Whoever has **two**.',
+      whoMaySkip: 'Anyone who knows **NTP**.',
       sources: [{ text: 'A paper', url: 'https://example.org/a' }],
     }
     expect(renderPrerequisite(clocks, studyStyle(60))).toEqual([
       ...['Clocks', 'Needed in 4.3 and tasks that build on it · practiced in 0.1', ''],
-      ...['  They `differ`.', '', 'When to skip this', '  Whoever has two.', ''],
+      ...['  They `differ`.', '', 'When to skip this', '  Anyone who knows NTP.', ''],
       ...['What to read', '  • A paper', '    https://example.org/a'],
     ])
   })
