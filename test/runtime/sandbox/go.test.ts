@@ -69,13 +69,13 @@ func main() {
 				reply(map[string]any{"type": "sleep_ok", "at": time.Now().UnixMilli()})
 			}()
 		case "stall":
-			var held sync.RWMutex
-			held.Lock()
-			go func() { held.RLock() }()
+			var mutex sync.RWMutex
+			mutex.Lock()
+			go func() { mutex.RLock() }()
 		case "index":
 			fmt.Println(known[len(known)+3])
 		case "exit":
-			fmt.Fprintln(os.Stderr, "no more")
+			fmt.Fprintln(os.Stderr, "fatal")
 			os.Exit(3)
 		case "lock":
 			var lock sync.Mutex
@@ -132,7 +132,7 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
 
   it.each([
     ['index', 'known[len(known)+3]', /^n1 .*index out of range \[3\] with length 0$/],
-    ['exit', 'os.Exit(3)', /^n1 .*os\.Exit\(3\).*no more$/],
+    ['exit', 'os.Exit(3)', /^n1 .*os\.Exit\(3\).*fatal$/],
     ['lock', 'lock.Lock()\n\t\t}', /^n1 .*all goroutines are asleep - deadlock!$/],
   ])('reports the error and line when "%s" crashes it', async (type, snippet, pattern) => {
     const { end } = await run(request(5, 'n1', type))
@@ -146,7 +146,7 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     const [step] = stalled ? describeLoggedError(trace, stalled) : []
     expect(trace.events[step?.eventId ?? -1]).toMatchObject({
       level: 'error',
-      text: expect.stringMatching(`^main.go:${lineOf('held.RLock')}:.*sync.RWMutex.RLock`),
+      text: expect.stringMatching(`^main.go:${lineOf('mutex.RLock')}:.*sync.RWMutex.RLock`),
     })
     expect(later?.reply?.body.type).toBe('read_ok')
   })
