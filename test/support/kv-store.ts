@@ -1,3 +1,4 @@
+import { partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'
 import type { Json } from '../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
@@ -130,10 +131,6 @@ export function buildStorePlan(operations: PlannedOperation[], overrides: Partia
 }
 
 export function isolateN3(from: number, to: number): Plan['faults'] {
-  const others = ['n1', 'n2']
-  const links = [
-    { from: others, to: ['n3'] },
-    { from: ['n3'], to: others },
-  ]
+  const links = partitionBetween(['n1', 'n2'], ['n3'])
   return [{ kind: 'partition', name: 'n3 isolated', from, to, links }]
 }

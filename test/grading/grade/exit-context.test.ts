@@ -8,7 +8,6 @@ import { broadcast, simulateProgram } from '../../support/run.ts'
 /** Describes a run as if n2 had thrown at the end of it. */
 function describeThrow(plan: Partial<Plan>, during = timerLabel) {
   const { trace } = simulateProgram(storeOnlyProgram, {
-    nodes: ['n1', 'n2'],
     operations: [broadcast(100, 'n2', 7)],
     until: 150,
     ...plan,

@@ -5,6 +5,7 @@ import type { TestSettings, WorkloadName } from '../../../lib/grading/workloads/
 import { MaelstromServices } from '../../../lib/simulator/cluster/services.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import { installBroadcastHandlers } from '../../support/programs.ts'
 import { runPlan } from '../../support/run.ts'
 
 function runWorkload(
@@ -33,17 +34,12 @@ function runWorkload(
 
 /** Periodically sends its full set to every neighbor. */
 function gossip(node: Node): void {
-  const seen = new Set<unknown>()
+  const seen = installBroadcastHandlers(node)
   let neighbors: string[] = []
   node.on('topology', ({ topology }) => {
     neighbors = (topology as { [id: string]: string[] })[node.id] ?? []
     return { type: 'topology_ok' }
   })
-  node.on('broadcast', ({ message }) => {
-    seen.add(message)
-    return { type: 'broadcast_ok' }
-  })
-  node.on('read', () => ({ type: 'read_ok', messages: [...seen] as number[] }))
   node.on('gossip', ({ messages }) => {
     for (const message of messages as number[]) seen.add(message)
   })

@@ -107,9 +107,9 @@ describe('a loss fault', () => {
   })
 
   it('drops startup messages if it starts at time 0', () => {
-    const main = (node: { send(dest: string, body: { type: string }): void }) =>
-      node.send('n2', { type: 'note' })
-    const run = simulateProgram(main, { faults: [{ kind: 'loss', from: 0, to: 100, probability: 1 }] })
+    const run = simulateProgram((node) => node.send('n2', { type: 'note' }), {
+      faults: [{ kind: 'loss', from: 0, to: 100, probability: 1 }],
+    })
     expect(deliveryTimes(run, 'n1', 'n2')).toEqual([])
   })
 })

@@ -96,24 +96,14 @@ describe('rumor mongering', () => {
 
 describe('compareWithPaper', () => {
   it("allows for the paper's rounding and sampling error", () => {
-    expect(
-      compareWithPaper('.18', { mean: 0.1744, standardDeviation: 0, resolution: 0 }, 100, 2).agrees,
-    ).toBe(false)
-    expect(
-      compareWithPaper('.18', { mean: 0.1751, standardDeviation: 0, resolution: 0 }, 100, 2).agrees,
-    ).toBe(true)
-    expect(
-      compareWithPaper('.18', { mean: 0.1744, standardDeviation: 0.0154, resolution: 0.001 }, 100, 2).agrees,
-    ).toBe(true)
-    expect(
-      compareWithPaper('4.0e-6', { mean: 4.04e-6, standardDeviation: 0, resolution: 0 }, 100, 2).agrees,
-    ).toBe(true)
-    expect(
-      compareWithPaper('4.0e-6', { mean: 4.06e-6, standardDeviation: 0, resolution: 0 }, 100, 2).agrees,
-    ).toBe(false)
-    expect(
-      compareWithPaper('4.0e-6', { mean: 0, standardDeviation: 0, resolution: 0.001 }, 100, 2).agrees,
-    ).toBe(true)
-    expect(compareWithPaper('', { mean: 1, standardDeviation: 0, resolution: 0 }, 100, 2).agrees).toBeNull()
+    const agrees = (paper: string, mean: number, standardDeviation = 0, resolution = 0) =>
+      compareWithPaper(paper, { mean, standardDeviation, resolution }, 100, 2).agrees
+    expect(agrees('.18', 0.1744)).toBe(false)
+    expect(agrees('.18', 0.1751)).toBe(true)
+    expect(agrees('.18', 0.1744, 0.0154, 0.001)).toBe(true)
+    expect(agrees('4.0e-6', 4.04e-6)).toBe(true)
+    expect(agrees('4.0e-6', 4.06e-6)).toBe(false)
+    expect(agrees('4.0e-6', 0, 0, 0.001)).toBe(true)
+    expect(agrees('', 1)).toBeNull()
   })
 })

@@ -69,21 +69,19 @@ describe('lost-while-waiting', () => {
   }
   const times = [100, 110, 200, 210, 300, 310, 400]
   const operations = times.map((at, index) => broadcast(at, 'n1', 1000 + index, `c${index + 1}`))
+  const detect = (requests: typeof operations) =>
+    evidence(
+      'lost-while-waiting',
+      simulateProgram(clearsOnAck, { topology: lineTopology(2), operations: requests }),
+    )
 
   it('is detected if three values are lost and later ones are sent', () => {
-    expect(
-      evidence('lost-while-waiting', simulateProgram(clearsOnAck, { topology: lineTopology(2), operations })),
-    ).toBeDefined()
+    expect(detect(operations)).toBeDefined()
   })
 
   it('is not detected if only two are lost', () => {
     const fewer = operations.slice(0, 5)
-    expect(
-      evidence(
-        'lost-while-waiting',
-        simulateProgram(clearsOnAck, { topology: lineTopology(2), operations: fewer }),
-      ),
-    ).toBeUndefined()
+    expect(detect(fewer)).toBeUndefined()
   })
 })
 
@@ -96,27 +94,18 @@ describe('senders-left-out', () => {
   // A lone value goes to both neighbors, which shows that n2 normally sends to n1.
   const loneBroadcast = broadcast(2000, 'n2', 3000, 'c9')
   const operations = [...pairs, loneBroadcast]
+  const detect = (main: ProgramMain) =>
+    evidence(
+      'senders-left-out',
+      simulateProgram(main, { topology: lineTopology(3), operations, until: 3000 }),
+    )
 
   it('is detected if batches skip only the sender', () => {
-    expect(
-      evidence(
-        'senders-left-out',
-        simulateProgram(buggyProgram('senders-left-out'), {
-          topology: lineTopology(3),
-          operations,
-          until: 3000,
-        }),
-      ),
-    ).toBeDefined()
+    expect(detect(buggyProgram('senders-left-out'))).toBeDefined()
   })
 
   it('is not detected in a correct program', () => {
-    expect(
-      evidence(
-        'senders-left-out',
-        simulateProgram(correctProgram, { topology: lineTopology(3), operations, until: 3000 }),
-      ),
-    ).toBeUndefined()
+    expect(detect(correctProgram)).toBeUndefined()
   })
 })
 

@@ -10,6 +10,7 @@ import threeWayExchange from '../../../../solutions/2-gossip-protocol/4-anti-ent
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, testScenarios } from '../../../support/task-grading.ts'
+import { exactDigest } from './syncer.ts'
 
 /**
  * Estimates P(one of ten nodes still lacks a value after `rounds` push-pull rounds). The event is rare, so this uses
@@ -71,11 +72,7 @@ describe('the scripted scenario', () => {
     (sync: Sync): ProgramMain =>
     (node) => {
       const seen = new Set<number | string>()
-      const digest = () =>
-        [...seen]
-          .map((value) => JSON.stringify(value))
-          .sort()
-          .join()
+      const digest = () => exactDigest([...seen])
       node.on('broadcast', ({ message }) => {
         seen.add(message)
         return { type: 'broadcast_ok' }
