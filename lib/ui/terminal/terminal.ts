@@ -41,6 +41,7 @@ export function createTerminal(
       entered = false
       stdout.off('resize', clear)
       stdin.setRawMode?.(false)
+      while (stdout.writableCorked) stdout.uncork()
       if (!stdout.destroyed)
         stdout.write(endOfUpdate + plainPaste + showCursor + (alternate ? normalScreen : ''))
     },

@@ -1,15 +1,25 @@
-import { type DOMElement, measureElement } from 'ink'
-import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
+import { type DOMElement, measureElement, useStdout } from 'ink'
+import { type RefObject, useInsertionEffect, useLayoutEffect, useRef, useState } from 'react'
 
 export type BoxSize = { width: number; height: number }
 
 /** Ink has no resize observer, and a component that renders on its own can resize its parents and siblings. */
 const observers = new Set<() => void>()
 
+/** Longer than Ink's render throttle (`maxFps` in run-app.ts). */
+const redrawMs = 8
+
 /** The size that Ink's layout gave the `<Box>` with the returned ref. It's 0×0 until the first layout. */
 export function useBoxSize(): [RefObject<DOMElement | null>, BoxSize] {
   const ref = useRef<DOMElement>(null)
   const [size, setSize] = useState({ width: 0, height: 0 })
+  const { stdout } = useStdout()
+  // Ink draws a new box once before it's measured. Holding that frame back until the next one avoids a flicker.
+  useInsertionEffect(() => {
+    if (!stdout.isTTY) return
+    stdout.cork()
+    setImmediate(() => setTimeout(() => stdout.uncork(), redrawMs))
+  }, [stdout])
   useLayoutEffect(() => {
     const measure = () => {
       const measured = ref.current ? measureElement(ref.current) : size
