@@ -23,7 +23,7 @@ export async function run({ options, context }: Invocation): Promise<number> {
   if (unbuilt !== undefined)
     throw new UserError(
       'not-built',
-      `The grader for task ${unbuilt.number} isn't built. Run \`npm run build\` after every change to it.`,
+      `The grader for task ${unbuilt.number} isn't built. Run \`npm run build\` whenever you change a grader.`,
     )
   const report = await runDevCheck({
     root,

@@ -73,4 +73,4 @@ function toJson({ task, slug, title, cause, fix, whyItMatters, program }: KnownM
 const usageTips = `
 Cause and fix: npx workbench mistakes no-dedup
 Mistakes for a task: npx workbench mistakes --task 2.1
-See one fail: npx workbench mistakes no-dedup --run`
+Run an example: npx workbench mistakes no-dedup --run`

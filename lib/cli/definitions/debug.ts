@@ -23,7 +23,7 @@ export const debugCommands: CliCommand[] = [
       'trace 1.1-ring-of-6-s1001 --file a.js': 'with another file',
     },
     description:
-      "Draws a run with one column per node, time flowing down, and an arrow for each delivered or dropped message. If your program has changed since the run was saved, it's rerun first.",
+      "Draws a run with one column per node, time flowing down, and an arrow for each delivered or dropped message. If your program has changed since the run was saved, the run is repeated with the new version first.",
     options: ['file'],
     load: () => import('../commands/trace.ts'),
   },
@@ -37,7 +37,7 @@ export const debugCommands: CliCommand[] = [
       'report 1.1-ring-of-6-s1001-min': 'a specific run',
     },
     description:
-      'Writes a self-contained HTML file with the verdict, the explanation, and the run on a time slider. Takes a run ID or a task, and defaults to the task you graded last.',
+      'Writes a self-contained HTML file with the verdict, the explanation, and a slider for stepping through the run. Takes a run ID or a task, and defaults to the task you graded last.',
     options: ['out', 'file'],
     load: () => import('../commands/report.ts'),
   },

@@ -37,7 +37,7 @@ export const experimentCommands: CliCommand[] = [
       'simulate --reproduce demers': 'the 1987 tables',
     },
     description:
-      'Spreads a message using the --model push, pull, push-pull or once (each node forwards once). In the rumor-mongering models, nodes eventually stop spreading it: feedback-counter, feedback-coin, blind-counter and blind-coin. The same seed gives the same result.',
+      'Spreads a message through a cluster. Set --model to push, pull, push-pull or once (each node forwards once). You can also choose a rumor-mongering model, in which nodes eventually stop sending: feedback-counter, feedback-coin, blind-counter or blind-coin. The same seed gives the same result.',
     options: [
       'nodes',
       'model',
@@ -65,7 +65,7 @@ export const experimentCommands: CliCommand[] = [
       'compare --all': 'run every comparison',
     },
     description:
-      'Runs alternative designs through the same requests and faults, and prints their cost and fault tolerance. Each comparison is measured live and takes a few seconds. Choose from spreading, push-pull, anti-entropy, forwarding, registry, crdt-sets, lww-vv and seats.',
+      'Runs alternative designs through the same requests and faults, and prints their cost and fault tolerance. Each comparison runs on your machine and takes a few seconds. Choose from spreading, push-pull, anti-entropy, forwarding, registry, crdt-sets, lww-vv and seats.',
     options: ['all', 'seed', 'json'],
     load: () => import('../commands/compare.ts'),
   },
@@ -78,7 +78,7 @@ export const experimentCommands: CliCommand[] = [
       'scale 5.1 --nodes 50': 'a quicker run, up to 50 nodes',
     },
     description:
-      'Crashes nodes in clusters of increasing size. Charts the time until the first node suspects a crash and until all nodes do, for your program and for all-to-all heartbeats.',
+      'Crashes nodes in clusters of increasing size. Charts how long it takes for a crash to be suspected, first by one node and then by all nodes. Compares your program with all-to-all heartbeats.',
     options: ['nodes', 'seed', 'file', 'json'],
     load: () => import('../commands/scale.ts'),
   },
@@ -91,7 +91,7 @@ export const experimentCommands: CliCommand[] = [
       'lww-demo --mine': 'use your own 4.3 and 4.4',
     },
     description:
-      'Clients write concurrently to partitioned replicas. The same requests go to a last-writer-wins store and a version-vector store, showing which acknowledged writes are lost and why. It then measures the loss rate over many runs. You can also step through the race in `npx workbench start`.',
+      'Clients write concurrently to partitioned replicas. The same requests go to a last-writer-wins store and a version-vector store, showing which acknowledged writes are lost and why. The demo then measures the loss rate over many runs. You can also step through the race in `npx workbench start`.',
     options: ['clients', 'writes', 'replicas', 'skew', 'seed', 'trials', 'mine', 'json'],
     load: () => import('../commands/lww-demo.ts'),
   },

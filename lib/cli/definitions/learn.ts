@@ -9,7 +9,7 @@ export const learnCommands: CliCommand[] = [
       'start --inline': 'draw below the prompt',
     },
     description:
-      'Opens the enclosing workspace, or creates ./gossip-workspace, and shows the tasks. Without a terminal, it prints the task list instead.',
+      'Opens the current workspace, or creates ./gossip-workspace, and shows the tasks. Without a terminal, it prints the task list instead.',
     options: ['inline'],
     load: () => import('../commands/start.ts'),
   },
@@ -65,7 +65,7 @@ export const learnCommands: CliCommand[] = [
       'hint 1.1 --level 2': 'a specific hint',
     },
     description:
-      "Shows a hint you haven't seen. Hints about the checks that your last attempt failed come first. The final hint gives away most of the solution.",
+      "Shows a hint you haven't seen. If your last attempt failed, hints about the failed checks come first. The final hint gives away most of the solution.",
     options: ['level', 'json'],
     load: () => import('../commands/hint.ts'),
   },
@@ -73,7 +73,7 @@ export const learnCommands: CliCommand[] = [
     name: 'status',
     summary: 'show your progress and the next step',
     examples: { status: 'attempts, hints and stars for each task' },
-    description: 'Summarizes your progress in the enclosing workspace.',
+    description: 'Summarizes your progress in the current workspace.',
     options: [],
     load: () => import('../commands/status.ts'),
   },

@@ -38,7 +38,7 @@ export const studyCommands: CliCommand[] = [
       'mistakes no-dedup --run': 'see it fail',
     },
     description:
-      'Lists the mistakes that the graders can diagnose. Give a name or a task to see causes and fixes. --run grades an example program with that mistake. If several tasks share a name, choose one with --task.',
+      'Lists the mistakes that the graders can diagnose. Give a name or a task to see causes and fixes. --run grades an example program with that mistake. If several tasks have a mistake with that name, choose a task with --task.',
     options: ['task', 'run', 'seed', 'json'],
     load: () => import('../commands/mistakes.ts'),
   },
@@ -73,7 +73,7 @@ export const studyCommands: CliCommand[] = [
       'prerequisites --task 4.3': 'for one task',
     },
     description:
-      'Lists the topics the course assumes, who can skip each one and how to catch up. Also shows which tasks build on which.',
+      'Lists the topics the course assumes, who can skip each one and how to catch up. Also shows how the tasks build on each other.',
     options: ['task', 'json'],
     load: () => import('../commands/prerequisites.ts'),
   },

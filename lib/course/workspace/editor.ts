@@ -57,4 +57,4 @@ const colonLineEditors = /^(subl|zed|hx)$/
 const fallbackEditors = ['nano', 'vim', 'vi']
 
 export const noEditorMessage =
-  'No editor found. Set EDITOR, such as EDITOR="code --wait", or open the file yourself.'
+  'No editor found. Set EDITOR, as in EDITOR="code --wait", or open the file yourself.'

@@ -18,7 +18,7 @@ export function mergeShards(folders: ReportFolder[], target: ReportFolder): Clas
   const shards = folders.map(loadShard)
   const [first] = shards
   if (first === undefined)
-    reject('no-folder', 'no shards were named. For example: npx workbench class merge out/* --report all')
+    reject('no-folder', 'no shards were specified. For example: npx workbench class merge out/* --report all')
   const byPart = new Map<number, FinishedShard>()
   for (const shard of shards) {
     checkSameRun(first, shard)
@@ -31,7 +31,7 @@ export function mergeShards(folders: ReportFolder[], target: ReportFolder): Clas
   if (missing.length > 0)
     reject(
       'missing-shard',
-      `missing shard ${missing.map((part) => `${part}/${count}`).join(', ')}. Name the report folders of all ${count} shards.`,
+      `missing shard ${missing.map((part) => `${part}/${count}`).join(', ')}. Specify the report folders of all ${count} shards.`,
     )
 
   const merged = { ...first.manifest, shard: { part: 1, of: 1 } }
@@ -47,7 +47,7 @@ function loadShard(folder: ReportFolder): FinishedShard {
   if (loaded.kind === 'missing')
     reject(
       'no-report',
-      `${folder.path} has no ${manifestFile}. Name the folders that \`npx workbench class\` wrote with --report.`,
+      `${folder.path} has no ${manifestFile}. Specify the folders that \`npx workbench class\` wrote with --report.`,
     )
   if (loaded.kind === 'invalid')
     reject(
@@ -105,7 +105,7 @@ function checkSameRecords(a: FinishedShard, b: FinishedShard): void {
   if (conflict !== undefined)
     reject(
       'conflicting-records',
-      `${a.folder.path} and ${b.folder.path} have conflicting results for ${conflict.learner} on ${conflict.task}. Name only the current one.`,
+      `${a.folder.path} and ${b.folder.path} have conflicting results for ${conflict.learner} on ${conflict.task}. Specify only the up-to-date folder.`,
     )
 }
 

@@ -39,14 +39,14 @@ export async function planClass(
   if (roster.learners.length === 0)
     throw new UserError(
       'no-learners',
-      `${folder} has no submissions. Expected a folder, a program or a zip for each learner.`,
+      `${folder} has no submissions. Expected a folder, a program or a zip archive for each learner.`,
     )
   const requested = options.tasks ?? findSubmittedTasks(roster, track)
   const tasks = allTasks(track).filter((task) => requested.includes(task))
   if (tasks.length === 0)
     throw new UserError(
       'no-task',
-      'No file is named after a task. Name the task, for example with --task 1.1.',
+      'Can\'t infer the task from the file names. Specify it, as in --task 1.1.',
     )
   return {
     manifest: {
@@ -69,7 +69,7 @@ function checkFolders(folder: string, report: ReportFolder): void {
   if (!statSync(folder).isDirectory())
     throw new UserError(
       'no-folder',
-      `${folder} isn't a folder. If it's the zipped export of a class, unzip it first.`,
+      `${folder} isn't a folder. If it's a zip archive, unzip it first.`,
     )
   if (!isWithin(folder, report.path)) return
   // The roster leaves out the report folder, so it mustn't be a learner's.
@@ -78,6 +78,6 @@ function checkFolders(folder: string, report: ReportFolder): void {
   if (dirname(report.path) !== folder || !(isEmpty || report.listOwnedFiles().size > 0))
     throw new UserError(
       'report-in-class',
-      `The report folder ${report.path} overlaps the submissions. Choose one outside ${folder} with --report.`,
+      `The report folder ${report.path} overlaps the submissions folder. Choose a folder outside ${folder} with --report.`,
     )
 }

@@ -4,7 +4,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 export const readDropsOwnWrites: Mistake = {
   slug: 'read-drops-own-writes',
   title: "Values from clients aren't stored",
-  cause: 'The node stores values from other nodes but only forwards values from clients.',
+  cause: 'The node stores values from other nodes, but forwards values from clients without storing them.',
   fix: 'Store every value before forwarding it, whatever its source.',
   evidence(run) {
     for (const [key, operations] of getWritesByValue(run, workload)) {

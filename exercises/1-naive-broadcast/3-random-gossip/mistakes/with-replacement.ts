@@ -5,7 +5,7 @@ export const samplesWithReplacement: Mistake = {
   slug: 'with-replacement',
   title: 'Peers are sampled with replacement',
   cause:
-    'Each peer is sampled from the full neighbor list, so a round can select one twice and reach fewer nodes.',
+    'Each peer is sampled from the full neighbor list, so a round can select the same peer twice and reach fewer nodes.',
   fix: 'Sample without replacement: shuffle a copy of the list and take the first three, or remove each selected peer from the copy.',
   needsExactTiming: true,
   evidence(run) {

@@ -6,7 +6,7 @@ import { indexFirstBatches } from '../checks/batches.ts'
 export const readMissesBuffer: Mistake = {
   slug: 'read-misses-buffer',
   title: 'Reads omit buffered values',
-  cause: 'The node stores a value only when it flushes the batch, so "read" omits it until then.',
+  cause: 'The node stores a value only when the batch is flushed, so "read" omits values that are still buffered.',
   fix: 'Store each value as soon as it arrives, and also add it to the buffer. The buffer is only for sending.',
   evidence(run) {
     const findFirstBatch = indexFirstBatches(run)

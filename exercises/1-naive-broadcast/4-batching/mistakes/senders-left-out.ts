@@ -7,7 +7,7 @@ export const senderMissesBatch: Mistake = {
   title: "One value's sender misses the whole batch",
   cause:
     "A neighbor that sent one of the values is skipped entirely, so it never gets the batch's other values.",
-  fix: "Record each buffered value's sender. For each neighbor, filter out only the values that it sent, and skip it if none remain.",
+  fix: "Record each buffered value's sender. For each neighbor, omit only that neighbor's own values, and skip empty batches.",
   /** Every flush skipped exactly the sender of its last value, even when that node lacked the other values. */
   evidence(run) {
     const flushes = new Map<string, Batch[]>()

@@ -7,7 +7,7 @@ export const flushTimerNotRestarted: Mistake = {
   title: 'The flush timer is never restarted',
   cause:
     'No timer starts after the first batch, so later values wait until the buffer fills. Usually a variable still holds the fired or canceled timer, which makes it look active.',
-  fix: 'Set timer = undefined when it fires or you cancel it, and start a new one when a value enters an empty buffer.',
+  fix: 'Set timer = undefined when the timer fires or is canceled. Start a new timer when a value enters an empty buffer.',
   /** Timers sent only the first batch on each link, and later values waited more than twice `max_delay_ms`. */
   evidence(run) {
     const firstByLink = new Map<string, Batch>()

@@ -6,7 +6,7 @@ export const echoesToSource: Mistake = {
   title: 'Values are echoed to the sender',
   cause:
     'The node samples from all its peers, including the sender. The sender already has the value, so that forward is wasted.',
-  fix: "Exclude the sender (src in the handler's second parameter) before sampling. Removing it afterward makes the wave too small.",
+  fix: "Exclude the sender (src in the handler's second parameter) before sampling. Removing it afterward leaves too few peers.",
   /** The initial forwards include the source at least half as often as sampling from all peers predicts. */
   evidence(run) {
     const peers = run.trace.plan.nodes.length - 1

@@ -7,7 +7,7 @@ export const firstKPeers: Mistake = {
   title: 'Always the first K peers',
   cause:
     'The node takes the first few peers in its list. All nodes have nearly the same list, so the same few get all the gossip and the rest get none.',
-  fix: 'Sample again for every value: copy the list and remove each pick at Math.floor(node.random() * copy.length).',
+  fix: 'Sample again for every value: copy the list and take each peer out at index Math.floor(node.random() * copy.length).',
   supersedes: ['fixed-targets'],
   evidence(run) {
     let probability = 1

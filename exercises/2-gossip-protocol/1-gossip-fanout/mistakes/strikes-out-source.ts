@@ -6,7 +6,7 @@ export const sourceRemovedAfterSampling: Mistake = {
   slug: 'strikes-out-source',
   title: 'Sender excluded after sampling',
   cause:
-    'The node samples from all its peers and only then skips the sender, which leaves the wave one peer short.',
+    'The node samples from all its peers and only then skips the sender, so the value goes to fewer peers than the fanout requires.',
   fix: "Exclude the sender (src in the handler's second parameter) before sampling.",
   /** Relayed waves are one peer short about as often as the source would be sampled. All other waves are complete. */
   evidence(run) {

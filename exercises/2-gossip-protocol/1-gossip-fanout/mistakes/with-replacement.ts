@@ -5,7 +5,7 @@ export const samplesWithReplacement: Mistake = {
   slug: 'with-replacement',
   title: 'Sampling with replacement',
   cause:
-    'Each peer is picked from the full candidate list, so the same peer can come up twice. With fanout 2, the wave then reaches only one node.',
+    'Each peer is picked from the full candidate list, so the same peer can come up twice. With fanout 2, the value is then sent to only one node.',
   fix: 'Sample without replacement: shuffle a copy of the list and take the first peers, or remove each pick from the copy.',
   evidence(run) {
     const { waves } = findWaves(run)

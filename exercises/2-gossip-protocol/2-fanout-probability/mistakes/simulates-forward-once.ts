@@ -8,7 +8,7 @@ export const simulatesForwardOnce: Mistake = {
   slug: 'simulates-forward-once',
   title: 'Simulated nodes forward only once',
   cause:
-    'A node reaches new peers only in the round after it is informed. It then either stops, so the gossip dies out as in task 2.1, or keeps contacting the same peers.',
+    'A node reaches new peers only in the round after it is informed. After that, it either keeps contacting the same peers or stops sending, which lets the gossip die out as in task 2.1.',
   fix: 'In every round, let every node that was informed at the start of the round sample new peers.',
   /** The delivery rates match the infect-and-die model instead of infect-forever. */
   evidence(run) {

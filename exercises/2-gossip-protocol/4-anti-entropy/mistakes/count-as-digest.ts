@@ -8,7 +8,7 @@ export const countAsDigest: Mistake = {
   slug: 'count-as-digest',
   title: 'The digest is only a count',
   cause:
-    'The digest depends only on the number of values. Two nodes that each have one value the other lacks look identical and never sync.',
+    'The digest depends only on the number of values. Two nodes with different sets of the same size look identical and never sync.',
   fix: 'Hash the values themselves: JSON.stringify each one, sort the strings, and hash the JSON of the sorted array, so that [1, 2] and [12] differ.',
   evidence(run) {
     const samples = findDigestSamples(run)

@@ -5,7 +5,7 @@ export const ignoresConfigure: Mistake = {
   slug: 'ignores-configure',
   title: '"configure" has no effect',
   cause: 'The "configure" handler replies but updates neither the fanout nor the running timer.',
-  fix: 'Store the fanout where each round reads it. Cancel the gossip timer and restart it with gossip_interval_ms.',
+  fix: 'Update the fanout variable that each round uses. Cancel the gossip timer and restart it with gossip_interval_ms.',
   evidence(run) {
     const traffic = measureTrafficChange(run)
     if (traffic === undefined || traffic.slow === 0) return undefined

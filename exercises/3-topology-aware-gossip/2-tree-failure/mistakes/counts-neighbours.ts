@@ -8,7 +8,7 @@ export const countsNeighbors: Mistake = {
   slug: 'counts-neighbours',
   title: 'total_failures counts neighbors, not values',
   cause:
-    'The node reports the size of a set of failed neighbors, so each counts once no matter how many values it failed to ack.',
+    'The node reports how many neighbors have failed, so a neighbor that fails to ack several values counts only once.',
   fix: 'Count every (value, neighbor) pair that times out.',
   evidence(run) {
     if (usesAntiEntropy(run, workload)) return undefined

@@ -6,7 +6,7 @@ import { BlocklistHistory } from '../checks/blocklist-history.ts'
 export const blocklistsAccumulate: Mistake = {
   slug: 'adds-instead-of-replaces',
   title: 'Blocklists accumulate',
-  cause: 'Each new list is added to the peers already blocked, so only a heal unblocks them.',
+  cause: 'Each new blocklist is added to the previous one, so peers stay blocked until a "heal" request arrives.',
   fix: 'Replace the list on every "partition": blocked = new Set(body.blocked).',
   supersedes: ['empty-list-ignored'],
   evidence(run) {

@@ -6,7 +6,7 @@ export const countsSendsTwice: Mistake = {
   slug: 'counts-sends-twice',
   title: 'Suppressed sends are counted twice',
   cause: 'The counter is incremented both where the node decides to send and where it suppresses the send.',
-  fix: 'Count only in the function that every send goes through.',
+  fix: 'Increment the counter only in your shared send function.',
   needsExactTiming: true,
   evidence(run) {
     const blocklists = new BlocklistHistory(run)

@@ -6,8 +6,8 @@ export const buffersBlockedMessages: Mistake = {
   slug: 'kept-for-later',
   title: 'Blocked messages are buffered',
   cause:
-    'The node queues messages from blocked peers and handles them after the heal. A real partition would have lost them.',
-  fix: 'Discard them. Nodes recover missed values by comparing state after the heal.',
+    'The node queues messages from blocked peers and handles them after the partition heals. A real partition would have lost them.',
+  fix: 'Discard blocked messages. Nodes catch up by comparing state after the partition heals.',
   evidence(run) {
     for (const { sent, delivery, learn } of findLeakedValues(run)) {
       const cause = run.trace.events[learn.cause ?? -1]

@@ -5,10 +5,10 @@ import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const noMergeAfterHeal: Mistake = {
   slug: 'no-merge-after-heal',
-  title: 'No anti-entropy after the heal',
+  title: 'No anti-entropy after the partition heals',
   cause:
-    'Each value is sent only on arrival, and suppressed sends are never retried. After the heal, the two sides never compare state.',
-  fix: 'About every 500 ms, have each node exchange its full state, or a digest first, with a random peer.',
+    'Each value is sent only on arrival, and suppressed sends are never retried. After the partition heals, the two sides never compare state.',
+  fix: 'About every 500 ms, have each node exchange its full state with a random peer. You can compare digests first.',
   /** A value is still missing after the last heal, and no node resent an old value or sent anything that could be a digest. */
   evidence(run) {
     const blocklists = new BlocklistHistory(run)

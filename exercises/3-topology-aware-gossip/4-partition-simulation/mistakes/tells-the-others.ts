@@ -7,7 +7,7 @@ export const propagatesBlockToPeer: Mistake = {
   slug: 'tells-the-others',
   title: 'The block is propagated to the peer',
   cause:
-    'The node notifies the blocked peer, which blocks it in return. Nodes must block only the peers that a client lists, or one-sided blocks would be impossible.',
+    'The node tells a peer that it has been blocked, and the peer blocks the node in return. Nodes must block only the peers that a client lists, or one-sided blocks would be impossible.',
   fix: 'Keep the blocklist local to the node that received it.',
   supersedes: ['adds-instead-of-replaces', 'blocks-nothing', 'blocks-incoming-only', 'counts-sends-only'],
   evidence(run) {

@@ -6,7 +6,7 @@ export const losesFalsyElements: Mistake = {
   title: 'Falsy elements are dropped',
   cause:
     'A truthiness test such as if (element), element || … or filter(Boolean) treats 0 and "" as missing.',
-  fix: 'Remove the test. The workbench rejects requests without an element before your handler runs.',
+  fix: 'Remove the truthiness test. The workbench rejects requests without an element before your handler runs.',
   evidence(run) {
     const writes = findAckedWrites(run, workload)
     const lost = writes.filter(({ isVisible }) => !isVisible)

@@ -16,7 +16,7 @@ import { workload } from '../bounds.ts'
 export const mergeNotGossiped: Mistake = {
   slug: 'merge-not-gossiped',
   title: 'Merged elements are not gossiped',
-  cause: 'The replica gossips elements from add but not from merge, even when it has the only copy.',
+  cause: 'The replica gossips elements from "add" requests but not from "merge" requests, even when it has the only copy.',
   fix: 'Gossip the whole set, or queue merged elements the same way as added ones.',
   evidence(run) {
     if (usesCustomEncoding(run)) return undefined

@@ -15,8 +15,8 @@ export const dropsEarlyTombstones: Mistake = {
   slug: 'drops-early-tombstones',
   title: 'Early tombstones are dropped',
   cause:
-    'merge keeps tombstones only for known elements. If a removal overtakes its add, the element appears anyway.',
-  fix: 'Merge remove_set by union, like add_set, whether or not you know the element.',
+    'The "merge" handler keeps tombstones only for known elements. If a removal arrives before the matching addition, the element appears anyway.',
+  fix: 'Merge remove_set by union, like add_set, even for elements that the node hasn\'t seen.',
   evidence(run) {
     const resurrections = findResurrections(run, workload)
     const [first] = resurrections

@@ -8,7 +8,7 @@ export const noTombstones: Mistake = {
   slug: 'plain-delete',
   title: 'No tombstones',
   cause:
-    'remove deletes the element without recording the removal. When another replica gossips the element, it looks new.',
+    'The "remove" handler deletes the element without recording the removal, so the element looks new when another replica gossips it.',
   fix: "Keep two grow-only sets, added and removed, and gossip both. An element is present if it's in the first and not the second.",
   supersedes: ['add-wins', 'readd-after-remove', 'drops-early-tombstones', 'no-timer'],
   evidence(run) {

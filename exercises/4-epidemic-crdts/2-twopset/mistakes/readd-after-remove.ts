@@ -6,8 +6,8 @@ export const readdAfterRemove: Mistake = {
   slug: 'readd-after-remove',
   title: 'Add restores removed elements',
   cause:
-    'add deletes the local tombstone. Other replicas keep theirs, so their gossip removes the element again.',
-  fix: 'Change only the add set in add. Tombstones are permanent; re-adding needs a different CRDT.',
+    'The "add" handler deletes the local tombstone. Other replicas keep theirs, so their gossip removes the element again.',
+  fix: 'In the "add" handler, change only the add set. Tombstones are permanent; re-adding needs a different CRDT.',
   evidence(run) {
     const examples = findRestoredOnlyBy(run, 'add', workload)
     if (examples === undefined) return undefined

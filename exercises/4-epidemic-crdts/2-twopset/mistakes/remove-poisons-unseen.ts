@@ -15,8 +15,8 @@ export const tombstonesAbsentElement: Mistake = {
   slug: 'remove-poisons-unseen',
   title: 'Removing an absent element leaves a tombstone',
   cause:
-    'remove writes the tombstone without first checking that the element is present, so a later add has no effect.',
-  fix: 'Check first. If the element is absent, throw node.error(20, …) and change nothing.',
+    'The "remove" handler writes the tombstone without first checking that the element is present, so a later add has no effect.',
+  fix: 'Look up the element first. If it is absent, throw node.error(20, …) and change nothing.',
   supersedes: ['removes-anything', 'removes-twice'],
   evidence(run) {
     const removes = findRemoveRequests(run, workload)

@@ -5,7 +5,7 @@ import { findInvalidRemoves, wasKnown, wasWritten } from '../checks/invalid-remo
 export const removesAbsentElement: Mistake = {
   slug: 'removes-anything',
   title: 'Removing an absent element succeeds',
-  cause: 'remove replies "remove_ok" whether or not the element is present.',
+  cause: 'The node replies "remove_ok" whether or not the element is present.',
   fix: 'If read would not return the element, throw node.error(20, "not in the set").',
   supersedes: ['removes-twice'],
   evidence(run) {

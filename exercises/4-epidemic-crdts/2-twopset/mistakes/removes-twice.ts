@@ -5,7 +5,7 @@ import { findInvalidRemoves, wasKnown } from '../checks/invalid-removes.ts'
 export const removesTwice: Mistake = {
   slug: 'removes-twice',
   title: 'Removing an element twice succeeds',
-  cause: 'remove checks whether the element was ever added, not whether it is still present.',
+  cause: 'The "remove" handler checks whether the element was ever added, not whether it is still present.',
   fix: "An element is present if it's in the add set and not in the remove set. Use that test in both read and remove.",
   evidence(run) {
     const removes = findInvalidRemoves(run, workload)

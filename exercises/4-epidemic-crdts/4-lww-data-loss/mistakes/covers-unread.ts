@@ -6,7 +6,7 @@ export const dominatesUnreadVersions: Mistake = {
   slug: 'covers-unread',
   title: 'Write dominates versions its client never read',
   cause:
-    "The new vector is built from the node's stored siblings instead of the context, so it claims that the client read them all.",
+    "The new vector is built from the node's stored siblings instead of the context, as if the client had read every sibling.",
   fix: "Start from the context and change only the client's own entry. Use the node's state only to choose that counter.",
   supersedes: consequencesOfWrongVectors,
   evidence(run) {

@@ -7,7 +7,7 @@ export const uncountedMessageType: Mistake = {
   title: 'One message type is not counted',
   cause:
     'Only some sends increment total_gossip_msgs. Requests for updates and standalone acks count just like messages that carry data.',
-  fix: 'Send everything except replies through one function that counts, and call node.send and node.rpc only there.',
+  fix: 'Send everything except replies through one function that increments the counter, and call node.send and node.rpc only there.',
   evidence(run) {
     const reports = getReports(run).filter(({ reported }) => reported.total_writes !== 0)
     const ratios = new Set(reports.map(({ reported }) => reported.msgs_per_write))

@@ -7,8 +7,8 @@ export const raisesPeerIncarnation: Mistake = {
   slug: 'raises-for-others',
   title: "A node raises a peer's incarnation",
   cause:
-    "A higher incarnation should prove that a node outlived the suspicion. An incarnation raised by a peer proves nothing, and can override the node's refutation.",
-  fix: "Never change a peer's incarnation, whether you suspect it or get an ack. Notify the suspect and let it raise its own.",
+    "A higher incarnation should prove that a node was still alive after it was suspected. An incarnation raised by a peer proves nothing, and can override the node's refutation.",
+  fix: "Never change a peer's incarnation, even after a timeout or an ack. Notify the suspected peer, which raises the number itself.",
   evidence(run) {
     const entry = findForgedIncarnation(run)
     if (entry === undefined) return undefined

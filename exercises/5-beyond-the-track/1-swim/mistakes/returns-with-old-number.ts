@@ -6,7 +6,7 @@ export const rejoinsWithOldIncarnation: Mistake = {
   slug: 'returns-with-old-number',
   title: "A restarted node doesn't refute being dropped",
   cause:
-    'The node restarts at incarnation 0, which "dropped" overrides. Either it never learns that it was dropped, or it ignores the update.',
+    'The node restarts at incarnation 0, so its "dropped" status still takes precedence. Either the node never learns that it was dropped, or it ignores the update.',
   fix: 'Reply to pings from dropped nodes too, and always include your entry for the receiver. Refute "dropped" the same way as "suspect".',
   evidence(run) {
     const crash = findCrash(run)

@@ -6,7 +6,7 @@ export const updatesNotGossiped: Mistake = {
   slug: 'spreads-no-news',
   title: 'Membership updates are not gossiped',
   cause:
-    "Suspicions and drops aren't sent, or aren't applied. Each node detects a crash only by pinging the crashed node, which takes longer in a larger cluster.",
+    "Updates about suspected and dropped nodes are never sent or never applied. Each node detects a crash only by pinging the crashed node, which takes longer in a larger cluster.",
   fix: 'Piggyback your entries on every ping and ack, and apply incoming entries that are newer than yours.',
   supersedes: ['returns-with-old-number', 'dropped-is-final'],
   isRefutedBy: hasGossipedFailure,

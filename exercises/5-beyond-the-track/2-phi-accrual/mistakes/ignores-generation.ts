@@ -4,7 +4,7 @@ import { detectRuleChange } from '../checks/phi.ts'
 export const ignoresGeneration: Mistake = {
   slug: 'ignores-generation',
   title: 'Generations are ignored',
-  cause: "A restarted node's version starts over. It's lower than the stored one, so the node looks dead.",
+  cause: "A restarted node's version counter resets to a lower value than its peers have stored, so the node looks dead.",
   fix: 'Compare generations first: a higher generation is newer, whatever its version.',
   evidence: (run) =>
     detectRuleChange(

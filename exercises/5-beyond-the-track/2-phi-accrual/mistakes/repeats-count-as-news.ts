@@ -5,8 +5,8 @@ import { detectRuleChange } from '../checks/phi.ts'
 export const staleEntriesCountAsHeartbeats: Mistake = {
   slug: 'repeats-count-as-news',
   title: 'Stale entries count as heartbeats',
-  cause: "Peers keep relaying a crashed node's last entry. If that counts as a heartbeat, its φ never rises.",
-  fix: 'Record the time and a gap only for an entry that is strictly newer than yours.',
+  cause: "Peers keep relaying a crashed node's last entry. If each copy counts as a heartbeat, φ never rises for that node.",
+  fix: 'Record a heartbeat only if the incoming entry is strictly newer than the stored one.',
   evidence: (run) =>
     detectRuleChange(
       run,

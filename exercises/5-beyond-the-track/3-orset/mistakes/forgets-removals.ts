@@ -5,7 +5,7 @@ import { findUpdates, getExpectedState } from '../checks/updates.ts'
 export const forgetsRemovals: Mistake = {
   slug: 'forgets-removals',
   title: 'Removals are not recorded',
-  cause: 'remove only deletes the element. When another replica gossips it, it looks like a new add.',
+  cause: 'The node deletes the element without recording the removal, so the element looks new when another replica gossips it.',
   fix: "Keep a version vector: the highest add counter seen from each node. If the vector includes a tag that you don't have, that tag was removed, so ignore it.",
   supersedes: ['removes-by-name'],
   evidence(run) {

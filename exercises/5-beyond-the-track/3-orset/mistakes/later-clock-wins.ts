@@ -6,7 +6,7 @@ export const laterClockWins: Mistake = {
   title: 'Timestamps resolve conflicts',
   cause:
     'The update with the higher timestamp wins. With clock skew, a later update can have a lower timestamp and be lost.',
-  fix: 'Have each remove list the tags that it observed. That needs no clock.',
+  fix: 'With each removal, list the tags that the node has seen. No clock is needed.',
   supersedes: ['removed-for-good', 'removes-by-name', 'buries-one-tag', 'forgets-removals', 'same-tag-again'],
   evidence(run) {
     const { skew = {} } = run.trace.plan

@@ -6,8 +6,8 @@ export const removesConcurrentAdds: Mistake = {
   slug: 'removes-by-name',
   title: 'Remove deletes concurrent adds',
   cause:
-    'Nodes gossip which element to remove, so receivers also delete adds that the remove never observed.',
-  fix: 'Have each remove list the tags that it observed. Any other tag keeps the element in the set.',
+    'Nodes gossip which element to remove, so receivers also delete additions that the removing node never saw.',
+  fix: 'With each removal, list the tags that the node has seen. Any other tag keeps the element in the set.',
   evidence(run) {
     const byKey = groupUpdatesByKey(run)
     for (const event of run.trace.events) {

@@ -4,7 +4,7 @@ import { countSeats, findSales, findTransfers, seatsLeftAt } from '../checks/sea
 export const transfersNotDeducted: Mistake = {
   slug: 'gives-and-keeps',
   title: 'Transferred seats are not deducted',
-  cause: 'A node grants seats to a peer without reducing its own balance, so both sell them.',
+  cause: 'A node grants seats to a peer without reducing its own balance, so both nodes sell the same seats.',
   fix: 'Your balance is your share plus seats received, minus seats granted and sold. Deduct a grant before you send it.',
   supersedes: ['takes-old-copies', 'counts-each-gift'],
   evidence(run) {
