@@ -45,7 +45,7 @@ export const pushOnlyToOneSide: Mistake = {
       for (const [key, { value: missingValue, holders, learned }] of run.index.replicaState) {
         if (!holders.has(dest) || holders.has(src) || (learned.get(dest)?.at ?? at) >= healedAt) continue
         if (!getWritesByValue(run, workload).get(key)?.some(isAcknowledged)) continue
-        return `After the heal at ${formatTime(healedAt)}, ${src} resent ${formatValue(value)} to ${dest} at ${formatTime(at)}. ${dest} had ${formatValue(missingValue)}, which ${src} lacked, but never resent any value to ${src}.`
+        return `After the partition healed at ${formatTime(healedAt)}, ${src} resent ${formatValue(value)} to ${dest} at ${formatTime(at)}. ${dest} had ${formatValue(missingValue)}, which ${src} lacked, but never resent any value to ${src}.`
       }
     }
     return undefined

@@ -23,7 +23,12 @@ const calculator: KeyBinding[] = [
     help: 'Show formulas',
     intent: { kind: 'fanout-view', view: 'formulas' },
   },
-  { keys: ['g'], label: 'quiz', help: 'Guess how K scales', intent: { kind: 'fanout-view', view: 'quiz' } },
+  {
+    keys: ['g'],
+    label: 'quiz',
+    help: 'Guess how the fanout scales',
+    intent: { kind: 'fanout-view', view: 'quiz' },
+  },
   { keys: ['r'], label: 'resample', help: 'Simulate another run', intent: { kind: 'fanout-sample' } },
   ...scrolling.filter(({ keys }) => !keys.includes('up') && !keys.includes('down')),
 ]

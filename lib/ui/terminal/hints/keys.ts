@@ -15,7 +15,7 @@ export const hintKeys: Keymap = {
     {
       keys: ['h'],
       label: 'next hint',
-      help: 'Show another hint, starting with the failed checks',
+      help: 'Show another hint (hints for failed checks come first)',
       intent: { kind: 'hint' },
       enabled: (state) => {
         if (!isHintRevealed(state)) return 'Press enter to reveal this hint.'
@@ -32,7 +32,7 @@ export const hintKeys: Keymap = {
       keys: ['left', 'right'],
       footerKeys: ['left', 'right'],
       label: 'browse',
-      help: 'Go to the previous or next hint without revealing it',
+      help: 'Browse hints (unread hints stay hidden)',
       intent: (key) => ({ kind: 'hint-step', by: key === 'left' ? -1 : 1 }),
     },
     edit,

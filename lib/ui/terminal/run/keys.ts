@@ -64,15 +64,20 @@ const switchTab = bindPair(['shift-tab', 'tab'], 'cycle-tab', 'Previous or next 
 })
 const stepClock = bindPair(['left', 'right'], 'step', 'Step backward or forward in time', { label: 'step' })
 const selectNode = bindPair(['up', 'down'], 'node', 'Previous or next node', { label: 'node' })
-const selectValue = bindPair(['V', 'v'], 'value', 'Previous or next value, or charted node', {
+const selectValue = bindPair(['V', 'v'], 'value', 'Previous or next value (or node, in a chart)', {
   label: 'value',
   footerKeys: ['v'],
 })
-const selectFailure = bindPair(['[', ']'], 'cycle-failure', 'Previous or next failure, or missed star', {
-  label: (state) => (hasPassed(state) === true ? 'missed star' : 'next failure'),
-  footerKeys: [']'],
-  enabled: hasOtherFindings,
-})
+const selectFailure = bindPair(
+  ['[', ']'],
+  'cycle-failure',
+  'Previous or next failure, including gold checks',
+  {
+    label: (state) => (hasPassed(state) === true ? 'missed star' : 'next failure'),
+    footerKeys: [']'],
+    enabled: hasOtherFindings,
+  },
+)
 
 const play: KeyBinding = {
   keys: ['space'],
@@ -113,7 +118,7 @@ const toggleRounds: KeyBinding = {
 const showRerun: KeyBinding = {
   keys: ['d'],
   label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'last failure'),
-  help: 'Show the last failing run after your edit, next to the original in a wide window',
+  help: 'Show how your edit changed the failing run (side by side in a wide window)',
   intent: { kind: 'show-rerun' },
   enabled: ({ run }) =>
     run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',

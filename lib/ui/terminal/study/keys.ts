@@ -37,7 +37,7 @@ const common: KeyBinding[] = [
   {
     keys: ['t'],
     label: ({ study, track }) => (study?.task === undefined ? `only task ${track.selected}` : 'all tasks'),
-    help: "Switch between the selected task's items and all items",
+    help: 'Show all items, or only those for the selected task',
     intent: { kind: 'study-task' },
   },
   { keys: ['r'], label: 'random', help: 'Select a random item', intent: { kind: 'study-random' } },

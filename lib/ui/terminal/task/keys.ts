@@ -20,7 +20,7 @@ export const reRun: KeyBinding = {
 export const hint: KeyBinding = {
   keys: ['h'],
   label: 'hint',
-  help: 'Open the hints, starting with the failed checks',
+  help: 'Open the hints (hints for failed checks come first)',
   intent: { kind: 'hint' },
   enabled: ({ task, run }) => {
     if (task === undefined || task.hints.length === 0) return 'This task has no hints.'
@@ -34,7 +34,7 @@ export const edit: KeyBinding = {
     const line = lineToEdit(state)
     return line === undefined ? 'edit' : `edit line ${line}`
   },
-  help: 'Open your program in $EDITOR, then grade it if it changed',
+  help: 'Edit your program in $EDITOR, then grade any changes',
   intent: { kind: 'edit' },
   enabled: ({ editorError }) => editorError ?? true,
 }

@@ -20,7 +20,7 @@ export const trackKeys: Keymap = {
     {
       keys: ['l'],
       label: 'lost write',
-      help: 'Step through how last-writer-wins loses a write',
+      help: 'See how last-writer-wins loses a write',
       intent: { kind: 'lww' },
     },
     {

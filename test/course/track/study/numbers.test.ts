@@ -77,7 +77,7 @@ function computeClaims(): string[] {
     `Each sender reaches ${1 - 0.1}·K`,
     // npx workbench fanout --nodes 25 --target 0.99 --rounds 5 (or --rounds 7)
     `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds with probability ${fiveRounds.deliveryAt(3).reach.pAll.toFixed(4)}`,
-    `the formula's ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} beside it`,
+    `the formula's answer of ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} for comparison`,
     `missing any of the ${25 - 1} peers is up to ${25 - 1} times`,
     `Periodic rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds with probability ${solveForever(7).deliveryAt(2).reach.pAll.toFixed(3)}`,
     // npx workbench fanout --nodes 25 --target 0.01 --rounds inf --model once
@@ -106,7 +106,7 @@ const claims: Claims = {
     ['Gossip Glomers (25 nodes, 100 ms per hop, 100 operations per second)', /Glomers/],
     ['30 messages per operation, 400 ms median and 600 ms maximum in challenge 3d', /challenge 3d/],
     ['20 messages, 1 s and 2 s in challenge 3e', /challenge 3e/],
-    ['send updates to 3 nodes every 200 ms', /Consul: gossip parameters/],
+    ['gossips to 3 nodes every 200 ms', /Consul: gossip parameters/],
     ['Since version 6.0, it may add a fourth peer', /Gossiper/],
     ['memberlist waits at least 4·log₁₀ n periods', /memberlist/],
     ['never more than 2n − 1 periods apart', /SWIM/],
@@ -123,8 +123,8 @@ const claims: Claims = {
       '1.5',
       'at most 3 forwards per second containing the same value',
     ],
-    ['plus ten that carry no value', '1.5', 'and at most 10 containing no value'],
-    ['allows each node ten in total once clients are idle', '1.5', 'more than 10 messages in any second'],
+    ['plus ten messages per second that carry no values', '1.5', 'and at most 10 containing no value'],
+    ['limits each node to a total of ten messages per second', '1.5', 'more than 10 messages in any second'],
   ],
 }
 
