@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { buildCompletionScript, type Shell } from '../../lib/cli/completion/scripts.ts'
 import { findExecutable } from '../support/find-executable.ts'
-import { endAll, startInTerminal } from '../ui/terminal/harness/terminal.ts'
+import { killAllTerminals, startInTerminal } from '../ui/terminal/harness/terminal.ts'
 import { expectUsageError } from './in-process.ts'
 import { createCleanEnv, createTempDir, executable, spawnWorkbench } from './workbench.ts'
 
-afterAll(endAll)
+afterAll(killAllTerminals)
 
 /** Creates an empty home directory with a workspace that has one saved run. */
 const createHome = () => createTempDir({ 'gossip-workspace/.workbench/runs/1.1-ring-of-6-s7.json': '{}' })
@@ -36,21 +36,21 @@ it.for(['bash', 'zsh', 'fish'])(
       { ...createCleanEnv(), ...env },
       home,
     )
-    await terminal.shows(/[>#$%]\s*$/)
+    await terminal.waitForText(/[>#$%]\s*$/)
     terminal.press('npx workbench gr\t')
-    await terminal.shows('npx workbench grade')
+    await terminal.waitForText('npx workbench grade')
     terminal.press('anti\t')
-    await terminal.shows('grade anti-entropy')
+    await terminal.waitForText('grade anti-entropy')
     terminal.press('--rep\t')
-    await terminal.shows('anti-entropy --reporter')
+    await terminal.waitForText('anti-entropy --reporter')
     terminal.press('ju\t')
-    await terminal.shows('--reporter junit')
+    await terminal.waitForText('--reporter junit')
     terminal.press('\u0015npx workbench replay 1.1-\t')
-    await terminal.shows('replay 1.1-ring-of-6-s7')
+    await terminal.waitForText('replay 1.1-ring-of-6-s7')
     terminal.press('\u0015npx workbench grade --file gos\t')
-    await terminal.shows('--file gossip-workspace')
+    await terminal.waitForText('--file gossip-workspace')
     terminal.press('\u0015gossip-workbench gr\t')
-    await terminal.shows('gossip-workbench grade')
+    await terminal.waitForText('gossip-workbench grade')
     terminal.signal('SIGKILL')
     await terminal.exited
   },
@@ -88,17 +88,17 @@ it.for(['bash', 'zsh', 'fish'])('%s never executes typed text or candidates', as
     env,
     home,
   )
-  await terminal.shows(/[>#$%]\s*$/)
+  await terminal.waitForText(/[>#$%]\s*$/)
   // zsh's default Tab binding expands $(…) itself, for any command, before it calls a completion script.
   const bind = shell === 'zsh' ? "bindkey '^I' complete-word" : ''
   terminal.press(`source ./script; ${bind}\rnpx workbench first f\t`)
-  await terminal.shows('first finished')
+  await terminal.waitForText('first finished')
   terminal.press('\u0015')
   for (const command of ['workbench', 'npx workbench'])
     for (const text of ['$(touch typed) f', '`touch typed` f', '--a$(:>typed)=f'])
       terminal.press(`${command} grade ${text}\t\u0015`)
   terminal.press('npx workbench last f\t')
-  await terminal.shows('last finished')
+  await terminal.waitForText('last finished')
   terminal.signal('SIGKILL')
   await terminal.exited
   expect(readdirSync(home).filter((name) => /typed|candidate/.test(name))).toEqual([])

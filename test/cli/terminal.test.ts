@@ -100,11 +100,20 @@ describe.concurrent('in a terminal', () => {
   })
 
   it('the UI opens by default and quits on q', async () => {
-    const { code, text } = await runInTerminal([], { inputs: [{ after: /q quit/, keys: 'q' }] })
+    const { code, text } = await runInTerminal([], { inputs: [{ after: /quit/, keys: 'q' }] })
     expect(code).toBe(0)
     expect(text).toContain('Created a workspace')
     expect(text).toContain('\u001b[?1049h')
     expect(text.lastIndexOf('\u001b[?1049l')).toBeGreaterThan(text.lastIndexOf('\u001b[?1049h'))
+  })
+
+  it('the UI has no color, even in its borders, when NO_COLOR is set', async () => {
+    const { text } = await runInTerminal([], {
+      env: { NO_COLOR: '1' },
+      inputs: [{ after: /quit/, keys: 'q' }],
+    })
+    expect(text).toContain('╭')
+    expect(text).not.toMatch(/\[[\d;]+m/)
   })
 
   it('the UI picks up results from another process, and flags a stale result on exit', async () => {
@@ -113,13 +122,13 @@ describe.concurrent('in a terminal', () => {
     copyFileSync(solutionPath('solution.ts'), join(cwd, learnerProgramPath))
     const size = { columns: 80, rows: 24 }
     const terminal = startInTerminal(process.execPath, [executable], size, createCleanEnv(), cwd)
-    await terminal.shows(/0 of \d+ passed/)
+    await terminal.waitForText(/0 of \d+ passed/)
     await grade()
-    await terminal.shows(/1 of \d+ passed/)
-    terminal.press('\r')
-    await terminal.shows('basic-broadcast.ts')
+    await terminal.waitForText(/1 of \d+ passed/)
+    terminal.press('/1.1\r')
+    await terminal.waitForText('basic-broadcast.ts')
     terminal.press('g')
-    await terminal.shows(/✓ passed/)
+    await terminal.waitForText('n next task')
     copyFileSync(solutionPath('mistakes/never-forwards.ts'), join(cwd, learnerProgramPath))
     terminal.press('q')
     await terminal.exited
@@ -128,13 +137,13 @@ describe.concurrent('in a terminal', () => {
 
   it('l in the task list opens the lost-write demo', async () => {
     const inputs = [
-      { after: /l lost write/, keys: 'l' },
+      { after: /lost write/, keys: 'l' },
       { after: /will write "cart"/, keys: '\u001b[F' },
-      { after: /one was lost: a2|a2 .*LOST/, keys: 'q' },
+      { after: /a2 .*LOST/, keys: 'q' },
     ]
     const { code, text } = await runInTerminal([], { inputs })
     expect(code).toBe(0)
-    expect(text).toMatch(/n2's clock 500 ms ahead/)
+    expect(text).toMatch(/n2's clock is 500 ms ahead/)
   })
 
   it('interview --practice reveals the answer on Enter and quits on q', async () => {

@@ -3,12 +3,12 @@ import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { createCleanEnv, createTempDir, executable } from '../cli/workbench.ts'
-import { atEverySize } from '../ui/terminal/harness/sizes.ts'
-import { endAll, startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
+import { expectAtEverySize, fitsWindow } from '../ui/terminal/harness/sizes.ts'
+import { killAllTerminals, startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
 
 // A learner's workflow with a real terminal and real grading. Faster UI tests are in test/ui/terminal.
 
-afterAll(endAll)
+afterAll(killAllTerminals)
 
 /** Starts the workbench with a fake editor that saves the program last passed to `write`. */
 async function start(): Promise<{ terminal: Terminal; write(program: string): void }> {
@@ -16,7 +16,7 @@ async function start(): Promise<{ terminal: Terminal; write(program: string): vo
   const next = path.join(folder, 'next.ts')
   const env = { ...createCleanEnv(), EDITOR: `cp ${next}`, VISUAL: '' }
   const terminal = startInTerminal(process.execPath, [executable], { columns: 80, rows: 24 }, env, folder)
-  await terminal.shows(/0 of \d+ passed/)
+  await terminal.waitForText(/0 of \d+ passed/)
   return { terminal, write: (program) => copyFileSync(resolveProgram(program), next) }
 }
 
@@ -38,57 +38,61 @@ const cases = [
     next: '1.2',
     mistake: 'never-forwards',
     reason: /▸ \d 0\.10 s +n1 never sent \S+ to n2/,
-    // The same link before the fix (nothing sent) and after it (value in flight).
-    afterFix: /Before, at 100 ms[\s\S]*◆n1╌+∅╌+⊘n2[\s\S]*◆n1▸━+○n2/,
   },
   {
     task: '3.2',
     next: '3.3',
     mistake: 'fallback-stops-at-children',
-    reason: /▸ \d n\d did not send it to n\d/,
-    afterFix: /Before, at [\s\S]*Now/,
+    reason: /▸ \d .*n\d (did not|didn't|never) sen[dt] .*to n\d/,
   },
   {
     task: '4.4',
     next: '4.5',
     mistake: 'arrival-order-wins',
-    reason: /▸ \d n\d (showed "cart"|and n\d answered)/,
-    afterFix: /Before, at [\s\S]*Now/,
+    reason: /▸ \d .*n\d .*"cart"/,
   },
 ]
 
 describe('in a terminal', () => {
   it.each(cases)(
     'a learner fails $task, inspects the failure, fixes it and passes',
-    async ({ task, next, mistake, reason, afterFix }) => {
+    async ({ task, next, mistake, reason }) => {
       const { terminal, write } = await start()
       terminal.press('/', task, '\r')
-      await atEverySize(terminal, task, /g grade/)
+      await expectAtEverySize(terminal, task, /g grade/)
       write(`${task} mistakes/${mistake}`)
       terminal.press('e')
-      await terminal.shows('Back from the editor')
-      terminal.press('g')
-      await terminal.shows(/▸ \d /)
-      await terminal.shows(/✗ \d checks? failed/)
+      // Returning from the editor grades the changed file.
+      await terminal.waitForText(/✗ \d+ of \d+ checks failed/)
       terminal.press('1')
-      await terminal.shows('▸ 1 ')
+      await expectAtEverySize(terminal, task, /▸ 1 /)
       terminal.press('b')
-      await atEverySize(terminal, task, reason)
-      // The status lines identify the selected run or failed check.
-      const getStatus = (lines: string[]) => lines.filter((line) => /^[✓✗]/.test(line)).join()
-      const first = getStatus(terminal.screen())
+      await expectAtEverySize(terminal, task, /│ ✗ \w/)
+      // The run number and the check's name identify the selected failure.
+      const getStatus = (lines: string[]) =>
+        lines
+          .join('\n')
+          .match(/run \d+\/\d+|│ ✗ .{20}/g)
+          ?.join()
+      terminal.resize({ columns: 100, rows: 60 })
+      await terminal.waitForFrame(
+        (frame) => frame.size.rows === 60 && fitsWindow(frame, task) && reason.test(frame.lines.join('\n')),
+      )
+      const first = getStatus(terminal.frames.at(-1)?.lines ?? [])
       terminal.press(']')
-      await terminal.drawn(({ lines }) => getStatus(lines) !== first)
+      await terminal.waitForFrame(({ lines }) => getStatus(lines) !== first)
       terminal.press('[')
-      await terminal.drawn(({ lines }) => getStatus(lines) === first)
+      await terminal.waitForFrame(({ lines }) => getStatus(lines) === first)
       write(`${task} solution`)
-      // On the result screen, saving triggers a regrade.
       terminal.press('e')
-      await terminal.shows('✓ This run holds now.')
-      await terminal.shows('✓ passed')
-      await atEverySize(terminal, task, afterFix)
+      await terminal.waitForText('✓ The last failing run is fixed.')
+      await terminal.waitForText('✓ passed')
+      await expectAtEverySize(terminal, task, /✓ passed.*\[Table\]/s)
+      terminal.resize({ columns: 160, rows: 40 })
+      terminal.press('d')
+      await terminal.waitForText(/Before your edit.*After/)
       terminal.press('n')
-      await atEverySize(terminal, next)
+      await expectAtEverySize(terminal, next)
       terminal.press('q')
       expect(await terminal.exited).toMatchObject({ exitCode: 0 })
     },

@@ -48,8 +48,10 @@ export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
         {/* Ink clears the whole terminal for every frame that is as tall as the window. */}
         <Box flexDirection="column" height={Math.max(1, rows - 1)}>
           {columns < minSize.columns || rows < minSize.rows ? (
+            // A resize clears the screen and Ink skips unchanged frames, so the text must depend on the size.
             <Text>
-              This window is too small. The workbench needs {minSize.columns} columns and {minSize.rows} rows.
+              This window is too small ({columns}x{rows}). The workbench needs {minSize.columns} columns and{' '}
+              {minSize.rows} rows.
             </Text>
           ) : (
             <>

@@ -1,51 +1,46 @@
 import { join } from 'node:path'
 import { afterAll, describe, expect, inject, it } from 'vitest'
-import { atEverySize } from './harness/sizes.ts'
-import { endAll, startInTerminal, type Terminal } from './harness/terminal.ts'
-
-/** What holds in a real terminal whatever is on the screen. */
+import { expectAtEverySize } from './harness/sizes.ts'
+import { killAllTerminals, startInTerminal, type Terminal } from './harness/terminal.ts'
 
 const harness = join(inject('harnesses'), 'tui.mjs')
-afterAll(endAll)
+afterAll(killAllTerminals)
 
 const screens = [
-  { screen: 'the list', keys: [], title: 'Gossip Workbench' },
-  { screen: 'a task', keys: ['\r'], title: 'n1 ── n2' },
-  { screen: 'a run', keys: ['\r', 'g'], title: '✗ 1 check failed' },
-  { screen: 'the study material', keys: ['s'], title: 'Interview' },
-  { screen: 'the fanout calculator', keys: ['f'], title: 'Fanout calculator' },
-  { screen: 'the lost write', keys: ['l'], title: 'The lost write' },
-  { screen: 'the order of events', keys: ['o'], title: 'or neither' },
-  { screen: 'the list of keys', keys: ['?'], title: 'Keys' },
+  { screen: 'track', keys: [], title: 'Gossip Workbench', text: /1\.1 Implement/ },
+  { screen: 'task', keys: ['\r'], title: '1.1', text: /A client hands.*g grade/s },
+  { screen: 'run', keys: ['\r', 'g'], title: '1.1', text: /checks failed.*✗ Traffic stops/s },
+  { screen: 'study', keys: ['s'], title: 'Study', text: /Why flood\?/ },
+  { screen: 'fanout', keys: ['f'], title: 'Fanout calculator', text: /Nodes \(N\)/ },
+  { screen: 'lost write', keys: ['l'], title: 'The lost write', text: /n1 has nothing/ },
+  { screen: 'order quiz', keys: ['o'], title: /^(A before B|Happens-before quiz)/, text: /110 ms/ },
+  { screen: 'help', keys: ['?'], title: 'Keys', text: /Open the task/ },
 ]
 
-async function open({ keys, title }: (typeof screens)[number]): Promise<Terminal> {
+async function open({ keys, text }: (typeof screens)[number]): Promise<Terminal> {
   const size = { columns: 80, rows: 24 }
   const terminal = startInTerminal(process.execPath, [harness], size, { HARNESS: 'violated' })
-  await terminal.shows('Gossip Workbench')
+  await terminal.waitForText('Gossip Workbench')
   terminal.press(...keys)
-  await terminal.shows(title)
+  await terminal.waitForText(text)
   return terminal
 }
 
-describe.concurrent('on any screen', () => {
-  it.each(screens)(
-    'a resize is followed, pasted text presses no keys, and Ctrl-C ends: $screen',
-    async (screen) => {
-      const terminal = await open(screen)
-      await atEverySize(terminal, terminal.screen()[0]?.slice(0, 4) ?? '')
-      terminal.press('\u001b[200~gossip\rq\u001b[201~')
-      await terminal.shows('Pasted text does nothing here.')
-      await terminal.shows(screen.title)
-      terminal.press('\u0003')
-      expect(await terminal.exited).toMatchObject({ exitCode: 130 })
-    },
-  )
+describe.concurrent('in a real terminal', () => {
+  it.each(screens)('the $screen screen resizes, ignores pasted text and exits on Ctrl-C', async (screen) => {
+    const terminal = await open(screen)
+    await expectAtEverySize(terminal, screen.title, screen.text)
+    terminal.press('\u001b[200~gossip\rq\u001b[201~')
+    await terminal.waitForText('Pasted text does nothing here.')
+    await terminal.waitForText(screen.text)
+    terminal.press('\u0003')
+    expect(await terminal.exited).toMatchObject({ exitCode: 130 })
+  })
 
-  it.each(screens)('the end of the terminal is the end: $screen', async (screen) => {
+  it.each(screens)('the $screen screen exits when the terminal closes', async (screen) => {
     const terminal = await open(screen)
     terminal.close()
-    // Without a terminal Node may end itself by a signal of its own; one that we had to send would be SIGKILL.
+    // Node.js may die from a signal after a hangup. Only SIGKILL means that the test had to kill it.
     expect((await terminal.exited).signal).not.toBe(9)
   })
 })

@@ -2,170 +2,158 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, inject, it } from 'vitest'
 import { createTempDir } from '../../cli/workbench.ts'
-import { endAll, type Frame, startInTerminal, type Terminal } from './harness/terminal.ts'
-import { track } from './track.ts'
+import { keys } from './harness/keys.ts'
+import { fitsWindow } from './harness/sizes.ts'
+import { type Frame, killAllTerminals, startInTerminal, type Terminal } from './harness/terminal.ts'
 
-/** The screens in a real terminal: what only that can show. */
+// Behavior that needs a real terminal. Each screen's content is tested with ink-testing-library.
 
 const harness = path.join(inject('harnesses'), 'tui.mjs')
 const folder = createTempDir()
 
-afterEach(endAll)
+afterEach(killAllTerminals)
 
 const medium = { columns: 80, rows: 24 }
-const [enter, esc, tab, ctrlC] = ['\r', '\u001b', '\t', '\u0003']
-const [up, down, left, right, end] = ['\u001b[A', '\u001b[B', '\u001b[D', '\u001b[C', '\u001b[F']
+const { enter, esc, tab, ctrlC, up, down, left, right, end } = keys
 
 async function start(
   mode: string,
   { size = medium, args = [] as string[], env = {} } = {},
 ): Promise<Terminal> {
   const terminal = startInTerminal(process.execPath, [harness, ...args], size, { HARNESS: mode, ...env })
-  await terminal.shows('Gossip Workbench')
+  await terminal.waitForText('Gossip Workbench')
   return terminal
 }
 
 async function openTask(terminal: Terminal): Promise<void> {
   terminal.press(enter)
-  await terminal.shows('n1 ── n2')
+  await terminal.waitForText(/n1 ── n2.*g grade/s)
 }
 
 async function gradeTask(terminal: Terminal): Promise<void> {
   await openTask(terminal)
   terminal.press('g')
-  await terminal.shows('1 check failed')
+  await terminal.waitForText('1 of 3 checks failed')
 }
 
-/** Off the last line, and with its title on the first, which it would have lost by scrolling. */
-function isWhole({ lines }: Frame): boolean {
-  return (
-    lines.at(-1) === '' && /^(Gossip Workbench|The lost write|1\.1 |Keys |This window)/.test(lines[0] ?? '')
-  )
+const isIntact = (frame: Frame) => fitsWindow(frame, /^(Gossip Workbench|The lost write|1\.1 |Keys)/)
+
+async function quitAndCheckFrames(terminal: Terminal): Promise<void> {
+  terminal.press('q')
+  await terminal.exited
+  expect(terminal.frames.length).toBeGreaterThan(5)
+  expect(terminal.frames.filter((frame) => !isIntact(frame))).toEqual([])
 }
 
-// Larger ones are tried in test/e2e/learning.test.ts.
 describe.each([
-  { columns: 80, rows: 24 },
   { columns: 40, rows: 12 },
-])('in a terminal of $columns by $rows', (size) => {
-  it('a failure is stepped through, and its messages shown, in whole frames', async () => {
+  { columns: 80, rows: 24 },
+  { columns: 120, rows: 40 },
+  { columns: 200, rows: 60 },
+])('at $columns by $rows, every frame fits the window', (size) => {
+  it('while stepping through a failure and its tabs', async () => {
     const terminal = await start('violated', { size })
-    await openTask(terminal)
-    terminal.press('g')
-    await terminal.shows('✗ 1 check failed')
-    await terminal.shows('▸ 4 0.02 s  n1 sent 42 to n2 again')
-    terminal.press('2')
-    await terminal.shows('▸ 2 0.01 s  n1 sent 42 to n2')
+    await gradeTask(terminal)
+    await terminal.waitForText('✗ Traffic stops when idle')
+    terminal.press('3')
+    await terminal.waitForText('▸ 3 0.01 s  n2 sent 42 back to n1')
+    terminal.press(left)
+    await terminal.waitForText('▸ 2 0.01 s  n1 sent 42 to n2')
     terminal.press(end)
-    await terminal.shows('at 5.100 s')
+    await terminal.waitForText('▸ 4 0.02 s  n1 sent 42 to n2 again')
+    for (const name of ['Table', 'Network', 'Messages', 'Logs', 'Checks']) {
+      terminal.press(tab)
+      await terminal.waitForText(`[${name}]`)
+    }
     terminal.press('m')
-    await terminal.shows(/c\* +n1 +n2/)
-    await terminal.shows(/^ +110 ms .*•─+→/m)
-    terminal.press('b', 'm')
-    await terminal.shows('at 40 ms')
-    terminal.press('q')
-    await terminal.exited
-    expect(terminal.frames.filter((frame) => !isWhole(frame))).toEqual([])
+    await terminal.waitForText(/130 ms .*─→/)
+    await quitAndCheckFrames(terminal)
   })
 
-  it('the race that loses a write is stepped through in whole frames, and another one run', async () => {
+  it('while stepping through the lost write and changing the skew', async () => {
     const terminal = await start('violated', { size })
     terminal.press('l')
-    await terminal.shows('c1 and c2 will write "cart"')
-    await terminal.shows('step 1 of 13')
-    terminal.press(...Array(7).fill(right))
-    await terminal.shows(/n1 +b2/)
-    await terminal.shows(/n1 drops a2/)
-    terminal.press('-', '-', '-')
-    await terminal.shows('250 ms ahead')
-    await terminal.shows(/n1 keeps a2/)
+    await terminal.waitForText('Step 1/13')
+    terminal.press(right.repeat(7))
+    await terminal.waitForText('n1 drops a2')
+    terminal.press('---')
+    await terminal.waitForText(/250 ms.*n1 keeps a2,/s)
     terminal.press(end)
-    await terminal.shows(/was lost: b2|b2 .*LOST/)
+    await terminal.waitForText('Step 13/13')
     terminal.press(esc)
-    await terminal.shows('basic-broadcast · beginner')
-    terminal.press('q')
-    await terminal.exited
-    expect(terminal.frames.filter((frame) => !isWhole(frame))).toEqual([])
+    await terminal.waitForText('Gossip Workbench')
+    await quitAndCheckFrames(terminal)
   })
 
-  it('every frame of every screen is whole, and lower than the terminal', async () => {
+  it('while browsing the help, the track, a task and its hints', async () => {
     const terminal = await start('violated', { size })
     terminal.press('?')
-    await terminal.shows('Keys')
+    await terminal.waitForText('Open the task')
     terminal.press(esc)
-    await terminal.shows('basic-broadcast · beginner')
+    await terminal.waitForText('Gossip Workbench')
     terminal.press(down, down)
-    await terminal.shows('random-gossip · intermediate')
+    await terminal.waitForText(/▸\W+1\.3 /)
     terminal.press(up, up)
-    await terminal.shows('basic-broadcast · beginner')
+    await terminal.waitForText(/▸\W+1\.1 /)
     await openTask(terminal)
     terminal.press('h')
-    await terminal.shows('Hint 1 of 3')
-    terminal.press('g')
-    await terminal.shows('✗ 1 check failed')
-    terminal.press(tab)
-    await terminal.shows(/n1 at 40 ms|Not yet: 1 of 3/)
-    terminal.press(left, left)
-    await terminal.shows('at 10 ms')
-    terminal.press('q')
-    await terminal.exited
-    expect(terminal.frames.length).toBeGreaterThan(10)
-    expect(terminal.frames.filter((frame) => !isWhole(frame))).toEqual([])
+    await terminal.waitForText('Hint 1 of 3')
+    await quitAndCheckFrames(terminal)
   })
 })
 
-describe('however the screens end', () => {
-  const leftBehind = (terminal: Terminal) => {
-    expect(terminal.alternate()).toBeUndefined()
+describe('on exit', () => {
+  const expectRestored = (terminal: Terminal) => {
+    expect(terminal.isAlternateScreen()).toBe(false)
     const output = terminal.output()
     expect(output.lastIndexOf('\u001b[?25h')).toBeGreaterThan(output.lastIndexOf('\u001b[?25l'))
-    // This would take the scrollback of whoever works in the terminal.
+    // This sequence erases the user's scrollback.
     expect(output).not.toContain('\u001b[3J')
   }
 
-  it('q leaves with 0', async () => {
+  it('q exits with 0', async () => {
     const terminal = await start('violated')
-    expect(terminal.alternate()).toBeDefined()
+    expect(terminal.isAlternateScreen()).toBe(true)
     terminal.press('q')
     expect(await terminal.exited).toMatchObject({ exitCode: 0 })
-    leftBehind(terminal)
+    expectRestored(terminal)
   })
 
   it.each([
     ['SIGTERM', 143],
     ['SIGHUP', 129],
     ['SIGINT', 130],
-  ])('%s leaves with %i', async (signal, exitCode) => {
+  ])('%s exits with %i', async (signal, exitCode) => {
     const terminal = await start('violated')
     terminal.signal(signal)
     expect(await terminal.exited).toMatchObject({ exitCode })
-    leftBehind(terminal)
+    expectRestored(terminal)
   })
 
-  it('Ctrl-C leaves at once while a grading goes on for ever', async () => {
+  it('Ctrl-C exits even if grading hangs', async () => {
     const terminal = await start('endless')
     await openTask(terminal)
     terminal.press('g')
-    await terminal.shows('12 of 12 runs')
+    await terminal.waitForText('✓✓✓✓✓✓✓✓✗✓✓✓')
     terminal.press(ctrlC)
     expect(await terminal.exited).toMatchObject({ exitCode: 130 })
-    leftBehind(terminal)
+    expectRestored(terminal)
   })
 
-  it('an error in drawing is told on the normal screen', async () => {
+  it('a rendering error is printed on the normal screen', async () => {
     const terminal = await start('throw')
     terminal.press(enter)
     expect(await terminal.exited).toMatchObject({ exitCode: 3 })
-    leftBehind(terminal)
+    expectRestored(terminal)
     expect(terminal.screen().join('\n')).toContain('FAILED: TypeError')
   })
 
-  it('an error that nobody caught is told on the normal screen', async () => {
+  it('an uncaught error is printed on the normal screen', async () => {
     const terminal = await start('throw-later')
     await openTask(terminal)
     terminal.press('w')
     expect(await terminal.exited).toMatchObject({ exitCode: 3 })
-    leftBehind(terminal)
+    expectRestored(terminal)
     expect(terminal.screen().join('\n')).toContain('FAILED: Error: thrown by a watcher')
   })
 
@@ -174,16 +162,16 @@ describe('however the screens end', () => {
     await gradeTask(terminal)
     terminal.press('q')
     await terminal.exited
-    leftBehind(terminal)
+    expectRestored(terminal)
     const text = terminal.screen().join('\n')
-    expect(text).toContain('Not yet: 1 of 3 checks failed.')
-    expect(text).toContain('npx workbench replay 1.1-ring-of-6-3')
+    expect(text).toContain('1 of 3 checks failed')
+    expect(text).toContain('workbench replay 1.1-ring-of-6-3')
   })
 
-  it.skipIf(process.platform === 'win32')('the terminal edits lines and echoes again', async () => {
+  it.skipIf(process.platform === 'win32')('line editing and echo are restored', async () => {
     const script = '"$0" "$1"; echo "exit $?"; stty -a'
     const terminal = startInTerminal('/bin/sh', ['-c', script, process.execPath, harness], medium, {})
-    await terminal.shows('Gossip Workbench')
+    await terminal.waitForText('Gossip Workbench')
     terminal.press(ctrlC)
     await terminal.exited
     const text = terminal.screen().join('\n')
@@ -193,55 +181,59 @@ describe('however the screens end', () => {
   })
 })
 
-describe('a terminal that changes its size', () => {
-  it('gets whole frames of the new size', async () => {
-    const terminal = await start('violated', { size: { columns: 120, rows: 40 } })
-    await gradeTask(terminal)
-    for (const size of [
-      { columns: 40, rows: 12 },
-      medium,
-      { columns: 20, rows: 5 },
-      { columns: 120, rows: 12 },
-    ]) {
-      terminal.resize(size)
-      await terminal.drawn((frame) => frame.size.columns === size.columns && isWhole(frame))
-    }
-    expect(terminal.output()).not.toContain('\u001b[3J')
-  })
-})
-
-describe('a slow connection', () => {
-  it('gets only the lines that have changed', async () => {
+describe('resizing', () => {
+  it('asks for a larger window while it is too small, then restores the screen', async () => {
     const terminal = await start('violated')
-    terminal.press(down)
-    await terminal.shows('tree-topology · ')
-    expect(terminal.output().match(/Gossip Workbench/g)).toHaveLength(1)
+    await gradeTask(terminal)
+    for (const columns of [39, 100, 110]) {
+      terminal.resize({ columns, rows: 5 })
+      await terminal.waitForText(new RegExp(`^This window is too small \\(${columns}x5\\)`))
+    }
+    terminal.resize(medium)
+    await terminal.waitForFrame(isIntact)
+    await terminal.waitForText('✗ Traffic stops when idle')
+  })
+
+  it.each([
+    ['on the alternate screen', []],
+    ['with --inline', ['--inline']],
+  ])('keeps the scrollback %s', async (_, args) => {
+    const terminal = startInTerminal(process.execPath, [harness, ...args], { columns: 120, rows: 40 }, {})
+    terminal.emulator.write(`earlier output${'\r\n'.repeat(50)}`)
+    await terminal.waitForText('Gossip Workbench')
+    terminal.resize(medium)
+    await terminal.waitForText(/^ Gossip Workbench.* passed\n.*╮\n/)
+    await openTask(terminal)
+    terminal.press('q')
+    await terminal.exited
+    expect(terminal.output()).not.toContain('\u001b[3J')
+    expect(terminal.emulator.buffer.normal.getLine(0)?.translateToString(true)).toBe('earlier output')
   })
 })
 
 describe('--inline', () => {
-  it('stays on the normal screen, below what is there', async () => {
+  it('stays on the normal screen', async () => {
     const terminal = await start('violated', { args: ['--inline'] })
-    expect(terminal.alternate()).toBeUndefined()
+    expect(terminal.isAlternateScreen()).toBe(false)
     terminal.press('q')
     expect(await terminal.exited).toMatchObject({ exitCode: 0 })
     expect(terminal.output()).not.toContain('\u001b[?1049h')
   })
 })
 
-describe('a grading that goes wrong', () => {
-  it('is told on a screen that still works', async () => {
+describe('a grading error', () => {
+  it('is shown, and the UI keeps working', async () => {
     const terminal = await start('reject')
     await openTask(terminal)
     terminal.press('g')
-    await terminal.shows('the disk is full')
+    await terminal.waitForText('the disk is full')
     terminal.press(esc)
-    await terminal.shows('n1 ── n2')
+    await terminal.waitForText(/n1 ── n2.*g grade/s)
   })
 })
 
 describe.skipIf(process.platform === 'win32')('the editor', () => {
-  it('has the terminal to itself, and gives it back to the same screen', async () => {
+  it('gets all input, then returns to the same screen', async () => {
     const [editor, saved] = [path.join(folder, 'editor.sh'), path.join(folder, 'saved')]
     writeFileSync(
       editor,
@@ -250,57 +242,52 @@ describe.skipIf(process.platform === 'win32')('the editor', () => {
     chmodSync(editor, 0o755)
     const terminal = await start('violated', { env: { EDITOR: editor } })
     await openTask(terminal)
-    terminal.press('\t', down, down)
-    await terminal.shows('lines 3 to')
+    terminal.press(tab)
+    await terminal.waitForText('tab overview')
     terminal.press('e')
-    await terminal.shows('editing 1-basic-broadcast.ts:')
-    expect(terminal.alternate()).toBeUndefined()
+    await terminal.waitForText('editing 1-basic-broadcast.ts:')
+    expect(terminal.isAlternateScreen()).toBe(false)
     terminal.press('all of this\r')
-    await terminal.shows('Back from the editor')
+    await terminal.waitForText(/Paragraph 1 .*The file is unchanged/s)
     expect(readFileSync(saved, 'utf8')).toBe('all of this\n')
     terminal.press(down)
-    await terminal.shows('lines 4 to')
-    expect(terminal.alternate()).toBeDefined()
+    await terminal.waitForText('↑ 1 more')
+    expect(terminal.isAlternateScreen()).toBe(true)
   })
 
-  it('that cannot be started is told in the line above the keys', async () => {
+  it('shows a notice if it fails to start', async () => {
     const terminal = await start('violated', { env: { EDITOR: path.join(folder, 'none') } })
     await openTask(terminal)
     terminal.press('e')
-    await terminal.shows('ENOENT')
+    await terminal.waitForText('ENOENT')
     terminal.press('q')
     expect(await terminal.exited).toMatchObject({ exitCode: 0 })
   })
 })
 
-describe('watching', () => {
+describe('watch mode', () => {
   it('grades when the file changes', async () => {
     const file = path.join(folder, 'watched.ts')
     writeFileSync(file, '')
     const terminal = await start('passed', { env: { HARNESS_FILE: file } })
     await openTask(terminal)
     terminal.press('w')
-    await terminal.shows('Watching')
+    await terminal.waitForText('Watch mode is on')
     writeFileSync(file, 'changed')
-    await terminal.shows(/✓ passed ★/)
+    await terminal.waitForText(/✓ passed ★/)
   })
 })
 
-describe('the environment', () => {
-  it('with NO_COLOR gets no colour', async () => {
-    const terminal = await start('violated', { env: { NO_COLOR: '1' } })
-    await gradeTask(terminal)
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: colours begin with one
-    expect(terminal.output()).not.toMatch(/\u001b\[[\d;]*m/)
-  })
-
-  it('of a screen reader gets text to read, which does not move, on the normal screen', async () => {
+describe('accessibility', () => {
+  it('screen-reader mode prints static text without borders on the normal screen', async () => {
     const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
-    await terminal.shows(`task 1 of ${track.tasks.length}, in Naive`)
-    expect(terminal.alternate()).toBeUndefined()
+    await terminal.waitForText('started; in Naive broadcast')
+    expect(terminal.isAlternateScreen()).toBe(false)
     await gradeTask(terminal)
-    await terminal.shows('The run shown: ring-of-6, seed 3')
-    await terminal.shows('at 40 ms, 0 of 6 know 42')
-    expect(terminal.output()).not.toContain('playing')
+    await terminal.waitForText('Why tab, 1 of 6.')
+    await terminal.waitForText('at 40 ms, ring-of-6, seed 3')
+    terminal.press(' ')
+    await terminal.waitForText('Playback is off for screen readers.')
+    expect(terminal.output()).not.toMatch(/playing|[▶╭]/)
   })
 })

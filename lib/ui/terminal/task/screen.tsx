@@ -1,5 +1,6 @@
 import { Box, Spacer, Text } from 'ink'
 import type { Report } from '../../../grading/grade/report.ts'
+import { unicodeSymbols } from '../../text/symbols.ts'
 import { formatPath, pluralize, sanitize, truncateStart } from '../../text/text.ts'
 import { Markdown, ScrollMarkdown } from '../components/markdown.tsx'
 import { Pane } from '../components/pane.tsx'
@@ -50,9 +51,14 @@ function CompactLayout({ task, report, fileLabel, title }: LayoutProps & { title
         <Markdown text={task.text.overview} />
         <Box columnGap={1}>
           <Text>{paint('title', 'Checks') + symbols.separator + summarizeChecks(report, theme)}</Text>
-          <Box flexGrow={1} flexBasis={0} height={1} overflowY="hidden" aria-hidden>
-            <Text>{paint('quiet', symbols.rule.repeat(columns))}</Text>
-          </Box>
+          <Box
+            flexGrow={1}
+            borderStyle={symbols === unicodeSymbols ? 'single' : 'classic'}
+            borderBottom={false}
+            borderLeft={false}
+            borderRight={false}
+            borderDimColor
+          />
           <StarLegend task={task} />
         </Box>
         <CheckColumns checks={task.text.checks} report={report} />

@@ -3,6 +3,7 @@ import { useContext, useMemo } from 'react'
 import type { Task } from '../../../course/track/task.ts'
 import { Markdown } from '../components/markdown.tsx'
 import { Pane } from '../components/pane.tsx'
+import { Paragraph } from '../components/paragraph.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'
 import { useMarkdown } from '../hooks/use-markdown.ts'
 import { SessionContext } from '../hooks/use-session.ts'
@@ -20,7 +21,7 @@ export function TaskPreview({ task, isCompact }: { task: Task; isCompact: boolea
   useMarkdown()
   if (!text) return null
   const [paragraph = ''] = text.overview.trim().split('\n\n')
-  const goal = <Text>{paragraph.replaceAll('\n', ' ').replace(/`|\*\*/g, '')}</Text>
+  const goal = <Paragraph>{paragraph.replaceAll('\n', ' ').replace(/`|\*\*/g, '')}</Paragraph>
   const tags = [task.number, task.level, task.builds.length > 0 && `builds on ${task.builds.join(', ')}`]
   return (
     <Pane title={tags.filter(Boolean).join(theme.symbols.separator)} {...(isCompact && { height: 6 })}>

@@ -4,40 +4,23 @@ import { startWatching } from '../../../../lib/course/workspace/watch.ts'
 import type { Report } from '../../../../lib/grading/grade/report.ts'
 import { runApp } from '../../../../lib/ui/terminal/run-app.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
-import { broadcast, floodTrace, grid } from '../../text/flood.ts'
-import { brokenReport, passedReport, violatedReport } from '../../text/report/reports.ts'
+import { passedReport, violatedReport } from '../../text/report/reports.ts'
 import { fakeServices, gradeEvents } from '../fakes.ts'
 
-/**
- * The screens in a process of their own, over services that pretend: what the tests of a real terminal drive. The
- * variable HARNESS says how they pretend: the report that gradings end with, or how they go wrong.
- */
-const mode = process.env.HARNESS ?? 'violated'
+// Runs the UI with fake services, for the real-terminal tests.
 
-const reports: { [mode: string]: Report } = {
-  passed: passedReport,
-  violated: violatedReport,
-  threw: brokenReport,
-}
+/** The verdict that grading returns, or the fault to inject. */
+const mode = process.env.HARNESS ?? 'violated'
 
 const grade: TuiServices['grade'] = async (_task, onEvent, signal) => {
   if (mode === 'reject') throw new Error('the disk is full')
-  const report = reports[mode] ?? violatedReport
-  const pause = Number(process.env.HARNESS_PAUSE ?? 10)
-  const exhibit = mode === 'grid' ? gridTrace() : undefined
-  for (const event of gradeEvents(report, exhibit)) {
+  const report = mode === 'passed' ? passedReport : violatedReport
+  for (const event of gradeEvents(report)) {
     if (mode === 'endless' && event.kind === 'done') await sleep(3_600_000, undefined, { signal })
-    await sleep(pause, undefined, { signal })
+    await sleep(10, undefined, { signal })
     onEvent(event)
   }
   return report
-}
-
-function gridTrace() {
-  const values = Array.from({ length: 20 }, (_, index) =>
-    broadcast(100 + index * 15, `n${((index * 7) % 25) + 1}`, index),
-  )
-  return floodTrace(grid(5), values, { scenario: 'grid-of-25', seed: 1 })
 }
 
 const services = fakeServices({
@@ -62,20 +45,17 @@ const services = fakeServices({
     return startWatching(file, onChange)
   },
   ...(process.env.HARNESS_FILE && { getFile: () => process.env.HARNESS_FILE ?? '' }),
-  // A hint that is none makes the drawing of a task throw.
-  ...(mode === 'throw' && { readHints: () => [null as never] }),
+  // Malformed task text makes the task screen throw while rendering.
+  ...(mode === 'throw' && { readTask: () => ({ overview: '', details: '', checks: [null as never] }) }),
 })
-if (mode === 'throw') services.progress.hints = [1]
 
 try {
   const exitCode = await runApp(services, {
-    ...{
-      stdin: process.stdin,
-      stdout: process.stdout,
-      stderr: process.stderr,
-      env: process.env,
-      signals: process,
-    },
+    stdin: process.stdin,
+    stdout: process.stdout,
+    stderr: process.stderr,
+    env: process.env,
+    signals: process,
     inline: process.argv.includes('--inline'),
   })
   process.exit(exitCode)

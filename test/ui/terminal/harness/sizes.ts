@@ -1,4 +1,4 @@
-import type { Size, Terminal } from './terminal.ts'
+import type { Frame, Size, Terminal } from './terminal.ts'
 
 const sizes: Size[] = [
   { columns: 40, rows: 12 },
@@ -7,17 +7,30 @@ const sizes: Size[] = [
   { columns: 80, rows: 24 },
 ]
 
-/** Resizes the window four times. Each time the title must be on top, the keys at the bottom, and `wanted` in view. */
-export async function atEverySize(terminal: Terminal, title: string, wanted = /./): Promise<void> {
+/** Whether the frame fills its window: the title on top, the footer out to the right edge, and an empty last row. */
+export function fitsWindow({ size, lines }: Frame, title: string | RegExp): boolean {
+  const [header = '', footer = ''] = [lines[0]?.replace(/^\W+/, ''), lines.at(-2)?.trimEnd()]
+  return (
+    (typeof title === 'string' ? header.startsWith(title) : title.test(header)) &&
+    /(\? help|esc close)$/.test(footer) &&
+    footer.length === size.columns - 1 &&
+    lines.at(-1) === ''
+  )
+}
+
+/** Resizes to four sizes, ending at 80×24. At each, waits for a frame that fits and shows the expected text. */
+export async function expectAtEverySize(
+  terminal: Terminal,
+  title: string | RegExp,
+  expected = /./,
+): Promise<void> {
   for (const size of sizes) {
     terminal.resize(size)
-    await terminal.drawn(
-      ({ size: { columns }, lines }) =>
-        columns === size.columns &&
-        lines[0]?.startsWith(title) === true &&
-        /keys$|close/.test(lines.at(-2) ?? '') &&
-        lines.at(-1) === '' &&
-        wanted.test(lines.join('\n')),
+    await terminal.waitForFrame(
+      (frame) =>
+        frame.size.columns === size.columns &&
+        fitsWindow(frame, title) &&
+        expected.test(frame.lines.join('\n')),
     )
   }
 }

@@ -5,30 +5,35 @@ export type Size = { columns: number; rows: number }
 
 export type Frame = { size: Size; lines: string[] }
 
-/** A program in a terminal of its own. */
+/** A process running in a pseudoterminal, with an emulator that interprets its output. */
 export type Terminal = {
   readonly pid: number
-  /** What it is drawn with, to read colours too. */
+  /** Gives access to colors and the scrollback. */
   readonly emulator: xterm.Terminal
-  /** The lines on the screen now, without the spaces at their ends. */
+  /** The visible lines. */
   screen(): string[]
-  /** What is on the alternate screen; undefined while the normal one is shown. */
-  alternate(): string[] | undefined
-  /** All that the program wrote so far. */
+  isAlternateScreen(): boolean
+  /** The raw output so far. */
   output(): string
-  /** Every picture of the alternate screen that was ever complete. */
+  /** Every complete frame drawn on the alternate screen. */
   readonly frames: Frame[]
+  /** Calls the listener while the emulator still shows the frame. Returns a function that unsubscribes. */
+  onFrame(listener: (frame: Frame) => void): () => void
   press(...keys: string[]): void
   resize(size: Size): void
   signal(name: string): void
-  /** As when its window is closed. */
+  /** Hangs up, like closing the window. */
   close(): void
-  /** Resolves when the text, or what matches it, is on the screen. */
-  shows(text: string | RegExp): Promise<void>
-  /** Resolves when the last picture passes. Some that a program drew before it heard of a new size never will. */
-  drawn(passes: (frame: Frame) => boolean): Promise<void>
+  /** Resolves when the screen contains the text. Ignores partly drawn frames. */
+  waitForText(text: string | RegExp): Promise<void>
+  /** Resolves when the latest frame matches. Right after a resize, frames may still have the old layout. */
+  waitForFrame(predicate: (frame: Frame) => boolean): Promise<void>
   readonly exited: Promise<{ exitCode: number; signal?: number | undefined }>
 }
+
+/** Ink wraps each frame in this terminal mode, which marks its boundaries however the output is chunked. */
+const synchronizedOutputMode = 2026
+const timeoutMs = 30_000
 
 const running = new Set<pty.IPty>()
 
@@ -39,96 +44,112 @@ export function startInTerminal(
   env: NodeJS.ProcessEnv,
   cwd = process.cwd(),
 ): Terminal {
-  const { CI: _, NO_COLOR: __, FORCE_COLOR: ___, ...ours } = process.env
+  const { CI: _, NO_COLOR: __, FORCE_COLOR: ___, ...inherited } = process.env
   const child = pty.spawn(command, args, {
-    ...{ cwd, cols: size.columns, rows: size.rows, name: 'xterm-256color' },
-    env: { ...ours, LC_ALL: 'C.UTF-8', ...env } as { [name: string]: string },
+    cwd,
+    cols: size.columns,
+    rows: size.rows,
+    name: 'xterm-256color',
+    env: { ...inherited, LC_ALL: 'C.UTF-8', ...env } as { [name: string]: string },
   })
   running.add(child)
-  const term = new xterm.Terminal({ cols: size.columns, rows: size.rows, allowProposedApi: true })
+  const emulator = new xterm.Terminal({ cols: size.columns, rows: size.rows, allowProposedApi: true })
   const frames: Terminal['frames'] = []
   let output = ''
-  let waiting: (() => void)[] = []
+  let isDrawing = false
+  const waiters = new Set<() => void>()
+  const frameListeners = new Set<(frame: Frame) => void>()
 
-  const lines = () => {
-    const { active } = term.buffer
+  const readLines = () => {
+    const { active } = emulator.buffer
     return Array.from(
-      { length: term.rows },
+      { length: emulator.rows },
       (_, row) => active.getLine(active.baseY + row)?.translateToString(true) ?? '',
     )
   }
-  const look = () => {
-    for (const check of waiting) check()
+  const checkWaiters = () => {
+    for (const check of waiters) check()
   }
-  const until = (isSo: () => boolean, what: string) =>
+  const waitUntil = (condition: () => boolean, description: string) =>
     new Promise<void>((resolve, reject) => {
-      const stop = () => {
-        clearTimeout(giveUp)
-        waiting = waiting.filter((other) => other !== check)
-      }
-      const giveUp = setTimeout(() => {
-        stop()
-        reject(new Error(`${what} did not appear:\n${lines().join('\n')}`))
-      }, 60_000)
+      const timer = setTimeout(() => {
+        waiters.delete(check)
+        reject(
+          new Error(`Timed out waiting for ${description}. The screen shows:\n${readLines().join('\n')}`),
+        )
+      }, timeoutMs)
       const check = () => {
-        if (!isSo()) return
-        stop()
+        if (isDrawing || !condition()) return
+        clearTimeout(timer)
+        waiters.delete(check)
         resolve()
       }
-      waiting.push(check)
+      waiters.add(check)
       check()
     })
-  // Each frame ends a synchronized update (mode 2026), however it's split into chunks.
-  term.parser.registerCsiHandler({ prefix: '?', final: 'l' }, ([mode]) => {
-    if (mode !== 2026) return false
-    if (term.buffer.active.type === 'alternate')
-      frames.push({ size: { columns: term.cols, rows: term.rows }, lines: lines() })
-    look()
+  const isAlternateScreen = () => emulator.buffer.active.type === 'alternate'
+  emulator.parser.registerCsiHandler({ prefix: '?', final: 'h' }, ([mode]) => {
+    if (mode === synchronizedOutputMode) isDrawing = true
+    return false
+  })
+  emulator.parser.registerCsiHandler({ prefix: '?', final: 'l' }, ([mode]) => {
+    if (mode !== synchronizedOutputMode || !isDrawing) return false
+    isDrawing = false
+    if (isAlternateScreen()) {
+      const frame = { size: { columns: emulator.cols, rows: emulator.rows }, lines: readLines() }
+      frames.push(frame)
+      for (const listener of frameListeners) listener(frame)
+    }
+    checkWaiters()
     return false
   })
   child.onData((data) => {
     output += data
-    term.write(data, look)
+    emulator.write(data, checkWaiters)
   })
   const exited = new Promise<{ exitCode: number; signal?: number | undefined }>((resolve) => {
     child.onExit((exit) => {
       running.delete(child)
-      term.write('', () => {
+      emulator.write('', () => {
         resolve(exit)
-        look()
+        checkWaiters()
       })
     })
   })
 
   return {
     pid: child.pid,
-    emulator: term,
-    screen: lines,
-    alternate: () => (term.buffer.active.type === 'alternate' ? lines() : undefined),
+    emulator,
+    screen: readLines,
+    isAlternateScreen,
     output: () => output,
     frames,
+    onFrame(listener) {
+      frameListeners.add(listener)
+      return () => void frameListeners.delete(listener)
+    },
     press: (...keys) => child.write(keys.join('')),
     resize({ columns, rows }) {
-      term.resize(columns, rows)
+      emulator.resize(columns, rows)
       child.resize(columns, rows)
     },
     signal: (name) => child.kill(name),
     close: () => (child as pty.IPty & { destroy(): void }).destroy(),
-    shows: (wanted) =>
-      until(() => {
-        const text = lines().join('\n')
-        return typeof wanted === 'string' ? text.includes(wanted) : wanted.test(text)
-      }, `${wanted}`),
-    drawn: (passes) =>
-      until(() => {
+    waitForText: (expected) =>
+      waitUntil(() => {
+        const text = readLines().join('\n')
+        return typeof expected === 'string' ? text.includes(expected) : expected.test(text)
+      }, `${expected}`),
+    waitForFrame: (predicate) =>
+      waitUntil(() => {
         const frame = frames.at(-1)
-        return frame !== undefined && passes(frame)
-      }, 'the picture'),
+        return frame !== undefined && predicate(frame)
+      }, `a frame matching ${predicate}`),
     exited,
   }
 }
 
-/** Ends what a failed test has left running. */
-export function endAll(): void {
+/** Kills any processes that a failed test left running. */
+export function killAllTerminals(): void {
   for (const child of running) child.kill('SIGKILL')
 }

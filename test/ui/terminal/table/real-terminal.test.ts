@@ -4,9 +4,9 @@ import { afterAll, expect, it } from 'vitest'
 import type { EventOf } from '../../../../lib/simulator/trace/event.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { createCleanEnv, createDirWithWorkspace, executable } from '../../../cli/workbench.ts'
-import { endAll, type Frame, startInTerminal } from '../harness/terminal.ts'
+import { type Frame, killAllTerminals, startInTerminal } from '../harness/terminal.ts'
 
-afterAll(endAll)
+afterAll(killAllTerminals)
 
 /** Wide enough for every column to have a heading. */
 const size = { columns: 360, rows: 42 }
@@ -20,15 +20,17 @@ it.each([
   const workspace = join(cwd, 'gossip-workspace')
   copyFileSync(join('solutions', folder, 'solution.ts'), join(workspace, `${folder}.ts`))
   const terminal = startInTerminal(process.execPath, [executable], size, createCleanEnv(), cwd)
-  await terminal.shows('? help')
+  await terminal.waitForText('? help')
   terminal.press(`/${task}`)
-  await terminal.shows('1 task found')
+  await terminal.waitForText('1 task found')
   terminal.press('\r')
-  await terminal.shows('e edit')
+  await terminal.waitForText('e edit')
   terminal.press('g')
-  await terminal.drawn(hasPassed)
+  await terminal.waitForFrame(hasPassed)
   // Playback advances by a bounded step per tick, so a slow machine still draws the intermediate frames.
-  await terminal.drawn((frame) => hasPassed(frame) && frame.lines.some((line) => line.includes('space play')))
+  await terminal.waitForFrame(
+    (frame) => hasPassed(frame) && frame.lines.some((line) => line.includes('space play')),
+  )
   terminal.press('q')
   await terminal.exited
 
