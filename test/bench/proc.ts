@@ -2,17 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs'
 
 // Process statistics from /proc (Linux only).
 
-/** CPU time of all threads, at 10 ms resolution. */
-export function cpuMs(pid: number): number {
-  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? []
-  return 10 * (Number(fields[11]) + Number(fields[12]))
-}
-
-/** CPU time of the main thread, which handles input. */
-export function mainThreadMs(pid: number): number {
-  return Number.parseInt(readFileSync(`/proc/${pid}/schedstat`, 'utf8'), 10) / 1e6
-}
-
 /** The process and its descendants. */
 export function processTree(pid: number): number[] {
   const children = readOrEmpty(() =>

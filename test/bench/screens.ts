@@ -1,4 +1,4 @@
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -7,156 +7,178 @@ import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
 import { readAttempts } from '../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
+import { keys } from '../ui/terminal/harness/keys.ts'
 import { startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
 import { runNode } from './commands.ts'
 import { bestWallTime, print } from './measure.ts'
-import { cpuMs, mainThreadMs, processTree, residentMb } from './proc.ts'
+import { processTree, residentMb } from './proc.ts'
 
-const [down, right, left] = ['\u001b[B', '\u001b[C', '\u001b[D']
+// For a quick run: BENCH_TASKS=1.1 BENCH_KEYS=10 BENCH_GRADINGS=10 npm run bench -- screens memory
+const taskNumbers = (process.env.BENCH_TASKS ?? '1.1,2.5,4.4').split(',')
+const keyCount = Number(process.env.BENCH_KEYS ?? 100)
+const gradingCount = Number(process.env.BENCH_GRADINGS ?? 500)
+
+const size = { columns: 120, rows: 40 }
+const maxKeyMs = 100
+const maxGradingRatio = 1.3
+const maxGrowthMb = 100
 const keyRepeatMs = 33
-const verdictPattern = /^.*(✓ passed|✗ \d+ checks? failed)/
+const idleMs = 3000
 
-/** Measures the terminal UI's latency and CPU cost per keypress. */
+const gradingStatus = /^.* grading\n/
+const passedStatus = /^.*✓ passed/
+
+/** Checks the terminal UI against its speed targets. Times are wall-clock, so use a quiet machine. */
 export async function benchScreens(root: string): Promise<void> {
-  await benchStartup(root)
-  for (const task of ['1.1', '2.5', '4.4']) await benchKeypresses(root, task)
-  await benchExplanation(root, '1.1', 'never-forwards')
-  await benchExplanation(root, '3.2', 'fallback-stops-at-children')
-  await benchExplanation(root, '4.4', 'arrival-order-wins')
+  for (const number of taskNumbers) {
+    await benchGradingTime(root, number)
+    const { terminal, close } = await openTask(root, number)
+    await benchIdle(terminal, `${number} idle task screen`)
+    await benchKeyLatency(terminal, number)
+    await benchBacklog(terminal, number)
+    await benchIdle(terminal, `${number} idle run screen`)
+    await close()
+  }
 }
 
-/** Tracks memory in watch mode over 500 saves, cycling through the programs of task 1.1. */
+/** Measures growth from the first grading to the last, in watch mode, cycling through the programs of task 1.1. */
 export async function benchMemory(root: string): Promise<void> {
-  const { terminal, task, workspace, save, end } = await openTask(root, '1.1')
+  const { terminal, task, workspace, save, close } = await openTask(root, '1.1')
   const programs = [...listPrograms(task, 'mistakes'), solutionFile(task)]
   terminal.press('w')
-  await sleep(1000)
-  let samples: { own: number; all: number }[] = []
-  for (let graded = 1; graded <= 500; graded++) {
-    save(programs[graded % programs.length] as string)
-    while (readAttempts(workspace, task.number).length < graded) await sleep(100)
-    samples.push({ own: residentMb([terminal.pid]), all: residentMb(processTree(terminal.pid)) })
-    if (graded % 50 !== 0) continue
-    const [own, all] = (['own', 'all'] as const).map((field) =>
-      quantile(
-        samples.map((sample) => sample[field]),
-        0.5,
-      ),
-    )
-    print(`memory, median of gradings ${graded - 49} to ${graded}`, `${own} MB`, `${all} MB with its runners`)
-    samples = []
+  await terminal.waitForText('Watch mode is on')
+  const samples = { UI: [] as number[], 'UI and runners': [] as number[] }
+  for (let index = 0; index < gradingCount; index++) {
+    const attempts = readAttempts(workspace, task.number).length
+    save(programs[index % programs.length] as string)
+    while (readAttempts(workspace, task.number).length === attempts) await sleep(100)
+    samples.UI.push(residentMb([terminal.pid]))
+    samples['UI and runners'].push(residentMb(processTree(terminal.pid)))
   }
-  await end()
-}
-
-async function benchStartup(root: string): Promise<void> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  let [baselineMs, firstFrameMs] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
-  let firstKeyMs = Number.POSITIVE_INFINITY
-  for (let round = 0; round < 7; round++) {
-    baselineMs = Math.min(baselineMs, await bestWallTime(1, () => runNode(['-e', '0'])))
-    const startedAt = performance.now()
-    const terminal = await start(root, folder)
-    firstFrameMs = Math.min(firstFrameMs, performance.now() - startedAt)
-    terminal.press('?')
-    await terminal.shows(/^Keys/)
-    firstKeyMs = Math.min(firstKeyMs, performance.now() - startedAt)
-    terminal.press('q')
-    await terminal.exited
-  }
-  print(
-    'start, to the first frame',
-    `${firstFrameMs.toFixed(0)} ms`,
-    `${(firstFrameMs / baselineMs).toFixed(1)} × node -e 0`,
-  )
-  print(
-    'start, to the first key response',
-    `${firstKeyMs.toFixed(0)} ms`,
-    `${(firstKeyMs / baselineMs).toFixed(1)} × node -e 0`,
-  )
-  rmSync(folder, { recursive: true })
-}
-
-/** A keypress costs all main-thread CPU time until the screen updates, including background grading. */
-async function benchKeypresses(root: string, number: string): Promise<void> {
-  const { terminal, task, workspace, save, end } = await openTask(root, number)
-  terminal.press('\t')
-  await benchKeyRepeat(terminal, `${number} 40 held arrows, in the task's text`, Array(40).fill(down))
-  save(solutionFile(task))
-  const costs: number[] = []
-  for (let graded = 0; costs.length < 30; graded++) {
-    terminal.press('g')
-    while (readAttempts(workspace, number).length === graded) {
-      for (const expected of [/^Keys/, /^\d/]) {
-        await sleep(100)
-        const before = mainThreadMs(terminal.pid)
-        terminal.press('?')
-        await terminal.shows(expected)
-        costs.push(mainThreadMs(terminal.pid) - before)
-      }
+  // Memory depends on the program and on garbage collection, so compare medians over one cycle of programs.
+  const windowSize = Math.min(programs.length, Math.ceil(gradingCount / 2))
+  for (const [name, values] of Object.entries(samples)) {
+    const medianAt = (fraction: number) => {
+      const start = Math.round(fraction * (values.length - windowSize))
+      return quantile(values.slice(start, start + windowSize), 0.5)
     }
+    const growth = medianAt(1) - medianAt(0)
+    const trend = [0, 0.25, 0.5, 0.75, 1].map(medianAt).join(' → ')
+    print(
+      `memory growth over ${gradingCount} gradings, ${name}`,
+      `${growth} MB`,
+      `${formatTarget(growth < maxGrowthMb, `< ${maxGrowthMb} MB`)}; ${trend} MB`,
+    )
   }
-  const [median, p90, worst] = [0.5, 0.9, 1].map((fraction) => quantile(costs, fraction).toFixed(0))
+  await close()
+}
+
+/** Compares a session's first grading, from `g` to the verdict, with the whole command. Takes the best of three. */
+async function benchGradingTime(root: string, number: string): Promise<void> {
+  const uiTimes: number[] = []
+  const commandTimes: number[] = []
+  for (let round = 0; round < 3; round++) {
+    const { terminal, task, close } = await openTask(root, number)
+    uiTimes.push(await timeKey(terminal, 'g', passedStatus))
+    await close()
+    const args = [
+      path.join(root, 'dist/workbench.js'),
+      'grade',
+      number,
+      '--json',
+      '--file',
+      solutionFile(task),
+    ]
+    commandTimes.push(await bestWallTime(1, () => runNode(args)))
+  }
+  const uiMs = Math.min(...uiTimes)
+  const commandMs = Math.min(...commandTimes)
+  const ratio = uiMs / commandMs
   print(
-    `${number} a key while grading, median of ${costs.length}`,
-    `${median} ms of CPU`,
-    `90 %: ${p90}, worst: ${worst}`,
+    `${number} grading in the UI vs. grade --json`,
+    `${ratio.toFixed(2)} ×`,
+    `${formatTarget(ratio <= maxGradingRatio, `≤ ${maxGradingRatio} ×`)}; ${formatMs(uiMs)} vs. ${formatMs(commandMs)}`,
   )
-  await terminal.shows(verdictPattern)
-  // Alternate directions so that playback never reaches the end of a short run.
-  const steps = Array.from({ length: 40 }, (_, index) => (index % 10 < 5 ? right : left))
-  await benchKeyRepeat(terminal, `${number} 40 held arrows, on the run screen`, steps)
-  await end()
 }
 
-/** Measures the time from the end of a failing run until its explanation appears. */
-async function benchExplanation(root: string, number: string, mistake: string): Promise<void> {
-  const { terminal, task, folder, save, end } = await openTask(root, number, logRuns)
-  save(listPrograms(task, 'mistakes').find((file) => file.includes(mistake)) as string)
-  const pressedAt = Date.now()
-  terminal.press('g')
-  await terminal.shows(/▸ \d /)
-  const shownAt = Date.now()
-  const run = /\S+, seed \d+/.exec(terminal.screen().join('\n'))?.[0]
-  const endedAt = new RegExp(`^${run} (\\d+)`, 'm').exec(
-    readFileSync(path.join(folder, 'runs.log'), 'utf8'),
-  )?.[1]
+/** Toggles the help, which works in every phase of grading and redraws the whole screen. */
+async function benchKeyLatency(terminal: Terminal, number: string): Promise<void> {
+  const latencies: number[] = []
+  const isGrading = () => gradingStatus.test(terminal.frames.at(-1)?.lines.join('\n') ?? '')
+  while (latencies.length < keyCount) {
+    await timeKey(terminal, 'g', gradingStatus)
+    while (isGrading()) {
+      // Random pauses keep the keys from synchronizing with the frame timer.
+      await sleep(Math.random() * 100)
+      if (!isGrading()) break
+      latencies.push(await timeKey(terminal, '?', /^ Keys.*│ \w/s))
+      await sleep(Math.random() * 100)
+      const closeMs = await timeKey(terminal, '?', /^ \d.*│ \S/s)
+      // The help hides the status. If grading ended meanwhile, keep only a slow sample, so that stalls aren't missed.
+      if (isGrading() || closeMs > maxKeyMs) latencies.push(closeMs)
+    }
+    await terminal.waitForText(passedStatus)
+  }
+  const p95 = quantile(latencies, 0.95)
   print(
-    `${number} from failing run to explanation`,
-    `${shownAt - Number(endedAt)} ms`,
-    `${shownAt - pressedAt} ms after g`,
+    `${number} key latency while grading, p95 of ${latencies.length}`,
+    formatMs(p95),
+    `${formatTarget(p95 <= maxKeyMs, `≤ ${maxKeyMs} ms`)}; median ${formatMs(quantile(latencies, 0.5))}, max ${formatMs(quantile(latencies, 1))}`,
   )
-  await end()
 }
 
-const logRuns = `require('node:diagnostics_channel').subscribe('gossip-workbench:run-ended', ({ scenario, seed }) =>
-  require('node:fs').appendFileSync('runs.log', scenario + ', seed ' + seed + ' ' + Date.now() + '\\n'))`
-
-async function start(root: string, folder: string, flags: string[] = []): Promise<Terminal> {
-  const args = [...flags, path.join(root, 'dist/workbench.js'), 'start']
-  const terminal = startInTerminal(process.execPath, args, { columns: 120, rows: 40 }, {}, folder)
-  await terminal.shows(/\d+ of \d+ passed/)
-  return terminal
+/** Keys are handled in order, so any backlog of arrows delays the key that follows them. */
+async function benchBacklog(terminal: Terminal, number: string): Promise<void> {
+  terminal.press(keys.home)
+  for (let index = 0; index < keyCount; index++) {
+    // Alternate directions, so that the clock never stops at the end of a short run.
+    terminal.press(index % 10 < 5 ? keys.right : keys.left)
+    await sleep(keyRepeatMs)
+  }
+  const lagMs = await timeKey(terminal, '?', /^ Keys/)
+  print(
+    `${number} lag after ${keyCount} held arrows`,
+    formatMs(lagMs),
+    formatTarget(lagMs <= maxKeyMs, `≤ ${maxKeyMs} ms`),
+  )
+  await timeKey(terminal, '?', passedStatus)
 }
 
-/** A new workspace with this task open. `preload` is a script that runs in the workbench's process first. */
-async function openTask(root: string, number: string, preload = '') {
+async function benchIdle(terminal: Terminal, name: string): Promise<void> {
+  await sleep(1000)
+  const before = terminal.frames.length
+  await sleep(idleMs)
+  const count = terminal.frames.length - before
+  print(`${name}, ${idleMs / 1000} s`, `${count} frames`, formatTarget(count === 0, '0'))
+}
+
+/** The time from a key press to the first complete frame that matches. */
+async function timeKey(terminal: Terminal, key: string, expected: RegExp): Promise<number> {
+  const startedAt = performance.now()
+  terminal.press(key)
+  await terminal.waitForText(expected)
+  return performance.now() - startedAt
+}
+
+/** Opens the task in a new workspace that contains its solution. */
+async function openTask(root: string, number: string) {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  writeFileSync(path.join(folder, 'preload.cjs'), preload)
-  const terminal = await start(root, folder, ['--require', './preload.cjs'])
   const task = requireTask(loadTrack(root), number, folder)
   const workspace = { folder: path.join(folder, 'gossip-workspace') }
-  terminal.press('/', number, '\r')
-  await terminal.shows('What is graded')
+  const save = (program: string) => copyFileSync(program, taskFilePath(workspace, task))
+  const terminal = startInTerminal(process.execPath, [path.join(root, 'dist/workbench.js')], size, {}, folder)
+  await terminal.waitForText('Gossip Workbench')
+  save(solutionFile(task))
+  terminal.press('/', number, keys.enter)
+  await terminal.waitForText('g grade')
   // Simulate the minimum time spent reading the task.
   await sleep(1000)
   return {
     terminal,
     task,
     workspace,
-    folder,
-    save: (program: string) => copyFileSync(program, taskFilePath(workspace, task)),
-    async end() {
+    save,
+    async close() {
       terminal.press('q')
       await terminal.exited
       rmSync(folder, { recursive: true })
@@ -164,21 +186,8 @@ async function openTask(root: string, number: string, preload = '') {
   }
 }
 
-async function benchKeyRepeat(terminal: Terminal, name: string, arrows: string[]): Promise<void> {
-  await sleep(300)
-  const [cpu, frames, written] = [cpuMs(terminal.pid), terminal.frames.length, terminal.output().length]
-  for (const arrow of arrows) {
-    terminal.press(arrow)
-    await sleep(keyRepeatMs)
-  }
-  await sleep(300)
-  const kilobytes = Math.round(Buffer.byteLength(terminal.output().slice(written)) / 1000)
-  print(
-    name,
-    `${cpuMs(terminal.pid) - cpu} ms of CPU`,
-    `${terminal.frames.length - frames} frames, ${kilobytes} kB`,
-  )
-}
+const formatMs = (ms: number) => `${ms.toFixed(0)} ms`
+const formatTarget = (isMet: boolean, target: string) => `${isMet ? 'ok' : 'MISSED'} (target ${target})`
 
 function quantile(values: number[], fraction: number): number {
   return values.toSorted((a, b) => a - b)[Math.ceil(fraction * values.length) - 1] ?? Number.NaN

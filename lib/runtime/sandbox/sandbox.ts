@@ -1,4 +1,3 @@
-import { channel } from 'node:diagnostics_channel'
 import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import type { Plan } from '../../simulator/trace/plan.ts'
@@ -72,7 +71,6 @@ export class Sandbox {
       const index = next++
       const trace = await this.#runTrial(bundle, index, plans[index] as Plan, listeners)
       if (this.#closed) return
-      runEnded.publish(trace.plan)
       unreported.set(index, trace)
       if (stopAtFailure && trace.end.kind !== 'finished') limit = Math.min(limit, index + 1)
       // Let `shouldStop` decide before another run starts.
@@ -154,8 +152,5 @@ export class Sandbox {
     return runner
   }
 }
-
-/** A benchmark listens here, to time how long a run takes to reach the screen. */
-const runEnded = channel('gossip-workbench:run-ended')
 
 const closedMessage = 'The sandbox was closed while a program was running.'
