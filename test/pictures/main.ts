@@ -2,89 +2,121 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { startInTerminal } from '../ui/terminal/harness/terminal.ts'
+import { keys } from '../ui/terminal/harness/keys.ts'
+import { fitsWindow } from '../ui/terminal/harness/sizes.ts'
+import { type Size, startInTerminal } from '../ui/terminal/harness/terminal.ts'
+import { renderAnimation } from './animation.ts'
+import { createRecorder, waitForStill } from './recorder.ts'
 import { renderSvg } from './svg.ts'
 
-// Walks through the main screens and saves a screenshot of each to docs/pictures/.
+// Drives the real UI, and saves a recording and screenshots to docs/pictures/.
 
 const root = findPackageRoot()
 const outDir = path.join(root, 'docs', 'pictures')
-mkdirSync(outDir, { recursive: true })
 const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-pictures-'))
-const workbench = path.join(root, 'dist', 'workbench.js')
+const demoTask = '1-naive-broadcast/5-partition-healing'
+const size = { columns: 100, rows: 24 }
 const terminal = startInTerminal(
   process.execPath,
-  [workbench, 'start'],
-  { columns: 100, rows: 30 },
+  [path.join(root, 'dist', 'workbench.js')],
+  size,
   {},
   folder,
 )
-const [enter, esc] = ['\r', '\u001b']
-const [down, right, home] = ['\u001b[B', '\u001b[C', '\u001b[H']
 
-await terminal.shows('Gossip Workbench')
-terminal.press(enter)
-await grade('1.1', '1-naive-broadcast/1-basic-broadcast/solution.ts', '✓ passed')
-terminal.press(home, right, right, right)
-// A taller window would show the grading time, which varies between runs.
-await saveScreenshot('spread', { columns: 100, rows: 21 }, '14 of 25 know')
+try {
+  mkdirSync(outDir, { recursive: true })
+  await terminal.waitForText('Gossip Workbench')
+  await recordDemo()
+  await captureTable()
+  await captureOtherScreens()
+} finally {
+  terminal.press(keys.ctrlC)
+  await terminal.exited
+  rmSync(folder, { recursive: true })
+}
 
-terminal.press('n')
-await grade('1.2', '1-naive-broadcast/2-tree-topology/solution.ts', '✓ passed')
-await backToTasks()
-
-terminal.press(down, down, down, enter)
-await grade('1.5', '1-naive-broadcast/5-partition-healing/mistakes/fire-and-forget.ts', '✗ 1 check failed')
-terminal.press(']', ']')
-await saveScreenshot('partition', { columns: 100, rows: 24 }, 'grid-in-two')
-await backToTasks()
-await saveScreenshot('tasks', { columns: 100, rows: 30 }, 'Gossip Workbench')
-terminal.press('f')
-await saveScreenshot('fanout', { columns: 100, rows: 28 }, 'informed everybody')
-terminal.press(esc)
-await terminal.shows('Gossip Workbench')
-terminal.press('l')
-await terminal.shows('step 1 of 13')
-terminal.press(right.repeat(7))
-await saveScreenshot('lost-write', { columns: 100, rows: 28 }, 'a2 dropped')
-terminal.press(esc)
-await terminal.shows('Gossip Workbench')
-
-terminal.press('/4.1', enter)
-await grade('4.1', '4-epidemic-crdts/1-gset/mistakes/tells-once.ts', '✗ 1 check failed')
-await saveScreenshot('set', { columns: 120, rows: 32 }, 'Mistake')
-terminal.press('q')
-await terminal.exited
-rmSync(folder, { recursive: true })
-
-/** Copies a program from solutions/ into the workspace and grades it. The task must be open. */
-async function grade(number: string, program: string, verdict: string): Promise<void> {
-  await terminal.shows(new RegExp(`^${number} [^]*g grade`))
-  const taskFile = path.join(folder, 'gossip-workspace', `${program.split('/').slice(0, 2).join('/')}.ts`)
-  copyFileSync(path.join(root, 'solutions', program), taskFile)
+async function recordDemo(): Promise<void> {
+  const { frames, setCaption, hold, play } = createRecorder(terminal)
+  saveProgram('mistakes/fire-and-forget.ts')
+  setCaption('Pick a task')
+  terminal.press('/1.5')
+  await terminal.waitForText('1 task found')
+  // Clearing the search keeps the selection.
+  terminal.press(keys.esc)
+  await hold(1500, /1\.4 .*▸\W+1\.5 /s)
+  terminal.press(keys.enter)
+  setCaption('Write your program, then press g to grade it')
+  await hold(2000, 'g grade')
   terminal.press('g')
-  await terminal.shows(verdict)
-}
+  await play(1250, 'checks failed')
+  setCaption('A failure shows the cause and the fix')
+  await hold(4500, 'Likely cause')
+  await saveScreenshot('failure', 'Likely cause')
 
-async function backToTasks(): Promise<void> {
-  terminal.press(esc)
-  await terminal.shows('g grade')
-  terminal.press(esc)
-  await terminal.shows('Gossip Workbench')
-}
+  // Leaving the shrunk run and coming back selects the original, which has a larger table.
+  terminal.press('}{', keys.tab, keys.home, ' ')
+  await terminal.waitForText(/\[Table\].*space pause/s)
+  setCaption('Watch the values spread. The partition drops some, and this program never retries')
+  await play(4500, 'space play')
+  await hold(750, 'space play')
 
-async function saveScreenshot(
-  name: string,
-  size: { columns: number; rows: number },
-  text: string,
-): Promise<void> {
-  await terminal.shows(text)
-  terminal.resize(size)
-  await terminal.drawn(
-    (frame) =>
-      frame.size.rows === size.rows &&
-      frame.lines[1] === '─'.repeat(size.columns) &&
-      frame.lines.at(-2)?.endsWith('? all keys') === true,
+  terminal.press('w')
+  setCaption('Add retries and save. Watch mode grades again')
+  await hold(1500, 'Watch mode is on')
+  saveProgram('solution.ts')
+  await play(1500, '✓ passed')
+  setCaption('Now every value arrives after the partition heals')
+  await play(5000, 'space play')
+  await hold(2500, 'space play')
+
+  const title = 'Gossip Workbench grades a buggy program, explains the failure, and passes the fix'
+  writeFileSync(
+    path.join(outDir, 'demo.svg'),
+    renderAnimation(title, { ...size, rows: size.rows + 1 }, frames),
   )
+}
+
+/** Pauses the passing run during the partition. */
+async function captureTable(): Promise<void> {
+  terminal.press('w', keys.home, keys.right.repeat(20))
+  await saveScreenshot('table', 'partitioned')
+  terminal.press(keys.esc)
+  await terminal.waitForText('tab details')
+}
+
+async function captureOtherScreens(): Promise<void> {
+  await returnToTrack()
+  await resize({ columns: 120, rows: 30 })
+  await saveScreenshot('tasks', 'Gossip Workbench')
+  await resize({ columns: 100, rows: 26 })
+  terminal.press('f')
+  await saveScreenshot('fanout', 'Fanout calculator')
+  await returnToTrack()
+  terminal.press('l')
+  await terminal.waitForText('Step 1/')
+  terminal.press(keys.right.repeat(7))
+  await saveScreenshot('lost-write', 'a2 lost')
+}
+
+function saveProgram(program: string): void {
+  copyFileSync(
+    path.join(root, 'solutions', demoTask, program),
+    path.join(folder, 'gossip-workspace', `${demoTask}.ts`),
+  )
+}
+
+async function returnToTrack(): Promise<void> {
+  terminal.press(keys.esc)
+  await terminal.waitForText('Gossip Workbench')
+}
+
+async function resize(next: Size): Promise<void> {
+  terminal.resize(next)
+  await terminal.waitForFrame((frame) => frame.size.rows === next.rows && fitsWindow(frame, /\w/))
+}
+
+async function saveScreenshot(name: string, text: string): Promise<void> {
+  await waitForStill(terminal, text)
   writeFileSync(path.join(outDir, `${name}.svg`), renderSvg(terminal.emulator))
 }

@@ -1,9 +1,15 @@
 import type { IBufferCell, Terminal } from '@xterm/headless'
+import type { Size } from '../ui/terminal/harness/terminal.ts'
 import { cell, type Rectangle, shapes } from './shapes.ts'
 
 /** Renders a terminal screen as an SVG whose columns line up in any font. */
 export function renderSvg(terminal: Terminal): string {
   const spans = readSpans(terminal)
+  const rows = Math.max(...spans.map(({ row }) => row)) + 1
+  return renderDocument(spans[0]?.text.trim() ?? '', { columns: terminal.cols, rows }, renderSpans(spans))
+}
+
+export function renderSpans(spans: Span[]): string[] {
   const [backgroundPaths, glyphPaths, texts]: [Paths, Paths, string[]] = [new Map(), new Map(), []]
   for (const { row, column, text, foreground, background } of spans) {
     const [left, top] = [column * cell.width, row * cell.height]
@@ -11,6 +17,10 @@ export function renderSvg(terminal: Terminal): string {
       addRectangle(backgroundPaths, background, [left, top, text.length * cell.width, cell.height])
     for (const { 0: run, index } of text.matchAll(runPattern)) {
       const [x, width] = [left + index * cell.width, run.length * cell.width]
+      if (run.startsWith('░')) {
+        addRectangle(glyphPaths, `${foreground} opacity=".35"`, [x, top + 2, width, cell.height - 4])
+        continue
+      }
       const parts = shapes[run.charAt(0)]
       if (parts === undefined) texts.push(renderText([x, top], run, foreground))
       for (const [dx, dy, partWidth, height] of parts ?? []) {
@@ -21,15 +31,19 @@ export function renderSvg(terminal: Terminal): string {
       }
     }
   }
-  const width = terminal.cols * cell.width + 2 * margin
-  const height = (Math.max(...spans.map(({ row }) => row)) + 1) * cell.height + 2 * margin
+  const paths = [...backgroundPaths, ...glyphPaths].map(([fill, path]) => `<path ${fill} d="${path}"/>`)
+  return [...paths, ...texts]
+}
+
+export function renderDocument(title: string, { columns, rows }: Size, elements: string[]): string {
+  const width = columns * cell.width + 2 * margin
+  const height = rows * cell.height + 2 * margin
   const box = `width="${width}" height="${height}"`
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" ${box} viewBox="${-margin} ${-margin} ${width} ${height}" ${font}>`,
-    `<title>${escapeXml(spans[0]?.text.trim() ?? '')}</title>`,
+    `<title>${escapeXml(title)}</title>`,
     `<rect x="${-margin}" y="${-margin}" ${box} rx="10" fill="${dark}"/>`,
-    ...[...backgroundPaths, ...glyphPaths].map(([foreground, path]) => `<path ${foreground} d="${path}"/>`),
-    ...texts,
+    ...elements,
     '</svg>\n',
   ].join('\n')
 }
@@ -53,9 +67,15 @@ function escapeXml(text: string): string {
 }
 
 /** Adjacent cells with the same style. `foreground` and `background` are SVG attributes. */
-type Span = { row: number; column: number; text: string; foreground: string; background: string | undefined }
+export type Span = {
+  row: number
+  column: number
+  text: string
+  foreground: string
+  background: string | undefined
+}
 
-function readSpans({ cols, rows, buffer: { active } }: Terminal): Span[] {
+export function readSpans({ cols, rows, buffer: { active } }: Terminal): Span[] {
   const spans: Span[] = []
   for (let row = 0; row < rows; row++) {
     const line = active.getLine(active.baseY + row)
