@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startWatching } from '../../../../lib/course/workspace/watch.ts'
-import type { Report } from '../../../../lib/grading/grade/report.ts'
 import { runApp } from '../../../../lib/ui/terminal/run-app.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
 import { passedReport, violatedReport } from '../../text/report/reports.ts'

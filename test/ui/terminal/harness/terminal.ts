@@ -33,7 +33,7 @@ export type Terminal = {
 
 /** Ink wraps each frame in this terminal mode, which marks its boundaries however the output is chunked. */
 const synchronizedOutputMode = 2026
-const timeoutMs = 30_000
+const timeoutMs = 60_000
 
 const running = new Set<pty.IPty>()
 
