@@ -121,9 +121,13 @@ const claims: Claims = {
     [
       'three messages per second for each value',
       '1.5',
-      'at most 3 forwards per second containing the same value',
+      'the same value over a partitioned link at most 3 times per second',
     ],
-    ['plus ten messages per second that carry no values', '1.5', 'and at most 10 containing no value'],
+    [
+      'plus ten messages per second that carry no values',
+      '1.5',
+      'contain no value are limited to 10 per second',
+    ],
     ['limits each node to a total of ten messages per second', '1.5', 'more than 10 messages in any second'],
   ],
 }

@@ -79,7 +79,7 @@ describe('the numbers in task.md and hints.md', () => {
     const [fanout3, fanout2] = [formatSuccess(3), formatSuccess(2)]
     const miss = computeEpidemicMiss({ ...example, rounds: 5 }, 3).toFixed(5)
     expect(taskText.replace(/\s+/g, ' ')).toContain(
-      `reaching all 25 is ${fanout3[0]} after 4 rounds and ${fanout3[1]} after 5, for a miss probability of ${miss}. With K = 2, it is only ${fanout2[0]} after 4 rounds and ${fanout2[1]} after 5.`,
+      `reaching all 25 is ${fanout3[0]} after 4 rounds and ${fanout3[1]} after 5, for a miss probability of ${miss}. With K = 2, the probability of reaching all nodes is only ${fanout2[0]} after 4 rounds and ${fanout2[1]} after 5.`,
     )
   })
 
