@@ -1,15 +1,5 @@
 /** An asynchronous FIFO queue with a single consumer. */
-export type Inbox<Item> = {
-  put(item: Item): void
-  /** Adds the item only if the queue is empty. */
-  offer(item: Item): void
-  /** Removes the oldest item, waiting for one if necessary. */
-  next(): Promise<Item>
-  /** Resolves when the queue isn't empty, without removing anything. */
-  waitForItem(): Promise<void>
-}
-
-export function createInbox<Item>(): Inbox<Item> {
+export function createInbox<Item>() {
   const items: Item[] = []
   let wakeConsumer = () => {}
   const put = (item: Item) => {
@@ -25,10 +15,12 @@ export function createInbox<Item>(): Inbox<Item> {
   }
   return {
     put,
-    offer(item) {
+    /** Adds the item only if the queue is empty. */
+    offer(item: Item) {
       if (items.length === 0) put(item)
     },
     waitForItem,
+    /** Removes the oldest item, waiting for one if necessary. */
     async next() {
       await waitForItem()
       return items.shift() as Item

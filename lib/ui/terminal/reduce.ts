@@ -1,12 +1,12 @@
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
+import type { CausalOrder } from '../../simulator/trace/causality.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TrackEntry } from '../text/track-text.ts'
-import type { ExploreState } from './explore/state.ts'
+import type { ExploreState } from './explore/search.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'
-import { type OrderAction, openOrder, reduceOrder } from './order/state.ts'
+import { openOrder } from './order/state.ts'
 import { type RunAction, reduceRun, startRun } from './run/reduce.ts'
-import type { RunState } from './run/state.ts'
 import type { LastGradingResult, TaskProgressSummary } from './services.ts'
 import type { AppState, TerminalSize } from './state.ts'
 import type { StudyTexts } from './study/items.ts'
@@ -24,28 +24,28 @@ export type AppAction =
   | { kind: 'open'; task: TaskState }
   /** Toggles between the task's overview and its details. */
   | { kind: 'details' }
-  | { kind: 'back' }
-  | { kind: 'show-run' }
+  | { kind: 'back' | 'show-run' | 'explore-start' | 'explore-open' | 'fanout' | 'lww' | 'order-next' }
   | { kind: 'progress'; entries: TrackEntry[]; task: TaskProgressSummary | undefined }
   /** Shows a result that was graded earlier or in another terminal. */
   | { kind: 'result'; result: LastGradingResult; at: number }
   | { kind: 'watching'; on: boolean }
   | { kind: 'grade'; at: number }
-  | { kind: 'explore-start' }
   | { kind: 'explore-update'; changes: ExploreState }
-  | { kind: 'explore-open' }
-  | { kind: 'fanout' }
   | FanoutAction
-  | { kind: 'lww' }
   | LwwAction
   /** Starts the happens-before quiz. */
   | { kind: 'order'; trace: Trace }
-  | OrderAction
+  | { kind: 'order-answer'; answer: CausalOrder }
   | { kind: 'study'; texts: StudyTexts; seed: number }
   | StudyAction
   | RunAction
 
 export function reduce(state: AppState, action: AppAction): AppState {
+  const { track, task, run, fanout, lww, order, study } = state
+  if (isFor('track', action)) return { ...state, track: reduceTrack(track, action) }
+  if (isFor('fanout', action)) return { ...state, fanout: fanout && reduceFanout(fanout, action) }
+  if (isFor('lww', action)) return { ...state, lww: lww && reduceLww(lww, action) }
+  if (isFor('study', action)) return { ...state, study: study && reduceStudy(study, action) }
   switch (action.kind) {
     case 'resize':
       return { ...state, size: action.size }
@@ -57,35 +57,28 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return { ...state, hintLevel: action.level }
     case 'hint-step': {
       const hintLevel = (state.hintLevel ?? 0) + action.by
-      return state.task?.hints[hintLevel - 1] ? { ...state, hintLevel } : state
+      return task?.hints[hintLevel - 1] ? { ...state, hintLevel } : state
     }
-    case 'select':
-    case 'select-task':
-    case 'search':
-    case 'search-type':
-    case 'search-erase':
-    case 'search-end':
-      return { ...state, track: reduceTrack(state.track, action) }
-    case 'open':
+    case 'open': {
+      // Reopening the same task keeps its last result.
+      const lastRun = run?.task === action.task.task.number ? run : undefined
       return {
         ...state,
         screen: 'task',
         task: action.task,
-        run: keepRunFor(state, action.task),
-        track: { ...state.track, searching: false },
+        run: lastRun,
+        track: { ...track, searching: false },
       }
+    }
     case 'details':
-      return {
-        ...state,
-        task: state.task && { ...state.task, isDetailed: !state.task.isDetailed },
-      }
+      return { ...state, task: task && { ...task, isDetailed: !task.isDetailed } }
     case 'back':
-      if (state.screen === 'order') return { ...state, screen: state.order?.from ?? 'track' }
+      if (state.screen === 'order') return { ...state, screen: order?.from ?? 'track' }
       // If a task is open, the study screen was opened from its result.
-      if (state.screen === 'study' && state.task !== undefined) return { ...state, screen: 'run' }
+      if (state.screen === 'study' && task !== undefined) return { ...state, screen: 'run' }
       return state.screen === 'run'
         ? { ...state, screen: 'task' }
-        : { ...state, screen: 'track', task: undefined, lww: state.lww && pauseLww(state.lww) }
+        : { ...state, screen: 'track', task: undefined, lww: lww && pauseLww(lww) }
     case 'explore-start':
       return { ...state, screen: 'explore', explore: {} }
     case 'explore-update':
@@ -95,80 +88,50 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return result ? reduce({ ...state, screen: 'run' }, { kind: 'result', result, at: 0 }) : state
     }
     case 'fanout':
-      return { ...state, screen: 'fanout', fanout: state.fanout ?? openFanout() }
-    case 'fanout-field':
-    case 'fanout-adjust':
-    case 'fanout-sample':
-    case 'fanout-guess':
-    case 'fanout-view':
-    case 'fanout-axis':
-      return { ...state, fanout: state.fanout && reduceFanout(state.fanout, action) }
+      return { ...state, screen: 'fanout', fanout: fanout ?? openFanout() }
     case 'lww':
-      return { ...state, screen: 'lww', lww: openLww(state.lww) }
-    case 'lww-loaded':
-    case 'lww-failed':
-    case 'lww-step':
-    case 'lww-play':
-    case 'lww-skew':
-    case 'lww-seed':
-      return { ...state, lww: state.lww && reduceLww(state.lww, action) }
+      return { ...state, screen: 'lww', lww: openLww(lww) }
     case 'order': {
-      const order = openOrder(action.trace)
-      return order === undefined
-        ? { ...state, notice: tooFewMessages }
-        : { ...state, screen: 'order', order: { ...order, from: state.screen } }
+      const quiz = openOrder(action.trace)
+      if (!quiz) return { ...state, notice: 'This run has too few messages for a happens-before quiz.' }
+      return { ...state, screen: 'order', order: { ...quiz, from: state.screen } }
     }
     case 'order-answer':
+      return { ...state, order: order && { ...order, answer: action.answer } }
     case 'order-next':
-      return { ...state, order: state.order && { ...state.order, ...reduceOrder(state.order, action) } }
+      return { ...state, order: order && { ...order, ...openOrder(order.trace, order.seed + 1) } }
     case 'tick':
-      return {
-        ...state,
-        run: state.run && reduceRun(state.run, action),
-        lww: state.lww && reduceLww(state.lww, action),
-      }
+      return { ...state, run: run && reduceRun(run, action), lww: lww && reduceLww(lww, action) }
     case 'study':
-      return { ...state, screen: 'study', study: state.study ?? openStudy(action.texts, action.seed) }
-    case 'study-select':
-    case 'study-tab':
-    case 'study-focus':
-    case 'study-search':
-    case 'study-random':
-    case 'study-task':
-    case 'study-about':
-      return { ...state, study: state.study && reduceStudy(state.study, action) }
+      return { ...state, screen: 'study', study: study ?? openStudy(action.texts, action.seed) }
     case 'show-run':
-      return { ...state, screen: state.run === undefined ? state.screen : 'run' }
+      return { ...state, screen: run === undefined ? state.screen : 'run' }
     case 'progress':
       return {
         ...state,
-        track: { ...state.track, entries: action.entries },
-        task: state.task && { ...state.task, progress: action.task ?? state.task.progress },
+        track: { ...track, entries: action.entries },
+        task: task && { ...task, progress: action.task ?? task.progress },
       }
     case 'result': {
       const { result, at } = action
       const event: GradeEvent = { kind: 'done', ...result }
-      const run = startRun(result.report.task, at)
-      return { ...state, run: reduceRun(run, { kind: 'event', event, autoplay: false }) }
+      const started = startRun(result.report.task, at)
+      return { ...state, run: reduceRun(started, { kind: 'event', event, autoplay: false }) }
     }
     case 'watching':
-      return { ...state, task: state.task && { ...state.task, watching: action.on } }
-    case 'grade':
-      if (state.task === undefined) return state
-      return {
-        ...state,
-        screen: 'run',
-        hintLevel: undefined,
-        run: startRun(state.task.task.number, action.at, state.run?.viewer),
-      }
+      return { ...state, task: task && { ...task, watching: action.on } }
+    case 'grade': {
+      if (task === undefined) return state
+      const started = startRun(task.task.number, action.at, run?.viewer)
+      return { ...state, screen: 'run', hintLevel: undefined, run: started }
+    }
     default:
-      return { ...state, run: state.run && reduceRun(state.run, action) }
+      return { ...state, run: run && reduceRun(run, action) }
   }
 }
 
-/** Keeps the last result if the same task is reopened. */
-function keepRunFor({ run }: AppState, { task }: TaskState): RunState | undefined {
-  return run?.task === task.number ? run : undefined
-}
+type ScreenAction<Name extends string> = Extract<AppAction, { kind: `${Name}-${string}` }>
 
-const tooFewMessages = 'This run has too few messages for a happens-before quiz.'
+function isFor<Name extends string>(screen: Name, action: AppAction): action is ScreenAction<Name> {
+  return action.kind.startsWith(`${screen}-`)
+}

@@ -37,7 +37,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
     paint: shouldUseColor(env) && !isScreenReader ? paintAnsi : paintPlain,
     symbols: isScreenReader ? screenReaderSymbols : detectSymbols(env),
   }
-  const terminal = createTerminal(stdin, stdout, !options.inline && !isScreenReader)
+  const terminal = createTerminal(options, !options.inline && !isScreenReader)
   const exits = createInbox<ExitReason>()
   // `offer` ignores keys that were typed after the one that quits.
   const session = createSession(services, {
@@ -77,9 +77,9 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
       if (reason.kind !== 'edit') return await printLastReport(session, services, options, reason)
       isEditing = true
       await stopReading(stdin)
-      await Promise.race([edit(session, services, reason), exits.waitForItem()])
+      await Promise.race([edit(session, services, reason.file, reason.line), exits.waitForItem()])
       isEditing = false
-      session.resize(getTerminalSize(stdout))
+      onResize()
     }
   } finally {
     terminal.leave()
@@ -89,11 +89,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
   }
 }
 
-async function edit(
-  session: TuiSession,
-  services: TuiServices,
-  { file, line }: LeaveRequest & { kind: 'edit' },
-): Promise<void> {
+async function edit(session: TuiSession, services: TuiServices, file: string, line?: number) {
   try {
     const isChanged = await services.openEditor(file, line)
     if (!isChanged) session.notify('The file is unchanged. Press g to grade it.')
@@ -122,15 +118,10 @@ async function printLastReport(
   return reason.exitCode
 }
 
+type ExitHandlers = { interrupt(): void; end(reason: ExitReason): void; restore(): void }
+
 /** Subscribes to signals, uncaught errors and hangups. Returns a function that unsubscribes. */
-function listenForExit(
-  { signals, stdin, stdout }: AppOptions,
-  {
-    interrupt,
-    end,
-    restore,
-  }: { interrupt: () => void; end: (reason: ExitReason) => void; restore: () => void },
-): () => void {
+function listenForExit({ signals, stdin, stdout }: AppOptions, { interrupt, end, restore }: ExitHandlers) {
   const onError = (error: unknown) => end({ kind: 'error', error })
   const onHangup = () => end({ kind: 'hangup', exitCode: 129 })
   const listeners: [Pick<EventEmitter, 'on' | 'off'>, string, (error: unknown) => void][] = [

@@ -1,91 +1,71 @@
 import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
-import type { TaskSections } from '../../course/track/task-sections.ts'
-import type { Report } from '../../grading/grade/report.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import { startSearch } from './explore/search.ts'
 import { formatError } from './format-error.ts'
 import { chooseHint, isHintRevealed, isSpoiler } from './hints/state.ts'
 import { getKeymap } from './keys/current-keymap.ts'
-import { findBinding, getDisabledReason, type Intent, type KeyBinding, type KeyName } from './keys/keymap.ts'
+import {
+  findBinding,
+  getDisabledReason,
+  type Intent,
+  type KeyName,
+  type ScrollCommand,
+} from './keys/keymap.ts'
 import { createRaceLoader } from './lww/loader.ts'
 import { type AppAction, reduce } from './reduce.ts'
 import { createGrading } from './run/grading.ts'
 import { isAnimating, isShrinking } from './run/reduce.ts'
+import { getReport } from './run/state.ts'
 import type { LastGradingResult, TuiServices } from './services.ts'
 import { type AppState, initialState, type TerminalSize } from './state.ts'
-import { distance, type Stride } from './stride.ts'
 import { showStudy } from './study/loader.ts'
-import { lineToEdit } from './task/keys.ts'
-import { createResultSync } from './task/result-sync.ts'
-import { createTicker } from './ticker.ts'
-import { selectedEntry } from './track/state.ts'
+import { loadSavedResult } from './task/saved-result.ts'
+import { getSelectedEntry } from './track/state.ts'
 
 /** Asks the app to release the terminal, either to quit or to run the editor. */
 export type LeaveRequest = { kind: 'quit'; exitCode: number } | { kind: 'edit'; file: string; line?: number }
 
-/** Owns the UI state, maps keys to actions, and runs their side effects. */
-export type TuiSession = {
-  readonly state: AppState
-  /** `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text. */
-  readonly events: EventEmitter<{ change: []; input: []; scroll: [Stride] }>
-  readonly lastReport: Report | undefined
-  previewTask(task: Task): TaskSections | undefined
-  /** Grades the open task, canceling any grading in progress. */
-  grade(): void
-  press(key: KeyName): void
-  /** Types into the focused text field. Pasted text never triggers key bindings. */
-  paste(text: string): void
-  resize(size: TerminalSize): void
-  /** Shows a notice above the footer until the next key press. */
-  notify(text: string): void
-  /** Cancels background work, and waits briefly for grading to stop. */
-  close(): Promise<void>
+export type TuiSession = ReturnType<typeof createSession>
+
+type SessionOptions = Pick<AppState, 'size' | 'isScreenReader'> & {
+  /** Opens this standalone result instead of the track. */
+  only?: LastGradingResult | undefined
+  onLeave: (request: LeaveRequest) => void
 }
 
+/** Owns the UI state, maps keys to actions, and runs their side effects. */
 export function createSession(
   services: TuiServices,
-  options: {
-    size: TerminalSize
-    isScreenReader: boolean
-    only?: LastGradingResult | undefined
-    onLeave: (request: LeaveRequest) => void
-  },
-): TuiSession {
-  const { onLeave } = options
-  const events: TuiSession['events'] = new EventEmitter()
-  let state = initialState(
-    {
-      size: options.size,
-      editorError: services.editorError,
-      isScreenReader: options.isScreenReader,
-      baseFolder: services.base,
-    },
-    services.track.subtracks,
-    [],
-  )
+  { size, isScreenReader, only, onLeave }: SessionOptions,
+) {
+  // `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text.
+  const events = new EventEmitter<{ change: []; input: []; scroll: [ScrollCommand] }>()
+  const environment = { size, isScreenReader, editorError: services.editorError, baseFolder: services.base }
+  let state = initialState(environment, services.track.subtracks, [])
   let unwatch: (() => void) | undefined
   let cancelSearch: (() => void) | undefined
-  const ticker = createTicker(services.clock, (now) => dispatch({ kind: 'tick', now }))
+  let stopTicking: (() => void) | undefined
   const dispatch = (...actions: AppAction[]) => {
     for (const action of actions) state = reduce(state, action)
-    ticker.setRunning(
-      (isAnimating(state.run) || state.lww?.shownSince !== undefined) && !state.isScreenReader,
-    )
+    setTicking((isAnimating(state.run) || state.lww?.shownSince !== undefined) && !isScreenReader)
     events.emit('change')
     void loadRace()
     if (state.screen !== 'explore') cancelSearch?.()
   }
   const notify = (text: string) => dispatch({ kind: 'notice', text })
-  const store = { dispatch, state: () => state }
+  const store = { dispatch, notify, getState: () => state }
   const grade = () => state.task && grading.start(state.task.task)
-  const grading = createGrading(services, { ...store, onFinish: refreshProgress })
+  const grading = createGrading(services, store, refreshProgress)
   const loadRace = createRaceLoader(services, store)
-  const resultSync = createResultSync(services, { ...store, onRecorded: refreshProgress })
-  if (options.only)
-    state = reduce({ ...state, screen: 'run' }, { kind: 'result', result: options.only, at: 0 })
-  else state = initialState(state, services.track.subtracks, attempt(loadEntries) ?? [])
+  const unwatchRecord = services.watchRecord(() => {
+    refreshProgress()
+    if (attempt(() => loadSavedResult(services, store)))
+      notify('Your program was graded in another terminal.')
+  })
+  if (only) state = reduce({ ...state, screen: 'run' }, { kind: 'result', result: only, at: 0 })
+  else state = initialState(environment, services.track.subtracks, attempt(loadEntries) ?? [])
 
   /** Shows a service's error as a notice instead of crashing the UI. */
   function attempt<Result>(run: () => Result): Result | undefined {
@@ -97,11 +77,20 @@ export function createSession(
     }
   }
 
+  /** Ticks only while something moves, so that an idle screen renders no frames. */
+  function setTicking(on: boolean): void {
+    if (on)
+      stopTicking ??= services.clock.every(tickMs, () =>
+        dispatch({ kind: 'tick', now: services.clock.now() }),
+      )
+    else {
+      stopTicking?.()
+      stopTicking = undefined
+    }
+  }
+
   function loadEntries(): TrackEntry[] {
-    return allTasks(services.track).map((task) => {
-      const { status, stars } = services.getProgress(task)
-      return { task, status, stars }
-    })
+    return allTasks(services.track).map((task) => ({ task, ...services.getProgress(task) }))
   }
 
   function refreshProgress(): void {
@@ -112,25 +101,21 @@ export function createSession(
   }
 
   function open(task: Task): void {
-    attempt(() =>
-      dispatch({
-        kind: 'open',
-        task: {
-          task,
-          file: services.getFile(task),
-          text: services.readTask(task),
-          hints: services.readHints(task),
-          progress: services.getProgress(task),
-          isDetailed: false,
-          watching: false,
-        },
-      }),
-    )
-    resultSync.load()
+    attempt(() => {
+      const content = {
+        file: services.getFile(task),
+        text: services.readTask(task),
+        hints: services.readHints(task),
+      }
+      const progress = services.getProgress(task)
+      dispatch({ kind: 'open', task: { task, ...content, progress, isDetailed: false, watching: false } })
+    })
+    attempt(() => loadSavedResult(services, store))
     attempt(services.prepare)
   }
 
-  function back(): void {
+  function back() {
+    if (state.screen === 'task' && state.task?.isDetailed) return dispatch({ kind: 'details' })
     if (state.screen === 'run' && grading.stop()) notify('Grading stopped.')
     if (state.screen === 'task' && unwatch) handleIntent({ kind: 'watch' })
     dispatch({ kind: 'back' })
@@ -139,25 +124,19 @@ export function createSession(
   }
 
   function startOrderQuiz(): void {
-    const shown = state.run?.viewer?.network.trace
-    attempt(() => {
-      const trace = shown ?? services.lastRun()
-      if (trace === undefined) notify('The quiz uses your last run. Grade a program first.')
-      else dispatch({ kind: 'order', trace })
-    })
+    const trace = state.run?.viewer?.network.trace ?? services.lastRun()
+    if (trace === undefined) notify('The quiz uses your last run. Grade a program first.')
+    else dispatch({ kind: 'order', trace })
   }
 
-  function openNextTask(): void {
+  function openNextTask() {
     const tasks = allTasks(services.track)
     const next = tasks[tasks.findIndex(({ number }) => number === state.task?.task.number) + 1]
-    if (next === undefined) {
-      notify('That was the last task.')
-      return
-    }
+    if (next === undefined) return notify('That was the last task.')
     setWatching(false)
     grading.stop()
     open(next)
-    dispatch({ kind: 'select-task', task: next.number })
+    dispatch({ kind: 'track-select-task', task: next.number })
   }
 
   function showHint(): void {
@@ -177,7 +156,7 @@ export function createSession(
   }
 
   function edit(): void {
-    const line = lineToEdit(state)
+    const line = getReport(state.run)?.line
     if (state.task !== undefined) onLeave({ kind: 'edit', file: state.task.file, ...(line && { line }) })
   }
 
@@ -189,13 +168,10 @@ export function createSession(
 
   function handleIntent(intent: Intent) {
     switch (intent.kind) {
-      case 'select':
-      case 'study-select':
-        return dispatch({ kind: intent.kind, by: distance(intent.by, pageRows) })
       case 'scroll':
-        return void events.emit('scroll', intent.by)
+        return void events.emit('scroll', intent)
       case 'open': {
-        const entry = selectedEntry(state.track)
+        const entry = getSelectedEntry(state.track)
         return entry && open(entry.task)
       }
       case 'lww-play':
@@ -205,16 +181,11 @@ export function createSession(
       case 'read-about':
         return void showStudy(services, store, intent.tab)
       case 'order':
-        return startOrderQuiz()
-      case 'solution':
-        return attempt(
-          () =>
-            state.task &&
-            dispatch({
-              kind: 'run-overlay',
-              overlay: { kind: 'solution', sources: services.revealSolution(state.task.task) },
-            }),
-        )
+        return attempt(startOrderQuiz)
+      case 'solution': {
+        const sources = attempt(() => state.task && services.revealSolution(state.task.task))
+        return sources && dispatch({ kind: 'run-overlay', overlay: { kind: 'solution', sources } })
+      }
       case 'next-task':
         return openNextTask()
       case 'study-task':
@@ -235,7 +206,7 @@ export function createSession(
         notify(unwatch ? 'Watch mode is off.' : 'Watch mode is on. Every save grades your program.')
         return setWatching(!unwatch)
       case 'back':
-        return state.screen === 'task' && state.task?.isDetailed ? dispatch({ kind: 'details' }) : back()
+        return back()
       case 'quit':
         return onLeave({ kind: 'quit', exitCode: 0 })
       default:
@@ -248,26 +219,30 @@ export function createSession(
       return state
     },
     events,
+    /** The newest report for the task last graded here, even if another terminal has graded it since. */
     get lastReport() {
-      return grading.lastReport && resultSync.getLatest(grading.lastReport)
+      const report = grading.lastReport
+      return report && (attempt(() => services.lastResult({ number: report.task }))?.report ?? report)
     },
-    previewTask: (task) => attempt(() => services.readTask(task)),
+    previewTask: (task: Task) => attempt(() => services.readTask(task)),
     grade,
-    press(key) {
+    press(key: KeyName) {
       events.emit('input')
       if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
       if (isShrinking(state.run)) grading.stopShrinking()
       const keymap = getKeymap(state)
       const binding = findBinding(keymap, key)
-      if (state.notice !== '') dispatch({ kind: 'notice', text: '' })
+      if (state.notice !== '') notify('')
       if (binding !== undefined) {
         const reason = getDisabledReason(binding, state)
-        return reason === undefined ? handleIntent(resolveIntent(binding, key)) : notify(reason)
+        if (reason !== undefined) return notify(reason)
+        return handleIntent(typeof binding.intent === 'function' ? binding.intent(key) : binding.intent)
       }
       const character = key === 'space' ? ' ' : key
       if ([...character].length === 1 && keymap.typed !== undefined) handleIntent(keymap.typed(character))
     },
-    paste(text) {
+    /** Types into the focused text field. Pasted text never triggers key bindings. */
+    paste(text: string) {
       events.emit('input')
       for (const character of text.replace(/\p{Cc}/gu, '')) {
         const intent = getKeymap(state).typed?.(character)
@@ -275,23 +250,17 @@ export function createSession(
         handleIntent(intent)
       }
     },
-    resize: (size) => dispatch({ kind: 'resize', size }),
+    resize: (newSize: TerminalSize) => dispatch({ kind: 'resize', size: newSize }),
     notify,
     async close() {
       unwatch?.()
-      resultSync.stop()
-      ticker.setRunning(false)
+      unwatchRecord()
+      setTicking(false)
       cancelSearch?.()
       await grading.close()
     },
   }
 }
 
-function resolveIntent({ intent }: KeyBinding, key: KeyName): Intent {
-  return typeof intent === 'function' ? intent(key) : intent
-}
-
 export const sigintExitCode = 130
-
-/** How far Page Up and Page Down move a list's selection. */
-const pageRows = 10
+const tickMs = 66

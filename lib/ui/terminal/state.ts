@@ -1,6 +1,6 @@
 import type { Subtrack } from '../../course/track/task.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
-import type { ExploreState } from './explore/state.ts'
+import type { ExploreState } from './explore/search.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'
 import type { OrderState } from './order/state.ts'
@@ -14,19 +14,19 @@ export type AppState = {
   screen: 'track' | 'task' | 'run' | 'explore' | 'fanout' | 'lww' | 'order' | 'study'
   isHelpOpen: boolean
   /** The hint that is open over the task or run screen. */
-  hintLevel: number | undefined
+  hintLevel?: number | undefined
   /** Shown above the footer until the next key press. */
   notice: string
   track: TrackState
-  task: TaskState | undefined
+  task?: TaskState | undefined
   /** The current or most recent grading. */
-  run: RunState | undefined
+  run?: RunState | undefined
   explore: ExploreState
-  fanout: FanoutState | undefined
-  lww: LwwState | undefined
+  fanout?: FanoutState | undefined
+  lww?: LwwState | undefined
   /** The happens-before quiz, and the screen to return to. */
-  order: (OrderState & { from: AppState['screen'] }) | undefined
-  study: StudyState | undefined
+  order?: (OrderState & { from: AppState['screen'] }) | undefined
+  study?: StudyState | undefined
   /** Explains why no editor is available, if none is. */
   editorError: string | undefined
   /** Screen-reader mode disables animation. */
@@ -50,15 +50,8 @@ export function initialState(
     ...environment,
     screen: 'track',
     isHelpOpen: false,
-    hintLevel: undefined,
     notice: '',
     track: { subtracks, entries, selected: first?.task.number ?? '', query: '', searching: false },
-    task: undefined,
-    run: undefined,
     explore: {},
-    fanout: undefined,
-    lww: undefined,
-    order: undefined,
-    study: undefined,
   }
 }

@@ -12,30 +12,20 @@ export function getTerminalSize({ columns, rows }: NodeJS.WriteStream): Terminal
   return { columns: columns || 80, rows: rows || 24 }
 }
 
-/** Switches terminal modes for the UI. */
-export type Terminal = {
-  /** Enables raw mode, bracketed paste and, optionally, the alternate screen. */
-  enter(): void
-  /** Restores the terminal. It's synchronous and idempotent, so it's safe in an exit handler. */
-  leave(): void
-}
-
-export function createTerminal(
-  stdin: NodeJS.ReadStream,
-  stdout: NodeJS.WriteStream,
-  alternate: boolean,
-): Terminal {
+/** Switches raw mode, bracketed paste and, optionally, the alternate screen on and off. */
+export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen: boolean) {
   let entered = false
   // Terminals rewrap the old frame on a resize, so Ink can't tell how many rows to erase.
-  const clear = () => alternate && stdout.write(clearScreen)
+  const clear = () => isFullScreen && stdout.write(clearScreen)
   return {
     enter() {
       entered = true
       // Ink enables raw mode only after its first frame, so earlier keys would be echoed.
       stdin.setRawMode?.(true)
-      stdout.write(bracketedPaste + (alternate ? alternateScreen + clearScreen + hideCursor : ''))
+      stdout.write(enableBracketedPaste + (isFullScreen ? alternateScreen + clearScreen + hideCursor : ''))
       stdout.on('resize', clear)
     },
+    /** Synchronous and idempotent, so it's safe in an exit handler. */
     leave() {
       if (!entered) return
       entered = false
@@ -43,7 +33,7 @@ export function createTerminal(
       stdin.setRawMode?.(false)
       while (stdout.writableCorked) stdout.uncork()
       if (!stdout.destroyed)
-        stdout.write(endOfUpdate + plainPaste + showCursor + (alternate ? normalScreen : ''))
+        stdout.write(endOfUpdate + disableBracketedPaste + showCursor + (isFullScreen ? normalScreen : ''))
     },
   }
 }
@@ -70,8 +60,8 @@ export function preserveScrollback(stdout: NodeJS.WriteStream): NodeJS.WriteStre
 }
 
 /** Makes the terminal delimit pasted text, so that it isn't mistaken for key presses. */
-const bracketedPaste = '\u001b[?2004h'
-const plainPaste = '\u001b[?2004l'
+const enableBracketedPaste = '\u001b[?2004h'
+const disableBracketedPaste = '\u001b[?2004l'
 const alternateScreen = '\u001b[?1049h'
 const normalScreen = '\u001b[?1049l'
 const clearScreen = '\u001b[2J\u001b[H'

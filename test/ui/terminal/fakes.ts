@@ -22,7 +22,7 @@ export function fakeServices(
     readTask: () => text,
     readHints: () => hints,
     studyTexts: async () => studyTexts,
-    race: async (setting) => runRaceInProcess(setting),
+    race: async (config) => runRaceInProcess(config),
     getFile: () => passedReport.file,
     base: '/home/ada',
     grade: async (_task, onEvent) => gradeImmediately(passedReport, onEvent),
@@ -70,8 +70,8 @@ function ringTrace(seed = 3): Trace {
   return floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed })
 }
 
-/** A clock that only advances when `pass` is called. */
-export function manualClock(): TuiClock & { pass(ms: number): void; readonly running: number } {
+/** A clock that only advances when `advance` is called. */
+export function manualClock(): TuiClock & { advance(ms: number): void; readonly timerCount: number } {
   let now = 1000
   let timers: { ms: number; run: () => void; due: number }[] = []
   return {
@@ -83,10 +83,10 @@ export function manualClock(): TuiClock & { pass(ms: number): void; readonly run
         timers = timers.filter((other) => other !== timer)
       }
     },
-    get running() {
+    get timerCount() {
       return timers.length
     },
-    pass(ms) {
+    advance(ms) {
       const until = now + ms
       for (;;) {
         const next = timers.filter(({ due }) => due <= until).sort((a, b) => a.due - b.due)[0]

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
-import { selectedEntry } from '../../../lib/ui/terminal/track/state.ts'
+import { getSelectedEntry } from '../../../lib/ui/terminal/track/state.ts'
 import { passedReport, violatedReport } from '../text/report/reports.ts'
 import { gradeEvents, gradeImmediately, manualClock } from './fakes.ts'
 import { deferGrading, flushPromises, getOutcome, startSession } from './start-session.ts'
@@ -18,7 +18,7 @@ describe('grading', () => {
     expect(getOutcome(session)).toBe('graded')
     expect(session.lastReport).toEqual(passedReport)
     expect(session.state.task?.progress.status).toBe('passed')
-    expect(selectedEntry(session.state.track)?.status).toBe('passed')
+    expect(getSelectedEntry(session.state.track)?.status).toBe('passed')
   })
 
   it('reports an internal error and can be retried', async () => {
@@ -140,18 +140,18 @@ describe('grading', () => {
     const { gradings, grade } = deferGrading()
     const { session, press } = startSession({ clock, grade })
     press('enter')
-    expect(clock.running).toBe(0)
+    expect(clock.timerCount).toBe(0)
     press('g')
-    expect(clock.running).toBe(1)
+    expect(clock.timerCount).toBe(1)
     for (const event of gradeEvents(passedReport)) gradings[0]?.emit(event)
     expect(session.state.run?.viewer?.isPlaying).toBe(true)
-    clock.pass(10_000)
+    clock.advance(10_000)
     expect(session.state.run?.viewer?.isPlaying).toBe(false)
-    expect(clock.running).toBe(0)
+    expect(clock.timerCount).toBe(0)
     press('space')
-    expect(clock.running).toBe(1)
-    clock.pass(10_000)
-    expect(clock.running).toBe(0)
+    expect(clock.timerCount).toBe(1)
+    clock.advance(10_000)
+    expect(clock.timerCount).toBe(0)
   })
 
   it('disables playback in screen-reader mode', async () => {
@@ -159,7 +159,7 @@ describe('grading', () => {
     const { session, press } = startSession({ clock }, { isScreenReader: true })
     press('enter', 'g')
     await flushPromises()
-    expect(clock.running).toBe(0)
+    expect(clock.timerCount).toBe(0)
     expect(session.state.run?.viewer?.isPlaying).toBe(false)
     press('space')
     expect(session.state.notice).toContain('screen reader')

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
-import { selectedEntry } from '../../../lib/ui/terminal/track/state.ts'
+import { getSelectedEntry } from '../../../lib/ui/terminal/track/state.ts'
 import { brokenReport, passedReport, violatedReport } from '../text/report/reports.ts'
 import { gradeImmediately, manualClock } from './fakes.ts'
 import { deferGrading, flushPromises, startSession } from './start-session.ts'
@@ -70,7 +70,7 @@ describe('pasted text', () => {
 })
 
 describe('a grading in another terminal', () => {
-  /** Fails the task in this session. `pass` then simulates a pass in another terminal. */
+  /** Fails the task in this session. `advance` then simulates a pass in another terminal. */
   async function passElsewhere() {
     let report = violatedReport
     let emit = () => {}
@@ -96,7 +96,7 @@ describe('a grading in another terminal', () => {
   it('updates the track, the result and the final report', async () => {
     const { session, pass } = await passElsewhere()
     pass()
-    expect(selectedEntry(session.state.track)?.status).toBe('passed')
+    expect(getSelectedEntry(session.state.track)?.status).toBe('passed')
     expect(session.state).toMatchObject({
       run: { outcome: { kind: 'graded', report: { verdict: 'passed', durationMs: 99 } } },
       notice: 'Your program was graded in another terminal.',
@@ -195,7 +195,7 @@ describe('leaving', () => {
     const { session, press } = startSession({ clock, grade: () => new Promise(() => {}) })
     press('enter', 'g')
     const closing = session.close()
-    clock.pass(1000)
+    clock.advance(1000)
     await expect(closing).resolves.toBeUndefined()
   })
 })

@@ -57,7 +57,7 @@ export const basicBroadcast = track.tasks[0] as Task
 
 const details = `## Details
 
-Every message arrives, once.
+Every message is delivered exactly once.
 
 ### Every value reaches every node
 
@@ -67,7 +67,7 @@ ${Array.from({ length: 20 }, (_, index) => `Paragraph ${index + 1} of the text t
 `
 
 export const text: TaskSections = {
-  overview: `A client hands a value to one node; your program, which every node runs, must bring it to all of them.
+  overview: `A client sends a value to one node. Your program runs on every node and must deliver it to all of them.
 
 \`\`\`
  n1 ── n2
@@ -79,13 +79,13 @@ export const text: TaskSections = {
     { name: 'Every value reaches every node', gold: false, rule: 'It stays there.' },
     { name: 'Replies to every request', gold: false, rule: 'Such as `broadcast_ok`.' },
     { name: 'Traffic stops when idle', gold: false, rule: 'After the last operation.' },
-    { name: 'Never back to the sender', gold: true, rule: 'The sender already has the value.' },
+    { name: 'Skips the sender', gold: true, rule: 'The sender already has the value.' },
   ],
   details,
 }
 
 export const hints: Hint[] = [
-  { level: 1, checks: [], text: 'Have I seen this one? A node needs a memory for that.' },
+  { level: 1, checks: [], text: 'Is this value new? Track the values each node has seen.' },
   { level: 2, checks: [], text: 'The **first** time, store it and forward it to your neighbors.' },
-  { level: 3, checks: ['silent'], text: 'Nearly all of it:\n\n```ts\nconst seen = new Set()\n```' },
+  { level: 3, checks: ['silent'], text: 'Most of the solution:\n\n```ts\nconst seen = new Set()\n```' },
 ]

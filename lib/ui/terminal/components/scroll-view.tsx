@@ -30,11 +30,10 @@ export function ScrollView({ children, ...options }: ScrollOptions & { children:
 /** An array of rows, or an object that renders rows on demand. */
 type RowSource = { length: number; slice(start: number, end: number): string[] }
 
+type ScrollTextProps = ScrollOptions & { render: (style: RenderOptions) => RowSource }
+
 /** A `ScrollView` for long text and lists, which lays out only the visible rows. Memoize `render` if it's slow. */
-export function ScrollText({
-  render,
-  ...options
-}: ScrollOptions & { render: (style: RenderOptions) => RowSource }) {
+export function ScrollText({ render, ...options }: ScrollTextProps) {
   const theme = useTheme()
   const [ref, { width, height }] = useBoxSize()
   const lines = useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])

@@ -2,6 +2,7 @@ import { Box } from 'ink'
 import { formatSearchSize } from '../../../grading/checks/format.ts'
 import { renderSearchDetails } from '../../text/exploration-text.ts'
 import type { Tone } from '../../text/paint.ts'
+import type { RenderOptions } from '../../text/render-options.ts'
 import type { Symbols } from '../../text/symbols.ts'
 import { pluralize, sanitize, wrap } from '../../text/text.ts'
 import { Pane } from '../components/pane.tsx'
@@ -11,8 +12,8 @@ import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { AppState } from '../state.ts'
+import type { ExploreState } from './search.ts'
 import { SizesPane } from './sizes-pane.tsx'
-import type { ExploreState } from './state.ts'
 
 /** The model checker's progress, then its proof or counterexample. */
 export function ExploreScreen({ state: { explore, task, isScreenReader } }: { state: AppState }) {
@@ -26,6 +27,8 @@ export function ExploreScreen({ state: { explore, task, isScreenReader } }: { st
   const total = progress && progress.finished.length + 1 + progress.pending.length
   const status =
     total && isWide ? `${(exploration ?? progress).finished.length} of ${total} sizes verified` : ''
+  const renderDetails = (style: RenderOptions) =>
+    error ? wrap(sanitize(error), style.width) : renderSearchDetails(task?.task.number ?? '', explore, style)
   return (
     <Screen title={`Explore schedules: task ${task?.task.number}`} status={status}>
       <Pane title={isDone ? 'Result' : 'Searching'} fitsContent isFocused>
@@ -39,13 +42,7 @@ export function ExploreScreen({ state: { explore, task, isScreenReader } }: { st
         )}
         {(isWide || isDone) && (
           <Pane title={exploration?.end.kind === 'counterexample' ? 'Counterexample' : 'Details'}>
-            <ScrollText
-              render={(style) =>
-                error
-                  ? wrap(sanitize(error), style.width)
-                  : renderSearchDetails(task?.task.number ?? '', explore, style)
-              }
-            />
+            <ScrollText render={renderDetails} />
           </Pane>
         )}
       </Box>
@@ -68,8 +65,6 @@ function summarize(
   if (end.kind === 'counterexample')
     return ['bad', `${failed} Found a counterexample with ${formatSearchSize(end.size)}.`]
   if (finished.length === 0) return ['warn', 'Time ran out before any size was verified.']
-  return [
-    'good',
-    `${passed} No counterexample: every schedule passes at ${pluralize(finished.length, 'size')}.`,
-  ]
+  const sizes = pluralize(finished.length, 'size')
+  return ['good', `${passed} No counterexample: every schedule passes at ${sizes}.`]
 }

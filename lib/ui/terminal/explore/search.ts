@@ -1,8 +1,11 @@
 import type { Task } from '../../../course/track/task.ts'
+import type { ProgramExploration } from '../../../grading/grade/explore-program.ts'
+import type { ExplorationProgress } from '../../../grading/grade/explore-sizes.ts'
 import { formatError } from '../format-error.ts'
 import type { AppAction } from '../reduce.ts'
 import type { TuiServices } from '../services.ts'
-import type { ExploreState } from './state.ts'
+
+export type ExploreState = ProgramExploration & { progress?: ExplorationProgress; error?: string }
 
 /** Opens the explore screen and starts the model checker. Returns a function that cancels it. */
 export function startSearch(services: TuiServices, task: Task, dispatch: (action: AppAction) => void) {

@@ -6,7 +6,7 @@ import { formatMetric } from '../../text/text.ts'
 import { Pane } from '../components/pane.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import type { ExploreState } from './state.ts'
+import type { ExploreState } from './search.ts'
 
 const columns: TableColumn[] = [
   { heading: '' },

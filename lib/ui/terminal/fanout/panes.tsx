@@ -53,12 +53,8 @@ export function InputsPane({ settings, field: selected }: FanoutState) {
 }
 
 /** The expected outcome for the learner's fanout, next to one simulated run. */
-export function TrialPane({
-  settings,
-  results,
-  sampleSeed,
-  showsRounds,
-}: FanoutState & { showsRounds: boolean }) {
+export function TrialPane({ fanout, showsRounds }: { fanout: FanoutState; showsRounds: boolean }) {
+  const { settings, results, sampleSeed } = fanout
   const { paint, symbols } = useTheme()
   const { reach, messages, byRound } = results.delivery
   const isEnough = settings.fanout >= (results.answer.minFanout ?? settings.nodes)

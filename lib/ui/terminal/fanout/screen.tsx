@@ -23,11 +23,9 @@ export function FanoutScreen({ state: { fanout } }: { state: AppState }) {
   if (fanout === undefined) return null
   if (fanout.view === 'quiz') return <QuizScreen {...fanout} />
   const { view, results, settings } = fanout
+  const status = results.answer.method === 'exact' ? 'exact result' : 'approximate result'
   return (
-    <Screen
-      title="Fanout calculator"
-      status={results.answer.method === 'exact' ? 'exact result' : 'approximate result'}
-    >
+    <Screen title="Fanout calculator" status={status}>
       {view === 'formulas' ? (
         <Pane title="Formulas" isFocused>
           <ScrollText render={(style) => renderFormulas(results, settings.fanout, style)} />
@@ -48,17 +46,13 @@ function Calculator(fanout: FanoutState) {
   const isLarge = columns >= 110 && rows >= 32
   const chart = { rows: results.rows, minFanout, selected: settings.fanout }
   if (rows < 20 || columns < 60) {
+    const answer = `Minimum K for P(all) ${results.question.target}: ${minFanout ?? 'none'}`
+    const trial = `K = ${settings.fanout} gives ${formatProbability(results.delivery.reach.pAll)}`
     return (
       <>
-        <Text>
-          {' '}
-          {paint('fresh', `Minimum K for P(all) ${results.question.target}: ${minFanout ?? 'none'}`)}
-        </Text>
+        <Text> {paint('fresh', answer)}</Text>
         <InputsPane {...fanout} />
-        <Text>
-          {' '}
-          K = {settings.fanout} gives {formatProbability(results.delivery.reach.pAll)}
-        </Text>
+        <Text> {trial}</Text>
       </>
     )
   }
@@ -75,7 +69,7 @@ function Calculator(fanout: FanoutState) {
       <Box flexGrow={1} flexBasis={0}>
         <Box flexDirection="column" width={hasChart ? 32 : '100%'}>
           <InputsPane {...fanout} />
-          <TrialPane {...fanout} showsRounds={isLarge} />
+          <TrialPane fanout={fanout} showsRounds={isLarge} />
         </Box>
         {hasChart && (
           <Box flexDirection="column" flexGrow={1} flexBasis={0} aria-hidden>

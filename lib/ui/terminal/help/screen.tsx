@@ -1,4 +1,4 @@
-import { Box, Text } from 'ink'
+import { Field } from '../components/field.tsx'
 import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'
@@ -15,18 +15,15 @@ export function HelpScreen({ state }: { state: AppState }) {
     help: binding.help,
     reason: getDisabledReason(binding, state),
   }))
-  const keysWidth = Math.max(...rows.map(({ keys }) => keys.length)) + 2
+  const keysWidth = Math.max(...rows.map(({ keys }) => keys.length)) + 1
   return (
     <Screen title="Keys">
       <Pane>
         <ScrollView>
           {rows.map(({ keys, help, reason }) => (
-            <Box key={keys}>
-              <Box width={keysWidth} flexShrink={0}>
-                <Text>{paint('accent', keys)}</Text>
-              </Box>
-              <Text>{reason === undefined ? help : paint('quiet', `${help}. ${reason}`)}</Text>
-            </Box>
+            <Field key={keys} label={paint('accent', keys)} labelWidth={keysWidth}>
+              {reason === undefined ? help : paint('quiet', `${help}. ${reason}`)}
+            </Field>
           ))}
         </ScrollView>
       </Pane>

@@ -1,5 +1,5 @@
 import { useContext, useLayoutEffect, useState } from 'react'
-import { distance, type Stride } from '../stride.ts'
+import type { ScrollCommand } from '../keys/keymap.ts'
 import { SessionContext } from './use-session.ts'
 
 export type ScrollOptions = {
@@ -28,7 +28,9 @@ export function useScroll(
   const centered = (focusRow ?? 0) - Math.floor(height / 2)
   useLayoutEffect(() => {
     if (!isActive) return
-    const onScroll = (by: Stride) => setManual((row) => clamp(clamp(row ?? centered) + distance(by, height)))
+    // Consecutive pages overlap by one row.
+    const onScroll = ({ rows = 0, pages = 0 }: ScrollCommand) =>
+      setManual((row) => clamp(clamp(row ?? centered) + rows + pages * Math.max(1, height - 1)))
     events?.on('scroll', onScroll)
     return () => void events?.off('scroll', onScroll)
   })

@@ -1,6 +1,5 @@
 import { exploreKeys } from '../explore/keys.ts'
 import { fanoutKeys } from '../fanout/keys.ts'
-import { helpKeys } from '../help/keys.ts'
 import { hintKeys } from '../hints/keys.ts'
 import { lwwKeys } from '../lww/keys.ts'
 import { orderKeys } from '../order/keys.ts'
@@ -9,7 +8,22 @@ import type { AppState } from '../state.ts'
 import { getStudyKeymap } from '../study/keys.ts'
 import { taskKeys } from '../task/keys.ts'
 import { searchKeys, trackKeys } from '../track/keys.ts'
-import type { Keymap } from './keymap.ts'
+import { bind, type Keymap } from './keymap.ts'
+import { interrupt, quit, scrolling } from './shared-bindings.ts'
+
+const closeHelp = bind('esc ? enter', { kind: 'help', open: false }, 'Close this list', { label: 'close' })
+const helpKeys: Keymap = { bindings: [closeHelp, quit, ...scrolling, interrupt] }
+
+const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
+  track: ({ track }) => (track.searching ? searchKeys : trackKeys),
+  task: () => taskKeys,
+  run: getRunKeymap,
+  fanout: ({ fanout }) => fanoutKeys[fanout?.view ?? 'calculator'],
+  explore: () => exploreKeys,
+  lww: () => lwwKeys,
+  order: () => orderKeys,
+  study: getStudyKeymap,
+}
 
 export function getKeymap(state: AppState): Keymap {
   return state.isHelpOpen ? helpKeys : getScreenKeymap(state)
@@ -17,24 +31,5 @@ export function getKeymap(state: AppState): Keymap {
 
 /** Ignores the help overlay, which lists these keys. */
 export function getScreenKeymap(state: AppState): Keymap {
-  const { screen, track, fanout } = state
-  if (state.hintLevel !== undefined) return hintKeys
-  switch (screen) {
-    case 'track':
-      return track.searching ? searchKeys : trackKeys
-    case 'task':
-      return taskKeys
-    case 'run':
-      return getRunKeymap(state)
-    case 'fanout':
-      return fanoutKeys[fanout?.view ?? 'calculator']
-    case 'explore':
-      return exploreKeys
-    case 'lww':
-      return lwwKeys
-    case 'order':
-      return orderKeys
-    case 'study':
-      return getStudyKeymap(state)
-  }
+  return state.hintLevel === undefined ? screenKeymaps[state.screen](state) : hintKeys
 }

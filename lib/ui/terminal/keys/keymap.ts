@@ -1,7 +1,6 @@
 import type { Symbols } from '../../text/symbols.ts'
 import type { AppAction } from '../reduce.ts'
 import type { AppState } from '../state.ts'
-import type { Stride } from '../stride.ts'
 
 /** A key by name: "up", "enter", "esc", "space", "ctrl-c", or the character itself. */
 export type KeyName = string
@@ -9,10 +8,11 @@ export type KeyName = string
 /** Either a plain reducer action, or a command that needs the session's services. */
 export type Intent = SessionCommand | Exclude<AppAction, { kind: SessionCommand['kind'] }>
 
+export type ScrollCommand = { kind: 'scroll'; rows?: number; pages?: number }
+
 type SessionCommand =
-  | { kind: 'select' | 'scroll' | 'study-select'; by: Stride }
-  | { kind: 'hint-reveal' | 'open' | 'back' | 'quit' }
-  | { kind: 'grade' | 'explore' | 'hint' | 'edit' | 'watch' }
+  | ScrollCommand
+  | { kind: 'open' | 'back' | 'quit' | 'grade' | 'explore' | 'hint' | 'hint-reveal' | 'edit' | 'watch' }
   /** Starts the happens-before quiz on the displayed run, or else the last saved one. */
   | { kind: 'order' }
   | { kind: 'lww-play' | 'study' | 'study-task' | 'next-task' | 'solution' }
@@ -35,6 +35,25 @@ export type KeyBinding = {
 
 /** `typed` handles unbound characters, for text fields. */
 export type Keymap = { bindings: KeyBinding[]; typed?(character: string): Intent }
+
+/** An intent without a payload can be written as its kind alone. */
+type BareKind<T = Intent> = T extends Intent ? (keyof T extends 'kind' ? T['kind'] : never) : never
+type IntentSpec = BareKind | KeyBinding['intent']
+
+/** `keys` is a space-separated list of key names. */
+export function bind(keys: string, spec: IntentSpec, help: string, rest?: Partial<KeyBinding>): KeyBinding {
+  const intent = typeof spec === 'string' ? ({ kind: spec } as Intent) : spec
+  return { keys: keys.split(' '), intent, help, ...rest }
+}
+
+export type StepKind = Extract<Intent, { by: number }>['kind']
+
+/** The keys alternate between one step backward and one forward, as in "left right h l". */
+export function bindPair(keys: string, kind: StepKind, help: string, rest?: Partial<KeyBinding>) {
+  const names = keys.split(' ')
+  const intent = (key: KeyName) => ({ kind, by: names.indexOf(key) % 2 === 0 ? -1 : 1 }) as Intent
+  return bind(keys, intent, help, { footerKeys: names.slice(0, 2), ...rest })
+}
 
 export function findBinding({ bindings }: Keymap, key: KeyName): KeyBinding | undefined {
   return bindings.find(({ keys }) => keys.includes(key))
@@ -62,13 +81,9 @@ function isHelp({ intent }: KeyBinding): boolean {
   return typeof intent !== 'function' && intent.kind === 'help'
 }
 
+const keyLabels = { 'page-up': 'PgUp', 'page-down': 'PgDn', home: 'Home', end: 'End' }
+
 export function formatKeys(keys: KeyName[], { arrows }: Symbols): string {
-  const names: { [key: KeyName]: string } = {
-    ...arrows,
-    'page-up': 'PgUp',
-    'page-down': 'PgDn',
-    home: 'Home',
-    end: 'End',
-  }
+  const names: Record<KeyName, string> = { ...arrows, ...keyLabels }
   return keys.map((key) => (Object.hasOwn(names, key) ? names[key] : key)).join(' ')
 }

@@ -1,45 +1,34 @@
-import type { KeyBinding } from './keymap.ts'
+import { bind, type KeyBinding } from './keymap.ts'
 
-export const quit: KeyBinding = {
-  keys: ['q'],
-  label: 'quit',
-  help: 'Quit the workbench',
-  intent: { kind: 'quit' },
-}
-export const interrupt: KeyBinding = {
-  keys: ['ctrl-c'],
-  help: 'Quit immediately',
-  intent: { kind: 'quit' },
-}
-export const help: KeyBinding = {
-  keys: ['?'],
-  label: 'help',
-  help: 'List all keys',
-  intent: { kind: 'help', open: true },
-}
+export const quit = bind('q', 'quit', 'Quit the workbench', { label: 'quit' })
+export const interrupt = bind('ctrl-c', 'quit', 'Quit immediately')
+export const help = bind('?', { kind: 'help', open: true }, 'List all keys', { label: 'help' })
+export const appKeys = [quit, help, interrupt]
 
 export const scrolling: KeyBinding[] = [
-  { keys: ['down', 'j'], help: 'Scroll down', intent: { kind: 'scroll', by: 'line-down' } },
-  { keys: ['up', 'k'], help: 'Scroll up', intent: { kind: 'scroll', by: 'line-up' } },
-  { keys: ['page-down'], help: 'Scroll down by a page', intent: { kind: 'scroll', by: 'page-down' } },
-  { keys: ['page-up'], help: 'Scroll up by a page', intent: { kind: 'scroll', by: 'page-up' } },
-  { keys: ['home'], help: 'Scroll to the beginning', intent: { kind: 'scroll', by: 'first' } },
-  { keys: ['end'], help: 'Scroll to the end', intent: { kind: 'scroll', by: 'last' } },
+  bind('down j', { kind: 'scroll', rows: 1 }, 'Scroll down'),
+  bind('up k', { kind: 'scroll', rows: -1 }, 'Scroll up'),
+  bind('page-down', { kind: 'scroll', pages: 1 }, 'Scroll down by a page'),
+  bind('page-up', { kind: 'scroll', pages: -1 }, 'Scroll up by a page'),
+  bind('home', { kind: 'scroll', rows: -Infinity }, 'Scroll to the beginning'),
+  bind('end', { kind: 'scroll', rows: Infinity }, 'Scroll to the end'),
 ]
 
-export const back: KeyBinding = { keys: ['esc'], label: 'back', help: 'Go back', intent: { kind: 'back' } }
+export const back = bind('esc', 'back', 'Go back', { label: 'back' })
 
 export const playbackDisabledReason =
   'Playback is off for screen readers. Step with the left and right arrows.'
 
+const itemsPerPage = 9
+
 /** Moves a list's selection. While the user is typing, j and k are text. */
-export function selecting(kind: 'select' | 'study-select', { isTyping = false } = {}): KeyBinding[] {
+export function bindSelection(kind: 'track-select' | 'study-select', { isTyping = false } = {}) {
   return [
-    { keys: isTyping ? ['down'] : ['down', 'j'], help: 'Move down', intent: { kind, by: 'line-down' } },
-    { keys: isTyping ? ['up'] : ['up', 'k'], help: 'Move up', intent: { kind, by: 'line-up' } },
-    { keys: ['page-down'], help: 'Move down a page', intent: { kind, by: 'page-down' } },
-    { keys: ['page-up'], help: 'Move up a page', intent: { kind, by: 'page-up' } },
-    { keys: ['home'], help: 'Move to the top', intent: { kind, by: 'first' } },
-    { keys: ['end'], help: 'Move to the bottom', intent: { kind, by: 'last' } },
+    bind(isTyping ? 'down' : 'down j', { kind, by: 1 }, 'Move down'),
+    bind(isTyping ? 'up' : 'up k', { kind, by: -1 }, 'Move up'),
+    bind('page-down', { kind, by: itemsPerPage }, 'Move down a page'),
+    bind('page-up', { kind, by: -itemsPerPage }, 'Move up a page'),
+    bind('home', { kind, by: -Infinity }, 'Move to the top'),
+    bind('end', { kind, by: Infinity }, 'Move to the bottom'),
   ]
 }

@@ -10,9 +10,8 @@ import type { RenderOptions } from '../../text/render-options.ts'
 import { sanitize } from '../../text/text.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
-import { Screen } from '../components/screen.tsx'
+import { Screen, StatusLine } from '../components/screen.tsx'
 import { ScrollText, ScrollView } from '../components/scroll-view.tsx'
-import { StatusLine } from '../components/status-line.tsx'
 import { Table } from '../components/table.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
@@ -56,6 +55,7 @@ function Step({ race, stepIndex }: StepProps) {
   const { demo, steps } = race
   const step = steps[stepIndex]
   if (step === undefined) return null
+  const event = sanitize(describeRaceStep(step, demo).event)
   const isEnd = step.kind === 'end'
   const hasTimeline = rows >= 22 && !isScreenReader
   const renderOutcome = (style: RenderOptions) => [
@@ -70,12 +70,7 @@ function Step({ race, stepIndex }: StepProps) {
     ])
   return (
     <>
-      <StatusLine
-        left={paint(
-          'strong',
-          `Step ${stepIndex + 1}/${steps.length}: ${sanitize(describeRaceStep(step, demo).event)}`,
-        )}
-      />
+      <StatusLine left={paint('strong', `Step ${stepIndex + 1}/${steps.length}: ${event}`)} />
       {hasTimeline && (
         <Pane title="Timeline" height={columns < 80 ? 11 : 9} isFocused>
           <Plot draw={(canvas) => renderRaceTimeline(race, step, canvas)} />

@@ -28,6 +28,7 @@ export function OrderScreen({ state: { order, size, isScreenReader } }: { state:
         {isAnswered && <Lines lines={[formatShortOrderAnswer(question, symbols)]} />}
       </Screen>
     )
+  const legend = ['Time runs down', `${symbols.bullet} event`, 'diagonals are messages']
   return (
     <Screen title="Happens-before quiz" status={`${trace.plan.scenario}, seed ${trace.plan.seed}`}>
       <Pane title={heading} height={5} isFocused>
@@ -46,11 +47,7 @@ export function OrderScreen({ state: { order, size, isScreenReader } }: { state:
       {isScreenReader ? (
         <Lines lines={describeOrderDiagram(question)} />
       ) : (
-        <Pane
-          title={['Time runs down', `${symbols.bullet} event`, 'diagonals are messages'].join(
-            symbols.separator,
-          )}
-        >
+        <Pane title={legend.join(symbols.separator)}>
           <Plot draw={(canvas) => renderOrderDiagram(question, isAnswered, canvas)} />
         </Pane>
       )}

@@ -54,10 +54,8 @@ export function isSameRun(a: RunIdentity, b: RunIdentity | undefined): boolean {
   return a.scenario === b?.scenario && a.seed === b?.seed
 }
 
-function findCounterexample(
-  { completed, smallest, outcome }: RunState,
-  check: CheckResult,
-): Failure | undefined {
+function findCounterexample(state: RunState, check: CheckResult): Failure | undefined {
+  const { completed, smallest, outcome } = state
   const original = completed.find((run) => isSameRun(run, check))?.trace
   const shrunk = isSameRun(check, smallest?.trace.plan) ? smallest?.trace : undefined
   const wasShrunk = check.shrunkFrom !== undefined || check.id === smallest?.check?.id

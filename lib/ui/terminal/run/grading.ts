@@ -5,30 +5,11 @@ import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { formatError } from '../format-error.ts'
 import type { AppAction } from '../reduce.ts'
 import type { TuiServices } from '../services.ts'
-import type { AppState } from '../state.ts'
-
-export type GradingController = {
-  readonly lastReport: Report | undefined
-  /** Cancels any grading in progress first. */
-  start(task: Task): void
-  /** Returns whether grading was in progress. */
-  stop(): boolean
-  /** Reports the smallest counterexample found so far. */
-  stopShrinking(): void
-  /** Cancels grading and waits briefly for it to clean up. */
-  close(): Promise<void>
-}
+import type { AppStore } from '../store.ts'
 
 const closeTimeoutMs = 1000
 
-export function createGrading(
-  services: TuiServices,
-  {
-    dispatch,
-    state,
-    onFinish,
-  }: { dispatch: (action: AppAction) => void; state: () => AppState; onFinish: () => void },
-): GradingController {
+export function createGrading(services: TuiServices, { dispatch, getState }: AppStore, onFinish: () => void) {
   let current: { grading: AbortController; shrinking: AbortController; settled: Promise<void> } | undefined
   let lastReport: Report | undefined
 
@@ -38,21 +19,18 @@ export function createGrading(
     }
     const onEvent = (event: GradeEvent) => {
       if (event.kind === 'done' && !signal.aborted) lastReport = event.report
-      send({ kind: 'event', event, autoplay: !state().isScreenReader })
+      send({ kind: 'event', event, autoplay: !getState().isScreenReader })
     }
     try {
-      const rerunPlan = state().run?.previous?.network.trace.plan
+      const rerunPlan = getState().run?.previous?.network.trace.plan
       const report = await services.grade(task, onEvent, signal, shrinkSignal, rerunPlan)
       send({ kind: 'ended', outcome: { kind: 'graded', report } })
     } catch (error) {
       const message = formatError(error)
+      const isInternal = !(error instanceof UserError)
       // Keep the report if only a later step failed, such as saving it.
-      if (state().run?.outcome.kind === 'graded') send({ kind: 'notice', text: message })
-      else
-        send({
-          kind: 'ended',
-          outcome: { kind: 'error', message, isInternal: !(error instanceof UserError) },
-        })
+      if (getState().run?.outcome.kind === 'graded') send({ kind: 'notice', text: message })
+      else send({ kind: 'ended', outcome: { kind: 'error', message, isInternal } })
     }
     if (!signal.aborted) onFinish()
   }
@@ -61,20 +39,22 @@ export function createGrading(
     get lastReport() {
       return lastReport
     },
-    start(task) {
+    start(task: Task) {
       current?.grading.abort()
       const grading = new AbortController()
       const shrinking = new AbortController()
       dispatch({ kind: 'grade', at: services.clock.now() })
       current = { grading, shrinking, settled: grade(task, grading.signal, shrinking.signal) }
     },
+    /** Returns whether grading was in progress. */
     stop() {
-      if (current === undefined || state().run?.outcome.kind !== 'running') return false
+      if (current === undefined || getState().run?.outcome.kind !== 'running') return false
       current.grading.abort()
       dispatch({ kind: 'ended', outcome: { kind: 'stopped' } })
       return true
     },
     stopShrinking: () => current?.shrinking.abort(),
+    /** Cancels grading and waits briefly for it to clean up. */
     async close() {
       current?.grading.abort()
       let cancelTimeout = () => {}

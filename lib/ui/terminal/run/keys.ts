@@ -1,75 +1,53 @@
 import { hasRounds } from '../../text/propagation/rounds.ts'
-import type { Intent, KeyBinding, Keymap } from '../keys/keymap.ts'
-import { back, help, interrupt, playbackDisabledReason, quit, scrolling } from '../keys/shared-bindings.ts'
+import { bind, bindPair, type KeyBinding, type Keymap, type StepKind } from '../keys/keymap.ts'
+import { appKeys, back, playbackDisabledReason, scrolling } from '../keys/shared-bindings.ts'
 import { orderQuiz } from '../order/keys.ts'
 import type { AppState } from '../state.ts'
-import { edit, grade, hint, reRun, watch } from '../task/keys.ts'
+import { edit, grade, hint, restart, watch } from '../task/keys.ts'
 import { listFindings } from './failures.ts'
-import type { RunAction } from './reduce.ts'
 import { getActiveTab, getReport, minSplitColumns, type RunTab } from './state.ts'
 
-const nextTask: KeyBinding = {
-  keys: ['n'],
-  label: 'next task',
-  help: 'Open the next task',
-  intent: { kind: 'next-task' },
+const nextTask = bind('n', 'next-task', 'Open the next task', { label: 'next task', enabled: hasPassed })
+
+const showSolution = bind('s', 'solution', 'Compare your program with the reference solution', {
+  label: 'solution',
   enabled: hasPassed,
-}
+})
 
 const followUpKeys: KeyBinding[] = [
-  {
-    keys: ['s'],
-    label: 'solution',
-    help: 'Compare your program with the reference solution',
-    intent: { kind: 'solution' },
-    enabled: hasPassed,
-  },
-  {
-    keys: ['X'],
+  showSolution,
+  bind('X', 'explore', 'Explore every schedule of a small cluster', {
     label: 'explore',
-    help: 'Explore every schedule of a small cluster',
-    intent: { kind: 'explore' },
     enabled: (state) =>
       getReport(state.run)?.explorable ??
       (hasPassed(state) === true ? "This task doesn't support exploration." : hasPassed(state)),
-  },
-  {
-    keys: ['x'],
+  }),
+  bind('x', { kind: 'read-about', tab: 'mistakes' }, 'Read about the likely cause', {
     label: 'mistake',
-    help: 'Read about the likely cause',
-    intent: { kind: 'read-about', tab: 'mistakes' },
     enabled: ({ run }) => Boolean(getReport(run)?.mistakes.length) || 'No known mistake was detected.',
-  },
+  }),
 ]
 
 const studyKeys: KeyBinding[] = [
-  {
-    keys: ['i'],
+  bind('i', { kind: 'read-about', tab: 'interview' }, 'Answer an interview question about this task', {
     label: 'question',
-    help: 'Answer an interview question about this task',
-    intent: { kind: 'read-about', tab: 'interview' },
     enabled: isFinished,
-  },
-  {
-    keys: ['c'],
-    help: "Look up this task's concepts",
-    intent: { kind: 'read-about', tab: 'concepts' },
-    enabled: isFinished,
-  },
+  }),
+  bind('c', { kind: 'read-about', tab: 'concepts' }, "Look up this task's concepts", { enabled: isFinished }),
 ]
 
-const switchTab = bindPair(['shift-tab', 'tab'], 'cycle-tab', 'Previous or next tab', {
+const switchTab = bindViewerPair('shift-tab tab', 'cycle-tab', 'Previous or next tab', {
   label: 'view',
   footerKeys: ['tab'],
 })
-const stepClock = bindPair(['left', 'right'], 'step', 'Step backward or forward in time', { label: 'step' })
-const selectNode = bindPair(['up', 'down'], 'node', 'Previous or next node', { label: 'node' })
-const selectValue = bindPair(['V', 'v'], 'value', 'Previous or next value (or node, in a chart)', {
+const stepClock = bindViewerPair('left right', 'step', 'Step backward or forward in time', { label: 'step' })
+const selectNode = bindViewerPair('up down', 'node', 'Previous or next node', { label: 'node' })
+const selectValue = bindViewerPair('V v', 'value', 'Previous or next value (or node, in a chart)', {
   label: 'value',
   footerKeys: ['v'],
 })
-const selectFailure = bindPair(
-  ['[', ']'],
+const selectFailure = bindViewerPair(
+  '[ ]',
   'cycle-failure',
   'Previous or next failure, including gold checks',
   {
@@ -79,50 +57,39 @@ const selectFailure = bindPair(
   },
 )
 
-const play: KeyBinding = {
-  keys: ['space'],
+const play = bind('space', 'play', 'Play or pause the run', {
   label: ({ run }) => (run?.viewer?.isPlaying ? 'pause' : 'play'),
-  help: 'Play or pause the run',
-  intent: { kind: 'play' },
   enabled: (state) => (state.isScreenReader ? playbackDisabledReason : hasViewer(state)),
-}
-const openDetails: KeyBinding = {
-  keys: ['enter'],
-  label: 'details',
-  help: "Show the selected node's state and the full message bodies",
-  intent: { kind: 'run-overlay', overlay: { kind: 'details' } },
-  enabled: hasViewer,
-}
-const closeOverlay: KeyBinding = {
-  keys: ['esc', 'enter'],
+})
+const openDetails = bind(
+  'enter',
+  { kind: 'run-overlay', overlay: { kind: 'details' } },
+  "Show the selected node's state and the full message bodies",
+  { label: 'details', enabled: hasViewer },
+)
+const closeOverlay = bind('esc enter', { kind: 'run-overlay', overlay: undefined }, 'Return to the run', {
   label: 'close',
-  help: 'Return to the run',
-  intent: { kind: 'run-overlay', overlay: undefined },
-}
-const toggleFilter: KeyBinding = {
-  keys: ['a'],
+})
+const toggleFilter = bind('a', 'all-messages', 'Show all messages, or only those with the selected value', {
   label: ({ run }) => (run?.viewer?.showsAllMessages ? 'filter' : 'all'),
-  help: 'Show all messages, or only those with the selected value',
-  intent: { kind: 'all-messages' },
   enabled: ({ run }) => run?.viewer?.flow.value !== undefined || 'This run has no value to filter by.',
-}
+})
 
-const toggleRounds: KeyBinding = {
-  keys: ['t'],
+const toggleRounds = bind('t', 'table-mode', 'Switch the table between nodes and gossip rounds', {
   label: ({ run }) => (run?.tableMode === 'rounds' ? 'nodes' : 'rounds'),
-  help: 'Switch the table between nodes and gossip rounds',
-  intent: { kind: 'table-mode' },
   enabled: ({ run }) => (run?.viewer && hasRounds(run.viewer.network)) || 'This run has no gossip rounds.',
-}
+})
 
-const showRerun: KeyBinding = {
-  keys: ['d'],
-  label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'last failure'),
-  help: 'Show how your edit changed the failing run (side by side in a wide window)',
-  intent: { kind: 'show-rerun' },
-  enabled: ({ run }) =>
-    run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
-}
+const showRerun = bind(
+  'd',
+  'show-rerun',
+  'Show how your edit changed the failing run (side by side in a wide window)',
+  {
+    label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'last failure'),
+    enabled: ({ run }) =>
+      run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
+  },
+)
 
 const navigationKeys: KeyBinding[] = [
   {
@@ -131,16 +98,16 @@ const navigationKeys: KeyBinding[] = [
     intent: (key) => ({ kind: 'go-to-step', step: Number(key) - 1 }),
     enabled: showsFailure,
   },
-  { keys: ['b'], help: 'Go to the violation', intent: { kind: 'go-to-violation' }, enabled: showsFailure },
-  { keys: ['m'], help: 'Open the Messages tab', intent: { kind: 'show-tab', tab: 'Messages' } },
-  bindPair(['{', '}'], 'cycle-run', 'Previous or next run'),
-  bindPair(['<', '>'], 'speed', 'Halve or double the playback speed'),
+  bind('b', 'go-to-violation', 'Go to the violation', { enabled: showsFailure }),
+  bind('m', { kind: 'show-tab', tab: 'Messages' }, 'Open the Messages tab'),
+  bindViewerPair('{ }', 'cycle-run', 'Previous or next run'),
+  bindViewerPair('< >', 'speed', 'Halve or double the playback speed'),
   { ...orderQuiz, enabled: hasViewer },
 ]
 
 const seekKeys: KeyBinding[] = [
-  { keys: ['home'], help: 'Go to the start of the run', intent: { kind: 'clock', to: 'first' } },
-  { keys: ['end'], help: 'Go to the end of the run', intent: { kind: 'clock', to: 'last' } },
+  bind('home', { kind: 'clock', to: 'first' }, 'Go to the start of the run'),
+  bind('end', { kind: 'clock', to: 'last' }, 'Go to the end of the run'),
 ]
 
 const tabKeys: Record<RunTab, KeyBinding[]> = {
@@ -158,9 +125,13 @@ export function getRunKeymap(state: AppState): Keymap {
   // A run from the learner's own test has no task.
   const ifTask = (...bindings: KeyBinding[]) => (task ? bindings : [])
   const bindings = run?.overlay
-    ? [closeOverlay, ...(run.overlay.kind === 'details' ? [stepClock] : []), ...ifTask(nextTask, edit, reRun)]
+    ? [
+        closeOverlay,
+        ...(run.overlay.kind === 'details' ? [stepClock] : []),
+        ...ifTask(nextTask, edit, restart),
+      ]
     : [
-        ...(hasPassed(state) === true ? ifTask(nextTask, ...followUpKeys.slice(0, 1)) : ifTask(edit, hint)),
+        ...(hasPassed(state) === true ? ifTask(nextTask, showSolution) : ifTask(edit, hint)),
         switchTab,
         ...ifTask(showRerun),
         ...(run?.viewer ? tabKeys[getActiveTab(run)] : []),
@@ -171,9 +142,9 @@ export function getRunKeymap(state: AppState): Keymap {
         openDetails,
         selectValue,
         ...navigationKeys,
-        ...ifTask(nextTask, hint, ...studyKeys, reRun, watch),
+        ...ifTask(nextTask, hint, ...studyKeys, restart, watch),
       ]
-  return { bindings: removeShadowed([...bindings, ...scrolling, quit, help, interrupt]) }
+  return { bindings: removeShadowed([...bindings, ...scrolling, ...appKeys]) }
 }
 
 /** Keeps only the first binding of each key. */
@@ -184,14 +155,8 @@ function removeShadowed(bindings: KeyBinding[]): KeyBinding[] {
   )
 }
 
-function bindPair(
-  keys: [backward: string, forward: string],
-  kind: Extract<RunAction, { by: number }>['kind'],
-  help: string,
-  options?: Partial<KeyBinding>,
-): KeyBinding {
-  const intent = (key: string): Intent => ({ kind, by: key === keys[0] ? -1 : 1 })
-  return { keys, footerKeys: keys, help, intent, enabled: hasViewer, ...options }
+function bindViewerPair(keys: string, kind: StepKind, help: string, options?: Partial<KeyBinding>) {
+  return bindPair(keys, kind, help, { enabled: hasViewer, ...options })
 }
 
 function hasViewer({ run }: AppState): true | string {

@@ -1,24 +1,17 @@
 import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
-import type { CheckResult, Report } from '../../../grading/grade/report.ts'
+import type { CheckResult } from '../../../grading/grade/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { advancePlayback, cycle, type RunViewerAction, reduceViewer } from '../../viewer/reduce.ts'
 import { createRerunViewer, createViewer, type RunViewerState } from '../../viewer/state.ts'
 import { findRequired, isSameRun, listFailures, listFindings } from './failures.ts'
-import {
-  getActiveTab,
-  type RunOverlay,
-  type RunScreenOutcome,
-  type RunState,
-  type RunTab,
-  runTabs,
-} from './state.ts'
+import { getActiveTab, type RunState, type RunTab, runTabs } from './state.ts'
 
 export type RunAction =
   | { kind: 'event'; event: GradeEvent; autoplay: boolean }
-  | { kind: 'ended'; outcome: Exclude<RunScreenOutcome, { kind: 'running' }> }
+  | { kind: 'ended'; outcome: Exclude<RunState['outcome'], { kind: 'running' }> }
   | { kind: 'tick'; now: number }
   | { kind: 'show-tab'; tab: RunTab }
-  | { kind: 'run-overlay'; overlay: RunOverlay | undefined }
+  | { kind: 'run-overlay'; overlay: RunState['overlay'] }
   | { kind: 'table-mode' | 'show-rerun' }
   | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
   | RunViewerAction
@@ -37,15 +30,10 @@ export function startRun(task: string, now: number, lastViewer?: RunViewerState)
     checks: [],
     plannedRuns: 0,
     completed: [],
-    smallest: undefined,
     outcome: { kind: 'running' },
-    viewer: undefined,
     previous: lastViewer?.explanation && lastViewer,
-    rerun: undefined,
     isPinned: false,
-    tab: undefined,
     tableMode: 'nodes',
-    overlay: undefined,
   }
 }
 
@@ -112,15 +100,17 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
       return { ...run, rerun: viewer, viewer: { ...viewer, ...playback } }
     }
     case 'run':
-      return showLiveRun(recordRun(run, event), event.trace, findRequired(event.failed), autoplay)
+      return showLiveRun(recordRun(run, event), event, autoplay)
     case 'shrinking':
       return { ...run, smallest: { trace: event.trace, check: event.failed } }
     case 'done':
-      return showReport(run, event.report, event.featuredRun, autoplay)
+      return showReport(run, event, autoplay)
   }
 }
 
-function recordRun(run: RunState, { trace, failed, runs }: GradeEvent & { kind: 'run' }): RunState {
+type EventOf<Kind> = Extract<GradeEvent, { kind: Kind }>
+
+function recordRun(run: RunState, { trace, failed, runs }: EventOf<'run'>): RunState {
   const { scenario, seed } = trace.plan
   const crashed = trace.end.kind !== 'finished'
   const eventCount = run.completed.reduce(
@@ -133,12 +123,8 @@ function recordRun(run: RunState, { trace, failed, runs }: GradeEvent & { kind: 
 }
 
 /** Shows the first failure immediately. Until then, plays the latest run whenever there's nothing else to watch. */
-function showLiveRun(
-  run: RunState,
-  trace: Trace,
-  check: CheckResult | undefined,
-  autoplay: boolean,
-): RunState {
+function showLiveRun(run: RunState, { trace, failed }: EventOf<'run'>, autoplay: boolean): RunState {
+  const check = findRequired(failed)
   const { viewer } = run
   if (run.isPinned || viewer?.explanation) return run
   const isIdle =
@@ -147,12 +133,7 @@ function showLiveRun(
   return check || shouldPlay ? { ...run, viewer: createViewer(trace, check, { autoplay }) } : run
 }
 
-function showReport(
-  run: RunState,
-  report: Report,
-  featuredRun: Trace | undefined,
-  autoplay: boolean,
-): RunState {
+function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, autoplay: boolean): RunState {
   const smallest = featuredRun && { trace: featuredRun, check: run.smallest?.check }
   const graded: RunState = { ...run, smallest, outcome: { kind: 'graded', report } }
   const [failure] = listFailures(graded)

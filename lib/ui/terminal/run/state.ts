@@ -18,22 +18,20 @@ export type RunState = {
   plannedRuns: number
   completed: CompletedRun[]
   /** The smallest counterexample so far, or the report's featured run. */
-  smallest: { trace: Trace; check: CheckResult | undefined } | undefined
+  smallest?: { trace: Trace; check: CheckResult | undefined } | undefined
   outcome: RunScreenOutcome
-  viewer: RunViewerState | undefined
+  viewer?: RunViewerState | undefined
   /** The failure that was on display when grading started. Its run is repeated first. */
   previous: RunViewerState | undefined
   /** That run, repeated with the edited program. */
-  rerun: RunViewerState | undefined
+  rerun?: RunViewerState | undefined
   /** Set once the learner uses the viewer, so that new results don't replace it. */
   isPinned: boolean
   /** Undefined until the learner picks a tab. */
-  tab: RunTab | undefined
+  tab?: RunTab | undefined
   tableMode: 'nodes' | 'rounds'
-  overlay: RunOverlay | undefined
+  overlay?: { kind: 'details' } | { kind: 'solution'; sources: SolutionSources } | undefined
 }
-
-export type RunOverlay = { kind: 'details' } | { kind: 'solution'; sources: SolutionSources }
 
 export type SolutionSources = { own: string; model: string }
 
@@ -46,7 +44,7 @@ export type CompletedRun = {
   trace: Trace | undefined
 }
 
-export type RunScreenOutcome =
+type RunScreenOutcome =
   | { kind: 'running' }
   | { kind: 'graded'; report: Report }
   | { kind: 'stopped' }

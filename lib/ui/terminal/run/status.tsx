@@ -64,10 +64,8 @@ export function RerunLine({ run: { rerun, previous, completed } }: { run: RunSta
       return paint('bad', `${symbols.failed} The last failing run ends with an error.`)
     if (rerun.explanation) {
       const isSameCheck = rerun.explanation.check.id === previous?.explanation?.check.id
-      return paint(
-        'bad',
-        `${symbols.failed} The last failing run ${isSameCheck ? 'still fails' : 'now fails a different check'}.`,
-      )
+      const result = isSameCheck ? 'still fails' : 'now fails a different check'
+      return paint('bad', `${symbols.failed} The last failing run ${result}.`)
     }
     return completed.some(hasFailed)
       ? paint('warn', 'The last failing run is fixed, but another run fails.')

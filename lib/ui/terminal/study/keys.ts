@@ -1,49 +1,31 @@
-import type { Intent, KeyBinding, Keymap } from '../keys/keymap.ts'
-import { back, help, interrupt, quit, scrolling, selecting } from '../keys/shared-bindings.ts'
+import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../keys/keymap.ts'
+import { appKeys, back, bindSelection, interrupt, scrolling } from '../keys/shared-bindings.ts'
 import type { AppState } from '../state.ts'
 import { getStudyList } from './state.ts'
 
-const open: KeyBinding = {
-  keys: ['enter'],
+const open = bind('enter', { kind: 'study-focus', focus: 'reader' }, 'Open the selected item', {
   label: ({ study }) => (study?.tab === 'interview' ? 'answer' : 'read'),
-  help: 'Open the selected item',
-  intent: { kind: 'study-focus', focus: 'reader' },
   enabled: ({ study }) => (study && getStudyList(study).items.length > 0) || 'Nothing is selected.',
-}
+})
 
-const switchTab: KeyBinding = {
-  keys: ['tab', 'shift-tab'],
+const switchTab = bindPair('shift-tab tab', 'study-tab', 'Go to the previous or next section', {
   label: 'section',
-  help: 'Go to the next or previous section',
-  intent: (key) => ({ kind: 'study-tab', by: key === 'tab' ? 1 : -1 }),
-}
-
-const step: KeyBinding = {
-  keys: ['right', 'left'],
-  help: 'Go to the next or previous item',
-  intent: (key) => ({ kind: 'study-select', by: key === 'right' ? 'line-down' : 'line-up' }),
-}
+  footerKeys: ['tab'],
+})
+const step = bindPair('left right', 'study-select', 'Go to the previous or next item')
 
 const closeReader: KeyBinding = { ...back, intent: { kind: 'study-focus', focus: 'list' } }
-const clearSearch: KeyBinding = {
-  keys: ['esc'],
+const clearSearch = bind('esc', { kind: 'study-search', query: '', focus: 'list' }, 'Clear the search', {
   label: 'clear',
-  help: 'Clear the search',
-  intent: { kind: 'study-search', query: '', focus: 'list' },
-}
+})
 
 const common: KeyBinding[] = [
-  { keys: ['/'], label: 'search', help: 'Search the list', intent: { kind: 'study-focus', focus: 'search' } },
-  {
-    keys: ['t'],
+  bind('/', { kind: 'study-focus', focus: 'search' }, 'Search the list', { label: 'search' }),
+  bind('t', 'study-task', 'Show all items, or only those for the selected task', {
     label: ({ study, track }) => (study?.task === undefined ? `only task ${track.selected}` : 'all tasks'),
-    help: 'Show all items, or only those for the selected task',
-    intent: { kind: 'study-task' },
-  },
-  { keys: ['r'], label: 'random', help: 'Select a random item', intent: { kind: 'study-random' } },
-  quit,
-  help,
-  interrupt,
+  }),
+  bind('r', 'study-random', 'Select a random item', { label: 'random' }),
+  ...appKeys,
 ]
 
 export function getStudyKeymap({ study, task }: AppState): Keymap {
@@ -51,29 +33,20 @@ export function getStudyKeymap({ study, task }: AppState): Keymap {
   if (study?.focus === 'reader') {
     // The run screen opens a mistake directly, so esc returns there directly.
     const close = task && study.tab === 'mistakes' ? back : closeReader
-    return { bindings: [{ ...step, label: 'next' }, close, switchTab, ...common, ...scrolling] }
+    const next = { ...step, label: 'next', footerKeys: ['right'] }
+    return { bindings: [next, close, switchTab, ...common, ...scrolling] }
   }
   const close = study?.query ? clearSearch : back
   const openKeys = { ...open, keys: ['enter', 'space'] }
-  return { bindings: [openKeys, switchTab, close, ...common, step, ...selecting('study-select')] }
+  return { bindings: [openKeys, switchTab, close, ...common, step, ...bindSelection('study-select')] }
 }
 
 function getSearchKeymap(query: string): Keymap {
   const search = (text: string): Intent => ({ kind: 'study-search', query: text, focus: 'search' })
-  const erase = {
-    keys: ['backspace'],
-    help: 'Delete the last character',
-    intent: search(query.replace(/.$/u, '')),
-  }
+  const erase = bind('backspace', search(query.replace(/.$/u, '')), 'Delete the last character')
+  const selection = bindSelection('study-select', { isTyping: true })
   return {
-    bindings: [
-      open,
-      switchTab,
-      clearSearch,
-      erase,
-      ...selecting('study-select', { isTyping: true }),
-      interrupt,
-    ],
+    bindings: [open, switchTab, clearSearch, erase, ...selection, interrupt],
     typed: (character) => search(query + character),
   }
 }

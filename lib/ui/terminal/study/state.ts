@@ -1,13 +1,8 @@
 import { createRng } from '../../../simulator/random.ts'
+import { cycle } from '../../viewer/reduce.ts'
 import { isAboutTask, matchesQuery, type StudyItem, type StudyTab, type StudyTexts } from './items.ts'
 
-export const studyTabs: readonly StudyTab[] = [
-  'interview',
-  'mistakes',
-  'concepts',
-  'reading',
-  'prerequisites',
-]
+export const studyTabs = ['interview', 'mistakes', 'concepts', 'reading', 'prerequisites'] as const
 
 export type StudyState = {
   texts: StudyTexts
@@ -45,7 +40,7 @@ export function reduceStudy(state: StudyState, action: StudyAction): StudyState 
       return select({ ...state, seed: state.seed + 1 }, item)
     }
     case 'study-tab': {
-      const tab = studyTabs.at((studyTabs.indexOf(state.tab) + action.by) % studyTabs.length) ?? state.tab
+      const tab = cycle(studyTabs, state.tab, action.by) ?? state.tab
       return { ...state, tab, focus: state.focus === 'search' ? 'search' : 'list' }
     }
     case 'study-focus':
@@ -73,9 +68,6 @@ export function getStudyList({ texts, tab, task, query, selected }: StudyState) 
 
 function select(state: StudyState, item: StudyItem | undefined): StudyState {
   const hidesAnswer = state.tab === 'interview' && state.focus === 'reader'
-  return {
-    ...state,
-    selected: { ...state.selected, [state.tab]: item },
-    focus: hidesAnswer ? 'list' : state.focus,
-  }
+  const selected = { ...state.selected, [state.tab]: item }
+  return { ...state, selected, focus: hidesAnswer ? 'list' : state.focus }
 }

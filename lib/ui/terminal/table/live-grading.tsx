@@ -6,6 +6,7 @@ import { buildNetworkView } from '../../text/network/network.ts'
 import { formatShortTime } from '../../text/propagation/describe.ts'
 import { hasPropagation } from '../../text/propagation/view.ts'
 import { sanitize } from '../../text/text.ts'
+import { Field } from '../components/field.tsx'
 import { Pane } from '../components/pane.tsx'
 import { type Theme, ThemeContext, useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
@@ -51,13 +52,9 @@ function LiveGrading({ status, failure, trace }: GradingSnapshot) {
       <Box flexDirection="column" flexShrink={0}>
         <Text wrap="truncate">{status}</Text>
         {failure && (
-          <Box columnGap={1}>
-            <Text>{paint('bad', symbols.failed)}</Text>
-            <Box flexDirection="column" flexGrow={1} flexBasis={0}>
-              <Text>{paint('strong', failure.name)}</Text>
-              <Text>{sanitize(failure.message)}</Text>
-            </Box>
-          </Box>
+          <Field label={paint('bad', symbols.failed)}>
+            {`${paint('strong', failure.name)}\n${sanitize(failure.message)}`}
+          </Field>
         )}
       </Box>
       {trace && <RunPlayback key={failure?.id} latest={trace} />}

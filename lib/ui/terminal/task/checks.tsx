@@ -12,12 +12,9 @@ export function CheckList({ checks, report }: CheckListProps) {
     <Box flexDirection="column">
       {checks.map(({ name, gold }) => {
         const status = report?.checks.find((check) => check.name === name)?.status
+        const description = [name, gold && 'optional', status].filter(Boolean).join(', ')
         return (
-          <Box
-            key={name}
-            columnGap={1}
-            aria-label={[name, gold && 'optional', status].filter(Boolean).join(', ')}
-          >
+          <Box key={name} columnGap={1} aria-label={description}>
             <Box flexShrink={0}>
               <Text>{getGlyph(status, gold, theme)}</Text>
             </Box>

@@ -1,60 +1,42 @@
-import type { KeyBinding, Keymap } from '../keys/keymap.ts'
-import { help, interrupt, quit, selecting } from '../keys/shared-bindings.ts'
+import { bind, type Keymap } from '../keys/keymap.ts'
+import { appKeys, bindSelection, interrupt } from '../keys/shared-bindings.ts'
 import { orderQuiz } from '../order/keys.ts'
-import { selectedEntry } from './state.ts'
+import { getSelectedEntry } from './state.ts'
 
-const open: KeyBinding = {
-  keys: ['enter'],
+const open = bind('enter', 'open', 'Open the task', {
   label: 'open',
-  help: 'Open the task',
-  intent: { kind: 'open' },
-  enabled: ({ track }) => selectedEntry(track) !== undefined || 'No task is selected.',
-}
+  enabled: ({ track }) => getSelectedEntry(track) !== undefined || 'No task is selected.',
+})
 
 export const trackKeys: Keymap = {
   bindings: [
     open,
-    ...selecting('select'),
-    { keys: ['/'], label: 'search', help: 'Search the tasks', intent: { kind: 'search' } },
-    { keys: ['f'], label: 'fanout', help: 'Open the fanout calculator', intent: { kind: 'fanout' } },
-    {
-      keys: ['l'],
-      label: 'lost write',
-      help: 'See how last-writer-wins loses a write',
-      intent: { kind: 'lww' },
-    },
-    {
-      keys: ['s'],
-      label: 'study',
-      help: 'Open the study material: interview questions, mistakes, concepts, reading, prerequisites',
-      intent: { kind: 'study' },
-    },
+    ...bindSelection('track-select'),
+    bind('/', 'track-search', 'Search the tasks', { label: 'search' }),
+    bind('f', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
+    bind('l', 'lww', 'See how last-writer-wins loses a write', { label: 'lost write' }),
+    bind(
+      's',
+      'study',
+      'Open the study material: interview questions, mistakes, concepts, reading, prerequisites',
+      { label: 'study' },
+    ),
     orderQuiz,
-    {
-      keys: ['esc'],
+    bind('esc', 'track-search-end', 'Clear the search', {
       label: 'clear',
-      help: 'Clear the search',
-      intent: { kind: 'search-end' },
       enabled: ({ track }) => track.query !== '' || 'There is no search to clear.',
-    },
-    quit,
-    help,
-    interrupt,
+    }),
+    ...appKeys,
   ],
 }
 
 export const searchKeys: Keymap = {
   bindings: [
     open,
-    {
-      keys: ['esc'],
-      label: 'clear search',
-      help: 'Clear the search',
-      intent: { kind: 'search-end' },
-    },
-    ...selecting('select', { isTyping: true }),
-    { keys: ['backspace'], help: 'Delete the last character', intent: { kind: 'search-erase' } },
+    bind('esc', 'track-search-end', 'Clear the search', { label: 'clear search' }),
+    ...bindSelection('track-select', { isTyping: true }),
+    bind('backspace', 'track-search-erase', 'Delete the last character'),
     interrupt,
   ],
-  typed: (text) => ({ kind: 'search-type', text }),
+  typed: (text) => ({ kind: 'track-search-type', text }),
 }

@@ -7,19 +7,19 @@ import { SearchField, SelectList } from '../components/select-list.tsx'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
 import type { AppState } from '../state.ts'
 import { TaskPreview } from './preview.tsx'
-import { selectedEntry, type TrackState, visibleEntries } from './state.ts'
+import { getSelectedEntry, listVisibleEntries, type TrackState } from './state.ts'
 
 /** Fits the longest task title. */
 const listWidth = 74
 
 export function TrackScreen({ state: { track, size, isScreenReader } }: { state: AppState }) {
   const theme = useTheme()
-  const entry = selectedEntry(track)
+  const entry = getSelectedEntry(track)
   const isWide = size.columns >= 116 && !isScreenReader
   const progress = isScreenReader
     ? formatTrackSummary(track.entries)
     : formatProgress(track.entries, size.columns >= 64, theme)
-  const title = track.query === '' ? 'Tasks' : `${pluralize(visibleEntries(track).length, 'task')} found`
+  const title = track.query === '' ? 'Tasks' : `${pluralize(listVisibleEntries(track).length, 'task')} found`
   return (
     <Screen title="Gossip Workbench" status={progress}>
       <Box flexGrow={1} flexDirection={isWide ? 'row' : 'column'}>
@@ -50,7 +50,7 @@ export function TrackScreen({ state: { track, size, isScreenReader } }: { state:
 function TaskList({ track, isSpaced }: { track: TrackState; isSpaced: boolean }) {
   const { paint, symbols } = useTheme()
   const glyphs = { new: ' ', started: paint('warn', symbols.bullet), passed: paint('good', symbols.passed) }
-  const rows = visibleEntries(track).flatMap(({ task, status, stars }, index, entries) => {
+  const rows = listVisibleEntries(track).flatMap(({ task, status, stars }, index, entries) => {
     const badge = status === 'started' ? paint('warn', 'started') : paint('gold', symbols.star.repeat(stars))
     const row = {
       number: task.number,
@@ -61,12 +61,8 @@ function TaskList({ track, isSpaced }: { track: TrackState; isSpaced: boolean })
     const headings = isSpaced && index > 0 ? ['', heading] : [heading]
     return [...headings.map((text) => ({ number: '', text })), row]
   })
-  return (
-    <SelectList
-      items={rows.map(({ text }) => text)}
-      selected={rows.findIndex(({ number }) => number === track.selected)}
-    />
-  )
+  const selected = rows.findIndex(({ number }) => number === track.selected)
+  return <SelectList items={rows.map(({ text }) => text)} selected={selected} />
 }
 
 function SubtrackProgress({ track: { subtracks, entries } }: { track: TrackState }) {
@@ -101,11 +97,6 @@ function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols
   const bar =
     paint('good', symbols.bar.done.repeat(passed)) +
     paint('quiet', symbols.bar.left.repeat(required.length - passed))
-  return [
-    hasBar && bar,
-    `${passed} of ${required.length} passed`,
-    stars > 0 && paint('gold', `${symbols.star} ${stars}`),
-  ]
-    .filter(Boolean)
-    .join(' ')
+  const starCount = stars > 0 && paint('gold', `${symbols.star} ${stars}`)
+  return [hasBar && bar, `${passed} of ${required.length} passed`, starCount].filter(Boolean).join(' ')
 }

@@ -12,38 +12,38 @@ export type TrackState = {
 }
 
 export type TrackAction =
-  | { kind: 'select'; by: number }
-  | { kind: 'select-task'; task: string }
-  | { kind: 'search' | 'search-erase' | 'search-end' }
-  | { kind: 'search-type'; text: string }
+  | { kind: 'track-select'; by: number }
+  | { kind: 'track-select-task'; task: string }
+  | { kind: 'track-search' | 'track-search-erase' | 'track-search-end' }
+  | { kind: 'track-search-type'; text: string }
 
 export function reduceTrack(track: TrackState, action: TrackAction): TrackState {
   switch (action.kind) {
-    case 'select':
+    case 'track-select':
       return select(track, action.by)
-    case 'select-task':
+    case 'track-select-task':
       return { ...track, selected: action.task, query: '' }
-    case 'search':
+    case 'track-search':
       return { ...track, searching: true }
-    case 'search-type':
+    case 'track-search-type':
       return select({ ...track, query: track.query + action.text }, 0)
-    case 'search-erase':
+    case 'track-search-erase':
       return select({ ...track, query: [...track.query].slice(0, -1).join('') }, 0)
-    case 'search-end':
+    case 'track-search-end':
       return { ...track, searching: false, query: '' }
   }
 }
 
 /** Falls back to the first match if the search hides the selected task. */
 function select(track: TrackState, by: number): TrackState {
-  const visible = visibleEntries(track)
+  const visible = listVisibleEntries(track)
   const index = visible.findIndex(({ task }) => task.number === track.selected)
   const next = index === -1 ? 0 : Math.max(0, Math.min(visible.length - 1, index + by))
   return { ...track, selected: visible[next]?.task.number ?? track.selected }
 }
 
 /** The tasks that match every word of the query. */
-export function visibleEntries({ entries, query }: TrackState): TrackEntry[] {
+export function listVisibleEntries({ entries, query }: TrackState): TrackEntry[] {
   const words = query.toLowerCase().split(/\s+/)
   return entries.filter(({ task }) => {
     const text = `${task.number} ${task.slug} ${task.title} ${task.level}`.toLowerCase()
@@ -51,6 +51,6 @@ export function visibleEntries({ entries, query }: TrackState): TrackEntry[] {
   })
 }
 
-export function selectedEntry(track: TrackState): TrackEntry | undefined {
-  return visibleEntries(track).find(({ task }) => task.number === track.selected)
+export function getSelectedEntry(track: TrackState): TrackEntry | undefined {
+  return listVisibleEntries(track).find(({ task }) => task.number === track.selected)
 }

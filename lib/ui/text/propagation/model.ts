@@ -26,9 +26,9 @@ export type CellState =
 
 export type PropagationCell = {
   state: CellState
-  /** Follows the glyph. Defaults to the name of the state. */
+  /** Shown after the glyph. Defaults to the name of the state. */
   text?: string
-  /** Follows the glyph in a narrow column. */
+  /** Shown after the glyph in a narrow column. */
   shortText?: string
   changedAt?: number
 }

@@ -85,7 +85,7 @@ export function listRounds(network: NetworkView, value: PropagatedValue): RoundA
   return rounds
 }
 
-/** Multiplications. Keeps the prediction within one frame. */
+/** A budget, in multiplications, that keeps computing the prediction within one frame. */
 const maxEffort = 5e6
 
 /** The calculator's model needs a fixed fanout, a full mesh, and no faults other than random loss. */

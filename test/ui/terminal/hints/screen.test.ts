@@ -11,7 +11,7 @@ it('records each new hint, but not reopening or browsing', async () => {
   const services = fakeServices()
   const { press } = await renderApp(services)
   expect((await press('enter', 'h', 'h')).match(/hint \d of \d/gi)).toEqual(['Hint 2 of 3'])
-  expect(await press('esc', 'h', 'left')).toContain('Have I seen this one?')
+  expect(await press('esc', 'h', 'left')).toContain('Is this value new?')
   expect(await press('right', 'right')).toContain("You haven't seen this hint yet.")
   expect(services.progress.hints).toEqual([1, 2])
   expect(await press('enter', 'h')).toContain("You've seen every hint.")
@@ -35,5 +35,5 @@ it('asks before giving the solution away', async () => {
 it("shows a hint even if it can't be recorded", async () => {
   const recordHint = () => Promise.reject(new UserError('disk-full', 'The disk is full.'))
   const { press } = await renderApp(fakeServices({ recordHint }))
-  expect(await press('enter', 'h')).toMatch(/Have I seen this one.*The disk is full/s)
+  expect(await press('enter', 'h')).toMatch(/Is this value new.*The disk is full/s)
 })

@@ -67,7 +67,7 @@ describe('a passing program', () => {
     const tables = new Set<string | undefined>()
     for (let frame = 0; frame < 5; frame++) {
       tables.add(/Propagation.*╯/s.exec(await press())?.[0])
-      clock.pass(500)
+      clock.advance(500)
     }
     expect(tables.size).toBeGreaterThanOrEqual(3)
   })

@@ -16,7 +16,13 @@ it('hides each answer until it is requested', async () => {
 it('previews every section, and remembers its selection', async () => {
   const { press } = await renderApp(fakeServices(), { columns: 120, rows: 40 })
   await press('s', 'down')
-  for (const text of ['no-dedup', 'To all.', 'The tables.', 'They disagree.', '▸Why gossip?'])
+  for (const text of [
+    'no-dedup',
+    'Forward to every neighbor.',
+    'The tables.',
+    'Physical clocks drift.',
+    '▸Why gossip?',
+  ])
     expect(await press('tab')).toContain(text)
   expect(await press('shift-tab', 'end')).toContain('1.1 basic-broadcast')
 })

@@ -12,8 +12,8 @@ export const studyTexts: StudyTexts = {
     tasks: index === 0 ? ['1.1'] : ['2.1'],
     concepts: ['flooding'],
     answer: 'Answer. '.repeat(60),
-    weakAnswerMisses: 'Much.',
-    followUp: 'And?',
+    weakAnswerMisses: 'The message cost.',
+    followUp: 'What if a link fails?',
     sources: [source],
   })),
   mistakes: [
@@ -21,13 +21,15 @@ export const studyTexts: StudyTexts = {
       task,
       slug: 'no-dedup',
       title: 'Missing deduplication',
-      cause: 'No set.',
-      fix: 'A set.',
+      cause: 'The node forwards duplicates.',
+      fix: 'Track seen values in a Set.',
       program: '/no-dedup.ts',
       whyItMatters: 'A **storm**.',
     },
   ],
-  concepts: [{ term: 'Flooding', also: [], tasks: ['1.1'], text: 'To all.', sources: [source] }],
+  concepts: [
+    { term: 'Flooding', also: [], tasks: ['1.1'], text: 'Forward to every neighbor.', sources: [source] },
+  ],
   reading: [
     {
       title: 'Epidemics',
@@ -45,7 +47,7 @@ export const studyTexts: StudyTexts = {
       from: ['4.3'],
       tasks: ['4.3', '4.4', '4.5'],
       practice: [],
-      about: 'They disagree.',
+      about: 'Physical clocks drift.',
       whoMaySkip: 'Anyone who knows about clock skew.',
       sources: [source],
     },

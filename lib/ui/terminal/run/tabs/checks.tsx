@@ -2,24 +2,24 @@ import { Box } from 'ink'
 import { localizeCommands } from '../../../../course/launcher.ts'
 import { getCheckBadge } from '../../../text/report/check-text.ts'
 import { sanitize } from '../../../text/text.ts'
+import { Field } from '../../components/field.tsx'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { getReport, type RunState } from '../state.ts'
-import { Field } from './field.tsx'
 
 export function ChecksPane({ run }: { run: RunState }) {
   return (
     <Pane title="Checks" isFocused>
       <ScrollView>
-        <CheckList run={run} isDetailed />
+        <CheckResults run={run} isDetailed />
       </ScrollView>
     </Pane>
   )
 }
 
 /** Failures come first. During grading a check can fail, but it can't pass until all runs have finished. */
-export function CheckList({ run, isDetailed = false }: { run: RunState; isDetailed?: boolean }) {
+export function CheckResults({ run, isDetailed = false }: { run: RunState; isDetailed?: boolean }) {
   const { paint, symbols } = useTheme()
   const report = getReport(run)
   const results = report?.checks ?? run.completed.flatMap(({ failed }) => failed)

@@ -20,20 +20,14 @@ export function MessagesPane({ viewer, isFocused }: { viewer: RunViewerState; is
     slice(first: number, end: number) {
       const viewport = { ...style, first, height: end - first, since: getHighlightStart(viewer), now: at }
       if (isScreenReader) return describeDiagramViewport(rows, viewport)
-      const [_header, ...lines] = renderDiagramViewport(diagram, rows, {
-        ...viewport,
-        height: viewport.height + 1,
-      })
-      return lines
+      // The first line is the header, which is drawn separately so that it doesn't scroll.
+      return renderDiagramViewport(diagram, rows, { ...viewport, height: viewport.height + 1 }).slice(1)
     },
   })
+  const filter = showsAllMessages ? undefined : flow.value
+  const title = filter ? `Messages about ${formatValueLabel(filter)}` : 'All messages'
   return (
-    <Pane
-      title={
-        showsAllMessages || !flow.value ? 'All messages' : `Messages about ${formatValueLabel(flow.value)}`
-      }
-      isFocused={isFocused}
-    >
+    <Pane title={title} isFocused={isFocused}>
       <Box height={1} flexShrink={0} aria-hidden>
         <Plot draw={(canvas) => renderDiagramViewport(diagram, rows, { ...canvas, first: 0 })} />
       </Box>

@@ -16,6 +16,7 @@ import type { RunState } from '../state.ts'
 import { MessagesPane } from './messages.tsx'
 
 type ViewerProps = { viewer: RunViewerState }
+type NetworkPaneProps = ViewerProps & { isFocused: boolean; canCompare?: boolean }
 
 /** A one-node network isn't worth drawing. */
 export function hasPlot({ chart, network }: RunViewerState): boolean {
@@ -42,11 +43,7 @@ export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tabl
   )
 }
 
-export function NetworkPane({
-  viewer,
-  isFocused,
-  canCompare = false,
-}: ViewerProps & { isFocused: boolean; canCompare?: boolean }) {
+export function NetworkPane({ viewer, isFocused, canCompare = false }: NetworkPaneProps) {
   const { symbols } = useTheme()
   const previous = canCompare && getPreviousViewer(viewer)
   const renderPane = (title: string, state: RunViewerState) => (

@@ -2,11 +2,12 @@ import { Box, type DOMElement, Text } from 'ink'
 import { type Ref, useLayoutEffect, useRef, useState } from 'react'
 import { localizeCommands } from '../../../../course/launcher.ts'
 import type { CheckResult } from '../../../../grading/grade/report.ts'
-import { formatRunSize, formatStepTimes, getCheckBadge } from '../../../text/report/check-text.ts'
+import { formatRunSize, formatStepTimes } from '../../../text/report/check-text.ts'
 import { describeVerdict, renderMetrics } from '../../../text/report/report-text.ts'
 import { sanitize } from '../../../text/text.ts'
 import { crashCheckId } from '../../../viewer/crash-check.ts'
 import { getStepIndex, type RunViewerState } from '../../../viewer/state.ts'
+import { Field } from '../../components/field.tsx'
 import { Lines } from '../../components/lines.tsx'
 import { Pane } from '../../components/pane.tsx'
 import { Paragraph } from '../../components/paragraph.tsx'
@@ -14,20 +15,13 @@ import { ScrollView } from '../../components/scroll-view.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { isSameRun } from '../failures.ts'
 import { getReport, type RunState } from '../state.ts'
-import { CheckList } from './checks.tsx'
-import { Field } from './field.tsx'
+import { CheckResults } from './checks.tsx'
 import { hasPlot, RunPlot } from './network.tsx'
 
+type WhyPaneProps = { run: RunState; isFocused: boolean; isSidebar: boolean }
+
 /** Explains the failure on display, or summarizes the result if there is none. */
-export function WhyPane({
-  run,
-  isFocused,
-  isSidebar,
-}: {
-  run: RunState
-  isFocused: boolean
-  isSidebar: boolean
-}) {
+export function WhyPane({ run, isFocused, isSidebar }: WhyPaneProps) {
   const { paint } = useTheme()
   const { viewer } = run
   const check = viewer?.explanation?.check
@@ -45,7 +39,7 @@ export function WhyPane({
       >
         {viewer && check && check.id !== crashCheckId ? (
           <>
-            <FailedCheck check={check} />
+            <Problem title={check.name} message={check.message} isGold={!check.required} />
             <LikelyCause run={run} check={check} />
             <Steps viewer={viewer} selectedRef={stepRef} />
             {check.shrunkFrom && check.size && (
@@ -58,7 +52,7 @@ export function WhyPane({
             {isSidebar ? (
               <Box marginTop={1} flexDirection="column">
                 <Text>{paint('strong', 'Checks')}</Text>
-                <CheckList run={run} />
+                <CheckResults run={run} />
               </Box>
             ) : (
               hasPlot(viewer) && <RunPlot viewer={viewer} isOptional />
@@ -72,14 +66,11 @@ export function WhyPane({
   )
 }
 
-function FailedCheck({ check }: { check: CheckResult }) {
+function Problem({ title, message, isGold }: { title: string; message: string; isGold?: boolean }) {
   const { paint, symbols } = useTheme()
-  const emphasize = (text: string) => paint('strong', paint(check.required ? 'bad' : 'gold', text))
-  return (
-    <Field
-      label={emphasize(getCheckBadge(check, symbols).glyph)}
-    >{`${emphasize(sanitize(check.name))}\n${sanitize(check.message)}`}</Field>
-  )
+  const emphasize = (text: string) => paint('strong', paint(isGold ? 'gold' : 'bad', text))
+  const glyph = isGold ? symbols.noStar : symbols.failed
+  return <Field label={emphasize(glyph)}>{`${emphasize(sanitize(title))}\n${sanitize(message)}`}</Field>
 }
 
 /** Falls back to the check's rule if no known mistake was detected. */
@@ -131,44 +122,28 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
 function Summary({ run }: { run: RunState }) {
   const { paint, symbols } = useTheme()
   const { outcome, plannedRuns } = run
-  const renderError = (title: string, message: string) => (
-    <Field
-      label={paint('bad', symbols.failed)}
-    >{`${paint('strong', paint('bad', title))}\n${sanitize(message)}`}</Field>
-  )
-  if (outcome.kind === 'error')
-    return renderError(
-      outcome.isInternal ? "Grading failed. This isn't your program's fault." : "Grading couldn't start.",
-      outcome.message,
-    )
+  if (outcome.kind === 'error') {
+    const title = outcome.isInternal
+      ? "Grading failed. This isn't your program's fault."
+      : "Grading couldn't start."
+    return <Problem title={title} message={outcome.message} />
+  }
   const report = getReport(run)
-  if (report?.problem)
+  if (report?.problem) {
+    const message = [report.problem, ...(report.endedIn?.circumstances ?? [])].join(' ')
+    const codeFrame = report.frame && sanitize(report.frame).trimEnd().split('\n')
+    const highlight = (line: string) => (line.startsWith('>') ? paint('strong', line) : line)
     return (
       <>
-        {renderError(
-          describeVerdict(report),
-          [report.problem, ...(report.endedIn?.circumstances ?? [])].join(' '),
-        )}
+        <Problem title={describeVerdict(report)} message={message} />
         <LikelyCause run={run} check={undefined} />
-        {report.frame && (
-          <Lines
-            lines={[
-              '',
-              ...sanitize(report.frame)
-                .trimEnd()
-                .split('\n')
-                .map((line) => (line.startsWith('>') ? paint('strong', line) : line)),
-            ]}
-          />
-        )}
+        {codeFrame && <Lines lines={['', ...codeFrame.map(highlight)]} />}
       </>
     )
+  }
   const progress = plannedRuns === 0 ? 'Building your program' : `Grading ${plannedRuns} runs`
-  const heading = report
-    ? describeVerdict(report)
-    : outcome.kind === 'stopped'
-      ? 'Grading was stopped.'
-      : progress
+  const status = outcome.kind === 'stopped' ? 'Grading was stopped.' : progress
+  const heading = report ? describeVerdict(report) : status
   return (
     <Box flexDirection="column" rowGap={1}>
       <Text>{paint(report?.verdict === 'passed' ? 'fresh' : 'strong', heading)}</Text>
@@ -177,10 +152,8 @@ function Summary({ run }: { run: RunState }) {
           {localizeCommands(text)}
         </Field>
       ))}
-      <CheckList run={run} />
-      {report && (
-        <Text>{renderMetrics(report, { paint, symbols, width: Number.POSITIVE_INFINITY }).join('\n')}</Text>
-      )}
+      <CheckResults run={run} />
+      {report && <Text>{renderMetrics(report, { paint, symbols, width: Infinity }).join('\n')}</Text>}
     </Box>
   )
 }
