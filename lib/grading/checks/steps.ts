@@ -74,7 +74,7 @@ export const step = {
     const reply = sent.reply?.event
     return reply === undefined
       ? step.missing(timedOutAt ?? invokedAt, `${node} never replied to ${client}.`, { node, value })
-      : step.event(reply, `${node} replied ${formatBody(reply.body)}.`, value)
+      : step.event(reply, `${node} replied ${formatReply(reply.body)}.`, value)
   },
 
   /** Names `value` if given, and otherwise quotes the message. Also says why the message was dropped, if it was. */
@@ -135,6 +135,11 @@ function getSubject(event: TraceEvent): Subject {
 function formatBody(body: Body): string {
   const fields = Object.entries(body).filter(([field]) => !isHeader(field))
   return fields.length === 0 ? body.type : `${body.type} ${formatValue(Object.fromEntries(fields) as Body)}`
+}
+
+function formatReply(body: Body): string {
+  if (body.type !== 'error') return formatBody(body)
+  return body.code === undefined ? 'with an error' : `with error ${formatValue(body.code)}`
 }
 
 function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): string {

@@ -2,12 +2,12 @@ export const stylesheet = `
 :root {
   color-scheme: light dark;
   --background: #fff; --text: #1c2026; --muted: #5d6673; --line: #d6dbe2;
-  --red: #b3261e; --green: #1a7431; --yellow: #8a5a00; --cyan: #0b6684;
+  --red: #b3261e; --green: #1a7431; --yellow: #8a5a00; --cyan: #0b6684; --magenta: #8f2d9c;
 }
 @media screen and (prefers-color-scheme: dark) {
   :root {
     --background: #16191f; --text: #dfe3ea; --muted: #98a2b0; --line: #353b45;
-    --red: #ff8a80; --green: #7ee787; --yellow: #e9b949; --cyan: #6cc7e8;
+    --red: #ff8a80; --green: #7ee787; --yellow: #e9b949; --cyan: #6cc7e8; --magenta: #d2a8ff;
   }
 }
 * { box-sizing: border-box; }
@@ -34,6 +34,7 @@ b { font-weight: normal; }
 .ansi-dim { color: var(--muted); }
 .ansi-red { color: var(--red); } .ansi-green { color: var(--green); }
 .ansi-yellow { color: var(--yellow); } .ansi-cyan { color: var(--cyan); }
+.ansi-magenta { color: var(--magenta); }
 .ansi-reverse { background: var(--text); color: var(--background); }
 ol { padding-left: 3ch; }
 button {

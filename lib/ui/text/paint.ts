@@ -22,6 +22,11 @@ export const paintPlain: Paint = (_tone, text) => text
 /** Uses only the 16 standard colors, so the user's terminal theme applies. */
 export const paintAnsi: Paint = (tone, text) => styles[tone](text)
 
+/** Styles `code spans`. Without color, the backticks stay. */
+export function paintCodeSpans(text: string, paint: Paint): string {
+  return paint === paintPlain ? text : text.replace(/`([^`\n]+)`/g, (_, code) => paint('code', code))
+}
+
 /** Follows no-color.org. FORCE_COLOR takes precedence, as it does in Node.js. */
 export function shouldUseColor(env: { readonly [name: string]: string | undefined }): boolean {
   const { FORCE_COLOR: force } = env
@@ -36,7 +41,8 @@ const styles: Record<Tone, ChalkInstance> = {
   good: chalk.green,
   bad: chalk.red,
   gold: chalk.yellow,
-  warn: chalk.yellow,
+  // Yellow text is hard to read on light themes.
+  warn: chalk.magenta,
   fresh: chalk.bold.green,
   accent: chalk.cyan,
   strong: chalk.bold,

@@ -18,7 +18,7 @@ export type Symbols = {
   levels: readonly string[]
   /** Fills an interval on a timeline. An empty string disables timelines. */
   span: string
-  axis: { vertical: string; corner: string; horizontal: string }
+  axis: { vertical: string; corner: string; cross: string; horizontal: string }
   bar: { done: string; left: string }
   arrows: { up: string; down: string; left: string; right: string }
   network: NetworkSymbols
@@ -72,7 +72,7 @@ export const unicodeSymbols: Symbols = {
   shades: ['·', '░', '▒', '▓', '█'],
   levels: ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'],
   span: '━',
-  axis: { vertical: '│', corner: '└', horizontal: '─' },
+  axis: { vertical: '│', corner: '└', cross: '┼', horizontal: '─' },
   bar: { done: '█', left: '░' },
   arrows: { up: '↑', down: '↓', left: '←', right: '→' },
   network: {
@@ -115,7 +115,7 @@ export const asciiSymbols: Symbols = {
   shades: ['.', ':', '=', '%', '#'],
   levels: ['_', '.', ':', '-', '=', '+', '%', '#'],
   span: '=',
-  axis: { vertical: '|', corner: '+', horizontal: '-' },
+  axis: { vertical: '|', corner: '+', cross: '+', horizontal: '-' },
   bar: { done: '#', left: '.' },
   arrows: { up: '^', down: 'v', left: '<', right: '>' },
   network: {

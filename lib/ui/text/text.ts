@@ -42,6 +42,13 @@ export function hardWrap(line: string, width: number): string[] {
   return wrapLines(line.trimStart(), width - indent.length, true).map((part) => indent + part)
 }
 
+/** Wraps unstyled text after spaces or commas. Much faster than `hardWrap`, but counts every character as one column. */
+export function wrapPlain(text: string, width: number): string[] {
+  const max = Math.max(1, width)
+  const lines = text.match(new RegExp(`.{1,${max}}(?: |$|(?<=,))|.{${max}}`, 'gmu')) ?? ['']
+  return lines.map((line) => line.trimEnd())
+}
+
 function wrapLines(text: string, width: number, hard: boolean): string[] {
   // Fast path: wrap-ansi takes about 1 ms per line.
   if (!text.includes('\n') && stringWidth(text) <= width) return [text.trim()]

@@ -1,40 +1,55 @@
-import type { Trace } from '../../simulator/trace/trace.ts'
+import type { NetworkView } from '../text/network/network.ts'
 import type { RenderOptions } from '../text/render-options.ts'
 import { renderTimeCell, timeWidth } from '../text/space-time/row.ts'
-import { sanitize } from '../text/text.ts'
+import { padEnd, sanitize, truncate, wrapPlain } from '../text/text.ts'
 import { getHighlightStart, type RunViewerState } from './state.ts'
 
-type LogRow = { at: number; node: string; text: string; isContinuation: boolean }
+type LogRow = { at: number; node: string; trigger: string; text: string; isContinuation: boolean }
 
-const nodeWidth = 5
+const nodeWidth = 6
 
-export function layoutLogRows({ events }: Trace, width: number): LogRow[] {
-  const textWidth = Math.max(1, width - timeWidth - nodeWidth)
-  // `hardWrap` is too slow for thousands of lines.
-  const wrappedLine = new RegExp(`.{1,${textWidth}}(?: |$)|.{${textWidth}}`, 'gmu')
-  return events.flatMap((event) => {
+/** A narrow pane omits the trigger column. */
+const getTriggerWidth = (width: number) => (width < 60 ? 0 : 21)
+
+export function layoutLogRows({ trace, index }: NetworkView, width: number): LogRow[] {
+  const textWidth = width - timeWidth - nodeWidth - getTriggerWidth(width)
+  return trace.events.flatMap((event) => {
     if (event.kind !== 'log') return []
-    const lines = sanitize(event.text).match(wrappedLine) ?? ['']
-    return lines.map((text, index) => ({
+    const cause = trace.events[event.cause ?? -1]
+    const trigger =
+      cause?.kind === 'deliver' ? `${index.sent[cause.message]?.event.body.type} from ${cause.src}` : (cause?.kind ?? '')
+    return wrapPlain(sanitize(event.text), textWidth).map((text, line) => ({
       at: event.at,
       node: event.node,
-      text: text.trimEnd(),
-      isContinuation: index > 0,
+      trigger,
+      text,
+      isContinuation: line > 0,
     }))
   })
 }
 
+export function renderLogHeader(style: RenderOptions): string {
+  const columns = ['    time'.padEnd(timeWidth), 'node'.padEnd(nodeWidth), renderTriggerCell('while handling', style), 'output']
+  return style.paint('strong', columns.join(''))
+}
+
+function renderTriggerCell(trigger: string, { width, symbols }: RenderOptions): string {
+  const cellWidth = getTriggerWidth(width)
+  const text = sanitize(trigger).replaceAll('\n', ' ')
+  return cellWidth === 0 ? '' : padEnd(truncate(text, cellWidth - 1, symbols.ellipsis), cellWidth)
+}
+
 /** Marks new entries and dims those that are ahead of the clock. */
 export function renderLogRow(
-  { at, node, text, isContinuation }: LogRow,
+  { at, node, trigger, text, isContinuation }: LogRow,
   viewer: RunViewerState,
   style: RenderOptions,
 ): string {
   const { paint, symbols } = style
   const isNew = getHighlightStart(viewer) < at && at <= viewer.at
   const prefix = isContinuation
-    ? ' '.repeat(timeWidth + nodeWidth)
+    ? ' '.repeat(timeWidth + nodeWidth + getTriggerWidth(style.width))
     : renderTimeCell(at, isNew ? paint('fresh', symbols.pointer) : '', style) +
-      paint(node === viewer.node ? 'title' : 'accent', node.padEnd(nodeWidth))
+      paint(node === viewer.node ? 'title' : 'accent', node.padEnd(nodeWidth)) + paint('quiet', renderTriggerCell(trigger, style))
   return prefix + (at > viewer.at ? paint('quiet', text) : text)
 }

@@ -83,7 +83,7 @@ export function renderMessageBodies(
         outcome.kind === 'loss' ? 'bad' : 'good',
         `${outcomeLabels[outcome.kind]} at ${formatExactTime(outcome.at)}`,
       )
-      const body = inspect(send.body, { depth: null, maxArrayLength: null, breakLength: width - 2 })
+      const body = inspect(send.body, { depth: null, maxArrayLength: null, compact: 10, breakLength: width - 2 })
       return [
         '',
         `${link} sent at ${formatExactTime(send.at)}, ${result}`,

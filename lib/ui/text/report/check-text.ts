@@ -68,8 +68,8 @@ export function renderSteps(steps: Step[], width: number): string[] {
 }
 
 /** Pads the times to equal width so that they line up. */
-export function formatStepTimes(steps: { at: number }[]): string[] {
-  const times = steps.map(({ at }) => formatStepTime(at))
+export function formatStepTimes(steps: { at: number }[], format = formatStepTime): string[] {
+  const times = steps.map(({ at }) => format(at))
   const width = Math.max(...times.map(({ length }) => length))
   return times.map((time) => time.padStart(width))
 }
@@ -96,8 +96,17 @@ function describeRun({ scenario, seed, at, size, shrunkFrom }: CheckResult): str
   if (scenario === undefined) return ''
   const run = seed === undefined ? scenario : `${scenario}, seed ${seed}`
   const time = at === undefined ? '' : `; fails at ${formatTime(at)}`
-  if (size === undefined || shrunkFrom === undefined) return `Smallest failing run: ${run}${time}.`
-  return `Failing run: ${run}, shrunk from ${formatRunSize(shrunkFrom)} to ${formatRunSize(size)}${time}.`
+  const shrinkage = formatShrinkage(shrunkFrom, size)
+  return shrinkage ? `Failing run: ${run}, shrunk ${shrinkage}${time}.` : `Smallest failing run: ${run}${time}.`
+}
+
+/** Mentions only the counts that shrank: "from 5 nodes to 2, and from 44 requests to 1". */
+export function formatShrinkage(before: RunSize | undefined, after: RunSize | undefined): string {
+  if (!before || !after) return ''
+  return [
+    after.nodes < before.nodes && `from ${pluralize(before.nodes, 'node')} to ${after.nodes}`,
+    after.requests < before.requests && `from ${pluralize(before.requests, 'request')} to ${after.requests}`,
+  ].filter(Boolean).join(', and ')
 }
 
 export function formatRunSize({ nodes, requests }: RunSize): string {

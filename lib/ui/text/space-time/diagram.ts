@@ -41,7 +41,7 @@ export function renderSpaceTime(trace: Trace, options: SpaceTimeOptions): string
   const lines = [...renderTopology(trace.plan, width), renderHeaderRow(grid, options)]
   for (const part of parts) {
     if (part.kind === 'folded') lines.push(paint('quiet', `${' '.repeat(timeWidth)}… ${part.count} more`))
-    else for (const event of part.events) lines.push(renderEventRow(event, grid, options))
+    else for (const event of part.events) lines.push(...renderEventRow(event, grid, options))
   }
   const { hiddenNodeCount } = grid
   if (hiddenNodeCount > 0)

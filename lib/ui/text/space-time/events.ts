@@ -177,17 +177,20 @@ function describeDrop({ reason, by: partition, src, dest }: EventOf<'drop'>): st
   }
 }
 
-/** The body's type and field values, without message IDs. */
+/** The body's type and fields, without message IDs. A single field needs no name. */
 export function summarizeBody(body: Body): string {
   const { type, ...fields } = withoutIds(body)
-  const values = Object.values(fields).map((field) => abbreviate(field as Json))
+  const values = Object.entries(fields).map(
+    ([name, value], _, { length }) => (length > 1 ? `${name}=` : '') + abbreviate(value as Json),
+  )
   return [type, ...values].join(' ')
 }
 
 function abbreviate(value: Json): string {
   if (Array.isArray(value) && value.length > maxListedItems) return `[${value.length} items]`
   const text = JSON.stringify(value)
-  return text.length <= 30 ? text : `${text.slice(0, 27)}...`
+  return text.length <= maxValueLength ? text : `${text.slice(0, maxValueLength - 3)}...`
 }
 
 const maxListedItems = 6
+const maxValueLength = 100

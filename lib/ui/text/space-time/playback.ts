@@ -11,7 +11,8 @@ import {
   listParticipantColumns,
   renderEventRow,
   renderHeaderRow,
-  renderTimeCell,
+  renderRow,
+  type DiagramRowStyle,
   renderUnsentArrow,
 } from './row.ts'
 
@@ -92,28 +93,69 @@ export function renderDiagramViewport(
   rows: DiagramRow[],
   options: DiagramViewport,
 ): string[] {
-  const { first, height, width, since = Number.POSITIVE_INFINITY, now = Number.POSITIVE_INFINITY } = options
-  const visibleRows = rows.slice(first, first + Math.max(0, height - 1))
-  const lifelines = layoutGrid(diagram.nodes, diagram.hasClients, [], width)
-  // With only some of the lifelines, most rows would have no arrow.
-  const grid = lifelines.hiddenNodeCount === 0 ? lifelines : { ...lifelines, columns: [] }
-  const plain = { ...options, paint: paintPlain }
-  const lines = visibleRows.map((row) => {
-    if (row.kind === 'failure') return renderFailureRow(row, grid, options)
-    if (row.at > now) return options.paint('quiet', renderEventRow(row.event, grid, plain))
-    return renderEventRow(row.event, grid, options, row.at > since)
-  })
+  const { first, height, width } = options
+  const grid = layoutViewportGrid(diagram, width)
+  const cursor = findCursor(rows, options.now)
+  const lines = rows
+    .slice(first, first + Math.max(0, height - 1))
+    .flatMap((row) => renderDiagramRow(row, row === rows[cursor], grid, options))
   const heading = truncate(renderHeaderRow(grid, options), width, options.symbols.ellipsis)
   return [heading, ...(rows.length === 0 ? [options.paint('quiet', emptyMessage)] : lines)].slice(0, height)
 }
 
-function renderFailureRow(failure: FailureMarker, grid: DiagramGrid, style: RenderOptions): string {
+type PlaybackStyle = DiagramRowStyle & Pick<DiagramViewport, 'since' | 'now'>
+
+/** A run can have tens of thousands of rows, so only this many on each side of the cursor are wrapped. */
+const wrapRadius = 30
+
+/** The diagram without its header, as lines for a scroll view. Distant rows are rendered on demand. */
+export function layoutDiagramLines(diagram: SpaceTimeDiagram, style: PlaybackStyle) {
+  const { rows } = diagram
+  const grid = layoutViewportGrid(diagram, style.width)
+  const cursor = findCursor(rows, style.now)
+  const render = (start: number, end: number, wraps = false) =>
+    rows.slice(start, end).map((row) => renderDiagramRow(row, row === rows[cursor], grid, { ...style, wraps }))
+  const wrapStart = Math.max(0, cursor - wrapRadius)
+  const wrappedRows = render(wrapStart, cursor + wrapRadius, true)
+  const wrappedLines = rows.length === 0 ? [emptyMessage] : wrappedRows.flat()
+  const extraLines = wrappedLines.length - wrappedRows.length
+  return {
+    length: rows.length + extraLines,
+    cursorLine: wrapStart + wrappedRows.slice(0, Math.max(0, cursor - wrapStart)).flat().length,
+    slice: (start: number, end: number) =>
+      Array.from({ length: end - start }, (_, offset) => {
+        const line = start + offset
+        const row = line < wrapStart ? line : line - extraLines
+        return wrappedLines[line - wrapStart] ?? render(row, row + 1)
+      }).flat(2),
+  }
+}
+
+function findCursor(rows: DiagramRow[], now = Infinity): number {
+  return rows.findLastIndex(({ at }) => at <= now)
+}
+
+function layoutViewportGrid({ nodes, hasClients }: SpaceTimeDiagram, width: number): DiagramGrid {
+  const grid = layoutGrid(nodes, hasClients, [], width)
+  // With only some of the lifelines, most rows would have no arrow.
+  return grid.hiddenNodeCount === 0 ? grid : { ...grid, columns: [] }
+}
+
+function renderDiagramRow(row: DiagramRow, isCursor: boolean, grid: DiagramGrid, style: PlaybackStyle): string[] {
+  const { paint, symbols, since = Infinity, now = Infinity } = style
+  if (row.kind === 'failure') return renderFailureRow(row, grid, style)
+  if (row.at > now)
+    return renderEventRow(row.event, grid, { ...style, paint: paintPlain }).map((line) => paint('quiet', line))
+  if (row.at <= since) return renderEventRow(row.event, grid, style)
+  return renderEventRow(row.event, grid, style, isCursor ? paint('title', symbols.pointer) : ' ')
+}
+
+function renderFailureRow(failure: FailureMarker, grid: DiagramGrid, style: DiagramRowStyle): string[] {
   const { at, isGold = false, unsent } = failure
-  const { paint, symbols, width } = style
+  const { paint, symbols } = style
   const arrow = unsent === undefined ? '' : renderUnsentArrow(unsent, grid, symbols)
-  const [glyph, tone] = isGold ? [symbols.noStar, 'gold' as const] : [symbols.failed, 'bad' as const]
-  const line = renderTimeCell(at, paint(tone, glyph), style) + paint(tone, arrow + describeFailure(failure))
-  return truncate(line, width, symbols.ellipsis)
+  const [glyph, tone] = isGold ? [symbols.noStar, 'warn' as const] : [symbols.failed, 'bad' as const]
+  return renderRow({ at, glyph: paint(tone, glyph), arrow, text: describeFailure(failure), tone }, grid, style)
 }
 
 /** The viewport as sentences, for screen readers. */
@@ -132,7 +174,7 @@ export function describeDiagramViewport(
 }
 
 const describeFailure = ({ check, isGold = false }: FailureMarker) =>
-  `${isGold ? 'No gold' : 'FAILED'} from here on: ${sanitize(check)}`
+  `${isGold ? 'No gold' : 'FAILED'}: ${sanitize(check)}`
 const describeUnsent = ({ unsent }: FailureMarker) =>
   unsent === undefined ? '' : `${unsent.from} sends ${unsent.to} nothing. `
 const emptyMessage = 'No message has arrived yet.'

@@ -2,7 +2,7 @@ import { isClient } from '../../../simulator/protocol/message.ts'
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
-import { formatDuration, padEnd, padStart, sanitize, truncate } from '../text.ts'
+import { formatDuration, padEnd, padStart, sanitize, truncate, wrapPlain } from '../text.ts'
 import type { DiagramEvent } from './events.ts'
 
 /** With no columns, each row has a labeled arrow instead of lifelines. */
@@ -71,25 +71,33 @@ const textWidth = 30
 
 export function renderHeaderRow({ columns, cellWidth }: DiagramGrid, { paint }: RenderOptions): string {
   if (columns.length === 0) return paint('strong', `${' '.repeat(timeWidth)}from     to   message`)
-  const names = ' '.repeat(timeWidth) + columns.map((name) => padEnd(name, cellWidth)).join('')
-  return paint('strong', names.trimEnd())
+  const names = columns.map((name) => padEnd(name, cellWidth)).join('')
+  // The clients' label extends into the time column, which keeps the lifelines close together.
+  const header = padStart(names.replace(clientColumn, 'clients'), timeWidth + names.length)
+  return paint('strong', header.trimEnd())
 }
 
-export function renderEventRow(
-  event: DiagramEvent,
-  grid: DiagramGrid,
-  style: RenderOptions,
-  isNew = false,
-): string {
-  const { paint, symbols, width } = style
+/** A description that doesn't fit is truncated unless `wraps` is set. */
+export type DiagramRowStyle = RenderOptions & { wraps?: boolean }
+
+export function renderEventRow(event: DiagramEvent, grid: DiagramGrid, style: DiagramRowStyle, glyph = ''): string[] {
+  const { symbols } = style
   const arrow = grid.columns.length === 0 ? drawLabeledArrow(event, symbols) : drawArrow(event, grid, symbols)
   const text = formatEndpoints(event, grid, symbols) + sanitize(event.text).replaceAll('\n', ' ')
-  const description = event.kind === 'arrival' ? text : paint(toneOf(event), text)
-  return truncate(
-    renderTimeCell(event.at, isNew ? paint('fresh', symbols.pointer) : '', style) + arrow + description,
-    width,
-    symbols.ellipsis,
-  )
+  return renderRow({ at: event.at, glyph, arrow, text, tone: toneOf(event) }, grid, style)
+}
+
+type RowContent = { at: number; glyph: string; arrow: string; text: string; tone: Tone | undefined }
+
+export function renderRow({ at, glyph, arrow, text, tone }: RowContent, { columns, cellWidth }: DiagramGrid, style: DiagramRowStyle): string[] {
+  const { paint, symbols, width, wraps } = style
+  const color = (part: string) => (tone ? paint(tone, part) : part)
+  const lifelines = symbols.axis.vertical.padEnd(cellWidth).repeat(columns.length).padEnd(arrow.length)
+  const lines = wraps ? wrapPlain(text, width - timeWidth - lifelines.length) : [text]
+  return lines.map((line, index) => {
+    const prefix = index === 0 ? renderTimeCell(at, glyph, style) + (color(arrow) || lifelines) : ' '.repeat(timeWidth) + lifelines
+    return truncate(prefix + color(line), width, symbols.ellipsis)
+  })
 }
 
 /** A right-aligned time, preceded by an optional glyph. */
@@ -104,7 +112,8 @@ export function formatExactTime(ms: number): string {
   return ms < 1000 ? formatDuration(ms) : `${(ms / 1000).toFixed(ms < 10_000 ? 3 : 2)} s`
 }
 
-function toneOf({ kind }: DiagramEvent): Tone {
+function toneOf({ kind }: DiagramEvent): Tone | undefined {
+  if (kind === 'arrival') return undefined
   return kind === 'loss' ? 'bad' : 'warn'
 }
 
@@ -149,7 +158,7 @@ function drawArrow(
   const row = Array.from({ length: columns.length * cellWidth }, (_, index) =>
     index % cellWidth === 0 ? axis.vertical : ' ',
   )
-  if (kind === 'network') return row.map((glyph) => (glyph === ' ' ? axis.horizontal : glyph)).join('')
+  if (kind === 'network') return columns.map(() => axis.cross).join(axis.horizontal.repeat(cellWidth - 1)).padEnd(row.length)
   const end = to === undefined ? -1 : columns.indexOf(columnOf(to) ?? '') * cellWidth
   const start = from === undefined ? -1 : columns.indexOf(columnOf(from) ?? '') * cellWidth
   if (start >= 0 && end >= 0 && start !== end) {

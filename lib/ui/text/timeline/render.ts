@@ -75,7 +75,7 @@ export function listTimelineMarkers(
       }),
     ),
     ...(lost.length > maxLossMarkers ? [] : lost).map(
-      ({ endsAt }): Marker => ({ at: endsAt, glyph: glyphs.lost, tone: 'warn', label: 'dropped' }),
+      ({ endsAt }): Marker => ({ at: endsAt, glyph: glyphs.lost, tone: 'bad', label: 'dropped' }),
     ),
     ...[...propagation.health.values()]
       .flat()

@@ -34,7 +34,7 @@ function twoNodeTrace(outcome: 'arrives' | 'cut' | 'lost'): Trace {
 describe('a space-time diagram', () => {
   it('draws an arrow at each delivery and lists the values learned', () => {
     expect(renderSpaceTime(twoNodeTrace('arrives'), style)).toEqual([
-      '          c*   n1   n2',
+      '     clients   n1   n2',
       '   10 ms  •────→    │    broadcast 42; n1 learns 42',
       '   20 ms  │    •────→    broadcast 42',
     ])
@@ -123,8 +123,7 @@ describe('a space-time diagram', () => {
   it('keeps millisecond precision after the first second', () => {
     const late = twoNodeTrace('arrives')
     const events = late.events.map((event) => ({ ...event, at: event.at + 3700 }))
-    expect(renderSpaceTime({ ...late, events }, style).map((line) => line.slice(0, 9).trim())).toEqual([
-      '',
+    expect(renderSpaceTime({ ...late, events }, style).slice(1).map((line) => line.slice(0, 9).trim())).toEqual([
       '3.710 s',
       '3.720 s',
     ])

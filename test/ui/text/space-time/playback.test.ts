@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import {
-  buildDiagram,
+  buildDiagram,layoutDiagramLines,
   describeDiagramViewport,
   renderDiagramViewport,
   type SpaceTimeDiagram,
@@ -31,10 +31,10 @@ describe('buildDiagram', () => {
     const rows = rowsUntil(silent, 110)
     expect(rows.map(({ kind }) => kind)).toEqual(['event', 'event', 'event', 'failure'])
     expect(renderDiagramViewport(silent, rows, style).at(-1)).toBe(
-      '✗ 110 ms  │    │∅╌╌╌•    │    FAILED from here on: Quiescence',
+      '✗ 110 ms  │    │∅╌╌╌•    │    FAILED: Quiescence',
     )
     expect(describeDiagramViewport(rows.slice(-1), { first: 0, height: 1 })).toEqual([
-      'At 110 ms: n2 sends n1 nothing. FAILED from here on: Quiescence.',
+      'At 110 ms: n2 sends n1 nothing. FAILED: Quiescence.',
     ])
   })
 })
@@ -53,7 +53,7 @@ describe('renderDiagramViewport', () => {
 
   it('points at new events', () => {
     expect(renderDiagramViewport(diagram, rows, { ...style, since: 110 })).toEqual([
-      '          c*   n1   n2   n3',
+      '     clients   n1   n2   n3',
       '  100 ms  •────→    │    │    broadcast 42; n1 learns 42',
       '  100 ms  ←────•    │    │    broadcast_ok',
       '  110 ms  │    •────→    │    broadcast 42; n2 learns 42',
@@ -63,13 +63,13 @@ describe('renderDiagramViewport', () => {
 
   it('respects the first row and the height', () => {
     const lines = renderDiagramViewport(diagram, rows, { ...style, first: 1, height: 3 })
-    expect(lines.map((text) => text.slice(2, 8))).toEqual(['      ', '100 ms', '110 ms'])
+    expect(lines.slice(1).map((text) => text.slice(2, 8))).toEqual(['100 ms', '110 ms'])
     expect(renderDiagramViewport(diagram, rows, { ...style, height: 0 })).toEqual([])
   })
 
   it('shows a placeholder before the first event', () => {
     expect(renderDiagramViewport(diagram, [], style)).toEqual([
-      '          c*   n1   n2   n3',
+      '     clients   n1   n2   n3',
       'No message has arrived yet.',
     ])
   })
@@ -102,5 +102,22 @@ describe('describeDiagramViewport', () => {
       'At 110 ms, n1 to n2: broadcast 42; n2 learns 42.',
       'Now, at 120 ms, n2 to n3: broadcast 42; n3 learns 42.',
     ])
+  })
+})
+
+describe('layoutDiagramLines', () => {
+  it('wraps descriptions next to the lifelines', () => {
+    expect(layoutDiagramLines(diagram, plainStyle(50)).slice(0, 2)).toEqual([
+      '  100 ms  •────→    │    │    broadcast 42; n1',
+      '          │    │    │    │    learns 42',
+    ])
+  })
+
+  it('shows every row of a long run once, with one cursor', () => {
+    const long = buildDiagram(floodTrace(ring(100), [broadcast(100, 'n1', 42)]), undefined)
+    const layout = layoutDiagramLines(long, { ...plainStyle(45), since: 0, now: 350 })
+    const lines = layout.slice(0, layout.length)
+    expect(lines.filter((text) => text.includes('→'))).toHaveLength(long.rows.length)
+    expect(lines.filter((text) => text.startsWith('▸'))).toEqual([lines[layout.cursorLine]])
   })
 })
