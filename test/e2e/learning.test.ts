@@ -65,7 +65,7 @@ describe('in a terminal', () => {
       // Returning from the editor grades the changed file.
       await terminal.waitForText(/✗ \d+ of \d+ checks failed/)
       terminal.press('1')
-      await expectAtEverySize(terminal, task, /▸ 1 /)
+      await expectAtEverySize(terminal, task, /▸ 1\. /)
       terminal.press('b')
       await expectAtEverySize(terminal, task, /│ ✗ \w/)
       // The run number and the check's name identify the selected failure.

@@ -2,6 +2,7 @@ import { formatDuration, formatFullList, formatSearchSize, pluralize } from '../
 import type { ProgramExploration } from '../../grading/grade/explore-program.ts'
 import type { CompletedSearch, Exploration, ExplorationProgress } from '../../grading/grade/explore-sizes.ts'
 import type { SearchSize } from '../../grading/grade/schedule-plan.ts'
+import { paintCodeSpans } from './paint.ts'
 import type { RenderOptions } from './render-options.ts'
 import { hardWrap, sanitize, wrap, wrapIndented } from './text.ts'
 
@@ -91,7 +92,8 @@ export function renderSearchDetails(
   const { end, model, finished = [] } = exploration ?? {}
   const mistake = gradeResult?.report.mistakes[0]
   const check = gradeResult?.report.checks.find(({ status }) => status === 'failed')
-  const paragraph = (text: string) => wrap(sanitize(text), width).flatMap((line) => hardWrap(line, width))
+  const paragraph = (text: string) =>
+    wrap(sanitize(text), width).flatMap((line) => hardWrap(paintCodeSpans(line, paint), width))
   const sections = {
     'Failed check': check && wrapIndented(paint('bad', `${symbols.failed} `), check.name, width),
     Schedule: end?.kind === 'counterexample' && renderSchedule(end.steps, '', width),

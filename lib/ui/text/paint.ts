@@ -22,9 +22,15 @@ export const paintPlain: Paint = (_tone, text) => text
 /** Uses only the 16 standard colors, so the user's terminal theme applies. */
 export const paintAnsi: Paint = (tone, text) => styles[tone](text)
 
-/** Styles `code spans`. Without color, the backticks stay. */
-export function paintCodeSpans(text: string, paint: Paint): string {
-  return paint === paintPlain ? text : text.replace(/`([^`\n]+)`/g, (_, code) => paint('code', code))
+/** Styles `code spans`, and applies `proseTone` to the rest. Without color, the backticks stay. */
+export function paintCodeSpans(text: string, paint: Paint, proseTone?: Tone): string {
+  if (paint === paintPlain) return text
+  // Nested styles don't survive line wrapping, so each part is painted separately.
+  const parts = text.split(/`([^`\n]+)`/).map((part, index) => {
+    const tone = index % 2 === 1 ? 'code' : proseTone
+    return tone ? paint(tone, part) : part
+  })
+  return parts.join('')
 }
 
 /** Follows no-color.org. FORCE_COLOR takes precedence, as it does in Node.js. */

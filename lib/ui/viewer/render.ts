@@ -57,7 +57,6 @@ export function formatHeadline(
   return parts.filter(Boolean).join(separator)
 }
 
-const maxBodies = 50
 const outcomeLabels: Record<string, string> = {
   arrival: 'delivered',
   loss: 'dropped',
@@ -68,6 +67,7 @@ const outcomeLabels: Record<string, string> = {
 export function renderMessageBodies(
   { diagram, network, at }: RunViewerState,
   { width, paint, symbols }: RenderOptions,
+  maxBodies = 50,
 ): string[] {
   const messages = diagram.rows.flatMap((row) => {
     if (row.kind !== 'event' || row.at > at) return []
@@ -83,9 +83,13 @@ export function renderMessageBodies(
         outcome.kind === 'loss' ? 'bad' : 'good',
         `${outcomeLabels[outcome.kind]} at ${formatExactTime(outcome.at)}`,
       )
-      const body = inspect(send.body, { depth: null, maxArrayLength: null, compact: 10, breakLength: width - 2 })
+      const body = inspect(send.body, {
+        depth: null,
+        maxArrayLength: null,
+        compact: true,
+        breakLength: width - 2,
+      })
       return [
-        '',
         `${link} sent at ${formatExactTime(send.at)}, ${result}`,
         ...sanitize(body)
           .split('\n')

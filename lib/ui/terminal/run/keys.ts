@@ -14,19 +14,17 @@ const showSolution = bind('s', 'solution', 'Compare your program with the refere
   enabled: hasPassed,
 })
 
-const followUpKeys: KeyBinding[] = [
-  showSolution,
-  bind('X', 'explore', 'Explore every schedule of a small cluster', {
-    label: 'explore',
-    enabled: (state) =>
-      getReport(state.run)?.explorable ??
-      (hasPassed(state) === true ? "This task doesn't support exploration." : hasPassed(state)),
-  }),
-  bind('x', { kind: 'read-about', tab: 'mistakes' }, 'Read about the likely cause', {
-    label: 'mistake',
-    enabled: ({ run }) => Boolean(getReport(run)?.mistakes.length) || 'No known mistake was detected.',
-  }),
-]
+const explore = bind('X', 'explore', 'Explore every schedule of a small cluster', {
+  label: 'explore',
+  enabled: (state) =>
+    getReport(state.run)?.explorable ??
+    (hasPassed(state) === true ? "This task doesn't support exploration." : hasPassed(state)),
+})
+
+const explain = bind('x', { kind: 'read-about', tab: 'mistakes' }, 'Read about the likely cause', {
+  label: 'explain',
+  enabled: ({ run }) => Boolean(getReport(run)?.mistakes.length) || 'No known mistake was detected.',
+})
 
 const studyKeys: KeyBinding[] = [
   bind('i', { kind: 'read-about', tab: 'interview' }, 'Answer an interview question about this task', {
@@ -51,7 +49,7 @@ const selectFailure = bindViewerPair(
   'cycle-failure',
   'Previous or next failure, including gold checks',
   {
-    label: (state) => (hasPassed(state) === true ? 'missed star' : 'next failure'),
+    label: (state) => (hasPassed(state) === true ? 'missed star' : 'failure'),
     footerKeys: [']'],
     enabled: hasOtherFindings,
   },
@@ -85,7 +83,7 @@ const showRerun = bind(
   'show-rerun',
   'Show how your edit changed the failing run (side by side in a wide window)',
   {
-    label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'last failure'),
+    label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'rerun'),
     enabled: ({ run }) =>
       run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
   },
@@ -111,15 +109,15 @@ const seekKeys: KeyBinding[] = [
 ]
 
 const tabKeys: Record<RunTab, KeyBinding[]> = {
-  Why: [stepClock, selectFailure, play, ...seekKeys],
-  Table: [toggleRounds, play, selectNode, selectValue, ...seekKeys],
+  Why: [stepClock, selectFailure, explain, play, ...seekKeys],
+  Table: [toggleRounds, play, explore, selectNode, selectValue, ...seekKeys],
   Network: [stepClock, play, selectNode, selectValue, ...seekKeys],
   Messages: [stepClock, openDetails, toggleFilter],
   Logs: [stepClock, play],
   Checks: [selectFailure],
 }
 
-/** Bindings are in footer order: the next step first, then the keys of the active tab. */
+/** Bindings are in footer order: the keys that all tabs share, then those of the active tab. */
 export function getRunKeymap(state: AppState): Keymap {
   const { run, task } = state
   // A run from the learner's own test has no task.
@@ -133,9 +131,9 @@ export function getRunKeymap(state: AppState): Keymap {
     : [
         ...(hasPassed(state) === true ? ifTask(nextTask, showSolution) : ifTask(edit, hint)),
         switchTab,
-        ...ifTask(showRerun),
+        ...ifTask(back, showRerun),
         ...(run?.viewer ? tabKeys[getActiveTab(run)] : []),
-        ...ifTask(...followUpKeys, grade, edit, back),
+        ...ifTask(explain, explore, showSolution, grade, edit),
         selectFailure,
         stepClock,
         play,

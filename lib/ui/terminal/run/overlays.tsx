@@ -8,16 +8,21 @@ import { Pane } from '../components/pane.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import type { SolutionSources } from './state.ts'
 
+const previewCount = 3
+
+/** Without the focus it can't scroll, so it only previews the latest messages. */
 export function DetailsPane({ viewer, isFocused }: { viewer: RunViewerState; isFocused: boolean }) {
   const render = useCallback(
-    (style: RenderOptions) =>
-      [...renderSelectedNode(viewer, style), ...renderMessageBodies(viewer, style)].flatMap((line) =>
-        hardWrap(line, style.width),
-      ),
-    [viewer],
+    (style: RenderOptions) => {
+      const lines = isFocused
+        ? [...renderSelectedNode(viewer, style), '', ...renderMessageBodies(viewer, style)]
+        : renderMessageBodies(viewer, style, previewCount)
+      return lines.flatMap((line) => hardWrap(line, style.width))
+    },
+    [viewer, isFocused],
   )
   return (
-    <Pane title="Node state and latest messages" isFocused={isFocused}>
+    <Pane title={isFocused ? 'Node state and latest messages' : 'Latest messages'} isFocused={isFocused}>
       <ScrollText key={viewer.at} isActive={isFocused} render={render} />
     </Pane>
   )

@@ -1,37 +1,39 @@
 import { Box, Text } from 'ink'
 import { formatExactTime } from '../../text/space-time/row.ts'
 import { pluralize, sanitize } from '../../text/text.ts'
+import { renderTimeAxis } from '../../text/timeline/axis.ts'
 import { listTimelineMarkers } from '../../text/timeline/render.ts'
 import { timeToPosition } from '../../text/timeline/timeline.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
-import { Timeline } from '../components/timeline.tsx'
+import { Plot } from '../components/plot.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
 
 /** The clock that all tabs share, with the run's name and as much of the legend as fits. */
 export function PlaybackBar({ viewer }: { viewer: RunViewerState }) {
   const { paint, symbols } = useTheme()
+  const { columns } = useWindowSize()
   const { timeline, network, at, isPlaying, speed } = viewer
   const { scenario, seed, nodes, shrunkFrom } = network.trace.plan
-  const markers = listTimelineMarkers(viewer, symbols)
+  const markers = listTimelineMarkers(viewer, symbols).map((marker) => ({
+    ...marker,
+    from: timeToPosition(timeline, marker.at),
+    to: timeToPosition(timeline, marker.until ?? marker.at),
+  }))
   const legend = new Set(markers.map(({ glyph, tone, label }) => `${paint(tone, glyph)} ${label}`))
-  const clock = `${isPlaying ? symbols.play : 'at'} ${formatExactTime(at)}${speed === 1 ? '' : ` ${speed}x`}`
+  const clock = `${isPlaying ? symbols.play : 'at'} ${formatExactTime(at)}${isPlaying || speed !== 1 ? ` ${speed}x` : ''}`
   const shrunk =
     shrunkFrom?.nodes === nodes.length ? 'shrunk' : `shrunk to ${pluralize(nodes.length, 'node')}`
   const name = `${scenario}, ${shrunkFrom ? shrunk : `seed ${seed}`}`
   return (
     <>
       {timeline.length > 1 && (
-        <Timeline
-          startLabel={formatExactTime(timeline[0]?.at ?? 0)}
-          endLabel={formatExactTime(timeline.at(-1)?.at ?? 0)}
-          position={timeToPosition(timeline, at)}
-          marks={markers.map(({ at: from, until = from, glyph, tone }) => ({
-            from: timeToPosition(timeline, from),
-            to: timeToPosition(timeline, until),
-            glyph,
-            tone,
-          }))}
-        />
+        <Box height={1} flexShrink={0} paddingX={1} columnGap={1} aria-hidden>
+          <Text>{formatExactTime(timeline[0]?.at ?? 0)}</Text>
+          <Plot draw={(canvas) => [renderTimeAxis(timeToPosition(timeline, at), markers, canvas)]} />
+          <Text>{formatExactTime(timeline.at(-1)?.at ?? 0)}</Text>
+          {timeline.length > 2 && columns >= 80 && <Text>{paint('quiet', '(not to scale)')}</Text>}
+        </Box>
       )}
       <Box height={1} flexShrink={0} paddingX={1} columnGap={2} flexWrap="wrap" overflowY="hidden">
         <Box flexGrow={1}>

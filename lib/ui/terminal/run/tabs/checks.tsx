@@ -1,5 +1,7 @@
-import { Box } from 'ink'
+import { Box, Text } from 'ink'
 import { localizeCommands } from '../../../../course/launcher.ts'
+import type { CheckResult } from '../../../../grading/grade/report.ts'
+import { paintCodeSpans } from '../../../text/paint.ts'
 import { getCheckBadge } from '../../../text/report/check-text.ts'
 import { sanitize } from '../../../text/text.ts'
 import { Field } from '../../components/field.tsx'
@@ -8,47 +10,66 @@ import { ScrollView } from '../../components/scroll-view.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { getReport, type RunState } from '../state.ts'
 
+const maxNoteLength = 24
+
+/** Lists every check, then gives the details that don't fit in the list. */
 export function ChecksPane({ run }: { run: RunState }) {
+  const { paint, symbols } = useTheme()
+  const results = listChecks(run).flatMap(({ result }) => (result && !getNote(result) ? result : []))
   return (
     <Pane title="Checks" isFocused>
       <ScrollView>
-        <CheckResults run={run} isDetailed />
+        <CheckResults run={run} hasNotes />
+        {results.map((result) => {
+          const { glyph, tone } = getCheckBadge(result, symbols)
+          const lines = [
+            paint(tone === 'bad' ? tone : 'accent', sanitize(result.name)),
+            paintCodeSpans(sanitize(localizeCommands(result.message)), paint),
+            result.rule && paintCodeSpans(`Rule: ${result.rule}`, paint, 'quiet'),
+          ]
+          return (
+            <Box key={result.id} flexDirection="column" marginTop={1}>
+              <Field label={paint(tone, glyph)}>{lines.filter(Boolean).join('\n')}</Field>
+            </Box>
+          )
+        })}
       </ScrollView>
     </Pane>
   )
 }
 
-/** Failures come first. During grading a check can fail, but it can't pass until all runs have finished. */
-export function CheckResults({ run, isDetailed = false }: { run: RunState; isDetailed?: boolean }) {
+export function CheckResults({ run, hasNotes = false }: { run: RunState; hasNotes?: boolean }) {
   const { paint, symbols } = useTheme()
-  const report = getReport(run)
-  const results = report?.checks ?? run.completed.flatMap(({ failed }) => failed)
-  const rows = (report?.checks ?? run.checks)
-    .map(({ id, name }) => ({ id, name, result: results.find((result) => result.id === id) }))
-    .sort((a, b) => Number(b.result?.status === 'failed') - Number(a.result?.status === 'failed'))
   const pending = { glyph: symbols.empty, label: 'pending', tone: 'quiet' } as const
   return (
     <Box flexDirection="column" flexShrink={0}>
-      {rows.map(({ id, name, result }) => {
+      {listChecks(run).map(({ id, name, result }) => {
         const { glyph, label, tone } = result ? getCheckBadge(result, symbols) : pending
-        if (!isDetailed)
-          return (
-            <Field key={id} label={paint(tone, glyph || label)}>
-              {sanitize(name)}
-            </Field>
-          )
-        const message = sanitize(localizeCommands(result?.message ?? ''))
-        const lines = [
-          paint('strong', sanitize(name)),
-          result?.status === 'failed' ? message : paint('quiet', message),
-          result?.rule && `Rule: ${result.rule}`,
-        ]
         return (
-          <Field key={id} label={paint(tone, `${glyph} ${label}`)} labelWidth={10}>
-            {lines.filter(Boolean).join('\n')}
-          </Field>
+          <Box key={id} columnGap={2}>
+            <Box flexDirection="column" flexGrow={1} flexBasis={0}>
+              <Field label={paint(tone, glyph || label)}>
+                {tone === 'bad' ? paint('strong', sanitize(name)) : sanitize(name)}
+              </Field>
+            </Box>
+            {hasNotes && <Text>{paint(tone === 'bad' ? tone : 'quiet', getNote(result) || label)}</Text>}
+          </Box>
         )
       })}
     </Box>
   )
+}
+
+/** A passed check's message, if it's short enough to share a row with the name. */
+function getNote(result: CheckResult | undefined): string {
+  return result?.status === 'passed' && result.message.length <= maxNoteLength ? sanitize(result.message) : ''
+}
+
+/** Failures come first. During grading a check can fail, but it can't pass until all runs have finished. */
+function listChecks(run: RunState) {
+  const report = getReport(run)
+  const results = report?.checks ?? run.completed.flatMap(({ failed }) => failed)
+  return (report?.checks ?? run.checks)
+    .map(({ id, name }) => ({ id, name, result: results.find((result) => result.id === id) }))
+    .sort((a, b) => Number(b.result?.status === 'failed') - Number(a.result?.status === 'failed'))
 }

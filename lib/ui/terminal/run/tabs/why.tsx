@@ -2,8 +2,10 @@ import { Box, type DOMElement, Text } from 'ink'
 import { type Ref, useLayoutEffect, useRef, useState } from 'react'
 import { localizeCommands } from '../../../../course/launcher.ts'
 import type { CheckResult } from '../../../../grading/grade/report.ts'
-import { formatRunSize, formatStepTimes } from '../../../text/report/check-text.ts'
+import { paintCodeSpans } from '../../../text/paint.ts'
+import { formatShrinkage, formatStepTimes } from '../../../text/report/check-text.ts'
 import { describeVerdict, renderMetrics } from '../../../text/report/report-text.ts'
+import { formatExactTime } from '../../../text/space-time/row.ts'
 import { sanitize } from '../../../text/text.ts'
 import { crashCheckId } from '../../../viewer/crash-check.ts'
 import { getStepIndex, type RunViewerState } from '../../../viewer/state.ts'
@@ -14,7 +16,7 @@ import { Paragraph } from '../../components/paragraph.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { isSameRun } from '../failures.ts'
-import { getReport, type RunState } from '../state.ts'
+import { getActiveTab, getReport, type RunState } from '../state.ts'
 import { CheckResults } from './checks.tsx'
 import { hasPlot, RunPlot } from './network.tsx'
 
@@ -25,6 +27,7 @@ export function WhyPane({ run, isFocused, isSidebar }: WhyPaneProps) {
   const { paint } = useTheme()
   const { viewer } = run
   const check = viewer?.explanation?.check
+  const shrinkage = formatShrinkage(check?.shrunkFrom, check?.size)
   const stepRef = useRef<DOMElement>(null)
   const [stepRow, setStepRow] = useState<number>()
   useLayoutEffect(() => setStepRow(stepRef.current?.yogaNode?.getComputedTop()))
@@ -42,21 +45,18 @@ export function WhyPane({ run, isFocused, isSidebar }: WhyPaneProps) {
             <Problem title={check.name} message={check.message} isGold={!check.required} />
             <LikelyCause run={run} check={check} />
             <Steps viewer={viewer} selectedRef={stepRef} />
-            {check.shrunkFrom && check.size && (
+            {shrinkage && (
               <Box marginTop={1}>
-                <Paragraph>
-                  Shrunk from {formatRunSize(check.shrunkFrom)} to {formatRunSize(check.size)}.
-                </Paragraph>
+                <Paragraph>{paint('quiet', `Shrunk ${shrinkage}.`)}</Paragraph>
               </Box>
             )}
-            {isSidebar ? (
+            {isSidebar && getActiveTab(run) !== 'Checks' && (
               <Box marginTop={1} flexDirection="column">
                 <Text>{paint('strong', 'Checks')}</Text>
                 <CheckResults run={run} />
               </Box>
-            ) : (
-              hasPlot(viewer) && <RunPlot viewer={viewer} isOptional />
             )}
+            {!isSidebar && hasPlot(viewer) && <RunPlot viewer={viewer} isOptional />}
           </>
         ) : (
           <Summary run={run} />
@@ -68,9 +68,13 @@ export function WhyPane({ run, isFocused, isSidebar }: WhyPaneProps) {
 
 function Problem({ title, message, isGold }: { title: string; message: string; isGold?: boolean }) {
   const { paint, symbols } = useTheme()
-  const emphasize = (text: string) => paint('strong', paint(isGold ? 'gold' : 'bad', text))
+  const emphasize = (text: string) => paint('strong', paint(isGold ? 'warn' : 'bad', text))
   const glyph = isGold ? symbols.noStar : symbols.failed
-  return <Field label={emphasize(glyph)}>{`${emphasize(sanitize(title))}\n${sanitize(message)}`}</Field>
+  return (
+    <Field
+      label={emphasize(glyph)}
+    >{`${emphasize(sanitize(title))}\n${paintCodeSpans(sanitize(message), paint)}`}</Field>
+  )
 }
 
 /** Falls back to the check's rule if no known mistake was detected. */
@@ -79,18 +83,17 @@ function LikelyCause({ run, check }: { run: RunState; check: CheckResult | undef
   const mistakes = getReport(run)?.mistakes ?? []
   const mistake = mistakes.find((candidate) => isSameRun(candidate, check)) ?? mistakes[0]
   const others = mistakes.filter((other) => other !== mistake).map(({ title }) => title)
-  if (!mistake && !check?.rule) return null
+  const advice = paintCodeSpans(sanitize(mistake?.fix ?? check?.rule ?? ''), paint)
+  if (!advice) return null
   return (
-    <Box flexDirection="column" marginTop={1}>
-      {mistake ? (
-        <>
-          <Field label={paint('title', 'Likely cause:')}>{paint('strong', sanitize(mistake.title))}</Field>
-          <Field label={paint('fresh', 'Fix:')}>{sanitize(mistake.fix)}</Field>
-        </>
-      ) : (
-        <Field label={paint('title', 'Rule:')}>{check?.rule ?? ''}</Field>
+    <Box flexDirection="column" marginTop={1} paddingLeft={2}>
+      {mistake && (
+        <Paragraph>{paint('title', 'Likely cause: ') + paint('strong', sanitize(mistake.title))}</Paragraph>
       )}
-      {others.length > 0 && <Field label={paint('strong', 'Also:')}>{sanitize(others.join('; '))}</Field>}
+      <Paragraph>{(mistake ? paint('fresh', 'Fix: ') : paint('title', 'Rule: ')) + advice}</Paragraph>
+      {others.length > 0 && (
+        <Paragraph>{paint('quiet', `Other likely mistakes: ${sanitize(others.join('; '))}`)}</Paragraph>
+      )}
     </Box>
   )
 }
@@ -98,10 +101,12 @@ function LikelyCause({ run, check }: { run: RunState; check: CheckResult | undef
 function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: Ref<DOMElement> }) {
   const { paint, symbols } = useTheme()
   const steps = viewer.explanation?.steps ?? []
-  const times = formatStepTimes(steps)
+  const times = formatStepTimes(steps, formatExactTime)
   return steps.map(({ text }, index) => {
     const isSelected = index === getStepIndex(viewer)
-    const label = `${index + 1} ${times[index]} `
+    const label = isSelected
+      ? paint('title', `${symbols.pointer} ${index + 1}.`)
+      : paint('accent', `  ${index + 1}.`)
     return (
       <Box
         key={label}
@@ -109,9 +114,7 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
         flexDirection="column"
         marginTop={index === 0 ? 1 : 0}
       >
-        <Field
-          label={isSelected ? paint('title', `${symbols.pointer} ${label}`) : paint('accent', `  ${label}`)}
-        >
+        <Field label={`${label} ${paint('quiet', times[index] ?? '')} `}>
           {isSelected ? paint('strong', sanitize(text)) : sanitize(text)}
         </Field>
       </Box>
@@ -149,10 +152,10 @@ function Summary({ run }: { run: RunState }) {
       <Text>{paint(report?.verdict === 'passed' ? 'fresh' : 'strong', heading)}</Text>
       {report?.takeaways?.map((text) => (
         <Field key={text} label={symbols.bullet}>
-          {localizeCommands(text)}
+          {paintCodeSpans(localizeCommands(text), paint)}
         </Field>
       ))}
-      <CheckResults run={run} />
+      {(!run.viewer || getActiveTab(run) !== 'Checks') && <CheckResults run={run} />}
       {report && <Text>{renderMetrics(report, { paint, symbols, width: Infinity }).join('\n')}</Text>}
     </Box>
   )
