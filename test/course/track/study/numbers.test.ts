@@ -128,7 +128,11 @@ const claims: Claims = {
       '1.5',
       'contain no value are limited to 10 per second',
     ],
-    ['limits each node to a total of ten messages per second', '1.5', 'more than 10 messages in any second'],
+    [
+      'limits each node to a total of ten messages per second',
+      '1.5',
+      'at most 10 messages in each 1 s window',
+    ],
   ],
 }
 
