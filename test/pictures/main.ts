@@ -82,7 +82,7 @@ async function captureTable(): Promise<void> {
   terminal.press('w', keys.home, keys.right.repeat(20))
   await saveScreenshot('table', 'partitioned')
   terminal.press(keys.esc)
-  await terminal.waitForText('tab details')
+  await terminal.waitForText('tab full spec')
 }
 
 async function captureOtherScreens(): Promise<void> {

@@ -1,9 +1,10 @@
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
-import type { CausalOrder } from '../../simulator/trace/causality.ts'
+import { type CausalOrder, getCausalOrder } from '../../simulator/trace/causality.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import type { ExploreState } from './explore/search.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
+import { listHints } from './hints/state.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'
 import { openOrder } from './order/state.ts'
 import { type RunAction, reduceRun, startRun } from './run/reduce.ts'
@@ -56,8 +57,9 @@ export function reduce(state: AppState, action: AppAction): AppState {
     case 'hint-select':
       return { ...state, hintLevel: action.level }
     case 'hint-step': {
-      const hintLevel = (state.hintLevel ?? 0) + action.by
-      return task?.hints[hintLevel - 1] ? { ...state, hintLevel } : state
+      const levels = listHints(state).map(({ level }) => level)
+      const hintLevel = levels[levels.indexOf(state.hintLevel ?? 0) + action.by]
+      return hintLevel ? { ...state, hintLevel } : state
     }
     case 'open': {
       // Reopening the same task keeps its last result.
@@ -92,12 +94,16 @@ export function reduce(state: AppState, action: AppAction): AppState {
     case 'lww':
       return { ...state, screen: 'lww', lww: openLww(lww) }
     case 'order': {
-      const quiz = openOrder(action.trace)
+      // A shrunk run is often too short for a question, so fall back to a full one.
+      let quiz = openOrder(action.trace)
+      for (const { trace } of run?.completed ?? []) quiz ??= trace && openOrder(trace)
       if (!quiz) return { ...state, notice: 'This run has too few messages for a happens-before quiz.' }
-      return { ...state, screen: 'order', order: { ...quiz, from: state.screen } }
+      return { ...state, screen: 'order', order: { ...quiz, from: state.screen, score: 0 } }
     }
-    case 'order-answer':
-      return { ...state, order: order && { ...order, answer: action.answer } }
+    case 'order-answer': {
+      const points = order && action.answer === getCausalOrder(order.question) ? 1 : 0
+      return { ...state, order: order && { ...order, answer: action.answer, score: order.score + points } }
+    }
     case 'order-next':
       return { ...state, order: order && { ...order, ...openOrder(order.trace, order.seed + 1) } }
     case 'tick':

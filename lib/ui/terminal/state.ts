@@ -25,7 +25,7 @@ export type AppState = {
   fanout?: FanoutState | undefined
   lww?: LwwState | undefined
   /** The happens-before quiz, and the screen to return to. */
-  order?: (OrderState & { from: AppState['screen'] }) | undefined
+  order?: (OrderState & { from: AppState['screen']; score: number }) | undefined
   study?: StudyState | undefined
   /** Explains why no editor is available, if none is. */
   editorError: string | undefined

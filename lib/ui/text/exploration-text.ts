@@ -89,7 +89,7 @@ export function renderSearchDetails(
   style: RenderOptions,
 ): string[] {
   const { width, paint, symbols } = style
-  const { end, model, finished = [] } = exploration ?? {}
+  const { end, model } = exploration ?? {}
   const mistake = gradeResult?.report.mistakes[0]
   const check = gradeResult?.report.checks.find(({ status }) => status === 'failed')
   const paragraph = (text: string) =>
@@ -100,8 +100,9 @@ export function renderSearchDetails(
     'Likely cause': mistake && paragraph(mistake.title),
     Fix: mistake && paragraph(mistake.fix),
     Error: end?.kind === 'error' && paragraph(`In one schedule, ${end.problem}.`),
-    Proved: end?.kind !== 'counterexample' && finished.length > 0 && renderVerifiedSizes(finished, style),
-    'Not proved': end?.kind === 'timeout' && paragraph(describeTimeout(task, end.size)),
+    'Not proved':
+      end?.kind === 'timeout' &&
+      paragraph(describeTimeout(task, end.size)).map((line) => line.replaceAll('`', '')),
     Assumptions: model && paragraph(describeModel(model)),
     'How it works': paragraph(methodExplanation),
   }

@@ -25,7 +25,7 @@ it.each([
 
 it('explains disabled keys in the help', async () => {
   const { press } = await renderApp(fakeServices())
-  expect(await press('enter', '?')).toContain('Show the last result. No result yet.')
+  expect(await press('enter', '?', 'end')).toContain('Show the last result. No result yet.')
 })
 
 it('wraps a long notice, and keeps the help key in a narrow footer', async () => {

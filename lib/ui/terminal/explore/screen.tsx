@@ -31,7 +31,7 @@ export function ExploreScreen({ state: { explore, task, isScreenReader } }: { st
     error ? wrap(sanitize(error), style.width) : renderSearchDetails(task?.task.number ?? '', explore, style)
   return (
     <Screen title={`Explore schedules: task ${task?.task.number}`} status={status}>
-      <Pane title={isDone ? 'Result' : 'Searching'} fitsContent isFocused>
+      <Pane title={isDone ? 'Result' : 'Searching'} fitsContent>
         <Paragraph>{paint('strong', paint(tone, headline))}</Paragraph>
       </Pane>
       <Box flexGrow={1} flexBasis={0}>
@@ -41,7 +41,7 @@ export function ExploreScreen({ state: { explore, task, isScreenReader } }: { st
           </Box>
         )}
         {(isWide || isDone) && (
-          <Pane title={exploration?.end.kind === 'counterexample' ? 'Counterexample' : 'Details'}>
+          <Pane title={exploration?.end.kind === 'counterexample' ? 'Counterexample' : 'Details'} isFocused>
             <ScrollText render={renderDetails} />
           </Pane>
         )}
@@ -66,5 +66,6 @@ function summarize(
     return ['bad', `${failed} Found a counterexample with ${formatSearchSize(end.size)}.`]
   if (finished.length === 0) return ['warn', 'Time ran out before any size was verified.']
   const sizes = pluralize(finished.length, 'size')
-  return ['good', `${passed} No counterexample: every schedule passes at ${sizes}.`]
+  const limit = end.kind === 'timeout' ? ' Time ran out before the rest.' : ''
+  return ['good', `${passed} Every schedule passes at ${sizes}.${limit}`]
 }

@@ -1,7 +1,7 @@
 import { Box, Text } from 'ink'
 import type { ReactNode } from 'react'
 import { renderLargeFanout } from '../../text/epidemic/large-fanout.ts'
-import { formatProbability } from '../../text/epidemic/probability.ts'
+import { formatPercentage } from '../../text/epidemic/probability.ts'
 import { renderTable } from '../../text/simple-table.ts'
 import { unicodeSymbols } from '../../text/symbols.ts'
 import { formatMetric } from '../../text/text.ts'
@@ -58,10 +58,11 @@ export function TrialPane({ fanout, showsRounds }: { fanout: FanoutState; showsR
   const { paint, symbols } = useTheme()
   const { reach, messages, byRound } = results.delivery
   const isEnough = settings.fanout >= (results.answer.minFanout ?? settings.nodes)
+  const target = formatPercentage(results.question.target)
   const sample = simulateRun(settings, sampleSeed)
   const metrics = {
-    'P(all reached)': formatProbability(reach.pAll),
-    'Mean coverage': formatProbability(1 - reach.missed / settings.nodes),
+    'P(all reached)': formatPercentage(reach.pAll),
+    'Mean coverage': formatPercentage(1 - reach.missed / settings.nodes),
     Messages: formatMetric(Math.round(messages)),
   }
   const head = ['round', 'expected', `run ${sampleSeed}`]
@@ -75,8 +76,8 @@ export function TrialPane({ fanout, showsRounds }: { fanout: FanoutState; showsR
       <ScrollView>
         <Text>
           {isEnough
-            ? paint('good', `${symbols.passed} Meets the target`)
-            : paint('bad', `${symbols.failed} Misses the target`)}
+            ? paint('good', `${symbols.passed} Meets the ${target} target`)
+            : paint('bad', `${symbols.failed} Misses the ${target} target`)}
         </Text>
         {Object.entries(metrics).map(([label, value]) => (
           <Box key={label} justifyContent="space-between" flexWrap="wrap" columnGap={1}>

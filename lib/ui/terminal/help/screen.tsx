@@ -1,32 +1,39 @@
+import { Box } from 'ink'
 import { Field } from '../components/field.tsx'
 import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import { getScreenKeymap } from '../keys/current-keymap.ts'
-import { formatKeys, getDisabledReason } from '../keys/keymap.ts'
 import type { AppState } from '../state.ts'
+import { listHelpSections } from './sections.ts'
 
-/** Every key of the current screen, with the reason if it's unavailable. */
+const screenNames: Record<string, string> = { track: 'task list', lww: 'lost write', order: 'quiz' }
+
 export function HelpScreen({ state }: { state: AppState }) {
-  const { paint, symbols } = useTheme()
-  const rows = getScreenKeymap(state).bindings.map((binding) => ({
-    keys: formatKeys(binding.keys, symbols),
-    help: binding.help,
-    reason: getDisabledReason(binding, state),
-  }))
-  const keysWidth = Math.max(...rows.map(({ keys }) => keys.length)) + 1
+  const theme = useTheme()
+  const name = state.hintLevel === undefined ? (screenNames[state.screen] ?? state.screen) : 'hints'
+  const panes = listHelpSections(state, theme).map(({ title, rows }) => (
+    <Pane key={title} title={title} fitsContent>
+      {rows.map(({ label, text }) => (
+        <Field key={label} label={label} labelWidth={state.size.columns < 60 ? 3 : 14}>
+          {text}
+        </Field>
+      ))}
+    </Pane>
+  ))
+  const half = Math.ceil(panes.length / 2)
+  const isWide = state.size.columns >= 110 && !state.isScreenReader
   return (
-    <Screen title="Keys">
-      <Pane>
-        <ScrollView>
-          {rows.map(({ keys, help, reason }) => (
-            <Field key={keys} label={paint('accent', keys)} labelWidth={keysWidth}>
-              {reason === undefined ? help : paint('quiet', `${help}. ${reason}`)}
-            </Field>
+    <Screen title={`Keys for the ${name} screen`}>
+      <ScrollView>
+        <Box>
+          {(isWide ? [panes.slice(0, half), panes.slice(half)] : [panes]).map((column) => (
+            <Box key={column[0]?.key} flexDirection="column" flexGrow={1} flexBasis={0}>
+              {column}
+            </Box>
           ))}
-        </ScrollView>
-      </Pane>
+        </Box>
+      </ScrollView>
     </Screen>
   )
 }

@@ -1,7 +1,9 @@
 import { Box, Text } from 'ink'
 import type { Hint } from '../../../course/track/task-text.ts'
+import { formatStepTime } from '../../../grading/grade/failure-details.ts'
 import type { CheckResult } from '../../../grading/grade/report.ts'
 import { sanitize } from '../../text/text.ts'
+import { Field } from '../components/field.tsx'
 import { ScrollMarkdown } from '../components/markdown.tsx'
 import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
@@ -12,40 +14,47 @@ import { listFailedChecks } from '../run/failures.ts'
 import { getReport } from '../run/state.ts'
 import type { AppState } from '../state.ts'
 import { CheckList } from '../task/checks.tsx'
-import { isHintRevealed, isSpoiler } from './state.ts'
+import { isHintRevealed, isSpoiler, listHints } from './state.ts'
 
 /** Opens over the task or run screen. */
 export function HintsScreen({ state }: { state: AppState }) {
-  const { paint, symbols } = useTheme()
+  const { paint } = useTheme()
   const { task, run, size, hintLevel } = state
-  const hint = task?.hints.find(({ level }) => level === hintLevel)
+  const hints = listHints(state)
+  const position = hints.findIndex(({ level }) => level === hintLevel)
+  const hint = hints[position]
   if (!task || !hint) return null
   const failed = listFailedChecks(run)
   const check = failed.find(({ id }) => hint.checks.includes(id)) ?? failed[0]
   const isLarge = size.columns >= 120 && size.rows >= 34
-  const items = task.hints.map((other) => {
-    const isRelevant = failed.some(({ id }) => other.checks.includes(id))
-    const tags = [
-      task.progress.hints.includes(other.level) ? 'seen' : paint('quiet', 'hidden'),
-      isSpoiler(other) ? paint('warn', 'solution code') : isRelevant && 'about a failed check',
-    ]
-    return ` ${other.level}  ${tags.filter(Boolean).join(symbols.separator)}`
+  const items = hints.map((other, index) => {
+    const topic = getReport(run)?.checks.find(({ id }) => id === other.checks[0])?.name
+    const title = isSpoiler(other) ? 'Solution code' : topic
+    return task.progress.hints.includes(other.level)
+      ? ` ${index + 1} ${title ?? other.text.replace(/[`*]/g, '').replaceAll('\n', ' ')}`
+      : paint('quiet', ` ${index + 1} ${title ?? 'Not shown yet'}`)
   })
+  const earlier = hints
+    .slice(0, isLarge ? position : 0)
+    .flatMap(({ level, text }, index) =>
+      task.progress.hints.includes(level) ? `## Hint ${index + 1}\n\n${text}` : [],
+    )
+  const text = [hint.text, ...earlier.toReversed()].join('\n\n')
   return (
     <Screen title={`${task.task.number} ${task.task.title}`}>
       {check && size.rows >= 20 && (
-        <Pane title={check.required ? 'Failed check' : 'Missed star'} height={isLarge ? 10 : 5}>
+        <Pane title={check.required ? 'Failed check' : 'Missed star'} height={isLarge ? 9 : 5}>
           <FailedCheck check={check} hasSteps={isLarge} />
         </Pane>
       )}
       <Box flexGrow={1}>
-        <Pane title={`Hint ${hint.level} of ${task.hints.length}`} isFocused>
-          {isHintRevealed(state) ? <ScrollMarkdown text={hint.text} /> : <Confirmation hint={hint} />}
+        <Pane title={`Hint ${position + 1} of ${hints.length}`} isFocused>
+          {isHintRevealed(state) ? <ScrollMarkdown text={text} /> : <Confirmation hint={hint} />}
         </Pane>
         {isLarge && (
           <Box flexDirection="column" width="36%" aria-hidden>
-            <Pane title="All hints" height={items.length + 2}>
-              <SelectList items={items} selected={hint.level - 1} />
+            <Pane title={`All hints (${task.progress.hints.length} seen)`} height={items.length + 2}>
+              <SelectList items={items} selected={position} />
             </Pane>
             <Pane title="Checks">
               <ScrollView>
@@ -66,11 +75,12 @@ function FailedCheck({ check, hasSteps }: { check: CheckResult; hasSteps: boolea
     <ScrollView>
       <Text>{paint(check.required ? 'bad' : 'gold', `${glyph} ${check.name}`)}</Text>
       <Text>{sanitize(check.message)}</Text>
-      {hasSteps && (
-        <Box marginTop={1} marginLeft={2}>
-          <Text>{sanitize(check.chain.join('\n'))}</Text>
-        </Box>
-      )}
+      {hasSteps &&
+        check.steps?.map(({ at, text }) => (
+          <Field key={at + text} label={paint('quiet', formatStepTime(at).padStart(10))} labelWidth={11}>
+            {sanitize(text)}
+          </Field>
+        ))}
     </ScrollView>
   )
 }

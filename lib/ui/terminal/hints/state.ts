@@ -25,3 +25,12 @@ export function chooseHint({ task, run, hintLevel }: AppState): Hint | undefined
   const isRelevant = ({ checks }: Hint) => checks.some((id) => id === failed[0]?.id)
   return seen.findLast(isRelevant) ?? (next && isRelevant(next) ? next : (seen.at(-1) ?? next))
 }
+
+/** The hints in the order that they were revealed, followed by the rest in the order that they will be. */
+export function listHints({ task, run }: AppState): Hint[] {
+  if (!task) return []
+  const levels = new Set(task.progress.hints)
+  while (levels.size < task.hints.length)
+    levels.add(pickNextHint(task.hints, [...levels], listFailedChecks(run))?.level ?? 0)
+  return [...levels].flatMap((level) => task.hints[level - 1] ?? [])
+}

@@ -5,13 +5,12 @@ export const interrupt = bind('ctrl-c', 'quit', 'Quit immediately')
 export const help = bind('?', { kind: 'help', open: true }, 'List all keys', { label: 'help' })
 export const appKeys = [quit, help, interrupt]
 
+const getDirection = (key: string) => (['up', 'k', 'page-up', 'home'].includes(key) ? -1 : 1)
+
 export const scrolling: KeyBinding[] = [
-  bind('down j', { kind: 'scroll', rows: 1 }, 'Scroll down'),
-  bind('up k', { kind: 'scroll', rows: -1 }, 'Scroll up'),
-  bind('page-down', { kind: 'scroll', pages: 1 }, 'Scroll down by a page'),
-  bind('page-up', { kind: 'scroll', pages: -1 }, 'Scroll up by a page'),
-  bind('home', { kind: 'scroll', rows: -Infinity }, 'Scroll to the beginning'),
-  bind('end', { kind: 'scroll', rows: Infinity }, 'Scroll to the end'),
+  bind('up down k j', (key) => ({ kind: 'scroll', rows: getDirection(key) }), 'Scroll'),
+  bind('page-up page-down', (key) => ({ kind: 'scroll', pages: getDirection(key) }), 'Scroll by a page'),
+  bind('home end', (key) => ({ kind: 'scroll', rows: getDirection(key) * Infinity }), 'Top or bottom'),
 ]
 
 export const back = bind('esc', 'back', 'Go back', { label: 'back' })
@@ -23,12 +22,10 @@ const itemsPerPage = 9
 
 /** Moves a list's selection. While the user is typing, j and k are text. */
 export function bindSelection(kind: 'track-select' | 'study-select', { isTyping = false } = {}) {
+  const move = (distance: number) => (key: string) => ({ kind, by: getDirection(key) * distance })
   return [
-    bind(isTyping ? 'down' : 'down j', { kind, by: 1 }, 'Move down'),
-    bind(isTyping ? 'up' : 'up k', { kind, by: -1 }, 'Move up'),
-    bind('page-down', { kind, by: itemsPerPage }, 'Move down a page'),
-    bind('page-up', { kind, by: -itemsPerPage }, 'Move up a page'),
-    bind('home', { kind, by: -Infinity }, 'Move to the top'),
-    bind('end', { kind, by: Infinity }, 'Move to the bottom'),
+    bind(isTyping ? 'up down' : 'up down k j', move(1), 'Move up or down'),
+    bind('page-up page-down', move(itemsPerPage), 'Move by a page'),
+    bind('home end', move(Infinity), 'Top or bottom'),
   ]
 }

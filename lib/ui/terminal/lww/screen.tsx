@@ -4,7 +4,13 @@ import { capitalize, formatDuration, formatTimestamp } from '../../../grading/ch
 import { formatReplicaStates, strategyNames } from '../../text/lww/format.ts'
 import { findDroppedWrites, renderReplicas } from '../../text/lww/replicas.ts'
 import { describeRaceStep } from '../../text/lww/steps.ts'
-import { describeWriteOutcomes, renderRaceSummary, renderWriteOutcomeTable } from '../../text/lww/summary.ts'
+import {
+  describeWriteOutcomes,
+  explainStrategy,
+  renderRaceSummary,
+  renderRaceVerdicts,
+  renderWriteOutcomeTable,
+} from '../../text/lww/summary.ts'
 import { renderRaceTimeline } from '../../text/lww/timeline.ts'
 import type { RenderOptions } from '../../text/render-options.ts'
 import { sanitize } from '../../text/text.ts'
@@ -58,10 +64,12 @@ function Step({ race, stepIndex }: StepProps) {
   const event = sanitize(describeRaceStep(step, demo).event)
   const isEnd = step.kind === 'end'
   const hasTimeline = rows >= 22 && !isScreenReader
+  const isLarge = hasTimeline && columns >= 100 && rows >= 38
   const renderOutcome = (style: RenderOptions) => [
-    ...(isScreenReader ? describeWriteOutcomes(demo) : renderWriteOutcomeTable(demo, style)),
+    ...renderRaceVerdicts(demo, style),
     '',
-    ...renderRaceSummary(demo, style),
+    ...(isScreenReader ? describeWriteOutcomes(demo) : renderWriteOutcomeTable(demo, style)),
+    ...(isLarge ? [] : ['', ...renderRaceSummary(demo, style)]),
   ]
   const renderBothStores = (style: RenderOptions) =>
     modes.flatMap((mode) => [
@@ -76,22 +84,29 @@ function Step({ race, stepIndex }: StepProps) {
           <Plot draw={(canvas) => renderRaceTimeline(race, step, canvas)} />
         </Pane>
       )}
+      {isEnd && isLarge && (
+        <Pane title="Outcome" height={12}>
+          <ScrollText render={renderOutcome} />
+        </Pane>
+      )}
       <Box key={stepIndex} flexGrow={1} flexBasis={0}>
-        {isEnd || columns < 72 || isScreenReader ? (
+        {(isEnd && !isLarge) || columns < 72 || isScreenReader ? (
           <Pane title={isEnd ? 'Outcome' : 'Replicas'}>
             <ScrollText render={isEnd ? renderOutcome : renderBothStores} />
           </Pane>
         ) : (
           modes.map((mode) => (
             <Pane key={mode} title={capitalize(strategyNames[mode])}>
-              <ScrollText render={(style) => renderReplicas(demo, step, mode, style)} />
+              <ScrollText
+                render={(style) =>
+                  isEnd ? explainStrategy(demo, mode, style) : renderReplicas(demo, step, mode, style)
+                }
+              />
             </Pane>
           ))
         )}
       </Box>
-      {hasTimeline && !isEnd && columns >= 100 && rows >= 38 && (
-        <HistoryPane race={race} stepIndex={stepIndex} />
-      )}
+      {isLarge && !isEnd && <HistoryPane race={race} stepIndex={stepIndex} />}
     </>
   )
 }

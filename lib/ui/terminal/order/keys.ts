@@ -4,20 +4,20 @@ import { back, help, interrupt, quit, scrolling } from '../keys/shared-bindings.
 
 export const orderQuiz = bind('o', 'order', 'Take a happens-before quiz on your last run')
 
-const bindAnswer = (answer: CausalOrder, description: string): KeyBinding =>
-  bind(answer.charAt(0), { kind: 'order-answer', answer }, description, {
-    label: answer,
+const bindAnswer = (key: string, answer: CausalOrder, label: string): KeyBinding =>
+  bind(key, { kind: 'order-answer', answer }, `Answer: ${label}`, {
+    label,
     enabled: ({ order }) => order?.answer === undefined || 'Press enter for the next question.',
   })
 
 export const orderKeys: Keymap = {
   bindings: [
-    bindAnswer('before', 'A happens before B'),
-    bindAnswer('after', 'A happens after B'),
-    bindAnswer('neither', 'A and B are concurrent'),
+    bindAnswer('1', 'before', 'A before B'),
+    bindAnswer('2', 'after', 'B before A'),
+    bindAnswer('3', 'neither', 'concurrent'),
     bind('enter space right', 'order-next', 'Go to the next question', {
       label: 'next question',
-      enabled: ({ order }) => order?.answer !== undefined || 'Answer first: press b, a or n.',
+      enabled: ({ order }) => order?.answer !== undefined || 'Answer first: press 1, 2 or 3.',
     }),
     back,
     quit,

@@ -1,9 +1,15 @@
-import { Text } from 'ink'
 import { getCausalOrder } from '../../../simulator/trace/causality.ts'
-import { formatOrderAnswer, formatShortOrderAnswer, orderPrompt } from '../../text/order/answer.ts'
+import {
+  formatOrderAnswer,
+  formatShortOrderAnswer,
+  orderAdvice,
+  orderPrompt,
+  renderOrderChoices,
+} from '../../text/order/answer.ts'
 import { describeOrderDiagram, renderOrderDiagram } from '../../text/order/render.ts'
 import { Lines } from '../components/lines.tsx'
 import { Pane } from '../components/pane.tsx'
+import { Paragraph } from '../components/paragraph.tsx'
 import { Plot } from '../components/plot.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollText, ScrollView } from '../components/scroll-view.tsx'
@@ -14,34 +20,28 @@ import type { AppState } from '../state.ts'
 export function OrderScreen({ state: { order, size, isScreenReader } }: { state: AppState }) {
   const { paint, symbols } = useTheme()
   if (!order) return null
-  const { question, answer, trace } = order
+  const { question, answer, seed, score } = order
   const isAnswered = answer !== undefined
   const verdict =
     answer === getCausalOrder(question)
       ? paint('good', `${symbols.passed} Correct`)
       : paint('bad', `${symbols.failed} Incorrect`)
   const heading = isAnswered ? verdict : orderPrompt
-  if (size.rows < 20 && !isScreenReader)
+  if (size.rows < 21 && !isScreenReader)
     return (
       <Screen title={heading}>
         <ScrollText render={(style) => renderOrderDiagram(question, isAnswered, { ...style, height: 1 })} />
         {isAnswered && <Lines lines={[formatShortOrderAnswer(question, symbols)]} />}
       </Screen>
     )
-  const legend = ['Time runs down', `${symbols.bullet} event`, 'diagonals are messages']
+  const status = `score ${score}/${isAnswered ? seed : seed - 1}`
+  const legend = ['Time runs down', `${symbols.bullet} event`, 'arrows are messages']
   return (
-    <Screen title="Happens-before quiz" status={`${trace.plan.scenario}, seed ${trace.plan.seed}`}>
-      <Pane title={heading} height={5} isFocused>
-        <ScrollView key={`${order.seed} ${answer}`}>
-          {isAnswered ? (
-            <Text>{formatOrderAnswer(question, symbols)}</Text>
-          ) : (
-            <>
-              <Text>{paint('title', 'b')} Before: a causal path leads from A to B.</Text>
-              <Text>{paint('title', 'a')} After: a causal path leads from B to A.</Text>
-              <Text>{paint('title', 'n')} Neither: A and B are concurrent.</Text>
-            </>
-          )}
+    <Screen title={`Happens-before quiz: question ${seed}`} status={status}>
+      <Pane title={heading} height={8} isFocused>
+        <ScrollView key={`${seed} ${answer}`}>
+          <Lines lines={renderOrderChoices(question, answer, { paint, symbols })} />
+          <Paragraph>{isAnswered ? formatOrderAnswer(question, symbols) : `\n${orderAdvice}`}</Paragraph>
         </ScrollView>
       </Pane>
       {isScreenReader ? (

@@ -18,7 +18,7 @@ export type StudyTab = keyof StudyTexts
 export type StudyItem = StudyTexts[StudyTab][number]
 
 export function getTitle(item: StudyItem): string {
-  if ('question' in item) return item.question
+  if ('question' in item) return `${item.tasks[0]} ${item.question}`
   if ('slug' in item) return `${item.task.number} ${item.title}`
   if ('term' in item) return item.term
   return 'order' in item ? 'How the tasks build on each other' : item.title

@@ -33,18 +33,19 @@ export function StudyScreen({ state: { study, size, isScreenReader } }: { state:
   const { items, index } = getStudyList(study)
   const item = items[index]
   const isOpen = focus === 'reader'
-  // Questions are long, and their previews are short, so their list gets the full width.
-  const isQuiz = tab === 'interview' && !isOpen
+  // Questions are long, so their list gets the full width.
+  const isQuiz = tab === 'interview'
   const isSideBySide = size.columns >= 110 && !isQuiz && !isScreenReader
   return (
     <Screen title="Study" status={task === undefined ? 'all tasks' : `task ${task} only`}>
       <Tabs names={studyTabs.map((name) => labels[name].list)} selected={labels[tab].list} />
       <Box flexGrow={1} flexDirection={isSideBySide ? 'row' : 'column'}>
-        {(isSideBySide || !isOpen) && (
+        {(isSideBySide || !isOpen || (size.rows >= 36 && !isScreenReader)) && (
           <Pane
             title={labels[tab].list}
             isFocused={!isOpen}
-            {...(isSideBySide && item && { width: isOpen ? '34%' : '50%' })}
+            {...(isSideBySide && item && { width: '45%' })}
+            {...(!isSideBySide && isOpen && { height: 9 })}
           >
             {(focus === 'search' || query !== '') && (
               <SearchField query={query} isFocused={focus === 'search'} />
@@ -52,14 +53,16 @@ export function StudyScreen({ state: { study, size, isScreenReader } }: { state:
             {!item && (
               <Text>No matches. Press {query ? 'esc to clear the search' : 't to include all tasks'}.</Text>
             )}
-            {!isScreenReader && <SelectList items={items.map(getTitle)} selected={index} />}
+            {!isScreenReader && (
+              <SelectList items={items.map((other) => ` ${getTitle(other)}`)} selected={index} />
+            )}
           </Pane>
         )}
         {item && (isOpen || isScreenReader || size.rows >= 20) && (
           <Pane
             title={`${labels[tab].item} ${index + 1} of ${items.length}`}
             isFocused={isOpen}
-            {...(isQuiz && { height: 8 })}
+            {...(isQuiz && !isOpen && { height: 8 })}
           >
             <Reader item={item} isOpen={isOpen} />
           </Pane>

@@ -6,10 +6,10 @@ import { type Theme, useTheme } from '../hooks/use-theme.ts'
 type CheckListProps = { checks: CheckDescription[]; report?: Report | undefined }
 
 /** Each check with its last result. */
-export function CheckList({ checks, report }: CheckListProps) {
+function CheckRows({ checks, report }: CheckListProps) {
   const theme = useTheme()
   return (
-    <Box flexDirection="column">
+    <Box flexDirection="column" flexGrow={1}>
       {checks.map(({ name, gold }) => {
         const status = report?.checks.find((check) => check.name === name)?.status
         const description = [name, gold && 'optional', status].filter(Boolean).join(', ')
@@ -26,14 +26,26 @@ export function CheckList({ checks, report }: CheckListProps) {
   )
 }
 
+export function CheckList({ checks, report }: CheckListProps) {
+  const { paint } = useTheme()
+  const optional = checks.filter(({ gold }) => gold)
+  return (
+    <Box flexDirection="column">
+      <CheckRows checks={checks.filter(({ gold }) => !gold)} report={report} />
+      {optional.length > 0 && <Text>{paint('strong', '\nOptional, for stars')}</Text>}
+      <CheckRows checks={optional} report={report} />
+    </Box>
+  )
+}
+
 /** Two columns, which stack if they don't fit side by side. */
 export function CheckColumns({ checks, report }: CheckListProps) {
-  if (useIsScreenReaderEnabled()) return <CheckList checks={checks} report={report} />
+  if (useIsScreenReaderEnabled()) return <CheckRows checks={checks} report={report} />
   const half = Math.ceil(checks.length / 2)
   return (
-    <Box flexWrap="wrap" columnGap={2}>
-      <CheckList checks={checks.slice(0, half)} report={report} />
-      <CheckList checks={checks.slice(half)} report={report} />
+    <Box flexWrap="wrap" columnGap={1} marginRight={-1}>
+      <CheckRows checks={checks.slice(0, half)} report={report} />
+      <CheckRows checks={checks.slice(half)} report={report} />
     </Box>
   )
 }

@@ -11,7 +11,7 @@ export const grade = bind('g', 'grade', 'Grade your program', {
 
 export const restart = bind('r', 'grade', 'Restart grading')
 
-export const hint = bind('h', 'hint', 'Open the hints (hints for failed checks come first)', {
+export const hint = bind('h', 'hint', 'Show hints, failed checks first', {
   label: 'hint',
   enabled: ({ task, run }) => {
     if (task === undefined || task.hints.length === 0) return 'This task has no hints.'
@@ -19,7 +19,7 @@ export const hint = bind('h', 'hint', 'Open the hints (hints for failed checks c
   },
 })
 
-export const edit = bind('e', 'edit', 'Edit your program in $EDITOR, then grade any changes', {
+export const edit = bind('e', 'edit', 'Open $EDITOR, then grade any changes', {
   label: ({ run }) => {
     const line = getReport(run)?.line
     return line === undefined ? 'edit' : `edit line ${line}`
@@ -27,10 +27,10 @@ export const edit = bind('e', 'edit', 'Edit your program in $EDITOR, then grade 
   enabled: ({ editorError }) => editorError ?? true,
 })
 
-export const watch = bind('w', 'watch', 'Toggle watch mode, which grades on every save', { label: 'watch' })
+export const watch = bind('w', 'watch', 'Toggle grading on every save', { label: 'watch' })
 
 const details = bind('tab', 'details', 'Switch between the overview and the full specification', {
-  label: ({ task }) => (task?.isDetailed ? 'overview' : 'details'),
+  label: ({ task }) => (task?.isDetailed ? 'overview' : 'full spec'),
 })
 
 const result = bind('enter', 'show-run', 'Show the last result', {

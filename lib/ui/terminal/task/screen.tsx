@@ -1,13 +1,11 @@
 import { Box, Spacer, Text } from 'ink'
 import type { Report } from '../../../grading/grade/report.ts'
-import { unicodeSymbols } from '../../text/symbols.ts'
 import { formatPath, pluralize, sanitize, truncateStart } from '../../text/text.ts'
 import { Markdown, ScrollMarkdown } from '../components/markdown.tsx'
 import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import { useWindowSize } from '../hooks/use-window-size.ts'
 import { getReport } from '../run/state.ts'
 import type { AppState } from '../state.ts'
 import { CheckColumns, CheckList, summarizeChecks } from './checks.tsx'
@@ -21,52 +19,37 @@ export function TaskScreen({ state }: { state: AppState }) {
   if (!task) return null
   const isWide = size.columns >= 120 && size.rows >= 30 && !state.isScreenReader
   const file = sanitize(formatPath(task.file, state.baseFolder))
-  const fileLabel = `Edit ${truncateStart(file, Math.min(size.columns, 80) - 11, symbols.ellipsis)}`
+  const fileLabel = `Edit ${truncateStart(file, Math.min(size.columns, 76) - 11, symbols.ellipsis)}`
   const { attempts } = task.progress
   const tags = [
     size.columns >= 80 && !task.watching && task.task.level,
     size.columns >= 100 && attempts > 0 && pluralize(attempts, 'attempt'),
     task.watching && paint('accent', 'watching'),
   ]
-  const title = `${task.task.number} ${task.task.title}`
   const status = tags.filter(Boolean).join(symbols.separator)
   const layout = { task, report: getReport(state.run), fileLabel }
-  if (!isWide && !task.isDetailed)
-    return <CompactLayout {...layout} title={status ? title + symbols.separator + status : title} />
+  const Layout = isWide ? WideLayout : CompactLayout
   return (
-    <Screen title={title} status={status}>
-      {task.isDetailed ? <DetailsPane task={task} /> : <WideLayout {...layout} />}
+    <Screen title={`${task.task.number} ${task.task.title}`} status={status}>
+      {task.isDetailed ? <DetailsPane task={task} /> : <Layout {...layout} />}
     </Screen>
   )
 }
 
-/** Overviews need up to 78×20 cells. To fit an 80×24 window, the title and the file name go in the borders. */
-function CompactLayout({ task, report, fileLabel, title }: LayoutProps & { title: string }) {
+/** The longest overviews fit an 80×24 window only without a border. */
+function CompactLayout({ task, report, fileLabel }: LayoutProps) {
   const theme = useTheme()
-  const { paint, symbols } = theme
-  const { columns } = useWindowSize()
+  const legend = task.text.checks.some(({ gold }) => gold) ? ` (${theme.symbols.noStar} is optional)` : ''
   return (
-    <Pane title={title} paddingX={columns < 82 ? 0 : 1} isFocused>
-      <ScrollView>
+    <ScrollView>
+      <Box flexDirection="column" flexGrow={1} justifyContent="center" paddingX={1}>
         <Markdown text={task.text.overview} />
-        <Box columnGap={1}>
-          <Text>{paint('title', 'Checks') + symbols.separator + summarizeChecks(report, theme)}</Text>
-          <Box
-            flexGrow={1}
-            borderStyle={symbols === unicodeSymbols ? 'single' : 'classic'}
-            borderBottom={false}
-            borderLeft={false}
-            borderRight={false}
-            borderDimColor
-          />
-          <StarLegend task={task} />
-        </Box>
-        <CheckColumns checks={task.text.checks} report={report} />
-      </ScrollView>
-      <Box marginBottom={-1} flexShrink={0} alignSelf="flex-end">
-        <Text> {fileLabel} </Text>
       </Box>
-    </Pane>
+      <Pane title={`Checks${legend}${theme.symbols.separator}${summarizeChecks(report, theme)}`} fitsContent>
+        <CheckColumns checks={task.text.checks} report={report} />
+        <BorderLabel text={fileLabel} />
+      </Pane>
+    </ScrollView>
   )
 }
 
@@ -75,15 +58,13 @@ function WideLayout({ task, report, fileLabel }: LayoutProps) {
   return (
     <>
       <Box flexShrink={0}>
-        <Pane title={fileLabel} width={82}>
+        <Pane title="Overview">
           <Markdown text={task.text.overview} />
-        </Pane>
-        <Pane title={`Checks${theme.symbols.separator}${summarizeChecks(report, theme)}`}>
-          <CheckList checks={task.text.checks} report={report} />
           <Spacer />
-          <Box alignSelf="flex-end">
-            <StarLegend task={task} />
-          </Box>
+          <BorderLabel text={fileLabel} />
+        </Pane>
+        <Pane title={`Checks${theme.symbols.separator}${summarizeChecks(report, theme)}`} fitsContent>
+          <CheckList checks={task.text.checks} report={report} />
         </Pane>
       </Box>
       <DetailsPane task={task} />
@@ -91,10 +72,12 @@ function WideLayout({ task, report, fileLabel }: LayoutProps) {
   )
 }
 
-function StarLegend({ task }: { task: TaskState }) {
-  const { paint, symbols } = useTheme()
-  if (!task.text.checks.some(({ gold }) => gold)) return null
-  return <Text aria-hidden>{paint('gold', symbols.noStar)} optional</Text>
+function BorderLabel({ text }: { text: string }) {
+  return (
+    <Box marginBottom={-1} flexShrink={0} alignSelf="flex-end">
+      <Text wrap="truncate-middle"> {text} </Text>
+    </Box>
+  )
 }
 
 function DetailsPane({ task }: { task: TaskState }) {

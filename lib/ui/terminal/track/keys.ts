@@ -15,12 +15,7 @@ export const trackKeys: Keymap = {
     bind('/', 'track-search', 'Search the tasks', { label: 'search' }),
     bind('f', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
     bind('l', 'lww', 'See how last-writer-wins loses a write', { label: 'lost write' }),
-    bind(
-      's',
-      'study',
-      'Open the study material: interview questions, mistakes, concepts, reading, prerequisites',
-      { label: 'study' },
-    ),
+    bind('s', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
     orderQuiz,
     bind('esc', 'track-search-end', 'Clear the search', {
       label: 'clear',

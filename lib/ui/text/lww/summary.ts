@@ -8,21 +8,40 @@ import { renderTable } from '../simple-table.ts'
 import { formatVersion, strategyNames } from './format.ts'
 
 /** Explains which writes each strategy lost and how the conflict was resolved. */
-export function renderRaceSummary({ outcomes, config }: LwwDemo, { width, paint }: RenderOptions): string[] {
-  const paragraph = (text: string) => wrapSimple(text, width)
-  const strong = (text: string) => paragraph(text).map((line) => paint('strong', line))
-  const { lww, vv } = outcomes
+export function renderRaceSummary(demo: LwwDemo, style: RenderOptions): string[] {
+  const strong = (text: string) => wrapSimple(text, style.width).map((line) => style.paint('strong', line))
   return [
-    ...strong(summarizeLww(lww)),
-    ...findLostWrites(lww).flatMap((write, index) => [
-      ...(index === 0 ? [] : ['']),
-      ...paragraph(explainLoss(write, lww, config.skewMs)),
-    ]),
-    ...(findLostWrites(lww).length === 0 ? [] : ['', ...paragraph(formatTakeaway(config.skewMs))]),
+    ...strong(summarizeLww(demo.outcomes.lww)),
+    ...explainStrategy(demo, 'lww', style),
     '',
-    ...strong(summarizeVectors(vv)),
-    ...paragraph(explainSiblings(vv)),
+    ...strong(summarizeVectors(demo.outcomes.vv)),
+    ...explainStrategy(demo, 'vv', style),
   ]
+}
+
+export function explainStrategy(
+  { outcomes: { lww, vv }, config }: LwwDemo,
+  mode: ConflictMode,
+  { width }: RenderOptions,
+): string[] {
+  if (mode === 'vv') return wrapSimple(explainSiblings(vv), width)
+  const losses = findLostWrites(lww).map((write) => explainLoss(write, lww, config.skewMs))
+  if (losses.length === 0) return []
+  return [...losses, formatTakeaway(config.skewMs)]
+    .flatMap((text) => ['', ...wrapSimple(text, width)])
+    .slice(1)
+}
+
+export function renderRaceVerdicts(
+  { outcomes: { lww, vv } }: LwwDemo,
+  { width, paint, symbols }: RenderOptions,
+): string[] {
+  const renderVerdict = (outcome: RaceOutcome, text: string) => {
+    const isSafe = findLostWrites(outcome).length === 0
+    const lines = wrapSimple(`${isSafe ? symbols.passed : symbols.failed} ${text}`, width)
+    return lines.map((line) => paint('strong', paint(isSafe ? 'good' : 'bad', line)))
+  }
+  return [...renderVerdict(lww, summarizeLww(lww)), ...renderVerdict(vv, summarizeVectors(vv))]
 }
 
 export function renderWriteOutcomeTable(demo: LwwDemo, { width, paint }: RenderOptions): string[] {
@@ -96,7 +115,7 @@ function explainLoss(
   const comparison = explainTimestamps({ name, node, receivedAt, localTime }, winner, skewMs)
   const ancestors = findAncestors(name, writes)
   const ancestorNote =
-    ancestors.length === 0 ? '' : ` That also lost ${formatFullList(ancestors)}, which it built on.`
+    ancestors.length === 0 ? '' : ` ${name} had already replaced ${formatFullList(ancestors)}.`
   return `${ackNote} ${mergeNote} ${comparison}${ancestorNote} No later write took ${name} into account, and the loss was silent.`
 }
 
@@ -160,5 +179,4 @@ const formatTakeaway = (skewMs: number) =>
     : 'The ack was valid: one replica had the write. The rule itself discards one of two concurrent writes; clock skew only changes which.'
 const costNote =
   'The cost: each version stores a counter per writing client, all siblings are kept, and only the application can merge them.'
-const replacedNote =
-  'Replaced: deliberately overwritten by a client that had read it. Under either rule, no loss occurs.'
+const replacedNote = 'Replaced: deliberately overwritten by a client that had read it.'

@@ -30,7 +30,8 @@ export function renderRaceTimeline(
     const cells = events.slice(first, first + columns).map((step, column) => {
       const { text, tone, fill = ' ' } = getCell(step)
       const padding = fill.repeat(Math.max(0, columnWidth - text.length))
-      if (first + column > position) return paint('quiet', text + padding)
+      // The first step previews the whole race, so nothing is dimmed.
+      if (position >= 0 && first + column > position) return paint('quiet', text + padding)
       return (tone ? paint(tone, text) : text) + padding
     })
     return label.padEnd(labelWidth) + cells.join('')
@@ -41,7 +42,8 @@ export function renderRaceTimeline(
     renderRow(`${node} clock`, (step) => {
       const skewMs = node === fastClockNode(demo.config) ? demo.config.skewMs : 0
       const text = ((step.at + skewMs) / 1000).toFixed(3).slice(0, columnWidth - 1)
-      return { text, tone: getWrite(step)?.node === node ? 'strong' : 'quiet' }
+      if (getWrite(step)?.node === node) return { text, tone: 'strong' }
+      return { text: step === current || step === events[0] ? text : '' }
     })
 
   const partitioned = events.filter(({ at }) => at >= raceTimeline.partitionAt && at < raceTimeline.healAt)

@@ -1,8 +1,30 @@
 import { formatDuration } from '../../../grading/checks/format.ts'
-import { getCausalOrder, type OrderQuestion } from '../../../simulator/trace/causality.ts'
+import { type CausalOrder, getCausalOrder, type OrderQuestion } from '../../../simulator/trace/causality.ts'
+import type { RenderOptions } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
 
 export const orderPrompt = 'A before B, after it, or neither?'
+export const orderAdvice =
+  "A and B are events from your last run. A causal path goes down a node's line or along a message. An earlier time alone proves nothing."
+
+/** The numbered choices. Once answered, marks the correct choice and the learner's. */
+export function renderOrderChoices(
+  question: OrderQuestion,
+  answer: CausalOrder | undefined,
+  { paint, symbols }: Omit<RenderOptions, 'width'>,
+): string[] {
+  const choices = {
+    before: `A ${symbols.arrows.right} B: a causal path leads from A to B`,
+    after: `B ${symbols.arrows.right} A: a causal path leads from B to A`,
+    neither: 'Concurrent: no path leads either way',
+  }
+  return Object.entries(choices).map(([order, text], index) => {
+    if (answer === undefined) return `${paint('title', `${index + 1}`)} ${text}`
+    const label = order === answer ? `${text} (your answer)` : text
+    if (order === getCausalOrder(question)) return paint('good', `${symbols.passed} ${label}`)
+    return order === answer ? paint('bad', `${symbols.failed} ${label}`) : paint('quiet', `  ${label}`)
+  })
+}
 
 /** Explains whether A happens before B, after B, or concurrently. */
 export function formatOrderAnswer(question: OrderQuestion, symbols: Symbols): string {

@@ -7,8 +7,8 @@ import { padEnd, padStart, sanitize, truncate } from '../text.ts'
 import { chooseColumnOrder, findMessageRows } from './columns.ts'
 
 const timeWidth = 10
-const [maxGap, minGap] = [10, 5]
-const textWidth = 34
+const [maxGap, minGap] = [22, 5]
+const textWidth = 42
 
 /** Draws a Lamport diagram with time running downward. Highlights the causal path once the quiz is answered. */
 export function renderOrderDiagram(
@@ -18,22 +18,27 @@ export function renderOrderDiagram(
 ): string[] {
   const names = chooseColumnOrder(excerpt)
   const gap = Math.max(minGap, Math.min(maxGap, Math.floor((width - timeWidth - textWidth) / names.length)))
-  const rowHeight = Math.max(1, Math.min(3, Math.floor((height - 1) / excerpt.length)))
+  const rowHeight = Math.max(1, Math.floor((height - 2) / Math.max(1, excerpt.length - 1)))
   const plotter = new Plotter(names.length * gap, (excerpt.length - 1) * rowHeight + 1, symbols)
   const positionOf = (index: number) => ({
     x: names.indexOf(excerpt[index]?.participant ?? '') * gap,
     y: index * rowHeight,
   })
+  const letters = { [a]: 'A', [b]: 'B' }
   const isOnPath = (index: number) => isAnswered && causalPath.includes(index)
   for (const x of names.keys())
     for (let y = 0; y <= (excerpt.length - 1) * rowHeight; y++)
       plotter.write({ x: x * gap, y }, symbols.axis.vertical, 'quiet')
   for (const { sendRow, deliverRow } of findMessageRows(excerpt)) {
     const isHighlighted = isOnPath(sendRow) && isOnPath(deliverRow)
-    plotter.drawLine(positionOf(sendRow), positionOf(deliverRow), 'used', isHighlighted ? 'fresh' : 'accent')
+    const tone = isHighlighted ? 'fresh' : 'accent'
+    const [from, to] = [positionOf(sendRow), positionOf(deliverRow)]
+    const tip = { x: to.x - Math.sign(to.x - from.x), y: to.y }
+    plotter.drawLine(from, tip, 'used', tone)
+    plotter.write(tip, symbols.network.arrowheads[to.x > from.x ? 'right' : 'left'], tone)
   }
   for (const index of excerpt.keys()) {
-    const letter = index === a ? 'A' : index === b ? 'B' : undefined
+    const letter = letters[index]
     const tone = letter === undefined ? (isOnPath(index) ? 'fresh' : undefined) : 'selected'
     plotter.write(positionOf(index), letter ?? symbols.bullet, tone)
   }
@@ -43,7 +48,11 @@ export function renderOrderDiagram(
     const step = y % rowHeight === 0 ? excerpt[y / rowHeight] : undefined
     if (step === undefined) return ' '.repeat(timeWidth) + line
     const time = paint('quiet', `${padStart(formatExactTime(step.event.at), timeWidth - 2)}  `)
-    return `${time}${padEnd(line, names.length * gap)}${describeStep(step)}`
+    const letter = letters[y / rowHeight]
+    const caption = letter
+      ? `${paint('selected', letter)} ${paint('strong', describeStep(step))}`
+      : `  ${describeStep(step)}`
+    return time + padEnd(line, (names.length - 1) * gap + minGap) + caption
   })
   return [paint('strong', heading.trimEnd()), ...lines].map((line) => truncate(line, width, symbols.ellipsis))
 }
@@ -52,11 +61,13 @@ export function renderOrderDiagram(
 export function describeOrderDiagram({ excerpt, a, b }: OrderQuestion): string[] {
   return excerpt.map((step, index) => {
     const letter = index === a ? 'A: ' : index === b ? 'B: ' : ''
-    return `${letter}${step.participant} at ${formatExactTime(step.event.at)}, ${describeStep(step)}.`
+    return `${letter}At ${formatExactTime(step.event.at)}, ${describeStep(step)}.`
   })
 }
 
-function describeStep({ event, body }: MessageStep): string {
+function describeStep({ participant, event, body }: MessageStep): string {
   const summary = sanitize(summarizeBody(body)).replaceAll('\n', ' ')
-  return event.kind === 'send' ? `to ${event.dest}: ${summary}` : `from ${event.src}: ${summary}`
+  return event.kind === 'send'
+    ? `${participant} sends to ${event.dest}: ${summary}`
+    : `${participant} receives from ${event.src}: ${summary}`
 }

@@ -11,7 +11,10 @@ export function renderEntryHeader(
   { width, paint, symbols }: StudyRenderOptions,
 ): string[] {
   const subtitle = wrap(tags.filter((part) => part !== '').join(symbols.separator), width)
-  return [...wrap(paint('title', title), width), ...subtitle.map((line) => paint('quiet', line))]
+  return [
+    ...wrap(title, width).map((line) => paint('title', line)),
+    ...subtitle.map((line) => paint('quiet', line)),
+  ]
 }
 
 /** "Tasks 2.1, 2.2" */

@@ -34,7 +34,7 @@ describe('explore screen', () => {
     const { text } = await startExploring(async () => ({
       exploration: { finished, model, end: { kind: 'timeout', size } },
     }))
-    expect(text()).toMatch(/passes at 1 size.*All 12 schedules.*Not proved/s)
+    expect(text()).toMatch(/passes at 1 size.*Time ran out.*Not proved/s)
   })
 
   it('opens a counterexample in the run screen', async () => {

@@ -17,7 +17,7 @@ describe('fanout screen', () => {
 
   it('recomputes the answer when an input changes', async () => {
     const { press } = await renderApp(fakeServices())
-    expect(await press('f', 'down', 'left')).toMatch(/K = 4 is.*Misses the target/s)
+    expect(await press('f', 'down', 'left')).toMatch(/K = 4 is.*Misses the 99% target/s)
   })
 
   it('resamples the simulated run', async () => {

@@ -19,7 +19,10 @@ it('records each new hint, but not reopening or browsing', async () => {
 
 it('starts with the failed check, and returns to the run screen', async () => {
   const { press, session } = await renderApp(fakeServices({ lastResult: () => ({ report: violatedReport }) }))
-  expect(await press('enter', 'enter', 'h')).toMatch(/Failed check.*✗.*Hint 3 of 3/s)
+  expect(await press('enter', 'enter', 'h')).toMatch(/Failed check.*✗.*Hint 1 of 3/s)
+  expect(session.state.hintLevel).toBe(3)
+  expect(await press('h')).toContain('Hint 2 of 3')
+  expect(await press('left')).toContain('Hint 1 of 3')
   await press('esc')
   expect(session.state).toMatchObject({ screen: 'run', hintLevel: undefined })
 })

@@ -25,7 +25,7 @@ describe('lost write screen', () => {
 
   it('loses the other write with less skew', async () => {
     const { press } = await renderApp(fakeServices())
-    expect(await press('l', 'end')).toMatch(/a2 +c1 at n1.*LOST/)
+    expect(await press('l', 'end')).toMatch(/one was lost: a2.*a2 +c1 at n1[^\n]*LOST/s)
     expect(await press('-', '-', '-')).toMatch(/b2 +c2 at n2.*LOST/)
   })
 

@@ -12,7 +12,16 @@ it.each([
   for (let round = 0; round < 4; round++) {
     const { order } = session.state
     const isConcurrent = order && getCausalOrder(order.question) === 'neither'
-    expect(await press('n')).toContain(isConcurrent ? '✓ Correct' : '✗ Incorrect')
+    expect(await press('3')).toContain(isConcurrent ? '✓ Correct' : '✗ Incorrect')
     expect(await press('enter')).toContain('or neither?')
   }
+})
+
+it('keeps score and echoes the answer', async () => {
+  const { press, session } = await renderApp(fakeServices())
+  await press('o')
+  const { order } = session.state
+  const key = { before: '1', after: '2', neither: '3' }[order ? getCausalOrder(order.question) : 'neither']
+  expect(await press(key)).toMatch(/✓ .*your answer/)
+  expect(await press('enter')).toMatch(/question 2 +score 1\/1/)
 })

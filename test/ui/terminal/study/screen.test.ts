@@ -21,7 +21,7 @@ it('previews every section, and remembers its selection', async () => {
     'Forward to every neighbor.',
     'The tables.',
     'Physical clocks drift.',
-    '▸Why gossip?',
+    'Question 2 of 3',
   ])
     expect(await press('tab')).toContain(text)
   expect(await press('shift-tab', 'end')).toContain('1.1 basic-broadcast')
@@ -38,7 +38,7 @@ it('searches titles and keywords', async () => {
   const { press, session } = await renderApp(fakeServices())
   await press('s', '/')
   session.paste('FLOODING both')
-  expect(await press()).toMatch(/▸Why both.*Question 1 of 1/s)
+  expect(await press()).toMatch(/▸ \S+ Why both.*Question 1 of 1/s)
   expect(await press('q', 'enter')).toContain('Nothing is selected.')
   expect(await press('backspace', 'enter', 'esc', 'esc')).toContain('Question 3 of 3')
 })

@@ -1,0 +1,33 @@
+import { type HelpRow, listStatusGlyphs } from '../../text/help-legend.ts'
+import type { Theme } from '../hooks/use-theme.ts'
+import { getScreenKeymap } from '../keys/current-keymap.ts'
+import { formatKeys, getDisabledReason, type Intent, type KeyBinding } from '../keys/keymap.ts'
+import type { AppState } from '../state.ts'
+
+/** Intents that aren't listed here go under "Actions". */
+const intentsBySection: Record<string, Intent['kind'][]> = {
+  Playback: ['play', 'step', 'clock', 'speed', 'go-to-step', 'go-to-violation', 'lww-play', 'lww-step'],
+  Views: ['cycle-tab', 'show-tab', 'run-overlay', 'table-mode', 'all-messages', 'show-rerun', 'details'],
+  Navigation: ['scroll', 'track-select', 'study-select', 'node', 'value', 'cycle-run', 'cycle-failure'],
+  Learn: ['read-about', 'study', 'order', 'fanout', 'lww'],
+  General: ['back', 'help', 'quit'],
+}
+
+function getSection({ intent, keys: [key = ''] }: KeyBinding): string {
+  const { kind } = typeof intent === 'function' ? intent(key) : intent
+  return Object.entries(intentsBySection).find(([, kinds]) => kinds.includes(kind))?.[0] ?? 'Actions'
+}
+
+export function listHelpSections(state: AppState, theme: Theme): { title: string; rows: HelpRow[] }[] {
+  const { paint, symbols } = theme
+  const rows = getScreenKeymap(state).bindings.map((binding) => {
+    const label = formatKeys(binding.keys, symbols).replace(/^1 [\d ]+ /, '1-')
+    const reason = getDisabledReason(binding, state)
+    if (reason) return { section: 'Unavailable', label, text: paint('quiet', `${binding.help}. ${reason}`) }
+    return { section: getSection(binding), label: paint('title', label), text: binding.help }
+  })
+  const sections = ['Actions', ...Object.keys(intentsBySection), 'Unavailable']
+    .map((title) => ({ title, rows: rows.filter(({ section }) => section === title) }))
+    .filter((section) => section.rows.length > 0)
+  return state.isScreenReader ? sections : [...sections, { title: 'Symbols', rows: listStatusGlyphs(theme) }]
+}
