@@ -34,11 +34,7 @@ export function HintsScreen({ state }: { state: AppState }) {
       ? ` ${index + 1} ${title ?? other.text.replace(/[`*]/g, '').replaceAll('\n', ' ')}`
       : paint('quiet', ` ${index + 1} ${title ?? 'Not shown yet'}`)
   })
-  const earlier = hints
-    .slice(0, isLarge ? position : 0)
-    .flatMap(({ level, text }, index) =>
-      task.progress.hints.includes(level) ? `## Hint ${index + 1}\n\n${text}` : [],
-    )
+  const earlier = hints.slice(0, isLarge ? position : 0).map(({ text }, i) => `## Hint ${i + 1}\n\n${text}`)
   const text = [hint.text, ...earlier.toReversed()].join('\n\n')
   return (
     <Screen title={`${task.task.number} ${task.task.title}`}>

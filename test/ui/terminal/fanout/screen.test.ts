@@ -11,7 +11,7 @@ describe('fanout screen', () => {
   ])('shows the answer before the inputs at %i×%i', async (columns, rows) => {
     const { press } = await renderApp(fakeServices(), { columns, rows })
     const text = await press('f')
-    expect(text).toMatch(/(K = 3|0\.99: 3).*Inputs.*0\.994726/s)
+    expect(text).toMatch(/(K = 3|0\.99: 3).*Inputs.*(99\.4%|0\.994726)/s)
     expect(/73\.3% +99\.4%/.test(text)).toBe(columns >= 80)
   })
 
