@@ -201,7 +201,10 @@ export const optionSpecs: { [name in OptionName]: OptionSpec } = {
     probability: true,
   },
   task: { flags: '--task <task>', help: 'limit to one task' },
-  tasks: { flags: '--task <task...>', help: 'tasks to grade (default: inferred from file names)' },
+  tasks: {
+    flags: '--task <task...>',
+    help: 'tasks to grade; must come after the folder (default: inferred from file names)',
+  },
   timeLimit: {
     flags: '--time-limit <s>',
     help: 'how long clients send requests',

@@ -4,7 +4,7 @@
  *
  * mathjs has no Lambert W or general root finder. The curve is convex, so Newton's method from 0 never overshoots.
  */
-export function computeCounterResidue(k: number): number {
+export function computeRumorResidue(k: number): number {
   let s = 0
   for (let step = 0; step < 100; step++) {
     const value = Math.exp(-(k + 1) * (1 - s))

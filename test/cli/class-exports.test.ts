@@ -103,3 +103,14 @@ it("treats a missing Go toolchain as the teacher's error, and grades the other l
   expect(code).toBe(2)
   expect(readCsv(cwd, 'out/grades.csv')).toMatchObject([{ verdict: 'broke' }, { verdict: 'passed' }])
 })
+
+it("doesn't report a program as missing just because its task is unclear", async () => {
+  const cwd = createTempDir({ 'in/ada/0.1.TS': passing, 'in/bob/main.ts': passing })
+  await runWorkbench(['class', 'in', '--task', '0.1', '1.1', '--report', 'out'], { cwd })
+  expect(readCsv(cwd, 'out/grades.csv').map((row) => row.verdict)).toEqual([
+    'passed',
+    'missing',
+    'refused',
+    'refused',
+  ])
+})

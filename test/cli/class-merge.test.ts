@@ -75,3 +75,10 @@ it.each(['out/index.html', 'out/grades.csv', 'out/ada.html', 'in/grace/0.1.ts'])
     expect(readTree(cwd)).toEqual(before)
   },
 )
+
+it('regrades a record that was edited', async () => {
+  const cwd = createTempDir({ 'in/ada.ts': failing })
+  await gradeEcho(cwd)
+  edit('out/graded/ada_0.1.json', (text) => text.replaceAll('violated', 'passed'))(cwd)
+  expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'violated' })
+})

@@ -4,7 +4,7 @@ import { computeExpectedRounds } from '../../lib/theory/expected-rounds.ts'
 import { computeExactFraction } from '../../lib/theory/fraction.ts'
 import { fillHypergeometricPmf } from '../../lib/theory/hypergeometric.ts'
 import { computeReachWithSampling } from '../../lib/theory/peer-sampling.ts'
-import { computeCounterResidue } from '../../lib/theory/residue.ts'
+import { computeRumorResidue } from '../../lib/theory/residue.ts'
 import { computeIndependentMiss, computeTextbookEstimates } from '../../lib/theory/textbook.ts'
 
 const noFaults = { crashed: 0, loss: 0 }
@@ -100,10 +100,10 @@ describe('computeReachWithSampling', () => {
   })
 })
 
-describe('computeCounterResidue', () => {
+describe('computeRumorResidue', () => {
   it.each([0.2032, 0.0595, 0.0198, 0.007, 0.0025])('finds the known root %f', (residue) => {
     const k = [0.2032, 0.0595, 0.0198, 0.007, 0.0025].indexOf(residue) + 1
-    const s = computeCounterResidue(k)
+    const s = computeRumorResidue(k)
     expect(s).toBeCloseTo(residue, 4)
     expect(Math.exp(-(k + 1) * (1 - s))).toBeCloseTo(s, 14)
   })

@@ -32,6 +32,11 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
   const openReport = (name: string) => new ReportFolder(resolveSymlinks(resolve(cwd, name)))
   const report = openReport(options.report ?? 'class-report')
   const [first = '', ...rest] = args
+  if (first === 'merge' && (options.tasks ?? options.map ?? options.shard ?? options.seed) !== undefined)
+    throw new UserError(
+      'merge-options',
+      '`class merge` takes only --report. Use the other options when you grade the shards.',
+    )
   if (first === 'merge') return publish(report, mergeShards(rest.map(openReport), report), context)
   if (rest.length > 0)
     throw new UserError('one-folder', 'Specify one folder, with a subfolder or file for each learner.')

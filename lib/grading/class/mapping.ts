@@ -19,7 +19,7 @@ export function readMapping(file: string, requireTask: (name: string) => Task): 
   const text = withDiskErrors(file, () => readFileSync(file, 'utf8'))
   const { data } = papaparse.parse<string[]>(text, { skipEmptyLines: 'greedy' })
   const rows = data.map((row) => row.map((cell) => formatFileName(Buffer.from(cell.trim()))))
-  const hasHeader = rows[0]?.join() === 'learner,task,file'
+  const hasHeader = rows[0]?.join().toLowerCase() === 'learner,task,file'
   return rows.slice(hasHeader ? 1 : 0).map((row) => {
     const [learner, task, program] = row
     if (learner && task && program && row.length === 3)
@@ -51,7 +51,7 @@ export function applyMapping(roster: Roster, rows: MappingRow[], folder: string,
     if (found && root) inventory.files.push({ ...found, root })
     else if (found || !isWithin(folder, location))
       inventory.addCopies([{ path, name: basename(location), location: Buffer.from(location) }])
-    else inventory.skipped.push({ path, reason: 'unreadable' })
+    else inventory.skipped.push({ path, reason: 'not-found' })
     learner.skipped.unshift(...inventory.skipped)
     learner.mapped ??= new Map()
     learner.mapped.set(task, [...(learner.mapped.get(task) ?? []), ...inventory.files])

@@ -34,10 +34,21 @@ export class ReportFolder {
   }
 
   /**
-   * Marks the folder as unfinished, and deletes our results for learners and tasks that `manifest` no longer lists.
+   * Marks the folder as unfinished, and deletes results that were edited or that `manifest` no longer lists.
    * Throws a UserError, before changing anything, if the run would overwrite a file that we didn't write.
    */
   begin(manifest: ClassManifest): void {
+    const loaded = this.load(manifestFile, manifestSchema)
+    const { shard, checksums = {} } = loaded.kind === 'valid' ? loaded.data : manifest
+    if (manifest.shard.of > 1 && shard.of === 1)
+      throw new UserError(
+        'whole-report',
+        `${this.path} has the whole class's report. Give the shard its own --report folder.`,
+      )
+    const isModified = (name: string) => {
+      const record = name in checksums && this.load(name, recordSchema)
+      return record && record.kind === 'valid' && record.checksum !== checksums[name]
+    }
     const owned = this.listOwnedFiles()
     const needed = new Set([manifestFile, ...listOutputs(listRecordKeys(manifest))])
     withDiskErrors(this.path, () => {
@@ -50,7 +61,8 @@ export class ReportFolder {
         )
       }
       ensureFolder(join(this.path, recordsFolder))
-      for (const name of owned) if (!needed.has(name)) rmSync(join(this.path, name), { force: true })
+      for (const name of owned)
+        if (!needed.has(name) || isModified(name)) rmSync(join(this.path, name), { force: true })
     })
     this.write(manifestFile, JSON.stringify({ ...manifest, checksums: undefined }))
   }

@@ -1,5 +1,6 @@
 /** Why a file wasn't graded, ordered from most to least likely to need the teacher's attention. */
 export const skipReasons = [
+  'not-found',
   'unreadable',
   'too-large',
   'bad-archive',
@@ -20,5 +21,5 @@ export type SkippedFile = { path: string; reason: SkipReason; learner?: string |
 
 /** Whether the skipped file may contain work that we couldn't read, so that "not submitted" would be wrong. */
 export function mayHideProgram({ reason }: SkippedFile): boolean {
-  return ['unreadable', 'too-large', 'bad-archive', 'symlink', 'special-file'].includes(reason)
+  return ['not-found', 'unreadable', 'too-large', 'bad-archive', 'symlink', 'special-file'].includes(reason)
 }

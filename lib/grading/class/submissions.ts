@@ -34,7 +34,9 @@ export function selectSubmissions(learner: RosterEntry, tasks: Task[], track: Tr
     byFolder: matchTask(posix.dirname(file.name), track),
   }))
   const unnamed = programs.filter(({ byName }) => byName === undefined)
-  return tasks.map((task) => {
+  const unassigned =
+    !learner.mapped && programs.every(({ byName, byFolder }) => !byName && !byFolder) && programs[0]
+  return tasks.map((task): ClassSubmission => {
     const candidates =
       learner.mapped?.get(task) ??
       [
@@ -43,6 +45,10 @@ export function selectSubmissions(learner: RosterEntry, tasks: Task[], track: Tr
         // When only one task is graded, the file can have any name.
         unnamed.filter(({ byFolder }) => byFolder === undefined && tasks.length === 1),
       ].find((files) => files.length > 0)
+    if (!candidates && unassigned) {
+      const why = `${unassigned.path} isn't named after a task. Grade a single task with --task, or use --map.`
+      return { learner, task, kind: 'refused', why }
+    }
     return { learner, task, ...select(candidates ?? [], learner) }
   })
 }
@@ -59,7 +65,7 @@ export function listSkipCandidates(learner: RosterEntry): SkippedFile[] {
   ].map((file) => ({ ...file, learner: learner.name }))
 }
 
-function select(candidates: SubmittedFile[], { skipped }: RosterEntry): Selection {
+function select(candidates: SubmittedFile[], { skipped, files }: RosterEntry): Selection {
   const [program, ...otherMatches] = preferences.reduce((files, isPreferred) => {
     const preferred = files.length > 1 ? files.filter(isPreferred) : files
     return preferred.length > 0 ? preferred : files
@@ -67,12 +73,18 @@ function select(candidates: SubmittedFile[], { skipped }: RosterEntry): Selectio
   if (program === undefined) {
     const problem = skipped.find(mayHideProgram)
     return problem === undefined
-      ? { kind: 'missing', why: 'Not submitted.' }
+      ? {
+          kind: 'missing',
+          why: files.length === 0 ? 'Not submitted.' : 'Not submitted: no file is a program for this task.',
+        }
       : { kind: 'refused', why: `No program found, but ${problem.path} was skipped (${problem.reason}).` }
   }
   if (otherMatches.length === 0) return { kind: 'program', program }
   const paths = [program, ...otherMatches].slice(0, 3).map(({ path }) => path)
-  return { kind: 'refused', why: `Several files match. Choose one with --map: ${paths.join(', ')}` }
+  return {
+    kind: 'refused',
+    why: `${otherMatches.length + 1} files match, including ${paths.join(', ')}. Choose one with --map.`,
+  }
 }
 
 /** Tie-breakers between files that match the same task, in order. */

@@ -40,8 +40,10 @@ export function confineImports(entry: string, root: string, onRead: (file: strin
           const loader = dataLoaders.get(type)
           if (loader !== undefined) return { contents: bytes, loader }
           const contents = disableSourceMaps(bytes.toString())
-          if (await hasComputedImport(contents, name, build)) return computedImport
-          return { contents, loader: 'default' }
+          if (await hasComputedImport(contents, name.toLowerCase(), build)) return computedImport
+          // esbuild doesn't recognize uppercase extensions.
+          const language = /\.[cm]?([jt]s)$/.exec(name.toLowerCase())?.[1] as Loader | undefined
+          return { contents, loader: language ?? 'default' }
         } catch (error) {
           return { errors: [{ text: `can't load "${name}": ${(error as Error).message}` }] }
         }

@@ -57,7 +57,7 @@ function renderTaskTotals(
       .map((standing) => getStandingBadge(standing, symbols).label),
   )
   const counts = [...new Set(labels)].map(
-    (label) => `${labels.filter((other) => other === label).length} ${label}`,
+    (label) => `${label} (${labels.filter((other) => other === label).length})`,
   )
   return wrapIndented(`${padEnd(task, columnWidth)} `, `${title}: ${counts.join(', ')}`, width)
 }

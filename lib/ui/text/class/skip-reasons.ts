@@ -1,6 +1,7 @@
 import type { SkipReason } from '../../../grading/class/skipped.ts'
 
 export const skipReasonText: Record<SkipReason, string> = {
+  'not-found': 'named by --map, but not a regular file in the class folder',
   unreadable: "can't be read",
   'too-large': 'over the limit on file size, total size or number of files',
   'bad-archive': 'the zip is corrupt or encrypted, or has unsafe paths or too many entries',

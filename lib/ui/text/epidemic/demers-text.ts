@@ -1,7 +1,7 @@
 import { pluralize } from '../../../grading/checks/format.ts'
 import type { RumorMetric } from '../../../theory/epidemic/demers.ts'
 import type { ComparedTable, PaperComparison } from '../../../theory/epidemic/paper-comparison.ts'
-import { computeCounterResidue } from '../../../theory/residue.ts'
+import { computeRumorResidue } from '../../../theory/residue.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
@@ -46,7 +46,7 @@ export function renderDemersTables(reproduction: Reproduction, style: RenderOpti
       paint,
     ),
   ])
-  const cumulative = [1, 2, 3, 4, 5].map((k) => computeCounterResidue(k).toFixed(4)).join(', ')
+  const cumulative = [1, 2, 3, 4, 5].map((k) => computeRumorResidue(k).toFixed(4)).join(', ')
   return [
     ...wrapSimple(formatHeading(reproduction, percent), width),
     ...lines,

@@ -1,6 +1,6 @@
 import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import type { RumorConfig, RumorResult } from '../../../theory/epidemic/rumor.ts'
-import { computeCounterResidue } from '../../../theory/residue.ts'
+import { computeRumorResidue } from '../../../theory/residue.ts'
 import { renderRoundCurve } from '../curve.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapSimple } from '../simple-line.ts'
@@ -33,7 +33,7 @@ export function renderRumor(
     ...renderRoundCurve(informed, rumor.nodes, canvas),
     '',
     ...wrapSimple(verdict, width).map((line) => paint('title', line)),
-    ...(hasFormula(rumor) ? wrapSimple(formatTextbookNote(computeCounterResidue(rumor.k)), width) : []),
+    ...(hasFormula(rumor) ? wrapSimple(formatTextbookNote(computeRumorResidue(rumor.k)), width) : []),
   ]
 }
 
