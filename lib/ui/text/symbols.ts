@@ -41,6 +41,8 @@ type NetworkSymbols = {
   forgot: string
   down: string
   paused: string
+  /** A member that a failure detector suspects. */
+  suspect: string
   /** Edge strokes, as [horizontal, vertical]. */
   idle: readonly [string, string]
   used: readonly [string, string]
@@ -77,22 +79,23 @@ export const unicodeSymbols: Symbols = {
   arrows: { up: '↑', down: '↓', left: '←', right: '→' },
   network: {
     origin: '◆',
-    fresh: '◉',
+    fresh: '+',
     present: '●',
     pending: '○',
-    never: '⊘',
+    never: '!',
     forgot: '◌',
     down: '✖',
     paused: '‖',
+    suspect: '?',
     idle: ['─', '│'],
     used: ['━', '┃'],
     missing: ['╌', '┆'],
     unsent: '∅',
     lost: '×',
-    partition: '╳',
+    partition: '░',
     stray: '≠',
     detour: ['╰', '╯'],
-    arrowheads: { up: '▴', down: '▾', left: '◂', right: '▸' },
+    arrowheads: { up: '▴', down: '▾', left: '«', right: '»' },
     brailleBase: '\u2800',
   },
   play: '▶',
@@ -127,6 +130,7 @@ export const asciiSymbols: Symbols = {
     forgot: '?',
     down: 'x',
     paused: '=',
+    suspect: ':',
     idle: ['-', '|'],
     used: ['=', 'H'],
     missing: ['.', ':'],

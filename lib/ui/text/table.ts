@@ -32,7 +32,7 @@ export function formatTable(
     const [dash] = symbols.network.missing
     const text = truncate(` ${label} `, totalWidth - 2, symbols.ellipsis)
     const left = dash.repeat((totalWidth - text.length) / 2)
-    return paint('bad', (left + text).padEnd(totalWidth, dash))
+    return paint('warn', (left + text).padEnd(totalWidth, dash))
   }
   return [headings, ...rows].map((row) =>
     Array.isArray(row) ? formatCells(row) : formatDivider(row.divider),

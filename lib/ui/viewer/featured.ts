@@ -1,17 +1,26 @@
 import type { NetworkView } from '../text/network/network.ts'
-import { type PropagatedValue, valuesAt } from '../text/propagation/propagation.ts'
+import { hasUnusualKey, type PropagatedValue, valuesAt } from '../text/propagation/propagation.ts'
 
 /**
- * The most instructive value written by `until`: the one that reached the most nodes and, among those, took longest.
- * If the run has faults, that's a value that had to survive one.
+ * The most instructive value written by `until`: the first of those that reached the most nodes. If the run has
+ * faults, it's the slowest of them instead, because that value had to survive one.
  */
 export function pickFeaturedValue(
-  { propagation }: NetworkView,
+  { propagation, trace }: NetworkView,
   until = propagation.end,
 ): PropagatedValue | undefined {
   const ranked = valuesAt(propagation, until)
-    .map((value) => ({ value, reach: value.presence.size, latency: measureLatency(value) }))
-    .sort((a, b) => b.reach - a.reach || b.latency - a.latency)
+    .map((value) => ({
+      value,
+      reach: value.presence.size,
+      latency: trace.plan.faults.length > 0 ? measureLatency(value) : 0,
+    }))
+    .sort(
+      (a, b) =>
+        Number(hasUnusualKey(a.value)) - Number(hasUnusualKey(b.value)) ||
+        b.reach - a.reach ||
+        b.latency - a.latency,
+    )
   return ranked[0]?.value ?? propagation.values[0]
 }
 

@@ -10,16 +10,21 @@ import { countInFlight } from '../text/timeline/render.ts'
 import { getHighlightStart, getStepIndex, type RunViewerState } from './state.ts'
 
 /** Draws the task's chart if it has one, and otherwise the network. */
-export function renderRunPlot(viewer: RunViewerState, canvas: Canvas): string[] {
+export function renderRunPlot(viewer: RunViewerState, canvas: Canvas, isAnnotated = false): string[] {
   const { network, flow, chart, explanation, node, at } = viewer
   if (chart) return chart.render(at, node, canvas)
   const focus = explanation?.steps[getStepIndex(viewer) ?? -1]?.focus
-  return renderNetwork(network, flow, { at, since: getHighlightStart(viewer), node, focus }, canvas)
+  return renderNetwork(
+    network,
+    flow,
+    { at, since: getHighlightStart(viewer), node, focus },
+    { ...canvas, isAnnotated },
+  )
 }
 
 /** Centers the network in the canvas, with its legend on the last row. */
 export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas): string[] {
-  const lines = renderRunPlot(viewer, canvas)
+  const lines = renderRunPlot(viewer, canvas, true)
   if (viewer.chart) return lines.length > 0 ? lines : ['Enlarge the window to see the chart.']
   const graph = lines.slice(0, -1)
   const left = Math.min(...graph.map((line) => sanitize(line).search(/\S/)).filter((column) => column >= 0))

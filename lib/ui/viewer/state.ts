@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { CheckResult } from '../../grading/grade/report.ts'
+import { isClient } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { createRunChart } from '../text/chart/chart.ts'
 import type { RunChart } from '../text/chart/run-chart.ts'
@@ -68,7 +69,12 @@ export function createViewer(
       at: 0,
       isPlaying: autoplay && !explanation,
       speed: 1,
-      node: explanation?.violation.node ?? findLastReceiver(value) ?? trace.plan.nodes[0] ?? '',
+      node:
+        findUnreachedNode(explanation) ??
+        explanation?.violation.node ??
+        findLastReceiver(value) ??
+        trace.plan.nodes[0] ??
+        '',
       step: explanation?.violation.step,
       showsAllMessages: (explanation ? explanation.value : value) === undefined,
       previous: undefined,
@@ -110,6 +116,7 @@ export function getPreviousViewer({
 
 /** Changes after this time are highlighted as new: those of the last keyframe, or of the last tenth of playback. */
 export function getHighlightStart({ timeline, at, isPlaying }: RunViewerState): number {
+  if (!isPlaying && at === timeline.at(-1)?.at) return at
   const start = isPlaying
     ? positionToTime(timeline, timeToPosition(timeline, at) - 1 / 10)
     : findAdjacentKeyframe(timeline, at, -1)
@@ -185,6 +192,13 @@ function findSameValue(
   value: PropagatedValue | undefined,
 ): PropagatedValue | undefined {
   return propagation.values.find((other) => other.value === value?.value)
+}
+
+/** The receiver on the link that caused the failure, if it never got the value. */
+function findUnreachedNode(explanation: FailureExplanation | undefined): string | undefined {
+  const focus = explanation?.violation.focus
+  if (focus === undefined || isClient(focus.to)) return undefined
+  return explanation?.value?.presence.has(focus.to) === false ? focus.to : undefined
 }
 
 function findLastReceiver(value: PropagatedValue | undefined): string | undefined {

@@ -1,6 +1,5 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import type { NetworkView } from '../../text/network/network.ts'
-import { blockGap } from '../../text/propagation/layout.ts'
 import type { TableCursor } from '../../text/propagation/model.ts'
 import { buildRoundsView } from '../../text/propagation/rounds-view.ts'
 import {
@@ -29,7 +28,7 @@ export function PropagationTable({ network, mode = 'nodes', ...cursor }: Propaga
   )
 }
 
-function TableView({ summary, overflow, blocks, notes }: PropagationView) {
+function TableView({ summary, overflow, caption, table, notes }: PropagationView) {
   const { paint } = useTheme()
   return (
     <Box flexDirection="column" flexShrink={0}>
@@ -39,11 +38,8 @@ function TableView({ summary, overflow, blocks, notes }: PropagationView) {
         </Box>
         <Text wrap="truncate">{paint('accent', overflow)}</Text>
       </Box>
-      <Box columnGap={blockGap}>
-        {Array.from(blocks.entries(), ([position, block]) => (
-          <Table key={position} {...block} />
-        ))}
-      </Box>
+      <Lines lines={caption} />
+      <Table {...table} />
       <Lines lines={notes} />
     </Box>
   )

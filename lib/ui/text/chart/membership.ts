@@ -127,7 +127,7 @@ function getStateGlyph(state: string, { symbols }: RenderOptions): string {
   return state === 'alive'
     ? symbols.axis.horizontal
     : state === 'suspect'
-      ? (symbols.shades[1] ?? '')
+      ? symbols.network.suspect
       : symbols.empty
 }
 

@@ -10,7 +10,7 @@ export function layoutNodes(
   shape: TopologyShape,
   bounds: LayoutBounds,
 ): Map<string, NodePosition> | undefined {
-  const labelWidth = 1 + Math.max(...shape.order.map((node) => node.length))
+  const labelWidth = 2 + Math.max(...shape.order.map((node) => node.length))
   switch (shape.kind) {
     case 'line':
       return layoutRows(
@@ -52,8 +52,8 @@ function layoutRows(
 ): Map<string, NodePosition> | undefined {
   const columns = Math.min(maxColumns, order.length)
   const rowCount = Math.ceil(order.length / Math.max(1, columns))
-  const stepX =
-    columns < 2 ? labelWidth : Math.min(maxStepX, Math.floor((width - labelWidth) / (columns - 1)))
+  const maxStep = rowCount === 1 ? maxSingleRowStepX : maxStepX
+  const stepX = columns < 2 ? labelWidth : Math.min(maxStep, Math.floor((width - labelWidth) / (columns - 1)))
   if (columns < 1 || stepX < labelWidth + (columns < 2 ? 0 : minEdgeLength)) return undefined
   const stepY = rowCount < 2 ? 1 : Math.min(maxStepY, Math.floor((height - 1) / (rowCount - 1)))
   if (stepY < 1 || rowCount > height) return undefined
@@ -89,7 +89,7 @@ function layoutCircle(
 
 /** Keeps circles with few nodes compact. */
 function getCircleHeight(nodes: number, { height }: LayoutBounds): number {
-  return Math.min(height, 5 + nodes)
+  return Math.min(height, 7 + 2 * nodes)
 }
 
 function getCenterX({ width }: LayoutBounds): number {
@@ -142,5 +142,6 @@ const maxCircleNodes = 16
 const cellAspectRatio = 2.2
 const maxCircleWidth = 64
 const maxStepX = 14
+const maxSingleRowStepX = 44
 const maxStepY = 3
 const minEdgeLength = 3

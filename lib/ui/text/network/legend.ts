@@ -12,10 +12,10 @@ export function renderNetworkLegend(
   usedMarkers: ReadonlySet<NodeMarker | EdgeMarker>,
   { symbols, paint, width }: RenderOptions,
 ): string {
-  const order = Object.keys(labels) as (NodeMarker | EdgeMarker)[]
+  const order = Object.keys(markerLabels) as (NodeMarker | EdgeMarker)[]
   let line = ''
   for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
-    const entry = `${paint(markerTones[marker], getGlyph(marker, symbols))} ${paint('quiet', labels[marker])}`
+    const entry = `${paint(markerTones[marker], getGlyph(marker, symbols))} ${markerLabels[marker]}`
     const extended = line === '' ? entry : `${line}  ${entry}`
     if (stringWidth(extended) <= width) line = extended
   }
@@ -29,7 +29,7 @@ function getGlyph(marker: NodeMarker | EdgeMarker, { network }: Symbols): string
 export const markerTones: { [marker in NodeMarker | EdgeMarker]: Tone } = {
   origin: 'accent',
   fresh: 'fresh',
-  present: 'accent',
+  present: 'good',
   pending: 'quiet',
   never: 'bad',
   forgot: 'bad',
@@ -42,7 +42,7 @@ export const markerTones: { [marker in NodeMarker | EdgeMarker]: Tone } = {
   inFlight: 'warn',
 }
 
-const labels: { [marker in NodeMarker | EdgeMarker]: string } = {
+export const markerLabels: { [marker in NodeMarker | EdgeMarker]: string } = {
   never: 'never learns it',
   unsent: 'never sent',
   stray: 'not a neighbor',
@@ -52,7 +52,7 @@ const labels: { [marker in NodeMarker | EdgeMarker]: string } = {
   forgot: 'lost it',
   paused: 'paused',
   inFlight: 'in flight',
-  fresh: 'just learned',
+  fresh: 'new',
   origin: 'origin',
   present: 'present',
   pending: 'not yet',

@@ -25,7 +25,7 @@ export class Plotter {
   drawLine(from: Point, to: Point, stroke: Stroke, tone: Tone): Point[] {
     const [dx, dy] = [to.x - from.x, to.y - from.y]
     const glyphs = this.#symbols.network[stroke]
-    if (dx !== 0 && dy !== 0) return this.#drawDiagonal(from, to, stroke, tone)
+    if (dx !== 0 && dy !== 0) return this.drawDotted(from, to, stroke, tone)
     const length = Math.max(Math.abs(dx), Math.abs(dy))
     const points = Array.from({ length: Math.max(0, length - 1) }, (_, index) => ({
       x: from.x + Math.sign(dx) * (index + 1),
@@ -42,10 +42,7 @@ export class Plotter {
       const offset = isFlat ? { x: 0, y: 1 } : { x: 4, y: 0 }
       const x = Math.round((from.x + to.x) / 2) + offset.x
       const middle = { ...from, x, y: Math.round((from.y + to.y) / 2) + offset.y }
-      return [
-        ...this.#drawDiagonal(from, middle, stroke, tone),
-        ...this.#drawDiagonal(middle, to, stroke, tone),
-      ]
+      return [...this.drawDotted(from, middle, stroke, tone), ...this.drawDotted(middle, to, stroke, tone)]
     }
     const glyphs = this.#symbols.network
     const below = { y: from.y + 1 }
@@ -73,7 +70,7 @@ export class Plotter {
   }
 
   /** Uses braille characters (2 by 4 dots per cell), or periods in ASCII mode. */
-  #drawDiagonal(from: Point, to: Point, stroke: Stroke, tone: Tone): Point[] {
+  drawDotted(from: Point, to: Point, stroke: Stroke, tone: Tone): Point[] {
     const points: Point[] = []
     const [dx, dy] = [(to.x - from.x) * 2, (to.y - from.y) * 4]
     const steps = Math.max(Math.abs(dx), Math.abs(dy))

@@ -2,6 +2,7 @@ import { findPartitionOnLink } from '../../../grading/checks/network/partitions.
 import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
+import { renderAnnotations } from './annotations.ts'
 import { renderHopGroups } from './hop-groups.ts'
 import { layoutNodes, type NodePosition } from './layout.ts'
 import { type EdgeMarker, markerTones, renderNetworkLegend } from './legend.ts'
@@ -25,7 +26,7 @@ export function renderNetwork(
   network: NetworkView,
   flow: ValueFlow,
   cursor: NetworkCursor,
-  canvas: Canvas,
+  { isAnnotated = false, ...canvas }: Canvas & { isAnnotated?: boolean },
 ): string[] {
   const { shape } = network
   const bounds = { width: canvas.width, height: canvas.height - 1 }
@@ -48,13 +49,21 @@ export function renderNetwork(
     const { x, y } = position
     const isLabelLeft = position.labelSide === 'left'
     plotter.write(
-      { x: isLabelLeft ? x - node.length : x + 1, y },
+      { x: isLabelLeft ? x - node.length - 1 : x + 2, y },
       node,
       node === cursor.node ? 'selected' : undefined,
     )
+    plotter.write({ x: isLabelLeft ? x - 1 : x + 1, y }, ' ')
     plotter.write({ x, y }, symbols.network[marker], markerTones[marker])
   }
-  return [...plotter.render(paint), renderNetworkLegend(usedMarkers, canvas)]
+  const graph = plotter.render(paint)
+  // A later edge can cover the marker of an earlier one.
+  if (!graph.some((line) => line.includes(symbols.network.unsent))) usedMarkers.delete('unsent')
+  const legend = renderNetworkLegend(usedMarkers, canvas)
+  const hasSpace = canvas.height >= minAnnotatedHeight && canvas.width >= positions.size * annotationWidth
+  if (!isAnnotated || graphHeight > 1 || positions.size < 2 || !hasSpace) return [...graph, legend]
+  const { above, below } = renderAnnotations(network, flow, positions, cursor, canvas)
+  return [...above, ...graph, ...below, legend]
 }
 
 type Link = { from: string; to: string }
@@ -69,13 +78,13 @@ function drawEdges(
 ): Set<EdgeMarker> {
   const usedMarkers = new Set<EdgeMarker>()
   const occupied = findOccupiedCells(positions)
+  // Most chords of a circle are diagonal, and solid lines would look like a different kind of link.
+  const drawStraight = network.shape.kind === 'circle' && positions.size > 2 ? 'drawDotted' : 'drawLine'
   const drawEdge = ({ from, to }: Link, stroke: Stroke, tone: Tone) => {
     const [start, end] = [positions.get(from), positions.get(to)]
     if (start === undefined || end === undefined) return []
     const isBlocked = [...positions.values()].some((other) => isBetween(other, start, end))
-    const path = isBlocked
-      ? plotter.drawDetour(start, end, stroke, tone)
-      : plotter.drawLine(start, end, stroke, tone)
+    const path = plotter[isBlocked ? 'drawDetour' : drawStraight](start, end, stroke, tone)
     return path.filter(({ x, y }) => !occupied.has(`${x} ${y}`))
   }
   const drawMarker = (
@@ -110,7 +119,7 @@ function drawEdges(
   }
   for (const transmission of latest)
     if (transmission.endsAt <= at && transmission.outcome === 'arrives')
-      drawTransmission(transmission, 'used', 'accent')
+      drawTransmission(transmission, 'used', 'good')
   const directedLinks = links.flatMap(({ from, to }) => [
     { from, to },
     { from: to, to: from },
@@ -180,9 +189,11 @@ function pickArrowhead(
 function findOccupiedCells(positions: Map<string, NodePosition>): Set<string> {
   const occupied = new Set<string>()
   for (const [node, { x, y, labelSide }] of positions)
-    for (let offset = 0; offset <= node.length; offset++)
+    for (let offset = 0; offset <= node.length + 1; offset++)
       occupied.add(`${labelSide === 'left' ? x - offset : x + offset} ${y}`)
   return occupied
 }
 
+const minAnnotatedHeight = 7
+const annotationWidth = 19
 const maxGraphNodes = 39

@@ -82,7 +82,7 @@ function describeLastRequest(operations: Operation[], node: string, at: number):
   const reply = last.sent.reply?.event
   const formatBody = (body: Body) => {
     const { type, ...fields } = withoutIds(body)
-    return `${type} ${Object.keys(fields).length === 0 ? '' : JSON.stringify(fields)}`
+    return `${type} ${Object.keys(fields).length === 0 ? '' : JSON.stringify(fields, null, 1).replace(/\n */g, ' ')}`
   }
   const replyFields: [string, string][] =
     reply === undefined || reply.at > at ? [] : [['sent', sanitize(formatBody(reply.body))]]

@@ -100,7 +100,7 @@ function getEntryValue(entry: Json | undefined): Json | undefined {
   return isRecord(entry) ? entry.value : undefined
 }
 
-function isRecord(json: Json | undefined): json is { [key: string]: Json } {
+export function isRecord(json: Json | undefined): json is { [key: string]: Json } {
   return typeof json === 'object' && json !== null && !Array.isArray(json)
 }
 

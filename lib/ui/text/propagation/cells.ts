@@ -1,17 +1,16 @@
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
-import { makeNonBreaking, truncate, wrap } from '../text.ts'
-import type { CellState, PropagationCell, PropagationModel } from './model.ts'
+import { makeNonBreaking, truncate, truncateStart, wrap } from '../text.ts'
+import type { CellState, PropagationCell } from './model.ts'
 
-/** From widest to narrowest: "● 20 ms", "● 20", "● " and "●". */
-export type CellDensity = 'text' | 'short' | 'spaced' | 'packed'
+/** From widest to narrowest. `short` omits the longer names of states, and `glyph` omits all text. */
+export type CellDensity = 'text' | 'short' | 'glyph'
 
-export const isGlyphOnly = (density: CellDensity) => density === 'spaced' || density === 'packed'
-
-const appearances: Record<CellState, { tone: Tone; glyph(symbols: Symbols): string }> = {
+const appearances: Record<CellState | 'new', { tone: Tone; glyph(symbols: Symbols): string }> = {
   origin: { tone: 'accent', glyph: ({ network }) => network.origin },
   present: { tone: 'good', glyph: ({ network }) => network.present },
+  new: { tone: 'fresh', glyph: ({ network }) => network.fresh },
   absent: { tone: 'quiet', glyph: ({ empty }) => empty },
   'in flight': { tone: 'warn', glyph: ({ network }) => network.arrowheads.right },
   dropped: { tone: 'bad', glyph: ({ network }) => network.lost },
@@ -20,39 +19,42 @@ const appearances: Record<CellState, { tone: Tone; glyph(symbols: Symbols): stri
   siblings: { tone: 'accent', glyph: () => '&' },
   stale: { tone: 'warn', glyph: ({ network }) => network.pending },
   alive: { tone: 'good', glyph: ({ network }) => network.present },
-  suspect: { tone: 'warn', glyph: ({ shades }) => shades[1] ?? '' },
+  suspect: { tone: 'warn', glyph: ({ network }) => network.suspect },
   down: { tone: 'bad', glyph: ({ network }) => network.down },
 }
 
-/** A cell's text and color. A cell that changed after `since` flashes. */
+/** A cell that changed after `since` flashes as new. */
+function getAppearanceName({ state, changedAt }: PropagationCell, since: number): CellState | 'new' {
+  const isNew = (state === 'present' || state === 'alive') && changedAt !== undefined && changedAt > since
+  return isNew ? 'new' : state
+}
+
 export function styleCell(
-  { state, text = state === 'absent' ? '' : state, shortText = '', changedAt }: PropagationCell,
+  cell: PropagationCell,
   {
     density,
     since,
     width,
     symbols,
   }: { density: CellDensity; since: number; width: number; symbols: Symbols },
-): { text: string; tone: Tone } {
-  const isNew = (state === 'present' || state === 'alive') && changedAt !== undefined && changedAt > since
-  const glyph = isNew ? symbols.network.fresh : appearances[state].glyph(symbols)
-  const tone = isNew ? 'fresh' : appearances[state].tone
-  if (isGlyphOnly(density)) return { text: glyph, tone }
-  const label = truncate(density === 'text' ? text : shortText, width - 2, symbols.ellipsis)
-  return { text: `${glyph} ${label}`.trimEnd(), tone }
+): { glyph: string; label: string; tone: Tone } {
+  const { state, text = state === 'absent' ? '' : state, shortText = '' } = cell
+  const { glyph, tone } = appearances[getAppearanceName(cell, since)]
+  if (density === 'glyph') return { glyph: glyph(symbols), label: '', tone }
+  // Stored values tend to differ at the end. Wide characters can make that too long as well.
+  const ending = truncateStart(density === 'text' ? text : shortText, width - 2, symbols.ellipsis)
+  return { glyph: glyph(symbols), label: truncate(ending, width - 2, symbols.ellipsis), tone }
 }
 
+/** Explains only the glyphs that these cells use. */
 export function renderLegend(
-  { legend, shortTextLegend }: PropagationModel,
-  density: CellDensity,
+  cells: PropagationCell[],
+  since: number,
   { paint, symbols, width }: RenderOptions,
 ): string[] {
-  const entries = legend.flatMap((state) => {
-    const { tone, glyph } = appearances[state]
-    const entry = `${paint(tone, glyph(symbols))} ${state}`
-    if (state !== 'present' && state !== 'alive') return [entry]
-    const unit = density === 'short' && shortTextLegend ? ` (${shortTextLegend})` : ''
-    return [entry + unit, `${paint('fresh', symbols.network.fresh)} new`]
-  })
-  return wrap(entries.map(makeNonBreaking).join('  '), width)
+  const used = new Set<string>(cells.map((cell) => getAppearanceName(cell, since)))
+  const entries = Object.entries(appearances)
+    .filter(([name]) => used.has(name))
+    .map(([name, { tone, glyph }]) => makeNonBreaking(`${paint(tone, glyph(symbols))} ${name}`))
+  return wrap(entries.join('  '), width)
 }

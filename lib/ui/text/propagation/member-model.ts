@@ -2,6 +2,7 @@ import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/mem
 import type { NetworkView } from '../network/network.ts'
 import { pluralize, sanitize } from '../text.ts'
 import { formatShortTime } from './describe.ts'
+import { listMemberEvents } from './history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import { healthAt } from './propagation.ts'
 
@@ -40,7 +41,8 @@ export function buildMemberModel(
     const source = cause?.kind === 'deliver' ? `, learned from ${cause.src}` : ''
     const state = entry.state === 'dropped' ? 'removed' : sanitize(entry.state)
     const health = healthAt(propagation, entry.member, at)
-    return `${state} since ${formatShortTime(entry.at)} (incarnation ${entry.incarnation})${source}. ${entry.member} is ${health}.`
+    const actual = state === 'alive' && health === 'up' ? '' : ` ${entry.member} is ${health}.`
+    return `${state} since ${formatShortTime(entry.at)} (incarnation ${entry.incarnation})${source}.${actual}`
   }
 
   const isAlive = (node: string, column: number) => getCell(node, column).state === 'alive'
@@ -50,11 +52,17 @@ export function buildMemberModel(
   )
   return {
     noun: 'member',
-    columns: nodes.map((label) => ({ label, textWidth: 'suspect 1'.length, shortTextWidth: 2 })),
+    columns: nodes.map((label) => {
+      const digits = getMemberHistory(network, label).reduce(
+        (max, { incarnation }) => Math.max(max, String(incarnation).length),
+        1,
+      )
+      return { label, textWidth: 'suspect '.length + digits, shortTextWidth: digits }
+    }),
     focusColumn: Math.max(0, nodes.indexOf(selected ?? firstFaulty ?? '')),
     summary: `Accurate views: ${accurate.length} of ${pluralize(live.length, 'live node')}`,
-    legend: ['alive', 'suspect', 'removed', 'down'],
-    shortTextLegend: 'incarnation',
+    caption: 'members as each node sees them (number: incarnation)',
+    listEvents: (column) => listMemberEvents(network, nodes[column] ?? ''),
     totals: { row: 'alive', column: 'alive' },
     isUpToDate: isAlive,
     getCell,

@@ -1,3 +1,4 @@
+import type { ColumnEvent } from './history.ts'
 import type { PropagatedValue } from './propagation.ts'
 
 /** The clock and the selection. Cells that changed after `since` are new. Times are simulated ms. */
@@ -42,12 +43,13 @@ export type PropagationModel = {
   /** The selected column, or else the one to keep in view. */
   focusColumn: number
   summary: string
-  legend: CellState[]
-  /** Explains `shortText` in the legend. */
-  shortTextLegend?: string
+  /** Says what the columns and the text in the cells stand for. */
+  caption: string
   /** Headings for the number of up-to-date cells in each row and in each column. */
   totals: { row: string; column: string }
   isUpToDate(node: string, column: number): boolean
   getCell(node: string, column: number): PropagationCell
+  /** In any order. May include events after the clock. */
+  listEvents(column: number): ColumnEvent[]
   describeCell(node: string, column: number, arrow: string): string
 }

@@ -38,7 +38,13 @@ export type PresenceInterval = {
 }
 
 export function formatValueLabel({ value, record }: PropagatedValue): string {
-  return sanitize(record === undefined ? JSON.stringify(value) : String(value))
+  if (record === undefined) return sanitize(JSON.stringify(value))
+  return sanitize(record.key === '' ? `""${value}` : String(value))
+}
+
+/** Graders also test keys such as "" and "__proto__", which make poor examples. */
+export function hasUnusualKey({ record }: PropagatedValue): boolean {
+  return typeof record?.key === 'string' && !/^[a-z]/i.test(record.key)
 }
 
 export function presenceAt(

@@ -21,10 +21,15 @@ export function renderFinalState(network: NetworkView, style: RenderOptions): st
     ]
   }
   const canvas = { ...style, height: Number.POSITIVE_INFINITY }
-  const { summary, overflow, blocks, notes } = buildPropagationView(network, { at: end, since: end }, canvas)
+  const { summary, overflow, caption, table, notes } = buildPropagationView(
+    network,
+    { at: end, since: end },
+    canvas,
+  )
   return [
     justify(paint('strong', summary), paint('accent', overflow), width, symbols.ellipsis),
-    ...blocks.flatMap((block) => formatTable(block, style)).map((line) => line.trimEnd()),
+    ...caption,
+    ...formatTable(table, style).map((line) => line.trimEnd()),
     ...notes,
   ]
 }

@@ -1,23 +1,33 @@
 import type { NetworkView } from '../network/network.ts'
+import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
 import type { TableColumn } from '../table.ts'
 import { formatDuration, truncate, wrap } from '../text.ts'
+import { listValueEvents, renderHistory } from './history.ts'
 import type { TableCursor } from './model.ts'
 import { formatValueLabel } from './propagation.ts'
 import { detectSchedule, listRounds } from './rounds.ts'
 import { formatOverflow, type PropagationView, sliceAround } from './view.ts'
 
 /** The width of all columns except the bar, with their full headings. */
-const numbersWidth = 54
+const numbersWidth = 53
+const minHistoryRows = 6
 const maxBarWidth = 40
-const minHeightForNotes = 10
+const minHeightForNotes = 13
 
 /** One row per gossip round of the selected value. Rounds after the clock show only the prediction. */
 export function buildRoundsView(network: NetworkView, cursor: TableCursor, canvas: Canvas): PropagationView {
   const { width, height, paint, symbols } = canvas
   const { nodes, values } = network.propagation
   const value = cursor.value ?? values[0]
-  if (value === undefined) return { summary: 'No values written', overflow: '', blocks: [], notes: [] }
+  if (value === undefined)
+    return {
+      summary: 'No values written',
+      overflow: '',
+      caption: [],
+      table: { columns: [], rows: [] },
+      notes: [],
+    }
   const rounds = listRounds(network, value)
   const hasPrediction = rounds[0]?.predicted !== undefined
   const isNarrow = width < numbersWidth
@@ -30,12 +40,22 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
     reached: 'reached',
     ...(barWidth >= 8 && { bar: ' '.repeat(barWidth) }),
     ...(hasPrediction && { predicted: isNarrow ? 'model' : 'predicted' }),
+    messages: 'sent',
     ...(!isNarrow && { added: 'new' }),
-    messages: isNarrow ? 'msgs' : 'messages',
-    duplicates: isNarrow ? 'dups' : 'duplicates',
+    duplicates: 'dups',
+    ...(!isNarrow && { drops: 'dropped' }),
   }
+  const toCells = (reach: number) => Math.ceil((reach / nodes.length) * barWidth)
+  const predictionMarker = paint('accent', symbols.axis.vertical)
+  function renderBar(reach: number, predicted: number | undefined, tone: Tone): string {
+    const bar = ''.padEnd(toCells(reach), symbols.span).padEnd(barWidth)
+    if (predicted === undefined) return paint(tone, bar)
+    const position = toCells(predicted)
+    return paint(tone, bar.slice(0, position - 1)) + predictionMarker + paint(tone, bar.slice(position))
+  }
+
   let reached = 0
-  const rows = rounds.map(({ arrivals, sends, duplicates, predicted }, round) => {
+  const rows = rounds.map(({ arrivals, sends, duplicates, drops, predicted }, round) => {
     reached += count(arrivals)
     const tone = arrivals.some((time) => cursor.since < time && time <= cursor.at) ? 'fresh' : 'good'
     const cells: Record<string, string> = {
@@ -43,11 +63,9 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
       predicted: paint('accent', predicted?.toFixed(1) ?? ''),
       ...(round <= current && {
         reached: paint(tone, `${reached}/${nodes.length}`),
-        bar: paint(
-          tone,
-          ''.padEnd(Math.ceil((reached / nodes.length) * barWidth), symbols.span).padEnd(barWidth),
-        ),
+        bar: renderBar(reached, predicted, tone),
         added: `+${count(arrivals)}`,
+        drops: String(count(drops)),
         messages: String(count(sends)),
         duplicates: String(count(duplicates)),
       }),
@@ -55,8 +73,35 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
     return Object.keys(headings).map((column) => cells[column] ?? '')
   })
 
-  const notes = height < minHeightForNotes ? [] : ['', ...wrap(describeModel(network, hasPrediction), width)]
-  const { before, visible, after } = sliceAround(rows, current, Math.max(1, height - notes.length - 2))
+  const inFlight = rounds
+    .slice(1)
+    .reduce(
+      (sum, round) =>
+        sum + count(round.sends) - count(round.arrivals) - count(round.duplicates) - count(round.drops),
+      0,
+    )
+  const legend = [
+    'bar' in headings &&
+      hasPrediction &&
+      `${paint('good', symbols.span)} reached  ${predictionMarker} predicted`,
+    inFlight > 0 && `${paint('warn', symbols.network.arrowheads.right)} ${inFlight} still in flight`,
+  ]
+  const explanation = `${legend.filter(Boolean).join('  ')}\n\n${describeModel(network, hasPrediction)}`
+  const notes = height < minHeightForNotes ? [] : wrap(explanation, width)
+  const { before, visible, after } = sliceAround(
+    rows,
+    current,
+    Math.max(1, height - notes.length - (notes.length > 0 ? 3 : 2)),
+  )
+  const freeRows = height - notes.length - visible.length - 4
+  const events = listValueEvents(network, value, cursor.at)
+    .filter(({ at }) => at <= cursor.at)
+    .sort((a, b) => a.at - b.at)
+  if (freeRows >= minHistoryRows)
+    notes.push(
+      '',
+      ...renderHistory('this value', events, { ...canvas, height: Math.min(freeRows, events.length + 1) }),
+    )
   const columns = Object.values(headings).map((heading): TableColumn => ({ heading, align: 'right' }))
   return {
     summary: `Value ${truncate(formatValueLabel(value), 20, symbols.ellipsis)} reached ${reached} of ${nodes.length} nodes`,
@@ -65,7 +110,8 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
       [symbols.arrows.up, before.length],
       [symbols.arrows.down, after.length],
     ),
-    blocks: [{ columns, rows: visible }],
+    caption: height < minHeightForNotes ? [] : [''],
+    table: { columns, rows: visible },
     notes,
   }
 }

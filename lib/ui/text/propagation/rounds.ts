@@ -13,6 +13,7 @@ export type RoundActivity = {
   arrivals: number[]
   sends: number[]
   duplicates: number[]
+  drops: number[]
   predicted: number | undefined
 }
 
@@ -65,6 +66,7 @@ export function listRounds(network: NetworkView, value: PropagatedValue): RoundA
       arrivals: [],
       sends: [],
       duplicates: [],
+      drops: [],
       predicted: predictions?.[round],
     }),
   )
@@ -75,6 +77,7 @@ export function listRounds(network: NetworkView, value: PropagatedValue): RoundA
     const round = rounds[getRound(at, 1 + (value.presence.get(src)?.[0]?.hops ?? 0))]
     if (round === undefined || !carriesValue(network, message, value)) continue
     round.sends.push(at)
+    round.drops.push(...message.drops.map((drop) => drop.at))
     const first = value.presence.get(dest)?.[0]
     for (const delivery of message.deliveries) {
       const isFirst = delivery.at === first?.from && src === first.source

@@ -21,11 +21,6 @@ export function listNodeRows({ propagation: { nodes }, partitions }: NetworkView
   return sides.flatMap((side) => [{ divider: `partitioned ${since}` }, ...side]).slice(1)
 }
 
-/** An upper bound for the whole run, so that the layout doesn't change when a partition starts. */
-export function countMaxRows({ propagation, partitions }: NetworkView): number {
-  return propagation.nodes.length + (partitions.length > 0 ? maxSides - 1 : 0)
-}
-
 function findComponents(nodes: string[], areConnected: (a: string, b: string) => boolean): string[][] {
   const unvisited = new Set(nodes)
   const components: string[][] = []

@@ -2,10 +2,11 @@ import stringWidth from 'string-width'
 import type { NetworkView } from '../network/network.ts'
 import { pluralize, sanitize } from '../text.ts'
 import { describeDelivery, getOriginTime } from './describe.ts'
+import { describeWrite } from './history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
-import { hasDroppedValue, type PropagatedValue, presenceAt } from './propagation.ts'
+import { hasDroppedValue, hasUnusualKey, type PropagatedValue, presenceAt } from './propagation.ts'
 
-const maxValueWidth = 10
+const maxValueWidth = 13
 const maxSiblingsWidth = 18
 
 /** For key-value stores: one column per key. A cell is stale if another node holds a later write or an unseen sibling. */
@@ -16,7 +17,8 @@ export function buildStoreModel(
   const { nodes, values } = network.propagation
   const { observe } = network.trace.plan
   const hasSiblings = observe !== undefined && 'each' in observe
-  const keys = [...new Set(values.map(getKey))].map((key) => {
+  const ordered = values.toSorted((a, b) => Number(hasUnusualKey(a)) - Number(hasUnusualKey(b)))
+  const keys = [...new Set(ordered.map(getKey))].map((key) => {
     const writes = values
       .filter((write) => getKey(write) === key)
       .sort((a, b) => getOriginTime(a) - getOriginTime(b))
@@ -44,7 +46,7 @@ export function buildStoreModel(
     const intervals = held.flatMap((write) => presenceAt(write, node, at) ?? [])
     const text = held.map(formatStored).join(' | ')
     const cell = { text, shortText: text, changedAt: Math.max(...intervals.map(({ from }) => from)) }
-    if (!isUpToDate(node, column)) return { ...cell, state: 'stale', text: `stale ${text}` }
+    if (!isUpToDate(node, column)) return { ...cell, state: 'stale' }
     if (held.length > 1) return { ...cell, state: 'siblings' }
     return { ...cell, state: intervals[0]?.hops === 0 ? 'origin' : 'present' }
   }
@@ -53,7 +55,8 @@ export function buildStoreModel(
     const held = listHeld(node, column)
     const latest = keys[column]?.latest
     if (latest === undefined) return 'no node has a value.'
-    const missing = findMissing(node, column)
+    const unstored = keys[column]?.writes.find((write) => write === selected && write.presence.size === 0)
+    const missing = unstored ?? findMissing(node, column)
     const delivery = describeDelivery(network, missing ?? latest, { node, at, arrow })
     if (held.length === 1 && !missing) return `${formatStored(latest)}, ${delivery}`
     const contents = `${held.length > 1 ? 'siblings ' : ''}${held.map(formatStored).join(', ') || 'no value'}`
@@ -64,6 +67,17 @@ export function buildStoreModel(
   const agreed = written.filter(({ writes }) =>
     writes.every((write) => new Set(nodes.map((node) => !presenceAt(write, node, at))).size === 1),
   )
+
+  function summarize(): string {
+    if (selected?.presence.size === 0 && getOriginTime(selected) <= at)
+      return `No node stored the write of ${formatStored(selected)}`
+    if (written.length === 0) return 'No keys written yet'
+    const count = pluralize(written.length, 'key')
+    return nodes.length === 1
+      ? `${nodes[0]} holds ${count}`
+      : `All nodes agree on ${agreed.length} of ${count}`
+  }
+
   return {
     noun: 'key',
     columns: keys.map(({ key, writes }) => {
@@ -74,7 +88,7 @@ export function buildStoreModel(
       const width = hasSiblings ? Math.min(maxSiblingsWidth, writes.length * (widest + 3) - 3) : widest
       return {
         label: sanitize(JSON.stringify(key)),
-        textWidth: width + ' stale'.length,
+        textWidth: width,
         shortTextWidth: width,
       }
     }),
@@ -82,13 +96,9 @@ export function buildStoreModel(
       0,
       keys.findIndex(({ key }) => selected && key === getKey(selected)),
     ),
-    summary:
-      written.length === 0
-        ? 'No keys written yet'
-        : `All nodes agree on ${agreed.length} of ${pluralize(written.length, 'key')}`,
-    legend: hasSiblings
-      ? ['origin', 'present', 'siblings', 'stale', 'absent']
-      : ['origin', 'present', 'stale', 'absent'],
+    summary: summarize(),
+    caption: 'keys, and the value that each node holds',
+    listEvents: (column) => keys[column]?.writes.map((write) => describeWrite(network, write, at)) ?? [],
     totals: { row: 'latest', column: 'reach' },
     isUpToDate,
     getCell,

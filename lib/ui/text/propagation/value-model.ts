@@ -2,14 +2,12 @@ import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../network/network.ts'
 import { pluralize } from '../text.ts'
 import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from './describe.ts'
-import type { CellState, PropagationCell, PropagationModel, TableCursor } from './model.ts'
+import { listValueEvents } from './history.ts'
+import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import { formatValueLabel, type PropagatedValue, presenceAt, valuesAt } from './propagation.ts'
 import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './traffic.ts'
 
-function listRemovalStates(network: NetworkView): CellState[] {
-  if (supportsRemoval(network)) return ['removed']
-  return network.propagation.hasRemovals ? ['forgotten'] : []
-}
+const latencyWidth = '999 ms'.length
 
 /** For broadcasts and sets: one column per value. */
 export function buildValueModel(
@@ -32,10 +30,10 @@ export function buildValueModel(
   function getCell(node: string, column: number): PropagationCell {
     const value = getValue(column)
     const interval = presenceAt(value, node, at)
-    if (interval?.hops === 0) return { state: 'origin', changedAt: interval.from }
+    if (interval?.hops === 0) return { state: 'origin', shortText: 'origin', changedAt: interval.from }
     if (interval) {
-      const text = formatShortTime(interval.from - getOriginTime(value))
-      return { state: 'present', text, shortText: text.replace(' ', ''), changedAt: interval.from }
+      const text = formatShortTime(interval.from - getOriginTime(value)).padStart(latencyWidth)
+      return { state: 'present', text, shortText: text, changedAt: interval.from }
     }
     const removal = findRemoval(network, value, node, at)
     if (removal) return { state: removal.state, changedAt: removal.at }
@@ -54,7 +52,7 @@ export function buildValueModel(
     }
     const complete = nodes.filter((node) => written.every((value) => presenceAt(value, node, at)))
     const verb = complete.length === 1 ? 'has' : 'have'
-    return `${complete.length} of ${nodes.length} nodes ${verb} every value${written.length < values.length ? ' so far' : ''}`
+    return `${complete.length} of ${pluralize(nodes.length, 'node')} ${verb} every value${written.length < values.length ? ' so far' : ''}`
   }
 
   return {
@@ -62,11 +60,12 @@ export function buildValueModel(
     columns: values.map((value) => ({
       label: formatValueLabel(value),
       textWidth: 'in flight'.length,
-      shortTextWidth: '999ms'.length,
+      shortTextWidth: latencyWidth,
     })),
     focusColumn: Math.max(0, selected ? values.indexOf(selected) : written.length - 1),
     summary: summarize(),
-    legend: ['origin', 'present', 'in flight', 'dropped', ...listRemovalStates(network), 'absent'],
+    caption: 'values, and their time to reach each node',
+    listEvents: (column) => listValueEvents(network, getValue(column), at),
     totals: { row: 'has', column: 'reach' },
     isUpToDate: (node, column) => presenceAt(getValue(column), node, at) !== undefined,
     getCell,

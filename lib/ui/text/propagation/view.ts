@@ -2,12 +2,14 @@ import type { NetworkView } from '../network/network.ts'
 import type { Canvas } from '../render-options.ts'
 import type { TableData } from '../table.ts'
 import { pluralize, truncate, wrap } from '../text.ts'
-import { buildBlock } from './block.ts'
 import { renderLegend } from './cells.ts'
+import { formatShortTime } from './describe.ts'
+import { renderHistory } from './history.ts'
 import { chooseLayout } from './layout.ts'
 import { buildMemberModel } from './member-model.ts'
 import type { PropagationModel, TableCursor } from './model.ts'
-import { countMaxRows, listNodeRows } from './rows.ts'
+import { buildNodeTable } from './node-table.ts'
+import { listNodeRows } from './rows.ts'
 import { buildStoreModel } from './store-model.ts'
 import { buildValueModel } from './value-model.ts'
 
@@ -16,16 +18,21 @@ export type PropagationView = {
   summary: string
   /** Counts the hidden rows and columns. Empty if everything is visible. */
   overflow: string
-  /** Drawn side by side. */
-  blocks: TableData[]
-  /** The lines below the table: the selected cell and the legend. */
+  /** The lines between the summary and the table. */
+  caption: string[]
+  table: TableData
+  /** The lines below the table, such as the legend and the selected cell. */
   notes: string[]
 }
 
-/** Whether the run replicates observable state. Tasks that plot a number, such as phi or seats sold, don't count. */
-export function hasPropagation({ trace: { plan }, propagation }: NetworkView): boolean {
+/** Whether the run has observable state. Tasks that plot a number, such as phi or seats sold, don't count. */
+export function hasReplicaState({ trace: { plan }, propagation }: NetworkView): boolean {
   if (plan.observe === undefined || (plan.chart && plan.chart.kind !== 'members')) return false
-  return plan.nodes.length > 1 && propagation.values.length > 0
+  return propagation.values.length > 0
+}
+
+export function hasPropagation(network: NetworkView): boolean {
+  return network.propagation.nodes.length > 1 && hasReplicaState(network)
 }
 
 export function buildPropagationModel(network: NetworkView, cursor: TableCursor): PropagationModel {
@@ -36,42 +43,42 @@ export function buildPropagationModel(network: NetworkView, cursor: TableCursor)
 
 /** The summary, the header and the column totals. */
 const fixedRows = 3
-const minHeightForNotes = 9
+const minHeightForNotes = 11
+const minHistoryRows = 3
+/** The longest legend needs two rows below this width. */
+const maxLegendWidth = 60
 
 export function buildPropagationView(
   network: NetworkView,
   cursor: TableCursor,
   canvas: Canvas,
 ): PropagationView {
-  const { nodes, health } = network.propagation
+  const { width, height, paint, symbols } = canvas
   const model = buildPropagationModel(network, cursor)
-  const hasNotes = canvas.height >= minHeightForNotes
+  const labelWidth = Math.max(6, ...network.propagation.nodes.map((node) => `${node} x `.length))
+  const layout = chooseLayout(model, { width, labelWidth, canScroll: Number.isFinite(height) })
+  const hasNotes = height >= minHeightForNotes
+  const captionText = layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption
+  const caption = hasNotes
+    ? [paint('quiet', truncate(`Columns: ${captionText}`, width, symbols.ellipsis))]
+    : []
   const selection = renderSelection(model, cursor, canvas)
-  const noteRows = hasNotes ? selection.length + renderLegend(model, 'short', canvas).length : 0
-  const maxRows = countMaxRows(network)
-  const blockHeight = Math.min(maxRows, Math.max(1, canvas.height - fixedRows - noteRows))
-  const layout = chooseLayout(model, {
-    width: canvas.width,
-    labelWidth: Math.max(6, ...nodes.map((node) => `[${node}]${health.has(node) ? ' x ' : ''}`.length)),
-    nodeCount: nodes.length,
-    hasSelection: cursor.node !== undefined,
-    blockCount: Math.ceil(maxRows / blockHeight),
-  })
+  const legendRows = width < maxLegendWidth ? 2 : 1
+  const bodyHeight = height - fixedRows - (hasNotes ? caption.length + legendRows + selection.length : 0)
 
   const rows = listNodeRows(network, cursor.at)
   const { before, visible, after } = sliceAround(
     rows,
     rows.indexOf(cursor.node ?? ''),
-    blockHeight * layout.blockCount,
+    Math.max(1, bodyHeight),
   )
-  const perBlock = Math.ceil(visible.length / layout.blockCount)
-  const blockCount = Math.ceil(visible.length / perBlock)
-  const context = { ...canvas, network, model, layout, cursor }
-  const blocks = Array.from({ length: blockCount }, (_, block) =>
-    buildBlock(visible.slice(block * perBlock, (block + 1) * perBlock), block === blockCount - 1, context),
+  const cells = visible.flatMap((row) =>
+    typeof row === 'string' ? layout.columns.map(({ index }) => model.getCell(row, index)) : [],
   )
+  const legend = renderLegend(cells, cursor.since, canvas)
+  const freeRows = bodyHeight - visible.length + legendRows - legend.length
 
-  const { up, down, left, right } = canvas.symbols.arrows
+  const { up, down, left, right } = symbols.arrows
   const countNodes = (hidden: typeof rows) => hidden.filter((row) => typeof row === 'string').length
   const firstColumn = layout.columns[0]?.index ?? 0
   const overflow = [
@@ -85,9 +92,35 @@ export function buildPropagationView(
   return {
     summary: model.summary,
     overflow: overflow.join('  ').trim(),
-    blocks,
-    notes: hasNotes ? [...selection, ...renderLegend(model, layout.density, canvas)] : [],
+    caption,
+    table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
+    notes: hasNotes
+      ? [...legend, ...appendHistory(selection, model, cursor, { ...canvas, height: freeRows })]
+      : [],
   }
+}
+
+/** Fills the free rows with the selected column's history. A member's history is short enough for one line. */
+function appendHistory(
+  selection: string[],
+  model: PropagationModel,
+  { at }: TableCursor,
+  canvas: Canvas,
+): string[] {
+  const { width, height, paint, symbols } = canvas
+  const hasSpace = height >= minHistoryRows
+  const canAbbreviate = model.noun === 'member' && selection[0] === ''
+  if (selection.length === 0 || !(hasSpace || canAbbreviate)) return selection
+  const label = model.columns[model.focusColumn]?.label
+  const events = model
+    .listEvents(model.focusColumn)
+    .filter((event) => event.at <= at)
+    .sort((a, b) => a.at - b.at)
+  if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas)]
+  if (events.length === 0) return selection
+  const steps = events.map((event) => `${paint(event.tone, event.label)} ${formatShortTime(event.at)}`)
+  const line = `${paint('strong', `${label}:`)} ${steps.join(` ${symbols.arrows.right} `)}`
+  return [truncate(line, width, symbols.ellipsis), ...selection.slice(1)]
 }
 
 /** A window of at most `size` items that is centered on `focus` where possible. */

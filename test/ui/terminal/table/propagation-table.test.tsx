@@ -25,7 +25,7 @@ const partitioned = buildNetworkView(
 it('shows latencies, new cells, messages in flight and the selected path', async () => {
   const text = await renderTable(partitioned, 125, 'n3')
   expect(text).toMatch(
-    /n1 +◆ origin.*\nn2 +● 10 ms.*\nn3 +\[◉ 20 ms\].*\nn4 +▸ in flight.*\nreach +3\/4 +0\/4/,
+    /n1 +◆ origin.*\nn2 +● {2}10 ms.*\nn3 +\[\+ {2}20 ms\].*\nn4 +» in flight.*\nreach +3\/4 +0\/4/,
   )
   expect(text).toContain('2 hops in 20 ms, n1 → n2 → n3')
 })
@@ -34,18 +34,20 @@ it('divides the sides of a partition and explains a dropped message', async () =
   const text = await renderTable(partitioned, 400, 'n3', 1)
   expect(text).toMatch(/n2 .*\n╌+ partitioned since 200 ms ╌+\nn3 .*\[× dropped\]/)
   expect(text).toContain('n2 sent it at 310 ms. The partition dropped it.')
+  expect(text).toMatch(/History of value 8.*dropped +from n2 to n3/s)
 })
 
 it('scrolls 100 nodes and 200 values to the selection', async () => {
   const writes = Array.from({ length: 200 }, (_, index) => broadcast(index, 'n50', 1000 + index))
   const text = await renderTable(buildNetworkView(floodTrace(line(100), writes)), 300, 'n70', 100)
   expect(text).toMatch(/← \d+ → \d+ values {2}↑ \d+ ↓ \d+ nodes/)
-  expect(text).toMatch(/\[n70\] ●+◉+▸+·+ +101\/200/)
+  expect(text).toMatch(/▸n70 +(● )+(\+ )+(» )+(· )+ +101\/200/)
 })
 
-it('splits many nodes into side-by-side blocks', async () => {
-  const network = buildNetworkView(floodTrace(line(100), [broadcast(0, 'n1', 7)]))
-  expect((await renderTable(network, 300, 'n1')).match(/n\d+\]? +[◆●◉▸·]/g)?.length).toBeGreaterThanOrEqual(
-    80,
-  )
+it('keeps labeled, timed cells when 25 nodes and 20 values need to scroll', async () => {
+  const writes = Array.from({ length: 20 }, (_, index) => broadcast(index, 'n1', 1000 + index))
+  const text = await renderTable(buildNetworkView(floodTrace(line(25), writes)), 900, 'n20', 10)
+  expect(text).toMatch(/node .*1009 +1010 +1011/)
+  expect(text.match(/\[.*?\]/g)).toEqual(['[● 190 ms]'])
+  expect(text).not.toContain('dropped')
 })

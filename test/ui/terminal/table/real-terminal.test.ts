@@ -35,7 +35,7 @@ it.each([
   await terminal.exited
 
   const trace = readSavedTrace(workspace, task)
-  const tables = terminal.frames.filter(hasPassed).filter(hasOneBlock).map(parseTable)
+  const tables = terminal.frames.filter(hasPassed).filter(hasTotals).map(parseTable)
   expect(new Set(tables.map(({ cells }) => JSON.stringify(cells))).size).toBeGreaterThanOrEqual(3)
   const changes = trace.events.filter((event) => event.kind === 'learn' || event.kind === 'forget')
   for (const { at, precision, cells } of tables) {
@@ -48,8 +48,8 @@ it.each([
       if (history.some((event) => Math.abs(event.at - at) <= precision)) continue
       const held = findHeld(history.filter((event) => event.at <= at))
       const message = `${node} shows "${text}" for ${heading} at ${at} ms`
-      const label = text.slice(2).replace(/^stale /, '')
-      if (held === undefined) expect(text, message).toMatch(/^[·▸×]/)
+      const label = text.slice(2)
+      if (held === undefined) expect(text, message).toMatch(/^[·»×]/)
       else if (held.record) expect(matchesJson(label, held.record.value), message).toBe(true)
       else if (held === column[0]) expect(text, message).toMatch(/^◆/)
       else {
@@ -65,7 +65,7 @@ it.each([
 const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n next task'))
 
 /** After the panes change, the first frame still uses the table's previous size. */
-const hasOneBlock = ({ lines }: Frame) => lines.some((line) => line.includes('│ reach '))
+const hasTotals = ({ lines }: Frame) => lines.some((line) => line.includes('│ reach '))
 
 /** A pass saves only the run that it plays. */
 function readSavedTrace(workspace: string, task: string): Trace {
@@ -83,10 +83,11 @@ function findHeld(history: EventOf<'learn' | 'forget'>[]) {
 
 function matchesJson(text: string, value: unknown): boolean {
   const json = JSON.stringify(value)
+  if (text.startsWith('…')) return json.endsWith(text.slice(1))
   return text.endsWith('…') ? json.startsWith(text.slice(0, -1)) : json === text
 }
 
-/** Parses "20ms", "20 ms" or "1.25 s". The precision is half of the last digit, in ms. */
+/** Parses "20 ms" or "1.25 s". The precision is half of the last digit, in ms. */
 function parseTime(text: string) {
   const unit = /\d ?s$/.test(text) ? 1000 : 1
   const decimals = /\.(\d+)/.exec(text)?.[1]?.length ?? 0
@@ -98,12 +99,14 @@ function parseTable({ lines }: Frame) {
   const bottom = lines.findIndex((line) => line.includes('│ reach '))
   const left = (lines[top] ?? '').indexOf('│ node ') + 2
   const [header = '', ...rows] = lines.slice(top, bottom).map((line) => line.slice(left))
-  const headings = [...header.matchAll(/(?:value |key )?(-?\d+|"[^"…]*["…])|has|latest/g)]
+  const headings = [...header.matchAll(/(-?\d+|"[^"…]*["…])|has|latest/g)]
   const cells = rows
     .filter((row) => /^n\d/.test(row))
     .flatMap((row) =>
       headings.slice(0, -1).map(({ 1: heading = '', index }, column) => {
-        const [cell = ''] = row.slice(index, (headings[column + 1]?.index ?? 0) - 1).split('  ')
+        const [cell = ''] = row
+          .slice(index, (headings[column + 1]?.index ?? 0) - 1)
+          .split(/(?<=..) {2}(?! *\d+ ms)/)
         const text = row[index - 1] === '[' ? cell.slice(0, cell.lastIndexOf(']')) : cell.trimEnd()
         return { node: row.split(' ')[0], heading, text }
       }),

@@ -23,12 +23,12 @@ describe('renderCountChart', () => {
 
   it('marks the partition on the time axis', () => {
     const axis = lines.find((line) => line.includes('└')) ?? ''
-    const [from, to] = [axis.indexOf('╳'), axis.lastIndexOf('╳')].map(
+    const [from, to] = [axis.indexOf('░'), axis.lastIndexOf('░')].map(
       (column) => (column - 4) / (axis.length - 5),
     )
     expect(from).toBeCloseTo(0.5, 1)
     expect(to).toBeCloseTo(0.8, 1)
-    expect(lines.at(-1)).toContain('╳ partitioned')
+    expect(lines.at(-1)).toContain('░ partitioned')
   })
 
   it('renders nothing on a narrow terminal', () => {

@@ -40,23 +40,23 @@ function draw(
 describe('renderNetwork', () => {
   it('shows node states and messages in flight', () => {
     expect(draw(line(5), 115)).toEqual([
-      '◆n1━━━━━━━━━━━◉n2━━━━━▸━━━━━○n3───────────○n4───────────○n5',
-      '▸ in flight  ◉ just learned  ◆ origin  ○ not yet',
+      expect.stringMatching(/^◆ n1━+\+ n2━+»━+○ n3─+○ n4─+○ n5$/),
+      '» in flight  + new  ◆ origin  ○ not yet',
     ])
   })
 
   it('marks dropped messages and unreached nodes', () => {
     const links = [{ from: ['n2'], to: ['n3'] }]
     const partition = { kind: 'partition', name: 'p', from: 0, to: 5000, links } as const
-    expect(draw(line(3), 130, { plan: { faults: [partition] } })[0]).toMatch(/^◆n1━+●n2╌+╳╌+⊘n3$/)
+    expect(draw(line(3), 130, { plan: { faults: [partition] } })[0]).toMatch(/^◆ n1━+● n2╌+░╌+! n3$/)
     const crash = { kind: 'crash', node: 'n3', at: 0 } as const
-    expect(draw(line(3), 130, { plan: { faults: [crash] } })[0]).toMatch(/^◆n1━+●n2╌+×╌+✖n3$/)
+    expect(draw(line(3), 130, { plan: { faults: [crash] } })[0]).toMatch(/^◆ n1━+● n2╌+×╌+✖ n3$/)
   })
 
   it('marks a link on which the value was never sent', () => {
     // n2 doesn't list n3 as a neighbor.
     const oneSided = { n1: ['n2'], n2: ['n1'], n3: ['n2'] }
-    expect(draw(oneSided, 130)[0]).toMatch(/^◆n1━+●n2╌+∅╌+⊘n3$/)
+    expect(draw(oneSided, 130)[0]).toMatch(/^◆ n1━+● n2╌+∅╌+! n3$/)
     const focus = { from: 'n1', to: 'n3', unsent: true }
     expect(draw(fullMeshTopology(3), 50, { cursor: { focus } }).join('')).toContain('∅')
   })
@@ -67,10 +67,10 @@ describe('renderNetwork', () => {
     const flow = buildValueFlow(network, network.propagation.values[0])
     const cursor = { at: 200, since: 150, node: undefined, focus: undefined }
     const text = renderNetwork(network, flow, cursor, { ...plainStyle(60), height: 16 })
-    expect(text.slice(0, 2)).toEqual(['◆n1━━━━━━━━━━━●n2━━━━━━━━━━━●n3', '╰━━━━━━━━━━━━━≠━━━━━━━━━━━━━╯'])
+    expect(text.join('\n')).toMatch(/^◆ n1━+● n2━+● n3\n╰━+≠━+╯/)
     expect(text.at(-1)).toContain('≠ not a neighbor')
     const inFlight = renderNetwork(network, flow, { ...cursor, at: 101 }, { ...plainStyle(60), height: 16 })
-    expect(inFlight[1]).toMatch(/^╰━+▸━+≠━+╯$/)
+    expect(inFlight[1]).toMatch(/^╰━+»━+≠━+╯$/)
   })
 
   it('groups nodes by hop count if messages would obscure the topology', () => {
@@ -93,8 +93,8 @@ describe('renderNetwork', () => {
   it('marks partitioned edges until the partition heals', () => {
     const links = [{ from: ['n4'], to: ['n5'] }]
     const plan = { faults: [{ kind: 'partition', name: 'p', from: 20, to: 60, links } as const] }
-    expect(draw(line(5), 40, { plan })[0]).toMatch(/n4─+╳─+○n5$/)
-    expect(draw(line(5), 70, { plan })[0]).toMatch(/n4─+○n5$/)
+    expect(draw(line(5), 40, { plan })[0]).toMatch(/n4─+░─+○ n5$/)
+    expect(draw(line(5), 70, { plan })[0]).toMatch(/n4─+○ n5$/)
   })
 
   it('keeps node positions stable over time', () => {
@@ -107,9 +107,9 @@ describe('renderNetwork', () => {
 
   it('groups a large cluster by distance and labels only the selected node', () => {
     const text = draw(grid(10), 115, { cursor: { node: 'n57' }, size: { width: 60, height: 12 } })
-    expect(text[1]).toMatch(/^1-2 hops +◉ ◉ ○ ○ ○$/)
+    expect(text[1]).toMatch(/^1-2 hops +\+ \+ ○ ○ ○$/)
     expect(text.join('\n').match(/n\d+/g)).toEqual(['n57'])
-    expect(text.join('').match(/[◆◉○](?! just| origin| not)/g)).toHaveLength(100)
+    expect(text.join('').match(/[◆+○](?! new| origin| not)/g)).toHaveLength(100)
   })
 
   it('fits every node on canvases of different sizes', () => {
@@ -132,7 +132,7 @@ describe('renderNetwork', () => {
         const glyphs = lines
           .slice(0, -1)
           .join('')
-          .match(/[◆◉●○]/g)
+          .match(/[◆+●○]/g)
         expect(glyphs).toHaveLength(Object.keys(topology).length)
       }
     }

@@ -2,7 +2,6 @@ import stringWidth from 'string-width'
 import { expect, it } from 'vitest'
 import { buildNetworkView, type NetworkView } from '../../../../lib/ui/text/network/network.ts'
 import { paintPlain } from '../../../../lib/ui/text/paint.ts'
-import { blockGap } from '../../../../lib/ui/text/propagation/layout.ts'
 import { renderFinalState } from '../../../../lib/ui/text/propagation/render.ts'
 import { hasRounds, listRounds } from '../../../../lib/ui/text/propagation/rounds.ts'
 import { buildRoundsView } from '../../../../lib/ui/text/propagation/rounds-view.ts'
@@ -45,11 +44,10 @@ function expectToFit(network: NetworkView, width: number, height: number) {
   for (const buildView of hasRounds(network)
     ? [buildPropagationView, buildRoundsView]
     : [buildPropagationView]) {
-    const { blocks, notes } = buildView(network, cursor, { ...style, width, height })
-    const tables = blocks.map((block) => formatTable(block, style))
-    const widths = tables.map((lines) => Math.max(...lines.map((line) => stringWidth(line))))
-    expect(widths.reduce((sum, next) => sum + blockGap + next)).toBeLessThanOrEqual(width)
-    expect(Math.max(...tables.map(({ length }) => length)) + notes.length).toBeLessThan(height)
+    const { caption, table, notes } = buildView(network, cursor, { ...style, width, height })
+    const lines = [...caption, ...formatTable(table, style), ...notes]
+    expect(Math.max(...lines.map((line) => stringWidth(line)))).toBeLessThanOrEqual(width)
+    expect(lines.length).toBeLessThan(height)
   }
 }
 

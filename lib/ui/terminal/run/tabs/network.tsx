@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import { layoutNodes } from '../../../text/network/layout.ts'
 import { hasRounds } from '../../../text/propagation/rounds.ts'
-import { hasPropagation } from '../../../text/propagation/view.ts'
+import { hasReplicaState } from '../../../text/propagation/view.ts'
 import type { Canvas } from '../../../text/render-options.ts'
 import { hardWrap } from '../../../text/text.ts'
 import { formatHeadline, renderCenteredPlot, renderSelectedNode } from '../../../viewer/render.ts'
@@ -23,13 +23,13 @@ export function hasPlot({ chart, network }: RunViewerState): boolean {
   return chart !== undefined || network.propagation.nodes.length > 1
 }
 
-/** If nothing propagates in this run, shows the task's chart or the messages instead. */
+/** If the run has no replica state, shows the task's chart or the messages instead. */
 export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tableMode'] }) {
   const { network, at, node, flow, chart } = viewer
-  if (!hasPropagation(network))
+  if (!hasReplicaState(network))
     return chart ? <NetworkPane viewer={viewer} isFocused /> : <MessagesPane viewer={viewer} isFocused />
   return (
-    <Pane title="Propagation" isFocused>
+    <Pane title={chart ? 'Membership table' : 'Propagation table'} isFocused>
       <PropagationTable
         network={network}
         at={at}
@@ -75,7 +75,10 @@ export function RunPlot({ viewer, isOptional = false }: ViewerProps & { isOption
 
 export function NodePane({ viewer }: ViewerProps) {
   return (
-    <Pane title="Node" {...(hasPlot(viewer) ? { height: '30%' } : { isFocused: true })}>
+    <Pane
+      title={hasPlot(viewer) ? 'Node' : 'One node, no network'}
+      {...(hasPlot(viewer) ? { height: '30%' } : { isFocused: true })}
+    >
       <ScrollText
         render={(style) => renderSelectedNode(viewer, style).flatMap((line) => hardWrap(line, style.width))}
       />

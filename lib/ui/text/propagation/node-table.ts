@@ -3,39 +3,31 @@ import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
 import type { TableColumn, TableData } from '../table.ts'
 import { truncate } from '../text.ts'
-import { isGlyphOnly, styleCell } from './cells.ts'
+import { styleCell } from './cells.ts'
 import { type PropagationLayout, sumWidths } from './layout.ts'
 import type { PropagationModel, TableCursor } from './model.ts'
 import { healthAt } from './propagation.ts'
 import type { NodeRow } from './rows.ts'
 import { countTraffic } from './traffic.ts'
 
-type BlockContext = RenderOptions & {
+type TableContext = RenderOptions & {
   network: NetworkView
   model: PropagationModel
   layout: PropagationLayout
   cursor: TableCursor
 }
 
-/** One of the side-by-side tables. The last one ends with the column totals of all nodes. */
-export function buildBlock(rows: NodeRow[], isLast: boolean, context: BlockContext): TableData {
+/** The visible rows, followed by the column totals of all nodes. */
+export function buildNodeTable(rows: NodeRow[], context: TableContext): TableData {
   const { layout, model, paint } = context
-  const { labelWidth, counters, detail } = layout
-  const sections = detail ? [context, { ...context, layout: { ...layout, ...detail } }] : [context]
   const body = rows.map((row) =>
     typeof row === 'string'
-      ? [
-          formatNodeLabel(row, context),
-          ...sections.flatMap((section) => formatCells(row, section)),
-          ...formatCounters(row, context),
-        ]
+      ? [formatNodeLabel(row, context), ...formatCells(row, context), ...formatCounters(row, context)]
       : row,
   )
   return {
-    columns: [{ heading: 'node', width: labelWidth }, ...sections.flatMap(buildHeadings), ...counters],
-    rows: isLast
-      ? [...body, [paint('strong', model.totals.column), ...sections.flatMap(formatColumnTotals)]]
-      : body,
+    columns: [{ heading: 'node', width: layout.labelWidth }, ...buildHeadings(context), ...layout.counters],
+    rows: [...body, [paint('strong', model.totals.column), ...formatColumnTotals(context)]],
     gap: 0,
   }
 }
@@ -45,8 +37,8 @@ function buildHeadings({
   model,
   cursor,
   symbols,
-}: BlockContext): TableColumn[] {
-  if (!isGlyphOnly(density))
+}: TableContext): TableColumn[] {
+  if (density !== 'glyph')
     return columns.map(({ heading, width }) => ({
       heading: ` ${truncate(heading, width - 2, symbols.ellipsis)}`,
       width,
@@ -69,30 +61,32 @@ function buildHeadings({
   return [{ heading: ruler, width }]
 }
 
-function formatNodeLabel(node: string, { network, cursor, layout, paint, symbols }: BlockContext): string {
+function formatNodeLabel(node: string, { network, cursor, layout, paint, symbols }: TableContext): string {
   const health = healthAt(network.propagation, node, cursor.at)
-  const name = node === cursor.node ? paint('title', isGlyphOnly(layout.density) ? `[${node}]` : node) : node
+  const name =
+    node === cursor.node ? paint('title', layout.density === 'glyph' ? symbols.pointer + node : node) : node
   return health === 'up' ? name : `${name} ${paint('bad', symbols.network[health])}`
 }
 
 function formatCells(
   node: string,
-  { model, layout: { columns, density }, cursor, paint, symbols }: BlockContext,
+  { model, layout: { columns, density }, cursor, paint, symbols }: TableContext,
 ): string[] {
   const cells = columns.map(({ index, width }) => ({
     ...styleCell(model.getCell(node, index), { density, since: cursor.since, width: width - 2, symbols }),
     isSelected: node === cursor.node && index === model.focusColumn,
   }))
-  if (!isGlyphOnly(density))
-    return cells.map(({ text, tone, isSelected }) =>
-      isSelected ? paint('selected', `[${text}]`) : ` ${paint(tone, text)}`,
-    )
+  if (density !== 'glyph')
+    return cells.map(({ glyph, label, tone, isSelected }) => {
+      const suffix = label && ` ${label}`
+      return isSelected ? paint('selected', `[${glyph}${suffix}]`) : ` ${paint(tone, glyph)}${suffix}`
+    })
 
   // Ink's render time grows with the number of escape sequences, so neighbors of one color share them.
   const spans: { tone: Tone; text: string }[] = []
   for (const cell of cells) {
     const tone = cell.isSelected ? 'selected' : cell.tone
-    const text = density === 'spaced' ? `${cell.text} ` : cell.text
+    const text = `${cell.glyph} `
     const last = spans.at(-1)
     if (last?.tone === tone) last.text += text
     else spans.push({ tone, text })
@@ -100,7 +94,7 @@ function formatCells(
   return [spans.map(({ tone, text }) => paint(tone, text)).join('')]
 }
 
-function formatCounters(node: string, { network, model, layout, cursor }: BlockContext): string[] {
+function formatCounters(node: string, { network, model, layout, cursor }: TableContext): string[] {
   const count = model.columns.filter((_, column) => model.isUpToDate(node, column)).length
   const total = `${count}/${model.columns.length}`
   if (layout.counters.length <= 1) return [total]
@@ -108,16 +102,16 @@ function formatCounters(node: string, { network, model, layout, cursor }: BlockC
   return [total, String(sent), String(duplicates)]
 }
 
-function formatColumnTotals({ network, model, layout, paint, symbols }: BlockContext): string[] {
+function formatColumnTotals({ network, model, layout, paint, symbols }: TableContext): string[] {
   const { nodes } = network.propagation
   const totals = layout.columns.map(({ index, width }) => {
     const count = nodes.filter((node) => model.isUpToDate(node, index)).length
-    if (isGlyphOnly(layout.density)) {
+    if (layout.density === 'glyph') {
       const bar = symbols.levels[Math.floor((count / nodes.length) * (symbols.levels.length - 1))] ?? ''
       return (count === 0 ? '' : bar).padEnd(width)
     }
-    const fraction = ` ${count}/${nodes.length}`
-    return paint('strong', fraction.length <= width ? fraction : ` ${count}`)
+    const hasSpace = ` ${nodes.length}/${nodes.length}`.length <= width
+    return paint('strong', hasSpace ? ` ${count}/${nodes.length}` : ` ${count}`)
   })
-  return isGlyphOnly(layout.density) ? [paint('accent', totals.join(''))] : totals
+  return layout.density === 'glyph' ? [paint('accent', totals.join(''))] : totals
 }

@@ -1,0 +1,54 @@
+import { findPartitionOnLink } from '../../../grading/checks/network/partitions.ts'
+import type { Tone } from '../paint.ts'
+import { formatShortTime } from '../propagation/describe.ts'
+import { presenceAt } from '../propagation/propagation.ts'
+import type { Canvas } from '../render-options.ts'
+import type { NodePosition } from './layout.ts'
+import { markerLabels, markerTones } from './legend.ts'
+import { getNodeMarker, type NetworkCursor, type NetworkView, type ValueFlow } from './network.ts'
+import { Plotter } from './plotter.ts'
+
+/** Labels a single row of nodes: two lines about its links to go above it, and two about its nodes to go below. */
+export function renderAnnotations(
+  network: NetworkView,
+  flow: ValueFlow,
+  positions: Map<string, NodePosition>,
+  cursor: NetworkCursor,
+  { width, symbols, paint }: Canvas,
+): { above: string[]; below: string[] } {
+  const plotter = new Plotter(width, 4, symbols)
+  const nodes = [...positions]
+  const right = Math.max(...nodes.map(([node, { x }]) => x + `* ${node}`.length))
+  const writeCentered = (center: number, y: number, text: string, tone?: Tone) => {
+    const x = Math.max(0, Math.min(right - text.length, Math.round(center - text.length / 2)))
+    plotter.write({ x, y }, text, tone)
+  }
+  for (const [index, [node, { x }]] of nodes.entries()) {
+    if (flow.value) {
+      const marker = getNodeMarker(network, flow, node, cursor)
+      const presence = presenceAt(flow.value, node, cursor.at)
+      writeCentered(x + 2, 2, markerLabels[marker], markerTones[marker])
+      if (presence) writeCentered(x + 2, 3, `at ${formatShortTime(presence.from)}`)
+    }
+    const next = nodes[index + 1]
+    if (next === undefined) continue
+    const [neighbor, position] = next
+    const partition = network.partitions.findLast(
+      (interval) =>
+        interval.from <= cursor.at &&
+        (findPartitionOnLink([interval], node, neighbor, interval.from) ??
+          findPartitionOnLink([interval], neighbor, node, interval.from)),
+    )
+    if (partition === undefined) continue
+    const start = formatShortTime(partition.from)
+    const center = (x + position.x) / 2 + 2
+    writeCentered(center, 0, 'partitioned', 'warn')
+    writeCentered(
+      center,
+      1,
+      partition.to <= cursor.at ? `${start} to ${formatShortTime(partition.to)}` : `since ${start}`,
+    )
+  }
+  const lines = plotter.render(paint)
+  return { above: lines.slice(0, 2), below: lines.slice(2) }
+}

@@ -1,0 +1,111 @@
+import { getMemberHistory } from '../../../grading/checks/membership.ts'
+import type { NetworkView } from '../network/network.ts'
+import type { Tone } from '../paint.ts'
+import type { Canvas } from '../render-options.ts'
+import { formatTable } from '../table.ts'
+import { sanitize, truncate } from '../text.ts'
+import { isRecord } from './build.ts'
+import { formatShortTime, getOriginTime } from './describe.ts'
+import { type PropagatedValue, presenceAt } from './propagation.ts'
+import { carriesValue, listInbound } from './traffic.ts'
+
+/** An event in the history of the selected column. The tone applies to its label. */
+export type ColumnEvent = { at: number; label: string; tone: Tone; details: string[] }
+
+/** A title and the latest events that fit. */
+export function renderHistory(subject: string, events: ColumnEvent[], canvas: Canvas): string[] {
+  const { width, height, paint, symbols } = canvas
+  if (height < 2 || events.length === 0) return []
+  const rows = events
+    .slice(1 - height)
+    .map(({ at, label, tone, details }) => [formatShortTime(at).padStart(8), paint(tone, label), ...details])
+  const columns = (rows[0] ?? []).map(() => ({ heading: '' }))
+  const count = rows.length < events.length ? ` (last ${rows.length} of ${events.length})` : ''
+  return [
+    ...(rows.length + 1 < height ? [''] : []),
+    paint('strong', `History of ${subject}`) + count,
+    ...formatTable({ columns, rows }, canvas).slice(1),
+  ].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
+}
+
+const createEvent = (at: number, tone: Tone, label: string, ...details: string[]): ColumnEvent => ({
+  at,
+  tone,
+  label,
+  details,
+})
+
+/** The value's arrivals, the partitions, and the last dropped attempt for each node that lacks the value. */
+export function listValueEvents(network: NetworkView, value: PropagatedValue, at: number): ColumnEvent[] {
+  const partitions = network.partitions.flatMap(({ name, from, to }) => [
+    createEvent(from, 'warn', 'partition', `"${name}" began`),
+    createEvent(to, 'warn', 'partition', `"${name}" healed`),
+  ])
+  const deliveries = network.propagation.nodes.flatMap((node) => {
+    const [first] = value.presence.get(node) ?? []
+    if (first && first.from <= at)
+      return first.hops === 0
+        ? createEvent(first.from, 'accent', 'written', `to ${node} by ${first.source ?? node}`)
+        : createEvent(first.from, 'good', 'delivered', `from ${first.source} to ${node}`)
+    const dropped = listInbound(network, node, at).findLast(
+      (message) => message.drops.length > 0 && carriesValue(network, message, value),
+    )
+    return (
+      dropped?.drops.map((drop) =>
+        createEvent(drop.at, 'bad', 'dropped', `from ${dropped.event.src} to ${node}`),
+      ) ?? []
+    )
+  })
+  return [...partitions, ...deliveries]
+}
+
+/** A write to a key, with its timestamp and its outcome as of `at`. */
+export function describeWrite(
+  { propagation: { nodes }, index }: NetworkView,
+  write: PropagatedValue,
+  at: number,
+): ColumnEvent {
+  const { written, record, presence } = write
+  const operation = index.operations.find(
+    ({ client, invokedAt }) => client === written?.client && invokedAt === written.at,
+  )
+  const merged = operation?.request.entries
+  const entry = isRecord(merged) ? merged[String(record?.key)] : undefined
+  const timestamp = isRecord(entry) ? entry.ts : operation?.sent.reply?.event.body.ts
+  const details = [
+    written ? `via ${written.node}` : '',
+    typeof timestamp === 'number' ? `ts ${timestamp}` : '',
+    sanitize(JSON.stringify(record?.value ?? null)),
+  ]
+  const time = getOriginTime(write)
+  const holders = nodes.filter((node) => presenceAt(write, node, at)).length
+  if (holders > 0) return createEvent(time, 'good', `held by ${holders}/${nodes.length}`, ...details)
+  return presence.size > 0
+    ? createEvent(time, 'warn', 'overwritten', ...details)
+    : createEvent(time, 'bad', 'never stored', ...details)
+}
+
+/** The member's faults, and the first time that any node saw each state of each incarnation. */
+export function listMemberEvents(network: NetworkView, member: string): ColumnEvent[] {
+  const events = (network.propagation.health.get(member) ?? []).map(({ at, state }) =>
+    createEvent(
+      at,
+      state === 'up' ? 'good' : 'bad',
+      state,
+      state === 'up' ? `${member} runs again` : `${member} stops responding`,
+    ),
+  )
+  const seen = new Set<string>()
+  for (const { at, observer, state, incarnation } of getMemberHistory(network, member)) {
+    if (seen.has(`${state} ${incarnation}`)) continue
+    seen.add(`${state} ${incarnation}`)
+    const detail = `first at ${observer}, with incarnation ${incarnation}`
+    if (state === 'suspect') events.push(createEvent(at, 'warn', 'suspected', detail))
+    else if (state !== 'alive') events.push(createEvent(at, 'bad', 'removed', detail))
+    else if (incarnation > 0)
+      events.push(
+        createEvent(at, 'good', seen.has(`suspect ${incarnation - 1}`) ? 'refuted' : 'alive', detail),
+      )
+  }
+  return events
+}
