@@ -39,7 +39,15 @@ const switchTab = bindViewerPair('shift-tab tab', 'cycle-tab', 'Previous or next
   footerKeys: ['tab'],
 })
 const stepClock = bindViewerPair('left right', 'step', 'Step backward or forward in time', { label: 'step' })
-const selectNode = bindViewerPair('up down', 'node', 'Previous or next node', { label: 'node' })
+const selectNode = bindViewerPair('up down', 'node', 'Previous or next node', {
+  label: 'node',
+  enabled: ({ run }) => {
+    const network = run?.viewer?.network
+    if (!network || network.propagation.nodes.length === 1) return 'This run has only one node.'
+    const showsRounds = getActiveTab(run) === 'Table' && run.tableMode === 'rounds' && hasRounds(network)
+    return !showsRounds || 'Press t to show the nodes.'
+  },
+})
 const selectValue = bindViewerPair('V v', 'value', 'Previous or next value (or node, in a chart)', {
   label: 'value',
   footerKeys: ['v'],

@@ -1,8 +1,8 @@
 import { findPartitionOnLink } from '../../../grading/checks/network/partitions.ts'
 import type { Tone } from '../paint.ts'
-import { formatShortTime } from '../propagation/describe.ts'
 import { presenceAt } from '../propagation/propagation.ts'
 import type { Canvas } from '../render-options.ts'
+import { formatExactTime } from '../space-time/row.ts'
 import type { NodePosition } from './layout.ts'
 import { markerLabels, markerTones } from './legend.ts'
 import { getNodeMarker, type NetworkCursor, type NetworkView, type ValueFlow } from './network.ts'
@@ -28,7 +28,7 @@ export function renderAnnotations(
       const marker = getNodeMarker(network, flow, node, cursor)
       const presence = presenceAt(flow.value, node, cursor.at)
       writeCentered(x + 2, 2, markerLabels[marker], markerTones[marker])
-      if (presence) writeCentered(x + 2, 3, `at ${formatShortTime(presence.from)}`)
+      if (presence) writeCentered(x + 2, 3, `at ${formatExactTime(presence.from)}`)
     }
     const next = nodes[index + 1]
     if (next === undefined) continue
@@ -40,13 +40,13 @@ export function renderAnnotations(
           findPartitionOnLink([interval], neighbor, node, interval.from)),
     )
     if (partition === undefined) continue
-    const start = formatShortTime(partition.from)
+    const start = formatExactTime(partition.from)
     const center = (x + position.x) / 2 + 2
     writeCentered(center, 0, 'partitioned', 'warn')
     writeCentered(
       center,
       1,
-      partition.to <= cursor.at ? `${start} to ${formatShortTime(partition.to)}` : `since ${start}`,
+      partition.to <= cursor.at ? `${start} to ${formatExactTime(partition.to)}` : `since ${start}`,
     )
   }
   const lines = plotter.render(paint)

@@ -1,6 +1,7 @@
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DropReason } from '../../../simulator/trace/event.ts'
 import type { NetworkView } from '../network/network.ts'
+import { formatExactTime } from '../space-time/row.ts'
 import { pluralize } from '../text.ts'
 import { type PresenceInterval, type PropagatedValue, presenceAt } from './propagation.ts'
 import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './traffic.ts'
@@ -35,21 +36,21 @@ export function describeDelivery(
 ): string {
   const interval = presenceAt(value, node, at)
   if (interval?.hops === 0)
-    return `${interval.source ?? node} wrote it here at ${formatShortTime(interval.from)}.`
+    return `${interval.source ?? node} wrote it here at ${formatExactTime(interval.from)}.`
   if (interval) {
     const latency = formatShortTime(interval.from - getOriginTime(value))
     return `${pluralize(interval.hops, 'hop')} in ${latency}, ${tracePath(value, node, interval).join(` ${arrow} `)}.`
   }
   const removal = findRemoval(network, value, node, at)
   if (removal)
-    return `${removal.state}${removal.isCrash ? ' in a crash' : ''} at ${formatShortTime(removal.at)}.`
+    return `${removal.state}${removal.isCrash ? ' in a crash' : ''} at ${formatExactTime(removal.at)}.`
   if (at < (value.written?.at ?? getOriginTime(value))) return 'not written yet.'
 
   const attempts = listInbound(network, node, at).filter((message) => carriesValue(network, message, value))
   const last = attempts.at(-1)
   if (last === undefined) {
     return value.written?.node === node
-      ? `${value.written.client} sent it at ${formatShortTime(value.written.at)}. ${node} hasn't stored it.`
+      ? `${value.written.client} sent it at ${formatExactTime(value.written.at)}. ${node} hasn't stored it.`
       : `no node has sent it to ${node}.`
   }
   const outcomes = {
@@ -58,7 +59,7 @@ export function describeDelivery(
     dropped: dropExplanations[last.drops[0]?.reason ?? 'loss'],
   }
   const attempt = attempts.length > 1 ? ` (attempt ${attempts.length})` : ''
-  return `${last.event.src} sent it at ${formatShortTime(last.event.at)}${attempt}. ${outcomes[deliveryStatusAt(last, at)]}`
+  return `${last.event.src} sent it at ${formatExactTime(last.event.at)}${attempt}. ${outcomes[deliveryStatusAt(last, at)]}`
 }
 
 /** The nodes from the origin to `node`. The path starts later if a relay never stored the value. */

@@ -2,10 +2,11 @@ import { getMemberHistory } from '../../../grading/checks/membership.ts'
 import type { NetworkView } from '../network/network.ts'
 import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
+import { formatExactTime } from '../space-time/row.ts'
 import { formatTable } from '../table.ts'
 import { sanitize, truncate } from '../text.ts'
 import { isRecord } from './build.ts'
-import { formatShortTime, getOriginTime } from './describe.ts'
+import { getOriginTime } from './describe.ts'
 import { type PropagatedValue, presenceAt } from './propagation.ts'
 import { carriesValue, listInbound } from './traffic.ts'
 
@@ -18,7 +19,7 @@ export function renderHistory(subject: string, events: ColumnEvent[], canvas: Ca
   if (height < 2 || events.length === 0) return []
   const rows = events
     .slice(1 - height)
-    .map(({ at, label, tone, details }) => [formatShortTime(at).padStart(8), paint(tone, label), ...details])
+    .map(({ at, label, tone, details }) => [formatExactTime(at).padStart(8), paint(tone, label), ...details])
   const columns = (rows[0] ?? []).map(() => ({ heading: '' }))
   const count = rows.length < events.length ? ` (last ${rows.length} of ${events.length})` : ''
   return [

@@ -1,7 +1,7 @@
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
 import type { NetworkView } from '../network/network.ts'
+import { formatExactTime } from '../space-time/row.ts'
 import { pluralize, sanitize } from '../text.ts'
-import { formatShortTime } from './describe.ts'
 import { listMemberEvents } from './history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import { healthAt } from './propagation.ts'
@@ -42,7 +42,7 @@ export function buildMemberModel(
     const state = entry.state === 'dropped' ? 'removed' : sanitize(entry.state)
     const health = healthAt(propagation, entry.member, at)
     const actual = state === 'alive' && health === 'up' ? '' : ` ${entry.member} is ${health}.`
-    return `${state} since ${formatShortTime(entry.at)} (incarnation ${entry.incarnation})${source}.${actual}`
+    return `${state} since ${formatExactTime(entry.at)} (incarnation ${entry.incarnation})${source}.${actual}`
   }
 
   const isAlive = (node: string, column: number) => getCell(node, column).state === 'alive'

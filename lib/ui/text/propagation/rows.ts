@@ -1,5 +1,5 @@
 import type { NetworkView } from '../network/network.ts'
-import { formatShortTime } from './describe.ts'
+import { formatExactTime } from '../space-time/row.ts'
 
 /** A node ID, or the line between two sides of a partition. */
 export type NodeRow = string | { divider: string }
@@ -15,7 +15,7 @@ export function listNodeRows({ propagation: { nodes }, partitions }: NetworkView
     nodes,
     (a, b) => !active.some(({ links }) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
   )
-  const since = `since ${formatShortTime(newest.from)}`
+  const since = `since ${formatExactTime(newest.from)}`
   if (sides.length === 1) return [{ divider: `partial partition ${since}` }, ...nodes]
   if (sides.length > maxSides) return [{ divider: `${sides.length}-way partition ${since}` }, ...nodes]
   return sides.flatMap((side) => [{ divider: `partitioned ${since}` }, ...side]).slice(1)

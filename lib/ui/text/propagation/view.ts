@@ -1,9 +1,9 @@
 import type { NetworkView } from '../network/network.ts'
 import type { Canvas } from '../render-options.ts'
+import { formatExactTime } from '../space-time/row.ts'
 import type { TableData } from '../table.ts'
 import { pluralize, truncate, wrap } from '../text.ts'
 import { renderLegend } from './cells.ts'
-import { formatShortTime } from './describe.ts'
 import { renderHistory } from './history.ts'
 import { chooseLayout } from './layout.ts'
 import { buildMemberModel } from './member-model.ts'
@@ -118,7 +118,7 @@ function appendHistory(
     .sort((a, b) => a.at - b.at)
   if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas)]
   if (events.length === 0) return selection
-  const steps = events.map((event) => `${paint(event.tone, event.label)} ${formatShortTime(event.at)}`)
+  const steps = events.map((event) => `${paint(event.tone, event.label)} ${formatExactTime(event.at)}`)
   const line = `${paint('strong', `${label}:`)} ${steps.join(` ${symbols.arrows.right} `)}`
   return [truncate(line, width, symbols.ellipsis), ...selection.slice(1)]
 }

@@ -53,12 +53,12 @@ it('follows the playback speed, and does not jump after a stall', () => {
   expect(viewAfter(...passing, { kind: 'tick', now: 60_000 })?.at).toBeLessThan(105)
 })
 
-it('selects the slowest value and its last receiver, and wraps around', () => {
+it('selects the first value of a fault-free run and its last receiver, and wraps around', () => {
   const trace = floodTrace(line(5), [broadcast(100, 'n3', 1), broadcast(200, 'n1', 2)])
   const actions = toActions(gradeEvents(passedReport, trace))
-  expect(viewAfter(...actions)).toMatchObject({ node: 'n5', flow: { value: { value: 2 } } })
+  expect(viewAfter(...actions)).toMatchObject({ node: 'n5', flow: { value: { value: 1 } } })
   expect(viewAfter(...actions, { kind: 'value', by: 1 }, { kind: 'node', by: 1 })).toMatchObject({
     node: 'n1',
-    flow: { value: { value: 1 } },
+    flow: { value: { value: 2 } },
   })
 })

@@ -35,7 +35,7 @@ it.each([
   await terminal.exited
 
   const trace = readSavedTrace(workspace, task)
-  const tables = terminal.frames.filter(hasPassed).filter(hasTotals).map(parseTable)
+  const tables = terminal.frames.filter(hasPassed).filter(showsEveryRow).map(parseTable)
   expect(new Set(tables.map(({ cells }) => JSON.stringify(cells))).size).toBeGreaterThanOrEqual(3)
   const changes = trace.events.filter((event) => event.kind === 'learn' || event.kind === 'forget')
   for (const { at, precision, cells } of tables) {
@@ -65,7 +65,8 @@ it.each([
 const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n next task'))
 
 /** After the panes change, the first frame still uses the table's previous size. */
-const hasTotals = ({ lines }: Frame) => lines.some((line) => line.includes('│ reach '))
+const showsEveryRow = ({ lines }: Frame) =>
+  lines.some((line) => line.includes('│ reach ')) && !lines.some((line) => /[↑↓] \d+ node/.test(line))
 
 /** A pass saves only the run that it plays. */
 function readSavedTrace(workspace: string, task: string): Trace {

@@ -100,7 +100,7 @@ describe('a space-time diagram', () => {
   it('shows a message that never arrived at the end of the run, and says when it was sent', () => {
     const trace = twoNodeTrace('arrives')
     expect(renderSpaceTime({ ...trace, events: trace.events.slice(0, -1) }, style).at(-1)).toBe(
-      '  100 ms  │    •───▸│    broadcast 42: sent at 10 ms, still in flight',
+      '  100 ms  │    •───»│    broadcast 42: sent at 10 ms, still in flight',
     )
   })
 
@@ -123,10 +123,11 @@ describe('a space-time diagram', () => {
   it('keeps millisecond precision after the first second', () => {
     const late = twoNodeTrace('arrives')
     const events = late.events.map((event) => ({ ...event, at: event.at + 3700 }))
-    expect(renderSpaceTime({ ...late, events }, style).slice(1).map((line) => line.slice(0, 9).trim())).toEqual([
-      '3.710 s',
-      '3.720 s',
-    ])
+    expect(
+      renderSpaceTime({ ...late, events }, style)
+        .slice(1)
+        .map((line) => line.slice(0, 9).trim()),
+    ).toEqual(['3.710 s', '3.720 s'])
   })
 
   it('names the ends of an arrow that has no column', () => {
