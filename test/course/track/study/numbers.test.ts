@@ -65,31 +65,31 @@ function computeClaims(): string[] {
   )
   return [
     // npx workbench grade 1.1, and npx workbench compare spreading
-    `With 25 nodes, that's ${countFloodMessages(25, 24)} messages in a line, ${countFloodMessages(25, 40)} in a 5×5 grid and ${countFloodMessages(25, countMeshLinks(25))} in a full mesh`,
+    `With 25 nodes, flooding one value takes ${countFloodMessages(25, 24)} messages in a line, ${countFloodMessages(25, 40)} in a 5×5 grid and ${countFloodMessages(25, countMeshLinks(25))} in a full mesh`,
     `which is ${countFloodMessages(25, countMeshLinks(25)) / 24} times as many in a full mesh of 25 nodes (${countFloodMessages(25, countMeshLinks(25))} versus 24)`,
     `one request becomes ${3 ** 3} calls`,
     // npx workbench fanout --nodes … --model once --rounds inf --target 0.99
-    `gives ${k25}, and for 100, 1,000 and 10,000 nodes it gives ${k100}, ${k1000} and ${k10000}`,
+    `gives a fanout of ${k25}. The result is ${k100} for 100 nodes, ${k1000} for 1,000 nodes and ${k10000} for 10,000 nodes`,
     `with a fanout of 8 instead of ${k1000}, only ${formatPercent(lowTarget.deliveryAt(8).reach.pAll)} of runs reach all 1,000 nodes`,
-    `For c = ${(-Math.log(-Math.log(0.99))).toFixed(1)}, that's 0.99`,
+    `For c = ${(-Math.log(-Math.log(0.99))).toFixed(1)}, this probability is 0.99`,
     `raises the fanout by only ln 10 ≈ ${Math.LN10.toFixed(1)}`,
     // The same command with --loss 0.1
     `Each sender reaches ${1 - 0.1}·K`,
     // npx workbench fanout --nodes 25 --target 0.99 --rounds 5 (or --rounds 7)
     `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds with probability ${fiveRounds.deliveryAt(3).reach.pAll.toFixed(4)}`,
     `the formula's answer of ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} for comparison`,
-    `missing any of the ${25 - 1} peers is up to ${25 - 1} times`,
+    `Missing at least one of the ${25 - 1} peers is up to ${25 - 1} times`,
     `Periodic rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds with probability ${solveForever(7).deliveryAt(2).reach.pAll.toFixed(3)}`,
     // npx workbench fanout --nodes 25 --target 0.01 --rounds inf --model once
     `With 25 nodes, a value reaches ${fanout2[0]} of them on average, but reaches all of them in only ${fanout2[1]} of runs`,
     `With three peers, the numbers are ${fanout3[0]} and ${fanout3[1]}`,
     // The grader for 2.1 checks 2,000 broadcasts against these values.
-    `as in task 2.1, gives ${fanout2NoEcho[0]} and ${fanout2NoEcho[1]} with two peers, or ${fanout3NoEcho[0]} and ${fanout3NoEcho[1]}`,
+    `as in task 2.1, the numbers are ${fanout2NoEcho[0]} and ${fanout2NoEcho[1]} with two peers. With three, they are ${fanout3NoEcho[0]} and ${fanout3NoEcho[1]}`,
     // npx workbench simulate --nodes 1000 --fanout 1 --model push, pull and push-pull
     `informing 1,000 nodes takes ${push} rounds with push, ${pull} with pull and ${pushPull} with both`,
     `For a million leaves, d = 3 and b = 16, that's about ${Math.round(merkleHashes / 10) * 10} hashes`,
     `e/(e − 1) ≈ ${detectionPeriods.toFixed(2)} periods`,
-    `With a 1 s period, that leaves about ${Math.floor(10 - detectionPeriods)} s`,
+    `With a 1 s period, about ${Math.floor(10 - detectionPeriods)} s`,
     `which is ${4 * Math.log10(1000)} s for 1,000 nodes`,
     `reached after 8 · ln 10 ≈ ${(8 * Math.LN10).toFixed(1)} mean intervals`,
     `About ${Math.round(8 * Math.LN10)} s, by the formula above`,
@@ -101,30 +101,33 @@ function computeClaims(): string[] {
 const claims: Claims = {
   computed: computeClaims(),
   cited: [
-    ['default changed from 0 to 5 in version 4.0', /KIP-1030/],
+    ['changed from 0 to 5 in version 4.0', /KIP-1030/],
     ['Through version 5.0, gossip carried tokens and the schema version. Since 6.0', /CEP-21/],
-    ['Gossip Glomers (25 nodes, 100 ms per hop, 100 operations per second)', /Glomers/],
-    ['30 messages per operation, 400 ms median and 600 ms maximum in challenge 3d', /challenge 3d/],
+    ['Gossip Glomers challenges run 25 nodes at 100 operations per second, with 100 ms per hop', /Glomers/],
+    [
+      'Challenge 3d allows 30 messages per operation, a median latency of 400 ms and a maximum latency of 600 ms',
+      /challenge 3d/,
+    ],
     ['20 messages, 1 s and 2 s in challenge 3e', /challenge 3e/],
-    ['gossips to 3 nodes every 200 ms', /Consul: gossip parameters/],
-    ['Since version 6.0, it may add a fourth peer', /Gossiper/],
+    ['gossips to 3 peers every 200 ms', /Consul: gossip parameters/],
+    ['Since version 6.0, the sender may also contact a cluster metadata node as a fourth peer', /Gossiper/],
     ['memberlist waits at least 4·log₁₀ n periods', /memberlist/],
     ['never more than 2n − 1 periods apart', /SWIM/],
     ['the default threshold of 8', /FailureDetector/],
     ['version 2.2 recommends 10 or 12 on Amazon EC2', /DataStax: failure detection/],
     ['about 6 links per node by default', /gossipsub/],
     ["Kingsbury's 2013 tests, Riak with last-write-wins lost 30–70% of writes", /Kingsbury/],
-    ['Riak has supported them since 2.0', /Riak: causal context/],
+    ['Riak has supported dotted version vectors since version 2.0', /Riak: causal context/],
   ],
   limits: [
-    ['within 5 s of the last write or of the partition healing', '4.5', 'within 5 s of the last write'],
+    ['within 5 s of the last write or the end of the partition', '4.5', 'within 5 s of the last write'],
     [
-      'three messages per second for each value',
+      'each value over a partitioned link up to three times per second',
       '1.5',
       'the same value over a partitioned link at most 3 times per second',
     ],
     [
-      'plus ten messages per second that carry no values',
+      'carry no values have a separate limit of ten per second',
       '1.5',
       'contain no value are limited to 10 per second',
     ],
@@ -156,7 +159,7 @@ const ignoredPatterns = [
   /\bfanout of 1 or 2 is enough\b/g,
   /\bin round [12]\b/g,
   /from 25 to 1,000 nodes/g,
-  /1 from "1" and \[1,2\] from \[12\]/g,
+  /1 from "1", and \[1,2\] from \[12\]/g,
   /"All 25"/g,
   /95th percentile/g,
 ]
@@ -202,7 +205,7 @@ describe('numbers in the glossary and key mistakes', () => {
     'Bailis and Kingsbury, 2014',
     // These follow from the definitions.
     'If nodes resend in every round, a fanout of 1 is enough',
-    'm / (n − 1) − 1, where m is the number of payload messages. For a tree, the result is zero',
+    'm / (n − 1) − 1, for m payload messages and n nodes. For a tree, the result is zero',
     'such as 1 and "1"',
   ]
   const texts = [
