@@ -61,7 +61,7 @@ export function summarizeChecks(report: Report | undefined, { paint, symbols }: 
 }
 
 function getGlyph(status: CheckResult['status'] | undefined, isGold: boolean, { paint, symbols }: Theme) {
-  if (isGold) return paint('gold', status === 'passed' ? symbols.star : symbols.noStar)
+  if (isGold) return status === 'passed' ? paint('gold', symbols.star) : symbols.noStar
   if (status === 'passed') return paint('good', symbols.passed)
   if (status === 'failed') return paint('bad', symbols.failed)
   return status === 'skipped' ? symbols.skipped : symbols.empty
