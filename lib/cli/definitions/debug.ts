@@ -10,7 +10,7 @@ export const debugCommands: CliCommand[] = [
       'replay 1.1-ring-of-6-s1001 --file a.js': 'with another file',
     },
     description:
-      "Runs your current program through a saved run, checks it, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID.",
+      "Replays a saved run with your current program, checks the result, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID.",
     options: ['file'],
     load: () => import('../commands/replay.ts'),
   },
@@ -23,7 +23,7 @@ export const debugCommands: CliCommand[] = [
       'trace 1.1-ring-of-6-s1001 --file a.js': 'with another file',
     },
     description:
-      "Draws a run with one column per node, time flowing down, and an arrow for each delivered or dropped message. If your program has changed since the run was saved, the run is repeated with the new version first.",
+      'Draws a run with one column per node, time flowing down, and an arrow for each delivered or dropped message. If your program has changed since the run was saved, the run is repeated with the new version first.',
     options: ['file'],
     load: () => import('../commands/trace.ts'),
   },
@@ -51,7 +51,7 @@ export const debugCommands: CliCommand[] = [
       'explore 4.1 --file a.js': 'another file',
     },
     description:
-      'Grading samples a few schedules. This command tries all of them, smallest clusters first: every ordering of messages, drops, delays, duplicates, partitions and client requests. It prints the shortest failing schedule, which `replay` and `trace` can open, or the sizes it verified. Exits with 1 if it finds a failure, and 0 otherwise.',
+      'Grading samples a few schedules. This command tries all of them, smallest clusters first: every ordering of messages, drops, delays, duplicates, partitions and client requests. If it finds a failure, it prints the shortest failing schedule and exits with code 1. Open that schedule with `replay` or `trace`. Otherwise, it prints the sizes it verified and exits with code 0.',
     options: ['nodes', 'values', 'faults', 'seconds', 'file', 'json'],
     load: () => import('../commands/explore.ts'),
   },

@@ -10,7 +10,7 @@ export const experimentCommands: CliCommand[] = [
       'fanout --guess 100': 'a quiz',
     },
     description:
-      'Calculates the smallest fanout that reaches every live node with the target probability, exactly or within a stated error bound, and compares it with textbook formulas. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
+      'Calculates the smallest fanout that reaches every live node with the target probability, and compares it with textbook formulas. The result is exact unless an error bound is shown. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
     options: [
       'guess',
       'nodes',
@@ -37,7 +37,7 @@ export const experimentCommands: CliCommand[] = [
       'simulate --reproduce demers': 'the 1987 tables',
     },
     description:
-      'Spreads a message through a cluster. Set --model to push, pull, push-pull or once (each node forwards once). You can also choose a rumor-mongering model, in which nodes eventually stop sending: feedback-counter, feedback-coin, blind-counter or blind-coin. The same seed gives the same result.',
+      'Simulates how a message spreads through a cluster. Set --model to push, pull, push-pull or once (each node forwards once). You can also choose a rumor-mongering model, in which nodes eventually stop sending: feedback-counter, feedback-coin, blind-counter or blind-coin. The same seed gives the same result.',
     options: [
       'nodes',
       'model',
@@ -91,7 +91,7 @@ export const experimentCommands: CliCommand[] = [
       'lww-demo --mine': 'use your own 4.3 and 4.4',
     },
     description:
-      'Clients write concurrently to partitioned replicas. The same requests go to a last-writer-wins store and a version-vector store, showing which acknowledged writes are lost and why. The demo then measures the loss rate over many runs. You can also step through the race in `npx workbench start`.',
+      'Clients write concurrently to partitioned replicas. The same requests go to a last-writer-wins store and a version-vector store. The results show which acknowledged writes are lost and why. The demo then measures the loss rate over many runs. You can also step through the race in `npx workbench start`.',
     options: ['clients', 'writes', 'replicas', 'skew', 'seed', 'trials', 'mine', 'json'],
     load: () => import('../commands/lww-demo.ts'),
   },

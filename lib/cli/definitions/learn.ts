@@ -9,7 +9,7 @@ export const learnCommands: CliCommand[] = [
       'start --inline': 'draw below the prompt',
     },
     description:
-      'Opens the current workspace, or creates ./gossip-workspace, and shows the tasks. Without a terminal, it prints the task list instead.',
+      'Opens the current workspace in the interactive UI. If there is no workspace, it creates ./gossip-workspace. When not run in a terminal, it prints the task list instead.',
     options: ['inline'],
     load: () => import('../commands/start.ts'),
   },
@@ -33,7 +33,7 @@ export const learnCommands: CliCommand[] = [
       'show 1.1 --all': 'with details and background',
     },
     description:
-      "Prints a task's messages, diagram and checks. --all adds what each check enforces and where the technique is used.",
+      "Prints a task's messages, diagram and checks. With --all, it also explains each check and lists real-world uses of the technique.",
     options: ['all'],
     load: () => import('../commands/show.ts'),
   },
@@ -51,7 +51,7 @@ export const learnCommands: CliCommand[] = [
       'grade 1.1 --reporter github': 'in CI',
     },
     description:
-      "Runs your program on simulated clusters in all of the task's scenarios, and explains the first failure. With --watch, it regrades on every save, starting with the run that failed. Exits with 0 if the program passes and 1 if it fails.",
+      "Runs your program on simulated clusters in all of the task's scenarios, and explains the first failure. With --watch, it regrades on every save, starting with the run that failed. Exits with code 0 if the program passes and 1 if it fails.",
     options: ['all', 'file', 'bin', 'seed', 'watch', 'verbose', 'json', 'reporter'],
     runsPrograms: true,
     load: () => import('../commands/grade.ts'),
@@ -95,7 +95,7 @@ export const learnCommands: CliCommand[] = [
     summary: 'restore the stub and back up your file',
     examples: { 'reset 1.1': 'start the task over' },
     description:
-      'Replaces your file with the original stub. Your version is saved next to it as a backup, and your progress is kept.',
+      'Replaces your file with the original stub. Saves a backup of your version in the same folder. Your progress is unaffected.',
     options: [],
     load: () => import('../commands/reset.ts'),
   },

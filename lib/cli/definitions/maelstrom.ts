@@ -10,7 +10,7 @@ export const maelstromCommands: CliCommand[] = [
       'test -w echo --bin node.js --json': 'as JSON',
     },
     description:
-      "Sends client requests to a cluster, injects faults and checks the replies, using Maelstrom's flags and names. Go, JavaScript and TypeScript programs run in simulated time, where the same seed gives the same run. Other programs run as one process per node. Programs that run in real time, including with --real, are not sandboxed. Exits with 0 if the result is valid.",
+      "Sends client requests to a cluster, injects faults and checks the replies, using Maelstrom's flags and names. Go, JavaScript and TypeScript programs run in simulated time, where the same seed gives the same run. Other programs run as one process per node. Those processes are not sandboxed, and neither are programs run with --real. Exits with code 0 if the result is valid.",
     options: [
       'workload',
       'bin',

@@ -6,7 +6,7 @@ export const setupCommands: CliCommand[] = [
     summary: 'check your installation',
     examples: { doctor: 'Node.js, sandbox, workspace, editor and terminal' },
     description:
-      "Tests everything the workbench depends on and suggests fixes. Exits with 3 if a requirement isn't met.",
+      "Tests everything the workbench depends on and suggests fixes. Exits with code 3 if a requirement isn't met.",
     options: [],
     load: () => import('../commands/doctor.ts'),
   },
@@ -20,7 +20,7 @@ export const setupCommands: CliCommand[] = [
       'completion zsh': 'only print the script',
     },
     description:
-      'Completes commands, options, tasks and run IDs in bash, zsh and fish. Lists the files it changes.',
+      'Sets up tab completion for commands, options, tasks and run IDs in bash, zsh and fish. The command lists the files that it changes.',
     options: ['install', 'uninstall'],
     load: () => import('../commands/completion.ts'),
   },

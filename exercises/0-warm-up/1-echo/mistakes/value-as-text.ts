@@ -6,8 +6,8 @@ export const stringifiedValue: Mistake = {
   slug: 'value-as-text',
   title: 'The value is converted to a string',
   cause:
-    'JSON.stringify, String or a template literal converts the value. Messages can carry any JSON value directly.',
-  fix: 'Put the original value in the reply.',
+    "The handler converts the value to a string, for example with JSON.stringify or a template literal. That isn't needed, because messages can carry all JSON types.",
+  fix: "Copy the request's value into the reply without converting it.",
   evidence(run) {
     const echoes = findCompletedEchoes(run)
     const changed = echoes.filter(({ isCorrect }) => !isCorrect)

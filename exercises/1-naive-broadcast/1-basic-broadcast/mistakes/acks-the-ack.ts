@@ -5,7 +5,7 @@ import { containsValue, type EventOf } from '#trace'
 export const acksTheAck: Mistake = {
   slug: 'acks-the-ack',
   title: 'Acks are acknowledged',
-  cause: 'Each ack makes its receiver send another ack, so two nodes exchange them forever.',
+  cause: 'The node replies to each ack with another ack, so two nodes exchange acks forever.',
   fix: 'Never send a message in response to an ack. Reply by returning from the handler, and remove any "broadcast_ok" handler.',
   /** Looks for a ping-pong of same-type messages that carry no value. */
   evidence(run) {

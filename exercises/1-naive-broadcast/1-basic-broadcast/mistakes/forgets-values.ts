@@ -6,8 +6,8 @@ export const forgetsValues: Mistake = {
   slug: 'forgets-values',
   title: 'Seen values are forgotten',
   cause:
-    'The node evicts seen values after a timeout or when newer ones arrive. If an evicted value arrives again, it floods the network again.',
-  fix: "Keep every seen value for the whole run, and forward only values that aren't in that set.",
+    'The node forgets old values, either after a timeout or to make room for newer ones. When a copy of a forgotten value arrives, the node floods it as if it were new.',
+  fix: "Keep a set of seen values and never evict from it. Forward a value only if it's new to the set.",
   supersedes: ['no-dedup'],
   /** A node forwarded a value, ignored a duplicate (so it does deduplicate), then forwarded a later duplicate. */
   evidence(run) {

@@ -7,6 +7,6 @@ export const noDedup: Mistake = {
   title: 'Missing deduplication',
   cause:
     'The node forwards a value every time it arrives, so the value loops forever around any cycle in the network.',
-  fix: 'Track seen values in a Set. Add each value before any await, and forward it only if it was new.',
+  fix: "Track seen values in a Set. Add each new value before the handler's first await. Don't forward duplicates.",
   evidence: (run) => detectMissingDeduplication(run, workload),
 }

@@ -14,7 +14,7 @@ export const plainFlooding: Mistake = {
   slug: 'plain-flooding',
   title: 'Flooding instead of using a tree',
   cause:
-    'Nodes forward over every edge. The tree may be missing, or each node may use itself as the root, which makes all its neighbors children. The traversal may also visit a node twice and keep both edges.',
+    'Nodes forward values over every edge of the topology. If you do build a tree, look for two bugs: each node using itself as the root, and a traversal that visits a node twice and keeps both edges.',
   fix: 'In the "topology" handler, build one spanning tree from the whole topology, with the same root on every node. Mark a node as visited when you first see it, so it gets one parent. Forward only to tree neighbors.',
   evidence(run) {
     const { nodes, topology = {} } = run.trace.plan

@@ -5,8 +5,8 @@ export const fixedNeighbors: Mistake = {
   slug: 'fixed-neighbours',
   title: 'The same peers in every round',
   cause:
-    'Peers are selected only once, taken from the start of the list or sampled from only part of it. A node that is never selected never receives a value.',
-  fix: 'Select new random peers in the timer callback, from the whole list. Use Math.floor(node.random() * list.length); with length - 1, the last neighbor is never selected.',
+    'The node never gossips to some of its neighbors, so they can miss values. It either reuses the same peers in every round or samples from just part of the list.',
+  fix: 'Pick new random peers each time the timer fires. Use Math.floor(node.random() * list.length) as the index. Multiplying by length - 1 excludes the last neighbor.',
   /** The repeated peers must be live: a correct program that skips up-to-date peers may keep retrying crashed ones. */
   evidence(run) {
     const { topology = {}, nodes } = run.trace.plan

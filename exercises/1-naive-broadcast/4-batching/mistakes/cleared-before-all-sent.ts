@@ -8,7 +8,7 @@ export const clearedBeforeAllSent: Mistake = {
   title: 'The buffer is cleared inside the send loop',
   cause:
     'The loop over the neighbors empties the buffer or marks its values as sent, so only the first neighbor gets them.',
-  fix: 'Drain the buffer once, before the loop, and send that array to every neighbor.',
+  fix: 'Drain the buffer into an array first. Then send that array to every neighbor.',
   /**
    * No node sent a value to more than one neighbor. That can be correct in a tree, so this also requires an empty batch,
    * in the same flush, to a neighbor that never got the value.

@@ -5,7 +5,7 @@ export const emptyFlushes: Mistake = {
   slug: 'empty-flushes',
   title: 'Empty batches',
   cause:
-    'The node sends batches without checking their size. The buffer may be empty when the timer fires, or after filtering out the values that came from that neighbor.',
+    "The node sends a batch even when it's empty. This happens if the timer fires with nothing buffered, or if every buffered value came from the batch's recipient.",
   fix: "Check each neighbor's batch after filtering, and skip it if it's empty.",
   needsExactTiming: true,
   evidence(run) {

@@ -7,7 +7,7 @@ export const lostDuringAwait: Mistake = {
   title: 'Values that arrive during an await are lost',
   cause:
     'Values that arrive while the node waits for acks are never sent. Either they are never buffered, or the buffer is cleared after the await.',
-  fix: "Drain the buffer before the first await, with buffer.splice(0, maxBatch). Keep buffering and flushing meanwhile: a batch doesn't have to wait for the previous batch's acks.",
+  fix: 'Drain the buffer before the first await, with buffer.splice(0, maxBatch). While you wait for acks, keep buffering new values and sending new batches.',
   /** Every unsent value arrived while a batch awaited its ack, and the node went on to send later values. */
   evidence(run) {
     const waits = findAckWaits(run)

@@ -5,8 +5,9 @@ import { findBufferEntries } from '../checks/time-in-buffer.ts'
 export const noBatching: Mistake = {
   slug: 'no-batching',
   title: 'One value per batch',
-  cause: "Each value is sent immediately in its own batch. That's still flooding, so it saves no messages.",
-  fix: 'Buffer values, and flush when there are max_batch of them or max_delay_ms has passed.',
+  cause:
+    'The node sends each value immediately, as a batch of one. This takes as many messages as plain flooding.',
+  fix: 'Collect values in a buffer. Flush it when it holds max_batch values or when the oldest has waited max_delay_ms.',
   /** Requires two values that arrived close enough together to share a batch. */
   evidence(run) {
     const batches = findBatches(run)

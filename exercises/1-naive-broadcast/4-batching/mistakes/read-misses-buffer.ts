@@ -6,8 +6,9 @@ import { indexFirstBatches } from '../checks/batches.ts'
 export const readMissesBuffer: Mistake = {
   slug: 'read-misses-buffer',
   title: 'Reads omit buffered values',
-  cause: 'The node stores a value only when the batch is flushed, so "read" omits values that are still buffered.',
-  fix: 'Store each value as soon as it arrives, and also add it to the buffer. The buffer is only for sending.',
+  cause:
+    'The node stores a value only when the batch is flushed, so "read" omits values that are still buffered.',
+  fix: 'When a value arrives, add it to both the stored set and the send buffer. Serve reads from the stored set.',
   evidence(run) {
     const findFirstBatch = indexFirstBatches(run)
     for (const [key, operations] of getWritesByValue(run, workload)) {

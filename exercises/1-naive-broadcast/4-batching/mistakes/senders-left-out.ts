@@ -6,8 +6,8 @@ export const senderMissesBatch: Mistake = {
   slug: 'senders-left-out',
   title: "One value's sender misses the whole batch",
   cause:
-    "A neighbor that sent one of the values is skipped entirely, so it never gets the batch's other values.",
-  fix: "Record each buffered value's sender. For each neighbor, omit only that neighbor's own values, and skip empty batches.",
+    'The node withholds a whole batch from a neighbor that supplied one of its values. That neighbor never gets the rest of the batch.',
+  fix: 'Record who sent each buffered value. Send each neighbor all the values except those that came from it. Skip empty batches.',
   /** Every flush skipped exactly the sender of its last value, even when that node lacked the other values. */
   evidence(run) {
     const flushes = new Map<string, Batch[]>()

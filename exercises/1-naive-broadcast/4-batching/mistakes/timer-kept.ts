@@ -6,7 +6,7 @@ export const flushTimerNotRestarted: Mistake = {
   slug: 'timer-kept',
   title: 'The flush timer is never restarted',
   cause:
-    'No timer starts after the first batch, so later values wait until the buffer fills. Usually a variable still holds the fired or canceled timer, which makes it look active.',
+    'No timer starts after the first batch, so later values wait until the buffer fills. Usually a variable still holds the old timer, so the node assumes that a timer is running.',
   fix: 'Set timer = undefined when the timer fires or is canceled. Start a new timer when a value enters an empty buffer.',
   /** Timers sent only the first batch on each link, and later values waited more than twice `max_delay_ms`. */
   evidence(run) {

@@ -6,7 +6,7 @@ export const timerResetStarvation: Mistake = {
   slug: 'timer-reset-starvation',
   title: 'Every value resets the flush timer',
   cause:
-    'Each new value cancels and restarts the timer. Under steady traffic it never fires, so the oldest value waits far longer than max_delay_ms.',
+    'Each new value cancels and restarts the timer. Under steady traffic, the timer never fires, so the oldest value waits far longer than max_delay_ms.',
   fix: "Start the timer only if it isn't already running. The delay applies to the oldest buffered value.",
   /**
    * Every late flush came exactly `max_delay_ms` after the latest arrival. One value must have waited through several

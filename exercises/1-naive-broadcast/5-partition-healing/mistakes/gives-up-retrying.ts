@@ -15,8 +15,8 @@ export const givesUpRetrying: Mistake = {
   slug: 'gives-up-retrying',
   title: 'Retries end before the partition does',
   cause:
-    'The node stops or delays retries before it gets an ack, and the partition outlasts them. Look for a retry limit, a deadline, a neighbor marked as dead, a queue that overflows or is cleared, or uncapped exponential backoff.',
-  fix: 'Keep each value pending until the neighbor acks it, and retry at least once a second. To reduce traffic, back off to that interval instead of limiting the attempts.',
+    'During a long partition, the node stops retrying unacknowledged values or retries them too rarely. Look for a retry limit, a deadline, a neighbor marked as dead, a queue that overflows or is cleared, or uncapped exponential backoff.',
+  fix: 'Keep each value pending until the neighbor acks it, and retry at least once a second. To reduce traffic, back off to one retry per second, but never give up.',
   supersedes: ['fire-and-forget'],
   /** A partition dropped every attempt. After the heal, there was no retry, or only one after a long backoff. */
   evidence(run) {

@@ -16,8 +16,8 @@ export const pushOnlyToOneSide: Mistake = {
   slug: 'push-only-to-one-side',
   title: 'Repair runs in only one direction',
   cause:
-    "Only one end of each link resends missed values. Both sides accepted writes, so the other end's values never cross that link.",
-  fix: "Have both ends of every link send the values that the other lacks. Or, when a neighbor sends its state, reply with the values it's missing.",
+    'After a partition heals, nodes resend missed values in just one direction on each link. Both sides accepted writes, so one side never catches up.',
+  fix: 'Have every node send each neighbor the values that the neighbor lacks. Alternatively, reply with those values when the neighbor sends its state.',
   supersedes: ['gives-up-retrying', 'fire-and-forget'],
   /**
    * After the heal, one node resent values to a neighbor that had values for it but sent none back. If any link has

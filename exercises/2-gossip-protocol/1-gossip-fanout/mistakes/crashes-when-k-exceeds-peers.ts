@@ -6,8 +6,8 @@ export const crashesWhenKExceedsPeers: Mistake = {
   title: 'Crash when the fanout exceeds the peer count',
   explainsCrashes: true,
   cause:
-    'The node always selects `fanout` peers, even when there are fewer. It either picks from an empty array or loops forever looking for another distinct peer.',
-  fix: 'Select min(fanout, number of candidates) peers. Calling slice(0, fanout) on a shuffled array does that.',
+    'The node tries to select `fanout` peers, even when fewer are available. It either picks from an empty array or loops forever looking for another distinct peer.',
+  fix: 'Select min(fanout, number of candidates) peers. For example, shuffle the candidates and call slice(0, fanout).',
   evidence(run) {
     const { end } = run.trace
     if (end.kind !== 'threw' && end.kind !== 'stuck' && end.kind !== 'out-of-memory') return undefined

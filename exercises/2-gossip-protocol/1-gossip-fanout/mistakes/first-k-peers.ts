@@ -6,8 +6,8 @@ export const firstKPeers: Mistake = {
   slug: 'first-k-peers',
   title: 'Always the first K peers',
   cause:
-    'The node takes the first few peers in its list. All nodes have nearly the same list, so the same few get all the gossip and the rest get none.',
-  fix: 'Sample again for every value: copy the list and take each peer out at index Math.floor(node.random() * copy.length).',
+    'The node takes the first few peers in its list. All nodes have nearly the same list, so those few peers receive all the gossip.',
+  fix: 'Pick new peers for every value. Copy the peer list, then repeatedly remove the peer at index Math.floor(node.random() * copy.length).',
   supersedes: ['fixed-targets'],
   evidence(run) {
     let probability = 1

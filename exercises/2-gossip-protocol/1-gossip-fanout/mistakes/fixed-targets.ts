@@ -7,7 +7,7 @@ export const fixedTargets: Mistake = {
   title: 'Fixed gossip targets',
   cause:
     'The node samples its peers once, at startup or on "configure", and reuses them. A node that no peer selected never receives gossip.',
-  fix: 'Sample inside the forwarding function, once per value.',
+  fix: 'Choose a new random set of peers for each value that you forward.',
   /** Each node sent all client values to the same peers, and relayed gossip to those peers too, except the source. */
   evidence(run) {
     const { nodes } = run.trace.plan

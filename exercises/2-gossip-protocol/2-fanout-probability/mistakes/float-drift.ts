@@ -5,8 +5,8 @@ export const floatDrift: Mistake = {
   slug: 'float-drift',
   title: 'Floating-point error at the boundary',
   cause:
-    "Floating point can't represent 0.936 or (2/5)^3 exactly. When the miss probability equals 1 - target_prob, the two often differ in the last digit, which can flip the comparison.",
-  fix: 'Handle a target of 1 first (it needs all N - 1 peers), then add a tolerance: miss <= 1 - target_prob + 1e-9. Or multiply out the fractions and compare integers.',
+    "Floating point can't represent 0.936 or (2/5)^3 exactly. Even when the miss probability is mathematically equal to 1 - target_prob, rounding can make them differ and flip the comparison.",
+  fix: 'If the target is 1, use all N - 1 peers. Otherwise, compare with a tolerance: miss <= 1 - target_prob + 1e-9. Exact integer arithmetic also works.',
   evidence(run) {
     const boundary = findBoundaryErrors(run)
     if (boundary === undefined || boundary.representable.some(isWrong)) return undefined

@@ -7,7 +7,7 @@ export const offByOneK: Mistake = {
   title: 'The fanout is off by one',
   cause:
     'The loop stops one step before or after the first fanout that meets the target, often because the counter is incremented after the test.',
-  fix: 'Return the first fanout that passes the test. Check by hand that K passes and K - 1 fails.',
+  fix: 'Return the smallest fanout K that meets the target. Check by hand that K - 1 falls short.',
   evidence(run) {
     const results = findFanoutResults(run)
     if (results.length < minReplies) return undefined

@@ -6,8 +6,8 @@ export const usesClusterMissProbability: Mistake = {
   slug: 'per-node-for-all-nodes',
   title: 'Cluster-wide instead of per-node miss probability',
   cause:
-    'The independent model uses the probability of missing one given node. The program uses the probability of missing any node, which needs a larger fanout.',
-  fix: 'Compare (1 - K/(N - 1))^R directly with 1 - target_prob. Only the epidemic model uses the probability of missing any node.',
+    'The independent model uses the probability of missing one given node. Your program uses the probability of missing at least one node, so its fanout is too large.',
+  fix: 'Compare (1 - K/(N - 1))^R directly with 1 - target_prob. Reserve the cluster-wide miss probability for the epidemic model.',
   evidence: (run) =>
     detectWrongFormula(
       run,

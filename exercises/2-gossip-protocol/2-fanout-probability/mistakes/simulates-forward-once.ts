@@ -8,8 +8,8 @@ export const simulatesForwardOnce: Mistake = {
   slug: 'simulates-forward-once',
   title: 'Simulated nodes forward only once',
   cause:
-    'A node reaches new peers only in the round after it is informed. After that, it either keeps contacting the same peers or stops sending, which lets the gossip die out as in task 2.1.',
-  fix: 'In every round, let every node that was informed at the start of the round sample new peers.',
+    'In your simulation, an informed node picks peers once instead of in every round. It then either reuses those peers or stops sending, so the gossip can die out as it does in task 2.1.',
+  fix: 'At the start of each round, list the informed nodes. Have each of them pick new random peers.',
   /** The delivery rates match the infect-and-die model instead of infect-forever. */
   evidence(run) {
     const pools = findTestablePools(run)

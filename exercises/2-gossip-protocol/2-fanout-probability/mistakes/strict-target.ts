@@ -5,8 +5,8 @@ export const strictTarget: Mistake = {
   slug: 'strict-target',
   title: 'Strict comparison with the target',
   cause:
-    'The program rejects a miss probability equal to 1 - target_prob, even without rounding errors. It uses < instead of <=, or a tolerance with the wrong sign.',
-  fix: 'Use miss <= 1 - target_prob. With floating point, add a tolerance of about 1e-9 to the right side. Integers need none.',
+    'The program wrongly rejects a miss probability that exactly equals 1 - target_prob. It either uses < instead of <= or applies a tolerance with the wrong sign.',
+  fix: 'Use miss <= 1 - target_prob. With floating point, add a tolerance of about 1e-9 to the right-hand side. Integer arithmetic needs no tolerance.',
   evidence(run) {
     const boundary = findBoundaryErrors(run)
     if (boundary === undefined || !boundary.representable.every(isWrong)) return undefined

@@ -4,7 +4,8 @@ import { findSyncExchanges } from '../checks/sync-counts.ts'
 export const newCountCountsAll: Mistake = {
   slug: 'new-count-counts-all',
   title: 'Known values are counted as new',
-  cause: 'new_count is the length of the incoming array instead of the number of new values in it.',
+  cause:
+    'The node sets new_count to the length of the incoming array, which wrongly includes values that it already had.',
   fix: 'Compare the size of your set before and after adding the values. The difference is new_count.',
   evidence(run) {
     const syncs = findSyncExchanges(run)

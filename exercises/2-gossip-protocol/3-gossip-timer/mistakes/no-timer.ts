@@ -6,7 +6,7 @@ export const noTimer: Mistake = {
   slug: 'no-timer',
   title: 'No gossip timer',
   cause:
-    'Values are forwarded only when a message arrives. A node that misses the forwarded message never gets the value.',
-  fix: 'Start a timer at startup with node.every(200, round). Keep the returned timer so that "configure" can cancel and replace it.',
+    'The node forwards values as they arrive but has no periodic gossip. A peer that misses the forwarded message never gets the value.',
+  fix: 'When the node starts, call node.every(200, round). Keep the returned timer so that "configure" can cancel and replace it.',
   evidence: (run) => detectMissingTimer(run, defaults),
 }

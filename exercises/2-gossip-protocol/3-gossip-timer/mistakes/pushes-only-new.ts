@@ -13,7 +13,7 @@ export const pushesOnlyNew: Mistake = {
   slug: 'pushes-only-new',
   title: 'Rounds push only new values',
   cause:
-    'Each node pushes a value in one round and then treats it as sent. A peer that misses that round or joins later never gets the value.',
+    'The node pushes each value in a single round and never resends it. A peer that misses that round or joins later never gets the value.',
   fix: "Push all known values in every round. A value that was sent hasn't necessarily arrived.",
   /** No node pushed a value in two rounds, although rounds continued and a live node still lacks the value. */
   evidence(run) {

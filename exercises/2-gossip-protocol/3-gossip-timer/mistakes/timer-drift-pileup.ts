@@ -6,7 +6,7 @@ export const leakedTimers: Mistake = {
   slug: 'timer-drift-pileup',
   title: 'Leaked timers',
   cause:
-    'The node starts a timer without canceling the old one, after each round or on each "configure". Every timer keeps firing, so the round rate keeps growing.',
+    'After each round or "configure" request, the node starts a new timer without canceling the old one. All the timers keep firing, so rounds become more and more frequent.',
   fix: "Use a single timer. Keep the result of node.every and cancel it before starting another. Don't start timers inside a round.",
   /**
    * A node started at one round per interval and later ran far more, although its interval was never shortened.

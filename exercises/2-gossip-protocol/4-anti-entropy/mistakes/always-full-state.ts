@@ -7,7 +7,7 @@ export const alwaysFullState: Mistake = {
   slug: 'always-full-state',
   title: 'Full state in every exchange',
   cause:
-    'Each exchange sends all values before comparing digests, so converged nodes keep sending their full state.',
+    'The node sends all its values before comparing digests, so converged nodes keep sending their full state.',
   fix: 'Send only the digest first (remote_messages may be null). Send values only if the reply reports a mismatch.',
   /** Ignores state that is sent in response to a message, or because equal sets have different digests. */
   evidence(run) {

@@ -5,8 +5,8 @@ export const pullWithoutPush: Mistake = {
   slug: 'asks-and-never-tells',
   title: 'Pull without push',
   cause:
-    "The initiator takes the responder's values and stops there. The responder doesn't catch up until it initiates its own exchange.",
-  fix: 'On a mismatch, find the values missing from local_messages and send them to the same node, for example as remote_messages in a second digest_sync.',
+    "The node that starts an exchange fetches the peer's values but sends none back. The peer stays out of date until it starts an exchange itself.",
+  fix: 'If the digests differ, send the peer the values that its local_messages lacks. You can put them in the remote_messages of a second digest_sync.',
   evidence(run) {
     const flow = detectOneWayFlow(run)
     if (flow === undefined || !isPullOnly(run, flow)) return undefined

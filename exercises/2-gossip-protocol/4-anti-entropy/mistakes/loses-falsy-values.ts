@@ -6,7 +6,7 @@ export const losesFalsyValues: Mistake = {
   title: 'Falsy values are dropped',
   cause:
     'A truthiness test such as if (value), value || … or filter(Boolean) drops 0 and "" along with null.',
-  fix: 'Test the exact condition: compare the array with null, or call seen.has(value).',
+  fix: 'Replace the truthiness test with an explicit one, such as values !== null or seen.has(value).',
   evidence(run) {
     const writes = findClientWrites(run)
     const lost = writes.filter(({ isStored }) => !isStored)

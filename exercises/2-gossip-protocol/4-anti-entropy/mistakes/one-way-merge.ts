@@ -7,7 +7,7 @@ export const oneWayMerge: Mistake = {
   title: 'One-way merge',
   cause:
     'Only one side of an exchange merges. The node ignores either the values in the request or the values in the reply.',
-  fix: 'Merge on both sides: remote_messages from the request, and local_messages from the reply.',
+  fix: "The responder should merge the request's remote_messages, and the initiator should merge the reply's local_messages.",
   evidence: (run) => detectIgnoredRequestValues(run) ?? detectOneSidedExchanges(run),
 }
 

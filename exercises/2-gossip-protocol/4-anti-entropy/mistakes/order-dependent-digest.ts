@@ -11,7 +11,7 @@ export const orderDependentDigest: Mistake = {
   title: 'Order-dependent digest',
   cause:
     'The digest depends on insertion order. Nodes receive values in different orders, so their digests may never match.',
-  fix: 'Sort by an unambiguous key such as JSON.stringify(value) before hashing; a plain sort() treats 1 and "1" as equal. Or combine per-value hashes with XOR or integer addition. Floating-point addition depends on order.',
+  fix: 'Before hashing, sort the values by JSON.stringify(value), because a plain sort() treats 1 and "1" as equal. Alternatively, hash each value and combine the hashes with XOR or integer (not floating-point) addition.',
   supersedes: ['always-full-state'],
   /** Digests differ when the order differs and match when it matches, which rules out a dependence on the node. */
   evidence(run) {

@@ -11,7 +11,7 @@ export const duplicatesChangeDigest: Mistake = {
   slug: 'repeat-changes-digest',
   title: 'Duplicates change the digest',
   cause:
-    'The node updates its digest even for a value it already has. XOR then cancels the value out, and a sum counts it twice.',
+    'The node updates its digest even for a value it already has. An XOR-based digest then loses the value, while a sum-based digest counts it twice.',
   fix: 'Check seen.has(value) first, and update the digest only for new values.',
   /** The digest changed after a duplicate broadcast but was stable when there were no writes. */
   evidence(run) {

@@ -4,7 +4,8 @@ import { type Value, valueKey } from '#trace'
 export const transferredCountsAll: Mistake = {
   slug: 'transferred-counts-all',
   title: 'Known values are counted as transferred',
-  cause: 'transferred is the length of remote_messages instead of the number of new values in it.',
+  cause:
+    'The node sets "transferred" to the length of remote_messages, which wrongly includes values that it already had.',
   fix: 'Compare the size of your set before and after the merge, and report the difference.',
   evidence(run) {
     const history = getReplicaHistory(run)

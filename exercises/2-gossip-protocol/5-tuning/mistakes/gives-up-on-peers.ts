@@ -5,7 +5,7 @@ export const evictsPeersPermanently: Mistake = {
   slug: 'gives-up-on-peers',
   title: 'Unresponsive peers are evicted permanently',
   cause:
-    "A peer that doesn't reply is treated as dead and never selected again. During a partition, each side evicts the other, so they never reconnect.",
+    'The node permanently stops contacting a peer that fails to reply. During a partition, each side evicts the other, so they never reconnect.',
   fix: 'Keep retrying unresponsive peers. A retry costs one message, and the peer may be reachable again.',
   evidence: detectEvictedPeers,
 }

@@ -17,7 +17,7 @@ export const lossyUnderPartition: Mistake = {
   slug: 'lossy-under-partition',
   title: 'No repair after a partition',
   cause:
-    'Each value is sent once. Messages dropped by a partition are never retried, and nodes never check what their peers are missing.',
+    'The node sends each value just once. If a partition drops the message, the node neither retries nor checks what its peers are missing.',
   fix: 'Add anti-entropy: periodically compare state using a count, a digest or per-sender sequence numbers, and send the missing values.',
   /**
    * A partition dropped an acknowledged value, which was never resent and is still missing. A message without values

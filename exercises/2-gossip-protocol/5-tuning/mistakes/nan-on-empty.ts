@@ -6,7 +6,7 @@ export const nanOnEmpty: Mistake = {
   title: 'Division by zero in the stats',
   explainsCrashes: true,
   cause:
-    "messages_per_op divides by the number of broadcasts received, which starts at 0. 0 / 0 is NaN, which JSON can't represent.",
+    "Before the first broadcast, the node divides by zero to compute messages_per_op. JSON can't represent the resulting NaN.",
   fix: 'Return 0 until the first broadcast arrives.',
   evidence: (run) =>
     detectDivisionByZero(run, {

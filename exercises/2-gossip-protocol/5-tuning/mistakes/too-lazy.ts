@@ -8,8 +8,8 @@ export const excessiveHopDelay: Mistake = {
   slug: 'too-lazy',
   title: 'Too much delay per hop',
   cause:
-    'Values move only when a timer fires, and they need several hops. Each hop costs 100 ms of latency plus, on average, at least half an interval.',
-  fix: 'Use fewer hops: when a client broadcasts a value, send just that value to all peers immediately, and include those messages in your stats. Keep the timer for repairing losses.',
+    'Each value travels several hops and waits for a gossip timer at each one. The average wait is at least half the gossip interval, on top of 100 ms of network latency per hop.',
+  fix: 'When a client broadcasts a value, send it to all peers immediately. Count those messages in your stats. Keep the periodic gossip to recover from message loss.',
   /** In a fault-free run, the median latency is too high and nodes hold values for a long time before forwarding. */
   evidence(run) {
     const { faults, loss } = run.trace.plan

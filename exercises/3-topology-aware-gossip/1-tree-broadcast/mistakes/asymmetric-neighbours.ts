@@ -4,8 +4,8 @@ export const asymmetricNeighbors: Mistake = {
   slug: 'asymmetric-neighbours',
   title: 'Asymmetric neighbor lists',
   cause:
-    'Nodes compute their neighbors from data that differs per node, such as node.peers, which omits the node itself. The list may also omit the parent, or the parent and child formulas may not match.',
-  fix: 'Compute the tree from node.nodeIds, which is identical on every node. List the parent, plus exactly the nodes whose parent is this node.',
+    'The nodes disagree about the tree. They may be building it from node.peers, which is different on every node. Other causes are a neighbor list that omits the parent, and mismatched parent and child formulas.',
+  fix: "Compute the tree from node.nodeIds, which is identical on every node. A node's neighbors are its parent and its children.",
   supersedes: ['cyclic-overlay'],
   evidence(run) {
     if (checkSymmetric(run).kind !== 'fails') return undefined

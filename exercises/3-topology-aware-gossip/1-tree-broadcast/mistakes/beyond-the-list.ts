@@ -5,7 +5,7 @@ export const childIndexOutOfBounds: Mistake = {
   title: 'Child index out of bounds',
   explainsCrashes: true,
   cause:
-    'For the last nodes, the child indexes (such as 2i + 1 and 2i + 2) are past the end of the node list, and there is no bounds check.',
+    'The node computes child indexes, such as 2i + 1 and 2i + 2, without a bounds check. For a leaf, those indexes are past the end of the node list.',
   fix: 'Include a child only if its index is less than node.nodeIds.length.',
   supersedes: ['asymmetric-neighbours'],
   evidence(run) {

@@ -6,7 +6,7 @@ export const countsValues: Mistake = {
   slug: 'counts-values',
   title: 'message_count counts values instead of copies',
   cause:
-    'The counter increases once per value sent, stored or received, instead of once per copy sent to a neighbor.',
+    'The node counts each value once, no matter how many neighbors it sends the value to. It should count every copy that it sends.',
   fix: 'Increment the counter next to each node.send or node.rpc call that sends a value.',
   /** Every `message_count` in the run matches the same misinterpretation: values forwarded, stored or received. */
   evidence(run) {

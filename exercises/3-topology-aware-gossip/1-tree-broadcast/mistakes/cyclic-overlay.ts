@@ -15,7 +15,7 @@ export const cyclicOverlay: Mistake = {
   title: 'The overlay has a cycle',
   cause:
     'The overlay has more than the n − 1 edges of a tree, as in a ring or a tree with shortcuts. Some node then receives a value over two paths.',
-  fix: "Give every node except the root exactly one parent that precedes it in the list. Those n − 1 edges can't form a cycle.",
+  fix: "Give each non-root node one parent, chosen from earlier in the node list. The resulting n − 1 edges can't form a cycle.",
   evidence(run) {
     if (checkSymmetric(run).kind !== 'holds') return undefined
     const cycle = findCycle(getReportedNeighbors(run))

@@ -7,7 +7,7 @@ export const directToAll: Mistake = {
   title: 'The origin sends directly to every node',
   cause:
     'The origin sends the value to all other nodes, and none of them forwards it. Each gets one copy, but the origin effectively has n − 1 neighbors, regardless of what tree_info reports.',
-  fix: 'Send only to tree neighbors, and have each node forward a new value to all its neighbors except the sender.',
+  fix: 'Have each node, including the origin, send a new value only to its tree neighbors. Skip the neighbor that sent it.',
   supersedes: ['star'],
   /** Only origins sent copies, and at least two different origins sent a value to every other node. */
   evidence(run) {

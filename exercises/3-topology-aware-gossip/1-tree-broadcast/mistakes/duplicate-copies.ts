@@ -7,7 +7,7 @@ export const duplicateCopies: Mistake = {
   title: 'Missing deduplication',
   cause:
     'A node forwards a value it has already sent. A tree has no cycles, so deduplication may seem unnecessary, but a client can broadcast the same value twice.',
-  fix: 'Forward a value only if it is new to the node, and store it immediately.',
+  fix: "Store each new value before forwarding it. Don't forward values that are already stored.",
   evidence(run) {
     if (checkAcyclic(run).kind !== 'holds') return undefined
     const copies = findCopies(run, workload)

@@ -6,6 +6,6 @@ export const echoesToSender: Mistake = {
   slug: 'echoes-to-sender',
   title: 'Values are echoed to the sender',
   cause: 'A node forwards a value to all its tree neighbors, including the one that just sent it.',
-  fix: "Skip the sender, not the value's origin. The sender is src in the handler's second parameter.",
+  fix: "Skip the neighbor that sent you the value, which may not be its origin. That neighbor's ID is src in the handler's second parameter.",
   evidence: (run) => detectEchoToSender(run, workload),
 }

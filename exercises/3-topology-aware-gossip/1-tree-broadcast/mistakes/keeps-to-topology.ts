@@ -14,8 +14,8 @@ export const usesOnlyTopologyEdges: Mistake = {
   slug: 'keeps-to-topology',
   title: 'The tree uses only topology edges',
   cause:
-    'The tree is built from the edges in the "topology" message, as in task 1.2. Here the topology is only a suggestion. It may be a line, a star or disconnected, and a tree built from it is then too deep, too wide or incomplete.',
-  fix: `Build the tree from node.nodeIds, which has the same order on every node. ${binaryTreeAdvice} Any node may send to any other.`,
+    'The node builds its tree from the "topology" message, which is just a suggestion in this task. A line topology makes the tree too deep, a star makes it too wide, and a disconnected topology leaves nodes out.',
+  fix: `Build the tree from node.nodeIds, which has the same order on every node. ${binaryTreeAdvice} All nodes can reach each other directly.`,
   supersedes: ['cyclic-overlay', 'star', 'chain', 'asymmetric-neighbours'],
   evidence(run) {
     const { nodes, topology = {} } = run.trace.plan

@@ -14,7 +14,7 @@ export const forwardsOnlyDownward: Mistake = {
   title: 'Values flow down the tree and never up',
   cause:
     'Nodes forward values only to their children. A value that starts at the root reaches every node, but one that starts at a leaf stays there.',
-  fix: 'Send to every tree neighbor except the sender, including the parent.',
+  fix: 'Forward each value to the parent as well as the children, but skip the sender.',
   evidence(run) {
     if (checkSymmetric(run).kind !== 'holds') return undefined
     const overlay = getReportedNeighbors(run)

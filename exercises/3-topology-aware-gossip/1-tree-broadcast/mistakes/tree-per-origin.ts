@@ -7,6 +7,6 @@ export const treePerOrigin: Mistake = {
   title: 'A different tree for each origin',
   cause:
     "The tree is computed from each value's origin, so different values use different edges and tree_info can't describe them all.",
-  fix: 'Use one tree for all values, and forward them both up and down from the origin.',
+  fix: 'Use one tree for all values. Forward each value to the parent as well as the children.',
   evidence: (run) => detectTreePerOrigin(run, workload),
 }

@@ -7,7 +7,7 @@ export const acksMissing: Mistake = {
   title: 'Missing acks',
   cause:
     'Nodes store and forward a value without sending "broadcast_ack", so every neighbor looks dead to the sender.',
-  fix: 'When a node sends you a value, send { type: "broadcast_ack", message } to src, either immediately or once your subtree has acked. Clients get only "broadcast_ok".',
+  fix: 'When a node sends you a value, send { type: "broadcast_ack", message } to src, either immediately or once your subtree has acked. Reply to clients with "broadcast_ok" instead.',
   supersedes: ['timeout-never-fires', 'resends-forever'],
   evidence(run) {
     if (hasAcks(run)) return undefined

@@ -9,7 +9,7 @@ export const acksOnlyNew: Mistake = {
   title: "Duplicates aren't acked",
   cause:
     'For a known value, the handler returns before sending the ack. The sender times out and falls back to direct delivery for the whole subtree.',
-  fix: 'Ack a duplicate before returning early. Leave the acks for new values unchanged.',
+  fix: 'When a duplicate arrives, send an ack before the handler returns. Keep acking new values as you do now.',
   evidence(run) {
     if (usesAntiEntropy(run, workload)) return undefined
     const { waits } = getTreeTraffic(run, workload)

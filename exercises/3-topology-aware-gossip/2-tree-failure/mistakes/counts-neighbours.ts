@@ -8,7 +8,7 @@ export const countsNeighbors: Mistake = {
   slug: 'counts-neighbours',
   title: 'total_failures counts neighbors, not values',
   cause:
-    'The node reports how many neighbors have failed, so a neighbor that fails to ack several values counts only once.',
+    'The node counts unresponsive neighbors instead of timeouts. If one neighbor fails to ack several values, the count is too low.',
   fix: 'Count every (value, neighbor) pair that times out.',
   evidence(run) {
     if (usesAntiEntropy(run, workload)) return undefined

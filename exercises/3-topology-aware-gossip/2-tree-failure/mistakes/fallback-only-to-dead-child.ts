@@ -7,7 +7,7 @@ export const fallbackOnlyToDeadChild: Mistake = {
   title: 'The fallback targets only the unresponsive node',
   cause:
     'After the timeout, the node resends the value to the same neighbor. If that neighbor is dead, the live nodes behind it receive nothing.',
-  fix: "Send directly to every node on that neighbor's side of the tree. Each node knows the whole tree, so traverse it from the neighbor, skipping visited nodes and the edge back to this node.",
+  fix: "Send the value directly to every node on the unresponsive neighbor's side of the tree. To find those nodes, traverse the tree from that neighbor, moving away from your node.",
   supersedes: ['fallback-leaves-some-out', 'trusts-the-ack'],
   evidence(run) {
     const gap = findFallbackGaps(run, workload).find(

@@ -7,7 +7,7 @@ export const fallbackStopsAtChildren: Mistake = {
   title: 'The fallback goes only one level deep',
   cause:
     "After the timeout, the value goes directly to the unresponsive node's other neighbors, which don't forward it. Deeper nodes receive nothing.",
-  fix: 'Send directly to every node on that side of the tree, at any depth. Alternatively, have the recipients forward the value, skipping the unresponsive node.',
+  fix: 'Send the value directly to every node beyond the unresponsive one, however deep. Alternatively, have the recipients forward the value, skipping the unresponsive node.',
   supersedes: ['fallback-leaves-some-out', 'trusts-the-ack'],
   evidence(run) {
     const neighbors = getReportedNeighbors(run)

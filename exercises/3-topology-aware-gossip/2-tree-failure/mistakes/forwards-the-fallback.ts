@@ -7,8 +7,8 @@ export const forwardsDirectMessages: Mistake = {
   slug: 'forwards-the-fallback',
   title: 'Direct messages are forwarded along the tree',
   cause:
-    'Direct messages are handled like tree messages. Each recipient forwards the value to the dead neighbor, times out, and starts its own fallback.',
-  fix: 'Give direct messages their own type. The recipient should store the value without forwarding it, because the rest of the subtree also gets it directly.',
+    "The node treats direct messages as tree messages and forwards them. When the dead neighbor doesn't ack, the node starts a redundant fallback.",
+  fix: 'Use a separate type for direct messages. The recipient should store the value without forwarding it, because the rest of the subtree also gets it directly.',
   evidence(run) {
     const { waits, direct } = getTreeTraffic(run, workload)
     const crashes = findOutages(run).filter(({ kind }) => kind === 'down')

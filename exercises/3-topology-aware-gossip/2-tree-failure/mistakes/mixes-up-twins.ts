@@ -8,7 +8,7 @@ export const pendingKeyCollision: Mistake = {
   title: '1 and "1" share a pending entry',
   cause:
     'Pending acks are keyed by the value as a string, or stored as object properties. A number and its string form collide, so one ack clears both.',
-  fix: 'Use a Map keyed by the value itself or by JSON.stringify(value), which preserves the quotes.',
+  fix: 'Use a Map keyed by the value itself or by JSON.stringify(value). Both keep numbers distinct from strings.',
   supersedes: ['counts-neighbours'],
   /** `pending` is too low by exactly the number of collisions between a number and its string form. */
   evidence(run) {

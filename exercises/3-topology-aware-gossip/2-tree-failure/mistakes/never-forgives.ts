@@ -7,7 +7,7 @@ export const evictsNeighborPermanently: Mistake = {
   slug: 'never-forgives',
   title: 'One timeout evicts a neighbor permanently',
   cause:
-    'After a timeout, the neighbor is marked dead or removed from the neighbor list. If it was only slow, or it restarts, it never gets tree messages again.',
+    'After one timeout, the node permanently treats the neighbor as dead. That neighbor gets no more tree messages, even if it was merely slow or has since restarted.',
   fix: 'Send every new value to every tree neighbor, each time with a fresh 500 ms timeout. A recovered neighbor then rejoins automatically.',
   supersedes: ['counts-neighbours'],
   evidence(run) {

@@ -7,8 +7,8 @@ export const onePendingValuePerNeighbor: Mistake = {
   slug: 'one-wait-per-neighbour',
   title: 'Only one pending value per neighbor',
   cause:
-    'Pending acks are keyed by neighbor only. Each new value overwrites the previous one, which then never times out.',
-  fix: "Track pending acks by value and neighbor, such as in a Map from each value to the neighbors that haven't acked it.",
+    'The node tracks just one pending ack per neighbor. Sending a new value overwrites that entry, so the node never notices if the earlier ack is missing.',
+  fix: "Track a pending ack for each (value, neighbor) pair. For example, map each value to the neighbors that haven't acked it.",
   supersedes: ['counts-neighbours', 'timeout-never-fires'],
   /** Two values were pending for the same neighbor, and only the later one triggered a fallback. */
   evidence(run) {

@@ -12,7 +12,8 @@ import {
 export const pendingKeepsTimedOut: Mistake = {
   slug: 'pending-keeps-timed-out',
   title: 'pending includes timed-out values',
-  cause: 'A value that times out is marked as handled but stays in the pending set.',
+  cause:
+    'When an ack times out, the node marks the value as handled but forgets to remove it from the pending set.',
   fix: 'Remove each entry when it times out, so that pending counts only outstanding acks.',
   /** Every `pending` in the run equals the number of unacked sends, including ones that already triggered a fallback. */
   evidence(run) {

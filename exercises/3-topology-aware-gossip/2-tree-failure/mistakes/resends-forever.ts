@@ -8,7 +8,7 @@ export const resendsForever: Mistake = {
   title: 'The fallback repeats forever',
   cause:
     'The value stays pending after the fallback, so every timeout check finds it expired and sends it again.',
-  fix: "Remove the (value, neighbor) pair from the pending set when it times out, before sending directly. Direct messages don't wait for acks.",
+  fix: 'When a (value, neighbor) pair times out, remove it from the pending set. Then send the value directly, without waiting for acks.',
   supersedes: ['pending-keeps-timed-out', 'timed-out-adds-up', 'slow-counts-as-dead-twice'],
   evidence(run) {
     if (usesAntiEntropy(run, workload)) return undefined

@@ -8,7 +8,7 @@ export const timeoutCountedTwice: Mistake = {
   title: 'One timeout is counted twice',
   cause:
     'The direct message to the unresponsive neighbor starts a new timeout. A slow or dead node misses that deadline too, so the same (value, neighbor) pair fails twice.',
-  fix: 'Wait for acks only on tree messages. A (value, neighbor) pair fails at most once, however late the ack is.',
+  fix: "Don't start an ack timeout for direct messages. Count at most one failure per (value, neighbor) pair.",
   supersedes: ['timed-out-adds-up', 'pending-keeps-timed-out'],
   /** `total_failures` is too high, but never by more than the number of direct resends that also timed out. */
   evidence(run) {

@@ -9,7 +9,7 @@ export const cumulativeTimedOut: Mistake = {
   title: 'timed_out is cumulative',
   cause:
     'check_acks reports a counter that is never reset, so each call includes the timeouts from earlier calls.',
-  fix: 'Count in a local variable that starts at 0 on each call, then add it to the failure_stats totals.',
+  fix: 'Count timeouts in a local variable that starts at 0 on each call. Then add that count to the failure_stats totals.',
   evidence(run) {
     const { waits } = getTreeTraffic(run, workload)
     const findLastStart = createStartLookup(run)

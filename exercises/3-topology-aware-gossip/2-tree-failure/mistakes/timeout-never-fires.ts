@@ -7,8 +7,8 @@ export const timeoutNeverFires: Mistake = {
   slug: 'timeout-never-fires',
   title: 'The ack timeout never fires',
   cause:
-    "Pending acks aren't tracked, or their age is never checked. The comparison may also be wrong: a timestamp is used as a duration, or is reset on every check.",
-  fix: 'Record node.now() when sending a value to a neighbor. In check_acks or on a timer, handle every entry that is at least 500 ms old.',
+    'The node never notices that an ack is overdue. It may not track pending acks or check their age. If it does both, look for a send time that is mistaken for a duration or reset on every check.',
+  fix: 'Record node.now() when sending a value to a neighbor. In check_acks or on a timer, time out every pending entry that is at least 500 ms old.',
   supersedes: ['trusts-the-ack'],
   /** Considers only the last send to each neighbor, because a different bug could have overwritten earlier ones. */
   evidence(run) {

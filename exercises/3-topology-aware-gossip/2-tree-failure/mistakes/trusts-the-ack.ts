@@ -7,8 +7,8 @@ export const prematureAck: Mistake = {
   slug: 'trusts-the-ack',
   title: 'Premature ack',
   cause:
-    "A node acks a value on arrival and crashes before forwarding it. The sender considers it delivered, so the crashed node's subtree never receives it.",
-  fix: 'Ack only after your whole subtree has acked. Or confirm delivery another way: have every node send a receipt to the origin, or use heartbeats to detect a neighbor that crashes after acking.',
+    "A node acks a value on arrival and crashes before forwarding it. The sender considers the value delivered, so the crashed node's subtree never receives it.",
+  fix: 'Delay your ack until your whole subtree has acked. Alternatively, have every node send a receipt to the origin. A third option is to use heartbeats to detect a neighbor that crashes after acking.',
   evidence(run) {
     const { waits, direct } = getTreeTraffic(run, workload)
     const { lastInvokedAt } = run.index

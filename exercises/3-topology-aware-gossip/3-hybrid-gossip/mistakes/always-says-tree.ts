@@ -5,7 +5,7 @@ export const alwaysReportsTree: Mistake = {
   slug: 'always-says-tree',
   title: 'delivered_via is always "tree"',
   cause: 'Nodes don\'t record how a value arrived, or record "tree" in both handlers.',
-  fix: 'Store the route with each value. Use "gossip" for any node-to-node message other than "tree_broadcast".',
+  fix: 'Record how each value arrived. If a peer\'s message isn\'t a "tree_broadcast", record the route as "gossip".',
   evidence(run) {
     const reports = findRouteReports(run)
     const gossip = reports.filter(({ arrival }) => arrival.via === 'gossip')

@@ -7,7 +7,7 @@ export const countsEveryArrival: Mistake = {
   slug: 'counts-every-arrival',
   title: 'Duplicates count as deliveries',
   cause: 'The node counts a delivery before checking whether the value is new.',
-  fix: 'Count a value only when it is new, or count the stored values on each request.',
+  fix: 'Count each value the first time it arrives. Alternatively, compute the stats from the stored values.',
   /** Every reported `total` equals the number of values received, including duplicates. */
   evidence(run) {
     const reports = findTotalReports(run)

@@ -5,7 +5,7 @@ export const evictsPeersPermanently: Mistake = {
   slug: 'gives-up-on-peers',
   title: 'Unresponsive peers are evicted permanently',
   cause:
-    'A peer that misses a reply is considered dead and never picked again. By the time a partition heals, each side has evicted the other.',
+    'The node permanently evicts a peer that fails to reply. By the time a partition heals, each side has evicted the other.',
   fix: 'Keep trying unresponsive peers. Gossiping to a dead peer costs one message, and it is the only way to discover that the peer has recovered.',
   supersedes: ['gossips-along-tree'],
   evidence: detectEvictedPeers,

@@ -12,8 +12,8 @@ export const gossipLosesHopCount: Mistake = {
   slug: 'gossip-forgets-hops',
   title: 'Gossip loses the hop count',
   cause:
-    "A gossiped value gets a fixed hop count, such as 1, or the sender's count. The count should cover the whole path from the origin.",
-  fix: "Gossip each value with the sender's hop count, and add one on receipt.",
+    "When a value arrives by gossip, the node either records a constant hop count or copies the sender's count. The count should cover the whole path from the origin.",
+  fix: "Include each value's hop count in the gossip message. The receiver should add 1 to that count.",
   /** Hop counts are correct for tree deliveries, but constant or one too low for gossip deliveries. */
   evidence(run) {
     const reports = findHopReports(run)

@@ -17,7 +17,7 @@ export const gossipOnly: Mistake = {
   title: 'Gossip without a tree',
   cause:
     'A value waits for a gossip round at every hop. Nothing is lost, but each value takes several rounds to spread.',
-  fix: 'Forward a new value immediately in a "tree_broadcast" to every tree neighbor except the sender. Keep gossip for repair, and gossip only values that are at least 500 ms old.',
+  fix: 'When a new value arrives, immediately send a "tree_broadcast" to every tree neighbor except the sender. Gossip is for repair, so wait until a value is 500 ms old before gossiping it.',
   evidence(run) {
     const values = getWrittenValues(run, workload)
     const copies = run.index.serverMessages.filter(

@@ -15,7 +15,7 @@ export const gossipsAlongTree: Mistake = {
   slug: 'gossips-along-tree',
   title: 'Gossip uses only tree edges',
   cause:
-    'Gossip rounds pick only tree neighbors. A crashed node then blocks both the tree and gossip, and the nodes behind it receive nothing.',
+    'The node gossips only with its tree neighbors. When one of them crashes, neither the tree nor gossip can reach the nodes behind it.',
   fix: 'Pick gossip targets from node.peers, which lists all other nodes.',
   evidence(run) {
     const forest = new Forest()

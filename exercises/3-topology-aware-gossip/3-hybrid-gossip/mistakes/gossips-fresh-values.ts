@@ -4,8 +4,8 @@ export const gossipRacesTree: Mistake = {
   slug: 'gossips-fresh-values',
   title: 'Gossip races the tree',
   cause:
-    'Gossip rounds include values that have only just arrived, so some nodes get them by gossip before the tree delivers them.',
-  fix: 'Record when each value arrived, and gossip it only after the tree has had time to deliver it, such as 500 ms.',
+    'The node gossips new values too soon, so some peers get them by gossip before the tree delivers them.',
+  fix: 'Record when each value arrived. Wait about 500 ms before gossiping it, so that the tree has time to deliver it first.',
   evidence(run) {
     const { faults, loss } = run.trace.plan
     if (faults.length > 0 || loss !== undefined) return undefined

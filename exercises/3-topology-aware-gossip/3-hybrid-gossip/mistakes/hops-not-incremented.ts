@@ -4,7 +4,8 @@ import { describeHopReport, findHopReports } from '../checks/hop-reports.ts'
 export const hopsNotIncremented: Mistake = {
   slug: 'hops-not-incremented',
   title: "The hop count isn't incremented",
-  cause: "A node forwards a value with the hop count it received, or reports the sender's count.",
+  cause:
+    "The node doesn't add 1 to the hop count, either when it forwards a value or when it reports the count.",
   fix: 'Add one to the hop count when forwarding, because the receiver is one hop farther from the origin.',
   supersedes: ['gossip-forgets-hops'],
   evidence(run) {

@@ -15,7 +15,7 @@ export const lastArrivalWins: Mistake = {
   slug: 'last-arrival-wins',
   title: 'A later arrival overwrites the first',
   cause: "The node updates a value's delivery info on every arrival, including duplicates.",
-  fix: 'Check whether the value is known before storing anything. Only the first arrival counts.',
+  fix: "Record a value's delivery info when it first arrives. Don't update that info for duplicates.",
   /** Every wrong `delivered_via` matches a duplicate that arrived later. */
   evidence(run) {
     const reports = findRouteReports(run)

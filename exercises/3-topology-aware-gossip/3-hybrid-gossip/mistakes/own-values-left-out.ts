@@ -4,7 +4,7 @@ import { findTotalReports } from '../checks/total-reports.ts'
 export const statsOmitClientValues: Mistake = {
   slug: 'own-values-left-out',
   title: 'The stats omit values from clients',
-  cause: 'Deliveries are counted for messages from nodes, but not for a client\'s "broadcast".',
+  cause: "The node's delivery stats count values from other nodes but omit values from clients.",
   fix: "Count a client's value as a tree delivery with 0 hops, so that total equals the number of stored values.",
   evidence(run) {
     const reports = findTotalReports(run)

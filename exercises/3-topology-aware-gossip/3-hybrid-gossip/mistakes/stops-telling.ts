@@ -19,8 +19,8 @@ export const oldValuesNotGossiped: Mistake = {
   slug: 'stops-telling',
   title: 'Old values are no longer gossiped',
   cause:
-    'Gossip rounds skip values that are old or were already sent. A node that missed one because of message loss, a partition or a crash never receives it.',
-  fix: 'Never exclude a value permanently. Gossip every value the tree has had time to deliver, or let the peer request the ones it is missing.',
+    'The node stops gossiping a value once it is old or has been sent. If a fault made a peer miss that value, the peer never receives it.',
+  fix: 'Keep gossiping values no matter how old they are. Alternatively, let each peer request the values that it is missing.',
   supersedes: ['gossips-along-tree'],
   evidence(run) {
     const until = runEndTime(run)

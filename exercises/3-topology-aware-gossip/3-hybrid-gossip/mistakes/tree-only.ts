@@ -6,8 +6,8 @@ export const treeOnly: Mistake = {
   slug: 'tree-only',
   title: 'A tree without gossip repair',
   cause:
-    'Each value is sent along the tree once, with no check that it arrived. After a lost message, crash or partition, the whole subtree misses it.',
-  fix: 'Periodically send a random peer your older values, or their IDs, so that it can fill in the ones it is missing.',
+    'The node sends each value along the tree once, without checking that it arrived. One lost message, crash or partition can leave a whole subtree without the value.',
+  fix: 'Periodically send your older values to a random peer. Alternatively, send their IDs and let the peer request the values that it lacks.',
   evidence(run) {
     const hasGossip = run.index.serverMessages
       .filter(isForward)

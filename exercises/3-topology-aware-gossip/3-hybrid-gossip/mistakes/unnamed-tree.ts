@@ -4,8 +4,8 @@ export const wrongTreeMessageType: Mistake = {
   slug: 'unnamed-tree',
   title: 'Wrong message type for the tree',
   cause:
-    'Values travel along a tree, but in messages of another type. The grader recognizes tree deliveries only by their message type.',
-  fix: 'Use the type "tree_broadcast". The other fields are up to you.',
+    'The node sends values along a tree but uses the wrong message type. The grader relies on the type to recognize tree deliveries.',
+  fix: 'Give tree messages the type "tree_broadcast". The other fields are up to you.',
   evidence(run) {
     const { faults, loss, nodes } = run.trace.plan
     if (faults.length > 0 || loss !== undefined) return undefined

@@ -6,8 +6,9 @@ import { BlocklistHistory } from '../checks/blocklist-history.ts'
 export const blocklistsAccumulate: Mistake = {
   slug: 'adds-instead-of-replaces',
   title: 'Blocklists accumulate',
-  cause: 'Each new blocklist is added to the previous one, so peers stay blocked until a "heal" request arrives.',
-  fix: 'Replace the list on every "partition": blocked = new Set(body.blocked).',
+  cause:
+    'The node extends its blocklist instead of replacing it, so peers stay blocked until a "heal" request arrives.',
+  fix: 'Replace the blocklist on every "partition" request: blocked = new Set(body.blocked).',
   supersedes: ['empty-list-ignored'],
   evidence(run) {
     const blocklists = new BlocklistHistory(run)

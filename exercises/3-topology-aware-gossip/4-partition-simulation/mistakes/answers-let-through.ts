@@ -6,8 +6,8 @@ export const repliesBypassBlocklist: Mistake = {
   slug: 'answers-let-through',
   title: 'RPC replies bypass the blocklist',
   cause:
-    "The handlers check the blocklist, but the code that awaits node.rpc doesn't. A reply can still be in flight when its sender is blocked.",
-  fix: 'Reject messages in node.filter, which also sees replies, or check the blocklist again when the reply arrives.',
+    "The handlers check the blocklist, but the code that awaits node.rpc doesn't. If a peer is blocked while its reply is in flight, the node still accepts that reply.",
+  fix: 'Check the blocklist when a reply arrives. You can do this in node.filter, which sees replies as well as requests.',
   evidence(run) {
     const blocklists = new BlocklistHistory(run)
     const accepted = findLeakedValues(run, blocklists).filter(

@@ -6,8 +6,8 @@ export const blocksOutgoingOnly: Mistake = {
   slug: 'blocks-outgoing-only',
   title: 'Only outgoing messages are blocked',
   cause:
-    "The node stops sending to blocked peers but still handles their messages. They don't know that they are blocked, so they keep sending.",
-  fix: 'Also reject messages from blocked peers. node.filter(({ src }) => …) runs before any handler.',
+    'The node stops sending to blocked peers but still handles their messages. Those peers are unaware of the block, so they keep sending.',
+  fix: 'Reject incoming messages from blocked peers in node.filter(({ src }) => …), which runs before your handlers.',
   supersedes: ['answers-let-through', 'counts-sends-only'],
   evidence(run) {
     const blocklists = new BlocklistHistory(run)

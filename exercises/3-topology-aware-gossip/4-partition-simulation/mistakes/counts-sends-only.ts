@@ -6,8 +6,8 @@ export const countsSendsOnly: Mistake = {
   slug: 'counts-sends-only',
   title: "Incoming drops aren't counted",
   cause:
-    'messages_dropped counts only suppressed sends, or nothing at all. It misses rejected incoming messages.',
-  fix: 'Also increment the counter in the filter, once per rejected message.',
+    "The node doesn't increment messages_dropped when it rejects an incoming message from a blocked peer.",
+  fix: 'Count incoming messages too: increment messages_dropped each time node.filter rejects one.',
   evidence(run) {
     const blocklists = new BlocklistHistory(run)
     for (const { node, before, after, growth, blockedArrivals, hasCommand } of findStatusIntervals(

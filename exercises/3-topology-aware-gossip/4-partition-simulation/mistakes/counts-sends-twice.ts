@@ -6,7 +6,7 @@ export const countsSendsTwice: Mistake = {
   slug: 'counts-sends-twice',
   title: 'Suppressed sends are counted twice',
   cause: 'The counter is incremented both where the node decides to send and where it suppresses the send.',
-  fix: 'Increment the counter only in your shared send function.',
+  fix: 'Count blocked sends in one place: the function that sends all your messages.',
   needsExactTiming: true,
   evidence(run) {
     const blocklists = new BlocklistHistory(run)

@@ -6,7 +6,7 @@ export const dropCountResetByHeal: Mistake = {
   slug: 'drop-count-reset-by-heal',
   title: 'The drop counter is reset',
   cause: 'The "heal" or "partition" handler resets messages_dropped.',
-  fix: 'Set the counter to 0 once at startup, and only increment it after that.',
+  fix: 'Initialize messages_dropped to 0 at startup and never reset it.',
   evidence(run) {
     const blocklists = new BlocklistHistory(run)
     for (const { node, before, after, growth } of findStatusIntervals(run, blocklists)) {

@@ -6,7 +6,7 @@ import { BlocklistHistory } from '../checks/blocklist-history.ts'
 export const emptyListIgnored: Mistake = {
   slug: 'empty-list-ignored',
   title: 'An empty blocklist is ignored',
-  cause: 'The node ignores a "partition" with an empty list, so the previous list stays in effect.',
+  cause: 'The node ignores a "partition" request with an empty list, so the previous list stays in effect.',
   fix: 'Treat an empty list like any other. It replaces the previous list and unblocks every peer.',
   evidence(run) {
     const blocklists = new BlocklistHistory(run)

@@ -7,7 +7,7 @@ export const gossipStopsDuringPartition: Mistake = {
   slug: 'idle-in-partition',
   title: 'Gossip stops during a partition',
   cause:
-    "While any peer is blocked, the node also stops sending to unblocked peers, so values don't spread on its own side.",
+    'As soon as one peer is blocked, the node stops sending to all peers. Values then fail to spread even within its side of the partition.',
   fix: 'Skip only the blocked peers, and keep gossiping with the rest.',
   evidence(run) {
     const { serverMessages } = run.index

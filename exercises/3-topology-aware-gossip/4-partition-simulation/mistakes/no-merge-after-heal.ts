@@ -7,8 +7,8 @@ export const noMergeAfterHeal: Mistake = {
   slug: 'no-merge-after-heal',
   title: 'No anti-entropy after the partition heals',
   cause:
-    'Each value is sent only on arrival, and suppressed sends are never retried. After the partition heals, the two sides never compare state.',
-  fix: 'About every 500 ms, have each node exchange its full state with a random peer. You can compare digests first.',
+    'The node forwards each value once and never retries a send that was blocked. After the partition heals, the two sides never compare state.',
+  fix: 'About every 500 ms, have each node exchange its full state with a random peer. To reduce traffic, compare digests first.',
   /** A value is still missing after the last heal, and no node resent an old value or sent anything that could be a digest. */
   evidence(run) {
     const blocklists = new BlocklistHistory(run)

@@ -7,7 +7,7 @@ export const propagatesBlockToPeer: Mistake = {
   slug: 'tells-the-others',
   title: 'The block is propagated to the peer',
   cause:
-    'The node tells a peer that it has been blocked, and the peer blocks the node in return. Nodes must block only the peers that a client lists, or one-sided blocks would be impossible.',
+    "The node notifies each peer that it blocks, and that peer blocks the node in return. This makes one-sided blocks impossible. A blocklist should change only at a client's request.",
   fix: 'Keep the blocklist local to the node that received it.',
   supersedes: ['adds-instead-of-replaces', 'blocks-nothing', 'blocks-incoming-only', 'counts-sends-only'],
   evidence(run) {

@@ -6,7 +6,7 @@ export const acksWithoutSequenceNumber: Mistake = {
   title: 'Acks have no sequence number',
   cause:
     "A delayed or duplicated ack looks like the ack for the next batch. If that batch was lost, it's never resent.",
-  fix: 'Number the batches, echo the number in the ack, and ignore acks with any other number. `node.rpc` does this for you.',
+  fix: "Number each batch and echo the number in its ack. Ignore acks that don't match the pending batch. `node.rpc` does this for you.",
   supersedes: ['tells-once', 'no-timer'],
   evidence: detectStaleAck,
   // Losing an element without a stale ack points to a more general retry bug.

@@ -7,7 +7,7 @@ export const mergeTakesIntersection: Mistake = {
   slug: 'intersection',
   title: 'Merge takes the intersection',
   cause:
-    'Intersection is commutative, associative and idempotent too, but it discards elements that only one replica has.',
+    'The node merges by intersection. Like union, intersection is commutative, associative and idempotent, but it discards elements that either replica lacks.',
   fix: 'Take the union: keep every element that is in either set.',
   supersedes: ['new-count-off'],
   evidence(run) {

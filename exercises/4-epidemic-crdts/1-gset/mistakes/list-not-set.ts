@@ -15,7 +15,7 @@ export const listNotSet: Mistake = {
   title: 'Elements are not deduplicated',
   cause:
     'The replica appends every element to an array. Gossip delivers elements repeatedly, so they appear more than once.',
-  fix: 'Use a Set, or check before you push. Do this for both add and merge; a single merge can contain duplicates.',
+  fix: 'In both add and merge, use a Set or check for duplicates before appending. Even a single merge request can repeat an element.',
   supersedes: ['new-count-off'],
   evidence(run) {
     const { trace, index } = run

@@ -16,8 +16,9 @@ import { workload } from '../bounds.ts'
 export const mergeNotGossiped: Mistake = {
   slug: 'merge-not-gossiped',
   title: 'Merged elements are not gossiped',
-  cause: 'The replica gossips elements from "add" requests but not from "merge" requests, even when it has the only copy.',
-  fix: 'Gossip the whole set, or queue merged elements the same way as added ones.',
+  cause:
+    'The replica gossips elements from "add" requests but not from "merge" requests. A merged element may therefore never reach the other replicas.',
+  fix: 'Gossip the whole set. If you send deltas instead, include elements from both "add" and "merge" requests.',
   evidence(run) {
     if (usesCustomEncoding(run)) return undefined
     const { index } = run

@@ -6,7 +6,7 @@ export const incorrectNewCount: Mistake = {
   slug: 'new-count-off',
   title: 'Incorrect new_count',
   cause:
-    "new_count is the number of elements that the merge added. It isn't the size of the array or the set: elements can be known already, or listed twice.",
+    'The node miscounts the elements that a merge added. The size of the incoming array or the merged set is the wrong value for new_count, which must exclude known and repeated elements.',
   fix: "Subtract the set's size before the merge from its size afterward.",
   evidence(run) {
     const merges = findMerges(run, workload)

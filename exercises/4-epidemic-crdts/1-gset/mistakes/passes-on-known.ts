@@ -7,7 +7,7 @@ export const missingDeduplication: Mistake = {
   title: 'Missing deduplication',
   cause:
     'The replica forwards gossip even when it contains nothing new. Each message triggers several more, flooding the network.',
-  fix: 'Gossip on a timer, or only when a merge adds an element.',
+  fix: "Don't gossip in response to a merge unless it added an element. Alternatively, gossip on a timer.",
   supersedes: ['no-timer'],
   evidence: (run) =>
     run.trace.end.kind === 'capped' ? detectMissingDeduplication(run, workload) : undefined,

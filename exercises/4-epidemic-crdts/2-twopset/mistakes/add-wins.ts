@@ -6,7 +6,7 @@ export const addWins: Mistake = {
   slug: 'add-wins',
   title: 'Merge restores removed elements',
   cause:
-    "The \"add\" handler respects tombstones, but \"merge\" clears or ignores them. Any replica that hasn't seen the removal gossips the element back.",
+    'The "add" handler respects tombstones, but "merge" clears or ignores them. A removed element then reappears when an out-of-date replica gossips it.',
   fix: "Never delete a tombstone. An element is present if it's in the add set and not in the remove set. (Add-wins sets exist, but they need a unique tag for each add.)",
   supersedes: ['readd-after-remove', 'drops-early-tombstones'],
   evidence(run) {

@@ -15,8 +15,8 @@ export const dropsEarlyTombstones: Mistake = {
   slug: 'drops-early-tombstones',
   title: 'Early tombstones are dropped',
   cause:
-    'The "merge" handler keeps tombstones only for known elements. If a removal arrives before the matching addition, the element appears anyway.',
-  fix: 'Merge remove_set by union, like add_set, even for elements that the node hasn\'t seen.',
+    'The "merge" handler discards tombstones for elements that the node hasn\'t seen yet. If a removal arrives before the matching addition, the element appears anyway.',
+  fix: "Merge remove_set by union. Keep every tombstone, even if its element hasn't arrived yet.",
   evidence(run) {
     const resurrections = findResurrections(run, workload)
     const [first] = resurrections

@@ -9,7 +9,7 @@ export const noTombstones: Mistake = {
   title: 'No tombstones',
   cause:
     'The "remove" handler deletes the element without recording the removal, so the element looks new when another replica gossips it.',
-  fix: "Keep two grow-only sets, added and removed, and gossip both. An element is present if it's in the first and not the second.",
+  fix: "Keep two grow-only sets, added and removed, and gossip both. An element is present if it's in the added set but not in the removed set.",
   supersedes: ['add-wins', 'readd-after-remove', 'drops-early-tombstones', 'no-timer'],
   evidence(run) {
     if (usesCustomEncoding(run)) return undefined

@@ -6,7 +6,7 @@ export const removesAbsentElement: Mistake = {
   slug: 'removes-anything',
   title: 'Removing an absent element succeeds',
   cause: 'The node replies "remove_ok" whether or not the element is present.',
-  fix: 'If read would not return the element, throw node.error(20, "not in the set").',
+  fix: 'If the element is not currently in the set, throw node.error(20, "not in the set").',
   supersedes: ['removes-twice'],
   evidence(run) {
     // Skip elements written to other nodes: this node might have them but omit them from reads.

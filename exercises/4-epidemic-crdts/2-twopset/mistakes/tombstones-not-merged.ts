@@ -6,7 +6,8 @@ import { findRemoveRequests } from '../checks/removals.ts'
 export const tombstonesNotMerged: Mistake = {
   slug: 'tombstones-not-merged',
   title: 'Tombstones are not replicated',
-  cause: "Tombstones aren't gossiped, or merge ignores them, so a removal affects only one node.",
+  cause:
+    "The node either doesn't gossip tombstones or ignores them when merging. As a result, removals never reach other nodes.",
   fix: 'Send both sets in every message, and merge each by union.',
   evidence(run) {
     const { trace, index } = run

@@ -8,8 +8,8 @@ export const arrivalOrderWins: Mistake = {
   slug: 'arrival-order-wins',
   title: 'Last arrival wins',
   cause:
-    'Incoming entries are stored without a comparison, or are stamped with their arrival time. Replicas receive entries in different orders, so each ends up with whichever arrived last.',
-  fix: 'Replace the stored entry only if the incoming one wins: the higher ts wins, and the higher node ID breaks ties.',
+    'The node either ignores the timestamps of incoming entries or replaces them with the arrival time. Replicas receive entries in different orders, so each ends up with whichever arrived last.',
+  fix: 'Compare the incoming entry with the stored one, and keep the one with the higher ts. On a tie, the higher node ID wins.',
   supersedes: ['stale-overwrites', 'tie-takes-remote', 'updated-counts-all', 'ignores-seen'],
   evidence(run) {
     const decisions = findMergeDecisions(run)

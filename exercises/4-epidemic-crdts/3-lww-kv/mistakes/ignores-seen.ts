@@ -6,7 +6,7 @@ export const ignoresRemoteTimestamps: Mistake = {
   title: 'Timestamps ignore remote entries',
   cause:
     'The node tracks the last timestamp it assigned, but not the ones it received. An entry from a node with a fast clock then beats later local writes.',
-  fix: "Make the new ts higher than that of the key's stored entry, whichever node wrote it.",
+  fix: 'Give each write a higher timestamp than the entry it replaces, even if another node wrote that entry.',
   needsExactTiming: true,
   evidence(run) {
     if (losesToLocalWrite(run)) return undefined

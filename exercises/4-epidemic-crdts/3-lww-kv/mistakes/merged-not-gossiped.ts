@@ -11,7 +11,8 @@ import {
 export const mergedNotGossiped: Mistake = {
   slug: 'merged-not-gossiped',
   title: 'Merged entries are not gossiped',
-  cause: 'The node gossips only its own writes, so entries from kv_merge never reach its peers.',
+  cause:
+    'The node gossips local writes but not entries from kv_merge, so its peers never receive those entries.',
   fix: 'Gossip every stored entry, regardless of its origin.',
   evidence(run) {
     if (run.trace.end.kind !== 'finished') return undefined

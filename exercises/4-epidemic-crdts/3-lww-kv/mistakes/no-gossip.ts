@@ -4,7 +4,8 @@ import { detectNoForwarding, hasServerMessages } from '#mistakes'
 export const noGossip: Mistake = {
   slug: 'no-gossip',
   title: 'No replication',
-  cause: "Writes are stored locally and never sent to peers. Clients don't call kv_merge for you.",
+  cause:
+    "The node stores writes locally but never sends them to peers. It can't rely on clients to replicate them with kv_merge.",
   fix: 'Periodically send the store to a random peer: node.every(200, …).',
   supersedes: ['merged-not-gossiped', 'sent-once'],
   evidence: (run) =>

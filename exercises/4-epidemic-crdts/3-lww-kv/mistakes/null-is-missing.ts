@@ -6,7 +6,7 @@ export const nullIsMissing: Mistake = {
   title: 'Falsy value treated as missing',
   cause:
     'The node tests for a key with if (value), value == null or value ?? …, or treats writing null as a delete. But null, false, 0 and "" are valid values.',
-  fix: 'Test for the key instead: use store.has(key), or compare the whole entry with undefined.',
+  fix: 'Test whether the key exists: use store.has(key), or compare the whole entry with undefined.',
   /** Some reads are correct, and every wrong one returns error 20 for a falsy value. */
   evidence(run) {
     const reads = runReferenceModel(run).filter(({ expected }) => expected !== undefined)

@@ -5,8 +5,8 @@ export const roundedTs: Mistake = {
   slug: 'rounded-ts',
   title: 'Rounded timestamp in replies',
   cause:
-    'Replies round ts to milliseconds or seconds, so it no longer matches the entry. Two entries can then appear tied, or in the wrong order.',
-  fix: 'Return the stored ts unchanged. It needs its full precision to order writes.',
+    'The node rounds ts to milliseconds or seconds in its replies, so the reported timestamp differs from the stored one. Two entries can then appear tied, or in the wrong order.',
+  fix: 'Return the stored timestamp without rounding it. Ordering writes requires full precision.',
   supersedes: ['lost-epsilon', 'wall-clock-only', 'ignores-seen'],
   evidence(run) {
     const mismatches = findTimestampMismatches(run)

@@ -13,7 +13,7 @@ export const noRetransmission: Mistake = {
   slug: 'sent-once',
   title: 'No retransmission',
   cause: 'Each write is sent to the peers only once, so a dropped message is never recovered.',
-  fix: 'Periodically send the store to a random peer with node.every(200, …). This repairs any loss.',
+  fix: 'Periodically send the store to a random peer with node.every(200, …). Later rounds then make up for lost messages.',
   evidence(run) {
     if (run.trace.end.kind !== 'finished') return undefined
     for (const winner of findWinners(run)) {

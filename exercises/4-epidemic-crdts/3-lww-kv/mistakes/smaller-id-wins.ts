@@ -4,7 +4,8 @@ import { detectTieRule } from '../checks/merge-decisions.ts'
 export const smallerIdWins: Mistake = {
   slug: 'smaller-id-wins',
   title: 'Reversed tie-breaker',
-  cause: 'On equal timestamps, the lower node ID wins. The replicas converge, but on the wrong entry.',
+  cause:
+    'The node breaks timestamp ties in favor of the lower node ID instead of the higher one. The replicas converge, but on the wrong entry.',
   fix: 'On equal timestamps, accept the incoming entry if incoming.node > current.node.',
   evidence: (run) => detectTieRule(run, { acceptsWinner: false, acceptsLoser: true }),
 }

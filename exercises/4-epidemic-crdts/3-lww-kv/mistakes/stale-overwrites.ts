@@ -15,7 +15,7 @@ export const staleOverwrites: Mistake = {
   slug: 'stale-overwrites',
   title: 'Stale gossip overwrites newer entries',
   cause: "kv_merge compares entries but the gossip handler doesn't, so a lagging peer overwrites newer data.",
-  fix: 'Route writes, kv_merge and gossip through one function that compares before it stores.',
+  fix: 'Route writes, kv_merge and gossip through one function that keeps the newer entry.',
   /** The same overwrite must happen repeatedly. With any consistent ordering, even a wrong one, it could happen only once. */
   evidence(run) {
     if (findTimestampMismatches(run).length > 0) return undefined

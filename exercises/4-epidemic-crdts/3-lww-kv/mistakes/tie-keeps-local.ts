@@ -5,7 +5,7 @@ export const tieKeepsLocal: Mistake = {
   slug: 'tie-keeps-local',
   title: 'No tie-breaker: the stored entry stays',
   cause:
-    'The only comparison is incoming.ts > current.ts. Replicas that receive tied entries in different orders diverge permanently.',
+    'The node tests incoming.ts > current.ts with no tie-breaker. Replicas that receive tied entries in different orders diverge permanently.',
   fix: 'On equal timestamps, let the higher node ID win.',
   evidence: (run) => detectTieRule(run, { acceptsWinner: false, acceptsLoser: false }),
   /** If newer entries are rejected too, the bug isn't about ties. */

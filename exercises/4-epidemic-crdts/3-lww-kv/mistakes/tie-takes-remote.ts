@@ -5,7 +5,7 @@ export const tieTakesRemote: Mistake = {
   slug: 'tie-takes-remote',
   title: 'No tie-breaker: the incoming entry wins',
   cause:
-    'The only comparison is incoming.ts >= current.ts. Replicas that receive tied entries in different orders diverge, then keep swapping entries.',
+    'The node tests incoming.ts >= current.ts with no tie-breaker. Replicas that receive tied entries in different orders diverge, then keep swapping entries.',
   fix: 'On equal timestamps, let the higher node ID win.',
   evidence: (run) => detectTieRule(run, { acceptsWinner: true, acceptsLoser: true }),
 }

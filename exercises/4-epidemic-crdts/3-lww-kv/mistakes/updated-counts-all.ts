@@ -6,7 +6,7 @@ export const updatedCountsAll: Mistake = {
   slug: 'updated-counts-all',
   title: '"updated" counts every entry',
   cause: '"updated" counts the entries in the request instead of the keys that changed.',
-  fix: 'Have the merge function return whether it stored the entry, and count only those entries.',
+  fix: 'Have the merge function return true when it stores an entry. Count the calls that return true.',
   evidence(run) {
     const merges = run.index.operations.filter(({ reply }) => reply?.body.type === 'kv_merge_ok')
     if (merges.some(({ request, reply }) => reply?.body.updated !== getMergeEntries(request).length))

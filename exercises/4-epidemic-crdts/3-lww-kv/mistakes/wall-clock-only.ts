@@ -6,7 +6,7 @@ export const wallClockOnly: Mistake = {
   title: 'Timestamps use only the wall clock',
   cause:
     'If the clock jumps back, or two writes arrive in the same millisecond, a later write loses to an earlier one on the same node.',
-  fix: "Add a small increment to the stored entry's ts, then use that or the clock, whichever is higher.",
+  fix: "Stamp each write with the current time. If that isn't later than the stored ts, use the stored ts plus a small increment.",
   supersedes: ['ignores-seen'],
   evidence: (run) =>
     detectLosingWrite(

@@ -6,8 +6,8 @@ export const arrivalOrderWins: Mistake = {
   slug: 'arrival-order-wins',
   title: 'Last arrival wins',
   cause:
-    "In lww mode, an incoming version replaces a newer one. Usually the node ignores timestamps, or uses its own clock instead of the original node's.",
-  fix: 'Store the original timestamp and node ID with each version, send both, and keep the later version.',
+    "In lww mode, the node wrongly lets an older version overwrite a newer one. Usually, it either ignores timestamps or replaces the writer's timestamp with the arrival time.",
+  fix: 'Store and send each version with its original timestamp and node ID. When merging, keep the later version.',
   /** Gossip replaced version A with B, and also B with A. */
   evidence(run) {
     if (!isLwwMode(run)) return undefined

@@ -6,7 +6,7 @@ export const comparesBySum: Mistake = {
   slug: 'compares-by-sum',
   title: 'Vectors compared by their sums',
   cause:
-    "The vector with the higher sum is treated as newer. But {c1:3} doesn't dominate {c2:1}: c1 never saw c2's write.",
+    "The node wrongly treats the vector with the higher sum as newer. For example, {c1:3} and {c2:1} are concurrent, because neither client saw the other's writes.",
   fix: 'Compare entry by entry, treating a missing entry as 0. A vector dominates another if every entry is at least as high. If neither dominates, keep both.',
   supersedes: ['overwrites-siblings', 'drops-concurrent-on-exchange'],
   /** Every lost write lost to a higher sum, while some concurrent write with an equal or higher sum survived. */

@@ -5,7 +5,7 @@ import { isLwwMode } from '../checks/writes.ts'
 export const conflictAlwaysFalse: Mistake = {
   slug: 'conflict-always-false',
   title: 'Conflicts are never reported',
-  cause: '"conflict" is false even when the key has siblings.',
+  cause: 'The node wrongly reports "conflict" as false when the key has siblings.',
   fix: 'In vv mode, reply with conflict: values.length > 1.',
   evidence(run) {
     const reads = getReads(run).filter(({ versions = [] }) => versions.length > 1)

@@ -5,8 +5,9 @@ import { formatWrite, type VersionedWrite } from '../checks/writes.ts'
 export const counterAcrossKeys: Mistake = {
   slug: 'counter-across-keys',
   title: 'One counter shared by all keys',
-  cause: "Each client has a single counter, so its first write to a new key doesn't start at 1.",
-  fix: 'Keep a counter per key and client, for example in a Map from key to vector.',
+  cause:
+    "The node shares one counter across all the keys that a client writes, so the count for a new key doesn't start at 1.",
+  fix: 'Keep a separate counter for each (key, client) pair, for example in a Map from key to vector.',
   supersedes: consequencesOfWrongVectors,
   /** Every first write to a key continues the count from the client's previous write to another key. */
   evidence(run) {

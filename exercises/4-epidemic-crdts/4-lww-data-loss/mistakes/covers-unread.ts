@@ -7,7 +7,7 @@ export const dominatesUnreadVersions: Mistake = {
   title: 'Write dominates versions its client never read',
   cause:
     "The new vector is built from the node's stored siblings instead of the context, as if the client had read every sibling.",
-  fix: "Start from the context and change only the client's own entry. Use the node's state only to choose that counter.",
+  fix: "Copy the context, then set the writing client's entry to its next counter value. Don't merge in the stored vectors.",
   supersedes: consequencesOfWrongVectors,
   evidence(run) {
     const writes = getVvModeWrites(run)

@@ -17,8 +17,9 @@ import { findMessagesWithWrite, formatVersion, formatVersions, isLost, isLwwMode
 export const dropsConcurrentOnExchange: Mistake = {
   slug: 'drops-concurrent-on-exchange',
   title: 'Merge drops concurrent versions',
-  cause: "When a node merges a peer's versions, it discards or rejects some that no other version dominates.",
-  fix: 'Take the union of both sides and remove only dominated versions. Writes can use the same function.',
+  cause:
+    "When the node merges a peer's versions, it loses concurrent versions that it should keep as siblings.",
+  fix: 'Combine the local and incoming versions, then remove the dominated ones. The write handler can reuse this logic.',
   evidence(run) {
     if (isLwwMode(run) || losesVersionsOnWrite(run)) return undefined
     return detectDiscardedSibling(run) ?? detectRejectedSibling(run)

@@ -4,7 +4,7 @@ import { formatRead, getReads } from '../checks/reads.ts'
 export const emptyInsteadOfError: Mistake = {
   slug: 'empty-instead-of-error',
   title: 'Empty result for a missing key',
-  cause: 'Reading an unknown key returns an empty array instead of an error.',
+  cause: 'When a client reads an unknown key, the node returns an empty array instead of an error.',
   fix: "If the store doesn't have the key, throw node.error(20, 'key does not exist').",
   evidence(run) {
     const read = getReads(run).find(

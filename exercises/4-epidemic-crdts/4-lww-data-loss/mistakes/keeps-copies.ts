@@ -8,8 +8,8 @@ export const duplicateVersions: Mistake = {
   // The array grows exponentially, so the program can hang or run out of memory.
   explainsCrashes: true,
   cause:
-    'Gossip delivers versions that the node already has. Neither of two equal vectors is strictly newer, so both stay, and every exchange doubles them.',
-  fix: 'Keep only one version per vector.',
+    'Gossip delivers versions that the node already has. The node keeps both copies because neither is strictly newer, so the number of copies doubles with every exchange.',
+  fix: 'If two versions have equal vectors, keep just one of them.',
   evidence(run) {
     const writes = getWrites(run)
     for (const event of run.trace.events) {

@@ -6,7 +6,7 @@ export const keepsDominatedVersions: Mistake = {
   slug: 'keeps-covered-siblings',
   title: 'Dominated versions are kept',
   cause:
-    "An incoming version doesn't remove the versions it dominates, or is added even though a stored version dominates it.",
+    'The node keeps obsolete versions as siblings. It either keeps a stored version that an incoming one dominates, or accepts an incoming version that is already dominated.',
   fix: 'After every write and merge, keep only the versions that no other version dominates.',
   evidence(run) {
     for (const read of getReads(run)) {

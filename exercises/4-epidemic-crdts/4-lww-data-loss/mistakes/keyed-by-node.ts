@@ -6,7 +6,7 @@ export const keyedByNode: Mistake = {
   slug: 'keyed-by-node',
   title: 'Vectors keyed by node instead of client',
   cause:
-    "Writes increment the node's entry. All clients of that node share the entry, so one client's blind write appears to dominate another's.",
+    "On each write, the node increments the vector entry for itself instead of the one for the client. All clients of that node share the entry, so one client's blind write appears to dominate another's.",
   fix: "Increment the entry for the client, which is the message's src: node.on('vv_write', (body, { src }) => …).",
   supersedes: [...consequencesOfWrongVectors, 'reused-dot', 'covers-unread'],
   evidence(run) {

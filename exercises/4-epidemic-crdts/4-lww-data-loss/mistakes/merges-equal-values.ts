@@ -13,7 +13,7 @@ export const mergesEqualValues: Mistake = {
   slug: 'merges-equal-values',
   title: 'Versions deduplicated by value',
   cause: 'Versions are identified by value, so when two clients write the same value, one write is lost.',
-  fix: 'Identify versions by vector. Equal vectors mean the same write; equal values do not.',
+  fix: 'Deduplicate versions by vector, not by value. Two different writes can have the same value.',
   /** The store does keep siblings, and every lost write has the same value as one that survived. */
   evidence(run) {
     const reads = getReads(run)

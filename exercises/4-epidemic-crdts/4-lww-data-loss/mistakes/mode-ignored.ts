@@ -6,7 +6,7 @@ export const modeIgnored: Mistake = {
   slug: 'mode-ignored',
   title: 'set_mode has no effect',
   cause: 'The node acknowledges set_mode but still keeps siblings in lww mode.',
-  fix: 'Remember the mode, and stamp each write with node.now() and node.id. In lww mode, a write replaces the stored version. A merge keeps the later timestamp, and the higher node ID breaks ties.',
+  fix: 'Store the mode. In lww mode, stamp each write with node.now() and node.id, and overwrite the stored version. When merging, keep the later version, or the one with the higher node ID on a tie.',
   evidence(run) {
     if (!isLwwMode(run)) return undefined
     const read = getReads(run).find(({ versions = [] }) => versions.length > 1)

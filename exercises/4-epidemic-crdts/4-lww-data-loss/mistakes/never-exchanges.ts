@@ -5,7 +5,7 @@ import { formatWrite } from '../checks/writes.ts'
 export const noReplication: Mistake = {
   slug: 'never-exchanges',
   title: 'No replication',
-  cause: "Each node stores its own clients' writes and never sends them to its peers.",
+  cause: 'The node stores writes from clients but never sends those writes to its peers.',
   fix: 'Periodically send the store to a peer (node.every), and merge incoming versions.',
   evidence(run) {
     const { nodes } = run.trace.plan

@@ -5,7 +5,8 @@ import { formatVersion, formatWrite, isLwwMode } from '../checks/writes.ts'
 export const overwritesSiblings: Mistake = {
   slug: 'overwrites-siblings',
   title: 'Write overwrites concurrent siblings',
-  cause: 'In vv mode, a write replaces all stored versions, regardless of its context.',
+  cause:
+    "In vv mode, the node ignores a write's context and wrongly overwrites all stored versions of the key.",
   fix: 'Add the new version to the stored ones, and remove only the versions it dominates.',
   evidence(run) {
     if (isLwwMode(run)) return undefined

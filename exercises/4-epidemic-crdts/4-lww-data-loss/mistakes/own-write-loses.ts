@@ -6,8 +6,8 @@ export const ownWriteLoses: Mistake = {
   slug: 'own-write-loses',
   title: 'Local write loses to a faster clock',
   cause:
-    "In lww mode, a client's write goes through the same timestamp comparison as gossip. If the node's clock is behind, the write is lost before it is even acknowledged.",
-  fix: "In lww mode, let a client's write always replace the stored version, and compare timestamps only when merging. Assign vectors the same way in both modes.",
+    "In lww mode, the node wrongly discards a client's write when the stored version has a later timestamp. If the node's clock is behind, the write is lost before it is even acknowledged.",
+  fix: "In lww mode, a client's write should always replace the stored version. Reserve timestamp comparisons for merges. Assign vectors the same way in both modes.",
   evidence(run) {
     if (!isLwwMode(run)) return undefined
     const losses = findInvisibleWrites(run).map(({ write, stored }) => ({ write, kept: stored[0] }))

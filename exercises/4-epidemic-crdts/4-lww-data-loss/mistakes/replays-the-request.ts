@@ -7,7 +7,7 @@ export const forwardsRequestInsteadOfVersion: Mistake = {
   title: 'Request forwarded instead of the version',
   cause:
     "The node forwards the client's vv_write. Each peer treats the sender as a client and assigns a new vector, so one write becomes several versions.",
-  fix: 'Assign the vector once, on the node that receives the request. Send the complete version to peers, using your own message type.',
+  fix: 'Assign the vector once, on the node that receives the request. Send peers the resulting version, including its vector, in a separate message type.',
   supersedes: [...consequencesOfWrongVectors, 'keyed-by-node', 'reused-dot', 'arrival-order-wins'],
   evidence(run) {
     const forwarded = run.index.serverMessages.find(

@@ -6,8 +6,8 @@ export const reusedCounter: Mistake = {
   slug: 'reused-dot',
   title: 'Counter value reused',
   cause:
-    "The client's next counter comes from the context or from a stale count. Two values then get the same vector, and replicas can't tell them apart.",
-  fix: "Count each client's writes per key, and set that entry after copying the context: { ...context, [src]: counter }.",
+    "The node reuses a client's counter value, because it computes the next one from the write's context or from a stale count. Two values then get the same vector, and replicas can't tell them apart.",
+  fix: "Count each client's writes per key. Copy the context, then set the client's entry to that count: { ...context, [src]: counter }.",
   supersedes: consequencesOfWrongVectors,
   evidence(run) {
     for (const write of getVvModeWrites(run)) {

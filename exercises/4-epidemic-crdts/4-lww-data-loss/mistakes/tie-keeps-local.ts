@@ -13,7 +13,8 @@ import {
 export const tieKeepsLocal: Mistake = {
   slug: 'tie-keeps-local',
   title: 'No tie-breaker for equal timestamps',
-  cause: 'In lww mode, only a later timestamp wins. On a tie, each node keeps its own version.',
+  cause:
+    'In lww mode, the node has no tie-breaker. When two timestamps are equal, each node keeps the version that it already has.',
   fix: 'On equal timestamps, let the higher node ID win, so that every node makes the same choice.',
   evidence(run) {
     if (!isLwwMode(run)) return undefined

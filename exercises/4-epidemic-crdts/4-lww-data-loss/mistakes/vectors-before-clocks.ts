@@ -6,8 +6,9 @@ import { formatVersion, isLwwMode, type VersionedWrite } from '../checks/writes.
 export const vectorsOverrideTimestamps: Mistake = {
   slug: 'vectors-before-clocks',
   title: 'Vectors override timestamps in lww mode',
-  cause: 'A dominating version wins even if its timestamp is earlier, as it would in vv mode.',
-  fix: 'In lww mode, compare only timestamps and then node IDs. Vectors matter only in vv mode.',
+  cause:
+    'The node still compares vectors in lww mode, so a version with an earlier timestamp can wrongly win.',
+  fix: 'In lww mode, ignore the version vectors. Compare timestamps, and break ties by node ID.',
   /** The latest timestamp wins among concurrent versions, but loses to a version that dominates it. */
   evidence(run) {
     if (!isLwwMode(run)) return undefined

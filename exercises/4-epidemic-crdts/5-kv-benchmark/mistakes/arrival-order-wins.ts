@@ -14,8 +14,8 @@ export const arrivalOrderWins: Mistake = {
   slug: 'arrival-order-wins',
   title: 'Last arrival wins',
   cause:
-    'The node applies every incoming entry, or every one with an equal timestamp. Messages get reordered, so the winner varies between nodes and over time.',
-  fix: 'Apply an entry only if it wins. Compare timestamps, then node IDs, then a per-node sequence number.',
+    'The node lets the last entry to arrive win, either in all cases or when timestamps tie. Messages get reordered, so the winner varies between nodes and over time.',
+  fix: 'Keep the entry with the later timestamp. Break ties by node ID, then by a per-node sequence number.',
   supersedes: ['tie-keeps-own', 'never-converges'],
   /** Gossip replaced value A with B, and also B with A. Client writes don't count, because they always overwrite. */
   evidence(run) {

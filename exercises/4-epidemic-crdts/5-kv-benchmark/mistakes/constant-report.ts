@@ -6,8 +6,8 @@ export const constantReport: Mistake = {
   slug: 'constant-report',
   title: 'Reported metric never changes',
   cause:
-    'A metric is hard-coded, computed once or never incremented. For example, the program may assume one message per peer per write instead of counting.',
-  fix: 'Increment counters on every bench_write and every send, and divide them when building the report.',
+    'The node reports a fixed value for a metric instead of measuring it. For example, it may assume that every write costs one message per peer.',
+  fix: 'Count bench_write requests and sent messages. Compute the ratio from the current counts for each report.',
   evidence(run) {
     const field = fields.find((candidate) => isConstant(selectReports(run, candidate), candidate))
     if (field === undefined) return undefined

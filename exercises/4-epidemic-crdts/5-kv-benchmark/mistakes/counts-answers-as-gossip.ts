@@ -5,7 +5,7 @@ export const countsRepliesAsGossip: Mistake = {
   slug: 'counts-answers-as-gossip',
   title: 'Replies counted as gossip',
   cause:
-    'total_gossip_msgs includes replies to other nodes, whether returned from a handler or sent with node.reply.',
+    'The node wrongly counts its replies to other nodes in total_gossip_msgs. Both handler return values and node.reply calls are replies.',
   fix: "Count only calls to node.send and node.rpc. Messages with an in_reply_to don't count.",
   supersedes: ['counts-received'],
   evidence(run) {

@@ -6,8 +6,8 @@ export const countsGossipedWrites: Mistake = {
   slug: 'counts-gossiped-writes',
   title: 'Replicated writes counted as client writes',
   cause:
-    'total_writes also increases when a write arrives by gossip. The cluster then counts each write at least once per replica, which understates the cost per write.',
-  fix: "Count only in the handler for a client's bench_write, and use a different message type between nodes.",
+    'The node wrongly increments total_writes when a write arrives by gossip. The cluster then counts each write at least once per replica, which understates the cost per write.',
+  fix: 'Increment total_writes only when a client sends bench_write. Replicate writes with a different message type.',
   /** `total_writes` grew between two reports while the node received only replicated writes. */
   evidence(run) {
     const reports = getReports(run)

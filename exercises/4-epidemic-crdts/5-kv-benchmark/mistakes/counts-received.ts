@@ -6,8 +6,8 @@ export const countsReceived: Mistake = {
   slug: 'counts-received',
   title: 'Received messages are counted',
   cause:
-    'The gossip handler increments total_gossip_msgs. The metric is the cost of sending, and on a lossy network fewer messages arrive than were sent.',
-  fix: 'Count at the calls to node.send and node.rpc, not in the handler.',
+    'The node increments total_gossip_msgs when it receives gossip instead of when it sends gossip. The count therefore misses messages that the network drops.',
+  fix: 'Increment the counter when you call node.send or node.rpc, not when a message arrives.',
   evidence(run) {
     const deliveries = run.index.serverMessages
       .filter((message) => isForward(message) && isToOtherNode(message))

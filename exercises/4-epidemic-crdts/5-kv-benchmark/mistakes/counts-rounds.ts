@@ -4,7 +4,8 @@ import { createDistinctSendCounter, detectMiscount } from '../checks/cost-report
 export const countsRounds: Mistake = {
   slug: 'counts-rounds',
   title: 'Rounds counted instead of messages',
-  cause: 'total_gossip_msgs increases once per round or write, regardless of the number of recipients.',
+  cause:
+    'The node counts rounds or writes in total_gossip_msgs, but it should count one message per recipient.',
   fix: 'Increment the counter inside the loop over the peers.',
   supersedes: ['constant-report'],
   evidence(run) {

@@ -7,7 +7,7 @@ export const falsyIsMissing: Mistake = {
   title: 'Falsy value treated as missing',
   cause:
     'The node tests for a key with something like if (!value). But 0, "", false and null are valid values.',
-  fix: 'Test for the key instead: use store.has(key), or compare the whole entry with undefined.',
+  fix: 'Test whether the key exists: use store.has(key), or compare the whole entry with undefined.',
   supersedes: ['own-keys-only'],
   evidence(run) {
     const writes = getWrites(run).filter(({ acknowledged }) => acknowledged !== undefined)

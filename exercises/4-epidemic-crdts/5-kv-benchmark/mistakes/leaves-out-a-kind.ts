@@ -6,8 +6,8 @@ export const uncountedMessageType: Mistake = {
   slug: 'leaves-out-a-kind',
   title: 'One message type is not counted',
   cause:
-    'Only some sends increment total_gossip_msgs. Requests for updates and standalone acks count just like messages that carry data.',
-  fix: 'Send everything except replies through one function that increments the counter, and call node.send and node.rpc only there.',
+    'The node leaves one message type out of total_gossip_msgs. The total should include standalone acks and update requests, as well as messages that carry data.',
+  fix: "Route every node.send and node.rpc call through one function that increments the counter. Don't count replies.",
   evidence(run) {
     const reports = getReports(run).filter(({ reported }) => reported.total_writes !== 0)
     const ratios = new Set(reports.map(({ reported }) => reported.msgs_per_write))

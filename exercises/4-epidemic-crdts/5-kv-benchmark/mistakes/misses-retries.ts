@@ -5,8 +5,8 @@ export const missesRetries: Mistake = {
   slug: 'misses-retries',
   title: 'Retries are not counted',
   cause:
-    'Only the first attempt to send a message is counted, so the store looks cheaper than it is on a lossy network.',
-  fix: 'Count next to the call to node.send or node.rpc, inside the retry loop.',
+    'The node leaves retries out of its message count, so it underreports its traffic on a lossy network.',
+  fix: 'Increment the counter inside the retry loop, each time you call node.send or node.rpc.',
   supersedes: ['constant-report'],
   evidence(run) {
     const countFirstAttempts = createDistinctSendCounter(run, ({ dest, body }) =>

@@ -7,7 +7,7 @@ export const nanOnEmpty: Mistake = {
   title: 'Division by zero before the first write',
   explainsCrashes: true,
   cause:
-    "msgs_per_write divides by the number of client writes, which is 0 on some nodes. 0 / 0 is NaN and 5 / 0 is Infinity, and JSON can't represent either.",
+    'A node with no client writes divides by zero to compute msgs_per_write. The result is NaN or Infinity, neither of which is valid JSON.',
   fix: 'Report 0 until the node has received a client write.',
   evidence: (run) =>
     detectDivisionByZero(run, {

@@ -6,7 +6,7 @@ export const neverConverges: Mistake = {
   slug: 'never-converges',
   title: 'No anti-entropy',
   cause:
-    'Each write is sent only once, only for a limited time, or only to some nodes. Nothing repairs the gaps left by message loss or a partition.',
+    'The node stops sending a write before every replica has it. Nothing repairs the gaps left by message loss or a partition.',
   fix: 'Have each node periodically exchange its state with a peer, even when nothing has changed.',
   evidence(run) {
     const { end, events } = run.trace

@@ -5,7 +5,7 @@ import { getWrites } from '../checks/writes.ts'
 export const replicatedKeysNotCounted: Mistake = {
   slug: 'own-keys-only',
   title: 'Replicated keys are not counted',
-  cause: "keys_stored counts only the keys written by this node's clients.",
+  cause: 'The node leaves keys received from peers out of keys_stored.',
   fix: 'Report the size of the whole store, including entries from other nodes.',
   evidence(run) {
     if (getStoreHistory(run).observedKeys.length === 0) return undefined

@@ -6,7 +6,7 @@ export const noTieBreaker: Mistake = {
   slug: 'tie-keeps-own',
   title: 'No tie-breaker for equal timestamps',
   cause:
-    'Only a later timestamp wins, so on a tie each node permanently keeps the write it saw first. Ties are common with millisecond clocks.',
+    'The comparison has no tie-breaker. When two timestamps are equal, each node permanently keeps the write that it saw first. Ties are common with millisecond clocks.',
   fix: 'Break ties by node ID, and then by a per-node sequence number.',
   needsExactTiming: true,
   supersedes: ['never-converges'],

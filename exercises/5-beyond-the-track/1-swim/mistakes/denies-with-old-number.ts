@@ -5,7 +5,8 @@ import { findRefutation, mentionsPair } from '../checks/history.ts'
 export const refutesWithOldIncarnation: Mistake = {
   slug: 'denies-with-old-number',
   title: "A suspect doesn't raise its incarnation",
-  cause: 'At the same incarnation, "suspect" overrides "alive", so the refutation has no effect.',
+  cause:
+    'The node refutes a suspicion without increasing its incarnation number. Peers ignore the refutation because "suspect" overrides "alive" at the same incarnation.',
   fix: 'When a node learns that it is suspected or dropped at incarnation i, have it gossip "alive" with incarnation i + 1.',
   supersedes: ['returns-with-old-number'],
   evidence(run) {

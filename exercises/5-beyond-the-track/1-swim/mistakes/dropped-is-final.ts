@@ -4,8 +4,9 @@ import { findCrash, findRefutation, mentionsPair } from '../checks/history.ts'
 export const droppedNodeCannotRejoin: Mistake = {
   slug: 'dropped-is-final',
   title: "A dropped node can't rejoin",
-  cause: 'Updates about a dropped node are ignored, even with a higher incarnation.',
-  fix: 'Compare incarnations first: a higher one overrides even "dropped".',
+  cause:
+    'The node ignores all updates about a dropped peer, even those that carry a higher incarnation number.',
+  fix: 'Compare incarnation numbers first. An update with a higher number overrides even a "dropped" entry.',
   evidence(run) {
     const crash = findCrash(run)
     if (crash === undefined) return undefined

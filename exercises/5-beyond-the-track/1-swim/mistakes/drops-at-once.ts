@@ -5,7 +5,7 @@ import { getAllChanges } from '../checks/history.ts'
 export const noSuspicionPeriod: Mistake = {
   slug: 'drops-at-once',
   title: 'No suspicion period',
-  cause: "A slow node is dropped before it can show that it's alive.",
+  cause: "The node drops a slow peer without giving that peer time to show that it's alive.",
   fix: 'Mark an unresponsive node as "suspect", and drop it only if it does not refute the suspicion within 10 s.',
   isRefutedBy: (run) => getAllChanges(run).some(({ state }) => state === 'suspect'),
   evidence(run) {

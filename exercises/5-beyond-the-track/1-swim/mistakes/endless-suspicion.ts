@@ -6,8 +6,8 @@ export const endlessSuspicion: Mistake = {
   slug: 'endless-suspicion',
   title: 'Suspicion never times out',
   cause:
-    'The 10 s timeout never fires, usually because it restarts whenever the same suspicion arrives, about once a second.',
-  fix: 'Start the 10 s timer only when a suspicion is newer than your entry. Ignore repeats.',
+    'The 10 s suspicion timer never fires. Usually the node restarts the timer for every copy of the suspicion, and copies arrive about once a second.',
+  fix: "Start the 10 s timer when an incoming suspicion is newer than your table entry. Don't restart it for a repeat of that suspicion.",
   evidence(run) {
     const crash = findCrash(run)
     if (crash === undefined) return undefined

@@ -6,7 +6,7 @@ export const heartbeatsToAll: Mistake = {
   slug: 'heartbeats-to-all',
   title: 'All-to-all heartbeats',
   cause: 'Each node contacts every peer in every round, so its load grows with the cluster.',
-  fix: 'Ping one random node per second. Together, the nodes still cover the whole cluster.',
+  fix: 'Have each node ping one random peer per second. On average, every node is then pinged once a second.',
   supersedes: ['no-indirect-ping', 'returns-with-old-number'],
   evidence(run) {
     const { plan, events } = run.trace

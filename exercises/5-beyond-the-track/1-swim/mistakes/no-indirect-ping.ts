@@ -4,8 +4,9 @@ import { findFirstSuspicion } from '../checks/accuracy.ts'
 export const noIndirectPing: Mistake = {
   slug: 'no-indirect-ping',
   title: 'No indirect ping',
-  cause: 'One unanswered ping is treated as a node failure, even if only the link failed.',
-  fix: 'After 300 ms without an ack, ask three peers to ping the node. Suspect it only if they all fail.',
+  cause:
+    'The node assumes that a peer has failed after one unanswered ping, although the fault may be in the link between them.',
+  fix: "If a node doesn't ack within 300 ms, ask three peers to ping it. Suspect the node if none of them gets an ack.",
   evidence(run) {
     const { suspicion, lost: ping } = findFirstSuspicion(run) ?? {}
     const lost = ping?.event

@@ -7,8 +7,8 @@ export const raisesPeerIncarnation: Mistake = {
   slug: 'raises-for-others',
   title: "A node raises a peer's incarnation",
   cause:
-    "A higher incarnation should prove that a node was still alive after it was suspected. An incarnation raised by a peer proves nothing, and can override the node's refutation.",
-  fix: "Never change a peer's incarnation, even after a timeout or an ack. Notify the suspected peer, which raises the number itself.",
+    "A higher incarnation should prove that a node was still alive after it was suspected. If a peer raises the number instead, it proves nothing and can override the suspected node's refutation.",
+  fix: "Never change a peer's incarnation, even after a timeout or an ack. Tell the peer that it is suspected, and let it raise its incarnation.",
   evidence(run) {
     const entry = findForgedIncarnation(run)
     if (entry === undefined) return undefined

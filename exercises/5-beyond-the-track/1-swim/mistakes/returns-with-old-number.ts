@@ -7,7 +7,7 @@ export const rejoinsWithOldIncarnation: Mistake = {
   title: "A restarted node doesn't refute being dropped",
   cause:
     'The node restarts at incarnation 0, so its "dropped" status still takes precedence. Either the node never learns that it was dropped, or it ignores the update.',
-  fix: 'Reply to pings from dropped nodes too, and always include your entry for the receiver. Refute "dropped" the same way as "suspect".',
+  fix: 'Reply to pings even from dropped nodes. In every message, tell the receiver its status in your table. Refute "dropped" just as you refute "suspect".',
   evidence(run) {
     const crash = findCrash(run)
     if (crash?.restartAt === undefined || run.trace.end.kind !== 'finished') return undefined

@@ -6,8 +6,8 @@ export const updatesNotGossiped: Mistake = {
   slug: 'spreads-no-news',
   title: 'Membership updates are not gossiped',
   cause:
-    "Updates about suspected and dropped nodes are never sent or never applied. Each node detects a crash only by pinging the crashed node, which takes longer in a larger cluster.",
-  fix: 'Piggyback your entries on every ping and ack, and apply incoming entries that are newer than yours.',
+    "The node either doesn't send or doesn't apply updates about suspected and dropped peers. Every node must therefore discover a crash by pinging the crashed peer, which takes longer in a larger cluster.",
+  fix: "Piggyback your membership entries on every ping and ack. Apply an incoming entry if it's newer than the stored one.",
   supersedes: ['returns-with-old-number', 'dropped-is-final'],
   isRefutedBy: hasGossipedFailure,
   evidence(run) {

@@ -4,8 +4,9 @@ import { detectRuleChange } from '../checks/phi.ts'
 export const ignoresGeneration: Mistake = {
   slug: 'ignores-generation',
   title: 'Generations are ignored',
-  cause: "A restarted node's version counter resets to a lower value than its peers have stored, so the node looks dead.",
-  fix: 'Compare generations first: a higher generation is newer, whatever its version.',
+  cause:
+    "The node compares versions but ignores generations. A peer's version resets when it restarts, so its new heartbeats look stale and it appears to be dead.",
+  fix: 'Compare generations first: the entry with the higher generation is newer, regardless of version.',
   evidence: (run) =>
     detectRuleChange(
       run,

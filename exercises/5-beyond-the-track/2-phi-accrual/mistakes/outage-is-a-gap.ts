@@ -4,7 +4,8 @@ import { detectRuleChange } from '../checks/phi.ts'
 export const outageCountedAsGap: Mistake = {
   slug: 'outage-is-a-gap',
   title: 'The outage counts as a gap',
-  cause: 'One huge gap between heartbeats inflates the mean, so φ rises too slowly for a node that recently crashed.',
-  fix: 'On a new generation, clear the gaps and record only the arrival time.',
+  cause:
+    "The node records a peer's outage as one huge gap between heartbeats. That gap inflates the mean, so φ rises too slowly the next time the peer crashes.",
+  fix: "When a peer's generation increases, clear its gap history. Record the arrival time without adding a gap.",
   evidence: (run) => detectRuleChange(run, 'gaps are kept across a restart', { resetsGaps: false }),
 }

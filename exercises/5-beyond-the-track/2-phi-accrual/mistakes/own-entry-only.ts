@@ -6,8 +6,8 @@ export const ownEntryOnly: Mistake = {
   slug: 'own-entry-only',
   title: "Peers' entries are not relayed",
   cause:
-    'Each node sends only its own heartbeat. As the cluster grows, updates become less frequent and φ rises more slowly.',
-  fix: 'Send your newest entry for every node, not just your own.',
+    "The node sends its heartbeat but doesn't relay those of its peers. As the cluster grows, updates become less frequent and φ rises more slowly.",
+  fix: 'Gossip the whole heartbeat table, including the entries that you learned from peers.',
   evidence(run) {
     if (run.trace.plan.scenario !== 'calm' || checkUpdateInterval(run).kind !== 'fails') return undefined
     const sent = findHeartbeats(run)

@@ -5,7 +5,8 @@ import { detectRuleChange } from '../checks/phi.ts'
 export const staleEntriesCountAsHeartbeats: Mistake = {
   slug: 'repeats-count-as-news',
   title: 'Stale entries count as heartbeats',
-  cause: "Peers keep relaying a crashed node's last entry. If each copy counts as a heartbeat, φ never rises for that node.",
+  cause:
+    "The node counts repeated copies of an entry as new heartbeats. Peers keep relaying a crashed node's last entry, so that node's φ never rises.",
   fix: 'Record a heartbeat only if the incoming entry is strictly newer than the stored one.',
   evidence: (run) =>
     detectRuleChange(

@@ -4,7 +4,8 @@ import { detectRuleChange } from '../checks/phi.ts'
 export const wallClockGaps: Mistake = {
   slug: 'wall-clock-gaps',
   title: 'Silence is measured by the wall clock',
-  cause: 'When the wall clock jumps forward, the skipped time counts as silence from every peer.',
-  fix: 'Measure elapsed time with performance.now(), which is monotonic. Use node.now() only for the generation.',
+  cause:
+    'The node times heartbeats with the wall clock. When that clock jumps forward, every peer appears to have gone silent.',
+  fix: 'Measure elapsed time with performance.now(), which is monotonic. Reserve node.now() for the generation number.',
   evidence: (run) => detectRuleChange(run, 'a clock jump counts as elapsed time', { usesWallClock: true }),
 }

@@ -5,8 +5,9 @@ import { findUpdates, getExpectedState } from '../checks/updates.ts'
 export const forgetsRemovals: Mistake = {
   slug: 'forgets-removals',
   title: 'Removals are not recorded',
-  cause: 'The node deletes the element without recording the removal, so the element looks new when another replica gossips it.',
-  fix: "Keep a version vector: the highest add counter seen from each node. If the vector includes a tag that you don't have, that tag was removed, so ignore it.",
+  cause:
+    'The node deletes the element without recording the removal, so the element looks new when another replica gossips it.',
+  fix: "Track each node's highest add counter in a version vector. If an incoming tag is covered by your vector but missing from your set, it was removed. Don't add it back.",
   supersedes: ['removes-by-name'],
   evidence(run) {
     const updates = findUpdates(run)

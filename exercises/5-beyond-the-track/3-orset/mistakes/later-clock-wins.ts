@@ -5,8 +5,8 @@ export const laterClockWins: Mistake = {
   slug: 'later-clock-wins',
   title: 'Timestamps resolve conflicts',
   cause:
-    'The update with the higher timestamp wins. With clock skew, a later update can have a lower timestamp and be lost.',
-  fix: 'With each removal, list the tags that the node has seen. No clock is needed.',
+    'The node relies on timestamps to order adds and removes. With clock skew, a later update can have a lower timestamp and be lost.',
+  fix: 'When removing an element, record which of its tags the node has seen. Resolve conflicts with those tags instead of timestamps.',
   supersedes: ['removed-for-good', 'removes-by-name', 'buries-one-tag', 'forgets-removals', 'same-tag-again'],
   evidence(run) {
     const { skew = {} } = run.trace.plan

@@ -6,8 +6,8 @@ export const mergesVectorsTooEarly: Mistake = {
   slug: 'merges-numbers-first',
   title: 'Version vectors are merged too early',
   cause:
-    'The vectors are merged before the elements are compared. Every incoming tag then looks already seen, and therefore removed.',
-  fix: 'Compare elements using the old vector, and merge the vectors last.',
+    'The node merges the version vectors before it compares elements. It then mistakes each new tag for one that it has already seen and removed.',
+  fix: 'Use the pre-merge version vector to decide which elements to keep. Then merge the vectors.',
   supersedes: ['removes-by-name', 'removed-for-good'],
   evidence(run) {
     const { events } = run.trace

@@ -4,8 +4,9 @@ import { findReAdds } from '../checks/re-adds.ts'
 export const cannotReAdd: Mistake = {
   slug: 'removed-for-good',
   title: "Removed elements can't be re-added",
-  cause: 'Tombstones identify elements, as in 4.2, so they also hide every later add.',
-  fix: 'Give each add a unique tag, such as a node ID and a counter, and remove tags instead of elements.',
+  cause:
+    'The node keeps tombstones for elements, as in task 4.2, instead of for tags. A removed element therefore stays hidden when a client re-adds it.',
+  fix: 'Give each add a unique tag, such as a (node ID, counter) pair. To remove an element, remove its tags.',
   supersedes: ['removes-by-name', 'forgets-removals'],
   evidence(run) {
     const reAdds = findReAdds(run)

@@ -6,8 +6,8 @@ export const removesConcurrentAdds: Mistake = {
   slug: 'removes-by-name',
   title: 'Remove deletes concurrent adds',
   cause:
-    'Nodes gossip which element to remove, so receivers also delete additions that the removing node never saw.',
-  fix: 'With each removal, list the tags that the node has seen. Any other tag keeps the element in the set.',
+    'The node gossips a removal by naming the element instead of its tags. Receivers then delete even the tags that the removing node never saw.',
+  fix: "When removing an element, record which of its tags the node has seen. The element stays in the set if it has a tag that wasn't removed.",
   evidence(run) {
     const byKey = groupUpdatesByKey(run)
     for (const event of run.trace.events) {

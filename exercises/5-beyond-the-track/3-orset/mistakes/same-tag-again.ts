@@ -5,8 +5,8 @@ export const reusedTags: Mistake = {
   slug: 'same-tag-again',
   title: 'Tags are reused',
   cause:
-    'A tag consists of only the node and the element, so a re-add on the same node reuses a removed tag.',
-  fix: 'Include a per-node counter in the tag, so that every add is unique.',
+    'The node builds each tag from just its ID and the element. Re-adding an element therefore reuses a tag that was already removed.',
+  fix: 'Include a per-node counter in the tag, so that every add gets a unique tag.',
   supersedes: ['removed-for-good', 'removes-by-name', 'forgets-removals'],
   evidence(run) {
     const reAdds = findReAdds(run)

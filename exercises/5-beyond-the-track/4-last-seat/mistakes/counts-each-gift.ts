@@ -6,7 +6,7 @@ export const nonIdempotentTransfers: Mistake = {
   title: 'Transfers are not idempotent',
   cause:
     'Seats are transferred as increments, so a duplicated message creates seats and a lost message destroys them.',
-  fix: "Send the cumulative number of seats granted to that node. It only grows, so it's safe to resend.",
+  fix: "Send each peer the total number of seats that you have granted it. The total never decreases, so it's safe to resend.",
   evidence: (run) => detectDuplicatedTransfer(run) ?? detectLostTransfer(run),
 }
 

@@ -6,7 +6,7 @@ export const rejectsBeforePeersReply: Mistake = {
   slug: 'refuses-then-asks',
   title: 'Buyers are rejected before peers reply',
   cause:
-    'A node with no seats rejects the buyer and then asks its peers. Their seats arrive too late for that buyer.',
+    'When the node runs out of seats, it rejects the buyer before asking its peers for more. The extra seats arrive too late for that buyer.',
   fix: 'Request seats with node.rpc, and await the replies before responding to the buyer. Buyers time out after 1 s.',
   supersedes: ['shares-stay'],
   evidence(run) {

@@ -5,7 +5,7 @@ export const sellsFromFullInventory: Mistake = {
   slug: 'sells-the-whole',
   title: 'Every node sells from the full inventory',
   cause:
-    'Sales are merged as a grow-only set, and each node sells until its own count reaches the limit. The counts converge, but only after the nodes have oversold.',
+    "Each node keeps selling until the sales that it knows about reach the limit. By the time it learns of the other nodes' sales, the cluster has oversold.",
   fix: 'Divide the seats when the sale opens, and let each node sell only its share. Then no sale depends on stale state.',
   supersedes: ['gives-and-keeps', 'takes-old-copies', 'shares-stay', 'counts-each-gift', 'refuses-then-asks'],
   evidence(run) {

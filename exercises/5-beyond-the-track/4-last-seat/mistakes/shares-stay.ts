@@ -5,7 +5,7 @@ export const noRebalancing: Mistake = {
   slug: 'shares-stay',
   title: 'Seats are never rebalanced',
   cause: 'Each node sells its share and then rejects buyers, even though its peers have unsold seats.',
-  fix: 'When a node runs out of seats, request more from its peers before rejecting a buyer.',
+  fix: 'When a node runs out of seats, it should request more from its peers before rejecting a buyer.',
   evidence(run) {
     if (findTransfers(run).length > 0) return undefined
     for (const { outcome, sent, node, client, repliedAt } of findBuyRequests(run)) {

@@ -5,8 +5,8 @@ export const staleStateOverwrites: Mistake = {
   slug: 'takes-old-copies',
   title: 'Stale state overwrites newer state',
   cause:
-    "Nodes gossip balances and the last message wins, even for the receiver's own balance. A stale copy restores seats that were sold or transferred.",
-  fix: 'Let each node update only its own counters. Make them grow-only, and merge by taking the maximum.',
+    'The node overwrites seat balances, including its own, with those in the latest gossip message. A stale message then restores seats that were sold or transferred.',
+  fix: 'Use grow-only counters, each incremented by a single node. Merge copies of a counter by taking the maximum.',
   supersedes: ['counts-each-gift'],
   evidence(run) {
     const seats = countSeats(run)

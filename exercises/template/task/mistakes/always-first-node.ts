@@ -11,5 +11,5 @@ export const alwaysFirstNode: Mistake = {
     )
   },
   cause: 'The program uses node.nodeIds[0], which is the same on every node.',
-  fix: "Reply with node.id, which is this node's own ID.",
+  fix: 'Reply with node.id, the ID of the node handling the request.',
 }
