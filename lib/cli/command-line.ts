@@ -125,7 +125,7 @@ function formatExamples(examples: UsageExamples): string {
 function formatUsageError(text: string, command: Command): string {
   const [, message = text, suggestion] = /^error: (.*?)\.?(?:\n\((.*)\))?$/s.exec(text.trim()) ?? []
   const mayBeProgramFlag = command.opts<CliOptions>().bin && message.startsWith('unknown option')
-  const tip = mayBeProgramFlag ? "To pass this option to your program, put -- before it. " : ''
+  const tip = mayBeProgramFlag ? 'To pass this option to your program, put -- before it. ' : ''
   const advice = suggestion ?? `${tip}See ${getFullName(command)} --help.`
   return `${message.charAt(0).toUpperCase()}${message.slice(1)}. ${advice}`
 }

@@ -22,7 +22,10 @@ const defaultDemersRuns = 2000
 export function parseSimulationRequest(options: CliOptions): SimulationRequest {
   if (options.reproduce !== undefined) return { kind: 'demers', runs: options.trials ?? defaultDemersRuns }
   if (options.trials !== undefined)
-    throw new UserError('trials-without-tables', '--trials works only with --reproduce or with `npx workbench fanout`.')
+    throw new UserError(
+      'trials-without-tables',
+      '--trials works only with --reproduce or with `npx workbench fanout`.',
+    )
   const { nodes, model = 'push' } = options
   if (nodes === undefined)
     throw new UserError('no-nodes', 'Specify a cluster size, such as --nodes 25, or use --reproduce demers.')

@@ -107,7 +107,13 @@ const lastTextChar = '\u218f'
 
 const [dark, light] = ['#16191f', '#dfe3ea']
 /** The ANSI colors that the UI uses: red, green, yellow and cyan. */
-const palette: { [color: number]: string } = { 1: '#ff7b72', 2: '#7ee787', 3: '#e9b949', 5: '#d2a8ff', 6: '#6cc7e8' }
+const palette: { [color: number]: string } = {
+  1: '#ff7b72',
+  2: '#7ee787',
+  3: '#e9b949',
+  5: '#d2a8ff',
+  6: '#6cc7e8',
+}
 const font = `font-size="16.6" font-family="ui-monospace,SFMono-Regular,Menlo,Consolas,'DejaVu Sans Mono',monospace"`
 const baseline = 15
 const margin = 15

@@ -6,9 +6,8 @@ import {
   checkSandbox,
   checkWorkspace,
 } from '../../grading/health-checks.ts'
-import { pluralize } from '../../ui/text/text.ts'
 import { paintPlain } from '../../ui/text/paint.ts'
-import { wrapIndented } from '../../ui/text/text.ts'
+import { pluralize, wrapIndented } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
 import { openSandbox } from '../open-sandbox.ts'

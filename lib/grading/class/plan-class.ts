@@ -44,10 +44,7 @@ export async function planClass(
   const requested = options.tasks ?? findSubmittedTasks(roster, track)
   const tasks = allTasks(track).filter((task) => requested.includes(task))
   if (tasks.length === 0)
-    throw new UserError(
-      'no-task',
-      'Can\'t infer the task from the file names. Specify it, as in --task 1.1.',
-    )
+    throw new UserError('no-task', "Can't infer the task from the file names. Specify it, as in --task 1.1.")
   return {
     manifest: {
       format: 'gossip-workbench-class/1',
@@ -67,10 +64,7 @@ export async function planClass(
 function checkFolders(folder: string, report: ReportFolder): void {
   if (!existsSync(folder)) throw new UserError('no-folder', `There is no folder ${folder}.`)
   if (!statSync(folder).isDirectory())
-    throw new UserError(
-      'no-folder',
-      `${folder} isn't a folder. If it's a zip archive, unzip it first.`,
-    )
+    throw new UserError('no-folder', `${folder} isn't a folder. If it's a zip archive, unzip it first.`)
   if (!isWithin(folder, report.path)) return
   // The roster leaves out the report folder, so it mustn't be a learner's.
   const isEmpty =

@@ -17,7 +17,9 @@ export function layoutLogRows({ trace, index }: NetworkView, width: number): Log
     if (event.kind !== 'log') return []
     const cause = trace.events[event.cause ?? -1]
     const trigger =
-      cause?.kind === 'deliver' ? `${index.sent[cause.message]?.event.body.type} from ${cause.src}` : (cause?.kind ?? '')
+      cause?.kind === 'deliver'
+        ? `${index.sent[cause.message]?.event.body.type} from ${cause.src}`
+        : (cause?.kind ?? '')
     return wrapPlain(sanitize(event.text), textWidth).map((text, line) => ({
       at: event.at,
       node: event.node,
@@ -29,7 +31,12 @@ export function layoutLogRows({ trace, index }: NetworkView, width: number): Log
 }
 
 export function renderLogHeader(style: RenderOptions): string {
-  const columns = ['    time'.padEnd(timeWidth), 'node'.padEnd(nodeWidth), renderTriggerCell('while handling', style), 'output']
+  const columns = [
+    '    time'.padEnd(timeWidth),
+    'node'.padEnd(nodeWidth),
+    renderTriggerCell('while handling', style),
+    'output',
+  ]
   return style.paint('strong', columns.join(''))
 }
 
@@ -50,6 +57,7 @@ export function renderLogRow(
   const prefix = isContinuation
     ? ' '.repeat(timeWidth + nodeWidth + getTriggerWidth(style.width))
     : renderTimeCell(at, isNew ? paint('fresh', symbols.pointer) : '', style) +
-      paint(node === viewer.node ? 'title' : 'accent', node.padEnd(nodeWidth)) + paint('quiet', renderTriggerCell(trigger, style))
+      paint(node === viewer.node ? 'title' : 'accent', node.padEnd(nodeWidth)) +
+      paint('quiet', renderTriggerCell(trigger, style))
   return prefix + (at > viewer.at ? paint('quiet', text) : text)
 }

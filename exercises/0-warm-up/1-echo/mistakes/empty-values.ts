@@ -5,7 +5,7 @@ export const falsyValuesLost: Mistake = {
   slug: 'empty-values',
   title: 'Falsy values are lost',
   cause: 'A truthiness test, such as "if (echo)" or "echo || …", rejects 0, "", false and null.',
-  fix: "Remove the truthiness test. A request without a value is rejected before it reaches your handler.",
+  fix: 'Remove the truthiness test. A request without a value is rejected before it reaches your handler.',
   evidence(run) {
     const echoes = run.trace.end.kind === 'finished' ? findEchoes(run) : findCompletedEchoes(run)
     if (!echoes.every(({ value, isCorrect }) => isCorrect === Boolean(value))) return undefined

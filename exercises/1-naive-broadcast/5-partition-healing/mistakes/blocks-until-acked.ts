@@ -13,8 +13,9 @@ import { containsValue, type Operation } from '#trace'
 export const blocksUntilAcked: Mistake = {
   slug: 'blocks-until-acked',
   title: 'The reply waits for unreachable neighbors',
-  cause: 'The "broadcast" handler waits for every neighbor to ack the value, but acks can\'t cross a partition.',
-  fix: "Reply as soon as the value is stored locally. Replicate in the background, without blocking the handler.",
+  cause:
+    'The "broadcast" handler waits for every neighbor to ack the value, but acks can\'t cross a partition.',
+  fix: 'Reply as soon as the value is stored locally. Replicate in the background, without blocking the handler.',
   /** A missing reply counts only if other writes got prompt replies; otherwise the handler may never reply at all. */
   evidence(run) {
     const partitions = findPartitions(run)

@@ -4,7 +4,8 @@ import { findUpdates, isVisibleAfter } from '../checks/updates.ts'
 export const removesOnlyOneTag: Mistake = {
   slug: 'buries-one-tag',
   title: 'Remove deletes only one tag',
-  cause: 'An element added on several nodes has several tags, so deleting just one tag leaves the element in the set.',
+  cause:
+    'An element added on several nodes has several tags, so deleting just one tag leaves the element in the set.',
   fix: "Remove all of the element's tags that the node has observed.",
   supersedes: ['forgets-removals'],
   evidence(run) {

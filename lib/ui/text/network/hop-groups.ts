@@ -60,7 +60,7 @@ export function renderHopGroups(
  */
 function groupByHops(
   { shape, propagation, trace }: NetworkView,
-  { value, isCluttered }: ValueFlow,
+  { value, ignoresTopology }: ValueFlow,
   rows: number,
 ): { name: string; nodes: string[] }[] {
   const { nodes } = propagation
@@ -68,7 +68,7 @@ function groupByHops(
   const origin = value.written?.node ?? nodes[0] ?? ''
   const distances = distancesFrom(trace.plan.topology ?? {}, origin)
   const hopsTo = (node: string) =>
-    shape.edges.length > 0 && !isCluttered ? distances.get(node) : value.presence.get(node)?.[0]?.hops
+    shape.edges.length > 0 && !ignoresTopology ? distances.get(node) : value.presence.get(node)?.[0]?.hops
   const nearestFirst = nodes.toSorted((a, b) => (hopsTo(a) ?? 0) - (hopsTo(b) ?? 0))
   const farthest = hopsTo(nearestFirst.at(-1) ?? '') ?? 0
   const unreached = nodes.filter((node) => hopsTo(node) === undefined)

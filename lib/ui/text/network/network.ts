@@ -30,8 +30,8 @@ export type ValueFlow = {
   transmissions: ValueTransmission[]
   /** Directed links that were used, keyed like "n1 n2". */
   links: Set<string>
-  /** Whether drawing the links outside the topology would obscure its shape. */
-  isCluttered: boolean
+  /** So many links lie outside the topology that drawing them would obscure its shape. */
+  ignoresTopology: boolean
 }
 
 /** The highlighted link. `unsent` means that an expected message was never sent on it. */
@@ -74,7 +74,7 @@ export function buildValueFlow(
   const links = new Set(transmissions.map(({ from, to }) => `${from} ${to}`))
   const extraEdges = new Set(transmissions.map(({ from, to }) => [from, to].sort().join()))
   for (const edge of shape.edges) extraEdges.delete(edge.toSorted().join())
-  return { value, messages, transmissions, links, isCluttered: extraEdges.size > maxExtraEdges }
+  return { value, messages, transmissions, links, ignoresTopology: extraEdges.size > maxExtraEdges }
 }
 
 export function getNodeMarker(

@@ -31,7 +31,7 @@ export function renderNetwork(
   const { shape } = network
   const bounds = { width: canvas.width, height: canvas.height - 1 }
   const positions =
-    shape.order.length <= maxGraphNodes && !flow.isCluttered ? layoutNodes(shape, bounds) : undefined
+    shape.order.length <= maxGraphNodes && !flow.ignoresTopology ? layoutNodes(shape, bounds) : undefined
   if (positions === undefined) return renderHopGroups(network, flow, cursor, canvas)
   const { symbols, paint } = canvas
   const graphHeight = Math.max(...[...positions.values()].map(({ y }) => y)) + 1

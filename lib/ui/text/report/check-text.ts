@@ -97,7 +97,9 @@ function describeRun({ scenario, seed, at, size, shrunkFrom }: CheckResult): str
   const run = seed === undefined ? scenario : `${scenario}, seed ${seed}`
   const time = at === undefined ? '' : `; fails at ${formatTime(at)}`
   const shrinkage = formatShrinkage(shrunkFrom, size)
-  return shrinkage ? `Failing run: ${run}, shrunk ${shrinkage}${time}.` : `Smallest failing run: ${run}${time}.`
+  return shrinkage
+    ? `Failing run: ${run}, shrunk ${shrinkage}${time}.`
+    : `Smallest failing run: ${run}${time}.`
 }
 
 /** Mentions only the counts that shrank: "from 5 nodes to 2, and from 44 requests to 1". */
@@ -106,7 +108,9 @@ export function formatShrinkage(before: RunSize | undefined, after: RunSize | un
   return [
     after.nodes < before.nodes && `from ${pluralize(before.nodes, 'node')} to ${after.nodes}`,
     after.requests < before.requests && `from ${pluralize(before.requests, 'request')} to ${after.requests}`,
-  ].filter(Boolean).join(', and ')
+  ]
+    .filter(Boolean)
+    .join(', and ')
 }
 
 export function formatRunSize({ nodes, requests }: RunSize): string {

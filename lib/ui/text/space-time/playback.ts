@@ -5,6 +5,7 @@ import { sanitize, truncate } from '../text.ts'
 import { buildDiagramEvents, type DiagramEvent } from './events.ts'
 import {
   type DiagramGrid,
+  type DiagramRowStyle,
   formatExactTime,
   involvesClients,
   layoutGrid,
@@ -12,7 +13,6 @@ import {
   renderEventRow,
   renderHeaderRow,
   renderRow,
-  type DiagramRowStyle,
   renderUnsentArrow,
 } from './row.ts'
 
@@ -114,7 +114,9 @@ export function layoutDiagramLines(diagram: SpaceTimeDiagram, style: PlaybackSty
   const grid = layoutViewportGrid(diagram, style.width)
   const cursor = findCursor(rows, style.now)
   const render = (start: number, end: number, wraps = false) =>
-    rows.slice(start, end).map((row) => renderDiagramRow(row, row === rows[cursor], grid, { ...style, wraps }))
+    rows
+      .slice(start, end)
+      .map((row) => renderDiagramRow(row, row === rows[cursor], grid, { ...style, wraps }))
   const wrapStart = Math.max(0, cursor - wrapRadius)
   const wrappedRows = render(wrapStart, cursor + wrapRadius, true)
   const wrappedLines = rows.length === 0 ? [emptyMessage] : wrappedRows.flat()
@@ -141,11 +143,18 @@ function layoutViewportGrid({ nodes, hasClients }: SpaceTimeDiagram, width: numb
   return grid.hiddenNodeCount === 0 ? grid : { ...grid, columns: [] }
 }
 
-function renderDiagramRow(row: DiagramRow, isCursor: boolean, grid: DiagramGrid, style: PlaybackStyle): string[] {
+function renderDiagramRow(
+  row: DiagramRow,
+  isCursor: boolean,
+  grid: DiagramGrid,
+  style: PlaybackStyle,
+): string[] {
   const { paint, symbols, since = Infinity, now = Infinity } = style
   if (row.kind === 'failure') return renderFailureRow(row, grid, style)
   if (row.at > now)
-    return renderEventRow(row.event, grid, { ...style, paint: paintPlain }).map((line) => paint('quiet', line))
+    return renderEventRow(row.event, grid, { ...style, paint: paintPlain }).map((line) =>
+      paint('quiet', line),
+    )
   if (row.at <= since) return renderEventRow(row.event, grid, style)
   return renderEventRow(row.event, grid, style, isCursor ? paint('title', symbols.pointer) : ' ')
 }
@@ -155,7 +164,11 @@ function renderFailureRow(failure: FailureMarker, grid: DiagramGrid, style: Diag
   const { paint, symbols } = style
   const arrow = unsent === undefined ? '' : renderUnsentArrow(unsent, grid, symbols)
   const [glyph, tone] = isGold ? [symbols.noStar, 'warn' as const] : [symbols.failed, 'bad' as const]
-  return renderRow({ at, glyph: paint(tone, glyph), arrow, text: describeFailure(failure), tone }, grid, style)
+  return renderRow(
+    { at, glyph: paint(tone, glyph), arrow, text: describeFailure(failure), tone },
+    grid,
+    style,
+  )
 }
 
 /** The viewport as sentences, for screen readers. */

@@ -80,7 +80,12 @@ export function renderHeaderRow({ columns, cellWidth }: DiagramGrid, { paint }: 
 /** A description that doesn't fit is truncated unless `wraps` is set. */
 export type DiagramRowStyle = RenderOptions & { wraps?: boolean }
 
-export function renderEventRow(event: DiagramEvent, grid: DiagramGrid, style: DiagramRowStyle, glyph = ''): string[] {
+export function renderEventRow(
+  event: DiagramEvent,
+  grid: DiagramGrid,
+  style: DiagramRowStyle,
+  glyph = '',
+): string[] {
   const { symbols } = style
   const arrow = grid.columns.length === 0 ? drawLabeledArrow(event, symbols) : drawArrow(event, grid, symbols)
   const text = formatEndpoints(event, grid, symbols) + sanitize(event.text).replaceAll('\n', ' ')
@@ -89,13 +94,20 @@ export function renderEventRow(event: DiagramEvent, grid: DiagramGrid, style: Di
 
 type RowContent = { at: number; glyph: string; arrow: string; text: string; tone: Tone | undefined }
 
-export function renderRow({ at, glyph, arrow, text, tone }: RowContent, { columns, cellWidth }: DiagramGrid, style: DiagramRowStyle): string[] {
+export function renderRow(
+  { at, glyph, arrow, text, tone }: RowContent,
+  { columns, cellWidth }: DiagramGrid,
+  style: DiagramRowStyle,
+): string[] {
   const { paint, symbols, width, wraps } = style
   const color = (part: string) => (tone ? paint(tone, part) : part)
   const lifelines = symbols.axis.vertical.padEnd(cellWidth).repeat(columns.length).padEnd(arrow.length)
   const lines = wraps ? wrapPlain(text, width - timeWidth - lifelines.length) : [text]
   return lines.map((line, index) => {
-    const prefix = index === 0 ? renderTimeCell(at, glyph, style) + (color(arrow) || lifelines) : ' '.repeat(timeWidth) + lifelines
+    const prefix =
+      index === 0
+        ? renderTimeCell(at, glyph, style) + (color(arrow) || lifelines)
+        : ' '.repeat(timeWidth) + lifelines
     return truncate(prefix + color(line), width, symbols.ellipsis)
   })
 }
@@ -158,7 +170,11 @@ function drawArrow(
   const row = Array.from({ length: columns.length * cellWidth }, (_, index) =>
     index % cellWidth === 0 ? axis.vertical : ' ',
   )
-  if (kind === 'network') return columns.map(() => axis.cross).join(axis.horizontal.repeat(cellWidth - 1)).padEnd(row.length)
+  if (kind === 'network')
+    return columns
+      .map(() => axis.cross)
+      .join(axis.horizontal.repeat(cellWidth - 1))
+      .padEnd(row.length)
   const end = to === undefined ? -1 : columns.indexOf(columnOf(to) ?? '') * cellWidth
   const start = from === undefined ? -1 : columns.indexOf(columnOf(from) ?? '') * cellWidth
   if (start >= 0 && end >= 0 && start !== end) {

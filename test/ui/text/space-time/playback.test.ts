@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import {
-  buildDiagram,layoutDiagramLines,
+  buildDiagram,
   describeDiagramViewport,
+  layoutDiagramLines,
   renderDiagramViewport,
   type SpaceTimeDiagram,
 } from '../../../../lib/ui/text/space-time/playback.ts'
