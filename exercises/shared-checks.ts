@@ -65,7 +65,7 @@ export const noPhantomValuesCheck = (scenarios: string[], workload: SetWorkload)
 
 export const validReadsCheck = (scenarios: string[], workload: SetWorkload): Check => ({
   id: 'reads',
-  name: 'Reads are accurate and read-only',
+  name: 'Accurate, side-effect-free reads',
   validatesReads: true,
   scenarios,
   evaluate: (run) => checkReads(run, workload),

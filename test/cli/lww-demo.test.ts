@@ -40,7 +40,7 @@ describe('workbench lww-demo', () => {
     const lost = listLostWrites((await runJson('')).race.lww)
     expect(lost).toHaveLength(1)
     expect(text).toMatch(/500\sms/)
-    expect(text).toMatch(new RegExp(`^ +${lost[0]} .*LOST +kept`, 'm'))
+    expect(text).toMatch(new RegExp(`^ +${lost[0]} .*LOST +sibling`, 'm'))
     expect(Math.max(...text.split('\n').map((row) => row.length))).toBeLessThanOrEqual(80)
   })
 

@@ -37,19 +37,19 @@ const cases = [
     task: '1.1',
     next: '1.2',
     mistake: 'never-forwards',
-    reason: /▸ \d 0\.10 s +n1 never sent \S+ to n2/,
+    reason: /▸ \d\. 100 ms +n1 never sent \S+ to n2/,
   },
   {
     task: '3.2',
     next: '3.3',
     mistake: 'fallback-stops-at-children',
-    reason: /▸ \d .*n\d (did not|didn't|never) sen[dt] .*to n\d/,
+    reason: /▸ \d\. .*n\d (did not|didn't|never) sen[dt] .*to n\d/,
   },
   {
     task: '4.4',
     next: '4.5',
     mistake: 'arrival-order-wins',
-    reason: /▸ \d .*n\d .*"cart"/,
+    reason: /▸ \d\. .*n\d .*"cart"/,
   },
 ]
 

@@ -14,13 +14,13 @@ beforeAll(async () => {
 })
 
 describe('before a command runs', () => {
-  it('commander is the only package that has been loaded', () => {
-    const loaded = staticClosure(commandLine, 'dist/workbench.js')
-    expect(packagesIn(commandLine, loaded)).toEqual(['commander'])
+  it('only commander and chalk have been loaded', () => {
+    const loaded = listStartupFiles()
+    expect(packagesIn(commandLine, loaded).sort()).toEqual(['chalk', 'commander'])
   })
 
   it('esbuild has not been loaded either', () => {
-    const loaded = staticClosure(commandLine, 'dist/workbench.js')
+    const loaded = listStartupFiles()
     expect(externalImports(commandLine, loaded).filter((file) => !isBuiltin(file))).toEqual([])
   })
 })
@@ -46,6 +46,12 @@ describe('the runner', () => {
     expect(imported.filter((file) => !isBuiltin(file))).toEqual([])
   })
 })
+
+/** The executable imports the CLI dynamically, so that it can set the color variables first. */
+function listStartupFiles(): string[] {
+  const imports = commandLine.outputs['dist/workbench.js']?.imports.filter(({ external }) => !external) ?? []
+  return ['dist/workbench.js', ...imports.flatMap(({ path }) => staticClosure(commandLine, path))]
+}
 
 /** An output file and its transitive static imports. */
 function staticClosure({ outputs }: Metafile, entry: string): string[] {

@@ -12,8 +12,7 @@ export function renderAnimation(title: string, size: Size, frames: AnimationFram
   const layers = groupByLifetime(frames)
   return renderDocument(title, size, [
     '<style>',
-    `g{animation:${Math.round(totalMs)}ms step-end infinite}`,
-    '@media(prefers-reduced-motion:reduce){g{animation:none!important}}',
+    `@media(prefers-reduced-motion:no-preference){g{animation:${Math.round(totalMs)}ms step-end infinite}}`,
     ...layers.map(({ start, end }, id) => {
       const hidden = start === 0 ? percentAt(end) : `0%,${percentAt(end)}`
       return `@keyframes a${id}{${hidden}{visibility:hidden}${percentAt(start)}{visibility:visible}}`

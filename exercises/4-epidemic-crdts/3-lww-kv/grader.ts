@@ -54,7 +54,7 @@ const checks: Check[] = [
   },
   {
     id: 'reads',
-    name: 'Reads are accurate and read-only',
+    name: 'Accurate, side-effect-free reads',
     validatesReads: true,
     scenarios: allScenarios,
     evaluate: checkStoreReads,

@@ -105,7 +105,7 @@ const checks: Check[] = [
   },
   {
     id: 'truly',
-    name: 'Reads are accurate and read-only',
+    name: 'Accurate, side-effect-free reads',
     scenarios: allScenarios,
     evaluate: checkStoreReads,
   },

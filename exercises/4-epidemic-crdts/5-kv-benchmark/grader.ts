@@ -32,7 +32,7 @@ const checks: Check[] = [
   scriptCheck(script),
   {
     id: 'reads',
-    name: 'Reads are accurate and read-only',
+    name: 'Accurate, side-effect-free reads',
     validatesReads: true,
     scenarios: clusterScenarios,
     evaluate: checkStoreReads,

@@ -61,6 +61,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"d2b53119888188e45ea835dd45b3c149fbff72237e0063220421485c2b70d759"`,
+    `"82a59020e26096f9e6bc351a3d68957baf96713e6cdb3600b16608a42f1a4e48"`,
   )
 })

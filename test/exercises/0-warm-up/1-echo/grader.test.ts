@@ -35,7 +35,7 @@ describe('the one-client scenario', () => {
       'utf8',
     )
     const { operations } = buildScenarioPlan(grader, 'one-client')
-    expect(text).toContain(`one client and ${operations.length} requests`)
+    expect(text).toContain(`one client sends ${operations.length} requests`)
   })
 })
 

@@ -47,7 +47,7 @@ describe('the numbers in task.md', () => {
 
   it('match the theory when the source can be selected', () => {
     const { meanPercent, completePercent } = computeCoverage(2, false)
-    expect(taskText).toContain(`${meanPercent.toFixed(2)}% and ${completePercent.toFixed(2)}%`)
+    expect(taskText).toContain(`${meanPercent.toFixed(2)}%, and ${completePercent.toFixed(2)}%`)
   })
 
   it('match the theory in the prose', () => {

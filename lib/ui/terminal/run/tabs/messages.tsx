@@ -63,7 +63,7 @@ export function LogsPane({ viewer }: { viewer: RunViewerState }) {
           <ScrollText render={render} focusRow={rows.findLastIndex(({ at }) => at <= viewer.at)} />
         ) : (
           <Box alignSelf="center">
-            <Text>No logs in this run. Output from console.log() appears here.</Text>
+            <Text>No logs in this run. Your program's console output appears here.</Text>
           </Box>
         )}
       </Box>
