@@ -100,7 +100,7 @@ export const optionSpecs: { [name in OptionName]: OptionSpec } = {
   duplicate: { flags: '--duplicate <p>', help: 'probability of duplicating a message', probability: true },
   fanout: {
     flags: '--fanout <k>',
-    help: 'peers each node picks per round',
+    help: 'number of peers each node picks per round',
     integer: { min: 0, max: maxNodes },
   },
   faults: { flags: '--faults <n>', help: 'maximum faults per schedule', integer: { min: 0, max: 5 } },

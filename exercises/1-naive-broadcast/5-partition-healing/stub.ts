@@ -12,8 +12,8 @@ export default function (node: Node) {
     return { type: 'topology_ok' }
   })
 
-  // message: 42, from a client, or from a neighbor that forwards it with
-  // await node.rpc(neighbor, { type: 'broadcast', message }), which throws on a timeout
+  // message: 42, from a client or a neighbor. This call forwards it, and throws on a timeout:
+  // await node.rpc(neighbor, { type: 'broadcast', message })
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the value and resend it until every neighbor acks it.')
   })
