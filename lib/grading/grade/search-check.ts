@@ -7,8 +7,10 @@ import { describeSchedule } from './describe-schedule.ts'
 import { buildFailedResult, buildResult, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
 import { getExitReason } from './exit-reason.ts'
 import { canSearch, exploreSchedules, isExplorable } from './explore.ts'
+import { toFailureDetails } from './failure-details.ts'
 import type { CheckResult } from './report.ts'
 import type { GradingContext } from './restrict-grader.ts'
+import type { SearchSize } from './schedule-plan.ts'
 
 /** The second size is a fallback for programs with too many schedules. An effort of 300,000 takes about a second. */
 const attempts = [
@@ -39,9 +41,8 @@ export async function runSearchCheck(
       return { result: buildFailedResult(check, task.number, { run, finding }), trace: run.trace }
     }
     if (search.kind === 'error') {
-      const message = `In a schedule of ${formatSearchSize(size)}, ${search.problem}.`
-      // The search died without producing a trace for steps to point at.
-      return { result: { ...buildResult(check, 'failed', message), reason: 'search-crashed', steps: [] } }
+      const details = toFailureDetails(explainSearchCrash(size, search.problem))
+      return { result: { ...buildResult(check, 'failed', details.message), ...details } }
     }
     if (search.stats.isExhaustive) {
       const message = `Proved for ${formatSearchSize(size)} in the first exchange: ${pluralize(search.stats.schedules, 'schedule')}.`
@@ -50,6 +51,16 @@ export async function runSearchCheck(
   }
   const message = `Not checked: this program has too many schedules to search while grading. Try \`npx workbench explore ${task.number}\`.`
   return { result: buildResult(check, 'skipped', message) }
+}
+
+/** The search died without a trace. Every node runs the same program, so the step points at the first one. */
+function explainSearchCrash(size: SearchSize, problem: string) {
+  const text = `The program on n1 or a peer never finished the schedule. The search can't tell which node failed.`
+  return fail({
+    reason: 'search-crashed',
+    message: `In a schedule of ${formatSearchSize(size)}, ${problem}.`,
+    steps: [step.missing(0, text, { node: 'n1' })],
+  })
 }
 
 function explainCounterexample({ run, findings }: RunEvaluation, { file }: Bundle) {

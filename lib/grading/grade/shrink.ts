@@ -30,8 +30,9 @@ const eventBudget = 100_000
 const runOverhead = 500
 
 /**
- * Shrinks a failing run while it still fails the same check with the same reason and diagnosis. Uses delta debugging (Zeller and
- * Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002): remove halves, then quarters, and so on.
+ * Shrinks a failing run while it still fails the same check with the same reason and diagnosis. Uses delta debugging
+ * (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002): remove halves, then quarters,
+ * and so on.
  */
 export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun> {
   if (options.failingRun.run.trace.end.kind !== 'finished' || options.check.shrinkable === false)
@@ -39,6 +40,8 @@ export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun>
   options.onShrink(options.failingRun)
   const shrinker = new Shrinker(options)
   await shrinker.focus()
+  // Isolated nodes don't affect each other, but their dropped gossip would use up the event budget.
+  if (areNodesIsolated(shrinker.best.run)) await shrinker.reduce(nodeReduction)
   for (let improved = true; improved; ) {
     improved = false
     for (const reduction of reductions) if (await shrinker.reduce(reduction)) improved = true
@@ -147,6 +150,10 @@ class Shrinker {
       check.evaluate({ trace: referenceTrace, index: indexTrace(referenceTrace) }).kind === 'holds'
     return referencePasses ? { run, finding } : undefined
   }
+}
+
+function areNodesIsolated({ index: { serverMessages } }: Run): boolean {
+  return serverMessages.length > 0 && serverMessages.every(({ deliveries }) => deliveries.length === 0)
 }
 
 function findMistakeSlug(grader: Grader, run: Run): string {
