@@ -1,7 +1,7 @@
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { toRun } from '../checks/run.ts'
 import { diagnose, evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
 import type { Grader } from './grader.ts'
 
@@ -62,7 +62,7 @@ async function confirmOutcome(
     const { trace } = timed
     // Lag can't cause a crash, a protocol violation or a message storm.
     if (trace.end.kind !== 'finished') return { kind: 'fails', trace }
-    const evaluation = evaluateRun(grader, { trace, index: indexTrace(trace) })
+    const evaluation = evaluateRun(grader, toRun(trace))
     const failures = evaluation.findings.filter(isRequiredFailure)
     if (failures.length === 0) return { kind: 'holds', trace }
     attempts.push({ ...timed, evaluation, failed: failures.map(({ check }) => check.id) })

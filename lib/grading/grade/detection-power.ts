@@ -2,9 +2,9 @@ import path from 'node:path'
 import type { Task } from '../../course/track/task.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { toRun } from '../checks/run.ts'
 import { wilsonInterval } from '../checks/statistics/wilson-interval.ts'
-import { evaluateRun, isRequiredFailure } from './evaluate.ts'
+import { evaluateRun, hasFailed } from './evaluate.ts'
 import type { Grader } from './grader.ts'
 import { loadGrader } from './load-grader.ts'
 import { planRuns } from './planned-runs.ts'
@@ -67,7 +67,7 @@ async function findPassingSeeds(
     const others = plans.filter(({ scenario }) => scenario !== lastFailedScenario)
     let failedScenario: string | undefined
     const onTrace = (trace: Trace) => {
-      if (isFailingRun(grader, trace)) failedScenario ??= trace.plan.scenario
+      if (hasFailed(evaluateRun(grader, toRun(trace)))) failedScenario ??= trace.plan.scenario
     }
     await sandbox.run(bundled.bundle, [...first, ...others], onTrace, {
       shouldStop: () => failedScenario !== undefined,
@@ -76,9 +76,4 @@ async function findPassingSeeds(
     else lastFailedScenario = failedScenario
   }
   return passed
-}
-
-function isFailingRun(grader: Grader, trace: Trace): boolean {
-  const run = { trace, index: indexTrace(trace) }
-  return trace.end.kind !== 'finished' || evaluateRun(grader, run).findings.some(isRequiredFailure)
 }

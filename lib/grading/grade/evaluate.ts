@@ -98,9 +98,7 @@ export function buildFailedResult(check: Check, task: string, { run, finding }: 
 
 /** Detects known mistakes in the failing runs, omitting any that a more specific mistake supersedes. */
 export function diagnose(grader: Grader, evaluations: RunEvaluation[]): Diagnosis[] {
-  const failures = evaluations
-    .filter(({ run, findings }) => run.trace.end.kind !== 'finished' || findings.some(isRequiredFailure))
-    .sort((a, b) => getComplexity(a.run) - getComplexity(b.run))
+  const failures = evaluations.filter(hasFailed).sort((a, b) => getComplexity(a.run) - getComplexity(b.run))
   const detected = grader.mistakes.flatMap((mistake) => {
     for (const evaluation of failures) {
       const { run } = evaluation
@@ -127,6 +125,11 @@ function getEvidence(mistake: Mistake, { run, evidence }: RunEvaluation): string
 
 export function isRequiredFailure({ check, finding }: RunEvaluation['findings'][number]): boolean {
   return check.gold !== true && finding.kind === 'fails'
+}
+
+/** Whether the run ended abnormally or failed a required check. */
+export function hasFailed({ run, findings }: RunEvaluation): boolean {
+  return run.trace.end.kind !== 'finished' || findings.some(isRequiredFailure)
 }
 
 /** Ties go to the earliest run, because graders list their simplest scenarios first. */

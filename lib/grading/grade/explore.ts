@@ -6,10 +6,10 @@ import type { Bundle, BundleResult } from '../../runtime/sandbox/source-location
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
-import { evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
+import { toRun } from '../checks/run.ts'
+import { evaluateRun, hasFailed, type RunEvaluation } from './evaluate.ts'
 import type { Grader, ScheduleSpace } from './grader.ts'
+import { runBundle } from './run-plans.ts'
 import { buildSearchConfig, type SearchSize, scheduleToPlan } from './schedule-plan.ts'
 
 type Searcher = Pick<Sandbox, 'run' | 'search'>
@@ -95,10 +95,8 @@ async function findFailure(
   program: Bundle,
   plan: Plan,
 ): Promise<RunEvaluation | undefined> {
-  const traces: Trace[] = []
-  await sandbox.run(program, [plan], (trace) => traces.push(trace))
-  const [trace] = traces
+  const [trace] = await runBundle(sandbox, program, [plan])
   if (trace === undefined) return undefined
-  const evaluation = evaluateRun(grader, { trace, index: indexTrace(trace) })
-  return trace.end.kind !== 'finished' || evaluation.findings.some(isRequiredFailure) ? evaluation : undefined
+  const evaluation = evaluateRun(grader, toRun(trace))
+  return hasFailed(evaluation) ? evaluation : undefined
 }

@@ -25,16 +25,8 @@ export async function loadKnownMistakes(
   return graders.flatMap(({ task, grader }) =>
     grader.mistakes.map(({ slug, title, cause, fix }) => {
       const keyMistake = keyMistakes.find((entry) => entry.slug === slug && entry.tasks.includes(task.number))
-      const program = mistakeFile(task, slug)
-      return {
-        task,
-        slug,
-        title,
-        cause,
-        fix,
-        program,
-        ...(keyMistake && { whyItMatters: keyMistake.whyItMatters }),
-      }
+      const mistake = { task, slug, title, cause, fix, program: mistakeFile(task, slug) }
+      return keyMistake ? { ...mistake, whyItMatters: keyMistake.whyItMatters } : mistake
     }),
   )
 }

@@ -2,7 +2,7 @@ import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Fault, Plan, Topology } from '../../simulator/trace/plan.ts'
 import { distancesFrom } from '../checks/network/graph.ts'
 import type { PlanReduction } from './reduction.ts'
-import { sharedItemReduction, sharedRequestReduction } from './request-reductions.ts'
+import { sharedItemReduction, sharedRequestReduction, withOperations } from './request-reductions.ts'
 
 const faultReduction: PlanReduction = {
   count: (plan) => plan.faults.length,
@@ -11,10 +11,11 @@ const faultReduction: PlanReduction = {
 
 export const requestReduction: PlanReduction = {
   count: (plan) => plan.operations.length,
-  keep(plan, isKept) {
-    const operations = plan.operations.filter((_, part) => isKept(part))
-    return operations.length === 0 ? [] : [{ ...plan, operations }]
-  },
+  keep: (plan, isKept) =>
+    withOperations(
+      plan,
+      plan.operations.filter((_, part) => isKept(part)),
+    ),
 }
 
 export const nodeReduction: PlanReduction = {

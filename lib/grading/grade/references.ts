@@ -1,9 +1,8 @@
 import path from 'node:path'
 import { solutionsFolder } from '../../course/track/solutions.ts'
-import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import { computeMetrics } from '../../simulator/trace/metrics.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
+import type { Run } from '../checks/run.ts'
 import type { GradeOptions } from './grade.ts'
 import type { PerformanceLimits } from './grader.ts'
 import { buildSeededPlan } from './planned-runs.ts'
@@ -32,8 +31,10 @@ export async function compareWithReferences(
   const { plan: buildPlan, programs, limits } = grader.references
   // The name is only a label for the RNG stream. Changing it would change the measurements.
   const plan = buildSeededPlan({ name: 'glance', plan: buildPlan }, seed)
-  const measure = (name: string, program: string) =>
-    measureCost(name, program, plan, grader.writeType, sandbox)
+  const measure = async (name: string, program: string) => {
+    const [cost] = await runPlans(program, [plan], sandbox, (run) => measureCost(name, run, grader.writeType))
+    return cost
+  }
   const measureReference = async (name: string) => {
     const cost = await measure(name, path.join(solutionsFolder(task), 'references', `${name}.ts`))
     if (cost === undefined) throw new HarnessFailure(`The reference program "${name}" didn't converge.`)
@@ -46,20 +47,11 @@ export async function compareWithReferences(
   return { seed, own, others, limits }
 }
 
-async function measureCost(
-  name: string,
-  file: string,
-  plan: Plan,
-  writeType: string | undefined,
-  sandbox: ProgramRunner,
-): Promise<ProgramCost | undefined> {
-  const [cost] = await runPlans(file, [plan], sandbox, ({ index }): ProgramCost | undefined => {
-    const { msgsPerOp, medianPropagationMs, maxPropagationMs } = computeMetrics(index, writeType)
-    const hasConverged = [...index.replicaState.values()].every(
-      ({ holders }) => holders.size === index.liveNodes.size,
-    )
-    if (!hasConverged || index.replicaState.size === 0) return undefined
-    return { name, perOp: msgsPerOp, medianMs: medianPropagationMs, maxMs: maxPropagationMs }
-  })
-  return cost
+function measureCost(name: string, { index }: Run, writeType: string | undefined): ProgramCost | undefined {
+  const { msgsPerOp, medianPropagationMs, maxPropagationMs } = computeMetrics(index, writeType)
+  const hasConverged = [...index.replicaState.values()].every(
+    ({ holders }) => holders.size === index.liveNodes.size,
+  )
+  if (!hasConverged || index.replicaState.size === 0) return undefined
+  return { name, perOp: msgsPerOp, medianMs: medianPropagationMs, maxMs: maxPropagationMs }
 }

@@ -35,7 +35,7 @@ export const sharedItemReduction: PlanReduction = {
   },
 }
 
-function withOperations(plan: Plan, operations: PlannedOperation[]): Plan[] {
+export function withOperations(plan: Plan, operations: PlannedOperation[]): Plan[] {
   return operations.length === 0 ? [] : [{ ...plan, operations }]
 }
 

@@ -1,11 +1,12 @@
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { toRun } from '../checks/run.ts'
 import { buildFailedResult, evaluateRun } from './evaluate.ts'
 import type { GradeEvent } from './grade-event.ts'
 import { type GradingContext, restrictGraderToPlan } from './restrict-grader.ts'
 import { runIdForPlan } from './run-id.ts'
+import { runBundle } from './run-plans.ts'
 
 /** Runs a previously failing plan against the current version of the program. */
 export async function rerunAndEvaluate(
@@ -13,13 +14,12 @@ export async function rerunAndEvaluate(
   program: Bundle,
   plan: Plan,
 ): Promise<GradeEvent & { kind: 'rerun' }> {
-  const traces: Trace[] = []
-  const [grader] = await Promise.all([
+  const [grader, traces] = await Promise.all([
     restrictGraderToPlan(context, plan),
-    context.sandbox.run(program, [plan], (trace) => traces.push(trace)),
+    runBundle(context.sandbox, program, [plan]),
   ])
   const [trace] = traces as [Trace]
-  const run = { trace, index: indexTrace(trace) }
+  const run = toRun(trace)
   const failed = evaluateRun(grader, run).findings.flatMap(({ check, finding }) =>
     finding.kind === 'fails' ? [buildFailedResult(check, context.task.number, { run, finding })] : [],
   )

@@ -1,6 +1,6 @@
 import { computeMetrics } from '../../simulator/trace/metrics.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { toRun } from '../checks/run.ts'
 import {
   buildResult,
   type CheckTally,
@@ -8,7 +8,7 @@ import {
   type FailedCheck,
   type FailingRun,
   findSmallestFailure,
-  isRequiredFailure,
+  hasFailed,
   type RunEvaluation,
   summarizeCheck,
 } from './evaluate.ts'
@@ -45,7 +45,7 @@ export class ResultCollector {
 
   /** Evaluates a run and returns the checks that it failed. */
   addRun(trace: Trace): FailedCheck[] {
-    const run = { trace, index: indexTrace(trace) }
+    const run = toRun(trace)
     if (trace.end.kind !== 'finished') this.fatalTrace ??= trace
     const evaluation = evaluateRun(this.#grader, run)
     const failed: FailedCheck[] = []
@@ -59,8 +59,7 @@ export class ResultCollector {
         failed.push({ check, failingRun })
       }
     }
-    if (evaluation.findings.some(isRequiredFailure) || trace.end.kind !== 'finished')
-      this.failedRuns.push(evaluation)
+    if (hasFailed(evaluation)) this.failedRuns.push(evaluation)
     this.#lastTrace = trace
     if (trace.plan.scenario === this.#grader.featuredScenario && this.#featuredTrace === undefined) {
       this.#featuredTrace = trace

@@ -1,8 +1,16 @@
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
-import type { Run } from '../checks/run.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { type Run, toRun } from '../checks/run.ts'
+
+/** Runs every plan, even after one ends abnormally. */
+export async function runBundle(sandbox: ProgramRunner, bundle: Bundle, plans: Plan[]): Promise<Trace[]> {
+  const traces: Trace[] = []
+  await sandbox.run(bundle, plans, (trace) => traces.push(trace), { stopAtFailure: false })
+  return traces
+}
 
 /** Runs a program on each plan and maps the runs to results. A result is undefined if the build or that run failed. */
 export async function runPlans<Result>(
@@ -15,7 +23,7 @@ export async function runPlans<Result>(
   const bundled = await bundleProgram(file)
   if (bundled.kind !== 'built') return results
   await sandbox.run(bundled.bundle, plans, (trace, index) => {
-    if (trace.end.kind === 'finished') results[index] = mapRun({ trace, index: indexTrace(trace) })
+    if (trace.end.kind === 'finished') results[index] = mapRun(toRun(trace))
   })
   return results
 }

@@ -2,13 +2,13 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
-import type { Run } from '../checks/run.ts'
+import { type Run, toRun } from '../checks/run.ts'
 import { canEvaluate, type FailingRun, getRunSize } from './evaluate.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
 import type { Check, Grader } from './grader.ts'
 import { nodeReduction, reductions, requestReduction, simplifyNetwork } from './plan-reductions.ts'
 import type { PlanReduction } from './reduction.ts'
+import { runBundle } from './run-plans.ts'
 
 export type ShrinkOptions = {
   grader: Grader
@@ -101,10 +101,8 @@ class Shrinker {
     ) {
       for (let start = 0; start < count(this.#plan) && !this.#shouldStop; ) {
         const removeChunk = (from: number) => keep(this.#plan, (part) => part < from || part >= from + size)
-        const [first, second] = [
-          removeChunk(start),
-          start + size < count(this.#plan) ? removeChunk(start + size) : [],
-        ]
+        const first = removeChunk(start)
+        const second = start + size < count(this.#plan) ? removeChunk(start + size) : []
         const accepted = await this.#tryPlans([...first, ...second])
         if (accepted === undefined) start += 2 * size
         else if (accepted >= first.length) start += size
@@ -123,7 +121,7 @@ class Shrinker {
     const { sandbox, program } = this.#options
     if (this.#shouldStop) return undefined
     const candidates = plans.map((plan) => ({ ...plan, shrunkFrom: this.#shrunkFrom }))
-    const traces = await runAll(sandbox, program, candidates)
+    const traces = await runBundle(sandbox, program, candidates)
     this.#eventsUsed += traces.reduce((sum, { events }) => sum + events.length + runOverhead, 0)
     // Give up after a storm, hang or crash: further attempts would be slow and no easier to read.
     if (traces.some(({ end }) => end.kind !== 'finished')) this.#eventsUsed = eventBudget
@@ -139,16 +137,14 @@ class Shrinker {
 
   async #confirmFailure(trace: Trace): Promise<FailingRun | undefined> {
     const { check, grader, sandbox, reference } = this.#options
-    const run = { trace, index: indexTrace(trace) }
+    const run = toRun(trace)
     if (!canEvaluate(check, run)) return undefined
     const finding = check.evaluate(run)
     if (finding.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
     if (findMistakeSlug(grader, run) !== this.#mistake) return undefined
-    const [referenceTrace] = await runAll(sandbox, reference, [trace.plan])
-    if (referenceTrace === undefined || referenceTrace.end.kind !== 'finished') return undefined
-    const referencePasses =
-      check.evaluate({ trace: referenceTrace, index: indexTrace(referenceTrace) }).kind === 'holds'
-    return referencePasses ? { run, finding } : undefined
+    const [referenceTrace] = await runBundle(sandbox, reference, [trace.plan])
+    if (referenceTrace?.end.kind !== 'finished') return undefined
+    return check.evaluate(toRun(referenceTrace)).kind === 'holds' ? { run, finding } : undefined
   }
 }
 
@@ -158,10 +154,4 @@ function areNodesIsolated({ index: { serverMessages } }: Run): boolean {
 
 function findMistakeSlug(grader: Grader, run: Run): string {
   return grader.mistakes.find(({ evidence }) => evidence(run) !== undefined)?.slug ?? ''
-}
-
-async function runAll(sandbox: ProgramRunner, bundle: Bundle, plans: Plan[]): Promise<Trace[]> {
-  const traces: Trace[] = []
-  await sandbox.run(bundle, plans, (trace) => traces.push(trace), { stopAtFailure: false })
-  return traces
 }

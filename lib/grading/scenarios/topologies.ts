@@ -1,4 +1,5 @@
 import type { Topology } from '../../simulator/trace/plan.ts'
+import { buildAdjacency } from '../checks/network/graph.ts'
 
 /** n1 … nN */
 export function nodeIds(count: number): string[] {
@@ -6,27 +7,21 @@ export function nodeIds(count: number): string[] {
 }
 
 /** Builds an undirected graph from pairs of node indexes. */
-function connect(nodes: string[], edges: [number, number][]): Topology {
-  const topology: Topology = Object.fromEntries(nodes.map((node) => [node, []]))
-  for (const [a, b] of edges) {
-    const [from, to] = [nodes[a] as string, nodes[b] as string]
-    topology[from]?.push(to)
-    topology[to]?.push(from)
-  }
-  return topology
+function connect(count: number, edges: [number, number][]): Topology {
+  return buildAdjacency(
+    nodeIds(count),
+    edges.map(([a, b]) => [`n${a + 1}`, `n${b + 1}`]),
+  )
 }
 
 export function lineTopology(count: number): Topology {
-  return connect(
-    nodeIds(count),
-    Array.from({ length: count - 1 }, (_, index) => [index, index + 1]),
-  )
+  return treeTopology(count, 1)
 }
 
 /** Links each node to `radius` neighbors on each side. Requires `count > 2 * radius` to avoid duplicate edges. */
 export function ringTopology(count: number, radius = 1): Topology {
   return connect(
-    nodeIds(count),
+    count,
     Array.from({ length: count * radius }, (_, edge) => {
       const index = Math.floor(edge / radius)
       return [index, (index + 1 + (edge % radius)) % count]
@@ -36,10 +31,7 @@ export function ringTopology(count: number, radius = 1): Topology {
 
 /** n1 is the hub. */
 export function starTopology(count: number): Topology {
-  return connect(
-    nodeIds(count),
-    Array.from({ length: count - 1 }, (_, index) => [0, index + 1]),
-  )
+  return treeTopology(count, count)
 }
 
 export function gridTopology(side: number): Topology {
@@ -53,13 +45,13 @@ export function rectangularGridTopology(count: number, columns: number): Topolog
     if ((index + 1) % columns !== 0 && index + 1 < count) edges.push([index, index + 1])
     if (index + columns < count) edges.push([index, index + columns])
   }
-  return connect(nodeIds(count), edges)
+  return connect(count, edges)
 }
 
 /** n1 is the root. */
 export function treeTopology(count: number, branchingFactor: number): Topology {
   return connect(
-    nodeIds(count),
+    count,
     Array.from({ length: count - 1 }, (_, index) => [Math.floor(index / branchingFactor), index + 1]),
   )
 }
@@ -67,5 +59,5 @@ export function treeTopology(count: number, branchingFactor: number): Topology {
 export function fullMeshTopology(count: number): Topology {
   const edges: [number, number][] = []
   for (let a = 0; a < count; a++) for (let b = a + 1; b < count; b++) edges.push([a, b])
-  return connect(nodeIds(count), edges)
+  return connect(count, edges)
 }

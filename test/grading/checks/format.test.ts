@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import {
   formatList,
   formatNumber,
@@ -43,34 +43,27 @@ it('pluralize accepts an irregular plural', () => {
   expect(pluralize(2, 'reply', 'replies')).toBe('2 replies')
 })
 
-describe('formatList', () => {
-  it.each<[string[], string]>([
-    [[], 'none'],
-    [['n1'], 'n1'],
-    [['n1', 'n2'], 'n1 and n2'],
-    [['n1', 'n2', 'n3', 'n4'], 'n1, n2, n3 and n4'],
-    [['n1', 'n2', 'n3', 'n4', 'n5'], 'n1, n2, n3 and 2 others'],
-  ])('formats %j as %s', (list, text) => {
-    expect(formatList(list)).toBe(text)
-  })
+it.each<[string[], string]>([
+  [[], 'none'],
+  [['n1'], 'n1'],
+  [['n1', 'n2'], 'n1 and n2'],
+  [['n1', 'n2', 'n3', 'n4'], 'n1, n2, n3 and n4'],
+  [['n1', 'n2', 'n3', 'n4', 'n5'], 'n1, n2, n3 and 2 others'],
+])('formatList formats %j as %s', (list, text) => {
+  expect(formatList(list)).toBe(text)
 })
 
-describe('formatValue', () => {
-  it('uses JSON, to distinguish 1 from "1"', () => {
-    expect([formatValue(1), formatValue('1'), formatValue({ type: 'a' })]).toEqual([
-      '1',
-      '"1"',
-      '{"type":"a"}',
-    ])
-  })
+it.each([
+  [1, '1'],
+  ['1', '"1"'],
+  [{ type: 'a' }, '{"type":"a"}'],
+  [undefined, 'nothing'],
+])('formatValue formats %j as %s', (value, text) => {
+  expect(formatValue(value)).toBe(text)
+})
 
-  it('truncates long values', () => {
-    expect(formatValue('x'.repeat(100))).toHaveLength(60)
-  })
-
-  it('formats undefined as "nothing"', () => {
-    expect(formatValue(undefined)).toBe('nothing')
-  })
+it('formatValue truncates long values', () => {
+  expect(formatValue('x'.repeat(100))).toHaveLength(60)
 })
 
 it.each([

@@ -12,7 +12,6 @@ import {
 } from '../../../lib/grading/grade/evaluate.ts'
 import { formatStep } from '../../../lib/grading/grade/failure-details.ts'
 import type { Check, Mistake } from '../../../lib/grading/grade/grader.ts'
-import type { Node } from '../../../lib/simulator/node/api.ts'
 import noDedup from '../../../solutions/1-naive-broadcast/1-basic-broadcast/mistakes/no-dedup.ts'
 import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { expectFailure } from '../../support/finding.ts'
@@ -27,27 +26,17 @@ import type { ProgramMain } from '../../support/in-process-program.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
 import { workload } from '../../support/run.ts'
 
-const getEvaluatedIds = (run: Run) =>
-  evaluateRun(createTestGrader(), run).findings.map(({ check }) => check.id)
+const throwing = () => {
+  throw new Error('oops')
+}
 
-describe('evaluateRun', () => {
-  it("runs the checks for the run's scenario", () => {
-    expect([
-      getEvaluatedIds(runSmallScenario(solution)),
-      getEvaluatedIds(runLargeScenario(solution)),
-    ]).toEqual([['nothing-lost'], ['nothing-lost', 'silence']])
-  })
-
-  it('runs only checks that accept partial runs after a cap is hit', () => {
-    expect(getEvaluatedIds(runLargeScenario(noDedup))).toEqual(['silence'])
-  })
-
-  it('runs no checks if the program threw', () => {
-    const throwing = () => {
-      throw new Error('oops')
-    }
-    expect(getEvaluatedIds(runLargeScenario(throwing))).toEqual([])
-  })
+it.each([
+  ["the small scenario's checks", runSmallScenario(solution), ['nothing-lost']],
+  ["the large scenario's checks", runLargeScenario(solution), ['nothing-lost', 'silence']],
+  ['only checks that accept partial runs after a cap is hit', runLargeScenario(noDedup), ['silence']],
+  ['no checks if the program threw', runLargeScenario(throwing), []],
+])('evaluateRun runs %s', (_, run, ids) => {
+  expect(evaluateRun(createTestGrader(), run).findings.map(({ check }) => check.id)).toEqual(ids)
 })
 
 describe('a check that validates reads', () => {
@@ -99,105 +88,68 @@ it('skips the later checks after a malformed reply', () => {
 })
 
 describe('summarizeCheck', () => {
-  const tally = (runs: Run[], planned = runs.length): CheckTally => ({
-    evaluated: runs.length,
-    skipReasons: runs.flatMap((run) => {
+  function summarize(runs: Run[], planned = runs.length) {
+    const tally: CheckTally = { evaluated: runs.length, skipReasons: [], planned, failingRuns: [] }
+    for (const run of runs) {
       const finding = lostValuesCheck.evaluate(run)
-      return finding.kind === 'skipped' ? [finding.skipReason] : []
-    }),
-    planned,
-    failingRuns: runs.flatMap((run) => {
-      const finding = lostValuesCheck.evaluate(run)
-      return finding.kind === 'fails' ? [{ run, finding }] : []
-    }),
-  })
+      if (finding.kind === 'skipped') tally.skipReasons.push(finding.skipReason)
+      if (finding.kind === 'fails') tally.failingRuns.push({ run, finding })
+    }
+    return summarizeCheck(lostValuesCheck, '1.1', tally)
+  }
+  const passing = [runSmallScenario(solution), runLargeScenario(solution)]
+  const small = runSmallScenario(storeOnlyProgram, 5)
+  const large = runLargeScenario(storeOnlyProgram)
 
   it('passes a check that held in every run', () => {
-    expect(
-      summarizeCheck(lostValuesCheck, '1.1', tally([runSmallScenario(solution), runLargeScenario(solution)])),
-    ).toMatchObject({
-      status: 'passed',
-      chain: [],
-    })
+    expect(summarize(passing)).toMatchObject({ status: 'passed', chain: [] })
   })
 
   it('skips a check that no run exercised', () => {
-    const rejectingProgram = (node: Node) =>
+    const run = runSmallScenario((node) =>
       node.on('broadcast', () => {
         throw node.error(11)
-      })
-    const allSkipped = tally([runSmallScenario(rejectingProgram)])
-    expect(summarizeCheck(lostValuesCheck, '1.1', allSkipped)).toMatchObject({
-      status: 'skipped',
-      message: allSkipped.skipReasons[0],
-    })
+      }),
+    )
+    const { status, message } = summarize([run])
+    expect({ kind: status, skipReason: message }).toEqual(lostValuesCheck.evaluate(run))
+    expect(status).toBe('skipped')
   })
 
   it('reports the smallest failing run, in any order', () => {
-    const runs = [runLargeScenario(storeOnlyProgram), runSmallScenario(storeOnlyProgram, 5)]
-    const finding = expectFailure(lostValuesCheck.evaluate(runs[1] as Run))
-    for (const order of [runs, runs.toReversed()]) {
-      expect(summarizeCheck(lostValuesCheck, '1.1', tally(order))).toMatchObject({
-        status: 'failed',
-        message: finding.message,
-        reason: finding.reason,
-        steps: finding.steps,
-        chain: finding.steps.map(formatStep),
-        at: finding.at,
-        scenario: 'small',
-        seed: 5,
-        replay: '1.1-small-s5',
-      })
-    }
-  })
-
-  it('reports the size of the failing run', () => {
-    expect(summarizeCheck(lostValuesCheck, '1.1', tally([runSmallScenario(storeOnlyProgram)])).size).toEqual({
-      nodes: 2,
-      requests: 1,
-      faults: 0,
-      messages: 0,
+    const { message, reason, steps, at } = expectFailure(lostValuesCheck.evaluate(small))
+    const result = summarize([large, small])
+    expect(result).toMatchObject({
+      status: 'failed',
+      message,
+      reason,
+      steps,
+      chain: steps.map(formatStep),
+      at,
     })
+    expect(result).toMatchObject({ scenario: 'small', seed: 5, replay: '1.1-small-s5' })
+    expect(result.size).toEqual({ nodes: 2, requests: 1, faults: 0, messages: 0 })
+    expect(summarize([small, large])).toEqual(result)
   })
 
   it('reports a shrunk run with its original size', () => {
-    const { failingRuns, ...rest } = tally([runLargeScenario(storeOnlyProgram)])
-    const run = markShrunkFrom(runLargeScenario(storeOnlyProgram), runSmallScenario(storeOnlyProgram))
-    const shrunk = { run, finding: expectFailure(lostValuesCheck.evaluate(run)) }
-    expect(failingRuns).toHaveLength(1)
-    expect(summarizeCheck(lostValuesCheck, '1.1', { ...rest, failingRuns: [shrunk] })).toMatchObject({
-      replay: '1.1-small-s1-min',
+    expect(summarize([markShrunkFrom(large, small)])).toMatchObject({
+      replay: '1.1-small-s5-min',
       size: { nodes: 2 },
       shrunkFrom: { nodes: 6 },
     })
   })
 
   it('picks the first of equally small runs', () => {
-    expect(
-      summarizeCheck(
-        lostValuesCheck,
-        '1.1',
-        tally([runSmallScenario(storeOnlyProgram, 7), runSmallScenario(storeOnlyProgram, 3)]),
-      ).seed,
-    ).toBe(7)
+    expect(summarize([small, runSmallScenario(storeOnlyProgram, 3)]).seed).toBe(5)
   })
 
   it('fails a check if any run fails it', () => {
-    expect(
-      summarizeCheck(
-        lostValuesCheck,
-        '1.1',
-        tally([runSmallScenario(solution), runLargeScenario(storeOnlyProgram), runLargeScenario(solution)]),
-      ).scenario,
-    ).toBe('large')
+    expect(summarize([...passing, large, ...passing]).scenario).toBe('large')
   })
 
-  it.each([
-    [0, 3],
-    [2, 3],
-  ])('skips a check if only %i of %i runs were evaluated', (evaluated, planned) => {
-    const runs = Array.from({ length: evaluated }, (_, seed) => runSmallScenario(solution, seed))
-    expect(summarizeCheck(lostValuesCheck, '1.1', tally(runs, planned)).status).toBe('skipped')
+  it.each([0, 2])('skips a check if only %i of 3 runs were evaluated', (evaluated) => {
+    expect(summarize(passing.slice(0, evaluated), 3).status).toBe('skipped')
   })
 })
 
@@ -246,9 +198,6 @@ describe('diagnose', () => {
   })
 
   it('considers only mistakes with explainsCrashes if the program threw', () => {
-    const throwing = () => {
-      throw new Error('oops')
-    }
     const evidence = ({ trace }: Run) =>
       trace.end.kind === 'threw' ? trace.end.error : 'something is missing'
     const known = [

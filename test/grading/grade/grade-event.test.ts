@@ -1,14 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { solutionFile } from '../../../lib/course/track/solutions.ts'
-import type { Task } from '../../../lib/course/track/task.ts'
 import type { Finding } from '../../../lib/grading/checks/finding.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
 import type { Check, Grader } from '../../../lib/grading/grade/grader.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
-import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
+import { createGradeOptions } from '../../support/first-task.ts'
 import {
   createTestGrader,
   lostValuesCheck,
@@ -16,12 +12,7 @@ import {
   runLargeScenario,
   runSmallScenario,
 } from '../../support/grader.ts'
-import { createInProcessSandbox } from '../../support/in-process-sandbox.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
-
-const [task] = loadTrack(findPackageRoot()).tasks as [Task, ...Task[]]
-const referenceFile = solutionFile(task)
-const buggyFile = referenceFile.replace('solution.ts', 'mistakes/never-forwards.ts')
 
 /** Grades a program that never forwards. Shrinking stops once `isSmallEnough` accepts the node count. */
 async function gradeBuggyProgram(
@@ -32,12 +23,8 @@ async function gradeBuggyProgram(
   const events: GradeEvent[] = []
   const controller = new AbortController()
   const { report } = await grade({
-    task,
+    ...createGradeOptions(storeOnlyProgram),
     grader,
-    file: buggyFile,
-    seed: 1,
-    now: () => 0,
-    sandbox: createInProcessSandbox({ [buggyFile]: storeOnlyProgram, [referenceFile]: solution }),
     shrinkSignal: controller.signal,
     ...(rerunPlan && { rerunPlan }),
     onEvent(event) {

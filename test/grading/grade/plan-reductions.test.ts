@@ -91,22 +91,13 @@ describe('every shrink candidate', () => {
 })
 
 describe('the shrink candidates', () => {
-  const getCandidateSizes = (topology: Plan['topology'] & object) =>
-    listShrinkCandidates(createPlan({ topology, operations: [broadcast(0, 'n1', 1)] })).map((plan) => ({
-      nodes: plan.nodes.length,
-      edges: countEdges(plan),
-    }))
-
-  it('include a smaller ring for a ring', () => {
-    expect(getCandidateSizes(ringTopology(6))).toContainEqual({ nodes: 5, edges: 5 })
-  })
-
-  it('include a shorter line for a line', () => {
-    expect(getCandidateSizes(lineTopology(5))).toContainEqual({ nodes: 4, edges: 3 })
-  })
-
-  it('include a smaller full mesh for a full mesh', () => {
-    expect(getCandidateSizes(fullMeshTopology(5))).toContainEqual({ nodes: 4, edges: 6 })
+  it.each([
+    ['ring', ringTopology(6), [5, 5]],
+    ['line', lineTopology(5), [4, 3]],
+    ['full mesh', fullMeshTopology(5), [4, 6]],
+  ])('of a %s include a smaller one', (_, topology, nodesAndEdges) => {
+    const candidates = listShrinkCandidates(createPlan({ topology, operations: [broadcast(0, 'n1', 1)] }))
+    expect(candidates.map((plan) => [plan.nodes.length, countEdges(plan)])).toContainEqual(nodesAndEdges)
   })
 
   it('include plans without each fault, and with a simpler network', () => {

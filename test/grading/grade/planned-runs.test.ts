@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Grader, Scenario } from '../../../lib/grading/grade/grader.ts'
+import type { Scenario } from '../../../lib/grading/grade/grader.ts'
 import { planRuns } from '../../../lib/grading/grade/planned-runs.ts'
+import { createTestGrader } from '../../support/grader.ts'
 import { createPlan } from '../../support/run.ts'
 
 const { scenario: _name, seed: _seed, ...draft } = createPlan()
@@ -12,14 +13,9 @@ const createScenario = (name: string, seeds: number): Scenario => ({
   plan: () => draft,
 })
 
-const grader: Grader = {
-  contract: {},
-  featuredScenario: 'a',
-  writeType: 'broadcast',
+const grader = createTestGrader([], {
   scenarios: [createScenario('a', 3), createScenario('b', 1), createScenario('c', 2)],
-  checks: [],
-  mistakes: [],
-}
+})
 
 const namesAndSeeds = (seed: number) =>
   planRuns(grader, seed).map(({ plan }) => `${plan.scenario} ${plan.seed}`)

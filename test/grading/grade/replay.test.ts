@@ -1,12 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { solutionFile } from '../../../lib/course/track/solutions.ts'
-import type { Task } from '../../../lib/course/track/task.ts'
 import { fail, holds } from '../../../lib/grading/checks/finding.ts'
 import type { Check, Grader } from '../../../lib/grading/grade/grader.ts'
 import { replay } from '../../../lib/grading/grade/replay.ts'
 import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
+import { createGradeOptions } from '../../support/first-task.ts'
 import {
   createTestGrader,
   lostValuesCheck,
@@ -15,12 +12,7 @@ import {
   runSmallScenario,
 } from '../../support/grader.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
-import { createInProcessSandbox } from '../../support/in-process-sandbox.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
-
-const [task] = loadTrack(findPackageRoot()).tasks as [Task, ...Task[]]
-const referenceFile = solutionFile(task)
-const learnerFile = referenceFile.replace('solution.ts', 'mistakes/never-forwards.ts')
 
 /** No program can pass this check with two nodes. */
 const sixNodesCheck: Check = {
@@ -38,10 +30,8 @@ async function replayShrunkRun(main: ProgramMain, overrides: Partial<Grader> = {
     runSmallScenario(storeOnlyProgram),
   ).trace
   const grader = createTestGrader([], { checks: [lostValuesCheck, sixNodesCheck], ...overrides })
-  const sandbox = createInProcessSandbox({ [learnerFile]: main, [referenceFile]: solution })
-  const options = { task, grader, file: learnerFile, seed: 1, sandbox, now: () => 0 }
   const { report, featuredRun } = await replay(
-    options,
+    { ...createGradeOptions(main), grader },
     { task: '1.1', scenario: 'small', seed: 1, shrunk: true },
     plan,
   )

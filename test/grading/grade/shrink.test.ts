@@ -11,22 +11,26 @@ import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/sol
 import { expectFailure } from '../../support/finding.ts'
 import { createTestGrader, lostValuesCheck } from '../../support/grader.ts'
 import { createFakeBundle, createInProcessSandbox } from '../../support/in-process-sandbox.ts'
-import { storeOnlyProgram } from '../../support/programs.ts'
+import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../support/run.ts'
 
 const operations = [broadcast(100, 'n1', 41), broadcast(200, 'n3', 42), broadcast(300, 'n5', 43)]
 const run = simulateProgram(storeOnlyProgram, { scenario: 'large', topology: ringTopology(6), operations })
 
-/** Shrinks `run` and returns every accepted plan, starting with the original. */
-async function shrink(evaluate: Check['evaluate']): Promise<Plan[]> {
+/** Shrinks a run and returns every accepted plan, starting with the original. */
+async function shrink(
+  evaluate: Check['evaluate'],
+  original = run,
+  programs = { buggy: storeOnlyProgram, reference: solution },
+): Promise<Plan[]> {
   const plans: Plan[] = []
   await shrinkFailure({
     grader: createTestGrader(),
     check: { ...lostValuesCheck, evaluate },
-    failingRun: { run, finding: expectFailure(evaluate(run)) },
+    failingRun: { run: original, finding: expectFailure(evaluate(original)) },
     program: createFakeBundle('buggy'),
     reference: createFakeBundle('reference'),
-    sandbox: createInProcessSandbox({ buggy: storeOnlyProgram, reference: solution }),
+    sandbox: createInProcessSandbox(programs),
     onShrink: (failure) => plans.push(failure.run.trace.plan),
   })
   return plans
@@ -40,6 +44,16 @@ describe('shrinkFailure', () => {
       return finding.kind === 'fails' ? fail({ reason: 'lost', message: '', steps }) : finding
     })
     expect(plans.slice(1)).toMatchObject([{ operations: [operations[1]] }, { nodes: ['n3', 'n4'] }])
+  })
+
+  it('removes isolated nodes before their requests', async () => {
+    const plans = await shrink(
+      ({ index }) =>
+        index.serverMessages.length > 0 ? fail({ reason: 'sent', message: '', steps: [] }) : holds,
+      simulateProgram(sendOnceProgram, { scenario: 'large', nodes: ['n1', 'n3', 'n5'], operations, loss: 1 }),
+      { buggy: sendOnceProgram, reference: storeOnlyProgram },
+    )
+    expect(plans[1]?.nodes).toHaveLength(2)
   })
 
   it('rejects plans on which the reference solution also fails', async () => {

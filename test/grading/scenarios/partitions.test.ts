@@ -30,14 +30,11 @@ describe('a partition between two groups', () => {
   })
 })
 
-describe('partitionInHalf', () => {
-  it('splits in the middle', () => {
-    expect(partitionInHalf(nodeIds(4))).toEqual(partitionBetween(['n1', 'n2'], ['n3', 'n4']))
-  })
-
-  it('puts the extra node in the second half', () => {
-    expect(partitionInHalf(nodeIds(5))).toEqual(partitionBetween(['n1', 'n2'], ['n3', 'n4', 'n5']))
-  })
+it.each([
+  [4, ['n3', 'n4']],
+  [5, ['n3', 'n4', 'n5']],
+])('partitionInHalf puts any extra node in the second half (%i nodes)', (size, secondHalf) => {
+  expect(partitionInHalf(nodeIds(size))).toEqual(partitionBetween(['n1', 'n2'], secondHalf))
 })
 
 it('isolateNode blocks every link to and from the node', () => {
@@ -57,13 +54,9 @@ describe.each([3, 4, 5, 6, 7, 25])('the majorities ring of %i nodes', (size) => 
   it('is symmetric', () => {
     for (const link of blocked) expect(blocked).toContain(link.split('>').reverse().join('>'))
   })
-})
 
-it.each([5, 6, 7, 25])('a majorities ring of %i nodes gives each a different majority', (size) => {
-  const nodes = nodeIds(size)
-  const blocked = new Set(listLinks(majoritiesRing(nodes)))
-  const majorities = nodes.map((node) =>
-    nodes.filter((other) => other === node || !blocked.has(`${node}>${other}`)).join(' '),
-  )
-  expect(new Set(majorities).size).toBe(size)
+  if (size >= 5)
+    it('gives each node a different majority', () => {
+      expect(new Set(nodes.map((node) => reachableFrom(node).join(' '))).size).toBe(size)
+    })
 })

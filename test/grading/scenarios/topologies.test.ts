@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { countEdges } from '../../../lib/grading/checks/network/edges.ts'
+import { distancesFrom } from '../../../lib/grading/checks/network/graph.ts'
+import { randomGraph, randomTree } from '../../../lib/grading/scenarios/random-graph.ts'
 import {
   fullMeshTopology,
   gridTopology,
@@ -8,27 +10,32 @@ import {
   ringTopology,
   starTopology,
 } from '../../../lib/grading/scenarios/topologies.ts'
+import { createRng } from '../../../lib/simulator/random.ts'
 import type { Topology } from '../../../lib/simulator/trace/plan.ts'
 import { createPlan } from '../../support/run.ts'
 
-describe.each<
-  [string, (size: number) => Topology, (size: number) => { nodes: number; edges: number }, number[]]
->([
-  ['line', lineTopology, (n) => ({ nodes: n, edges: n - 1 }), [1, 2, 5, 25]],
-  ['ring', ringTopology, (n) => ({ nodes: n, edges: n }), [3, 6, 25]],
-  ['star', starTopology, (n) => ({ nodes: n, edges: n - 1 }), [1, 2, 9]],
-  ['square grid', gridTopology, (s) => ({ nodes: s * s, edges: 2 * s * (s - 1) }), [1, 2, 5]],
-  ['complete graph', fullMeshTopology, (n) => ({ nodes: n, edges: (n * (n - 1)) / 2 }), [1, 2, 5, 25]],
-])('a %s', (_, build, expected, sizes) => {
-  it.each(sizes)('of size %i has the expected node and edge counts', (size) => {
-    const topology = build(size)
-    expect({ nodes: Object.keys(topology).length, edges: countEdges(createPlan({ topology })) }).toEqual(
-      expected(size),
-    )
+type Case = [name: string, topology: Topology, nodes: number, edges: number]
+
+const rngFor = (seed: number) => createRng(seed, 'graph')
+const seeds = Array.from({ length: 20 }, (_, index) => index + 1)
+
+describe.each<Case>([
+  ...[1, 2, 5, 25].map((n): Case => [`line of ${n}`, lineTopology(n), n, n - 1]),
+  ...[3, 6, 25].map((n): Case => [`ring of ${n}`, ringTopology(n), n, n]),
+  ...[1, 2, 9].map((n): Case => [`star of ${n}`, starTopology(n), n, n - 1]),
+  ...[1, 2, 5].map((n): Case => [`${n} × ${n} grid`, gridTopology(n), n * n, 2 * n * (n - 1)]),
+  ...[1, 2, 5, 25].map((n): Case => [`full mesh of ${n}`, fullMeshTopology(n), n, (n * (n - 1)) / 2]),
+  ...seeds.map((seed): Case => [`random tree (seed ${seed})`, randomTree(rngFor(seed), 20), 20, 19]),
+  ...seeds.map((seed): Case => [`random graph (seed ${seed})`, randomGraph(rngFor(seed), 30, 25), 30, 54]),
+  ['random tree of one node', randomTree(rngFor(1), 1), 1, 0],
+  ['random graph with too many extra edges', randomGraph(rngFor(1), 5, 100), 5, 10],
+])('a %s', (_, topology, nodes, edges) => {
+  it('has the expected node and edge counts', () => {
+    expect(Object.keys(topology)).toHaveLength(nodes)
+    expect(countEdges(createPlan({ topology }))).toBe(edges)
   })
 
-  it.each(sizes)('of size %i is undirected, with no duplicate edges or self-loops', (size) => {
-    const topology = build(size)
+  it('is undirected, with no duplicate edges or self-loops', () => {
     for (const [node, neighbors] of Object.entries(topology)) {
       expect(new Set(neighbors).size).toBe(neighbors.length)
       expect(neighbors).not.toContain(node)
@@ -36,12 +43,14 @@ describe.each<
     }
   })
 
-  it.each(sizes)('of size %i is connected', (size) => {
-    const topology = build(size)
-    const reached = new Set(['n1'])
-    for (const node of reached) for (const neighbor of topology[node] ?? []) reached.add(neighbor)
-    expect(reached.size).toBe(Object.keys(topology).length)
+  it('is connected', () => {
+    expect(distancesFrom(topology, 'n1').size).toBe(nodes)
   })
+})
+
+it.each([randomTree, randomGraph])('%o is determined by the seed', (build) => {
+  expect(build(rngFor(1), 20, 25)).toEqual(build(rngFor(1), 20, 25))
+  expect(build(rngFor(1), 20, 25)).not.toEqual(build(rngFor(2), 20, 25))
 })
 
 it('a grid is laid out row by row', () => {

@@ -140,20 +140,10 @@ it('provides key-value and timestamp services', () => {
 
 it('requires unique IDs and matching echoes', () => {
   let last = 0
-  const createIdProgram = (id: (node: Node) => number | string) => (node: Node) =>
-    node.on('generate', () => ({ type: 'generate_ok', id: id(node) }))
-  expect(
-    runWorkload(
-      'unique-ids',
-      createIdProgram((node) => `${node.id} ${++last}`),
-    ),
-  ).toMatchObject({ valid: true })
-  expect(
-    runWorkload(
-      'unique-ids',
-      createIdProgram((node) => node.id),
-    ).workload.duplicatedCount,
-  ).toBe(5)
+  const generate = (id: (node: Node) => string) =>
+    runWorkload('unique-ids', (node) => node.on('generate', () => ({ type: 'generate_ok', id: id(node) })))
+  expect(generate((node) => `${node.id} ${++last}`).valid).toBe(true)
+  expect(generate((node) => node.id).workload.duplicatedCount).toBe(5)
   const echo = (suffix: string) => (node: Node) =>
     node.on('echo', ({ echo: text }) => ({ type: 'echo_ok', echo: `${text}${suffix}` }))
   expect(runWorkload('echo', echo('')).valid).toBe(true)

@@ -21,27 +21,24 @@ export type SetWorkload = {
 
 /** Client writes, grouped by `valueKey`. */
 export function getWritesByValue({ index }: Run, workload: SetWorkload): Map<string, Operation[]> {
-  const writes = new Map<string, Operation[]>()
-  for (const operation of index.operations) {
-    for (const value of getAddedValues(operation.request, workload)) {
-      const key = valueKey(value)
-      writes.set(key, [...(writes.get(key) ?? []), operation])
-    }
-  }
-  return writes
+  return groupByValue(index.operations, (request) => getAddedValues(request, workload))
 }
 
 /** Client removals, grouped by `valueKey`. Excludes requests that were rejected with an error. */
 export function getRemovalsByValue({ index }: Run, workload: SetWorkload): Map<string, Operation[]> {
-  const removals = new Map<string, Operation[]>()
-  for (const operation of index.operations) {
-    if (operation.reply?.body.type === 'error') continue
-    for (const value of getRemovedValues(operation.request, workload)) {
+  const accepted = index.operations.filter(({ reply }) => reply?.body.type !== 'error')
+  return groupByValue(accepted, (request) => getRemovedValues(request, workload))
+}
+
+function groupByValue(operations: Operation[], getValues: (request: Body) => Json[]) {
+  const groups = new Map<string, Operation[]>()
+  for (const operation of operations) {
+    for (const value of getValues(operation.request)) {
       const key = valueKey(value)
-      removals.set(key, [...(removals.get(key) ?? []), operation])
+      groups.set(key, [...(groups.get(key) ?? []), operation])
     }
   }
-  return removals
+  return groups
 }
 
 export function getUnremovedWrites(run: Run, workload: SetWorkload): Map<string, Operation[]> {

@@ -14,19 +14,15 @@ const linePlan: Partial<Plan> = {
   until: 2000,
 }
 
-describe('checkNoEchoes passes', () => {
-  it('when nodes skip the sender', () => {
-    expect(checkNoEchoes(simulateProgram(createForwardingProgram(allNeighbors), linePlan), workload)).toEqual(
-      { kind: 'holds' },
-    )
-  })
+const check = (main: (node: Node) => void, plan: Partial<Plan> = {}) =>
+  checkNoEchoes(simulateProgram(main, { ...linePlan, ...plan }), workload)
 
-  it('when two nodes get a value from a third and send it to each other', () => {
-    const run = simulateProgram(createForwardingProgram(allNeighbors), {
-      ...linePlan,
-      topology: fullMeshTopology(3),
-    })
-    expect(checkNoEchoes(run, workload)).toEqual({ kind: 'holds' })
+describe('checkNoEchoes passes', () => {
+  it.each([
+    ['nodes skip the sender', lineTopology(3)],
+    ['two nodes get a value from a third and send it to each other', fullMeshTopology(3)],
+  ])('when %s', (_, topology) => {
+    expect(check(createForwardingProgram(allNeighbors), { topology })).toEqual({ kind: 'holds' })
   })
 
   it('when a client broadcasts the value again', () => {
@@ -38,8 +34,7 @@ describe('checkNoEchoes passes', () => {
       })
     }
     const operations = [broadcast(100, 'n1', 4242, 'c1'), broadcast(500, 'n2', 4242, 'c2')]
-    const run = simulateProgram(main, { topology: lineTopology(2), operations, until: 2000 })
-    expect(checkNoEchoes(run, workload)).toEqual({ kind: 'holds' })
+    expect(check(main, { topology: lineTopology(2), operations })).toEqual({ kind: 'holds' })
   })
 })
 
@@ -47,7 +42,7 @@ describe('checkNoEchoes fails', () => {
   const echo = createForwardingProgram(allNeighbors, undefined, { echoes: true })
 
   it('when nodes forward to the sender, and blames the link back to it', () => {
-    expect(checkNoEchoes(simulateProgram(echo, linePlan), workload)).toMatchObject({
+    expect(check(echo)).toMatchObject({
       reason: 'echo',
       at: 110,
       value: 4242,
@@ -74,8 +69,7 @@ describe('checkNoEchoes fails', () => {
         if (node.id === 'n2') node.after(30, () => node.send(src, { type: 'values', values: [message] }))
       })
     }
-    const run = simulateProgram(main, { ...linePlan, topology: lineTopology(2) })
-    expect(expectFailure(checkNoEchoes(run, workload))).toMatchObject({ at: 170 })
+    expect(expectFailure(check(main, { topology: lineTopology(2) }))).toMatchObject({ at: 170 })
   })
 
   it('with a hint when the echo looks like an ack', () => {

@@ -34,16 +34,10 @@ describe('checkNeighborsOnly', () => {
   })
 })
 
-describe('countEdges', () => {
-  it('counts an edge once when both endpoints list it', () => {
-    expect(countEdges(createPlan({ topology: line }))).toBe(2)
-  })
-
-  it('counts an edge that only one endpoint lists', () => {
-    expect(countEdges(createPlan({ topology: { n1: ['n2', 'n3'], n2: [], n3: [] } }))).toBe(2)
-  })
-
-  it('returns 0 without a topology', () => {
-    expect(countEdges(createPlan())).toBe(0)
-  })
+it.each([
+  ['an edge once when both endpoints list it', { topology: line }, 2],
+  ['an edge that only one endpoint lists', { topology: { n1: ['n2', 'n3'], n2: [], n3: [] } }, 2],
+  ['nothing without a topology', {}, 0],
+])('countEdges counts %s', (_, plan, count) => {
+  expect(countEdges(createPlan(plan))).toBe(count)
 })

@@ -110,23 +110,12 @@ describe('the overlay checks', () => {
     expect(checkNeighborLists(queryTree(reportNeighbors({ n1: [neighbors] }), 2))).toMatchObject({ reason })
   })
 
-  it('reject a tree that changes', () => {
-    const run = queryTree(reportNeighbors({ n1: [['n2'], ['n2', 'n3']] }), 3, ['n1', 'n1'])
-    expect(checkNeighborLists(run)).toMatchObject({ reason: 'tree-changed', actual: ['n2', 'n3'] })
-  })
-
-  it('allow the same neighbors in a different order', () => {
-    const run = queryTree(
-      reportNeighbors({
-        n1: [
-          ['n2', 'n3'],
-          ['n3', 'n2'],
-        ],
-      }),
-      3,
-      ['n1', 'n1'],
-    )
-    expect(checkNeighborLists(run)).toEqual({ kind: 'holds' })
+  it.each([
+    ['reject a tree that changes', ['n2'], { reason: 'tree-changed', actual: ['n2', 'n3'] }],
+    ['allow the same neighbors in a different order', ['n3', 'n2'], { kind: 'holds' }],
+  ])('%s', (_, firstReply, finding) => {
+    const run = queryTree(reportNeighbors({ n1: [firstReply, ['n2', 'n3']] }), 3, ['n1', 'n1'])
+    expect(checkNeighborLists(run)).toMatchObject(finding)
   })
 })
 

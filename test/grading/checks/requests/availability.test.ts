@@ -18,22 +18,13 @@ const replyAfter = (ms: number) => (node: Node) => {
   })
 }
 
-describe('checkAvailability passes', () => {
-  it('when nodes do not wait for each other', () => {
-    expect(check(createRetryingProgram(500))).toEqual({ kind: 'holds' })
-  })
-
-  it('when a reply arrives exactly at the deadline', () => {
-    expect(check(replyAfter(1000))).toEqual({ kind: 'holds' })
-  })
-
-  it('when the slow request was made before the partition', () => {
-    expect(check(replyAfter(1001), { operations: [broadcast(500, 'n1', 1)] })).toEqual({ kind: 'holds' })
-  })
-
-  it('when a cap stops the run before the deadline', () => {
-    expect(check(replyAfter(900), { caps: { events: 8 } })).toEqual({ kind: 'holds' })
-  })
+it.each([
+  ['nodes do not wait for each other', createRetryingProgram(500), {}],
+  ['a reply arrives exactly at the deadline', replyAfter(1000), {}],
+  ['the slow request precedes the partition', replyAfter(1001), { operations: [broadcast(500, 'n1', 1)] }],
+  ['a cap stops the run before the deadline', replyAfter(900), { caps: { events: 8 } }],
+])('checkAvailability passes when %s', (_, main, plan) => {
+  expect(check(main, plan)).toEqual({ kind: 'holds' })
 })
 
 describe('checkAvailability fails', () => {

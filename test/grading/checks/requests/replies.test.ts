@@ -19,11 +19,18 @@ const handleReads = (handler: (node: Node) => unknown) => (node: Node) => {
   node.on('read', (_, { src }) => (src === 'c0' ? { type: 'read_ok', messages: [] } : handler(node)) as never)
 }
 
+const replyAfter = (ms: number) => (node: Node) => {
+  node.on('read', (_, message) => {
+    if (message.src !== 'c0') node.after(ms, () => node.reply(message, { type: 'read_ok', messages: [] }))
+  })
+}
+
 describe('checkReplies passes', () => {
-  it('when each reply has the documented type and fields', () => {
-    expect(check(storeOnlyProgram, { operations: [broadcast(100, 'n1', 1), read(200, 'n2')] })).toEqual({
-      kind: 'holds',
-    })
+  it.each([
+    ['each reply has the documented type and fields', [broadcast(100, 'n1', 1), read(200, 'n2')]],
+    ['the request type has no schema', [request(100, 'n1', 'constructor')]],
+  ])('when %s', (_, operations) => {
+    expect(check(storeOnlyProgram, { operations })).toEqual({ kind: 'holds' })
   })
 
   it.each([{}, { since: 3 }])('with or without an optional field: %j', (fields) => {
@@ -31,12 +38,6 @@ describe('checkReplies passes', () => {
     const main = handleReads(() => ({ type: 'read_ok', messages: [], ...fields }))
     const run = simulateProgram(main, { operations: [read(100, 'n1', 'c1')] })
     expect(checkReplies(run, optional)).toEqual({ kind: 'holds' })
-  })
-
-  it('when the request type has no schema', () => {
-    expect(check(storeOnlyProgram, { operations: [request(100, 'n1', 'constructor')] })).toEqual({
-      kind: 'holds',
-    })
   })
 
   it.each<[string, Plan['faults'][number]]>([
@@ -48,13 +49,9 @@ describe('checkReplies passes', () => {
   })
 
   it('when a node crashed before it could reply', () => {
-    const slow = (node: Node) => {
-      node.on('read', (_, message) => {
-        if (message.src !== 'c0')
-          node.after(500, () => node.reply(message, { type: 'read_ok', messages: [] }))
-      })
-    }
-    expect(check(slow, { faults: [{ kind: 'crash', node: 'n1', at: 300 }] })).toEqual({ kind: 'holds' })
+    expect(check(replyAfter(500), { faults: [{ kind: 'crash', node: 'n1', at: 300 }] })).toEqual({
+      kind: 'holds',
+    })
   })
 })
 
@@ -89,13 +86,10 @@ describe('checkReplies fails', () => {
   })
 
   it('when the reply comes after the timeout', () => {
-    const slow = (node: Node) => {
-      node.on('read', (_, message) => {
-        if (message.src !== 'c0')
-          node.after(6000, () => node.reply(message, { type: 'read_ok', messages: [] }))
-      })
-    }
-    expect(check(slow)).toMatchObject({ reason: 'late-reply', steps: [{ at: 100 }, { at: 6100 }] })
+    expect(check(replyAfter(6000))).toMatchObject({
+      reason: 'late-reply',
+      steps: [{ at: 100 }, { at: 6100 }],
+    })
   })
 
   it('when node.filter rejects the request', () => {

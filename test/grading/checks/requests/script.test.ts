@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { checkScript, type ScriptStep } from '../../../../lib/grading/checks/requests/script.ts'
+import { broadcastStep, readStep } from '../../../../lib/grading/scenarios/broadcast.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { storeOnlyProgram } from '../../../support/programs.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
-const writeOne: ScriptStep = { request: { type: 'broadcast', message: 1 }, expect: { type: 'broadcast_ok' } }
-const expectRead = (...messages: (number | string)[]): ScriptStep => ({
-  request: { type: 'read' },
-  expect: { type: 'read_ok', messages },
-})
+const writeOne = broadcastStep(1)
+const expectRead = (...messages: (number | string)[]) => readStep(messages)
 
 function check(steps: ScriptStep[], main: (node: Node) => void = storeOnlyProgram, client = 'c1') {
   const operations = steps.map(({ request }) => ({ at: 0, client, node: 'n1', body: request }))
@@ -17,24 +15,15 @@ function check(steps: ScriptStep[], main: (node: Node) => void = storeOnlyProgra
 }
 
 describe('checkScript passes', () => {
-  it('when every reply matches', () => {
-    expect(check([expectRead(), writeOne, expectRead(1)])).toEqual({ kind: 'holds' })
-  })
-
-  it('regardless of array order', () => {
-    const writeA: ScriptStep = {
-      request: { type: 'broadcast', message: 'a' },
-      expect: { type: 'broadcast_ok' },
-    }
-    expect(check([writeOne, writeA, expectRead('a', 1)])).toEqual({ kind: 'holds' })
-  })
-
-  it('when a validator reports no problem', () => {
-    const step: ScriptStep = {
-      request: { type: 'read' },
-      expect: ({ type }) => (type === 'read_ok' ? undefined : 'no'),
-    }
-    expect(check([step])).toEqual({ kind: 'holds' })
+  it.each<[string, ScriptStep[]]>([
+    ['when every reply matches', [expectRead(), writeOne, expectRead(1)]],
+    ['regardless of array order', [writeOne, broadcastStep('a'), expectRead('a', 1)]],
+    [
+      'when a validator reports no problem',
+      [{ request: { type: 'read' }, expect: ({ type }) => (type === 'read_ok' ? undefined : 'no') }],
+    ],
+  ])('%s', (_, steps) => {
+    expect(check(steps)).toEqual({ kind: 'holds' })
   })
 
   it('for a client other than c1', () => {

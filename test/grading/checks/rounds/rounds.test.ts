@@ -65,22 +65,12 @@ describe('findGossipRounds', () => {
   })
 })
 
-describe('the check for sampling without replacement', () => {
-  it('accepts one message per peer', () => {
-    expect(checkDistinctPeers(simulateProgram(gossipTo(['n2', 'n3', 'n4']), basePlan))).toEqual({
-      kind: 'holds',
-    })
-  })
-
-  it('rejects the same message sent to a peer twice', () => {
-    const finding = checkDistinctPeers(simulateProgram(gossipTo(['n2', 'n3', 'n2']), basePlan))
-    expect(finding).toMatchObject({ kind: 'fails', at: 500 })
-  })
-
-  it('accepts two different messages to one peer', () => {
-    const main = gossipTo(['n2', 'n3', 'n2'], (index) => ({ index }))
-    expect(checkDistinctPeers(simulateProgram(main, basePlan))).toEqual({ kind: 'holds' })
-  })
+it.each([
+  ['accepts one message per peer', gossipTo(['n2', 'n3', 'n4']), { kind: 'holds' }],
+  ['rejects the same message sent to a peer twice', gossipTo(['n2', 'n3', 'n2']), { kind: 'fails', at: 500 }],
+  ['accepts different messages to one peer', gossipTo(['n2', 'n3', 'n2'], (i) => ({ i })), { kind: 'holds' }],
+])('the check for sampling without replacement %s', (_, main, finding) => {
+  expect(checkDistinctPeers(simulateProgram(main, basePlan))).toMatchObject(finding)
 })
 
 describe('the check for a fanout of 2 or 3', () => {
@@ -88,17 +78,12 @@ describe('the check for a fanout of 2 or 3', () => {
     expect(checkFanoutOf(gossipTo(peers))).toEqual({ kind: 'holds' })
   })
 
-  it('rejects four peers', () => {
-    expect(checkFanoutOf(gossipTo(['n2', 'n3', 'n4', 'n5']))).toMatchObject({ kind: 'fails', at: 500 })
-  })
-
-  it('rejects one peer if another also needs the value', () => {
-    expect(checkFanoutOf(gossipTo(['n2']))).toMatchObject({ kind: 'fails', at: 500 })
-  })
-
-  it('rejects an empty message to one peer if another is missing a value', () => {
-    const main = gossipTo(['n2'], () => ({ messages: [] }))
-    expect(checkFanoutOf(main).kind).toBe('fails')
+  it.each([
+    ['four peers', gossipTo(['n2', 'n3', 'n4', 'n5'])],
+    ['one peer if another also needs the value', gossipTo(['n2'])],
+    ['an empty message to one peer if another lacks a value', gossipTo(['n2'], () => ({ messages: [] }))],
+  ])('rejects %s', (_, main) => {
+    expect(checkFanoutOf(main)).toMatchObject({ kind: 'fails', at: 500 })
   })
 
   it('rejects staggered sends and points to the later one', () => {

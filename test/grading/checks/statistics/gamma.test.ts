@@ -63,17 +63,10 @@ const table: [degrees: number, probability: number, x: number][] = [
 describe('the upper tail of χ²', () => {
   it.each(table)('matches the table for %i degrees of freedom and p = %d', (degrees, probability, x) => {
     expect(relativeError(chiSquareTail(x, degrees), probability)).toBeLessThan(1e-3)
+    const criticalValue = chiSquareCriticalValue(degrees, probability)
+    expect(Math.abs(criticalValue - x)).toBeLessThan(6e-4)
+    expect(relativeError(chiSquareTail(criticalValue, degrees), probability)).toBeLessThan(1e-9)
   })
-
-  it.each(table)(
-    'is inverted by the critical value for %i degrees of freedom and p = %d',
-    (degrees, probability, x) => {
-      expect(Math.abs(chiSquareCriticalValue(degrees, probability) - x)).toBeLessThan(6e-4)
-      expect(
-        relativeError(chiSquareTail(chiSquareCriticalValue(degrees, probability), degrees), probability),
-      ).toBeLessThan(1e-9)
-    },
-  )
 
   it('stays accurate far into the tail', () => {
     // exp(−x ÷ 2), with two degrees of freedom.

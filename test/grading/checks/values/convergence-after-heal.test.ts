@@ -9,8 +9,12 @@ const check = (main: ProgramMain, plan: Parameters<typeof runPartitioned>[1] = {
   checkAckedValuesAfterHeal(runPartitioned(main, plan), workload, withinMs)
 
 describe('checkAckedValuesAfterHeal passes', () => {
-  it('when dropped messages are retried', () => {
-    expect(check(createRetryingProgram(1000))).toEqual({ kind: 'holds' })
+  it.each([
+    ['dropped messages are retried', createRetryingProgram(1000), {}],
+    ['the missing value was never acknowledged', blockingProgram, { until: 5000 }],
+    ['the run ends before the deadline', storeOnlyProgram, { until: 10_000 }],
+  ])('when %s', (_, main, plan) => {
+    expect(check(main, plan)).toEqual({ kind: 'holds' })
   })
 
   it('when the value arrives exactly at the deadline', () => {
@@ -23,14 +27,6 @@ describe('checkAckedValuesAfterHeal passes', () => {
     const operations = [broadcast(8000, 'n1', 1)]
     expect(check(createRetryingProgram(1000), { operations }, 10)).toEqual({ kind: 'holds' })
     expect(check(createRetryingProgram(1000), { operations }, 9).kind).toBe('fails')
-  })
-
-  it('when the missing value was never acknowledged', () => {
-    expect(check(blockingProgram, { until: 5000 })).toEqual({ kind: 'holds' })
-  })
-
-  it('when the run ends before the deadline', () => {
-    expect(check(storeOnlyProgram, { until: 10_000 })).toEqual({ kind: 'holds' })
   })
 })
 

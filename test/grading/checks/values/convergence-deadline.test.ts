@@ -30,12 +30,12 @@ const check = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
   checkConvergenceDeadline(simulateProgram(main, { ...plan, ...overrides }), workload, 1000)
 
 describe('checkConvergenceDeadline', () => {
-  it('measures the deadline from the last acknowledged write', () => {
-    expect(check(gossipAt(1500))).toEqual({ kind: 'holds' })
-  })
-
-  it('passes when values are forwarded immediately', () => {
-    expect(check(sendOnceProgram)).toEqual({ kind: 'holds' })
+  it.each<[string, ProgramMain, Plan['faults']]>([
+    ['measures the deadline from the last acknowledged write', gossipAt(1500), []],
+    ['passes when values are forwarded immediately', sendOnceProgram, []],
+    ['ignores a node that is down', storeOnlyProgram, [{ kind: 'crash', node: 'n2', at: 900 }]],
+  ])('%s', (_, main, faults) => {
+    expect(check(main, { faults })).toEqual({ kind: 'holds' })
   })
 
   it('fails when a value arrives after the deadline', () => {
@@ -89,30 +89,15 @@ describe('checkConvergenceDeadline', () => {
     const faults = [{ kind: 'crash' as const, node: 'n2', at: 1, restartAt: 4000 }]
     expect(check(gossipAt(5100), { faults })).toMatchObject({ reason: 'not-converged-after-join', at: 5000 })
   })
-
-  it('ignores a node that is down', () => {
-    expect(check(storeOnlyProgram, { faults: [{ kind: 'crash', node: 'n2', at: 900 }] })).toEqual({
-      kind: 'holds',
-    })
-  })
 })
 
-describe('the neighbors-only check of task 1.3', () => {
-  const sendTo = (dest: string) => (node: Node) => {
+it.each([
+  ['a neighbor', 'n2', { kind: 'holds' }],
+  ['the node itself', 'n1', { kind: 'fails', at: 0 }],
+  ['a non-neighbor', 'n3', { reason: 'not-a-neighbor' }],
+])('the neighbors-only check of task 1.3 judges a message to %s', (_, dest, finding) => {
+  const main = (node: Node) => {
     if (node.id === 'n1') node.send(dest, { type: 'gossip' })
   }
-  const checkSendTo = (dest: string) =>
-    checkRecipients(simulateProgram(sendTo(dest), { topology: lineTopology(3) }))
-
-  it('accepts a message to a neighbor', () => {
-    expect(checkSendTo('n2')).toEqual({ kind: 'holds' })
-  })
-
-  it('rejects a message to the node itself', () => {
-    expect(checkSendTo('n1')).toMatchObject({ kind: 'fails', at: 0 })
-  })
-
-  it('rejects a message to a non-neighbor', () => {
-    expect(checkSendTo('n3')).toMatchObject({ reason: 'not-a-neighbor' })
-  })
+  expect(checkRecipients(simulateProgram(main, { topology: lineTopology(3) }))).toMatchObject(finding)
 })

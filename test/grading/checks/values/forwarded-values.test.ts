@@ -39,16 +39,12 @@ const countForwards = (main: (node: Node) => void) =>
     .length
 
 describe('findValueForwards', () => {
-  it('excludes a retry after 250 ms without a reply', () => {
-    expect(countForwards(repeatRequest(3, 250, 1000))).toBe(1)
-  })
-
-  it('includes a request that was repeated sooner', () => {
-    expect(countForwards(repeatRequest(3, 200, 1000))).toBe(3)
-  })
-
-  it('includes a request that was repeated after its reply', () => {
-    expect(countForwards(repeatRequest(3, 250, 1))).toBe(3)
+  it.each([
+    ['excludes a retry after 250 ms without a reply', repeatRequest(3, 250, 1000), 1],
+    ['includes a request that was repeated sooner', repeatRequest(3, 200, 1000), 3],
+    ['includes a request that was repeated after its reply', repeatRequest(3, 250, 1), 3],
+  ])('%s', (_, main, count) => {
+    expect(countForwards(main)).toBe(count)
   })
 
   it('includes repeated one-way messages', () => {

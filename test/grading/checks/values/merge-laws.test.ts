@@ -1,12 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkMergeLaws, findMergeViolation } from '../../../../lib/grading/checks/values/merge-laws.ts'
-import type { Check, Grader } from '../../../../lib/grading/grade/grader.ts'
+import type { Check } from '../../../../lib/grading/grade/grader.ts'
 import { shrinkFailure } from '../../../../lib/grading/grade/shrink.ts'
 import { permutations, withDuplicates } from '../../../../lib/grading/scenarios/isolated.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { expectFailure } from '../../../support/finding.ts'
+import { createTestGrader } from '../../../support/grader.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createFakeBundle, createInProcessSandbox } from '../../../support/in-process-sandbox.ts'
 import {
@@ -140,14 +141,7 @@ describe('shrinking', () => {
     scenarios: ['test'],
     evaluate: (run) => checkMergeLaws(run, mergeLaws),
   }
-  const grader: Grader = {
-    contract: {},
-    featuredScenario: '',
-    writeType: 'merge',
-    scenarios: [],
-    checks: [check],
-    mistakes: [],
-  }
+  const grader = createTestGrader([], { checks: [check] })
 
   it.each(Object.entries(buggyReplicas))(
     'reduces a violation by %s to at most two replicas and four updates',
@@ -156,14 +150,11 @@ describe('shrinking', () => {
         buggy: main,
         correct: correctReplicas['a union'] as ProgramMain,
       })
-      const failingRun = {
-        run: runIsolated(main, allHistories(fourUpdates)),
-        finding: expectFailure(checkHistories(main, allHistories(fourUpdates))),
-      }
+      const run = runIsolated(main, allHistories(fourUpdates))
       const shrunk = await shrinkFailure({
         grader,
         check,
-        failingRun,
+        failingRun: { run, finding: expectFailure(check.evaluate(run)) },
         sandbox,
         program: createFakeBundle('buggy'),
         reference: createFakeBundle('correct'),

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { checkNoLostValues } from '../../../../lib/grading/checks/values/set-workload.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
@@ -17,6 +18,11 @@ function explain(main: ProgramMain, plan: Partial<Plan> = {}): string[] {
   )
 }
 
+/** Calls `forward` for each new value. */
+const onNewValue = (forward: (node: Node, message: Value) => void) => (node: Node) => {
+  installBroadcastHandlers(node, (message) => forward(node, message))
+}
+
 const partition: Plan['faults'][number] = {
   kind: 'partition',
   name: 'partition',
@@ -31,43 +37,33 @@ describe('explainMissingValue explains', () => {
   })
 
   it('encoded messages without claiming that the value was never sent', () => {
-    const main = (node: Node) => {
-      installBroadcastHandlers(node, (message) =>
-        node.send('n2', { type: 'gossip', json: JSON.stringify([message]) }),
-      )
-    }
+    const main = onNewValue((node, message) =>
+      node.send('n2', { type: 'gossip', json: JSON.stringify([message]) }),
+    )
     expect(explain(main, { operations: [broadcast(100, 'n1', 424242)], loss: 1 })).toEqual([
       '100 note n1 n1>n2',
     ])
   })
 
   it('an error reply', () => {
-    const main = (node: Node) => {
-      installBroadcastHandlers(
-        node,
-        (message) => void node.rpc('n2', { type: 'gossip', message }).catch(() => {}),
-      )
-    }
+    const main = onNewValue(
+      (node, message) => void node.rpc('n2', { type: 'gossip', message }).catch(() => {}),
+    )
     expect(explain(main)).toEqual(['100 send n1 n1>n2', '110 send n2 n2>n1'])
   })
 
   it('a skipped neighbor', () => {
     const topology = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] }
-    const main = (node: Node) => {
-      installBroadcastHandlers(node, (message) => node.send('n2', { type: 'broadcast', message }))
-    }
+    const main = onNewValue((node, message) => node.send('n2', { type: 'broadcast', message }))
     expect(explain(main, { topology })).toEqual(['100 missing n1 n1>n3', '100 note n1 n1>n3'])
   })
 
   it('a skipped value on the link that carried other values', () => {
     const topology = { n1: ['n2', 'n3'], n2: ['n1', 'n3'], n3: ['n1', 'n2'] }
-    const main = (node: Node) => {
-      installBroadcastHandlers(node, (message) => {
-        if (node.id === 'n1') node.send('n2', { type: 'broadcast', message })
-        else if (node.id === 'n2' && Number(message) % 2 === 1)
-          node.send('n3', { type: 'broadcast', message })
-      })
-    }
+    const main = onNewValue((node, message) => {
+      if (node.id === 'n1') node.send('n2', { type: 'broadcast', message })
+      else if (node.id === 'n2' && Number(message) % 2 === 1) node.send('n3', { type: 'broadcast', message })
+    })
     const operations = [broadcast(100, 'n1', 42), broadcast(200, 'n1', 43, 'c2')]
     expect(explain(main, { topology, operations })).toEqual([
       '110 deliver n2 n1>n2',
@@ -77,29 +73,23 @@ describe('explainMissingValue explains', () => {
   })
 
   it('an edge that only the receiver uses, rather than an unused edge', () => {
-    const main = (node: Node) => {
-      installBroadcastHandlers(node, (message) => {
-        if (node.id !== 'n2') node.send('n2', { type: 'broadcast', message })
-      })
-    }
+    const main = onNewValue((node, message) => {
+      if (node.id !== 'n2') node.send('n2', { type: 'broadcast', message })
+    })
     const operations = [broadcast(100, 'n1', 42), broadcast(200, 'n3', 43)]
     expect(explain(main, { nodes: ['n1', 'n2', 'n3'], operations })).toContain('110 missing n2 n2>n3')
   })
 
   it('messages that omit the value', () => {
-    const main = (node: Node) => {
-      installBroadcastHandlers(node, () => node.send('n2', { type: 'note' }))
-    }
+    const main = onNewValue((node) => node.send('n2', { type: 'note' }))
     expect(explain(main)).toEqual(['100 missing n1 n1>n2', '100 note n1'])
   })
 
   it('a value that stopped at an intermediate node', () => {
     const topology = { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2'] }
-    const main = (node: Node) => {
-      installBroadcastHandlers(node, (message) => {
-        if (node.id === 'n1') node.send('n2', { type: 'broadcast', message })
-      })
-    }
+    const main = onNewValue((node, message) => {
+      if (node.id === 'n1') node.send('n2', { type: 'broadcast', message })
+    })
     expect(explain(main, { topology })).toEqual([
       '110 deliver n2 n1>n2',
       '110 missing n2 n2>n3',
@@ -107,35 +97,28 @@ describe('explainMissingValue explains', () => {
     ])
   })
 
-  it('a lost message', () => {
-    expect(explain(sendOnceProgram, { loss: 1 })).toEqual(['100 send n1 n1>n2', '100 missing n1 n1>n2'])
+  it.each<[string, Partial<Plan>, string]>([
+    ['a lost message', { loss: 1 }, '100 missing n1 n1>n2'],
+    ['a missing retry after a heal', { faults: [partition] }, '200 missing n1 n1>n2'],
+    [
+      'a missing retry after the receiver restarts',
+      { faults: [{ kind: 'crash', node: 'n2', at: 105, restartAt: 200 }] },
+      '200 missing n1 n1>n2',
+    ],
+    ['a message still in flight at the end', { until: 105 }, '105 note n1 n1>n2'],
+  ])('%s', (_, plan, lastStep) => {
+    expect(explain(sendOnceProgram, plan)).toEqual(['100 send n1 n1>n2', lastStep])
   })
 
   it('the last of several lost messages', () => {
-    const main = (node: Node) => {
-      installBroadcastHandlers(node, (message) => {
-        node.every(100, () => node.send('n2', { type: 'broadcast', message }))
-      })
-    }
+    const main = onNewValue((node, message) => {
+      node.every(100, () => node.send('n2', { type: 'broadcast', message }))
+    })
     expect(explain(main, { loss: 1, until: 450 })).toEqual(['400 send n1 n1>n2', '400 missing n1 n1>n2'])
   })
 
-  it('a missing retry after a heal', () => {
-    expect(explain(sendOnceProgram, { faults: [partition] })).toEqual([
-      '100 send n1 n1>n2',
-      '200 missing n1 n1>n2',
-    ])
-  })
-
-  it('a missing retry after the receiver restarts', () => {
-    const faults: Plan['faults'] = [{ kind: 'crash', node: 'n2', at: 105, restartAt: 200 }]
-    expect(explain(sendOnceProgram, { faults })).toEqual(['100 send n1 n1>n2', '200 missing n1 n1>n2'])
-  })
-
   it('a missing handler by blaming the receiver', () => {
-    const main = (node: Node) => {
-      installBroadcastHandlers(node, (message) => node.send('n2', { type: 'gossip', message }))
-    }
+    const main = onNewValue((node, message) => node.send('n2', { type: 'gossip', message }))
     expect(explain(main)).toEqual(['100 send n2 n1>n2'])
   })
 
@@ -145,10 +128,6 @@ describe('explainMissingValue explains', () => {
       node.filter(({ src }) => src !== 'n1')
     }
     expect(explain(main)).toEqual(['100 send n1 n1>n2', '110 missing n1 n1>n2'])
-  })
-
-  it('a message still in flight at the end', () => {
-    expect(explain(sendOnceProgram, { until: 105 })).toEqual(['100 send n1 n1>n2', '105 note n1 n1>n2'])
   })
 
   const ignoreOnN2 = (node: Node) => {

@@ -62,16 +62,12 @@ describe('checkReadsMatchState', () => {
     )
   })
 
-  it('fails when a read omits a value', () => {
-    const main = transformReads(() => [])
+  it.each([
+    ['read-omits-value', transformReads(() => []), 42],
+    ['read-has-extra-value', transformReads((seen) => [...seen, '42']), '42'],
+  ])('reports %s', (reason, main, value) => {
     const finding = checkReadsMatchState(simulateProgram(main, { operations }), workload)
-    expect(finding).toMatchObject({ reason: 'read-omits-value', at: 200, value: 42 })
-  })
-
-  it('fails when a read has an extra value', () => {
-    const main = transformReads((seen) => [...seen, '42'])
-    const finding = checkReadsMatchState(simulateProgram(main, { operations }), workload)
-    expect(finding).toMatchObject({ reason: 'read-has-extra-value', value: '42' })
+    expect(finding).toMatchObject({ reason, at: 200, value })
   })
 
   it('ignores a delayed reply, since the state may have changed', () => {

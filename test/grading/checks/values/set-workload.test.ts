@@ -50,20 +50,15 @@ describe('checkNoLostValues fails', () => {
     expect(check(main, { nodes: ['n1'] })).toMatchObject({ actual: { nodes: ['n1'] } })
   })
 
-  it("when a stored but unacknowledged value doesn't spread", () => {
-    const main = (node: Node) => {
-      const seen = installBroadcastHandlers(node)
-      node.on('broadcast', ({ message }) => void seen.add(message))
-    }
-    expect(check(main)).toMatchObject({ reason: 'unacked-value-missing', at: 100, value: 42 })
-  })
-
-  it("when a stored but rejected value doesn't spread", () => {
+  it.each([
+    ['unacknowledged', undefined],
+    ['rejected', { type: 'error', code: 11 }],
+  ])("when a stored but %s value doesn't spread", (_, reply) => {
     const main = (node: Node) => {
       const seen = installBroadcastHandlers(node)
       node.on('broadcast', ({ message }) => {
         seen.add(message)
-        throw node.error(11, 'try again')
+        return reply
       })
     }
     expect(check(main)).toMatchObject({ reason: 'unacked-value-missing', at: 100, value: 42 })
