@@ -4,7 +4,7 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import { escapeMarkup } from '../text/markup.ts'
 import { failedChecks, renderCheckRule, renderReproduction } from '../text/report/check-text.ts'
 import { renderProblem, renderReportDetails, renderVerdict } from '../text/report/report-text.ts'
-import { renderDiagramViewport } from '../text/space-time/playback.ts'
+import { renderDiagramHeader, renderDiagramRows } from '../text/space-time/playback.ts'
 import { createCrashCheck } from '../viewer/crash-check.ts'
 import { createViewer, type RunViewerState } from '../viewer/state.ts'
 import { ansiToHtml, renderParagraphs } from './ansi-to-html.ts'
@@ -93,11 +93,11 @@ function renderMessages({ diagram, at }: RunViewerState, width: number): string 
   const { rows } = diagram
   const current = rows.findLastIndex((row) => row.at <= at)
   const first = Math.max(0, Math.min(current - maxMessages / 2, rows.length - maxMessages))
-  const viewport = { ...htmlRenderContext, width, first, height: maxMessages + 1 }
-  const [heading = '', ...lines] = renderDiagramViewport(diagram, rows, viewport)
+  const style = { ...htmlRenderContext, width }
+  const lines = renderDiagramRows(diagram, rows.slice(first, first + maxMessages), style)
   const omitted = rows.length - Math.min(rows.length, maxMessages)
   return [
-    ansiToHtml(heading),
+    ansiToHtml(renderDiagramHeader(diagram, style)),
     ...lines.map((line, index) => `<span data-at="${rows[first + index]?.at}">${ansiToHtml(line)}</span>`),
     ...(omitted === 0 ? [] : [`${omitted} earlier and later messages are not shown.`]),
   ].join('\n')

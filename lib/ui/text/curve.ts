@@ -1,15 +1,18 @@
 import { formatMetric } from '../../grading/checks/format.ts'
-import type { Canvas } from './render-options.ts'
+import type { RenderOptions } from './render-options.ts'
+
+const maxWidth = 72
 
 /** A filled step curve of `informed[r]`, the informed nodes after round r. `height` includes the axis and its labels. */
 export function renderRoundCurve(
   informed: readonly number[],
   total: number,
-  { width, height, paint, symbols, caption }: Canvas & { caption: string },
+  { width, paint, symbols }: RenderOptions,
+  { height = 10, caption = 'nodes informed' } = {},
 ): string[] {
   const lastRound = Math.max(1, informed.length - 1)
   const topLabel = formatMetric(total)
-  const columns = width - topLabel.length - 2
+  const columns = Math.min(width, maxWidth) - topLabel.length - 2
   const rows = height - 2
   if (columns < 8 || rows < 1) return []
   const heights = Array.from({ length: columns }, (_, column) => {
@@ -27,14 +30,12 @@ export function renderRoundCurve(
     )
   }
   const margin = ' '.repeat(topLabel.length - 1)
-  lines.push(`${margin}0 ${symbols.axis.corner}${symbols.axis.horizontal.repeat(columns)}`)
-  lines.push(
-    paint(
-      'quiet',
-      `${' '.repeat(topLabel.length + 2)}${renderAxisLabels('round 0', `round ${lastRound}`, caption, columns)}`,
-    ),
-  )
-  return lines
+  const labels = renderAxisLabels('round 0', `round ${lastRound}`, caption, columns)
+  return [
+    ...lines,
+    `${margin}0 ${symbols.axis.corner}${symbols.axis.horizontal.repeat(columns)}`,
+    paint('quiet', `${margin}   ${labels}`),
+  ]
 }
 
 /** The block glyph for a cell filled to `height`, where `levels.length` is a full cell. */

@@ -24,7 +24,6 @@ export type Symbols = {
   network: NetworkSymbols
   play: string
   spinner: readonly string[]
-  pause: string
   /** May be wider than one column. */
   ellipsis: string
 }
@@ -100,7 +99,6 @@ export const unicodeSymbols: Symbols = {
   },
   play: '▶',
   spinner: ['◐', '◓', '◑', '◒'],
-  pause: '‖',
   ellipsis: '…',
 }
 
@@ -144,7 +142,6 @@ export const asciiSymbols: Symbols = {
   },
   play: '>',
   spinner: ['|', '/', '-', '\\'],
-  pause: '=',
   ellipsis: '...',
 }
 
@@ -164,7 +161,6 @@ export const screenReaderSymbols: Symbols = {
   span: '',
   arrows: { up: 'up arrow', down: 'down arrow', left: 'left arrow', right: 'right arrow' },
   play: '',
-  pause: '',
   spinner: [''],
 }
 

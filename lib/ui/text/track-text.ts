@@ -27,8 +27,7 @@ export function renderTrack(
 
 /** Truncates a long title. Narrow terminals show the slug instead. */
 export function renderTaskLine(entry: TrackEntry, style: RenderOptions): string {
-  const getParts = style.width < minWidthForTitles ? narrowParts : wideParts
-  const { left, right } = getParts(entry, style)
+  const { left, right } = formatTaskParts(entry, style, style.width < minWidthForTitles)
   return justifySimple(left, right, style.width, style.symbols.ellipsis)
 }
 
@@ -46,28 +45,25 @@ export function excludeOptionalTasks(entries: TrackEntry[]): TrackEntry[] {
 }
 
 function renderWrappedTask(entry: TrackEntry, style: RenderOptions): string[] {
-  const { left, right, indent } = wideParts(entry, style)
+  const { left, right, indent } = formatTaskParts(entry, style)
   if (fitsOnOneLine(left, right, style.width)) return [renderTaskLine(entry, style)]
   const title = wrapIndentedSimple(left.slice(0, indent), left.slice(indent), style.width)
   return [...title, ' '.repeat(indent) + right]
 }
 
-function wideParts({ task, status, stars }: TrackEntry, { paint, symbols }: RenderOptions) {
+function formatTaskParts(
+  { task, status, stars }: TrackEntry,
+  { paint, symbols }: RenderOptions,
+  isNarrow = false,
+) {
   const { label, glyph, tone } = getStatusBadge(status, symbols)
   const start = `  ${glyph} ${task.number} `
-  const starSuffix = stars > 0 ? ` ${paint('gold', symbols.star.repeat(stars))}` : ''
+  const progress = paint(tone, label) + (stars > 0 ? ` ${paint('gold', symbols.star.repeat(stars))}` : '')
   return {
-    left: start + task.title,
-    right: `${task.level}${symbols.separator}${paint(tone, label)}${starSuffix}`,
+    left: start + (isNarrow ? task.slug : task.title),
+    right: isNarrow ? progress : task.level + symbols.separator + progress,
     indent: start.length,
   }
-}
-
-function narrowParts({ task, status, stars }: TrackEntry, { paint, symbols }: RenderOptions) {
-  const { label, glyph, tone } = getStatusBadge(status, symbols)
-  const left = `  ${glyph} ${task.number} ${task.slug}`
-  const starSuffix = stars > 0 ? ` ${paint('gold', symbols.star.repeat(stars))}` : ''
-  return { left, right: `${paint(tone, label)}${starSuffix}` }
 }
 
 function getStatusBadge(status: TaskStatus, symbols: Symbols): { label: string; glyph: string; tone: Tone } {

@@ -2,7 +2,7 @@ import { inspect } from 'node:util'
 import stringWidth from 'string-width'
 import { renderNetwork } from '../text/network/render.ts'
 import { renderNodeDetails } from '../text/node/render.ts'
-import { formatValueLabel, presenceAt } from '../text/propagation/propagation.ts'
+import { formatValueLabel, listHolders } from '../text/propagation/propagation.ts'
 import type { Canvas, RenderOptions } from '../text/render-options.ts'
 import { formatExactTime } from '../text/space-time/row.ts'
 import { pluralize, sanitize } from '../text/text.ts'
@@ -49,13 +49,12 @@ export function formatHeadline(
 ): string {
   const { nodes } = network.propagation
   const { value } = flow
-  const holders = nodes.filter((holder) => value && presenceAt(value, holder, at))
   const inFlight = chart ? 0 : countInFlight(flow, at)
   const partitions = network.partitions.filter(({ from, to }) => from <= at && at < to)
   const parts = [
     `at ${formatExactTime(at)}`,
     chart?.summary(at, node),
-    value && `${holders.length} of ${nodes.length} know ${formatValueLabel(value)}`,
+    value && `${listHolders(value, at).length} of ${nodes.length} know ${formatValueLabel(value)}`,
     inFlight > 0 && `${inFlight} in flight`,
     ...partitions.map(({ name }) => `partition: ${name}`),
   ]

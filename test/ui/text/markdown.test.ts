@@ -1,20 +1,15 @@
 import { stripVTControlCharacters } from 'node:util'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { readTaskHints, readTaskText } from '../../../lib/course/track/task-text.ts'
-import { loadMarkdownRenderer, type MarkdownRenderer } from '../../../lib/ui/text/markdown.ts'
+import { loadMarkdownRenderer } from '../../../lib/ui/text/markdown.ts'
 import { paintAnsi, paintPlain } from '../../../lib/ui/text/paint.ts'
 import { asciiSymbols } from '../../../lib/ui/text/symbols.ts'
 import { findOverflowingLines } from './overflow.ts'
 import { plainStyle } from './style.ts'
 
-let render: MarkdownRenderer
-
-beforeAll(async () => {
-  render = await loadMarkdownRenderer()
-})
-
+const render = await loadMarkdownRenderer()
 const lines = (markdown: string, width = 60) => render(markdown, plainStyle(width))
 
 describe('prose', () => {

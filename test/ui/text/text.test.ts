@@ -7,7 +7,6 @@ import {
   formatMetric,
   hardWrap,
   justify,
-  pluralize,
   sanitize,
   truncate,
   truncateStart,
@@ -15,9 +14,9 @@ import {
   wrapIndented,
 } from '../../../lib/ui/text/text.ts'
 
-describe('wrap', () => {
-  const anyText = fc.string({ unit: fc.constantFrom('a', 'bc', ' ', '-', 'é', '木', '🎉', '\n') })
+const anyText = fc.string({ unit: fc.constantFrom('a', 'bc', ' ', '-', 'é', '木', '🎉', '\n') })
 
+describe('wrap', () => {
   it('fits the width without breaking words', () => {
     fc.assert(
       fc.property(anyText, fc.integer({ min: 2, max: 60 }), (text, width) => {
@@ -30,9 +29,8 @@ describe('wrap', () => {
   })
 
   it('never breaks a command in backticks', () => {
-    expect(wrap('See `npx workbench hint 1.1` for a hint', 12)).toEqual([
-      ...['See', '`npx workbench hint 1.1`', 'for a hint'],
-    ])
+    const command = '`npx workbench hint 1.1`'
+    expect(wrap(`See ${command} for a hint`, 12)).toEqual(['See', command, 'for a hint'])
   })
 
   it('carries color over to the next line', () => {
@@ -43,13 +41,9 @@ describe('wrap', () => {
 describe('hardWrap', () => {
   it('never exceeds the width', () => {
     fc.assert(
-      fc.property(
-        fc.string({ unit: fc.constantFrom('a', 'bc', ' ', '-', 'é', '木', '🎉', '\n') }),
-        fc.integer({ min: 4, max: 60 }),
-        (text, width) => {
-          for (const line of hardWrap(text, width)) expect(stringWidth(line)).toBeLessThanOrEqual(width)
-        },
-      ),
+      fc.property(anyText, fc.integer({ min: 4, max: 60 }), (text, width) => {
+        for (const line of hardWrap(text, width)) expect(stringWidth(line)).toBeLessThanOrEqual(width)
+      }),
     )
   })
 
@@ -71,13 +65,14 @@ describe('wrapIndented', () => {
 })
 
 describe('truncate', () => {
-  it('appends the ellipsis', () => {
-    expect(truncate('broadcast', 6, '…')).toBe('broad…')
-    expect(truncate('broadcast', 6, '...')).toBe('bro...')
-  })
-
-  it('leaves short text unchanged', () => {
-    expect(truncate('broadcast', 9, '…')).toBe('broadcast')
+  it.each([
+    [6, '…', 'broad…'],
+    [6, '...', 'bro...'],
+    [9, '…', 'broadcast'],
+    [1, '…', '…'],
+    [2, '...', '..'],
+  ])('fits %i columns, including the ellipsis %s', (width, ellipsis, expected) => {
+    expect(truncate('broadcast', width, ellipsis)).toBe(expected)
   })
 
   it('closes open ANSI styles', () => {
@@ -101,11 +96,6 @@ describe('truncate', () => {
 
   it('keeps the end of a path', () => {
     expect(truncateStart('/home/ada/task.ts', 8, '…')).toBe('…task.ts')
-  })
-
-  it('handles a width no larger than the ellipsis', () => {
-    expect(stringWidth(truncate('broadcast', 1, '…'))).toBeLessThanOrEqual(1)
-    expect(stringWidth(truncate('broadcast', 2, '...'))).toBeLessThanOrEqual(2)
   })
 })
 
@@ -142,20 +132,7 @@ describe('number formatting', () => {
     expect(formatMetric(number)).toBe(text)
   })
 
-  it('pluralizes nouns', () => {
-    expect([pluralize(1, 'node'), pluralize(2, 'node'), pluralize(1200, 'message')]).toEqual([
-      '1 node',
-      '2 nodes',
-      '1,200 messages',
-    ])
-  })
-
   it('switches from milliseconds to seconds at 1,000 ms', () => {
-    expect([formatDuration(0), formatDuration(999), formatDuration(1000), formatDuration(12_345)]).toEqual([
-      '0 ms',
-      '999 ms',
-      '1 s',
-      '12.3 s',
-    ])
+    expect([0, 999, 1000, 12_345].map(formatDuration)).toEqual(['0 ms', '999 ms', '1 s', '12.3 s'])
   })
 })

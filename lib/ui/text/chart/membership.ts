@@ -4,6 +4,7 @@ import {
   membershipEntryAt,
 } from '../../../grading/checks/membership.ts'
 import type { NetworkView } from '../network/network.ts'
+import type { Tone } from '../paint.ts'
 import { healthAt } from '../propagation/propagation.ts'
 import type { Canvas, RenderOptions } from '../render-options.ts'
 import { formatDuration, justify, truncate } from '../text.ts'
@@ -73,7 +74,7 @@ export function createMembershipChart(
     const healthStates = new Set([...propagation.health.values()].flat().map(({ state }) => state))
     const legend = [
       ...(visibleNodes.length < nodes.length ? [`${visibleNodes.length} of ${nodes.length} rows`] : []),
-      ...states.map((state) => `${getStateGlyph(state, canvas)} ${state}`),
+      ...states.map((state) => `${getStateBadge(state, canvas).glyph} ${state}`),
       ...(healthStates.has('down') ? [`${symbols.network.down} down`] : []),
       ...(healthStates.has('paused') ? [`${symbols.network.paused} stalled`] : []),
       '1 new incarnation',
@@ -117,18 +118,14 @@ function renderCell(
   if (entry === undefined) return ' '
   const { state, incarnation } = entry
   if (incarnation > (previous?.incarnation ?? 0)) return style.paint('fresh', String(incarnation).slice(-1))
-  return style.paint(
-    state === 'alive' ? 'good' : state === 'suspect' ? 'warn' : 'bad',
-    getStateGlyph(state, style),
-  )
+  const { glyph, tone } = getStateBadge(state, style)
+  return style.paint(tone, glyph)
 }
 
-function getStateGlyph(state: string, { symbols }: RenderOptions): string {
-  return state === 'alive'
-    ? symbols.axis.horizontal
-    : state === 'suspect'
-      ? symbols.network.suspect
-      : symbols.empty
+function getStateBadge(state: string, { symbols }: RenderOptions): { glyph: string; tone: Tone } {
+  if (state === 'alive') return { glyph: symbols.axis.horizontal, tone: 'good' }
+  if (state === 'suspect') return { glyph: symbols.network.suspect, tone: 'warn' }
+  return { glyph: symbols.empty, tone: 'bad' }
 }
 
 function describeMembers(network: NetworkView, node: string, at: number): string {

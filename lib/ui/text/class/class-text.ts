@@ -25,23 +25,23 @@ export function renderClassOverview(
     const { glyph, tone } = getStandingBadge(standing, symbols)
     return padEnd(paint(tone, glyph), columnWidth)
   }
+  const renderSection = (title: string, lines: string[]) =>
+    lines.length === 0 ? [] : ['', paint('title', title), ...lines]
   const headings = tasks.map(({ task }) => padEnd(task, columnWidth))
   return [
     paint('strong', row('', headings)),
     ...learners.map(({ learner, standings }) => row(sanitize(learner), standings.map(cell))),
     '',
     ...tasks.flatMap((task) => renderTaskTotals(task, learners, style)),
-    ...renderUngraded(learners, style),
-    ...renderSkipped(skipped, style),
-    ...renderGroups(
+    ...renderSection('Not graded', renderUngraded(learners, width)),
+    ...renderSection('Skipped files', renderSkipped(skipped, width)),
+    ...renderSection(
       mistakesTitle,
-      mistakes.map(({ title, ...rest }) => ({ ...rest, description: title })),
-      style,
+      mistakes.flatMap((group) => renderGroup(group, group.title, width)),
     ),
-    ...renderGroups(
+    ...renderSection(
       stuckTitle,
-      stuck.map(({ firstFailure, ...rest }) => ({ ...rest, description: firstFailure })),
-      style,
+      stuck.flatMap((group) => renderGroup(group, group.firstFailure, width)),
     ),
   ]
 }
@@ -62,41 +62,29 @@ function renderTaskTotals(
   return wrapIndented(`${padEnd(task, columnWidth)} `, `${title}: ${counts.join(', ')}`, width)
 }
 
-function renderUngraded(learners: ClassOverview['learners'], { width, paint }: RenderOptions): string[] {
-  const lines = learners.flatMap(({ learner, standings }) =>
+function renderUngraded(learners: ClassOverview['learners'], width: number): string[] {
+  return learners.flatMap(({ learner, standings }) =>
     standings.flatMap((standing) =>
       standing.kind === 'refused' || standing.kind === 'broke'
         ? wrapIndented('  ', `${sanitize(learner)}, ${standing.task}: ${sanitize(standing.why)}`, width)
         : [],
     ),
   )
-  return lines.length === 0 ? [] : ['', paint('title', 'Not graded'), ...lines]
 }
 
-function renderSkipped(skipped: ClassOverview['skipped'], { width, paint }: RenderOptions): string[] {
-  if (skipped.length === 0) return []
+function renderSkipped(skipped: ClassOverview['skipped'], width: number): string[] {
   const lines = skipped
     .slice(0, maxSkippedShown)
     .map(({ path, reason }) => `${sanitize(path)}: ${skipReasonText[reason]}`)
   if (skipped.length > maxSkippedShown) lines.push(`See skipped.csv for all ${skipped.length}.`)
-  return ['', paint('title', 'Skipped files'), ...lines.flatMap((line) => wrapIndented('  ', line, width))]
+  return lines.flatMap((line) => wrapIndented('  ', line, width))
 }
 
-type Group = { task: string; description: string; learners: string[] }
+type Group = { task: string; learners: string[] }
 
-function renderGroups(title: string, groups: Group[], style: RenderOptions): string[] {
-  if (groups.length === 0) return []
-  return [
-    '',
-    style.paint('title', title),
-    ...groups.flatMap(({ task, description, learners }) =>
-      wrapIndented(
-        `${String(learners.length).padStart(4)}  `,
-        `${task} ${sanitize(description)}: ${formatLearners(learners)}`,
-        style.width,
-      ),
-    ),
-  ]
+function renderGroup({ task, learners }: Group, description: string, width: number): string[] {
+  const count = `${String(learners.length).padStart(4)}  `
+  return wrapIndented(count, `${task} ${sanitize(description)}: ${formatLearners(learners)}`, width)
 }
 
 function formatLearners(learners: string[]): string {

@@ -23,16 +23,14 @@ export function renderCountChart(
   const cells = Array.from({ length: rows }, (_, row) =>
     new Array<string>(columns).fill(row === rowOf(limit) ? symbols.network.missing[0] : ' '),
   )
-  for (let contender = incrementTimes.length - 1; contender >= 0; contender--) {
+  const times = Array.from({ length: columns }, (_, column) => (column / (columns - 1)) * until)
+  for (const [contender, increments] of [...incrementTimes.entries()].reverse()) {
     const glyph = names[contender]?.charAt(0).toUpperCase() ?? ''
     let previousRow = rows - 1
-    for (let column = 0; column < columns; column++) {
-      const time = (column / (columns - 1)) * until
-      const row = rowOf(incrementTimes[contender]?.filter((at) => at <= time).length ?? 0)
+    for (const [column, time] of times.entries()) {
+      const row = rowOf(increments.filter((at) => at <= time).length)
       // Fill vertical gaps in a steep line.
-      for (let y = Math.min(row, previousRow); y <= Math.max(row, previousRow); y++) {
-        if (y === row || y !== previousRow) (cells[y] as string[])[column] = glyph
-      }
+      for (const line of cells.slice(row, Math.max(row + 1, previousRow))) line[column] = glyph
       previousRow = row
     }
   }
@@ -42,12 +40,10 @@ export function renderCountChart(
     [rowOf(limit), String(limit)],
   ])
   const margin = ' '.repeat(axisWidth)
-  const isPartitioned = (column: number) => {
-    const time = (column / (columns - 1)) * until
-    return partitions.some(({ from, to }) => from <= time && time < to)
-  }
-  const axis = Array.from({ length: columns }, (_, column) =>
-    isPartitioned(column) ? symbols.network.partition : symbols.axis.horizontal,
+  const axis = times.map((time) =>
+    partitions.some(({ from, to }) => from <= time && time < to)
+      ? symbols.network.partition
+      : symbols.axis.horizontal,
   )
   const [start, end] = [formatDuration(0), formatDuration(until)]
   const legend = `${caption}${partitions.length === 0 ? '' : `; ${symbols.network.partition} partitioned`}`

@@ -25,13 +25,12 @@ export function renderEpidemic(
   const alive = nodes - crashed
   const isSmall = nodes <= maxListedNodes && result.informed.length <= maxRows
   const table = isSmall ? renderInfections(result, style) : renderCounts(result, alive, style)
-  const canvas = { ...style, width: Math.min(width, 72), height: 10, caption: 'nodes informed' }
   return [
     ...wrapSimple(describeConfig(epidemic, seed), width),
     '',
     ...table,
     '',
-    ...renderRoundCurve(result.informed, alive, canvas),
+    ...renderRoundCurve(result.informed, alive, style),
     '',
     ...wrapSimple(summarize(epidemic, result), width).map((line) => style.paint('title', line)),
     ...describeExpectation(epidemic).flatMap((text) => wrapSimple(text, width)),

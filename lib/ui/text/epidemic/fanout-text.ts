@@ -8,7 +8,6 @@ import {
   computeTextbookEstimates,
   type TextbookEstimate,
 } from '../../../theory/textbook.ts'
-import { renderRoundCurve } from '../curve.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
@@ -68,12 +67,15 @@ export function renderFormulas(
   const params = { ...question, fanout }
   const estimates = computeTextbookEstimates(params, model, rounds)
   const accuracy = describeAccuracy(answer.method, getErrorBounds(params, answer.method, rounds))
+  const sections = [
+    renderTextbookFanout(question, style),
+    renderFormulaTable(estimates, fanout, delivery.reach.pAll, style),
+    renderSamplingStrategies(params, model, rounds, style),
+    wrapSimple(accuracy, style.width),
+  ]
   return [
     ...renderFanoutTable(report, fanout, style),
-    ...withLeadingBlank(renderTextbookFanout(question, style)),
-    ...withLeadingBlank(renderFormulaTable(estimates, fanout, delivery.reach.pAll, style)),
-    ...withLeadingBlank(renderSamplingStrategies(params, model, rounds, style)),
-    ...withLeadingBlank(wrapSimple(accuracy, style.width)),
+    ...sections.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])),
   ]
 }
 
@@ -89,10 +91,6 @@ function renderTextbookFanout(
   const caveat = assumptions.loss > 0 ? ' It ignores message loss.' : ''
   const text = `The textbook's (1-K/(N-1))^R, the probability that a single sender misses a given node, suggests K = ${formatMetric(Math.max(1, fanout))}.`
   return wrapSimple(text + caveat, width)
-}
-
-function withLeadingBlank(lines: string[]): string[] {
-  return lines.length === 0 ? [] : ['', ...lines]
 }
 
 export function describeAssumptions({ nodes, crashed, loss, model, rounds }: FanoutAssumptions): string {
@@ -178,16 +176,6 @@ function renderSamplingStrategies(
     ({ name, sampling }) => `${name} ${computeReachWithSampling(params, rounds, sampling).toFixed(3)}`,
   )
   return wrapSimple(`P(all) by peer sampling strategy: ${parts.join(', ')}.`, width)
-}
-
-export function renderInformedCurve(
-  { byRound }: DeliveryStats,
-  alive: number,
-  { width, paint, symbols }: RenderOptions,
-): string[] {
-  const informed = byRound.map(({ missed }) => alive - missed)
-  const size = { width: Math.min(width, 72), height: 8 }
-  return renderRoundCurve(informed, alive, { ...size, paint, symbols, caption: 'nodes informed, expected' })
 }
 
 export function describeAccuracy(method: 'exact' | 'hybrid', bounds: ErrorBounds): string {

@@ -1,5 +1,6 @@
 import { formatMetric } from '../../../grading/checks/format.ts'
 import type { ReachCurve } from '../../../theory/reach-curves.ts'
+import { Plotter } from '../network/plotter.ts'
 import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
@@ -22,14 +23,14 @@ export function renderReachChart(
   const columns = span * Math.max(1, Math.floor((width - 4) / span)) + 1
   const rows = height - reservedLines
   const from = axisStarts[axis]
-  const cells = Array.from({ length: rows }, () => new Array<string>(columns).fill(' '))
-  const put = (x: number, probability: number, glyph: string) => {
-    const line = cells[Math.round((1 - probability) * (rows - 1))]
+  const plotter = new Plotter(columns, rows, symbols)
+  const put = (x: number, probability: number, glyph: string, tone?: Tone) => {
     const column = Math.round(((x - from) / span) * (columns - 1))
-    if (line !== undefined && column >= 0 && column < columns) line[column] = glyph
+    plotter.write({ x: column, y: Math.round((1 - probability) * (rows - 1)) }, glyph, tone)
   }
   const markers = getMarkers(symbols)
   const series = curves.map(({ nodes, probabilities }, index) => ({
+    nodes,
     probabilities,
     marker: markers[index % markers.length] as Marker,
     startX: axis === 'K' ? 1 : 1 - Math.log(nodes),
@@ -43,14 +44,14 @@ export function renderReachChart(
   }
   for (const { probabilities, startX, marker } of series)
     for (const [index, probability] of probabilities.entries())
-      put(startX + index, probability, paint(marker.tone, marker.glyph))
-  const legend = curves.map(({ nodes }, index) => {
-    const { tone, glyph } = markers[index % markers.length] as Marker
-    return `${paint(tone, glyph)} ${formatMetric(nodes)}${width < 60 ? '' : ' nodes'}`
-  })
+      put(startX + index, probability, marker.glyph, marker.tone)
+  const unit = width < 60 ? '' : ' nodes'
+  const legend = series.map(
+    ({ nodes, marker }) => `${paint(marker.tone, marker.glyph)} ${formatMetric(nodes)}${unit}`,
+  )
   return [
     `P(all) by ${axis}: ${legend.join('  ')}`,
-    ...cells.map((line, row) => `${row === 0 ? 1 : ' '}${symbols.axis.vertical}${line.join('').trimEnd()}`),
+    ...plotter.render(paint).map((line, row) => `${row === 0 ? 1 : ' '}${symbols.axis.vertical}${line}`),
     `0${symbols.axis.corner}${symbols.axis.horizontal.repeat(columns)}`,
     `  ${renderTicks(from, columns, width - 2)}`,
     `fanout ${axis}`.padStart(columns / 2 + 8),

@@ -4,15 +4,11 @@ import type { InfectionModel } from '../../../theory/delivery.ts'
 import type { GossipParams } from '../../../theory/gossip-params.ts'
 import type { MinRoundsResult } from '../../../theory/minimum-rounds.ts'
 import { computeIndependentMiss } from '../../../theory/textbook.ts'
+import { renderRoundCurve } from '../curve.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapSimple } from '../simple-line.ts'
 import { renderTable } from '../simple-table.ts'
-import {
-  describeAccuracy,
-  renderInformedCurve,
-  renderTrialSummary,
-  type TrialSummary,
-} from './fanout-text.ts'
+import { describeAccuracy, renderTrialSummary, type TrialSummary } from './fanout-text.ts'
 import { formatProbability, formatSmallProbability } from './probability.ts'
 
 type RoundsReport = {
@@ -29,6 +25,8 @@ export function renderRoundsReport(
   const { nodes, crashed, loss, fanout, model, target } = question
   const { minRounds, delivery, method } = answer
   const byRound = minRounds === null ? delivery.byRound : delivery.byRound.slice(0, minRounds + 2)
+  const alive = nodes - crashed
+  const informed = byRound.map(({ missed }) => alive - missed)
   const first = Math.max(0, byRound.length - maxRows)
   const rows = byRound
     .slice(first)
@@ -36,7 +34,7 @@ export function renderRoundsReport(
       `${first + index === minRounds ? style.symbols.pointer : ' '} ${first + index}`,
       formatProbability(pAll),
       formatSmallProbability(pMiss),
-      formatProbability(1 - missed / (nodes - crashed)),
+      formatProbability(1 - missed / alive),
       formatSmallProbability(computeIndependentMiss(question, first + index)),
     ])
   const head = ['R', 'P(all)', 'P(missed)', 'coverage', '(1-K/(N-1))^R']
@@ -56,7 +54,7 @@ export function renderRoundsReport(
     ...renderTable({ head, rows }, style.width, style.paint),
     ...renderTrialSummary(trials, finalRound?.pAll ?? 0, style),
     '',
-    ...renderInformedCurve({ ...delivery, byRound }, nodes - crashed, style),
+    ...renderRoundCurve(informed, alive, style, { height: 8, caption: 'nodes informed, expected' }),
     '',
     ...wrapSimple(
       describeAccuracy(method, getErrorBounds(question, method, delivery.byRound.length - 1)),

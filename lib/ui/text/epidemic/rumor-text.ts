@@ -23,14 +23,13 @@ export function renderRumor(
     .slice(0, maxRows)
     .map((count, cycle) => [formatMetric(cycle), formatMetric(count), formatMetric(spreading[cycle] ?? 0)])
   const head = ['cycle', 'informed', 'interested']
-  const canvas = { ...style, width: Math.min(width, 72), height: 10, caption: 'nodes informed' }
   const verdict = `${formatMetric(Math.round(residue * rumor.nodes))} of ${pluralize(rumor.nodes, 'node')} never learned it (s = ${formatSmallProbability(residue)}), for ${formatMetric(traffic)} messages per node (m); the last learned in cycle ${maxDelay} (t_last), the average one in cycle ${formatMetric(meanDelay)} (t_ave).`
   return [
     ...wrapSimple(`${formatMetric(rumor.nodes)} nodes; ${describeRules(rumor)} Seed ${seed}.`, width),
     '',
     ...renderTable({ head, rows }, width, paint),
     '',
-    ...renderRoundCurve(informed, rumor.nodes, canvas),
+    ...renderRoundCurve(informed, rumor.nodes, style),
     '',
     ...wrapSimple(verdict, width).map((line) => paint('title', line)),
     ...(hasFormula(rumor) ? wrapSimple(formatTextbookNote(computeRumorResidue(rumor.k)), width) : []),

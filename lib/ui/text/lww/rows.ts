@@ -15,6 +15,14 @@ export function buildLwwRows(demo: LwwDemo): LwwRow[] {
 function buildRow(step: RaceStep, previousAt: number, demo: LwwDemo): LwwRow[] {
   const { at, after } = step
   const { event } = describeRaceStep(step, demo)
+  // Includes timestamps but not vectors, which are too wide for the table.
+  const formats = {
+    lww: (names: string[]) => formatVersions(names, 'lww', demo.outcomes.lww),
+    vv: (names: string[]) => names.join(' | ') || 'nothing',
+  }
+  const formatReplica = (mode: ConflictMode, { node }: { node: string }) =>
+    `${node}: ${formats[mode](after[mode][node] ?? [])}`
+  const formatAll = (mode: ConflictMode) => formatReplicaStates(after[mode], formats[mode])
   switch (step.kind) {
     case 'begin':
     case 'gossip':
@@ -24,30 +32,12 @@ function buildRow(step: RaceStep, previousAt: number, demo: LwwDemo): LwwRow[] {
     case 'heal':
       return [{ at, event, lww: '', vv: '' }]
     case 'write':
-      return [{ at, event, ...mapModes((mode) => formatReplica(step, step.write[mode].node, mode, demo)) }]
-    case 'read':
       return [
-        {
-          at: previousAt,
-          event: 'the replicas converge',
-          ...mapModes((mode) => formatReplicaStates(after[mode], createFormatter(mode, demo))),
-        },
+        { at, event, lww: formatReplica('lww', step.write.lww), vv: formatReplica('vv', step.write.vv) },
       ]
+    case 'read':
+      return [{ at: previousAt, event: 'the replicas converge', lww: formatAll('lww'), vv: formatAll('vv') }]
     case 'resolve':
-      return [{ at, event, lww: 'nothing to resolve', vv: formatReplica(step, step.write.node, 'vv', demo) }]
+      return [{ at, event, lww: 'nothing to resolve', vv: formatReplica('vv', step.write) }]
   }
-}
-
-function mapModes(format: (mode: ConflictMode) => string): { [mode in ConflictMode]: string } {
-  return { lww: format('lww'), vv: format('vv') }
-}
-
-function formatReplica({ after }: RaceStep, node: string, mode: ConflictMode, demo: LwwDemo): string {
-  return `${node}: ${createFormatter(mode, demo)(after[mode][node] ?? [])}`
-}
-
-/** Includes timestamps but not vectors, which are too wide for the table. */
-function createFormatter(mode: ConflictMode, { outcomes }: LwwDemo): (names: string[]) => string {
-  return (names) =>
-    mode === 'vv' ? names.join(' | ') || 'nothing' : formatVersions(names, mode, outcomes.lww)
 }

@@ -1,11 +1,12 @@
 import { fastClockNode, type RaceConfig, raceKey } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
-import type { RaceWrite } from '../../../demos/lww/outcome.ts'
+import type { RaceOutcome, RaceWrite } from '../../../demos/lww/outcome.ts'
 import type { RaceStep } from '../../../demos/lww/steps.ts'
 import { formatDuration, formatFullList, formatTimestamp } from '../../../grading/checks/format.ts'
 import { dominates, formatVector } from '../../../grading/checks/versions/version-vector.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
 import { bothOrAll, findWriteByName, formatVersion } from './format.ts'
+import { findLostWrites } from './summary.ts'
 
 /** A short label for the step, and an explanation of its effect under each strategy. */
 export type RaceStepDescription = { event: string } & { [mode in ConflictMode]: string }
@@ -59,20 +60,16 @@ function describeWrite({ write: { lww, vv }, before }: WriteStep, { config, outc
   const old = before.lww[lww.node] ?? []
   const replaced =
     old.length === 0 ? '' : ` It replaces ${formatFullList(old)}, which ${lww.client} had read.`
-  return { lww: stamp + replaced, vv: describeVector(vv, before.vv[vv.node] ?? [], { outcomes }) }
+  return { lww: stamp + replaced, vv: describeVector(vv, before.vv[vv.node] ?? [], outcomes.vv) }
 }
 
-function describeVector(
-  { name, client, vc }: RaceWrite,
-  old: string[],
-  { outcomes }: Pick<LwwDemo, 'outcomes'>,
-) {
+function describeVector({ name, client, vc }: RaceWrite, old: string[], outcome: RaceOutcome) {
   if (vc === undefined) return `${name} is kept.`
   const vector = formatVector(vc)
   if (old.length === 0)
     return `No clock is used. ${name} gets the vector ${vector}: it includes only this write by ${client}.`
   const dominated = old.flatMap((other) => {
-    const otherVector = findWriteByName(outcomes.vv, other)?.vc
+    const otherVector = findWriteByName(outcome, other)?.vc
     return otherVector === undefined || !dominates(vc, otherVector) ? [] : [formatVector(otherVector)]
   })
   const end = dominated.length === old.length ? `: ${formatFullList(old)} can be dropped.` : '.'
@@ -127,7 +124,7 @@ function describeVectorMerge({ node, before, after }: GossipStep, { outcomes: { 
 function describeRead({ after }: RaceStep, { config, outcomes: { lww } }: LwwDemo) {
   const quantifier = config.replicas === 2 ? 'Both' : 'All'
   const readValues = (mode: ConflictMode) => [...new Set(Object.values(after[mode]).flat())].sort()
-  const lost = lww.writes.filter(({ outcome }) => outcome.kind === 'lost').map(({ name }) => name)
+  const lost = findLostWrites(lww).map(({ name }) => name)
   const lossNote =
     lost.length === 0
       ? ''
@@ -140,12 +137,12 @@ function describeRead({ after }: RaceStep, { config, outcomes: { lww } }: LwwDem
 }
 
 function describeResolution({ write, before }: ResolveStep, demo: LwwDemo) {
-  const isLost = demo.outcomes.lww.writes.some(({ outcome }) => outcome.kind === 'lost')
+  const isLost = findLostWrites(demo.outcomes.lww).length > 0
   return {
     lww: isLost
       ? 'There is nothing to resolve: a lost write cannot be read.'
       : 'There is nothing to resolve.',
-    vv: describeVector(write, before.vv[write.node] ?? [], demo),
+    vv: describeVector(write, before.vv[write.node] ?? [], demo.outcomes.vv),
   }
 }
 

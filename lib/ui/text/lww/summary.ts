@@ -71,16 +71,10 @@ export function describeWriteOutcomes(demo: LwwDemo): string[] {
   )
 }
 
-function listOutcomes({
-  outcomes: { lww, vv },
-}: LwwDemo): ({ write: RaceWrite } & { [mode in ConflictMode]: string })[] {
+function listOutcomes({ outcomes: { lww, vv } }: LwwDemo) {
   return lww.writes.map((write, index) => {
     const other = vv.writes[index]
-    return {
-      write,
-      lww: formatOutcome(write.outcome),
-      vv: other === undefined ? '' : formatOutcome(other.outcome),
-    }
+    return { write, lww: formatOutcome(write.outcome), vv: other ? formatOutcome(other.outcome) : '' }
   })
 }
 
@@ -99,20 +93,17 @@ function formatOutcome(outcome: WriteOutcome): string {
 
 type LostWrite = RaceWrite & { outcome: Extract<WriteOutcome, { kind: 'lost' }> }
 
-function findLostWrites({ writes }: RaceOutcome): LostWrite[] {
+export function findLostWrites({ writes }: RaceOutcome): LostWrite[] {
   return writes.filter((write): write is LostWrite => write.outcome.kind === 'lost')
 }
 
-function explainLoss(
-  { name, client, node, receivedAt, localTime, outcome }: LostWrite,
-  { writes }: RaceOutcome,
-  skewMs: number,
-): string {
+function explainLoss(lost: LostWrite, { writes }: RaceOutcome, skewMs: number): string {
+  const { name, client, node, receivedAt, localTime, outcome } = lost
   const ackNote = `${client} wrote ${name} at ${node} at ${formatTimestamp(receivedAt)}, and the write was acknowledged.`
   const winner = writes.find((write) => write.name === outcome.replacedBy)
   if (winner === undefined || outcome.at === undefined) return `${ackNote} No replica shows it any more.`
   const mergeNote = `At ${formatTimestamp(outcome.at)} ${node} received ${winner.name}, which ${winner.client} had written at ${winner.node} at ${formatTimestamp(winner.receivedAt)}, and kept only ${winner.localTime === localTime ? 'one' : 'the one with the later timestamp'}.`
-  const comparison = explainTimestamps({ name, node, receivedAt, localTime }, winner, skewMs)
+  const comparison = explainTimestamps(lost, winner, skewMs)
   const ancestors = findAncestors(name, writes)
   const ancestorNote =
     ancestors.length === 0 ? '' : ` ${name} had already replaced ${formatFullList(ancestors)}.`
@@ -128,9 +119,7 @@ function findAncestors(name: string, writes: readonly RaceWrite[]): string[] {
   )
 }
 
-type StampedWrite = Pick<RaceWrite, 'name' | 'node' | 'receivedAt' | 'localTime'>
-
-function explainTimestamps(lost: StampedWrite, winner: StampedWrite, skewMs: number): string {
+function explainTimestamps(lost: RaceWrite, winner: RaceWrite, skewMs: number): string {
   if (winner.localTime === lost.localTime)
     return `Both are stamped ${formatTimestamp(winner.localTime)}, so the larger node ID wins: ${winner.name} stayed.`
   if (winner.receivedAt - lost.receivedAt === winner.localTime - lost.localTime)

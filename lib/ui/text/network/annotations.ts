@@ -4,7 +4,7 @@ import { presenceAt } from '../propagation/propagation.ts'
 import type { Canvas } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
 import type { NodePosition } from './layout.ts'
-import { markerLabels, markerTones } from './legend.ts'
+import { markerStyles } from './legend.ts'
 import { getNodeMarker, type NetworkCursor, type NetworkView, type ValueFlow } from './network.ts'
 import { Plotter } from './plotter.ts'
 
@@ -25,9 +25,9 @@ export function renderAnnotations(
   }
   for (const [index, [node, { x }]] of nodes.entries()) {
     if (flow.value) {
-      const marker = getNodeMarker(network, flow, node, cursor)
+      const { label, tone } = markerStyles[getNodeMarker(network, flow, node, cursor)]
       const presence = presenceAt(flow.value, node, cursor.at)
-      writeCentered(x + 2, 2, markerLabels[marker], markerTones[marker])
+      writeCentered(x + 2, 2, label, tone)
       if (presence) writeCentered(x + 2, 3, `at ${formatExactTime(presence.from)}`)
     }
     const next = nodes[index + 1]

@@ -1,7 +1,7 @@
 import { distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { Canvas } from '../render-options.ts'
 import { padEnd, pluralize, truncate } from '../text.ts'
-import { markerTones, renderNetworkLegend } from './legend.ts'
+import { markerStyles, renderNetworkLegend } from './legend.ts'
 import {
   getNodeMarker,
   type NetworkCursor,
@@ -26,11 +26,8 @@ export function renderHopGroups(
   const labelWidth = 2 + Math.max(...network.propagation.nodes.map((node) => node.length))
   const measureLayout = (cellWidth: number) => {
     const perRow = Math.max(1, Math.floor((width - indent - labelWidth) / cellWidth))
-    return {
-      cellWidth,
-      perRow,
-      rows: groups.reduce((sum, { nodes }) => sum + Math.ceil(nodes.length / perRow), 0),
-    }
+    const rows = groups.reduce((sum, { nodes }) => sum + Math.ceil(nodes.length / perRow), 0)
+    return { cellWidth, perRow, rows }
   }
   const layouts = [labelWidth, 2, 1].map(measureLayout)
   const { cellWidth, perRow } = layouts.find(({ rows }) => rows < height) ?? measureLayout(1)
@@ -40,7 +37,7 @@ export function renderHopGroups(
     if (flow.value !== undefined || marker !== 'pending') markers.add(marker)
     const isSelected = node === cursor.node
     const name = isSelected ? paint('selected', node) : cellWidth === labelWidth ? node : ''
-    return padEnd(paint(markerTones[marker], symbols.network[marker]) + name, cellWidth)
+    return padEnd(paint(markerStyles[marker].tone, symbols.network[marker]) + name, cellWidth)
   }
   const lines = groups.flatMap(({ name, nodes }) =>
     Array.from({ length: Math.ceil(nodes.length / perRow) }, (_, row) => {

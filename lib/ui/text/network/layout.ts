@@ -3,23 +3,17 @@ import type { TopologyShape } from './shape.ts'
 
 export type NodePosition = { x: number; y: number; labelSide: 'left' | 'right' }
 
-export type LayoutBounds = { width: number; height: number }
+type LayoutBounds = { width: number; height: number }
+type Layout = Map<string, NodePosition> | undefined
 
 /** Positions the nodes to show the topology's shape. Returns undefined if they don't fit. */
-export function layoutNodes(
-  shape: TopologyShape,
-  bounds: LayoutBounds,
-): Map<string, NodePosition> | undefined {
+export function layoutNodes(shape: TopologyShape, bounds: LayoutBounds): Layout {
   const labelWidth = 2 + Math.max(...shape.order.map((node) => node.length))
   switch (shape.kind) {
-    case 'line':
-      return layoutRows(
-        shape.order,
-        Math.floor((bounds.width - labelWidth) / (labelWidth + minEdgeLength)) + 1,
-        labelWidth,
-        bounds,
-        true,
-      )
+    case 'line': {
+      const maxColumns = Math.floor((bounds.width - labelWidth) / (labelWidth + minEdgeLength)) + 1
+      return layoutRows(shape.order, maxColumns, labelWidth, bounds, true)
+    }
     case 'grid':
       return layoutRows(shape.order, shape.columns ?? 1, labelWidth, bounds, false)
     case 'ring':
@@ -27,15 +21,15 @@ export function layoutNodes(
       // A circle of two nodes would be a vertical line.
       if (shape.order.length < 3)
         return layoutRows(shape.order, shape.order.length, labelWidth, bounds, false)
-      return shape.order.length <= maxCircleNodes ? layoutCircle(shape.order, labelWidth, bounds) : undefined
+      return layoutCircle(shape.order, labelWidth, bounds)
     case 'star': {
       const [hub = '', ...others] = shape.order
-      const positions = others.length <= maxCircleNodes ? layoutCircle(others, labelWidth, bounds) : undefined
-      const center = {
+      const y = Math.floor((getCircleHeight(others.length, bounds) - 1) / 2)
+      return layoutCircle(others, labelWidth, bounds)?.set(hub, {
         x: getCenterX(bounds),
-        y: Math.floor((getCircleHeight(others.length, bounds) - 1) / 2),
-      }
-      return positions?.set(hub, { ...center, labelSide: 'right' })
+        y,
+        labelSide: 'right',
+      })
     }
     case 'tree':
       return layoutTree(shape, labelWidth, bounds)
@@ -49,7 +43,7 @@ function layoutRows(
   labelWidth: number,
   { width, height }: LayoutBounds,
   snake: boolean,
-): Map<string, NodePosition> | undefined {
+): Layout {
   const columns = Math.min(maxColumns, order.length)
   const rowCount = Math.ceil(order.length / Math.max(1, columns))
   const maxStep = rowCount === 1 ? maxSingleRowStepX : maxStepX
@@ -67,11 +61,8 @@ function layoutRows(
 }
 
 /** Clockwise from the top, with labels on the outside. */
-function layoutCircle(
-  order: string[],
-  labelWidth: number,
-  bounds: LayoutBounds,
-): Map<string, NodePosition> | undefined {
+function layoutCircle(order: string[], labelWidth: number, bounds: LayoutBounds): Layout {
+  if (order.length > maxCircleNodes) return undefined
   const height = getCircleHeight(order.length, bounds)
   const [radiusY, centerX] = [(height - 1) / 2, getCenterX(bounds)]
   const radiusX = Math.min(centerX - labelWidth + 1, Math.round(radiusY * cellAspectRatio) + labelWidth)
@@ -101,7 +92,7 @@ function layoutTree(
   { order, edges }: TopologyShape,
   labelWidth: number,
   { width, height }: LayoutBounds,
-): Map<string, NodePosition> | undefined {
+): Layout {
   const adjacency = buildAdjacency(order, edges)
   const [root = ''] = order
   const depths = distancesFrom(adjacency, root)

@@ -1,7 +1,6 @@
 import stringWidth from 'string-width'
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
-import type { Symbols } from '../symbols.ts'
 import type { NodeMarker } from './network.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors. */
@@ -12,48 +11,31 @@ export function renderNetworkLegend(
   usedMarkers: ReadonlySet<NodeMarker | EdgeMarker>,
   { symbols, paint, width }: RenderOptions,
 ): string {
-  const order = Object.keys(markerLabels) as (NodeMarker | EdgeMarker)[]
+  const order = Object.keys(markerStyles) as (NodeMarker | EdgeMarker)[]
   let line = ''
   for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
-    const entry = `${paint(markerTones[marker], getGlyph(marker, symbols))} ${markerLabels[marker]}`
+    const { label, tone } = markerStyles[marker]
+    const glyph = marker === 'inFlight' ? symbols.network.arrowheads.right : symbols.network[marker]
+    const entry = `${paint(tone, glyph)} ${label}`
     const extended = line === '' ? entry : `${line}  ${entry}`
     if (stringWidth(extended) <= width) line = extended
   }
   return line
 }
 
-function getGlyph(marker: NodeMarker | EdgeMarker, { network }: Symbols): string {
-  return marker === 'inFlight' ? network.arrowheads.right : network[marker]
-}
-
-export const markerTones: { [marker in NodeMarker | EdgeMarker]: Tone } = {
-  origin: 'accent',
-  fresh: 'fresh',
-  present: 'good',
-  pending: 'quiet',
-  never: 'bad',
-  forgot: 'bad',
-  down: 'bad',
-  paused: 'warn',
-  unsent: 'bad',
-  lost: 'bad',
-  partition: 'warn',
-  stray: 'accent',
-  inFlight: 'warn',
-}
-
-export const markerLabels: { [marker in NodeMarker | EdgeMarker]: string } = {
-  never: 'never learns it',
-  unsent: 'never sent',
-  stray: 'not a neighbor',
-  lost: 'dropped',
-  partition: 'partition',
-  down: 'down',
-  forgot: 'lost it',
-  paused: 'paused',
-  inFlight: 'in flight',
-  fresh: 'new',
-  origin: 'origin',
-  present: 'present',
-  pending: 'not yet',
+/** In the order of the legend. */
+export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: string; tone: Tone } } = {
+  never: { label: 'never learns it', tone: 'bad' },
+  unsent: { label: 'never sent', tone: 'bad' },
+  stray: { label: 'not a neighbor', tone: 'accent' },
+  lost: { label: 'dropped', tone: 'bad' },
+  partition: { label: 'partition', tone: 'warn' },
+  down: { label: 'down', tone: 'bad' },
+  forgot: { label: 'lost it', tone: 'bad' },
+  paused: { label: 'paused', tone: 'warn' },
+  inFlight: { label: 'in flight', tone: 'warn' },
+  fresh: { label: 'new', tone: 'fresh' },
+  origin: { label: 'origin', tone: 'accent' },
+  present: { label: 'present', tone: 'good' },
+  pending: { label: 'not yet', tone: 'quiet' },
 }

@@ -50,11 +50,10 @@ export type NodeMarker = 'origin' | 'fresh' | 'present' | 'pending' | 'never' | 
 export function buildNetworkView(trace: Trace): NetworkView {
   const index = indexTrace(trace)
   const { nodes, topology } = trace.plan
-  const propagation = buildPropagation(trace)
   return {
     trace,
     index,
-    propagation,
+    propagation: buildPropagation(trace),
     shape: detectShape(nodes, topology),
     partitions: findPartitions({ trace, index }),
   }

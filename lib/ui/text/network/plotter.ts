@@ -1,7 +1,7 @@
 import type { Paint, Tone } from '../paint.ts'
 import type { Symbols } from '../symbols.ts'
 
-type Point = { x: number; y: number }
+export type Point = { x: number; y: number }
 export type Stroke = 'idle' | 'used' | 'missing'
 
 /** A character grid. Later drawing overwrites earlier drawing. */
@@ -41,15 +41,12 @@ export class Plotter {
       const isFlat = Math.abs(to.x - from.x) > 2 * Math.abs(to.y - from.y)
       const offset = isFlat ? { x: 0, y: 1 } : { x: 4, y: 0 }
       const x = Math.round((from.x + to.x) / 2) + offset.x
-      const middle = { ...from, x, y: Math.round((from.y + to.y) / 2) + offset.y }
+      const middle = { x, y: Math.round((from.y + to.y) / 2) + offset.y }
       return [...this.drawDotted(from, middle, stroke, tone), ...this.drawDotted(middle, to, stroke, tone)]
     }
     const glyphs = this.#symbols.network
-    const below = { y: from.y + 1 }
-    const [start, end] = [
-      { ...from, ...below },
-      { ...to, ...below },
-    ]
+    const start = { x: from.x, y: from.y + 1 }
+    const end = { x: to.x, y: to.y + 1 }
     const points = this.drawLine(start, end, stroke, tone)
     const isForward = from.x < to.x
     this.write(start, glyphs.detour[isForward ? 0 : 1], tone)

@@ -5,7 +5,7 @@ import type { Symbols } from '../symbols.ts'
 import { renderAnnotations } from './annotations.ts'
 import { renderHopGroups } from './hop-groups.ts'
 import { layoutNodes, type NodePosition } from './layout.ts'
-import { type EdgeMarker, markerTones, renderNetworkLegend } from './legend.ts'
+import { type EdgeMarker, markerStyles, renderNetworkLegend } from './legend.ts'
 import {
   getNodeMarker,
   isOutsideTopology,
@@ -15,7 +15,7 @@ import {
   type NodeMarker,
   type ValueFlow,
 } from './network.ts'
-import { Plotter, type Stroke } from './plotter.ts'
+import { Plotter, type Point, type Stroke } from './plotter.ts'
 import type { ValueTransmission } from './transmissions.ts'
 
 /**
@@ -54,7 +54,7 @@ export function renderNetwork(
       node === cursor.node ? 'selected' : undefined,
     )
     plotter.write({ x: isLabelLeft ? x - 1 : x + 1, y }, ' ')
-    plotter.write({ x, y }, symbols.network[marker], markerTones[marker])
+    plotter.write({ x, y }, symbols.network[marker], markerStyles[marker].tone)
   }
   const graph = plotter.render(paint)
   // A later edge can cover the marker of an earlier one.
@@ -87,30 +87,20 @@ function drawEdges(
     const path = plotter[isBlocked ? 'drawDetour' : drawStraight](start, end, stroke, tone)
     return path.filter(({ x, y }) => !occupied.has(`${x} ${y}`))
   }
-  const drawMarker = (
-    points: { x: number; y: number }[],
-    fraction: number,
-    kind: EdgeMarker,
-    glyph: string,
-  ) => {
+  const drawMarker = (points: Point[], fraction: number, kind: EdgeMarker, glyph: string) => {
     const point = points[Math.min(points.length - 1, Math.floor(fraction * points.length))]
     if (point === undefined) return
-    plotter.write(point, glyph, markerTones[kind])
+    plotter.write(point, glyph, markerStyles[kind].tone)
     usedMarkers.add(kind)
   }
   const links = network.shape.edges.map(([from, to]) => ({ from, to }))
   for (const link of links) drawEdge(link, 'idle', 'quiet')
   const started = flow.transmissions.filter(({ sentAt }) => sentAt <= at)
-  const latest = [
-    ...new Map(
-      started.map((transmission) => [`${transmission.from} ${transmission.to}`, transmission]),
-    ).values(),
-  ]
+  const latest = [...new Map(started.map((sent) => [`${sent.from} ${sent.to}`, sent])).values()]
+  const columnOf = (node: string) => positions.get(node)?.x ?? 0
   // Draw short links over long ones, and the focused link on top.
   const zIndex = ({ from, to }: Link) =>
-    from === focus?.from && to === focus.to
-      ? 1
-      : -Math.abs(columnOf(from, positions) - columnOf(to, positions))
+    from === focus?.from && to === focus.to ? 1 : -Math.abs(columnOf(from) - columnOf(to))
   latest.sort((a, b) => zIndex(a) - zIndex(b))
   const drawTransmission = (transmission: ValueTransmission, stroke: Stroke, tone: Tone) => {
     const points = drawEdge(transmission, stroke, tone)
@@ -127,32 +117,24 @@ function drawEdges(
   const unsent = directedLinks.filter(({ from, to }) => isUnsent(flow, from, to, at))
   if (focus?.unsent === true) unsent.push(focus)
   for (const link of unsent) drawMarker(drawEdge(link, 'missing', 'bad'), 0.5, 'unsent', glyphs.unsent)
-  for (const link of findPartitionedLinks(network, at))
+  const findPartition = (from: string, to: string) => findPartitionOnLink(network.partitions, from, to, at)
+  for (const link of links.filter(({ from, to }) => findPartition(from, to) ?? findPartition(to, from)))
     drawMarker(drawEdge(link, 'idle', 'warn'), 0.5, 'partition', glyphs.partition)
   for (const transmission of latest) {
     if (transmission.endsAt > at) {
       const points = drawTransmission(transmission, 'used', 'warn')
       const fraction = (at - transmission.sentAt) / (transmission.endsAt - transmission.sentAt)
-      drawMarker(
-        points,
-        Number.isFinite(fraction) ? fraction : 0,
-        'inFlight',
-        pickArrowhead(transmission, positions, glyphs.arrowheads),
-      )
+      const arrowhead = pickArrowhead(transmission, positions, glyphs.arrowheads)
+      drawMarker(points, Number.isFinite(fraction) ? fraction : 0, 'inFlight', arrowhead)
     } else if (transmission.outcome !== 'arrives') {
       // After the partition heals, show the message as an ordinary loss.
       const isPartitioned =
-        transmission.outcome === 'cut' &&
-        findPartitionOnLink(network.partitions, transmission.from, transmission.to, at) !== undefined
+        transmission.outcome === 'cut' && findPartition(transmission.from, transmission.to)
       const kind = isPartitioned ? 'partition' : 'lost'
-      drawMarker(drawTransmission(transmission, 'missing', markerTones[kind]), 0.7, kind, glyphs[kind])
+      drawMarker(drawTransmission(transmission, 'missing', markerStyles[kind].tone), 0.7, kind, glyphs[kind])
     }
   }
   return usedMarkers
-}
-
-function columnOf(node: string, positions: Map<string, NodePosition>): number {
-  return positions.get(node)?.x ?? 0
 }
 
 /** Whether `other` lies on the segment between `from` and `to`. */
@@ -162,15 +144,6 @@ function isBetween(other: NodePosition, from: NodePosition, to: NodePosition): b
   const projection = (x * dx + y * dy) / (dx ** 2 + dy ** 2)
   const distance = Math.abs(x * dy - y * dx) / Math.max(Math.abs(dx), Math.abs(dy))
   return projection > 0 && projection < 1 && distance < 0.6
-}
-
-function findPartitionedLinks({ shape, partitions }: NetworkView, at: number): Link[] {
-  return shape.edges
-    .map(([from, to]) => ({ from, to }))
-    .filter(
-      ({ from, to }) =>
-        findPartitionOnLink(partitions, from, to, at) ?? findPartitionOnLink(partitions, to, from, at),
-    )
 }
 
 function pickArrowhead(

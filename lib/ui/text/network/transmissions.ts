@@ -5,7 +5,6 @@ import type { PropagatedValue } from '../propagation/propagation.ts'
 
 /** A message between two nodes. `endsAt` is Infinity if it's still in flight when the run ends. */
 export type ValueTransmission = {
-  message: number
   from: string
   to: string
   sentAt: number
@@ -27,7 +26,6 @@ export function listTransmissions(
   return serverMessages
     .filter(({ event }) => event.src !== event.dest && (messages?.has(event.message) ?? true))
     .map(({ event, deliveries: [delivery], drops: [drop] }) => ({
-      message: event.message,
       from: event.src,
       to: event.dest,
       sentAt: event.at,

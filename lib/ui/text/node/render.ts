@@ -24,20 +24,19 @@ export function renderNodeDetails(
 ): string[] {
   const { width, paint, symbols } = style
   const isStore = trace.plan.observe !== undefined && 'keys' in trace.plan.observe
-  const existing = valuesAt(propagation, at)
-  const known = existing.flatMap((value) => {
+  const selectedFirst = valuesAt(propagation, at).sort(
+    (a, b) => Number(b === selected) - Number(a === selected),
+  )
+  const known = selectedFirst.flatMap((value) => {
     const interval = presenceAt(value, node, at)
-    return interval === undefined ? [] : [{ value, interval }]
+    return interval === undefined ? [] : [formatValueLabel(value) + describeSource(interval)]
   })
-  const dropped = existing.filter((value) => hasDroppedValue(value, node, at))
-  const missing = existing.filter((value) => !value.presence.has(node) || arrivesLater(value, node, at))
+  const dropped = selectedFirst.filter((value) => hasDroppedValue(value, node, at))
+  const missing = selectedFirst.filter((value) => !value.presence.has(node) || arrivesLater(value, node, at))
   const renderField = (name: string, text: string) =>
     text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, text, width)
-  const selectedFirst = <Item extends { value: PropagatedValue }>(items: Item[]) =>
-    items.toSorted((a, b) => Number(b.value === selected) - Number(a.value === selected))
-  const asItems = (values: PropagatedValue[]) => selectedFirst(values.map((value) => ({ value })))
   const state = healthAt(propagation, node, at)
-  const describeMissing = ({ value }: { value: PropagatedValue }) =>
+  const describeMissing = (value: PropagatedValue) =>
     value.presence.has(node) ? formatValueLabel(value) : `${formatValueLabel(value)} (never learns it)`
   const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${healthLabels[state]}`)}`
   const logs = renderField('logs', lastLog(trace.events, node, at))
@@ -47,23 +46,9 @@ export function renderNodeDetails(
     // Skip this field if the run tracks no values.
     ...(propagation.values.length === 0
       ? []
-      : renderField(
-          isStore ? 'holds' : 'knows',
-          known.length === 0
-            ? 'nothing'
-            : joinTruncated(
-                selectedFirst(known).map(
-                  ({ value, interval }) => formatValueLabel(value) + describeSource(interval),
-                ),
-              ),
-        )),
-    ...(isStore
-      ? []
-      : renderField('lacks', paint('bad', joinTruncated(asItems(missing).map(describeMissing))))),
-    ...renderField(
-      'had',
-      joinTruncated(asItems(dropped).map(({ value }) => describeDropped(value, node, at))),
-    ),
+      : renderField(isStore ? 'holds' : 'knows', joinTruncated(known) || 'nothing')),
+    ...(isStore ? [] : renderField('lacks', paint('bad', joinTruncated(missing.map(describeMissing))))),
+    ...renderField('had', joinTruncated(dropped.map((value) => describeDropped(value, node, at)))),
     ...(isStore || selected === undefined
       ? describeLastRequest(index.operations, node, at).flatMap(([name, text]) =>
           renderField(name, truncate(text, maxMessageLines * (width - 9), symbols.ellipsis)),

@@ -1,48 +1,42 @@
-import { type Body, isClient, type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import { type Body, isClient, isRecord, type Json, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatStoreEntry } from '../../../simulator/trace/writes.ts'
 import type { NodeHealth, PresenceInterval, PropagatedValue, Propagation } from './propagation.ts'
 
 export function buildPropagation({ plan, events, end }: Trace): Propagation {
-  const tracker = new PresenceTracker(events)
+  const tracked = new Map<string, PropagatedValue>()
   const changeTimes = new Set<number>()
-  const propagation: Propagation = {
-    nodes: plan.nodes,
-    values: [],
-    changeTimes: [],
-    hasRemovals: false,
-    health: new Map(),
-    end: end.at,
-  }
-  const recordRemovals = (at: number, count: number) => {
-    propagation.hasRemovals ||= count > 0
-    changeTimes.add(at)
+  const health: Propagation['health'] = new Map()
+  const track = ({ value, record }: ValueRef): PropagatedValue => {
+    const entry = tracked.get(valueKey(value)) ?? { value, record, presence: new Map() }
+    tracked.set(valueKey(value), entry)
+    return entry
   }
   const recordHealth = (node: string, at: number, state: NodeHealth) => {
-    propagation.health.set(node, [...(propagation.health.get(node) ?? []), { at, state }])
+    health.set(node, [...(health.get(node) ?? []), { at, state }])
     changeTimes.add(at)
   }
 
   for (const event of events) {
     const { at } = event
     switch (event.kind) {
-      case 'send': {
+      case 'send':
         for (const value of findWrittenValues(event, plan)) {
-          tracker.track(value).written ??= { at, node: event.dest, client: event.src }
+          track(value).written ??= { at, node: event.dest, client: event.src }
           changeTimes.add(at)
         }
         break
-      }
       case 'learn':
-        tracker.learn(event)
+        openInterval(track(event), event, events)
         changeTimes.add(at)
         break
       case 'forget':
-        recordRemovals(at, tracker.forget(event))
+        closeInterval(track(event), event)
+        changeTimes.add(at)
         break
       case 'crash':
-        recordRemovals(at, tracker.forgetAll(event.node, at))
+        for (const value of tracked.values()) closeInterval(value, event)
         recordHealth(event.node, at, 'down')
         break
       case 'start':
@@ -61,13 +55,13 @@ export function buildPropagation({ plan, events, end }: Trace): Propagation {
       default:
     }
   }
-  const values = [...tracker.values.values()]
-  propagation.values = [
-    ...values.filter(({ written }) => written),
-    ...values.filter(({ written }) => !written),
-  ]
-  propagation.changeTimes = [...changeTimes].sort((a, b) => a - b)
-  return propagation
+  return {
+    nodes: plan.nodes,
+    values: [...tracked.values()].sort((a, b) => Number(!a.written) - Number(!b.written)),
+    changeTimes: [...changeTimes].sort((a, b) => a - b),
+    health,
+    end: end.at,
+  }
 }
 
 /** The values that a client request writes: entries under observed keys, or the contract's `value` fields. */
@@ -78,7 +72,7 @@ function findWrittenValues({ src, body }: EventOf<'send'>, { contract, observe }
   return Object.keys(fields)
     .filter((field) => fields[field] === 'value')
     .map((field) => body[field.replace(/\?$/, '')])
-    .filter(isValue)
+    .filter((value) => typeof value === 'number' || typeof value === 'string')
     .map((value) => ({ value }))
 }
 
@@ -87,7 +81,7 @@ type ValueRef = Pick<PropagatedValue, 'value' | 'record'>
 /** The entries of a write or merge request, with the IDs that the observer gives them. */
 function findWrittenEntries({ key, value, entries }: Body, keys: string[]): ValueRef[] {
   const pairs: [string, Json | undefined][] = isRecord(entries)
-    ? Object.keys(entries).map((name) => [name, getEntryValue(entries[name])])
+    ? Object.entries(entries).map(([name, entry]) => [name, isRecord(entry) ? entry.value : undefined])
     : [[String(key), value]]
   return pairs.flatMap(([name, stored]) =>
     stored === undefined || !keys.includes(name)
@@ -96,84 +90,42 @@ function findWrittenEntries({ key, value, entries }: Body, keys: string[]): Valu
   )
 }
 
-function getEntryValue(entry: Json | undefined): Json | undefined {
-  return isRecord(entry) ? entry.value : undefined
+function openInterval({ presence }: PropagatedValue, event: EventOf<'learn'>, events: TraceEvent[]): void {
+  const delivery = findCausingDelivery(event, events)
+  const learned: PresenceInterval = {
+    from: event.at,
+    to: Number.POSITIVE_INFINITY,
+    hops: countHops(delivery, presence, events),
+    ...(delivery && { source: delivery.src }),
+  }
+  presence.set(event.node, [...(presence.get(event.node) ?? []), learned])
 }
 
-export function isRecord(json: Json | undefined): json is { [key: string]: Json } {
-  return typeof json === 'object' && json !== null && !Array.isArray(json)
+function closeInterval({ presence }: PropagatedValue, { node, at }: EventOf<'forget' | 'crash'>): void {
+  const last = presence.get(node)?.at(-1)
+  if (last) last.to = Math.min(last.to, at)
 }
 
-function isValue(json: Json | undefined): json is Value {
-  return typeof json === 'number' || typeof json === 'string'
+/** Follows the chain of causes, through any timers, back to a delivery. */
+function findCausingDelivery({ cause }: TraceEvent, events: TraceEvent[]): EventOf<'deliver'> | undefined {
+  let event = events[cause ?? -1]
+  while (event && event.kind !== 'deliver') event = events[event.cause ?? -1]
+  return event
 }
 
-class PresenceTracker {
-  readonly values = new Map<string, PropagatedValue>()
-  readonly #events: readonly TraceEvent[]
-
-  constructor(events: readonly TraceEvent[]) {
-    this.#events = events
+/** The sender's hop count plus one. Walks back through relays that never stored the value. */
+function countHops(
+  delivery: EventOf<'deliver'> | undefined,
+  presence: PropagatedValue['presence'],
+  events: TraceEvent[],
+): number {
+  let hops = 0
+  for (let arrival = delivery; arrival && !isClient(arrival.src); ) {
+    hops++
+    const sent = events[arrival.cause ?? -1]
+    const sender = presence.get(arrival.src)?.findLast(({ from }) => from <= (sent?.at ?? 0))
+    if (sender !== undefined) return hops + sender.hops
+    arrival = sent && findCausingDelivery(sent, events)
   }
-
-  track({ value, record }: ValueRef): PropagatedValue {
-    const key = valueKey(value)
-    const tracked = this.values.get(key) ?? { value, record, presence: new Map() }
-    this.values.set(key, tracked)
-    return tracked
-  }
-
-  learn(event: EventOf<'learn'>): void {
-    const { presence } = this.track(event)
-    const delivery = this.#findCausingDelivery(event)
-    const learned: PresenceInterval = {
-      from: event.at,
-      to: Number.POSITIVE_INFINITY,
-      hops: delivery === undefined ? 0 : this.#countHops(delivery, presence),
-      ...(delivery && { source: delivery.src }),
-    }
-    presence.set(event.node, [...(presence.get(event.node) ?? []), learned])
-  }
-
-  /** Returns the number of (node, value) pairs removed: 0 or 1. */
-  forget(event: EventOf<'forget'>): number {
-    return closeInterval(this.track(event).presence.get(event.node), event.at)
-  }
-
-  forgetAll(node: string, at: number): number {
-    let forgotten = 0
-    for (const { presence } of this.values.values()) forgotten += closeInterval(presence.get(node), at)
-    return forgotten
-  }
-
-  /** Follows the chain of causes, through any timers, back to a delivery. */
-  #findCausingDelivery({ cause }: TraceEvent): EventOf<'deliver'> | undefined {
-    for (let id = cause; id !== undefined; ) {
-      const event: TraceEvent | undefined = this.#events[id]
-      if (event?.kind === 'deliver') return event
-      id = event?.cause
-    }
-    return undefined
-  }
-
-  /** The sender's hop count plus one. Walks back through relays that never stored the value. */
-  #countHops(delivery: EventOf<'deliver'>, presence: Map<string, PresenceInterval[]>): number {
-    let hops = 0
-    for (let arrival: EventOf<'deliver'> | undefined = delivery; arrival !== undefined; ) {
-      if (isClient(arrival.src)) return hops
-      hops++
-      const sent: TraceEvent | undefined = this.#events[arrival.cause ?? -1]
-      const sender = presence.get(arrival.src)?.findLast(({ from }) => from <= (sent?.at ?? 0))
-      if (sender !== undefined) return hops + sender.hops
-      arrival = sent && this.#findCausingDelivery(sent)
-    }
-    return hops
-  }
-}
-
-function closeInterval(intervals: PresenceInterval[] | undefined, at: number): number {
-  const last = intervals?.at(-1)
-  if (last === undefined || last.to <= at) return 0
-  last.to = at
-  return 1
+  return hops
 }

@@ -29,14 +29,11 @@ function getAppearanceName({ state, changedAt }: PropagationCell, since: number)
   return isNew ? 'new' : state
 }
 
+type CellStyle = { density: CellDensity; since: number; width: number; symbols: Symbols }
+
 export function styleCell(
   cell: PropagationCell,
-  {
-    density,
-    since,
-    width,
-    symbols,
-  }: { density: CellDensity; since: number; width: number; symbols: Symbols },
+  { density, since, width, symbols }: CellStyle,
 ): { glyph: string; label: string; tone: Tone } {
   const { state, text = state === 'absent' ? '' : state, shortText = '' } = cell
   const { glyph, tone } = appearances[getAppearanceName(cell, since)]

@@ -1,13 +1,13 @@
 import { getMemberHistory } from '../../../grading/checks/membership.ts'
+import { isRecord } from '../../../simulator/protocol/message.ts'
 import type { NetworkView } from '../network/network.ts'
 import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
 import { formatTable } from '../table.ts'
-import { sanitize, truncate } from '../text.ts'
-import { isRecord } from './build.ts'
+import { truncate } from '../text.ts'
 import { getOriginTime } from './describe.ts'
-import { type PropagatedValue, presenceAt } from './propagation.ts'
+import { formatStored, listHolders, type PropagatedValue } from './propagation.ts'
 import { carriesValue, listInbound } from './traffic.ts'
 
 /** An event in the history of the selected column. The tone applies to its label. */
@@ -29,12 +29,14 @@ export function renderHistory(subject: string, events: ColumnEvent[], canvas: Ca
   ].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
 }
 
-const createEvent = (at: number, tone: Tone, label: string, ...details: string[]): ColumnEvent => ({
-  at,
-  tone,
-  label,
-  details,
-})
+function createEvent(at: number, tone: Tone, label: string, ...details: string[]): ColumnEvent {
+  return { at, tone, label, details }
+}
+
+/** The events that have happened by time `at`, oldest first. */
+export function listEventsUntil(events: ColumnEvent[], at: number): ColumnEvent[] {
+  return events.filter((event) => event.at <= at).sort((a, b) => a.at - b.at)
+}
 
 /** The value's arrivals, the partitions, and the last dropped attempt for each node that lacks the value. */
 export function listValueEvents(network: NetworkView, value: PropagatedValue, at: number): ColumnEvent[] {
@@ -76,10 +78,10 @@ export function describeWrite(
   const details = [
     written ? `via ${written.node}` : '',
     typeof timestamp === 'number' ? `ts ${timestamp}` : '',
-    sanitize(JSON.stringify(record?.value ?? null)),
+    formatStored(write),
   ]
   const time = getOriginTime(write)
-  const holders = nodes.filter((node) => presenceAt(write, node, at)).length
+  const holders = listHolders(write, at).length
   if (holders > 0) return createEvent(time, 'good', `held by ${holders}/${nodes.length}`, ...details)
   return presence.size > 0
     ? createEvent(time, 'warn', 'overwritten', ...details)

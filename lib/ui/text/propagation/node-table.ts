@@ -32,12 +32,8 @@ export function buildNodeTable(rows: NodeRow[], context: TableContext): TableDat
   }
 }
 
-function buildHeadings({
-  layout: { columns, density },
-  model,
-  cursor,
-  symbols,
-}: TableContext): TableColumn[] {
+function buildHeadings({ layout, model, cursor, symbols }: TableContext): TableColumn[] {
+  const { columns, density } = layout
   if (density !== 'glyph')
     return columns.map(({ heading, width }) => ({
       heading: ` ${truncate(heading, width - 2, symbols.ellipsis)}`,

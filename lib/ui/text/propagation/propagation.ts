@@ -9,8 +9,6 @@ export type Propagation = {
   values: PropagatedValue[]
   /** Times at which replica state, node health or a partition changes. */
   changeTimes: number[]
-  /** Whether any node ever stops having a value. */
-  hasRemovals: boolean
   /** Health transitions by node. A node with no entries is always up. */
   health: Map<string, { at: number; state: NodeHealth }[]>
   end: number
@@ -42,6 +40,8 @@ export function formatValueLabel({ value, record }: PropagatedValue): string {
   return sanitize(record.key === '' ? `""${value}` : String(value))
 }
 
+export const formatStored = ({ record }: PropagatedValue) => sanitize(JSON.stringify(record?.value ?? null))
+
 /** Graders also test keys such as "" and "__proto__", which make poor examples. */
 export function hasUnusualKey({ record }: PropagatedValue): boolean {
   return typeof record?.key === 'string' && !/^[a-z]/i.test(record.key)
@@ -71,4 +71,9 @@ export function valuesAt({ values }: Propagation, at: number): PropagatedValue[]
 
 function firstSeen(presence: Map<string, PresenceInterval[]>): number {
   return Math.min(...[...presence.values()].map(([first]) => first?.from ?? Number.POSITIVE_INFINITY))
+}
+
+/** The nodes that have the value at time `at`. */
+export function listHolders(value: PropagatedValue, at: number): string[] {
+  return [...value.presence.keys()].filter((node) => presenceAt(value, node, at))
 }

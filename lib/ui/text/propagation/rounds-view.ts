@@ -3,7 +3,7 @@ import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
 import type { TableColumn } from '../table.ts'
 import { formatDuration, truncate, wrap } from '../text.ts'
-import { listValueEvents, renderHistory } from './history.ts'
+import { listEventsUntil, listValueEvents, renderHistory } from './history.ts'
 import type { TableCursor } from './model.ts'
 import { formatValueLabel } from './propagation.ts'
 import { detectSchedule, listRounds } from './rounds.ts'
@@ -73,13 +73,8 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
     return Object.keys(headings).map((column) => cells[column] ?? '')
   })
 
-  const inFlight = rounds
-    .slice(1)
-    .reduce(
-      (sum, round) =>
-        sum + count(round.sends) - count(round.arrivals) - count(round.duplicates) - count(round.drops),
-      0,
-    )
+  const ended = rounds.slice(1).flatMap(({ arrivals, duplicates, drops }) => [arrivals, duplicates, drops])
+  const inFlight = count(rounds.slice(1).flatMap(({ sends }) => sends)) - count(ended.flat())
   const legend = [
     'bar' in headings &&
       hasPrediction &&
@@ -94,9 +89,7 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
     Math.max(1, height - notes.length - (notes.length > 0 ? 3 : 2)),
   )
   const freeRows = height - notes.length - visible.length - 4
-  const events = listValueEvents(network, value, cursor.at)
-    .filter(({ at }) => at <= cursor.at)
-    .sort((a, b) => a.at - b.at)
+  const events = listEventsUntil(listValueEvents(network, value, cursor.at), cursor.at)
   if (freeRows >= minHistoryRows)
     notes.push(
       '',

@@ -4,7 +4,14 @@ import { pluralize, sanitize } from '../text.ts'
 import { describeDelivery, getOriginTime } from './describe.ts'
 import { describeWrite } from './history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
-import { hasDroppedValue, hasUnusualKey, type PropagatedValue, presenceAt } from './propagation.ts'
+import {
+  formatStored,
+  hasDroppedValue,
+  hasUnusualKey,
+  listHolders,
+  type PropagatedValue,
+  presenceAt,
+} from './propagation.ts'
 
 const maxValueWidth = 13
 const maxSiblingsWidth = 18
@@ -22,8 +29,8 @@ export function buildStoreModel(
     const writes = values
       .filter((write) => getKey(write) === key)
       .sort((a, b) => getOriginTime(a) - getOriginTime(b))
-    const latest = writes.findLast((write) => nodes.some((node) => presenceAt(write, node, at)))
-    const holders = nodes.filter((node) => latest && presenceAt(latest, node, at))
+    const latest = writes.findLast((write) => listHolders(write, at).length > 0)
+    const holders = latest ? listHolders(latest, at) : []
     const siblings = writes.filter((write) => holders.some((node) => presenceAt(write, node, at)))
     return { key, writes, latest, siblings }
   })
@@ -86,11 +93,7 @@ export function buildStoreModel(
         Math.max(...writes.map((write) => stringWidth(formatStored(write)))),
       )
       const width = hasSiblings ? Math.min(maxSiblingsWidth, writes.length * (widest + 3) - 3) : widest
-      return {
-        label: sanitize(JSON.stringify(key)),
-        textWidth: width,
-        shortTextWidth: width,
-      }
+      return { label: sanitize(JSON.stringify(key)), textWidth: width, shortTextWidth: width }
     }),
     focusColumn: Math.max(
       0,
@@ -107,5 +110,3 @@ export function buildStoreModel(
 }
 
 const getKey = ({ record }: PropagatedValue) => String(record?.key)
-
-const formatStored = ({ record }: PropagatedValue) => sanitize(JSON.stringify(record?.value ?? null))

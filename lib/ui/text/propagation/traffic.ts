@@ -20,11 +20,8 @@ export function countTraffic(network: NetworkView, node: string, at: number) {
 
 /** The messages that peers sent to `node` by time `at`, in send order. */
 export function listInbound(network: NetworkView, node: string, at: number): SentMessage[] {
-  return (
-    indexTraffic(network)
-      .byNode.get(node)
-      ?.inbound.filter(({ event }) => event.at <= at) ?? []
-  )
+  const inbound = indexTraffic(network).byNode.get(node)?.inbound ?? []
+  return inbound.filter(({ event }) => event.at <= at)
 }
 
 export function deliveryStatusAt({ deliveries, drops }: SentMessage, at: number) {

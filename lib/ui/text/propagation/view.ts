@@ -4,7 +4,7 @@ import { formatExactTime } from '../space-time/row.ts'
 import type { TableData } from '../table.ts'
 import { pluralize, truncate, wrap } from '../text.ts'
 import { renderLegend } from './cells.ts'
-import { renderHistory } from './history.ts'
+import { listEventsUntil, renderHistory } from './history.ts'
 import { chooseLayout } from './layout.ts'
 import { buildMemberModel } from './member-model.ts'
 import type { PropagationModel, TableCursor } from './model.ts'
@@ -112,10 +112,7 @@ function appendHistory(
   const canAbbreviate = model.noun === 'member' && selection[0] === ''
   if (selection.length === 0 || !(hasSpace || canAbbreviate)) return selection
   const label = model.columns[model.focusColumn]?.label
-  const events = model
-    .listEvents(model.focusColumn)
-    .filter((event) => event.at <= at)
-    .sort((a, b) => a.at - b.at)
+  const events = listEventsUntil(model.listEvents(model.focusColumn), at)
   if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas)]
   if (events.length === 0) return selection
   const steps = events.map((event) => `${paint(event.tone, event.label)} ${formatExactTime(event.at)}`)

@@ -1,7 +1,7 @@
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { pluralize, wrapIndented } from '../text.ts'
-import { buildDiagramEvents, byDistanceTo, type DiagramEvent } from './events.ts'
+import { buildDiagramEvents, type DiagramEvent } from './events.ts'
 import {
   involvesClients,
   layoutGrid,
@@ -29,19 +29,15 @@ export function renderSpaceTime(trace: Trace, options: SpaceTimeOptions): string
   const all = buildDiagramEvents(trace)
   const events = dropNoisyLogs(all, options.maxEvents)
   const parts = fold(events, options)
-  const visibleEvents = parts.flatMap((part) => (part.kind === 'shown' ? part.events : []))
+  const visibleEvents = parts.filter((part) => typeof part !== 'number')
   const failure = anchors.at(-1)
-  const byRelevance = failure === undefined ? visibleEvents : visibleEvents.toSorted(byDistanceTo(failure.at))
-  const grid = layoutGrid(
-    trace.plan.nodes,
-    involvesClients(visibleEvents),
-    listParticipantColumns(byRelevance),
-    width,
-  )
+  const distance = ({ at }: DiagramEvent) => (failure ? Math.abs(at - failure.at) : 0)
+  const priority = listParticipantColumns(visibleEvents.toSorted((a, b) => distance(a) - distance(b)))
+  const grid = layoutGrid(trace.plan.nodes, involvesClients(visibleEvents), priority, width)
   const lines = [...renderTopology(trace.plan, width), renderHeaderRow(grid, options)]
   for (const part of parts) {
-    if (part.kind === 'folded') lines.push(paint('quiet', `${' '.repeat(timeWidth)}… ${part.count} more`))
-    else for (const event of part.events) lines.push(...renderEventRow(event, grid, options))
+    if (typeof part === 'number') lines.push(paint('quiet', `${' '.repeat(timeWidth)}… ${part} more`))
+    else lines.push(...renderEventRow(part, grid, options))
   }
   const { hiddenNodeCount } = grid
   if (hiddenNodeCount > 0)
@@ -59,11 +55,12 @@ function dropNoisyLogs(events: DiagramEvent[], maxEvents: number): DiagramEvent[
   return events.length > maxEvents && events.length > 2 * others.length ? others : events
 }
 
-type Part = { kind: 'shown'; events: DiagramEvent[] } | { kind: 'folded'; count: number }
+/** An event, or a number of consecutive events that are folded away. */
+type Part = DiagramEvent | number
 
 /** Keeps the first event, the anchors, and as much context around them as `maxEvents` allows. */
 function fold(events: DiagramEvent[], { maxEvents, anchors = [] }: SpaceTimeOptions): Part[] {
-  if (events.length <= maxEvents) return [{ kind: 'shown', events }]
+  if (events.length <= maxEvents) return events
   const centers = [0, ...anchors.map((anchor) => findAnchorIndex(anchor, events))]
   const kept = new Set(centers.slice(0, maxEvents))
   for (let radius = 1; kept.size < maxEvents; radius++) {
@@ -73,16 +70,12 @@ function fold(events: DiagramEvent[], { maxEvents, anchors = [] }: SpaceTimeOpti
   const parts: Part[] = []
   let next = 0
   for (const index of [...kept].sort((a, b) => a - b)) {
-    const last = parts.at(-1)
     // Folding a single event would save no space.
-    const skipped = index - next
-    const visibleEvents = events.slice(skipped === 1 ? next : index, index + 1)
-    if (skipped > 1) parts.push({ kind: 'folded', count: skipped })
-    if (last?.kind === 'shown' && skipped <= 1) last.events.push(...visibleEvents)
-    else parts.push({ kind: 'shown', events: visibleEvents })
+    if (index - next > 1) parts.push(index - next, ...events.slice(index, index + 1))
+    else parts.push(...events.slice(next, index + 1))
     next = index + 1
   }
-  return next === events.length ? parts : [...parts, { kind: 'folded', count: events.length - next }]
+  return next === events.length ? parts : [...parts, events.length - next]
 }
 
 /** The first event at or after the anchor's time, preferring one on the anchor's link. */

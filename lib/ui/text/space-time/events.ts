@@ -60,11 +60,6 @@ export function buildDiagramEvents({ plan, events, end }: Trace): DiagramEvent[]
   return rows
 }
 
-/** A comparator that puts the events closest to `at` first. */
-export function byDistanceTo(at: number): (a: DiagramEvent, b: DiagramEvent) => number {
-  return (a, b) => Math.abs(a.at - at) - Math.abs(b.at - at)
-}
-
 function toDiagramEvent(
   event: TraceEvent,
   sends: Map<number, EventOf<'send'>>,
@@ -72,23 +67,9 @@ function toDiagramEvent(
   formatLabel: (value: Value) => string,
 ): DiagramEvent | undefined {
   const { at } = event
+  const local = (to: string, text: string): DiagramEvent => ({ at, to, kind: 'event', text })
   switch (event.kind) {
-    case 'deliver': {
-      const send = sends.get(event.message)
-      if (send === undefined) return undefined
-      return {
-        at,
-        from: event.src,
-        to: event.dest,
-        kind: 'arrival',
-        message: event.message,
-        get text() {
-          const labels = (learned.get(event.id) ?? []).map(formatLabel)
-          const suffix = labels.length === 0 ? '' : `; ${event.dest} learns ${labels.join(', ')}`
-          return `${summarizeBody(send.body)}${suffix}`
-        },
-      }
-    }
+    case 'deliver':
     case 'drop': {
       const send = sends.get(event.message)
       if (send === undefined) return undefined
@@ -96,42 +77,38 @@ function toDiagramEvent(
         at,
         from: event.src,
         to: event.dest,
-        kind: 'loss',
+        kind: event.kind === 'drop' ? 'loss' : 'arrival',
         message: event.message,
         get text() {
-          return `${summarizeBody(send.body)}: ${describeDrop(event)}`
+          const summary = summarizeBody(send.body)
+          if (event.kind === 'drop') return `${summary}: ${describeDrop(event)}`
+          const labels = (learned.get(event.id) ?? []).map(formatLabel)
+          return labels.length === 0 ? summary : `${summary}; ${event.dest} learns ${labels.join(', ')}`
         },
       }
     }
     case 'start':
-      return event.again
-        ? { at, to: event.node, kind: 'event', text: `${event.node} restarts with no state` }
-        : undefined
+      return event.again ? local(event.node, `${event.node} restarts with no state`) : undefined
     case 'crash':
-      return { at, to: event.node, kind: 'event', text: `${event.node} crashes` }
+      return local(event.node, `${event.node} crashes`)
     case 'pause':
-      return { at, to: event.node, kind: 'event', text: `${event.node} is paused` }
+      return local(event.node, `${event.node} is paused`)
     case 'resume':
-      return { at, to: event.node, kind: 'event', text: `${event.node} resumes` }
+      return local(event.node, `${event.node} resumes`)
     case 'clock':
-      return { at, to: event.node, kind: 'event', text: `${event.node}'s clock steps by ${event.stepMs} ms` }
+      return local(event.node, `${event.node}'s clock steps by ${event.stepMs} ms`)
     case 'cut':
       return { at, kind: 'network', text: `partition "${event.name}" begins` }
     case 'heal':
       return { at, kind: 'network', text: `partition "${event.name}" heals` }
     case 'forget':
-      return {
-        at,
-        to: event.node,
-        kind: 'event',
-        text: `${event.node} no longer has ${formatLabel(event.value)}`,
-      }
+      return local(event.node, `${event.node} no longer has ${formatLabel(event.value)}`)
     case 'give-up':
-      return { at, to: event.src, kind: 'event', text: `${event.src} times out waiting for ${event.dest}` }
+      return local(event.src, `${event.src} times out waiting for ${event.dest}`)
     case 'log':
       return { at, to: event.node, kind: 'note', text: `${event.node} logs: ${event.text}` }
     case 'unreadable':
-      return { at, to: event.node, kind: 'event', text: event.problem }
+      return local(event.node, event.problem)
     case 'send':
     case 'timer':
     case 'learn':

@@ -78,32 +78,24 @@ function buildRows(events: DiagramEvent[], failure: FailureMarker | undefined): 
   return rows.toSpliced(next === -1 ? rows.length : next, 0, { kind: 'failure', ...failure })
 }
 
-export type DiagramViewport = RenderOptions & {
-  /** Index of the first visible row. */
-  first: number
-  height: number
-  /** Events after this time are highlighted as new. */
-  since?: number
-  /** Events after this time are dimmed. */
-  now?: number
+export function renderDiagramHeader(diagram: SpaceTimeDiagram, style: RenderOptions): string {
+  const header = renderHeaderRow(layoutViewportGrid(diagram, style.width), style)
+  return truncate(header, style.width, style.symbols.ellipsis)
 }
 
-export function renderDiagramViewport(
+/** One line for each of `rows`, without playback highlights. */
+export function renderDiagramRows(
   diagram: SpaceTimeDiagram,
   rows: DiagramRow[],
-  options: DiagramViewport,
+  style: RenderOptions,
 ): string[] {
-  const { first, height, width } = options
-  const grid = layoutViewportGrid(diagram, width)
-  const cursor = findCursor(rows, options.now)
-  const lines = rows
-    .slice(first, first + Math.max(0, height - 1))
-    .flatMap((row) => renderDiagramRow(row, row === rows[cursor], grid, options))
-  const heading = truncate(renderHeaderRow(grid, options), width, options.symbols.ellipsis)
-  return [heading, ...(rows.length === 0 ? [options.paint('quiet', emptyMessage)] : lines)].slice(0, height)
+  if (rows.length === 0) return [style.paint('quiet', emptyMessage)]
+  const grid = layoutViewportGrid(diagram, style.width)
+  return rows.flatMap((row) => renderDiagramRow(row, false, grid, style))
 }
 
-type PlaybackStyle = DiagramRowStyle & Pick<DiagramViewport, 'since' | 'now'>
+/** Events after `since` are highlighted as new, and events after `now` are dimmed. */
+type PlaybackStyle = DiagramRowStyle & { since?: number; now?: number }
 
 /** A run can have tens of thousands of rows, so only this many on each side of the cursor are wrapped. */
 const wrapRadius = 30
@@ -112,7 +104,7 @@ const wrapRadius = 30
 export function layoutDiagramLines(diagram: SpaceTimeDiagram, style: PlaybackStyle) {
   const { rows } = diagram
   const grid = layoutViewportGrid(diagram, style.width)
-  const cursor = findCursor(rows, style.now)
+  const cursor = rows.findLastIndex(({ at }) => at <= (style.now ?? Infinity))
   const render = (start: number, end: number, wraps = false) =>
     rows
       .slice(start, end)
@@ -131,10 +123,6 @@ export function layoutDiagramLines(diagram: SpaceTimeDiagram, style: PlaybackSty
         return wrappedLines[line - wrapStart] ?? render(row, row + 1)
       }).flat(2),
   }
-}
-
-function findCursor(rows: DiagramRow[], now = Infinity): number {
-  return rows.findLastIndex(({ at }) => at <= now)
 }
 
 function layoutViewportGrid({ nodes, hasClients }: SpaceTimeDiagram, width: number): DiagramGrid {
@@ -171,14 +159,11 @@ function renderFailureRow(failure: FailureMarker, grid: DiagramGrid, style: Diag
   )
 }
 
-/** The viewport as sentences, for screen readers. */
-export function describeDiagramViewport(
-  rows: DiagramRow[],
-  { first, height, since }: Omit<DiagramViewport, keyof RenderOptions>,
-): string[] {
+/** The rows as sentences, for screen readers. */
+export function describeDiagramRows(rows: DiagramRow[], since = Infinity): string[] {
   if (rows.length === 0) return [emptyMessage]
-  return rows.slice(first, first + height).map((row) => {
-    const when = `${since !== undefined && row.at > since ? 'Now, at' : 'At'} ${formatExactTime(row.at)}`
+  return rows.map((row) => {
+    const when = `${row.at > since ? 'Now, at' : 'At'} ${formatExactTime(row.at)}`
     if (row.kind === 'failure') return `${when}: ${describeUnsent(row)}${describeFailure(row)}.`
     const { from, to, text } = row.event
     const endpoints = from === undefined || to === undefined ? '' : `, ${from} to ${to}`

@@ -48,11 +48,9 @@ export function renderLinks(
   links: readonly SourceLink[],
   { width, paint, symbols }: StudyRenderOptions,
 ): string[] {
-  const [textPrefix, urlPrefix] =
-    symbols.bullet === '' ? [indent, indent] : [`${indent}${symbols.bullet} `, `${indent}  `]
   return links.flatMap(({ text, url }) => [
-    ...wrapIndented(textPrefix, text, width),
-    `${urlPrefix}${paint('accent', url)}`,
+    ...wrapIndented(`${indent}${symbols.bullet} `, text, width),
+    `${indent}  ${paint('accent', url)}`,
   ])
 }
 

@@ -1,7 +1,7 @@
 import type { FailureExplanation } from '../explanation/steps.ts'
 import type { NetworkView, ValueFlow } from '../network/network.ts'
 import type { Tone } from '../paint.ts'
-import { presenceAt } from '../propagation/propagation.ts'
+import { listHolders } from '../propagation/propagation.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { getCheckBadge } from '../report/check-text.ts'
 import { formatExactTime } from '../space-time/row.ts'
@@ -29,7 +29,8 @@ export function renderTimeline(view: TimelineView, style: RenderOptions): string
   const axisWidth = Math.max(2, width - widestLabel.length - 2)
   const column = (time: number) => Math.round(timeToPosition(timeline, time) * (axisWidth - 1))
   const cursorColumn = column(at)
-  const countAt = (time: number) => (hasValue ? countHolders(network, flow, time) : countInFlight(flow, time))
+  const countAt = (time: number) =>
+    flow.value ? listHolders(flow.value, time).length : countInFlight(flow, time)
   const counts = Array.from({ length: axisWidth }, (_, index) =>
     countAt(index === cursorColumn ? at : positionToTime(timeline, index / (axisWidth - 1))),
   )
@@ -64,28 +65,15 @@ export function listTimelineMarkers(
   const { network: glyphs } = symbols
   const { propagation, partitions } = network
   const lost = flow.transmissions.filter(({ outcome }) => outcome !== 'arrives')
-  const markers: Marker[] = [
-    ...partitions.map(
-      ({ from, to }): Marker => ({
-        at: from,
-        until: to,
-        glyph: symbols.shades[1] ?? '',
-        tone: 'warn',
-        label: 'partition',
-      }),
-    ),
-    ...(lost.length > maxLossMarkers ? [] : lost).map(
-      ({ endsAt }): Marker => ({ at: endsAt, glyph: glyphs.lost, tone: 'bad', label: 'dropped' }),
-    ),
-    ...[...propagation.health.values()]
-      .flat()
-      .map(
-        ({ at, state }): Marker =>
-          state === 'up'
-            ? { at, glyph: symbols.arrows.up, tone: 'good', label: state }
-            : { at, glyph: glyphs[state], tone: 'bad', label: state },
-      ),
-  ]
+  const markers: Marker[] = []
+  for (const { from, to } of partitions)
+    markers.push({ at: from, until: to, glyph: symbols.shades[1] ?? '', tone: 'warn', label: 'partition' })
+  for (const { endsAt } of lost.length > maxLossMarkers ? [] : lost)
+    markers.push({ at: endsAt, glyph: glyphs.lost, tone: 'bad', label: 'dropped' })
+  for (const { at, state } of [...propagation.health.values()].flat()) {
+    if (state === 'up') markers.push({ at, glyph: symbols.arrows.up, tone: 'good', label: state })
+    else markers.push({ at, glyph: glyphs[state], tone: 'bad', label: state })
+  }
   const written = flow.value?.written
   if (written !== undefined)
     markers.push({ at: written.at, glyph: glyphs.origin, tone: 'accent', label: 'write' })
@@ -101,11 +89,6 @@ export function listTimelineMarkers(
 
 /** More would hide the axis and the partitions. */
 const maxLossMarkers = 20
-
-function countHolders({ propagation }: NetworkView, { value }: ValueFlow, at: number): number {
-  if (value === undefined) return 0
-  return propagation.nodes.filter((node) => presenceAt(value, node, at) !== undefined).length
-}
 
 export function countInFlight({ transmissions }: ValueFlow, at: number): number {
   return transmissions.filter(({ sentAt, endsAt }) => sentAt <= at && at < endsAt).length

@@ -45,6 +45,7 @@ export function renderTestResults(
     toKebabCase(name),
     ...columns.map((part) => formatMetric(net[part][name])),
   ])
+  const counts = ['', ops.invoked, ops.ok, ops.failed, ops.indeterminate].map(String)
   const summary = [
     `${heading} ${paint('strong', isTruncated ? truncatedVerdict : verdicts[`${valid}`])}`,
     ...wrap(paint('quiet', configuration), width),
@@ -75,11 +76,7 @@ export function renderTestResults(
     ...renderTable({ head: ['net', ...columns], rows, align: ['left'] }, width, paint),
     '',
     ...renderTable(
-      {
-        head: ['ops', 'count', 'ok', 'fail', 'info'],
-        rows: [['', ops.invoked, ops.ok, ops.failed, ops.indeterminate].map(String)],
-        align: ['left'],
-      },
+      { head: ['ops', 'count', 'ok', 'fail', 'info'], rows: [counts], align: ['left'] },
       width,
       paint,
     ),

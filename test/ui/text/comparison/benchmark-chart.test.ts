@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import type { BenchmarkResult } from '../../../../lib/grading/grade/benchmark.ts'
 import type { StoreMetrics } from '../../../../lib/simulator/trace/store-metrics.ts'
 import { renderBenchmarkChart } from '../../../../lib/ui/text/comparison/benchmark-chart.ts'
 import { plainStyle } from '../style.ts'
@@ -22,14 +21,11 @@ const cell = (replicas: number, fault: string, own: StoreMetrics | undefined, re
   own,
   reference,
 })
-const benchmark: BenchmarkResult = {
-  seed: 1,
-  cells: [
-    cell(5, 'normal', metrics(400, 25), metrics(20, 50)),
-    cell(25, 'partition', metrics(1000, 50), metrics(250, 100)),
-  ],
-}
-const render = (width: number, cells = benchmark.cells) =>
+const defaultCells = [
+  cell(5, 'normal', metrics(400, 25), metrics(20, 50)),
+  cell(25, 'partition', metrics(1000, 50), metrics(250, 100)),
+]
+const render = (width: number, cells = defaultCells) =>
   renderBenchmarkChart({ seed: 1, cells }, plainStyle(width))
 const bars = (lines: string[]) => lines.filter((line) => line.includes('|'))
 

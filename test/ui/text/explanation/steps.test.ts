@@ -5,6 +5,7 @@ import type { Operation, SentMessage } from '../../../../lib/simulator/trace/tra
 import { buildExplanation } from '../../../../lib/ui/text/explanation/steps.ts'
 import { buildNetworkView } from '../../../../lib/ui/text/network/network.ts'
 import { broadcast, floodTrace, line } from '../flood.ts'
+import { createCheck } from '../report/reports.ts'
 
 const network = buildNetworkView(
   floodTrace(line(3), [broadcast(1254, 'n1', 7), broadcast(2000, 'n3', 42)], {
@@ -20,18 +21,7 @@ const [sent, received] = [step.sent(message), step.received(message)]
 const neverSent = step.neverSent(1267, 'n2', 'n3', 7)
 
 function explain(overrides: Partial<CheckResult>) {
-  return buildExplanation(
-    {
-      id: 'delivery',
-      name: 'Delivery',
-      required: true,
-      status: 'failed',
-      message: '',
-      chain: [],
-      ...overrides,
-    },
-    network,
-  )
+  return buildExplanation(createCheck('delivery', 'Delivery', { status: 'failed', ...overrides }), network)
 }
 
 describe('buildExplanation', () => {

@@ -8,33 +8,27 @@ import {
   type NetworkCursor,
 } from '../../../../lib/ui/text/network/network.ts'
 import { renderNetwork } from '../../../../lib/ui/text/network/render.ts'
-import { asciiSymbols, type Symbols } from '../../../../lib/ui/text/symbols.ts'
+import type { Canvas } from '../../../../lib/ui/text/render-options.ts'
+import { asciiSymbols } from '../../../../lib/ui/text/symbols.ts'
 import { broadcast, floodTrace, grid, line, ring } from '../flood.ts'
 import { plainStyle } from '../style.ts'
 
-function draw(
-  topology: Topology,
-  at: number,
-  {
-    plan = {},
-    cursor = {},
-    size = { width: 60, height: 16 },
-    symbols = plainStyle(0).symbols,
-  }: {
-    plan?: Partial<Plan>
-    cursor?: Partial<NetworkCursor>
-    size?: { width: number; height: number }
-    symbols?: Symbols
-  } = {},
-): string[] {
-  const network = buildNetworkView(floodTrace(topology, [broadcast(100, 'n1', 42)], plan))
-  const flow = buildValueFlow(network, network.propagation.values[0])
+type DrawOptions = {
+  plan?: Partial<Plan>
+  /** The topology to draw, if it isn't the one that the nodes used. */
+  drawnAs?: Topology
+  hasValue?: boolean
+  cursor?: Partial<NetworkCursor>
+  canvas?: Partial<Canvas>
+}
+
+function draw(topology: Topology, at: number, options: DrawOptions = {}): string[] {
+  const { plan, drawnAs = topology, hasValue = true, cursor, canvas } = options
+  const trace = floodTrace(topology, [broadcast(100, 'n1', 42)], plan)
+  const network = buildNetworkView({ ...trace, plan: { ...trace.plan, topology: drawnAs } })
+  const flow = buildValueFlow(network, hasValue ? network.propagation.values[0] : undefined)
   const fullCursor = { at, since: at - 8, node: undefined, focus: undefined, ...cursor }
-  return renderNetwork(network, flow, fullCursor, {
-    ...plainStyle(60),
-    ...size,
-    symbols,
-  })
+  return renderNetwork(network, flow, fullCursor, { ...plainStyle(60), height: 16, ...canvas })
 }
 
 describe('renderNetwork', () => {
@@ -62,32 +56,17 @@ describe('renderNetwork', () => {
   })
 
   it('draws a message outside the topology as a labeled detour', () => {
-    const trace = floodTrace(fullMeshTopology(3), [broadcast(100, 'n1', 42)])
-    const network = buildNetworkView({ ...trace, plan: { ...trace.plan, topology: line(3) } })
-    const flow = buildValueFlow(network, network.propagation.values[0])
-    const cursor = { at: 200, since: 150, node: undefined, focus: undefined }
-    const text = renderNetwork(network, flow, cursor, { ...plainStyle(60), height: 16 })
+    const text = draw(fullMeshTopology(3), 200, { drawnAs: line(3) })
     expect(text.join('\n')).toMatch(/^◆ n1━+● n2━+● n3\n╰━+≠━+╯/)
     expect(text.at(-1)).toContain('≠ not a neighbor')
-    const inFlight = renderNetwork(network, flow, { ...cursor, at: 101 }, { ...plainStyle(60), height: 16 })
+    const inFlight = draw(fullMeshTopology(3), 101, { drawnAs: line(3) })
     expect(inFlight[1]).toMatch(/^╰━+»━+≠━+╯$/)
   })
 
   it('groups nodes by hop count if messages would obscure the topology', () => {
-    const trace = floodTrace(fullMeshTopology(9), [broadcast(100, 'n1', 42)])
-    const network = buildNetworkView({ ...trace, plan: { ...trace.plan, topology: grid(3) } })
-    const cursor = { at: 200, since: 150, node: undefined, focus: undefined }
-    const canvas = { ...plainStyle(60), height: 16 }
-    const text = renderNetwork(
-      network,
-      buildValueFlow(network, network.propagation.values[0]),
-      cursor,
-      canvas,
-    )
+    const text = draw(fullMeshTopology(9), 200, { drawnAs: grid(3) })
     expect(text.slice(0, 2)).toEqual(['origin  ◆n1', '1 hop   ●n2 ●n3 ●n4 ●n5 ●n6 ●n7 ●n8 ●n9'])
-    expect(renderNetwork(network, buildValueFlow(network, undefined), cursor, canvas)[0]).toMatch(
-      /^nodes +○n1 /,
-    )
+    expect(draw(fullMeshTopology(9), 200, { drawnAs: grid(3), hasValue: false })[0]).toMatch(/^nodes +○n1 /)
   })
 
   it('marks partitioned edges until the partition heals', () => {
@@ -106,39 +85,28 @@ describe('renderNetwork', () => {
   })
 
   it('groups a large cluster by distance and labels only the selected node', () => {
-    const text = draw(grid(10), 115, { cursor: { node: 'n57' }, size: { width: 60, height: 12 } })
+    const text = draw(grid(10), 115, { cursor: { node: 'n57' }, canvas: { height: 12 } })
     expect(text[1]).toMatch(/^1-2 hops +\+ \+ ○ ○ ○$/)
     expect(text.join('\n').match(/n\d+/g)).toEqual(['n57'])
     expect(text.join('').match(/[◆+○](?! new| origin| not)/g)).toHaveLength(100)
   })
 
-  it('fits every node on canvases of different sizes', () => {
-    for (const topology of [
-      line(25),
-      ring(5),
-      grid(5),
-      starTopology(9),
-      fullMeshTopology(5),
-      fullMeshTopology(25),
-    ]) {
-      for (const size of [
-        { width: 38, height: 9 },
-        { width: 80, height: 12 },
-        { width: 130, height: 30 },
-      ]) {
-        const lines = draw(topology, 115, { size })
-        expect(lines.length).toBeLessThanOrEqual(size.height)
-        expect(Math.max(...lines.map((text) => stringWidth(text)))).toBeLessThanOrEqual(size.width)
-        const glyphs = lines
-          .slice(0, -1)
-          .join('')
-          .match(/[◆+●○]/g)
-        expect(glyphs).toHaveLength(Object.keys(topology).length)
-      }
+  it.each([
+    { width: 38, height: 9 },
+    { width: 80, height: 12 },
+    { width: 130, height: 30 },
+  ])('fits every node in $width columns and $height lines', (canvas) => {
+    const meshes = [fullMeshTopology(5), fullMeshTopology(25)]
+    for (const topology of [line(25), ring(5), grid(5), starTopology(9), ...meshes]) {
+      const lines = draw(topology, 115, { canvas })
+      expect(lines.length).toBeLessThanOrEqual(canvas.height)
+      expect(Math.max(...lines.map((text) => stringWidth(text)))).toBeLessThanOrEqual(canvas.width)
+      const graph = lines.slice(0, -1).join('')
+      expect(graph.match(/[◆+●○]/g)).toHaveLength(Object.keys(topology).length)
     }
   })
 
   it('supports ASCII-only output', () => {
-    expect(draw(ring(6), 115, { symbols: asciiSymbols }).join('')).toMatch(/^[ -~]*$/)
+    expect(draw(ring(6), 115, { canvas: { symbols: asciiSymbols } }).join('')).toMatch(/^[ -~]*$/)
   })
 })

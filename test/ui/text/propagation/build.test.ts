@@ -71,12 +71,12 @@ describe('buildPropagation', () => {
   })
 
   it('follows a value through a timer to the message that brought it', () => {
-    const value = firstValue(buildRelayTrace((at) => [{ at, cause: 3, kind: 'timer', node: 'n2' }]))
+    const value = firstValue(buildRelayTrace())
     expect(presenceAt(value, 'n2', 100)).toMatchObject({ hops: 1, source: 'n1' })
   })
 
   it('lists values that no client wrote last', () => {
-    const trace = buildRelayTrace(() => [])
+    const trace = buildRelayTrace()
     trace.events.push({ id: trace.events.length, at: 90, kind: 'learn', node: 'n1', value: 'ghost' })
     const { values } = buildPropagation(trace)
     expect(values.map(({ value, written }) => [value, written?.at])).toEqual([
@@ -86,20 +86,17 @@ describe('buildPropagation', () => {
   })
 })
 
-/** n1 relays 42 from a client without storing it. n2 learns it after the events from `extraEvents`. */
-function buildRelayTrace(
-  extraEvents: (at: number) => Omit<Extract<TraceEvent, { kind: 'timer' }>, 'id'>[],
-): Trace {
+/** n1 relays 42 from a client without storing it. n2 learns it in a timer. */
+function buildRelayTrace(): Trace {
   const { plan } = floodTrace(line(2), [])
   const body = { type: 'broadcast', message: 42 }
-  const events: Omit<TraceEvent, 'id'>[] = [
-    { at: 0, kind: 'send', message: 0, src: 'c1', dest: 'n1', body } as Omit<TraceEvent, 'id'>,
-    { at: 0, cause: 0, kind: 'deliver', message: 0, src: 'c1', dest: 'n1' } as Omit<TraceEvent, 'id'>,
-    { at: 0, cause: 1, kind: 'send', message: 1, src: 'n1', dest: 'n2', body } as Omit<TraceEvent, 'id'>,
-    { at: 10, cause: 2, kind: 'deliver', message: 1, src: 'n1', dest: 'n2' } as Omit<TraceEvent, 'id'>,
-    ...extraEvents(50),
+  const events: TraceEvent[] = [
+    { id: 0, at: 0, kind: 'send', message: 0, src: 'c1', dest: 'n1', body },
+    { id: 1, at: 0, cause: 0, kind: 'deliver', message: 0, src: 'c1', dest: 'n1' },
+    { id: 2, at: 0, cause: 1, kind: 'send', message: 1, src: 'n1', dest: 'n2', body },
+    { id: 3, at: 10, cause: 2, kind: 'deliver', message: 1, src: 'n1', dest: 'n2' },
+    { id: 4, at: 50, cause: 3, kind: 'timer', node: 'n2' },
+    { id: 5, at: 50, cause: 4, kind: 'learn', node: 'n2', value: 42 },
   ]
-  const learn = { at: 50, cause: events.length - 1, kind: 'learn', node: 'n2', value: 42 }
-  const all = [...events, learn].map((event, id) => ({ id, ...event }) as TraceEvent)
-  return { version: 1, plan, events: all, end: { kind: 'finished', at: 100 } }
+  return { version: 1, plan, events, end: { kind: 'finished', at: 100 } }
 }

@@ -3,17 +3,14 @@ import type { Report } from '../../../../lib/grading/grade/report.ts'
 import { renderBriefReport } from '../../../../lib/ui/text/report/brief-report.ts'
 import { findOverflowingLines } from '../overflow.ts'
 import { plainStyle } from '../style.ts'
-import { brokenReport, passedReport, violatedReport } from './reports.ts'
+import { brokenReport, createCheck, passedReport, violatedReport } from './reports.ts'
 
 const render = (report: Report, width = 80) =>
   renderBriefReport(report, { ...plainStyle(width), base: '/home/ada' })
 
 it('explains the first failure and only names the others', () => {
-  const second = { id: 'second', name: 'Second check', message: 'Hidden.', required: true, chain: [] }
-  const lines = render({
-    ...violatedReport,
-    checks: [...violatedReport.checks, { ...second, status: 'failed' }],
-  })
+  const second = createCheck('second', 'Second check', { status: 'failed', message: 'Hidden.' })
+  const lines = render({ ...violatedReport, checks: [...violatedReport.checks, second] })
   expect(lines.join('\n')).toMatchInlineSnapshot(`
     "✗ 1.1 Not yet: 2 of 4 checks failed. (412 ms)
     gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts

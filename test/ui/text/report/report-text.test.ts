@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import type { Report, Verdict } from '../../../../lib/grading/grade/report.ts'
 import { paintAnsi, paintPlain } from '../../../../lib/ui/text/paint.ts'
@@ -41,8 +42,17 @@ describe('a passing report', () => {
 })
 
 describe('a failing report', () => {
-  it('counts the required checks that failed', () => {
-    expect(render(violatedReport)).toContain('✗ 1.1 Not yet: 1 of 3 checks failed.')
+  it.each([
+    ['the number of required checks that failed', '✗ 1.1 Not yet: 1 of 3 checks failed.'],
+    ['the first step and its time', '1. 0.00 s  c1 broadcast 42 to n1.\n'],
+    ['the next step and its time', '2. 0.01 s  n1 sent 42 to n2.\n'],
+    ['the failing run', 'Smallest failing run: ring-of-6, seed 3; fails at 40 ms.'],
+    ['the replay command', 'Replay it: npx workbench replay 1.1-ring-of-6-3'],
+    ['the mistake', 'Missing deduplication (no-dedup)'],
+    ['its evidence', '  Seen     n2 sent 42 to n1 at 10 ms and again at 30 ms.'],
+    ['its cause', '  Cause    The handler does not check whether the value is new.'],
+  ])('shows %s', (_, text) => {
+    expect(render(violatedReport)).toContain(text)
   })
 
   it('lists failures and diagnoses before the other checks', () => {
@@ -61,20 +71,9 @@ describe('a failing report', () => {
     expect(render(violatedReport)).not.toContain('Rule:')
   })
 
-  it('numbers the steps and shows their times', () => {
-    expect(render(violatedReport)).toMatch(
-      /1\. 0\.00 s {2}c1 broadcast .*\n\s+2\. 0\.01 s {2}n1 sent 42 to n2/,
-    )
-  })
-
   it('renders a report that an older version saved without steps', () => {
     const checks = violatedReport.checks.map(({ steps: _, ...check }) => check)
     expect(render({ ...violatedReport, checks })).toContain('A client broadcast 42')
-  })
-
-  it('names the failing run and the command that replays it', () => {
-    expect(render(violatedReport)).toContain('Smallest failing run: ring-of-6, seed 3; fails at 40 ms.')
-    expect(render(violatedReport)).toContain('Replay it: npx workbench replay 1.1-ring-of-6-3')
   })
 
   it('prints a shared skip message once', () => {
@@ -82,14 +81,6 @@ describe('a failing report', () => {
     const checks = ['one', 'two'].map((name) => ({ ...skipped, id: name, name }))
     expect(render({ ...violatedReport, checks })).toContain(
       '– skipped one\n– skipped two\n          Not checked.',
-    )
-  })
-
-  it('names the mistake with evidence, cause and fix', () => {
-    expect(render(violatedReport)).toContain('Missing deduplication (no-dedup)')
-    expect(render(violatedReport)).toContain('  Seen     n2 sent 42 to n1 at 10 ms and again at 30 ms.')
-    expect(render(violatedReport)).toContain(
-      '  Cause    The handler does not check whether the value is new.',
     )
   })
 
@@ -157,10 +148,7 @@ describe('color', () => {
   it('does not change the text', () => {
     const options = { ...createStyle(80), symbols: asciiSymbols }
     const painted = renderReport(violatedReport, { ...options, paint: paintAnsi })
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: matches ANSI color codes
-    expect(painted.map((line) => line.replace(/\u001b\[\d+m/g, ''))).toEqual(
-      renderReport(violatedReport, options),
-    )
+    expect(painted.map(stripVTControlCharacters)).toEqual(renderReport(violatedReport, options))
   })
 })
 

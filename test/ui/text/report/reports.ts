@@ -1,25 +1,14 @@
 import { step } from '../../../../lib/grading/checks/steps.ts'
 import type { CheckResult, Report } from '../../../../lib/grading/grade/report.ts'
 
-const passed = { status: 'passed' as const, required: true, chain: [] }
+export function createCheck(id: string, name: string, overrides: Partial<CheckResult> = {}): CheckResult {
+  return { id, name, status: 'passed', required: true, message: '', chain: [], ...overrides }
+}
 
-const checks: CheckResult[] = [
-  {
-    ...passed,
-    id: 'delivered',
-    name: 'Every value reaches every node and stays',
-    message: '20 values on 25 nodes, each within 80 ms.',
-  },
-  { ...passed, id: 'answered', name: 'Every request gets a reply', message: '' },
-  { ...passed, id: 'along-edges', name: 'Messages run along edges of the topology', message: '' },
-  {
-    ...passed,
-    id: 'lean',
-    required: false,
-    name: 'Exactly 2E−(n−1) forwards per value',
-    message: '7 on the ring of 6.',
-  },
-]
+const delivered = createCheck('delivered', 'Every value reaches every node and stays', {
+  message: '20 values on 25 nodes, each within 80 ms.',
+})
+const lean = createCheck('lean', 'Exactly 2E−(n−1) forwards per value', { required: false })
 
 export const passedReport: Report = {
   task: '1.1',
@@ -30,7 +19,12 @@ export const passedReport: Report = {
   problem: '',
   stars: 1,
   durationMs: 412.3,
-  checks,
+  checks: [
+    delivered,
+    createCheck('answered', 'Every request gets a reply'),
+    createCheck('along-edges', 'Messages run along edges of the topology'),
+    { ...lean, message: '7 on the ring of 6.' },
+  ],
   mistakes: [],
   metrics: { serverMessages: 1204, msgsPerOp: 30.1, maxPropagationMs: 80 },
 }
@@ -40,7 +34,7 @@ export const violatedReport: Report = {
   verdict: 'violated',
   stars: 0,
   checks: [
-    ...checks.slice(0, 1),
+    delivered,
     {
       id: 'silent',
       name: 'Traffic stops when idle',
@@ -62,24 +56,14 @@ export const violatedReport: Report = {
       size: { nodes: 2, requests: 1, faults: 0, messages: 50_000 },
     },
     {
-      id: 'lean',
-      name: 'Exactly 2E−(n−1) forwards per value',
+      ...lean,
       status: 'failed',
-      required: false,
       message: '12 forwards on the ring of 6 instead of 7.',
-      chain: [],
       scenario: 'ring-of-6',
       seed: 1,
       replay: '1.1-ring-of-6-1',
     },
-    {
-      id: 'complete',
-      name: 'A complete graph of 25',
-      status: 'skipped',
-      required: true,
-      message: '',
-      chain: [],
-    },
+    createCheck('complete', 'A complete graph of 25', { status: 'skipped' }),
   ],
   mistakes: [
     {

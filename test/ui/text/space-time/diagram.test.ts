@@ -105,11 +105,9 @@ describe('a space-time diagram', () => {
   })
 
   it('shows a setup request only if the program crashes on it', () => {
-    const { plan } = twoNodeTrace('arrives')
     const sent = { message: 0, src: 'c0', dest: 'n1', at: 0 }
     const trace: Trace = {
-      version: 1,
-      plan,
+      ...twoNodeTrace('arrives'),
       events: [
         { ...sent, id: 0, kind: 'send', body: { type: 'topology', msg_id: 1 } },
         { ...sent, id: 1, kind: 'deliver', cause: 0 },
@@ -123,11 +121,8 @@ describe('a space-time diagram', () => {
   it('keeps millisecond precision after the first second', () => {
     const late = twoNodeTrace('arrives')
     const events = late.events.map((event) => ({ ...event, at: event.at + 3700 }))
-    expect(
-      renderSpaceTime({ ...late, events }, style)
-        .slice(1)
-        .map((line) => line.slice(0, 9).trim()),
-    ).toEqual(['3.710 s', '3.720 s'])
+    const [, ...lines] = renderSpaceTime({ ...late, events }, style)
+    expect(lines.map((line) => line.slice(0, 9).trim())).toEqual(['3.710 s', '3.720 s'])
   })
 
   it('names the ends of an arrow that has no column', () => {

@@ -1,15 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import {
   buildDiagram,
-  describeDiagramViewport,
+  describeDiagramRows,
   layoutDiagramLines,
-  renderDiagramViewport,
+  renderDiagramHeader,
+  renderDiagramRows,
   type SpaceTimeDiagram,
 } from '../../../../lib/ui/text/space-time/playback.ts'
 import { broadcast, floodTrace, line, ring } from '../flood.ts'
 import { plainStyle } from '../style.ts'
 
-const style = { ...plainStyle(80), height: 20, first: 0 }
+const style = plainStyle(80)
 const trace = floodTrace(line(3), [broadcast(100, 'n1', 42)])
 const diagram = buildDiagram(trace, undefined)
 const rowsUntil = ({ rows }: SpaceTimeDiagram, until: number) => rows.filter(({ at }) => at <= until)
@@ -31,18 +32,16 @@ describe('buildDiagram', () => {
     const silent = buildDiagram(trace, failure)
     const rows = rowsUntil(silent, 110)
     expect(rows.map(({ kind }) => kind)).toEqual(['event', 'event', 'event', 'failure'])
-    expect(renderDiagramViewport(silent, rows, style).at(-1)).toBe(
+    expect(renderDiagramRows(silent, rows, style).at(-1)).toBe(
       '✗ 110 ms  │    │∅╌╌╌•    │    FAILED: Quiescence',
     )
-    expect(describeDiagramViewport(rows.slice(-1), { first: 0, height: 1 })).toEqual([
+    expect(describeDiagramRows(rows.slice(-1))).toEqual([
       'At 110 ms: n2 sends n1 nothing. FAILED: Quiescence.',
     ])
   })
 })
 
-describe('renderDiagramViewport', () => {
-  const rows = rowsUntil(diagram, 120)
-
+describe('renderDiagramRows', () => {
   it('omits uninvolved nodes when a large cluster is filtered', () => {
     const chain = floodTrace(line(12), [broadcast(100, 'n1', 1)], { until: 125 })
     const messages = new Set(
@@ -53,8 +52,8 @@ describe('renderDiagramViewport', () => {
   })
 
   it('points at new events', () => {
-    expect(renderDiagramViewport(diagram, rows, { ...style, since: 110 })).toEqual([
-      '     clients   n1   n2   n3',
+    expect(renderDiagramHeader(diagram, style)).toBe('     clients   n1   n2   n3')
+    expect(layoutDiagramLines(diagram, { ...style, since: 110 }).slice(0, 4)).toEqual([
       '  100 ms  •────→    │    │    broadcast 42; n1 learns 42',
       '  100 ms  ←────•    │    │    broadcast_ok',
       '  110 ms  │    •────→    │    broadcast 42; n2 learns 42',
@@ -62,44 +61,29 @@ describe('renderDiagramViewport', () => {
     ])
   })
 
-  it('respects the first row and the height', () => {
-    const lines = renderDiagramViewport(diagram, rows, { ...style, first: 1, height: 3 })
-    expect(lines.slice(1).map((text) => text.slice(2, 8))).toEqual(['100 ms', '110 ms'])
-    expect(renderDiagramViewport(diagram, rows, { ...style, height: 0 })).toEqual([])
-  })
-
   it('shows a placeholder before the first event', () => {
-    expect(renderDiagramViewport(diagram, [], style)).toEqual([
-      '     clients   n1   n2   n3',
-      'No message has arrived yet.',
-    ])
+    expect(renderDiagramRows(diagram, [], style)).toEqual(['No message has arrived yet.'])
   })
 
   it('labels each arrow if the lifelines do not fit', () => {
     const big = buildDiagram(floodTrace(ring(40), [broadcast(100, 'n20', 1)]), undefined)
-    const all = rowsUntil(big, Number.POSITIVE_INFINITY)
-    const [heading = '', , ...lines] = renderDiagramViewport(big, all, { ...style, width: 60, height: 5 })
-    expect(heading).toMatch(/from +to +message$/)
+    expect(renderDiagramHeader(big, plainStyle(60))).toMatch(/from +to +message$/)
+    const lines = renderDiagramRows(big, big.rows.slice(1, 4), plainStyle(60))
     for (const text of lines) expect(text).toMatch(/n20 ──→ [nc]\d+/)
   })
 
-  it('fits the given width', () => {
-    const failure = {
-      at: 110,
-      check: 'A check whose name is far too long for a window that is not wide at all',
-    }
-    const marked = buildDiagram(trace, failure)
-    for (const width of [30, 40, 60]) {
-      for (const text of renderDiagramViewport(marked, rowsUntil(marked, 200), { ...style, width }))
-        expect(text.length).toBeLessThanOrEqual(width)
-    }
+  it.each([30, 40, 60])('fits %i columns', (width) => {
+    const check = 'A check whose name is far too long for a window that is not wide at all'
+    const marked = buildDiagram(trace, { at: 110, check })
+    const lines = renderDiagramRows(marked, marked.rows, plainStyle(width))
+    for (const text of [renderDiagramHeader(marked, plainStyle(width)), ...lines])
+      expect(text.length).toBeLessThanOrEqual(width)
   })
 })
 
-describe('describeDiagramViewport', () => {
+describe('describeDiagramRows', () => {
   it('describes each row in a sentence and flags new events', () => {
-    const rows = rowsUntil(diagram, 120)
-    expect(describeDiagramViewport(rows, { first: 2, height: 5, since: 110 })).toEqual([
+    expect(describeDiagramRows(diagram.rows.slice(2), 110)).toEqual([
       'At 110 ms, n1 to n2: broadcast 42; n2 learns 42.',
       'Now, at 120 ms, n2 to n3: broadcast 42; n3 learns 42.',
     ])

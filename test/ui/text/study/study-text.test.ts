@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { loadConcepts } from '../../../../lib/course/track/study/concepts.ts'
@@ -9,7 +9,7 @@ import {
 import { loadPrerequisites, type Prerequisite } from '../../../../lib/course/track/study/prerequisites.ts'
 import { loadReadingList } from '../../../../lib/course/track/study/reading.ts'
 import { loadKnownMistakes } from '../../../../lib/grading/grade/known-mistakes.ts'
-import { loadMarkdownRenderer, type MarkdownRenderer } from '../../../../lib/ui/text/markdown.ts'
+import { loadMarkdownRenderer } from '../../../../lib/ui/text/markdown.ts'
 import { paintAnsi } from '../../../../lib/ui/text/paint.ts'
 import { renderConcept, renderConceptList } from '../../../../lib/ui/text/study/concept-text.ts'
 import { renderMistake, renderMistakeOverview } from '../../../../lib/ui/text/study/mistake-text.ts'
@@ -22,18 +22,13 @@ import {
 import { renderReading } from '../../../../lib/ui/text/study/reading-text.ts'
 import type { StudyRenderOptions } from '../../../../lib/ui/text/study/sections.ts'
 import { renderDependencies, renderTaskOrder } from '../../../../lib/ui/text/study/task-order-text.ts'
-import { screenReaderSymbols } from '../../../../lib/ui/text/symbols.ts'
 import { findOverflowingLines } from '../overflow.ts'
 import { plainStyle } from '../style.ts'
 
 const root = findPackageRoot()
 const track = loadTrack(root)
-let render: MarkdownRenderer
-
-beforeAll(async () => {
-  render = await loadMarkdownRenderer()
-})
-
+const tasks = allTasks(track)
+const render = await loadMarkdownRenderer()
 const studyStyle = (width: number): StudyRenderOptions => ({ ...plainStyle(width), render })
 
 const question: InterviewQuestion = {
@@ -64,11 +59,6 @@ describe('a question', () => {
   it('never wraps a URL', () => {
     expect(renderQuestionWithAnswer(question, studyStyle(30)).at(-1)?.trim()).toBe(question.sources[0]?.url)
   })
-
-  it('omits source bullets if the symbol set has none', () => {
-    const style = { ...studyStyle(60), symbols: { ...screenReaderSymbols, bullet: '' } }
-    expect(renderQuestionWithAnswer(question, style)).toContain('  A paper')
-  })
 })
 
 describe('a prerequisite', () => {
@@ -91,7 +81,6 @@ describe('a prerequisite', () => {
 })
 
 describe('task order', () => {
-  const tasks = allTasks(track)
   const lineOf = (number: string) =>
     renderTaskOrder(tasks, studyStyle(80)).find((line) => line.trim().startsWith(number))
 
@@ -126,56 +115,32 @@ describe('task order', () => {
 })
 
 describe.each([60, 80, 120])('study material at %i columns', (width) => {
-  const leftoverMarkup = /\*\*|^#|[\uE000\uE001]|&lt;|\*#COLON/m
+  const style = studyStyle(width)
 
-  it('fits interview questions', () => {
-    const lines = loadInterviewQuestions(root, track).flatMap((entry) =>
-      renderQuestionWithAnswer(entry, studyStyle(width)),
-    )
+  it.each([
+    [
+      'interview questions',
+      loadInterviewQuestions(root, track).flatMap((entry) => renderQuestionWithAnswer(entry, style)),
+    ],
+    ['prerequisites', loadPrerequisites(root, track).flatMap((entry) => renderPrerequisite(entry, style))],
+    ['the reading list', loadReadingList(root, track).flatMap((entry) => renderReading(entry, style))],
+    ['the task order', renderTaskOrder(tasks, style)],
+    ['dependencies', tasks.flatMap((task) => renderDependencies(task, tasks, style))],
+  ])('fits %s with no leftover markup', (_, lines) => {
     expect(findOverflowingLines(lines, width)).toEqual([])
-    expect(lines.join('\n')).not.toMatch(leftoverMarkup)
+    expect(lines.join('\n')).not.toMatch(/\*\*|^#|[\uE000\uE001]|&lt;|\*#COLON/m)
   })
 
   it('fits mistakes', async () => {
-    const known = await loadKnownMistakes(root, allTasks(track), [])
-    const style = studyStyle(width)
-    const lines = [
-      ...renderMistakeOverview(known, style),
-      ...known.flatMap((entry) => renderMistake(entry, style)),
-    ]
-    expect(findOverflowingLines(lines, width)).toEqual([])
+    const known = await loadKnownMistakes(root, tasks, [])
+    expect(findOverflowingLines(renderMistakeOverview(known, style), width)).toEqual([])
+    for (const entry of known) expect(findOverflowingLines(renderMistake(entry, style), width)).toEqual([])
   })
 
   it('fits concepts', () => {
     const concepts = loadConcepts(root, track)
-    const style = { ...studyStyle(width), paint: paintAnsi }
-    const lines = [
-      ...renderConceptList(concepts, style),
-      ...concepts.flatMap((entry) => renderConcept(entry, style)),
-    ]
-    expect(
-      findOverflowingLines(
-        lines.filter((line) => !line.includes('https:')),
-        width,
-      ),
-    ).toEqual([])
-  })
-
-  it('fits prerequisites', () => {
-    const style = studyStyle(width)
-    const tasks = allTasks(track)
-    const lines = [
-      ...loadPrerequisites(root, track).flatMap((entry) => renderPrerequisite(entry, style)),
-      ...renderTaskOrder(tasks, style),
-      ...tasks.flatMap((task) => renderDependencies(task, tasks, style)),
-    ]
-    expect(findOverflowingLines(lines, width)).toEqual([])
-    expect(lines.join('\n')).not.toMatch(leftoverMarkup)
-  })
-
-  it('fits the reading list', () => {
-    const lines = loadReadingList(root, track).flatMap((entry) => renderReading(entry, studyStyle(width)))
-    expect(findOverflowingLines(lines, width)).toEqual([])
-    expect(lines.join('\n')).not.toMatch(leftoverMarkup)
+    const colored = { ...style, paint: paintAnsi }
+    const entries = concepts.flatMap((entry) => renderConcept(entry, colored))
+    expect(findOverflowingLines([...renderConceptList(concepts, colored), ...entries], width)).toEqual([])
   })
 })

@@ -50,15 +50,8 @@ describe('a timeline', () => {
 
   it('steps between keyframes and stops at the ends', () => {
     const timeline = buildTimeline([0, 10, 20])
-    const adjacent = (at: number) => [
-      findAdjacentKeyframe(timeline, at, -1),
-      findAdjacentKeyframe(timeline, at, 1),
-    ]
-    expect([adjacent(0), adjacent(5), adjacent(10), adjacent(20)]).toEqual([
-      [0, 10],
-      [0, 10],
-      [0, 20],
-      [10, 20],
-    ])
+    const times = [0, 5, 10, 20]
+    expect(times.map((at) => findAdjacentKeyframe(timeline, at, -1))).toEqual([0, 0, 0, 10])
+    expect(times.map((at) => findAdjacentKeyframe(timeline, at, 1))).toEqual([10, 10, 20, 20])
   })
 })

@@ -3,9 +3,9 @@ import { useMemo } from 'react'
 import { formatValueLabel } from '../../../text/propagation/propagation.ts'
 import type { RenderOptions } from '../../../text/render-options.ts'
 import {
-  describeDiagramViewport,
+  describeDiagramRows,
   layoutDiagramLines,
-  renderDiagramViewport,
+  renderDiagramHeader,
 } from '../../../text/space-time/playback.ts'
 import { layoutLogRows, renderLogHeader, renderLogRow } from '../../../viewer/logs.ts'
 import { getHighlightStart, type RunViewerState } from '../../../viewer/state.ts'
@@ -26,8 +26,7 @@ export function MessagesPane({ viewer, isFocused }: { viewer: RunViewerState; is
   const sentences = {
     length: Math.max(1, rows.length),
     cursorLine: rows.findLastIndex((row) => row.at <= at),
-    slice: (first: number, end: number) =>
-      describeDiagramViewport(rows, { first, height: end - first, since }),
+    slice: (first: number, end: number) => describeDiagramRows(rows.slice(first, end), since),
   }
   const lines = isScreenReader || width === 0 ? sentences : layoutDiagramLines(diagram, style)
   const filter = showsAllMessages ? undefined : flow.value
@@ -35,7 +34,7 @@ export function MessagesPane({ viewer, isFocused }: { viewer: RunViewerState; is
   return (
     <Pane title={title} isFocused={isFocused}>
       <Box ref={ref} height={1} flexShrink={0} aria-hidden>
-        <Text>{renderDiagramViewport(diagram, rows, { ...style, first: 0, height: 1 })}</Text>
+        <Text>{renderDiagramHeader(diagram, style)}</Text>
       </Box>
       <ScrollText render={() => lines} isActive={isFocused} focusRow={lines.cursorLine} />
     </Pane>
