@@ -4,7 +4,7 @@ import { isClient } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { createRunChart } from '../text/chart/chart.ts'
 import type { RunChart } from '../text/chart/run-chart.ts'
-import { buildExplanation, type FailureExplanation, findStepIndexAt } from '../text/explanation/steps.ts'
+import { buildExplanation, type FailureExplanation } from '../text/explanation/steps.ts'
 import {
   buildNetworkView,
   buildValueFlow,
@@ -123,8 +123,10 @@ export function getHighlightStart({ timeline, at, isPlaying }: RunViewerState): 
   return start < at ? start : -1
 }
 
+/** The selected step, or else the last one at or before the clock. */
 export function getStepIndex({ explanation, step, at }: RunViewerState): number | undefined {
-  return explanation && (step ?? findStepIndexAt(explanation.steps, at))
+  const index = explanation && (step ?? explanation.steps.findLastIndex((other) => other.at <= at))
+  return index === -1 ? undefined : index
 }
 
 export function selectValue(

@@ -71,17 +71,16 @@ const lossMetrics = ['valuesLost', 'copiesMissing']
 /** For example, "Fewest messages: tree." Skips metrics on which all contenders tie. */
 function describeWinners(metrics: Metric[], rows: (number | null)[][], names: string[]): string {
   const lossColumn = metrics.findIndex(({ id }) => id === 'valuesLost')
-  const disqualified = names.filter((_, index) => (rows[index]?.[lossColumn] ?? 0) > 0)
+  const hasLostValues = (row: (number | null)[] = []) => (row[lossColumn] ?? 0) > 0
+  const disqualified = names.filter((_, index) => hasLostValues(rows[index]))
   const sentences = metrics.flatMap(({ winnerLabel, id }, column) => {
     const isLossMetric = lossMetrics.includes(id)
     if (winnerLabel === undefined || (!isLossMetric && disqualified.length === names.length - 1)) return []
-    const values = rows.map((row, index) =>
-      disqualified.includes(names[index] ?? '') && !isLossMetric
-        ? Number.POSITIVE_INFINITY
-        : (row[column] ?? Number.POSITIVE_INFINITY),
+    const values = rows.map((row) =>
+      !isLossMetric && hasLostValues(row) ? Infinity : (row[column] ?? Infinity),
     )
     const best = Math.min(...values)
-    const winners = names.filter((_, index) => (values[index] ?? Number.POSITIVE_INFINITY) <= tieRatio * best)
+    const winners = names.filter((_, index) => (values[index] ?? Infinity) <= tieRatio * best)
     if (winners.length === names.length || !Number.isFinite(best)) return []
     return [`${capitalize(winnerLabel)}: ${formatFullList(winners)}.`]
   })

@@ -51,11 +51,9 @@ function renderPlot(points: Point[], columns: number): string[] {
     line[free < 0 ? column : free] = glyph
   }
   const label = (row: number) =>
-    row % 5 === 0
-      ? padStart(formatDuration(Math.round((maxLatency * (rows - 1 - row)) / (rows - 1))), axisWidth - 2)
-      : ' '.repeat(axisWidth - 2)
+    row % 5 === 0 ? formatDuration(Math.round((maxLatency * (rows - 1 - row)) / (rows - 1))) : ''
   return [
-    ...cells.map((line, row) => `${label(row)} |${line.join('').trimEnd()}`),
+    ...cells.map((line, row) => `${padStart(label(row), axisWidth - 2)} |${line.join('').trimEnd()}`),
     `${' '.repeat(axisWidth - 1)}+${'-'.repeat(columns)}`,
     `${' '.repeat(axisWidth)}${renderTicks(minPower, Math.max(maxPower, minPower + 1), columns)}`,
   ]

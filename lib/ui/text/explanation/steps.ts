@@ -44,12 +44,6 @@ export function buildExplanation(check: CheckResult, network: NetworkView): Fail
   }
 }
 
-/** The index of the last step at or before `at`. */
-export function findStepIndexAt(steps: ExplanationStep[], at: number): number | undefined {
-  const index = steps.findLastIndex((step) => step.at <= at)
-  return index === -1 ? undefined : index
-}
-
 /** The times and links that a truncated diagram must still show. */
 export function getDiagramAnchors({ steps, violation }: FailureExplanation): DiagramAnchor[] {
   return [...steps, violation].map(({ at, focus }) => ({ at, link: focus?.unsent ? undefined : focus }))

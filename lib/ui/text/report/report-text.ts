@@ -108,9 +108,8 @@ export function describeVerdict({ verdict, checks, durationMs, realTime }: Repor
       }
       return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
     }
-    case 'violated': {
+    case 'violated':
       return `Not yet: ${failedChecks({ checks }).length} of ${pluralize(required.length, 'check')} failed.${duration}`
-    }
     case 'build-error':
       return 'Your program does not build.'
     case 'threw':
@@ -137,9 +136,8 @@ export function renderProblem(
     ...description,
     ...code.map((line) => paint('code', truncate(line, width, symbols.ellipsis))),
   ]
-  if (endedIn === undefined) return lines
+  if (endedIn?.replay === undefined) return lines
   const { scenario, seed, replay } = endedIn
-  if (replay === undefined) return lines
   const command = renderSuggestedCommand(
     `Replay it (${scenario}, seed ${seed}):`,
     formatReplayCommand(replay, fileArg),

@@ -120,13 +120,17 @@ describe.each([60, 80, 120])('study material at %i columns', (width) => {
   it.each([
     [
       'interview questions',
-      loadInterviewQuestions(root, track).flatMap((entry) => renderQuestionWithAnswer(entry, style)),
+      () => loadInterviewQuestions(root, track).flatMap((entry) => renderQuestionWithAnswer(entry, style)),
     ],
-    ['prerequisites', loadPrerequisites(root, track).flatMap((entry) => renderPrerequisite(entry, style))],
-    ['the reading list', loadReadingList(root, track).flatMap((entry) => renderReading(entry, style))],
-    ['the task order', renderTaskOrder(tasks, style)],
-    ['dependencies', tasks.flatMap((task) => renderDependencies(task, tasks, style))],
-  ])('fits %s with no leftover markup', (_, lines) => {
+    [
+      'prerequisites',
+      () => loadPrerequisites(root, track).flatMap((entry) => renderPrerequisite(entry, style)),
+    ],
+    ['the reading list', () => loadReadingList(root, track).flatMap((entry) => renderReading(entry, style))],
+    ['the task order', () => renderTaskOrder(tasks, style)],
+    ['dependencies', () => tasks.flatMap((task) => renderDependencies(task, tasks, style))],
+  ])('fits %s with no leftover markup', (_, renderLines) => {
+    const lines = renderLines()
     expect(findOverflowingLines(lines, width)).toEqual([])
     expect(lines.join('\n')).not.toMatch(/\*\*|^#|[\uE000\uE001]|&lt;|\*#COLON/m)
   })
