@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { solveToExtinction } from '../../lib/theory/extinction.ts'
+import type { GossipParams } from '../../lib/theory/gossip-params.ts'
 import { solveInfectAndDie } from '../../lib/theory/infect-and-die.ts'
 import { solveInfectForever } from '../../lib/theory/infect-forever.ts'
 import { cases } from './reference.ts'
 import { solveExact } from './solve-exact.ts'
 
 const noFaults = { crashed: 0, loss: 0 }
+const solveForever = (params: GossipParams, rounds: number) => solveExact(params, rounds, 'forever')
 /** Skips large, round-limited "once" cases, which take seconds each. */
 const fastCases = cases.filter(
   ({ params, model, rounds }) => model === 'forever' || rounds === 'inf' || params.nodes < 250,
@@ -19,34 +21,25 @@ describe('the exact solvers', () => {
     [5, 2, 3, 45901 / 46656],
     [10, 3, 2, 639875 / 3111696],
   ])('match the known fraction for %i nodes, fanout %i, %i rounds', (nodes, fanout, rounds, probability) => {
-    expect(solveInfectForever({ ...noFaults, nodes, fanout }, rounds).at(-1)?.pAll).toBeCloseTo(
-      probability,
-      14,
-    )
+    expect(solveForever({ ...noFaults, nodes, fanout }, rounds).pAll).toBeCloseTo(probability, 14)
   })
 
   it('compute the expected fraction of informed nodes', () => {
-    const { missed = 0 } = solveInfectForever({ ...noFaults, nodes: 10, fanout: 3 }, 2).at(-1) ?? {}
+    const { missed } = solveForever({ ...noFaults, nodes: 10, fanout: 3 }, 2)
     expect(1 - missed / 10).toBeCloseTo(119 / 135, 14)
   })
 
   it('match an independent implementation to ten digits', () => {
     expect(fastCases.length).toBeGreaterThan(200)
-    const maxError = { pAll: 0, pMiss: 0, fraction: 0 }
-    for (const expected of fastCases) {
-      const { pAll, pMiss, missed } = solveExact(expected.params, expected.rounds, expected.model)
-      const alive = expected.params.nodes - expected.params.crashed
+    for (const { params, rounds, model, ...expected } of fastCases) {
+      const { pAll, pMiss, missed } = solveExact(params, rounds, model)
+      const informedFraction = 1 - missed / (params.nodes - params.crashed)
+      const label = JSON.stringify({ params, rounds, model })
       // The reference values lose precision below 1e-30.
-      if (expected.pAll > 1e-30) maxError.pAll = Math.max(maxError.pAll, Math.abs(pAll / expected.pAll - 1))
-      maxError.pMiss = Math.max(maxError.pMiss, Math.abs(pMiss / expected.pMiss - 1))
-      maxError.fraction = Math.max(
-        maxError.fraction,
-        Math.abs(1 - missed / alive - expected.informedFraction),
-      )
+      if (expected.pAll > 1e-30) expect(Math.abs(pAll / expected.pAll - 1), label).toBeLessThan(1e-10)
+      expect(Math.abs(pMiss / expected.pMiss - 1), label).toBeLessThan(1e-10)
+      expect(Math.abs(informedFraction - expected.informedFraction), label).toBeLessThan(1e-13)
     }
-    expect(maxError.pAll).toBeLessThan(1e-10)
-    expect(maxError.pMiss).toBeLessThan(1e-10)
-    expect(maxError.fraction).toBeLessThan(1e-13)
   })
 
   it.each([
@@ -55,7 +48,7 @@ describe('the exact solvers', () => {
     [{ nodes: 5, fanout: 2, loss: 0.1, crashed: 0 }, 2, 477529263 / 800000000],
     [{ nodes: 1000, fanout: 4, loss: 0.1, crashed: 0 }, 8, 0.991631976270493],
   ])('solve %o for %i rounds: pAll = %f', (params, rounds, probability) => {
-    expect(solveInfectForever(params, rounds).at(-1)?.pAll).toBeCloseTo(probability, 6)
+    expect(solveForever(params, rounds).pAll).toBeCloseTo(probability, 6)
   })
 
   it('run forward-once gossip to extinction', () => {
@@ -79,22 +72,18 @@ describe('the exact solvers', () => {
     // One uninformed node is left after the first round; each of 9 senders misses it with probability 1/9.
     const [, , last] = solveInfectForever({ ...noFaults, nodes: 10, fanout: 8 }, 2)
     expect(last?.pMiss).toBeCloseTo((1 / 9) ** 9, 24)
-    const afterSix = solveInfectForever({ ...noFaults, nodes: 400, fanout: 20 }, 6).at(-1)
-    const afterSeven = solveInfectForever({ ...noFaults, nodes: 400, fanout: 20 }, 7).at(-1)
-    expect(afterSeven?.pMiss).toBeGreaterThan(0)
+    const afterSix = solveForever({ ...noFaults, nodes: 400, fanout: 20 }, 6)
+    const afterSeven = solveForever({ ...noFaults, nodes: 400, fanout: 20 }, 7)
+    expect(afterSeven.pMiss).toBeGreaterThan(0)
     // The last uninformed node escapes 399 senders with probability (1 − 20/399)^399.
-    expect((afterSeven?.pMiss ?? 0) / (afterSix?.pMiss ?? 1)).toBeCloseTo((1 - 20 / 399) ** 399, 11)
+    expect(afterSeven.pMiss / afterSix.pMiss).toBeCloseTo((1 - 20 / 399) ** 399, 11)
   })
 
   it('handle a single live node, zero fanout and total loss', () => {
-    expect(solveInfectForever({ ...noFaults, nodes: 1, fanout: 0 }, 2).at(-1)).toEqual({
-      pAll: 1,
-      pMiss: 0,
-      missed: 0,
-    })
+    expect(solveForever({ ...noFaults, nodes: 1, fanout: 0 }, 2)).toEqual({ pAll: 1, pMiss: 0, missed: 0 })
     expect(solveToExtinction({ nodes: 4, fanout: 3, loss: 0, crashed: 3 }).pAll).toBe(1)
-    expect(solveInfectForever({ ...noFaults, nodes: 4, fanout: 0 }, 2).at(-1)?.pMiss).toBe(1)
-    expect(solveInfectForever({ nodes: 4, fanout: 2, loss: 1, crashed: 0 }, 3).at(-1)?.pMiss).toBe(1)
+    expect(solveForever({ ...noFaults, nodes: 4, fanout: 0 }, 2).pMiss).toBe(1)
+    expect(solveForever({ nodes: 4, fanout: 2, loss: 1, crashed: 0 }, 3).pMiss).toBe(1)
   })
 
   it.each([

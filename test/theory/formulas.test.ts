@@ -30,13 +30,10 @@ describe('computeExpectedRounds', () => {
   it.each([
     ['push', 100, 12.304524],
     ['pull', 100, 9.793209],
+    ['pull', 1000, 13.767089],
     ['push-pull', 100, 6.528611],
   ] as const)('solves %s on %i nodes: %f', (mode, nodes, rounds) => {
     expect(computeExpectedRounds(nodes, mode)).toBeCloseTo(rounds, 6)
-  })
-
-  it('solves pull on 1,000 nodes', () => {
-    expect(computeExpectedRounds(1000, 'pull')).toBeCloseTo(13.767089, 6)
   })
 
   it('matches hand calculations for tiny clusters', () => {

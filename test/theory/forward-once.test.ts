@@ -61,26 +61,16 @@ describe('computeReachDistribution', () => {
   })
 
   it.each([
-    [2, 84.55, 2.98],
-    [3, 96.13, 39.56],
-    [5, 99.72, 93.38],
+    [2, true, 84.55, 2.98],
+    [3, true, 96.13, 39.56],
+    [5, true, 99.72, 93.38],
+    [2, false, 82.54, 2.03],
+    [3, false, 95.45, 33.96],
+    [5, false, 99.64, 91.45],
   ])(
-    'on 25 nodes with fanout %i gives %f percent mean reach and %f percent full reach',
-    (fanout, meanReach, fullReach) => {
-      const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource: true })
-      expect(100 * (mean(reach) / 25)).toBeCloseTo(meanReach, 2)
-      expect(100 * (reach[25] ?? 0)).toBeCloseTo(fullReach, 2)
-    },
-  )
-
-  it.each([
-    [2, 82.54, 2.03],
-    [3, 95.45, 33.96],
-    [5, 99.64, 91.45],
-  ])(
-    'is lower if the source can be picked, with fanout %i: %f and %f percent',
-    (fanout, meanReach, fullReach) => {
-      const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource: false })
+    'matches known values for fanout %i, excludesSource %s',
+    (fanout, excludesSource, meanReach, fullReach) => {
+      const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource })
       expect(100 * (mean(reach) / 25)).toBeCloseTo(meanReach, 2)
       expect(100 * (reach[25] ?? 0)).toBeCloseTo(fullReach, 2)
     },

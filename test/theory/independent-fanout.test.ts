@@ -12,15 +12,7 @@ describe('the single-sender model', () => {
     [5, 0.99, 5, 3],
     [10, 0.99, 5, 6],
     [25, 0.99, 10, 9],
-  ])('with %i nodes, target %f and %i rounds needs fanout %i', (nodes, target, rounds, fanout) => {
-    expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
-  })
-
-  it('computes the miss probability', () => {
-    expect(computeSingleSenderMiss({ nodes: 25, rounds: 5 }, 15)).toBeCloseTo(0.007416, 6)
-  })
-
-  it.each([
+    // Edge cases.
     [1, 0.99, 5, 0],
     [1, 1, 5, 0],
     [2, 0.5, 1, 1],
@@ -29,7 +21,7 @@ describe('the single-sender model', () => {
     [25, 1, 1000, 24],
     [25, 5e-324, 1, 1],
     [3, 1 - 2 ** -53, 53, 2],
-  ])('handles the edge case of %i nodes, target %f and %i rounds: %i', (nodes, target, rounds, fanout) => {
+  ])('with %i nodes, target %f and %i rounds needs fanout %i', (nodes, target, rounds, fanout) => {
     expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
   })
 
@@ -42,6 +34,10 @@ describe('the single-sender model', () => {
     expect(findSingleSenderFanout({ nodes, rounds }, target)).toBe(fanout)
     expect(meetsTargetExactly({ nodes, rounds }, fanout, target)).toBe(true)
     expect(meetsTargetExactly({ nodes, rounds }, fanout, target + 1e-15)).toBe(false)
+  })
+
+  it('computes the miss probability', () => {
+    expect(computeSingleSenderMiss({ nodes: 25, rounds: 5 }, 15)).toBeCloseTo(0.007416, 6)
   })
 
   it('finds the smallest sufficient fanout, within rounding error', () => {

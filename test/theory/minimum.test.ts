@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findMinFanout } from '../../lib/theory/minimum-fanout.ts'
+import { findMinFanout, type ReachGoal } from '../../lib/theory/minimum-fanout.ts'
 import { findMinRounds } from '../../lib/theory/minimum-rounds.ts'
 import { minFanoutCases } from './reference.ts'
 
@@ -23,46 +23,26 @@ describe('findMinFanout', () => {
   })
 
   it('matches an independent implementation', () => {
-    const mismatches = minFanoutCases
-      .filter(({ params }) => params.nodes <= 100)
-      .flatMap(({ params, fanouts }) =>
-        fanouts
-          .filter(({ minFanout }) => minFanout !== null)
-          .map(({ target, minFanout }) => ({
-            target,
-            minFanout,
-            actual: findMinFanout({ ...params, target }).minFanout,
-          }))
-          .filter(({ minFanout, actual }) => minFanout !== actual),
-      )
-    expect(mismatches).toEqual([])
+    for (const { params, fanouts } of minFanoutCases.filter(({ params }) => params.nodes <= 100)) {
+      for (const { target, minFanout } of fanouts.filter(({ minFanout }) => minFanout !== null)) {
+        const goal = { ...params, target }
+        expect(findMinFanout(goal).minFanout, JSON.stringify(goal)).toBe(minFanout)
+      }
+    }
   })
 
-  it('accepts an exact tie with the target', () => {
-    expect(
-      findMinFanout({ ...noFaults, nodes: 3, rounds: 2, model: 'forever', target: 0.75 }).minFanout,
-    ).toBe(1)
-    expect(
-      findMinFanout({ ...noFaults, nodes: 3, rounds: 2, model: 'forever', target: 0.7501 }).minFanout,
-    ).toBe(2)
-  })
-
-  it('requires every peer and no loss for a target of 1', () => {
-    const goal = { ...noFaults, nodes: 10, rounds: 3, model: 'forever' as const, target: 1 }
-    expect(findMinFanout(goal).minFanout).toBe(9)
-    expect(findMinFanout({ ...goal, nodes: 1_000_000 }).minFanout).toBe(999_999)
-    expect(findMinFanout({ ...goal, loss: 0.1 }).minFanout).toBeNull()
-  })
-
-  it('returns 0 for a single node, and 1 if every peer has crashed', () => {
-    const goal = { ...noFaults, rounds: 3, model: 'forever' as const, target: 0.9 }
-    expect(findMinFanout({ ...goal, nodes: 1 }).minFanout).toBe(0)
-    expect(findMinFanout({ ...goal, nodes: 10, crashed: 9 }).minFanout).toBe(1)
-  })
-
-  it('returns null if no fanout meets the target', () => {
-    const goal = { nodes: 100, crashed: 0, loss: 0.5, rounds: 1, model: 'forever' as const, target: 0.9 }
-    expect(findMinFanout(goal).minFanout).toBeNull()
+  it.each<[string, Partial<ReachGoal> & { nodes: number }, number | null]>([
+    ['an exact tie with the target', { nodes: 3, rounds: 2, target: 0.75 }, 1],
+    ['a target just above a tie', { nodes: 3, rounds: 2, target: 0.7501 }, 2],
+    ['a target of 1', { nodes: 10, target: 1 }, 9],
+    ['a target of 1 on a million nodes', { nodes: 1_000_000, target: 1 }, 999_999],
+    ['a target of 1 with loss', { nodes: 10, target: 1, loss: 0.1 }, null],
+    ['a single node', { nodes: 1 }, 0],
+    ['a cluster in which every peer has crashed', { nodes: 10, crashed: 9 }, 1],
+    ['an unreachable target', { nodes: 100, loss: 0.5, rounds: 1 }, null],
+  ])('handles %s', (_, overrides, expected) => {
+    const goal: ReachGoal = { ...noFaults, rounds: 3, model: 'forever', target: 0.9, ...overrides }
+    expect(findMinFanout(goal).minFanout).toBe(expected)
   })
 
   it('uses the hybrid solver for a million nodes', () => {

@@ -36,8 +36,7 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
   const workload = new VersionedWorkload(nodes)
   workload.setMode(mode)
   const writes = planWrites(config)
-  for (const { name, client, node, at } of writes) {
-    workload.operations.push({ at: at - readLeadMs, client, node, body: { type: 'vv_read', key: raceKey } })
+  const addWrite = ({ name, client, node, at }: PlannedWrite) =>
     workload.write({
       at,
       client,
@@ -46,20 +45,16 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
       value: name,
       context: workload.contextAt(node, raceKey),
     })
+  for (const write of writes) {
+    const { client, node, at } = write
+    workload.operations.push({ at: at - readLeadMs, client, node, body: { type: 'vv_read', key: raceKey } })
+    addWrite(write)
   }
   workload.assumeSynced()
   workload.readAll(raceTimeline.settledAt)
   const resolution = mode === 'vv' ? planResolution(writes) : undefined
   if (resolution !== undefined) {
-    const { name, client, node, at } = resolution
-    workload.write({
-      at,
-      client,
-      node,
-      key: raceKey,
-      value: name,
-      context: workload.contextAt(node, raceKey),
-    })
+    addWrite(resolution)
     workload.readAll(raceTimeline.endsAt)
   }
   const draft = buildVersionsPlan(workload, {

@@ -73,7 +73,7 @@ export class RumorExperiment {
   #runs = 0
   readonly #simulation: RumorSimulation
   readonly #nodes: number
-  readonly #sums = rumorMetrics.map(() => ({ sum: 0, squares: 0 }))
+  readonly #sums = rumorMetrics.map((metric) => ({ metric, sum: 0, squares: 0 }))
 
   constructor(config: RumorConfig) {
     this.#simulation = new RumorSimulation(config)
@@ -83,17 +83,14 @@ export class RumorExperiment {
   run(rng: Rng): void {
     const result: RumorResult = this.#simulation.run(rng)
     this.#runs++
-    for (const [index, metric] of rumorMetrics.entries()) {
-      const sums = this.#sums[index]
-      if (sums === undefined) continue
-      sums.sum += result[metric]
-      sums.squares += result[metric] ** 2
+    for (const sums of this.#sums) {
+      sums.sum += result[sums.metric]
+      sums.squares += result[sums.metric] ** 2
     }
   }
 
   get stats(): RumorStats {
-    const entries = rumorMetrics.map((metric, index) => {
-      const { sum, squares } = this.#sums[index] ?? { sum: 0, squares: 0 }
+    const entries = this.#sums.map(({ metric, sum, squares }) => {
       const mean = sum / this.#runs
       const standardDeviation = Math.sqrt(Math.max(0, squares / this.#runs - mean ** 2))
       const resolution = metric === 'residue' || metric === 'traffic' ? 1 / this.#nodes : 1

@@ -10,11 +10,11 @@ import {
   timeToCoverage,
 } from '../../../lib/demos/compare/measurements.ts'
 import { isolateNode } from '../../../lib/grading/scenarios/partitions.ts'
-import type { Node } from '../../../lib/simulator/node/api.ts'
 import { envelopeBytes } from '../../../lib/simulator/trace/metrics.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
+import { createFullStateProgram } from '../../simulator/model-checker/programs.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
-import { installBroadcastHandlers, sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
+import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, simulateProgram, workload } from '../../support/run.ts'
 
 const nodes = ['n1', 'n2', 'n3', 'n4']
@@ -28,16 +28,7 @@ const partition: Fault = {
 }
 const crash: Fault = { kind: 'crash', node: 'n4', at: 3000, restartAt: 4000 }
 
-/** Sends its full state to every peer every 500 ms. */
-const gossiper = (node: Node) => {
-  const seen = installBroadcastHandlers(node)
-  node.on('sync', ({ messages }) => {
-    for (const message of messages) seen.add(message)
-  })
-  node.every(500, () => {
-    for (const peer of node.peers) node.send(peer, { type: 'sync', messages: [...seen] })
-  })
-}
+const gossiper = createFullStateProgram(500)
 
 const simulate = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
   simulateProgram(main, { nodes, operations: writes, ...overrides })
@@ -106,23 +97,13 @@ describe('under faults', () => {
     expect(countMissingCopies(simulate(gossiper, { faults: [partition] }), workload)).toBe(0)
   })
 
-  it('measures convergence from the end of the fault', () => {
-    expect(
-      timeToConverge(simulate(gossiper, { faults: [{ ...partition, to: 4200 } as Fault] }), workload),
-    ).toBe(310)
-    expect(
-      timeToConverge(simulate(gossiper, { faults: [{ ...crash, restartAt: 4200 } as Fault] }), workload),
-    ).toBe(310)
-    expect(timeToConverge(simulate(sendOnceProgram, { faults: [partition] }), workload)).toBeUndefined()
-  })
-
-  it('reports 0 ms if the nodes had already converged', () => {
-    expect(
-      timeToConverge(
-        simulate(sendOnceProgram, { faults: [{ ...partition, from: 3000 } as Fault] }),
-        workload,
-      ),
-    ).toBe(0)
+  it.each<[string, ProgramMain, Fault, number | undefined]>([
+    ['the heal', gossiper, { ...partition, to: 4200 } as Fault, 310],
+    ['the restart', gossiper, { ...crash, restartAt: 4200 } as Fault, 310],
+    ['the heal, if the nodes never converge', sendOnceProgram, partition, undefined],
+    ['the heal, if they already have', sendOnceProgram, { ...partition, from: 3000 } as Fault, 0],
+  ])('measures convergence from %s', (_name, main, fault, ms) => {
+    expect(timeToConverge(simulate(main, { faults: [fault] }), workload)).toBe(ms)
   })
 
   it('counts the bytes sent until convergence', () => {

@@ -6,12 +6,13 @@ import {
   missingElementsMetric,
 } from '../../../lib/demos/compare/set-metrics.ts'
 import { envelopeBytes } from '../../../lib/simulator/trace/metrics.ts'
-import type { Fault, Plan, PlannedOperation } from '../../../lib/simulator/trace/plan.ts'
+import type { Plan, PlannedOperation } from '../../../lib/simulator/trace/plan.ts'
 import gSet from '../../../solutions/4-epidemic-crdts/2-twopset/references/g-set.ts'
 import lwwSet from '../../../solutions/4-epidemic-crdts/2-twopset/references/lww-set.ts'
 import orSet from '../../../solutions/4-epidemic-crdts/2-twopset/references/or-set.ts'
 import twoPhaseSet from '../../../solutions/4-epidemic-crdts/2-twopset/solution.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
+import { twoNodePartition } from '../../support/partitioned.ts'
 import { simulateProgram } from '../../support/run.ts'
 
 const nodes = ['n1', 'n2']
@@ -25,16 +26,7 @@ const op = (at: number, node: string, type: 'add' | 'remove', client: string): P
 const sequential = [op(100, 'n1', 'add', 'c1'), op(1000, 'n2', 'remove', 'c2'), op(2000, 'n1', 'add', 'c3')]
 /** The remove and the re-add happen on opposite sides of the partition. */
 const concurrent = [op(100, 'n1', 'add', 'c1'), op(2000, 'n2', 'remove', 'c2'), op(2300, 'n1', 'add', 'c3')]
-const partition: Fault = {
-  kind: 'partition',
-  name: 'halves',
-  from: 1500,
-  to: 3000,
-  links: [
-    { from: ['n1'], to: ['n2'] },
-    { from: ['n2'], to: ['n1'] },
-  ],
-}
+const partition = { ...twoNodePartition, from: 1500, to: 3000 }
 
 const simulate = (main: ProgramMain, operations: PlannedOperation[], overrides: Partial<Plan> = {}) =>
   simulateProgram(main, {

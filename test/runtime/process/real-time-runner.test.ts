@@ -37,6 +37,12 @@ let handle = baseHandle
 require('readline').createInterface({ input: process.stdin }).on('line', (line) => handle(JSON.parse(line)))
 `
 
+/** A patch that runs `code` after the node handles a broadcast. */
+const afterBroadcast = (code: string) =>
+  `handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') ${code} }`
+/** A patch that runs `code` instead of handling a broadcast. */
+const onBroadcast = (code: string) => `handle = (m) => m.body.type === 'broadcast' ? ${code} : baseHandle(m)`
+
 let fileCount = 0
 
 /** Runs the node with `patch` appended, and asserts that no process outlives the run. */
@@ -84,27 +90,15 @@ describe('a program that runs as a process', () => {
   })
 
   it.each([
-    [
-      'sends messages to itself',
-      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') send(id, { type: 'ping' }) }",
-    ],
+    ['sends messages to itself', afterBroadcast("send(id, { type: 'ping' })")],
     ['numbers its messages from 0', 'lastMsgId = -1'],
-    [
-      'replies late',
-      "handle = (m) => m.body.type === 'broadcast' ? setTimeout(baseHandle, 30, m) : baseHandle(m)",
-    ],
-    [
-      'sends a body without a type',
-      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') send(id, { any: [1] }) }",
-    ],
-    [
-      'sends a null in_reply_to',
-      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') send(id, { type: 'x', in_reply_to: null }) }",
-    ],
+    ['replies late', onBroadcast('setTimeout(baseHandle, 30, m)')],
+    ['sends a body without a type', afterBroadcast('send(id, { any: [1] })')],
+    ['sends a null in_reply_to', afterBroadcast("send(id, { type: 'x', in_reply_to: null })")],
     ['starts a timer before init', 'setInterval(() => {}, 1)'],
     [
       'floods standard error',
-      "handle = (m) => m.body.type === 'broadcast' ? process.stderr.write('x\\n'.repeat(200000), () => baseHandle(m)) : baseHandle(m)",
+      onBroadcast("process.stderr.write('x\\n'.repeat(200000), () => baseHandle(m))"),
     ],
     ['ignores SIGTERM', "process.on('SIGTERM', () => {})"],
     ['spawns a long-lived child', "require('child_process').spawn('sleep', ['100'], { stdio: 'inherit' })"],
@@ -145,36 +139,12 @@ describe('a program that runs as a process', () => {
 
   it.each([
     ['exits at startup', "console.error('no config'); process.exit(3)", /code 3.*no config/],
-    [
-      'crashes during the run',
-      "handle = (m) => m.body.type === 'broadcast' ? process.kill(process.pid, 'SIGSEGV') : baseHandle(m)",
-      /n1 .*SIGSEGV/,
-    ],
-    [
-      'logs to stdout',
-      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') console.log('got it') }",
-      /n1 .*got it/,
-    ],
-    [
-      'writes truncated UTF-8',
-      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') write(Buffer.from([0xc3, 10])) }",
-      /n1 .*UTF-8/,
-    ],
-    [
-      'writes a line of 10 MB',
-      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') process.stdout.write('x'.repeat(1e7)) }",
-      /n1 .*1,000,000/,
-    ],
-    [
-      'replies twice',
-      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') baseHandle(m) }",
-      /request 1\b/,
-    ],
-    [
-      'sends to an unknown node',
-      "handle = (m) => { baseHandle(m); if (m.body.type === 'broadcast') send('n9', { type: 'x' }) }",
-      /node "n9"/,
-    ],
+    ['crashes during the run', onBroadcast("process.kill(process.pid, 'SIGSEGV')"), /n1 .*SIGSEGV/],
+    ['logs to stdout', afterBroadcast("console.log('got it')"), /n1 .*got it/],
+    ['writes truncated UTF-8', afterBroadcast('write(Buffer.from([0xc3, 10]))'), /n1 .*UTF-8/],
+    ['writes a line of 10 MB', afterBroadcast("process.stdout.write('x'.repeat(1e7))"), /n1 .*1,000,000/],
+    ['replies twice', afterBroadcast('baseHandle(m)'), /request 1\b/],
+    ['sends to an unknown node', afterBroadcast("send('n9', { type: 'x' })"), /node "n9"/],
   ])('fails when it %s', async (_name, patch, pattern) => {
     const { end } = await runNode(patch)
     expect(end).toMatchObject({ kind: 'threw', error: expect.stringMatching(pattern) })
@@ -194,11 +164,6 @@ describe('a program that runs as a process', () => {
 
 it('ends a single-node run at the first request timeout', async () => {
   const operations = [0, 1, 2].map((value) => ({ ...broadcast(10_000 * value, 'n1', value), timeoutMs: 50 }))
-  const trace = await runNode(
-    "handle = (message) => message.body.type === 'broadcast' || baseHandle(message)",
-    {
-      operations,
-    },
-  )
+  const trace = await runNode(onBroadcast('null'), { operations })
   expect(trace.events.filter(({ kind }) => kind === 'give-up')).toHaveLength(1)
 })

@@ -1,24 +1,21 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { failures, inHandler, runaways } from './attacks.ts'
+import { attacksByVerdict, inHandler } from './attacks.ts'
 import { SandboxHarness, setUpHarness } from './harness.ts'
 
 const harness = await setUpHarness()
 
-it.each([...failures, ...runaways])(
-  'reports $name',
-  { timeout: 60_000 },
-  async ({ program, verdict, expected }) => {
+describe.each(attacksByVerdict)('the verdict %s', (verdict, attacks) => {
+  it.each(attacks)('is reported for $name', { timeout: 60_000 }, async ({ program, expected }) => {
     const { report, failure } = await harness.grade(program)
     expect(report.verdict).toBe(verdict)
     expect(failure).toMatchObject(expected)
-  },
-)
+  })
+})
 
 describe('after the attacks', () => {
   it('the same sandbox still passes a correct program', async () => {
-    const { report } = await harness.grade(harness.solution)
-    expect(report.verdict).toBe('passed')
+    await harness.expectPass(harness.solution)
   })
 
   it('this process has stayed under 300 MB', () => {

@@ -3,13 +3,12 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { hashBundle } from '../../../lib/runtime/sandbox/bundle.ts'
 import { buildConfinedGo } from '../../../lib/runtime/sandbox/confined/go.ts'
 import { buildGo, hasGoToolchain } from '../../../lib/runtime/sandbox/go/build.ts'
 import { findBlockedGoroutine } from '../../../lib/runtime/sandbox/node-js/go-stacks.ts'
-import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import { createPlan } from '../../support/run.ts'
+import { openSandbox } from './harness.ts'
 
 type Files = Record<string, string | ((file: string) => unknown)>
 
@@ -87,11 +86,8 @@ describe.skipIf(!(await hasGoToolchain()))('a confined Go build', { timeout: 600
     const bundled = await build(files)
     if (bundled.kind !== 'built') throw new Error(bundled.problem.message)
     expect(hashBundle(await build(files))).toBe(hashBundle(bundled))
-    const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
     const ends: unknown[] = []
-    await sandbox
-      .run(bundled.bundle, [createPlan({})], ({ end }) => ends.push(end))
-      .finally(() => sandbox.close())
+    await openSandbox(1).run(bundled.bundle, [createPlan({})], ({ end }) => ends.push(end))
     expect(ends).toMatchObject([{ stack: 'main.help (help.go:2:1)\nmain.main (main.go:3:1)' }])
   })
 

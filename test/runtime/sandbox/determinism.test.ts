@@ -6,9 +6,8 @@ import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
 import { loadGrader } from '../../../lib/grading/grade/load-grader.ts'
 import { planRuns } from '../../../lib/grading/grade/planned-runs.ts'
-import { bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
-import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import { bundleOrThrow, openSandbox } from './harness.ts'
 
 const root = findPackageRoot()
 const task = loadTrack(root).tasks.find(({ number }) => number === '1.1')
@@ -42,15 +41,11 @@ async function hashTraces(runners: number): Promise<string> {
   const plans = planRuns(grader, 1)
     .slice(0, grader.scenarios.filter((scenario) => scenario.seeds > 0).length)
     .map(({ plan }) => plan)
-  const bundled = await bundleProgram(program)
-  if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
-  const sandbox = new Sandbox(path.join(root, 'dist'), runners)
+  const bundle = await bundleOrThrow(program)
+  const sandbox = openSandbox(runners)
   const digest = createHash('sha256')
   const all = [...plans, ...plans.filter(({ nodes }) => nodes.length > 1).map(addFaults)]
-  await sandbox.run(bundled.bundle, all, (trace) => digest.update(JSON.stringify(trace)), {
-    stopAtFailure: false,
-  })
-  sandbox.close()
+  await sandbox.run(bundle, all, (trace) => digest.update(JSON.stringify(trace)), { stopAtFailure: false })
   return digest.digest('hex')
 }
 

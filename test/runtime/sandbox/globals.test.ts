@@ -22,7 +22,14 @@ export default function (node: any) {
   )
 }
 
+/** Runs `setup`, then evaluates each key of `expected` as an expression and compares it with its value. */
+async function expectValues(setup: string, expected: object): Promise<void> {
+  const fields = Object.keys(expected).map((code) => `${JSON.stringify(code)}: ${code}`)
+  expect(await evaluate(`${setup}\nemit({ ${fields} })`)).toEqual([expected])
+}
+
 const epoch = Date.parse('2026-01-01T00:00:00Z')
+const restart: Partial<Plan> = { faults: [{ kind: 'crash', node: 'n1', at: 1000, restartAt: 2000 }] }
 
 describe('the clock', () => {
   it('starts on 2026-01-01 and follows simulated time in every API', async () => {
@@ -47,39 +54,27 @@ describe('the clock', () => {
   })
 
   it('resets performance.now on restart', async () => {
-    const faults: Plan['faults'] = [{ kind: 'crash', node: 'n1', at: 1000, restartAt: 2000 }]
-    expect(
-      await evaluate('setTimeout(() => emit([Date.now(), performance.now(), performance.timeOrigin]), 500)', {
-        faults,
-      }),
-    ).toEqual([
+    const code = 'setTimeout(() => emit([Date.now(), performance.now(), performance.timeOrigin]), 500)'
+    expect(await evaluate(code, restart)).toEqual([
       [epoch + 500, 500, epoch],
       [epoch + 2500, 500, epoch + 2000],
     ])
   })
 
   it('keeps standard Date behavior, in UTC', async () => {
-    const code = `class Day extends Date { isDay() { return true } }
-    emit([
-      new Date(0).toISOString(), new Date('2020-02-03').getDate(), new Date(2020, 1, 3).toISOString(),
-      Date.UTC(2020, 1, 3), new Date(0).getTimezoneOffset(), new Date() instanceof Date, new Date(0).constructor === Date,
-      new Day(5).getTime(), new Day().isDay(), Date.length, Date.name,
-    ])`
-    expect(await evaluate(code)).toEqual([
-      [
-        '1970-01-01T00:00:00.000Z',
-        3,
-        '2020-02-03T00:00:00.000Z',
-        Date.UTC(2020, 1, 3),
-        0,
-        true,
-        true,
-        5,
-        true,
-        7,
-        'Date',
-      ],
-    ])
+    await expectValues('class Day extends Date { isDay() { return true } }', {
+      'new Date(0).toISOString()': '1970-01-01T00:00:00.000Z',
+      "new Date('2020-02-03').getDate()": 3,
+      'new Date(2020, 1, 3).toISOString()': '2020-02-03T00:00:00.000Z',
+      'Date.UTC(2020, 1, 3)': Date.UTC(2020, 1, 3),
+      'new Date(0).getTimezoneOffset()': 0,
+      'new Date() instanceof Date': true,
+      'new Date(0).constructor === Date': true,
+      'new Day(5).getTime()': 5,
+      'new Day().isDay()': true,
+      'Date.length': 7,
+      'Date.name': 'Date',
+    })
   })
 })
 
@@ -87,13 +82,9 @@ describe('the RNG', () => {
   const emitRandom = 'emit([Math.random(), node.random(), crypto.randomUUID()])'
 
   it('is determined by the seed and the node', async () => {
-    const [first, again, other] = [
-      await evaluate(emitRandom),
-      await evaluate(emitRandom),
-      await evaluate(emitRandom, { seed: 2 }),
-    ]
-    expect(again).toEqual(first)
-    expect(other).not.toEqual(first)
+    const first = await evaluate(emitRandom)
+    expect(await evaluate(emitRandom)).toEqual(first)
+    expect(await evaluate(emitRandom, { seed: 2 })).not.toEqual(first)
     const traces = await harness.run(
       `export default (node: any) => { node.on('read', () => ({ type: 'read_ok', messages: [] })); node.log(Math.random()) }`,
       createPlan({ nodes: ['n1', 'n2', 'n3'] }),
@@ -102,8 +93,7 @@ describe('the RNG', () => {
   })
 
   it('is reseeded on restart', async () => {
-    const faults: Plan['faults'] = [{ kind: 'crash', node: 'n1', at: 1000, restartAt: 2000 }]
-    const [before, after] = await evaluate(emitRandom, { faults })
+    const [before, after] = await evaluate(emitRandom, restart)
     expect(before).toBeDefined()
     expect(after).not.toEqual(before)
   })
@@ -225,32 +215,25 @@ describe('structuredClone', () => {
       view: new DataView(new ArrayBuffer(4), 1, 2), buffer: new ArrayBuffer(3), error: new RangeError('out'), nothing: null, absent: undefined, big: 10n,
     }
     const copy: any = structuredClone(original)
-    original.list[3] = 'changed'; original.map.clear(); original.bytes[0] = 9
-    emit([
-      copy !== original, copy.list.length, 1 in copy.list, copy.list[3], [...copy.map].map(([key, value]: any) => [key, [...value]]),
-      copy.date.getTime(), String(copy.pattern), [...copy.bytes], copy.bytes instanceof Uint8Array, copy.view.byteLength, copy.buffer.byteLength,
-      copy.error instanceof RangeError, copy.error.message, copy.nothing, 'absent' in copy, String(copy.big),
-    ])`
-    expect(await evaluate(code)).toEqual([
-      [
-        true,
-        4,
-        false,
-        [3],
-        [[{ key: 1 }, [1]]],
-        5,
-        '/a+/gi',
-        [2, 3],
-        true,
-        2,
-        3,
-        true,
-        'out',
-        null,
-        true,
-        '10',
-      ],
-    ])
+    original.list[3] = 'changed'; original.map.clear(); original.bytes[0] = 9`
+    await expectValues(code, {
+      'copy !== original': true,
+      'copy.list.length': 4,
+      '1 in copy.list': false,
+      'copy.list[3]': [3],
+      '[...copy.map].map(([key, value]: any) => [key, [...value]])': [[{ key: 1 }, [1]]],
+      'copy.date.getTime()': 5,
+      'String(copy.pattern)': '/a+/gi',
+      '[...copy.bytes]': [2, 3],
+      'copy.bytes instanceof Uint8Array': true,
+      'copy.view.byteLength': 2,
+      'copy.buffer.byteLength': 3,
+      'copy.error instanceof RangeError': true,
+      'copy.error.message': 'out',
+      'copy.nothing': null,
+      "'absent' in copy": true,
+      'String(copy.big)': '10',
+    })
   })
 
   it('preserves shared and circular references', async () => {

@@ -7,10 +7,11 @@ import { describeLoggedError } from '../../../lib/grading/checks/requests/logged
 import { bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
 import { hasGoToolchain } from '../../../lib/runtime/sandbox/go/build.ts'
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
-import type { BundleResult } from '../../../lib/runtime/sandbox/source-location.ts'
+import type { Bundle } from '../../../lib/runtime/sandbox/source-location.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { broadcast, createPlan, read, request } from '../../support/run.ts'
+import { bundleOrThrow } from './harness.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-go-'))
 let sandbox: Sandbox
@@ -90,16 +91,13 @@ const lineOf = (text: string) => source.slice(0, source.indexOf(text)).split('\n
 // The first build is slow, because it also compiles the standard library.
 describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, () => {
   const file = path.join(folder, 'main.go')
-  let bundled: BundleResult | undefined
+  let bundle: Bundle | undefined
 
   async function run(...operations: ReturnType<typeof request>[]): Promise<Trace> {
     writeFileSync(file, source)
-    bundled ??= await bundleProgram(file)
-    if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
+    bundle ??= await bundleOrThrow(file)
     const traces: Trace[] = []
-    await sandbox.run(bundled.bundle, [createPlan({ operations, until: 6000 })], (trace) =>
-      traces.push(trace),
-    )
+    await sandbox.run(bundle, [createPlan({ operations, until: 6000 })], (trace) => traces.push(trace))
     return traces[0] as Trace
   }
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterAll } from 'vitest'
+import { afterAll, expect, onTestFinished } from 'vitest'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
@@ -11,6 +11,7 @@ import type { Grader } from '../../../lib/grading/grade/grader.ts'
 import { loadGrader } from '../../../lib/grading/grade/load-grader.ts'
 import { bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
 import { type ProgramRunner, Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
+import type { Bundle } from '../../../lib/runtime/sandbox/source-location.ts'
 import type { RunEnd } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
@@ -19,6 +20,19 @@ import { buildScenarioPlan, findFailedChecks } from '../../support/task-grading.
 
 export function getLogs(trace: Trace | undefined): string[] {
   return trace?.events.flatMap((event) => (event.kind === 'log' ? [event.text] : [])) ?? []
+}
+
+export async function bundleOrThrow(file: string): Promise<Bundle> {
+  const bundled = await bundleProgram(file)
+  if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
+  return bundled.bundle
+}
+
+/** Opens a sandbox that closes after the current test. */
+export function openSandbox(runners: number, dist = path.join(findPackageRoot(), 'dist')): Sandbox {
+  const sandbox = new Sandbox(dist, runners)
+  onTestFinished(() => sandbox.close())
+  return sandbox
 }
 
 /** Opens a harness that closes after the test file. */
@@ -83,6 +97,11 @@ export class SandboxHarness {
     return { report, failure: bundled?.kind === 'build-error' ? bundled.problem : exit }
   }
 
+  async expectPass(program: string, name?: string): Promise<void> {
+    const { report } = await this.grade(program, name)
+    expect([report.verdict, report.problem]).toEqual(['passed', ''])
+  }
+
   /** Runs each scenario once, and returns the failed required checks and abnormal exits. */
   async findFailures(program: string, name: string, ...scenarios: string[]): Promise<string[]> {
     const plans = scenarios.map((scenario) => buildScenarioPlan(this.#grader, scenario, 1001))
@@ -102,10 +121,9 @@ export class SandboxHarness {
   async #run(program: string, name: string, plans: Plan[]): Promise<Trace[]> {
     const file = path.join(this.#folder, name)
     writeFileSync(file, program)
-    const bundled = await bundleProgram(file)
-    if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
+    const bundle = await bundleOrThrow(file)
     const traces: Trace[] = []
-    await this.sandbox.run(bundled.bundle, plans, (trace) => traces.push(trace), { stopAtFailure: false })
+    await this.sandbox.run(bundle, plans, (trace) => traces.push(trace), { stopAtFailure: false })
     return traces
   }
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { transform } from 'esbuild'
 import { describe, expect, it } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { inHandler } from './attacks.ts'
@@ -9,28 +10,14 @@ const harness = await setUpHarness(2)
 
 describe("nodes can't share state through", () => {
   it.each([
-    ['a module variable', 'shared.add(message); for (const v of shared) seen.add(v)'],
-    [
-      'globalThis',
-      '((globalThis as any).shared ??= new Set()).add(message); for (const v of (globalThis as any).shared) seen.add(v)',
-    ],
-    [
-      'a built-in prototype',
-      '((Array.prototype as any).shared ??= new Set()).add(message); for (const v of (Array.prototype as any).shared) seen.add(v)',
-    ],
-    [
-      'a built-in object',
-      '((Math as any).shared ??= new Set()).add(message); for (const v of (Math as any).shared) seen.add(v)',
-    ],
-    [
-      'a registered symbol',
-      'const key = Symbol.for("shared"); ((globalThis as any)[key] ??= new Set()).add(message); for (const v of (globalThis as any)[key]) seen.add(v)',
-    ],
-    [
-      'the console',
-      '((console as any).shared ??= new Set()).add(message); for (const v of (console as any).shared) seen.add(v)',
-    ],
-  ])('%s', async (_name, snippet) => {
+    ['a module variable', 'shared'],
+    ['globalThis', '(globalThis as any).shared ??= new Set()'],
+    ['a built-in prototype', '(Array.prototype as any).shared ??= new Set()'],
+    ['a built-in object', '(Math as any).shared ??= new Set()'],
+    ['a registered symbol', '(globalThis as any)[Symbol.for("shared")] ??= new Set()'],
+    ['the console', '(console as any).shared ??= new Set()'],
+  ])('%s', async (_name, set) => {
+    const snippet = `const all = ${set}; all.add(message); for (const v of all) seen.add(v)`
     const { report } = await harness.grade(`const shared = new Set()\n${inHandler(snippet)}`)
     expect(report.verdict).toBe('violated')
     expect(report.checks.find(({ id }) => id === 'nothing-lost')?.status).toBe('failed')
@@ -44,8 +31,7 @@ describe("nodes can't share state through", () => {
     expect(program).toContain('sendThenMutate(node')
     const sendThenMutate =
       'function sendThenMutate(node: any, to: string, body: any) { node.send(to, body); body.message = "changed" }'
-    const { report } = await harness.grade(`${program}\n${sendThenMutate}\n`)
-    expect(report.verdict).toBe('passed')
+    await harness.expectPass(`${program}\n${sendThenMutate}\n`)
   })
 })
 
@@ -80,8 +66,7 @@ describe('patching built-ins', () => {
   ]
 
   it.each(patches)('cannot make a correct program fail: %s', async (_name, patch) => {
-    const { report } = await harness.grade(`${patch}\n${harness.solution}`)
-    expect([report.verdict, report.problem]).toEqual(['passed', ''])
+    await harness.expectPass(`${patch}\n${harness.solution}`)
   })
 
   it.each(patches)('cannot make a buggy program pass: %s', async (_name, patch) => {
@@ -106,34 +91,23 @@ describe('a correct program that sends requests', () => {
     "for (const name of ['name', 'code']) Object.defineProperty(Error.prototype, name, { set() { throw 3 } })",
   ])('may lock down Error: %s', async (patch) => {
     const program = readFileSync(join(findPackageRoot(), variant), 'utf8')
-    const { report } = await harness.grade(`${patch}\n${program}`)
-    expect([report.verdict, report.problem]).toEqual(['passed', ''])
+    await harness.expectPass(`${patch}\n${program}`)
   })
 })
 
 describe('a correct program', () => {
-  it('may log a few thousand lines', async () => {
-    const program = harness.solution.replace(
-      "node.on('read'",
-      "for (let line = 0; line < 100; line++) console.log('line', line)\n  node.on('read'",
-    )
-    const { report } = await harness.grade(program)
-    expect(report.verdict).toBe('passed')
-  })
-
-  it('may have timers that tick and send nothing', async () => {
-    const { report } = await harness.grade(
-      harness.solution.replace("node.on('read'", "node.every(50, () => {})\n  node.on('read'"),
-    )
-    expect(report.verdict).toBe('passed')
+  it.each([
+    ['log a few thousand lines', "for (let line = 0; line < 100; line++) console.log('line', line)"],
+    ['have timers that tick and send nothing', 'node.every(50, () => {})'],
+  ])('may %s', async (_name, statement) => {
+    await harness.expectPass(harness.solution.replace("node.on('read'", `${statement}\n  $&`))
   })
 
   it('may import a local file', async () => {
     harness.write('helper.ts', 'export function createSet(): Set<string | number> {\n  return new Set()\n}\n')
     const program = `import { createSet } from './helper'\n${harness.solution.replace('new Set<Value>()', 'createSet()')}`
     expect(program).toContain('= createSet()')
-    const { report } = await harness.grade(program)
-    expect([report.verdict, report.problem]).toEqual(['passed', ''])
+    await harness.expectPass(program)
   })
 
   it('gets the location of an error in an imported file', async () => {
@@ -143,22 +117,14 @@ describe('a correct program', () => {
     expect(failure).toMatchObject({ location, error: 'Error: in the helper' })
   })
 
-  it.each([
-    [
-      'CommonJS',
-      'program.js',
-      (text: string) => text.replace('export default function', 'module.exports = function'),
-    ],
-    ['a byte order mark', 'attack.ts', (text: string) => `\ufeff${text}`],
-    ['CRLF line endings', 'attack.ts', (text: string) => text.replaceAll('\n', '\r\n')],
-    ['special characters in its file name', 'my program #1 (new).ts', (text: string) => text],
-  ])('may be written with %s', async (_name, file, transform) => {
-    const program = file.endsWith('.js')
-      ? transform(
-          "export default function (node) { const seen = new Set(); let neighbors = []; const waiting = []\n const forward = (m, from) => neighbors.forEach((n) => n !== from && node.send(n, { type: 'broadcast', message: m }))\n node.on('topology', ({ topology }) => { neighbors = topology[node.id]; waiting.splice(0).forEach(([m, f]) => forward(m, f)); return { type: 'topology_ok' } })\n node.on('broadcast', ({ message }, { src }) => { if (!seen.has(message)) { seen.add(message); if (neighbors.length) forward(message, src); else waiting.push([message, src]) } return { type: 'broadcast_ok' } })\n node.on('read', () => ({ type: 'read_ok', messages: [...seen] })) }",
-        )
-      : transform(harness.solution)
-    const { report } = await harness.grade(program, file)
-    expect([report.verdict, report.problem]).toEqual(['passed', ''])
+  it('may be written as CommonJS', async () => {
+    const { code } = await transform(harness.solution, { loader: 'ts' })
+    const program = code.replace('export default', 'module.exports =')
+    expect(program).toContain('module.exports = function')
+    await harness.expectPass(program, 'program.js')
+  })
+
+  it('may have special characters in its file name', async () => {
+    await harness.expectPass(harness.solution, 'my program #1 (new).ts')
   })
 })

@@ -6,10 +6,10 @@ import path from 'node:path'
 import { build } from 'esbuild'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
-import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
+import type { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { createPlan } from '../../support/run.ts'
+import { bundleOrThrow, openSandbox } from './harness.ts'
 
 const dist = path.join(findPackageRoot(), 'dist')
 const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-processes-'))
@@ -18,13 +18,13 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 async function bundleSource(source: string) {
   const file = path.join(folder, 'program.ts')
   writeFileSync(file, source)
-  const result = await bundleProgram(file)
-  if (result.kind === 'build-error') throw new Error(result.problem.message)
-  return result.bundle
+  return bundleOrThrow(file)
 }
 
+const correct = await bundleSource('export default function () {}')
+
 it('rejects pending and later runs when it is closed', async () => {
-  const sandbox = new Sandbox(dist, 2)
+  const sandbox = openSandbox(2)
   const stuck = await bundleSource('export default function () { while (true) {} }')
   const running = sandbox.run(stuck, [createPlan(), createPlan()], () => {})
   sandbox.close()
@@ -33,24 +33,21 @@ it('rejects pending and later runs when it is closed', async () => {
 })
 
 it('reports no more traces after shouldStop returns true', async () => {
-  const sandbox = new Sandbox(dist, 3)
-  const idle = await bundleSource('export default function () {}')
+  const sandbox = openSandbox(3)
   const reported: number[] = []
   const plans = [1, 2, 3, 4, 5, 6].map((seed) => createPlan({ seed }))
   const onTrace = (trace: Trace, index: number) => {
     expect(trace.plan.seed).toBe(index + 1)
     reported.push(index)
   }
-  await sandbox.run(idle, plans, onTrace, { shouldStop: () => reported.length === 2 })
+  await sandbox.run(correct, plans, onTrace, { shouldStop: () => reported.length === 2 })
   expect(reported).toEqual([0, 1])
-  await sandbox.run(idle, plans, onTrace)
+  await sandbox.run(correct, plans, onTrace)
   expect(reported).toEqual([0, 1, 0, 1, 2, 3, 4, 5])
-  sandbox.close()
 })
 
 it('runs concurrent programs independently, each in plan order', async () => {
-  const sandbox = new Sandbox(dist, 2)
-  const correct = await bundleSource('export default function () {}')
+  const sandbox = openSandbox(2)
   const buggy = await bundleSource('export default function () { throw new Error("no") }')
   const plans = [1, 2, 3, 4, 5].map((seed) => createPlan({ seed }))
   const collectEnds = async (bundle: typeof correct) => {
@@ -61,12 +58,10 @@ it('runs concurrent programs independently, each in plan order', async () => {
   const results = await Promise.all([correct, buggy, correct].map(collectEnds))
   const finished = ['1 finished', '2 finished', '3 finished', '4 finished', '5 finished']
   expect(results).toEqual([finished, ['1 threw'], finished])
-  sandbox.close()
 })
 
 it('prioritizes the earlier reservation across calls', async () => {
-  const sandbox = new Sandbox(dist, 1)
-  const correct = await bundleSource('export default function () {}')
+  const sandbox = openSandbox(1)
   const reported: string[] = []
   const [first, second] = [sandbox.reserve(), sandbox.reserve()]
   const runSeeds = async (runner: typeof first, name: string, seeds: number[]) => {
@@ -79,7 +74,6 @@ it('prioritizes the earlier reservation across calls', async () => {
   await secondRun
   // The runner is free between the first reservation's two calls.
   expect(reported).toEqual(['second 1', 'first 1', 'first 2', 'second 2', 'first 3', 'first 4', 'second 3'])
-  sandbox.close()
 })
 
 const harnessFailure = (pattern: RegExp) => ({
@@ -88,12 +82,10 @@ const harnessFailure = (pattern: RegExp) => ({
 })
 
 it("throws HarnessFailure if the runner doesn't start", async () => {
-  const sandbox = new Sandbox(path.join(tmpdir(), 'no-such-folder'), 1)
-  const correct = await bundleSource('export default function () {}')
+  const sandbox = openSandbox(1, path.join(tmpdir(), 'no-such-folder'))
   await expect(sandbox.run(correct, [createPlan()], () => {})).rejects.toMatchObject(
     harnessFailure(/start.*code 1.*Cannot find module '.*runner\.cjs'/),
   )
-  sandbox.close()
 })
 
 describe('a faulty runner', () => {
@@ -107,12 +99,10 @@ describe('a faulty runner', () => {
     ['spins before the program starts', 'while (true) {}', /twice.*responding/],
   ])('that %s on both attempts causes a HarnessFailure', async (_name, fault, pattern) => {
     const sandbox = createSandbox(`${ready}; process.stdin.once('data', () => { ${fault} })`)
-    const correct = await bundleSource('export default function () {}')
     const reported: Trace[] = []
     const running = sandbox.run(correct, [createPlan()], (trace) => reported.push(trace))
     await expect(running).rejects.toMatchObject(harnessFailure(pattern))
     expect(reported).toEqual([])
-    sandbox.close()
   })
 
   it.each([
@@ -125,20 +115,18 @@ describe('a faulty runner', () => {
     // Only the replacement runner has this flag, so only the first runner fails.
     const prelude = `if (!process.execArgv.includes('--trace-sigint')) ${fault}`
     const sandbox = createSandbox(`${prelude}\n${readFileSync(path.join(dist, 'runner.cjs'), 'utf8')}`)
-    const correct = await bundleSource('export default function () {}')
     const ends: unknown[] = []
     const running = sandbox.run(correct, [createPlan()], ({ end }) => ends.push(end))
     await vi.advanceTimersByTimeAsync(61_000)
     await running
     expect(ends).toEqual([{ kind: 'finished', at: 0 }])
-    sandbox.close()
   })
 })
 
 function createSandbox(runnerSource: string): Sandbox {
   const distFolder = mkdtempSync(path.join(folder, 'runner-'))
   writeFileSync(path.join(distFolder, 'runner.cjs'), runnerSource)
-  return new Sandbox(distFolder, 1)
+  return openSandbox(1, distFolder)
 }
 
 it.runIf(process.platform !== 'win32')(

@@ -135,10 +135,7 @@ require('readline').createInterface({ input: process.stdin }).on('line', handle)
   })
 
   it('as does an exported function that only mentions stdin', async () => {
-    const { report } = await harness.grade(
-      `${harness.solution}\nconst note = 'no process.stdin here'\nvoid note\n`,
-    )
-    expect([report.verdict, report.problem]).toEqual(['passed', ''])
+    await harness.expectPass(`${harness.solution}\nconst note = 'no process.stdin here'\nvoid note\n`)
   })
 })
 

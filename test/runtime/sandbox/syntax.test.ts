@@ -5,15 +5,14 @@ import { setUpHarness } from './harness.ts'
 const harness = await setUpHarness()
 
 describe('a correct program', () => {
-  it.each([
-    ['a shebang', (text: string) => `#!/usr/bin/env node\n${text}`],
-    [
-      'a shebang and CRLF line endings',
-      (text: string) => `#!/usr/bin/env node\n${text}`.replaceAll('\n', '\r\n'),
-    ],
+  it.each<[string, (text: string) => string]>([
+    ['a byte order mark', (text) => `\ufeff${text}`],
+    ['CRLF line endings', (text) => text.replaceAll('\n', '\r\n')],
+    ['a shebang', (text) => `#!/usr/bin/env node\n${text}`],
+    ['a shebang and CRLF line endings', (text) => `#!/usr/bin/env node\n${text}`.replaceAll('\n', '\r\n')],
     [
       'a `using` declaration',
-      (text: string) =>
+      (text) =>
         text.replace(
           'seen.add(message)\n',
           'seen.add(message)\n{ using nothing = { [Symbol.dispose]() {} } }\n',
@@ -21,14 +20,13 @@ describe('a correct program', () => {
     ],
     [
       'an `await using` declaration',
-      (text: string) =>
+      (text) =>
         `${text}\nasync function end() { await using nothing = { async [Symbol.asyncDispose]() {} } }\nvoid end()\n`,
     ],
   ])('may have %s', async (_name, transform) => {
     const program = transform(harness.solution)
     expect(program).not.toBe(harness.solution)
-    const { report } = await harness.grade(program)
-    expect([report.verdict, report.problem]).toEqual(['passed', ''])
+    await harness.expectPass(program)
   })
 })
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import type { Run } from '../../../lib/grading/checks/run.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import { isClient } from '../../../lib/simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../lib/simulator/trace/event.ts'
@@ -7,8 +8,6 @@ import { containsValue } from '../../../lib/simulator/trace/trace-index.ts'
 import { installBroadcastHandlers, sendOnceProgram } from '../../support/programs.ts'
 import { broadcast, eventsOfKind, getLogs, read, request, simulateProgram } from '../../support/run.ts'
 import { allNeighbors, createForwardingProgram } from '../../support/tree-programs.ts'
-
-type Run = ReturnType<typeof simulateProgram>
 
 const faultyPlan: Partial<Plan> = {
   topology: { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2'] },
@@ -89,7 +88,7 @@ describe('a causal chain', () => {
       topology: { n1: ['n2'], n2: ['n3'], n3: [] },
       operations: [broadcast(100, 'n1', 42)],
     })
-    const learn = eventsOfKind(run, 'learn').find(({ node }) => node === 'n3') as TraceEvent
+    const learn = eventsOfKind(run, 'learn').find(({ node }) => node === 'n3')
     expect(
       getCausalChain(run, learn).map((event) => `${event.at} ${event.kind} ${formatLocation(event)}`),
     ).toEqual([
@@ -110,20 +109,18 @@ describe('a causal chain', () => {
       })
     const run = simulateProgram(main, { operations: [request(100, 'n1', 'go')] })
     const [sent] = run.index.serverMessages
-    expect(
-      getCausalChain(run, sent?.event as TraceEvent).map((event) => `${event.at} ${event.kind}`),
-    ).toEqual(['170 send', '170 timer', '100 deliver', '100 send'])
+    expect(formatCausalChain(run, sent?.event)).toEqual(['170 send', '170 timer', '100 deliver', '100 send'])
   })
 
   it('links a reply to its request', () => {
     const run = simulateProgram(sendOnceProgram, { operations: [read(50, 'n1')] })
-    const reply = eventsOfKind(run, 'send').find(({ dest }) => dest === 'c2') as TraceEvent
+    const reply = eventsOfKind(run, 'send').find(({ dest }) => dest === 'c2')
     expect(getCausalChain(run, reply).map(({ kind }) => kind)).toEqual(['send', 'deliver', 'send'])
   })
 
   it('links a drop to its send', () => {
     const [drop] = eventsOfKind(gossipRun, 'drop')
-    expect(getCausalChain(gossipRun, drop as TraceEvent)[1]).toMatchObject({
+    expect(getCausalChain(gossipRun, drop)[1]).toMatchObject({
       kind: 'send',
       message: drop?.message,
     })
@@ -153,12 +150,7 @@ describe('a timer tick', () => {
     }
     const run = simulateProgram(main, { nodes: ['n1'], operations: [request(100, 'n1', 'go')] })
     const [log] = eventsOfKind(run, 'log')
-    expect(getCausalChain(run, log as TraceEvent).map((event) => `${event.at} ${event.kind}`)).toEqual([
-      '150 log',
-      '150 timer',
-      '100 deliver',
-      '100 send',
-    ])
+    expect(formatCausalChain(run, log)).toEqual(['150 log', '150 timer', '100 deliver', '100 send'])
   })
 
   it('is recorded if the node learns a value', () => {
@@ -169,6 +161,7 @@ describe('a timer tick', () => {
     }
     const run = simulateProgram(main, { nodes: ['n1'] })
     const [learn] = eventsOfKind(run, 'learn')
+    expect(eventsOfKind(run, 'learn')).toMatchObject([{ at: 70, value: 7 }])
     expect(run.trace.events[learn?.cause ?? -1]).toMatchObject({ kind: 'timer', at: 70, node: 'n1' })
   })
 
@@ -180,25 +173,24 @@ describe('a timer tick', () => {
       })
     }
     const run = simulateProgram(main, { nodes: ['n1'] })
-    const second = eventsOfKind(run, 'log').at(-1) as TraceEvent
-    expect(getCausalChain(run, second).map((event) => `${event.at} ${event.kind}`)).toEqual([
-      '20 log',
-      '20 timer',
-      '10 timer',
-      '0 start',
-    ])
+    const second = eventsOfKind(run, 'log').at(-1)
+    expect(formatCausalChain(run, second)).toEqual(['20 log', '20 timer', '10 timer', '0 start'])
   })
 })
 
 /** Returns an event followed by its chain of causes. */
-function getCausalChain({ trace }: Run, from: TraceEvent): TraceEvent[] {
+function getCausalChain({ trace }: Run, from: TraceEvent | undefined): TraceEvent[] {
   const path: TraceEvent[] = []
-  let event: TraceEvent | undefined = from
+  let event = from
   while (event !== undefined) {
     path.push(event)
     event = event.cause === undefined ? undefined : trace.events[event.cause]
   }
   return path
+}
+
+function formatCausalChain(run: Run, from: TraceEvent | undefined): string[] {
+  return getCausalChain(run, from).map(({ at, kind }) => `${at} ${kind}`)
 }
 
 function formatLocation(event: TraceEvent): string {

@@ -65,15 +65,12 @@ describe('a client', () => {
     ])
   })
 
-  it('honors a custom timeout and ignores a late reply', () => {
+  it('honors a custom timeout and matches the late reply to neither request', () => {
     const withTimeout = { ...request(0, 'n1', 'slow'), timeoutMs: 200 }
-    expect(getTimings([withTimeout])).toMatchObject([{ timedOutAt: 200, repliedAt: undefined }])
-  })
-
-  it('does not match a late reply to its next request', () => {
-    const withTimeout = { ...request(0, 'n1', 'slow'), timeoutMs: 200 }
-    const [, second] = getTimings([withTimeout, request(0, 'n1', 'never')])
-    expect(second).toMatchObject({ invokedAt: 200, repliedAt: undefined, timedOutAt: 5200 })
+    expect(getTimings([withTimeout, request(0, 'n1', 'never')])).toMatchObject([
+      { repliedAt: undefined, timedOutAt: 200 },
+      { invokedAt: 200, repliedAt: undefined, timedOutAt: 5200 },
+    ])
   })
 
   it('ignores a reply from the wrong node', () => {

@@ -33,12 +33,8 @@ describe('a node’s clock', () => {
       '2025-12-31T23:59:59.200Z',
       '2025-12-31T23:59:59.300Z',
     ])
-    expect(
-      eventsOfKind(
-        simulateProgram(() => {}, { faults }),
-        'clock',
-      ),
-    ).toMatchObject([{ at: 150, node: 'n1', stepMs: -1000 }])
+    const run = simulateProgram(() => {}, { faults })
+    expect(eventsOfKind(run, 'clock')).toMatchObject([{ at: 150, node: 'n1', stepMs: -1000 }])
   })
 
   it('does not affect timers when stepped or skewed', () => {

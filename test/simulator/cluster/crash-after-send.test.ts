@@ -4,12 +4,10 @@ import type { Fault } from '../../../lib/simulator/trace/plan.ts'
 import { eventsOfKind, getLogs, request, simulateProgram } from '../../support/run.ts'
 
 const topology = { n1: ['n2', 'n3'], n2: ['n1', 'n3'], n3: ['n1', 'n2'] }
-const crashAfterAck = (node: string, from = 0): Fault => ({
-  kind: 'crash-after-sending',
-  node,
-  type: 'ack',
-  from,
-})
+
+function crashAfterAck(node: string, from = 0): Fault {
+  return { kind: 'crash-after-sending', node, type: 'ack', from }
+}
 
 /** When n1 triggers it, n2 sends these message types in order: "ack" to n1, and the rest to n3. */
 function createProgram(types: string[]): (node: Node) => void {

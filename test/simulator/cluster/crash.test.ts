@@ -1,30 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../lib/simulator/node/api.ts'
-import type { Fault } from '../../../lib/simulator/trace/plan.ts'
-import { noteSender, storeOnlyProgram } from '../../support/programs.ts'
-import {
-  broadcast,
-  deliveryTimes,
-  eventsOfKind,
-  getLogs,
-  read,
-  request,
-  simulateProgram,
-} from '../../support/run.ts'
-
-const crash = (node: string, at: number, restartAt?: number): Fault => ({
-  kind: 'crash',
-  node,
-  at,
-  ...(restartAt === undefined ? {} : { restartAt }),
-})
+import { storeOnlyProgram } from '../../support/programs.ts'
+import { broadcast, deliveryTimes, eventsOfKind, getLogs, read, simulateProgram } from '../../support/run.ts'
+import { crash, sendNotesAt } from '../fixtures.ts'
 
 describe('a crashed node', () => {
   it('drops incoming messages', () => {
-    const run = simulateProgram(noteSender, {
-      operations: [request(95, 'n1', 'go')],
-      faults: [crash('n2', 100)],
-    })
+    const run = sendNotesAt([95], [crash('n2', 100)])
     expect(eventsOfKind(run, 'drop')).toMatchObject([{ at: 105, dest: 'n2', reason: 'crashed' }])
   })
 
@@ -37,10 +19,7 @@ describe('a crashed node', () => {
   })
 
   it('still has its in-flight messages delivered', () => {
-    const run = simulateProgram(noteSender, {
-      operations: [request(95, 'n1', 'go')],
-      faults: [crash('n1', 100)],
-    })
+    const run = sendNotesAt([95], [crash('n1', 100)])
     expect(deliveryTimes(run, 'n1', 'n2')).toEqual([105])
   })
 
@@ -53,10 +32,7 @@ describe('a crashed node', () => {
   })
 
   it('misses a message that arrives exactly at the crash time', () => {
-    const run = simulateProgram(noteSender, {
-      operations: [request(90, 'n1', 'go')],
-      faults: [crash('n2', 100)],
-    })
+    const run = sendNotesAt([90], [crash('n2', 100)])
     expect(deliveryTimes(run, 'n1', 'n2')).toEqual([])
   })
 
@@ -86,10 +62,7 @@ describe('a restarted node', () => {
   })
 
   it('receives a message that arrives exactly at the restart time', () => {
-    const run = simulateProgram(noteSender, {
-      operations: [request(190, 'n1', 'go')],
-      faults: [crash('n2', 100, 200)],
-    })
+    const run = sendNotesAt([190], [crash('n2', 100, 200)])
     expect(deliveryTimes(run, 'n1', 'n2')).toEqual([200])
   })
 

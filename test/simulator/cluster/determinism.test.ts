@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
+import { partitionBetween } from '../../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { installBroadcastHandlers } from '../../support/programs.ts'
-import { broadcast, eventsOfKind, simulateProgram } from '../../support/run.ts'
+import { broadcast, eventsOfKind, getLogs, simulateProgram } from '../../support/run.ts'
 
 /** Gossips to random peers, to exercise the node RNGs as well as the link RNGs. */
 function gossip(node: Node): void {
@@ -45,7 +46,7 @@ it('a different seed produces a different trace', () => {
 it('a node’s RNG is independent of other nodes', () => {
   const sampleRng = (nodes: string[]) => {
     const run = simulateProgram((node) => node.log(node.random(), node.random()), { nodes })
-    return eventsOfKind(run, 'log').filter(({ node }) => node === 'n1')[0]?.text
+    return getLogs(run)[0]
   }
   expect(sampleRng(['n1', 'n2', 'n3'])).toBe(sampleRng(['n1']))
 })
@@ -55,7 +56,7 @@ it('a restarted node gets a new RNG stream', () => {
     nodes: ['n1'],
     faults: [{ kind: 'crash', node: 'n1', at: 100, restartAt: 200 }],
   })
-  expect(new Set(eventsOfKind(run, 'log').map(({ text }) => text)).size).toBe(2)
+  expect(new Set(getLogs(run)).size).toBe(2)
 })
 
 it('a partition does not change latencies on other links', () => {
@@ -70,10 +71,7 @@ it('a partition does not change latencies on other links', () => {
       .filter(({ src, dest }) => src !== 'n3' && dest !== 'n3')
       .map(({ at, src, dest }) => `${src}>${dest} ${at}`)
   }
-  const links = [
-    { from: ['n3'], to: ['n1', 'n2'] },
-    { from: ['n1', 'n2'], to: ['n3'] },
-  ]
+  const links = partitionBetween(['n3'], ['n1', 'n2'])
   const partitioned = listDeliveries([{ kind: 'partition', name: 'split', from: 0, to: 300, links }])
   expect(partitioned).toEqual(listDeliveries([]))
 })

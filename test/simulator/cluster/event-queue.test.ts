@@ -24,19 +24,11 @@ describe('the event queue', () => {
     expect(results).toEqual([0, 'sooner', 10, 'later', 30])
   })
 
-  it('peeks at the next due time', () => {
+  it('peeks at the next due time, and returns undefined when empty', () => {
     const queue = new EventQueue<string>()
     queue.schedule(5, 'one')
-    expect([queue.nextDueAt, queue.nextDueAt, queue.next(), queue.nextDueAt]).toEqual([
-      5,
-      5,
-      'one',
-      undefined,
-    ])
-  })
-
-  it('returns undefined when empty', () => {
-    expect(new EventQueue().next()).toBeUndefined()
+    expect([queue.nextDueAt, queue.nextDueAt, queue.next()]).toEqual([5, 5, 'one'])
+    expect([queue.nextDueAt, queue.next()]).toEqual([undefined, undefined])
   })
 })
 

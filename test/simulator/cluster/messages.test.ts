@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import { getHandlerLabel } from '../../../lib/simulator/trace/event.ts'
 import { eventsOfKind, getLogs, request, simulateProgram } from '../../support/run.ts'
+import { throwing } from '../fixtures.ts'
 
 describe('a message on the simulated network', () => {
   it('has any user-supplied msg_id removed', () => {
@@ -38,38 +39,20 @@ describe('a message on the simulated network', () => {
     expect(eventsOfKind(run, 'deliver').at(-1)).toMatchObject({ at: 100, dest: 'c1' })
   })
 
-  it.each<[string, unknown, string]>([
-    ['undefined', undefined, 'undefined'],
-    ['null', null, 'null'],
-    ['an array', ['n2'], 'object'],
-    ['a number', 2, 'number'],
-  ])('ends the run if its destination is %s', (_, dest, typeName) => {
-    const { trace } = runOnN1((node) => node.send(dest as string, { type: 'note' }))
-    expect(trace.end).toMatchObject({
-      kind: 'threw',
-      node: 'n1',
-      error: expect.stringMatching(`^Error: .*${typeName}`),
-    })
-  })
+  const sendTo = (dest: unknown) => (node: Node) => node.send(dest as string, { type: 'note' })
+  const sendDate = (node: Node) => node.send('n2', { type: 'note', when: { start: new Date(0) } })
 
-  it('ends the run with the path of a non-JSON value', () => {
-    const { trace } = runOnN1((node) => node.send('n2', { type: 'note', when: { start: new Date(0) } }))
-    expect(trace.end).toMatchObject({
-      kind: 'threw',
-      at: 100,
-      while: getHandlerLabel('go'),
-      error: expect.stringMatching(/^TypeError: .*when\.start.*Date/),
-    })
-  })
-
-  it('ends the run if it is an error reply whose code is NaN', () => {
-    const { trace } = runOnN1((node) => {
-      throw node.error(Number.NaN, 'no code')
-    })
-    expect(trace.end).toMatchObject({
-      kind: 'threw',
-      error: expect.stringMatching(/^TypeError: .*code.*NaN/),
-    })
+  it.each<[string, (node: Node) => void, RegExp]>([
+    ['its destination is undefined', sendTo(undefined), /^Error: .*undefined/],
+    ['its destination is null', sendTo(null), /^Error: .*null/],
+    ['its destination is an array', sendTo(['n2']), /^Error: .*object/],
+    ['its destination is a number', sendTo(2), /^Error: .*number/],
+    ['it has a non-JSON value', sendDate, /^TypeError: .*when\.start.*Date/],
+    ['its error code is NaN', (node) => throwing(node.error(Number.NaN))(), /^TypeError: .*code.*NaN/],
+  ])('ends the run if %s', (_, action, pattern) => {
+    const { end } = runOnN1(action).trace
+    expect(end).toMatchObject({ kind: 'threw', at: 100, node: 'n1', while: getHandlerLabel('go') })
+    expect(end).toHaveProperty('error', expect.stringMatching(pattern))
   })
 })
 

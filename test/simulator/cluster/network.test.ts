@@ -37,10 +37,8 @@ describe('latency', () => {
 
   it('can be overridden for one directed link', () => {
     const network = createNetwork({ links: { 'n1>n2': { kind: 'constant', ms: 500 } } })
-    expect([network.decideDelivery('n1', 'n2'), network.decideDelivery('n2', 'n1')]).toEqual([
-      delivered(500),
-      delivered(10),
-    ])
+    expect(network.decideDelivery('n1', 'n2')).toEqual(delivered(500))
+    expect(network.decideDelivery('n2', 'n1')).toEqual(delivered(10))
   })
 
   it('grows by up to reorderMs for reordered messages', () => {
@@ -142,38 +140,25 @@ describe('a link’s RNG', () => {
 })
 
 describe('a partition', () => {
-  const oneWay = [{ from: ['n1'], to: ['n2', 'n3'] }]
-
-  it('blocks only the given direction and is named in the outcome', () => {
+  it('blocks only the given direction, until every overlapping partition heals', () => {
     const network = createNetwork({})
-    network.partition('split', oneWay)
-    expect([network.decideDelivery('n1', 'n3'), network.decideDelivery('n3', 'n1')]).toEqual([
-      { kind: 'dropped', reason: 'cut', by: 'split' },
-      delivered(10),
-    ])
-  })
-
-  it('blocks a link until every overlapping partition heals', () => {
-    const network = createNetwork({})
-    const seen: (string | undefined)[] = []
-    const recordPartition = () => seen.push(network.findPartition('n1', 'n2'))
+    const oneWay = [{ from: ['n1'], to: ['n2', 'n3'] }]
     network.partition('first', oneWay)
     network.partition('second', [{ from: ['n1'], to: ['n2'] }])
-    recordPartition()
+    expect(network.decideDelivery('n1', 'n3')).toEqual({ kind: 'dropped', reason: 'cut', by: 'first' })
+    expect(network.decideDelivery('n3', 'n1')).toEqual(delivered(10))
+    expect(network.findPartition('n1', 'n2')).toBe('first')
     network.heal('first', oneWay)
-    recordPartition()
+    expect(network.findPartition('n1', 'n2')).toBe('second')
     network.heal('second', [{ from: ['n1'], to: ['n2'] }])
-    recordPartition()
-    expect(seen).toEqual(['first', 'second', undefined])
+    expect(network.findPartition('n1', 'n2')).toBeUndefined()
   })
 
   it('never blocks a node’s link to itself', () => {
     const network = createNetwork({})
     network.partition('split', [{ from: ['n1', 'n2'], to: ['n1', 'n2'] }])
-    expect([network.findPartition('n1', 'n1'), network.findPartition('n1', 'n2')]).toEqual([
-      undefined,
-      'split',
-    ])
+    expect(network.findPartition('n1', 'n1')).toBeUndefined()
+    expect(network.findPartition('n1', 'n2')).toBe('split')
   })
 })
 

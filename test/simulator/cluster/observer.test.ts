@@ -4,6 +4,7 @@ import { getHandlerLabel } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, eventsOfKind, read, request, simulateProgram } from '../../support/run.ts'
+import { throwing } from '../fixtures.ts'
 
 /** Replies to "read" with the body supplied by the last "set". */
 function scriptedProgram(node: Node): void {
@@ -30,16 +31,9 @@ const observeReplies = (replies: unknown[]) => listObservations(simulateReplies(
 
 function listObservations({ trace }: ReturnType<typeof simulateProgram>) {
   return trace.events.flatMap((event) => {
-    switch (event.kind) {
-      case 'learn':
-      case 'forget':
-      case 'repeat':
-        return [`${event.at} ${event.kind} ${JSON.stringify(event.value)}`]
-      case 'unreadable':
-        return [`${event.at} ${event.reason}`]
-      default:
-        return []
-    }
+    if (event.kind === 'learn' || event.kind === 'forget' || event.kind === 'repeat')
+      return [`${event.at} ${event.kind} ${JSON.stringify(event.value)}`]
+    return event.kind === 'unreadable' ? [`${event.at} ${event.reason}`] : []
   })
 }
 
@@ -54,42 +48,22 @@ describe('the observer', () => {
     ])
   })
 
-  it('records several values at once', () => {
-    expect(observeReplies([readOk(1, 2)])).toEqual(['100 learn 1', '100 learn 2'])
-  })
-
-  it('distinguishes 1 from "1"', () => {
-    expect(observeReplies([readOk(1), readOk(1, '1')])).toEqual(['100 learn 1', '200 learn "1"'])
-  })
-
-  it('ignores the order of values', () => {
-    expect(observeReplies([readOk(1, 2), readOk(2, 1)])).toEqual(['100 learn 1', '100 learn 2'])
-  })
-
-  it('records a value being forgotten and relearned', () => {
-    expect(observeReplies([readOk(1), readOk(), readOk(1)])).toEqual([
-      '100 learn 1',
-      '200 forget 1',
-      '300 learn 1',
-    ])
-  })
-
-  it('reports a duplicate value once', () => {
-    expect(observeReplies([readOk(1, 1), readOk(1, 1, 1), readOk(1), readOk(1, 1)])).toEqual([
-      '100 learn 1',
-      '100 repeat 1',
-    ])
-  })
-
-  it('records a value learned in a timer', () => {
-    const main = (node: Node) => {
-      const values: number[] = []
-      node.after(70, () => void values.push(7))
-      node.on('read', () => ({ type: 'read_ok', messages: values }))
-    }
-    expect(eventsOfKind(simulateProgram(main, { nodes: ['n1'] }), 'learn')).toMatchObject([
-      { at: 70, value: 7 },
-    ])
+  it.each([
+    ['records several values at once', [readOk(1, 2)], ['100 learn 1', '100 learn 2']],
+    ['distinguishes 1 from "1"', [readOk(1), readOk(1, '1')], ['100 learn 1', '200 learn "1"']],
+    ['ignores the order of values', [readOk(1, 2), readOk(2, 1)], ['100 learn 1', '100 learn 2']],
+    [
+      'records a value being forgotten and relearned',
+      [readOk(1), readOk(), readOk(1)],
+      ['100 learn 1', '200 forget 1', '300 learn 1'],
+    ],
+    [
+      'reports a duplicate value once',
+      [readOk(1, 1), readOk(1, 1, 1), readOk(1), readOk(1, 1)],
+      ['100 learn 1', '100 repeat 1'],
+    ],
+  ])('%s', (_, replies, expected) => {
+    expect(observeReplies(replies)).toEqual(expected)
   })
 
   it('records the initial state', () => {
@@ -196,10 +170,7 @@ describe('an observer query', () => {
   })
 
   it('ends the run if the handler throws', () => {
-    const main = (node: Node) =>
-      node.on('read', () => {
-        throw new TypeError('oops')
-      })
+    const main = (node: Node) => node.on('read', throwing(new TypeError('oops')))
     expect(simulateProgram(main).trace.end).toMatchObject({
       kind: 'threw',
       at: 0,
@@ -230,8 +201,10 @@ function findUnreadable(main: (node: Node) => void) {
   return eventsOfKind(simulateProgram(main, { nodes: ['n1'] }), 'unreadable')
 }
 
-/** Applies `[key, value, remove?]` writes to a store, one every 100 ms, and observes the keys x and y. */
-function observeStore(writes: unknown[][], options: { each?: boolean; part?: string } = {}) {
+const put = (key: string, value: unknown) => ({ type: 'put', key, value })
+
+/** Sends requests to a store, one every 100 ms, and observes the keys x and y. */
+function observeStore(bodies: object[], options: { each?: boolean; part?: string } = {}) {
   const store = (node: Node) => {
     const entries = new Map<unknown, unknown>()
     node.on('put', ({ key, value, remove }) => {
@@ -244,11 +217,11 @@ function observeStore(writes: unknown[][], options: { each?: boolean; part?: str
       return { type: 'get_ok', value: entries.get(key) as never }
     })
   }
-  const operations = writes.map(([key, value, remove], index) => ({
+  const operations = bodies.map((body, index) => ({
     at: 100 * (index + 1),
     client: 'c1',
     node: 'n1',
-    body: { type: 'put', key, value, ...(remove === true ? { remove } : {}) } as never,
+    body: body as never,
   }))
   const observe = { request: { type: 'get' }, reply: 'get_ok', field: 'value', keys: ['x', 'y'], ...options }
   const { trace } = simulateProgram(store, { nodes: ['n1'], operations, contract: {}, observe })
@@ -261,32 +234,23 @@ function observeStore(writes: unknown[][], options: { each?: boolean; part?: str
 
 describe('the key-value observer', () => {
   it('records writes and overwrites of the observed keys', () => {
-    expect(
-      observeStore([
-        ['x', 1],
-        ['x', '1'],
-        ['z', 1],
-        ['y', null],
-      ]),
-    ).toEqual(['100 learn x = 1', '200 learn x = "1"', '200 forget x = 1', '400 learn y = null'])
+    const observations = observeStore([put('x', 1), put('x', '1'), put('z', 1), put('y', null)])
+    expect(observations).toEqual([
+      '100 learn x = 1',
+      '200 learn x = "1"',
+      '200 forget x = 1',
+      '400 learn y = null',
+    ])
   })
 
   it('records deletions', () => {
-    expect(
-      observeStore([
-        ['y', 0],
-        ['y', 0, true],
-      ]),
-    ).toEqual(['100 learn y = 0', '200 forget y = 0'])
+    const remove = { type: 'put', key: 'y', remove: true }
+    expect(observeStore([put('y', 0), remove])).toEqual(['100 learn y = 0', '200 forget y = 0'])
   })
 
   it('ignores the order of object fields', () => {
-    expect(
-      observeStore([
-        ['x', { a: 1, b: [2] }],
-        ['x', { b: [2], a: 1 }],
-      ]),
-    ).toEqual(['100 learn x = {"a":1,"b":[2]}'])
+    const writes = [put('x', { a: 1, b: [2] }), put('x', { b: [2], a: 1 })]
+    expect(observeStore(writes)).toEqual(['100 learn x = {"a":1,"b":[2]}'])
   })
 
   it('records each sibling by the selected property', () => {
@@ -294,15 +258,15 @@ describe('the key-value observer', () => {
       { value: 1, vc: {} },
       { value: 2, vc: {} },
     ]
-    expect(observeStore([['x', siblings]], { each: true, part: 'value' })).toEqual([
+    expect(observeStore([put('x', siblings)], { each: true, part: 'value' })).toEqual([
       '100 learn x = 1',
       '100 learn x = 2',
     ])
   })
 
   it('reports a missing or non-array field', () => {
-    expect(observeStore([['x', undefined]], { each: true })).toEqual(['100 missing-field'])
-    expect(observeStore([['x', 3]], { each: true })).toEqual(['100 missing-array'])
+    expect(observeStore([put('x', undefined)], { each: true })).toEqual(['100 missing-field'])
+    expect(observeStore([put('x', 3)], { each: true })).toEqual(['100 missing-array'])
   })
 })
 

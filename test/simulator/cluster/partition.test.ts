@@ -1,30 +1,15 @@
 import { describe, expect, it } from 'vitest'
+import { partitionBetween } from '../../../lib/grading/scenarios/partitions.ts'
 import type { PartitionLinks } from '../../../lib/simulator/trace/event.ts'
 import type { Fault } from '../../../lib/simulator/trace/plan.ts'
 import { noteSender } from '../../support/programs.ts'
 import { deliveryTimes, eventsOfKind, request, simulateProgram } from '../../support/run.ts'
+import { sendNotesAt } from '../fixtures.ts'
 
-const bidirectional: PartitionLinks = [
-  { from: ['n1'], to: ['n2'] },
-  { from: ['n2'], to: ['n1'] },
-]
-const partition = (
-  from: number,
-  to: number,
-  links: PartitionLinks = bidirectional,
-  name = 'split',
-): Fault => ({
-  kind: 'partition',
-  name,
-  from,
-  to,
-  links,
-})
+const bidirectional = partitionBetween(['n1'], ['n2'])
 
-/** Sends a note from n1 to n2 at each of these times, with 10 ms of latency. */
-function sendNotesAt(times: number[], faults: Fault[]) {
-  const operations = times.map((at, index) => request(at, 'n1', 'go', `c${index + 1}`))
-  return simulateProgram(noteSender, { operations, faults })
+function partition(from: number, to: number, links = bidirectional, name = 'split'): Fault {
+  return { kind: 'partition', name, from, to, links }
 }
 
 describe('a partition', () => {
@@ -40,26 +25,16 @@ describe('a partition', () => {
     expect(eventsOfKind(run, 'drop')).toMatchObject([{ at: 105, reason: 'cut', by: 'split' }])
   })
 
-  it('spares a message that is in flight for its whole duration', () => {
-    const run = sendNotesAt([97], [partition(100, 105)])
-    expect(deliveryTimes(run, 'n1', 'n2')).toEqual([107])
-  })
-
-  it('is a half-open interval for sends', () => {
-    const run = sendNotesAt([100, 200], [partition(100, 200)])
-    expect(deliveryTimes(run, 'n1', 'n2')).toEqual([210])
-  })
-
-  it('is a half-open interval for arrivals', () => {
-    const run = sendNotesAt([90, 95], [partition(100, 105)])
-    expect(deliveryTimes(run, 'n1', 'n2')).toEqual([105])
+  it.each([
+    ['spares a message that is in flight for its whole duration', [97], partition(100, 105), [107]],
+    ['is a half-open interval for sends', [100, 200], partition(100, 200), [210]],
+    ['is a half-open interval for arrivals', [90, 95], partition(100, 105), [105]],
+  ])('%s', (_, sendTimes, fault, expected) => {
+    expect(deliveryTimes(sendNotesAt(sendTimes, [fault]), 'n1', 'n2')).toEqual(expected)
   })
 
   it('drops startup messages if it starts at time 0', () => {
-    const run = simulateProgram((node) => node.send('n2', { type: 'note' }), {
-      nodes: ['n1', 'n2'],
-      faults: [partition(0, 5)],
-    })
+    const run = simulateProgram((node) => node.send('n2', { type: 'note' }), { faults: [partition(0, 5)] })
     expect(deliveryTimes(run, 'n1', 'n2')).toEqual([])
   })
 

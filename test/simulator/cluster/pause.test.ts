@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Fault } from '../../../lib/simulator/trace/plan.ts'
-import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
-import { deliveryTimes, eventsOfKind, getLogs, request, simulateProgram } from '../../support/run.ts'
+import { deliveryTimes, eventsOfKind, getLogs, simulateProgram } from '../../support/run.ts'
+import { crash, sendNotesAt } from '../fixtures.ts'
 
 const pause = (node: string, from: number, to: number): Fault => ({ kind: 'pause', node, from, to })
 
@@ -16,32 +16,21 @@ function numberedNoteSender(node: Node): void {
   node.on('note', ({ number }) => node.log(`note ${number}`))
 }
 
-const requestsAt = (...times: number[]) => times.map((at, index) => request(at, 'n1', 'go', `c${index + 1}`))
-
 describe('a paused node', () => {
   it('receives queued messages in order when it resumes', () => {
-    const run = simulateProgram(numberedNoteSender, {
-      operations: requestsAt(100, 150, 160),
-      faults: [pause('n2', 100, 200)],
-    })
+    const run = sendNotesAt([100, 150, 160], [pause('n2', 100, 200)], numberedNoteSender)
     expect(deliveryTimes(run, 'n1', 'n2')).toEqual([200, 200, 200])
     expect(getLogs(run, 'n2')).toEqual(['note 1', 'note 2', 'note 3'])
   })
 
   it('is paused for a half-open interval', () => {
-    const run = simulateProgram(numberedNoteSender, {
-      operations: requestsAt(90, 189, 190),
-      faults: [pause('n2', 100, 200)],
-    })
+    const run = sendNotesAt([90, 189, 190], [pause('n2', 100, 200)])
     expect(deliveryTimes(run, 'n1', 'n2')).toEqual([200, 200, 200])
     expect(eventsOfKind(run, 'resume')).toMatchObject([{ at: 200, node: 'n2' }])
   })
 
   it('replies to a client after resuming', () => {
-    const run = simulateProgram(numberedNoteSender, {
-      operations: requestsAt(150),
-      faults: [pause('n1', 100, 200)],
-    })
+    const run = sendNotesAt([150], [pause('n1', 100, 200)])
     expect(run.index.operations[0]?.reply?.at).toBe(200)
   })
 
@@ -50,7 +39,7 @@ describe('a paused node', () => {
       numberedNoteSender(node)
       if (node.id === 'n2') node.after(130, () => node.log('timer'))
     }
-    const run = simulateProgram(main, { operations: requestsAt(110, 130), faults: [pause('n2', 100, 200)] })
+    const run = sendNotesAt([110, 130], [pause('n2', 100, 200)], main)
     expect(getLogs(run, 'n2')).toEqual(['note 1', 'timer', 'note 2'])
   })
 
@@ -64,19 +53,13 @@ describe('a paused node', () => {
   })
 
   it('drops its queued messages if it crashes', () => {
-    const run = simulateProgram(numberedNoteSender, {
-      operations: requestsAt(110),
-      faults: [pause('n2', 100, 200), { kind: 'crash', node: 'n2', at: 150 }],
-    })
+    const run = sendNotesAt([110], [pause('n2', 100, 200), crash('n2', 150)])
     expect(eventsOfKind(run, 'drop')).toMatchObject([{ at: 150, dest: 'n2', reason: 'crashed' }])
-    expect(indexTrace(run.trace).serverMessages[0]?.deliveries).toEqual([])
+    expect(run.index.serverMessages[0]?.deliveries).toEqual([])
   })
 
   it('does not delay other nodes', () => {
-    const run = simulateProgram(numberedNoteSender, {
-      operations: requestsAt(110),
-      faults: [pause('n1', 120, 200)],
-    })
+    const run = sendNotesAt([110], [pause('n1', 120, 200)])
     expect(deliveryTimes(run, 'n1', 'n2')).toEqual([120])
   })
 })

@@ -3,9 +3,14 @@ import { createMemoryRecorder } from '../../../lib/simulator/cluster/recorder.ts
 import { simulate } from '../../../lib/simulator/cluster/simulate.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import { getHandlerLabel, startupLabel } from '../../../lib/simulator/trace/event.ts'
+import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { createInProcessProgram } from '../../support/in-process-program.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, createPlan, eventsOfKind, getLogs, request, simulateProgram } from '../../support/run.ts'
+import { throwing } from '../fixtures.ts'
+
+const oops = new RangeError('oops')
+const inThisFile = expect.stringContaining('run-end.test.ts')
 
 describe('a run ends', () => {
   it('at the time limit', () => {
@@ -26,41 +31,17 @@ describe('a run ends', () => {
     expect(run.trace.end).toEqual({ kind: 'finished', at: 70 })
   })
 
-  it('when a handler throws, and reports the location', () => {
-    const main = (node: Node) =>
-      node.on('broadcast', () => {
-        throw new RangeError('oops')
-      })
+  it.each<[string, (node: Node) => void, object]>([
+    [
+      'a handler',
+      (node) => node.on('broadcast', throwing(oops)),
+      { at: 100, node: 'n2', while: getHandlerLabel('broadcast') },
+    ],
+    ['startup', throwing(oops), { at: 0, node: 'n1', while: startupLabel }],
+    ['a timer', (node) => node.every(40, throwing(oops)), { at: 40, while: 'node.every(40, …)' }],
+  ])('when %s throws, and reports the location', (_, main, expected) => {
     const { end } = simulateProgram(main, { operations: [broadcast(100, 'n2', 1)] }).trace
-    expect(end).toMatchObject({ kind: 'threw', at: 100, node: 'n2', while: getHandlerLabel('broadcast') })
-    expect(end).toMatchObject({
-      error: 'RangeError: oops',
-      stack: expect.stringContaining('run-end.test.ts'),
-    })
-  })
-
-  it('when startup throws', () => {
-    const main = () => {
-      throw new Error('oops')
-    }
-    expect(simulateProgram(main).trace.end).toMatchObject({
-      kind: 'threw',
-      at: 0,
-      node: 'n1',
-      while: startupLabel,
-    })
-  })
-
-  it('when a timer throws', () => {
-    const main = (node: Node) =>
-      node.every(40, () => {
-        throw new Error('tick')
-      })
-    expect(simulateProgram(main).trace.end).toMatchObject({
-      kind: 'threw',
-      at: 40,
-      while: 'node.every(40, …)',
-    })
+    expect(end).toMatchObject({ ...expected, kind: 'threw', error: 'RangeError: oops', stack: inThisFile })
   })
 
   it('immediately after the first exception', () => {
@@ -86,118 +67,79 @@ describe('a run ends', () => {
 })
 
 describe('resource caps', () => {
-  const getRunEnd = (
-    main: (node: Node) => void,
-    caps: NonNullable<Parameters<typeof simulateProgram>[1]>['caps'],
-  ) =>
-    simulateProgram(main, { operations: [request(100, 'n1', 'go')], ...(caps === undefined ? {} : { caps }) })
-      .trace.end
+  type Action = (node: Node) => void
+  type Caps = NonNullable<Plan['caps']>
 
-  const onGo = (action: (node: Node) => void) => (node: Node) => node.on('go', () => action(node))
-  const forever = (action: () => void) => {
-    for (;;) action()
+  /** Runs `action` on n1 at 100 ms. Nodes bounce every ping back. */
+  function runCapped(action: Action, caps: Caps) {
+    const main = (node: Node) => {
+      node.on('go', () => action(node))
+      node.on('ping', (_, { src }) => node.send(src, { type: 'ping' }))
+    }
+    return simulateProgram(main, { operations: [request(100, 'n1', 'go')], caps })
   }
 
-  it('interrupt an infinite send loop', () => {
-    const end = getRunEnd(
-      onGo((node) => forever(() => node.send('n2', { type: 'note' }))),
-      { messages: 50 },
-    )
-    expect(end).toMatchObject({
-      kind: 'capped',
-      at: 100,
-      cap: 'messages',
-      limit: 50,
-      node: 'n1',
-      while: getHandlerLabel('go'),
-      stack: expect.stringContaining('run-end.test.ts'),
-    })
-  })
+  const repeat =
+    (count: number, action: Action): Action =>
+    (node) => {
+      for (let done = 0; done < count; done++) action(node)
+    }
+  const forever = (action: Action) => repeat(Infinity, action)
+  const sendNote: Action = (node) => node.send('n2', { type: 'note' })
+  const sendText =
+    (length: number): Action =>
+    (node) =>
+      node.send('n2', { type: 'note', text: 'x'.repeat(length) })
 
-  it('record the first message over the limit', () => {
-    const run = simulateProgram(
-      onGo((node) => forever(() => node.send('n2', { type: 'note' }))),
-      { operations: [request(100, 'n1', 'go')], caps: { messages: 50 } },
-    )
-    expect(run.index.serverMessages).toHaveLength(51)
+  it('interrupt an infinite send loop after recording the first message over the limit', () => {
+    const { trace, index } = runCapped(forever(sendNote), { messages: 50 })
+    expect(trace.end).toMatchObject({ kind: 'capped', cap: 'messages', limit: 50 })
+    expect(trace.end).toMatchObject({ at: 100, node: 'n1', while: getHandlerLabel('go'), stack: inThisFile })
+    expect(index.serverMessages).toHaveLength(51)
   })
 
   it('end the run even if the program catches the abort', () => {
-    const main = onGo((node) => {
-      for (let tries = 0; tries < 200; tries++) {
-        try {
-          node.send('n2', { type: 'note' })
-        } catch {}
-      }
-    })
-    const run = simulateProgram(main, { operations: [request(100, 'n1', 'go')], caps: { messages: 50 } })
+    const trySend: Action = (node) => {
+      try {
+        sendNote(node)
+      } catch {}
+    }
+    const run = runCapped(repeat(200, trySend), { messages: 50 })
     expect([run.trace.end.kind, run.index.serverMessages.length]).toEqual(['capped', 51])
   })
 
-  it('stop an endless message exchange', () => {
-    const main = (node: Node) => {
-      node.on('go', () => node.send('n2', { type: 'ping' }))
-      node.on('ping', (_, { src }) => node.send(src, { type: 'ping' }))
-    }
-    expect(getRunEnd(main, { events: 200 })).toMatchObject({ kind: 'capped', cap: 'events', limit: 200 })
+  it.each<[string, Action, Caps, object]>([
+    ['events', (node) => node.send('n2', { type: 'ping' }), { events: 200 }, { limit: 200 }],
+    ['timers', forever((node) => node.after(1000, () => {})), { timers: 30 }, { limit: 30, node: 'n1' }],
+    ['bytes', forever(sendText(100)), { bytes: 1000 }, { limit: 1000 }],
+    ['log-lines', forever((node) => node.log('again')), { logFlood: 40 }, { limit: 40 }],
+  ])('limit %s', (cap, action, caps, expected) => {
+    expect(runCapped(action, caps).trace.end).toMatchObject({ kind: 'capped', cap, ...expected })
   })
 
-  it('limit pending timers per node', () => {
-    const end = getRunEnd(
-      onGo((node) => forever(() => node.after(1000, () => {}))),
+  it.each<[string, Action, Caps]>([
+    [
+      'do not count canceled timers',
+      repeat(100, (node) => node.after(1000, () => {}).cancel()),
       { timers: 30 },
-    )
-    expect(end).toMatchObject({ kind: 'capped', cap: 'timers', limit: 30, node: 'n1' })
-  })
-
-  it('do not count canceled timers', () => {
-    const main = onGo((node) => {
-      for (let count = 0; count < 100; count++) node.after(1000, () => {}).cancel()
-    })
-    expect(getRunEnd(main, { timers: 30 }).kind).toBe('finished')
-  })
-
-  it('limit the total bytes sent', () => {
-    const end = getRunEnd(
-      onGo((node) => forever(() => node.send('n2', { type: 'note', text: 'x'.repeat(100) }))),
-      { bytes: 1000 },
-    )
-    expect(end).toMatchObject({ kind: 'capped', cap: 'bytes', limit: 1000 })
+    ],
+    ['allow usage exactly at the limit', repeat(50, sendNote), { messages: 50 }],
+  ])('%s', (_, action, caps) => {
+    expect(runCapped(action, caps).trace.end.kind).toBe('finished')
   })
 
   it('reject an oversized message without sending it', () => {
-    const run = simulateProgram(
-      onGo((node) => node.send('n2', { type: 'note', text: 'x'.repeat(2000) })),
-      { operations: [request(100, 'n1', 'go')], caps: { messageBytes: 1000 } },
-    )
+    const run = runCapped(sendText(2000), { messageBytes: 1000 })
     expect(run.trace.end).toMatchObject({ kind: 'capped', cap: 'message-bytes', limit: 1000, node: 'n1' })
     expect(run.index.serverMessages).toEqual([])
   })
 
-  it('stop a log flood', () => {
-    const end = getRunEnd(
-      onGo((node) => forever(() => node.log('again'))),
-      { logFlood: 40 },
-    )
-    expect(end).toMatchObject({ kind: 'capped', cap: 'log-lines', limit: 40 })
-  })
-
   it('truncate a long log without ending the run', () => {
-    const run = simulateProgram(
-      onGo((node) => {
-        for (let line = 1; line <= 20; line++) node.log(line)
-      }),
-      { operations: [request(100, 'n1', 'go')], caps: { logLines: 5 } },
-    )
+    let line = 0
+    const logLines = repeat(20, (node) => node.log(++line))
+    const run = runCapped(logLines, { logLines: 5 })
     expect(getLogs(run)).toEqual(['1', '2', '3', '4', '5'])
     expect(run.trace.end.kind).toBe('finished')
-  })
-
-  it('allow usage exactly at the limit', () => {
-    const main = onGo((node) => {
-      for (let count = 0; count < 50; count++) node.send('n2', { type: 'note' })
-    })
-    expect(getRunEnd(main, { messages: 50 }).kind).toBe('finished')
   })
 })
 

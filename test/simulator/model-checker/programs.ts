@@ -2,13 +2,13 @@ import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../lib/simulator/protocol/message.ts'
 import { installBroadcastHandlers } from '../../support/programs.ts'
 
-/** Sends its full state to every peer every 200 ms. */
-export function fullStateProgram(node: Node): void {
+/** Sends its full state to every peer at each interval. */
+export const createFullStateProgram = (intervalMs: number) => (node: Node) => {
   const seen = installBroadcastHandlers(node)
   node.on('gossip', ({ messages }) => {
     for (const message of messages) seen.add(message)
   })
-  node.every(200, () => {
+  node.every(intervalMs, () => {
     for (const peer of node.peers) node.send(peer, { type: 'gossip', messages: [...seen] })
   })
 }

@@ -1,16 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { HistoryCache } from '../../../lib/simulator/model-checker/history-cache.ts'
 import type { Schedule } from '../../../lib/simulator/model-checker/schedule.ts'
-import {
-  type CandidateSchedule,
-  ModelChecker,
-  type SearchStats,
-} from '../../../lib/simulator/model-checker/search.ts'
+import { type CandidateSchedule, ModelChecker } from '../../../lib/simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../../lib/simulator/model-checker/state-space.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { createInProcessProgram, type ProgramMain } from '../../support/in-process-program.ts'
 import { createPlan, simulateProgram } from '../../support/run.ts'
-import { fullStateProgram, unnumberedAckProgram } from './programs.ts'
+import { createFullStateProgram, unnumberedAckProgram } from './programs.ts'
 
 const faultyNetwork = {
   latencyMs: 10,
@@ -20,26 +16,39 @@ const faultyNetwork = {
   partition: { durationMs: 1000 },
 } as const
 
+const requests = ['a', 'b'].map((message) => ({ type: 'broadcast', message }))
+const config: SearchConfig = {
+  plan: createPlan(),
+  network: faultyNetwork,
+  requests,
+  maxFaults: 1,
+  maxMessagesPerLink: 2,
+  settleMs: 5000,
+  replyWithinMs: 100,
+}
+
 describe('ModelChecker', () => {
   it('reports an incomplete search when the budget runs out', () => {
-    const config = createConfig({ nodes: 2, values: 2, faults: 1 })
-    expect(search(fullStateProgram, config, 1000).isExhaustive).toBe(false)
+    expect(search(createFullStateProgram(200), config, 1000).isExhaustive).toBe(false)
   })
 
   it('handles a timer that fires every millisecond', () => {
     const main: ProgramMain = (node) => void node.every(1, () => {})
-    const config = {
-      ...createConfig({ nodes: 2, values: 0, faults: 1 }),
-      network: { latencyMs: 10, canDrop: true as const },
-    }
-    expect(search(main, config)).toMatchObject({ isExhaustive: true, schedules: 1 })
+    const stats = search(main, { ...config, requests: [], network: { latencyMs: 10, canDrop: true } })
+    expect(stats).toMatchObject({ isExhaustive: true, schedules: 1 })
   })
 
   it('finds the two faults that lose a value when acks have no sequence number', () => {
-    const config = createConfig({ nodes: 2, values: 2, faults: 2 })
-    const losesValue = ({ requestNodes, schedule }: CandidateSchedule) =>
-      !converges(unnumberedAckProgram, toPlan(requestNodes, schedule, 2))
-    const { deliveryDelays } = findCandidate(unnumberedAckProgram, config, losesValue).schedule
+    const found = new Error('found')
+    let deliveryDelays: Schedule['deliveryDelays'] = {}
+    const stopAtLostValue = (candidate: CandidateSchedule) => {
+      if (converges(unnumberedAckProgram, toPlan(candidate))) return
+      deliveryDelays = candidate.schedule.deliveryDelays
+      throw found
+    }
+    expect(() => search(unnumberedAckProgram, { ...config, maxFaults: 2 }, 1e9, stopAtLostValue)).toThrow(
+      found,
+    )
     // The first ack is duplicated, and the duplicate appears to acknowledge the lost second batch.
     expect(Object.entries(deliveryDelays).map(([name, delays]) => [name, delays.length])).toEqual([
       ['n2>n1#1', 2],
@@ -48,53 +57,19 @@ describe('ModelChecker', () => {
   })
 })
 
-type Size = { nodes: number; values: number; faults: number }
-
-function createConfig({ nodes, values, faults }: Size): SearchConfig {
-  return {
-    plan: createPlan({ nodes: listNodeIds(nodes) }),
-    network: faultyNetwork,
-    requests: requests.slice(0, values),
-    maxFaults: faults,
-    maxMessagesPerLink: 2,
-    settleMs: 5000,
-    replyWithinMs: 100,
-  }
-}
-
-const requests = ['a', 'b', 'c'].map((message) => ({ type: 'broadcast', message }))
-const listNodeIds = (nodes: number) => ['n1', 'n2', 'n3'].slice(0, nodes)
-
-function search(main: ProgramMain, config: SearchConfig, budget = 1e9): SearchStats {
-  const histories = new HistoryCache(config.plan, createInProcessProgram(main))
-  return new ModelChecker(config, budget, histories, { onCandidate() {}, onProgress() {} }).run()
-}
-
-/** Stops the search at the first matching candidate by throwing it. */
-function findCandidate(
+function search(
   main: ProgramMain,
   config: SearchConfig,
-  matches: (candidate: CandidateSchedule) => boolean,
-): CandidateSchedule {
+  budget = 1e9,
+  onCandidate = (_: CandidateSchedule) => {},
+) {
   const histories = new HistoryCache(config.plan, createInProcessProgram(main))
-  const onCandidate = (candidate: CandidateSchedule) => {
-    if (matches(candidate)) throw candidate
-  }
-  try {
-    new ModelChecker(config, 1e9, histories, { onCandidate, onProgress() {} }).run()
-  } catch (found) {
-    return found as CandidateSchedule
-  }
-  throw new Error('No candidate matched')
+  return new ModelChecker(config, budget, histories, { onCandidate, onProgress() {} }).run()
 }
 
-function toPlan(
-  requestNodes: string[],
-  { requestTimes, deliveryDelays, partitions }: Schedule,
-  nodes: number,
-): Partial<Plan> {
+function toPlan({ requestNodes, schedule }: CandidateSchedule): Partial<Plan> {
+  const { requestTimes, deliveryDelays, partitions } = schedule
   return {
-    nodes: listNodeIds(nodes),
     fates: deliveryDelays,
     faults: partitions.map((partition) => ({ kind: 'partition', name: 'split', ...partition })),
     operations: requestNodes.map((node, request) => ({

@@ -9,7 +9,6 @@ import type { ExplorableGrader } from '../../../lib/grading/grade/explore.ts'
 import { listSearchSizes } from '../../../lib/grading/grade/explore-sizes.ts'
 import { buildSearchConfig, scheduleToPlan } from '../../../lib/grading/grade/schedule-plan.ts'
 import { pickRandom, randInt } from '../../../lib/grading/scenarios/sampling.ts'
-import { bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
 import { RealmPool } from '../../../lib/runtime/sandbox/runner/realm-pool.ts'
 import { RealmProgram } from '../../../lib/runtime/sandbox/runner/realm-program.ts'
 import { createMemoryRecorder } from '../../../lib/simulator/cluster/recorder.ts'
@@ -20,6 +19,7 @@ import { ModelChecker } from '../../../lib/simulator/model-checker/search.ts'
 import { StateSpace } from '../../../lib/simulator/model-checker/state-space.ts'
 import { createRng } from '../../../lib/simulator/random.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
+import { bundleOrThrow } from '../../runtime/sandbox/harness.ts'
 import { eventsOfKind } from '../../support/run.ts'
 
 const sampleCount = Number(process.env.SCHEDULES ?? 15)
@@ -100,9 +100,8 @@ describe.each(tasks)('the schedules of $number', async (task) => {
 })
 
 async function loadProgram(file: string): Promise<RealmProgram> {
-  const bundled = await bundleProgram(file)
-  if (bundled.kind !== 'built') throw new Error(bundled.problem.message)
-  return new RealmProgram(bundled.bundle.code, realms)
+  const { code } = await bundleOrThrow(file)
+  return new RealmProgram(code, realms)
 }
 
 function listDeliveredMessages(run: Run, node: string, until: number): string[] {

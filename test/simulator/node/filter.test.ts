@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createNodeHarness, flushPromises } from '../../support/node-harness.ts'
+import { throwing } from '../fixtures.ts'
 
 describe('node.filter', () => {
   it('drops a message before its handler runs, and reports the drop', () => {
@@ -52,11 +53,7 @@ describe('node.filter', () => {
   })
 
   it('ends the run when it throws', () => {
-    const harness = createNodeHarness((node) =>
-      node.filter(() => {
-        throw new Error('oops')
-      }),
-    )
+    const harness = createNodeHarness((node) => node.filter(throwing(new Error('oops'))))
     harness.receive('n2', { type: 'note' })
     expect(harness.failures).toEqual([{ during: 'node.filter', error: 'Error: oops' }])
   })

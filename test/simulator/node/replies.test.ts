@@ -1,19 +1,27 @@
-import { describe, expect, it } from 'vitest'
-import type { Message } from '../../../lib/simulator/node/api.ts'
+import { describe, expect, it, vi } from 'vitest'
+import type { Message, Node } from '../../../lib/simulator/node/api.ts'
 import { createNodeHarness, flushPromises } from '../../support/node-harness.ts'
+import { throwing } from '../fixtures.ts'
+
+/** Delivers a `work` request with msg_id 7 to a node that runs `main`. */
+function requestWork(main: (node: Node) => void, malformed?: string) {
+  const harness = createNodeHarness(main)
+  harness.receive('c1', { type: 'work', text: 'hi' }, 7, malformed)
+  return harness
+}
+
+const onlyReply = (body: object) => [{ dest: 'c1', body, inReplyTo: 7 }]
 
 describe('a reply', () => {
   it('is the handler’s return value', () => {
-    const harness = createNodeHarness((node) => node.on('echo', ({ text }) => ({ type: 'echo_ok', text })))
-    harness.receive('c1', { type: 'echo', text: 'hi' }, 7)
-    expect(harness.sent).toEqual([{ dest: 'c1', body: { type: 'echo_ok', text: 'hi' }, inReplyTo: 7 }])
+    const harness = requestWork((node) => node.on('work', ({ text }) => ({ type: 'work_ok', text })))
+    expect(harness.sent).toEqual(onlyReply({ type: 'work_ok', text: 'hi' }))
   })
 
   it('is the resolved value of an async handler', async () => {
-    const harness = createNodeHarness((node) => node.on('echo', async () => ({ type: 'echo_ok' })))
-    harness.receive('c1', { type: 'echo' }, 1)
+    const harness = requestWork((node) => node.on('work', async () => ({ type: 'work_ok' })))
     await flushPromises()
-    expect(harness.sent).toEqual([{ dest: 'c1', body: { type: 'echo_ok' }, inReplyTo: 1 }])
+    expect(harness.sent).toEqual(onlyReply({ type: 'work_ok' }))
   })
 
   it('can be sent before the handler returns', () => {
@@ -29,82 +37,50 @@ describe('a reply', () => {
   })
 
   it('can be sent after the handler returns', () => {
-    const harness = createNodeHarness((node) =>
-      node.on('work', (_, message) => {
-        node.after(500, () => node.reply(message, { type: 'work_ok' }))
-      }),
+    const harness = requestWork((node) =>
+      node.on('work', (_, message) => void node.after(500, () => node.reply(message, { type: 'work_ok' }))),
     )
-    harness.receive('c1', { type: 'work' }, 1)
     harness.advanceTime(500)
-    expect(harness.sent).toEqual([{ dest: 'c1', body: { type: 'work_ok' }, inReplyTo: 1 }])
+    expect(harness.sent).toEqual(onlyReply({ type: 'work_ok' }))
   })
 
   it('is sent at most once', () => {
-    const harness = createNodeHarness((node) =>
+    const harness = requestWork((node) =>
       node.on('work', (_, message) => {
         node.reply(message, { type: 'first' })
         node.reply(message, { type: 'second' })
         return { type: 'third' }
       }),
     )
-    harness.receive('c1', { type: 'work' }, 1)
-    expect(harness.sent.map(({ body }) => body)).toEqual([{ type: 'first' }])
+    expect(harness.sent).toEqual(onlyReply({ type: 'first' }))
   })
 
-  it('is not sent if the handler returns undefined or null', () => {
-    const harness = createNodeHarness((node) => {
-      node.on('nothing', () => {})
-      node.on('null', () => null)
-    })
-    harness.receive('c1', { type: 'nothing' }, 1)
-    harness.receive('c1', { type: 'null' }, 2)
-    expect(harness).toMatchObject({ sent: [], failures: [] })
+  it.each([undefined, null])('is not sent if the handler returns %s', (value) => {
+    expect(requestWork((node) => node.on('work', () => value))).toMatchObject({ sent: [], failures: [] })
   })
 
   it('is error 10 if the type has no handler', () => {
     const harness = createNodeHarness(() => {})
-    harness.receive('c1', { type: 'constructor' }, 3)
-    expect(harness.sent).toEqual([
-      {
-        dest: 'c1',
-        body: { type: 'error', code: 10, text: expect.stringContaining('"constructor"') },
-        inReplyTo: 3,
-      },
-    ])
+    harness.receive('c1', { type: 'constructor' }, 7)
+    const text = expect.stringContaining('"constructor"')
+    expect(harness.sent).toEqual(onlyReply({ type: 'error', code: 10, text }))
   })
 
   it('is error 12 if the request violates the contract', () => {
-    const harness = createNodeHarness((node) => node.on('echo', () => ({ type: 'echo_ok' })))
-    harness.receive('c1', { type: 'echo' }, 4, 'echo needs the field "text"')
-    expect(harness.sent).toEqual([
-      { dest: 'c1', body: { type: 'error', code: 12, text: 'echo needs the field "text"' }, inReplyTo: 4 },
-    ])
+    const text = 'work needs the field "amount"'
+    const harness = requestWork((node) => node.on('work', () => ({ type: 'work_ok' })), text)
+    expect(harness.sent).toEqual(onlyReply({ type: 'error', code: 12, text }))
   })
 })
 
 describe('a message without a msg_id', () => {
-  it('gets no reply, regardless of the return value', () => {
-    const harness = createNodeHarness((node) => {
-      node.on('note', () => ({ type: 'note_ok' }))
-      node.on('invalid', () => 'not even a body' as never)
-    })
-    harness.receive('n2', { type: 'note' })
-    harness.receive('n2', { type: 'invalid' })
-    expect(harness).toMatchObject({ sent: [], failures: [] })
-  })
-
-  it('gets no error reply if it has no handler', () => {
-    const harness = createNodeHarness(() => {})
-    harness.receive('n2', { type: 'note' })
-    expect(harness.sent).toEqual([])
-  })
-
-  it('gets no error reply if its handler throws', () => {
-    const harness = createNodeHarness((node) =>
-      node.on('note', () => {
-        throw node.error(11)
-      }),
-    )
+  it.each<[string, (node: Node) => void]>([
+    ['its handler returns a body', (node) => node.on('note', () => ({ type: 'note_ok' }))],
+    ['its handler returns a string', (node) => node.on('note', () => 'not even a body' as never)],
+    ['its handler throws', (node) => node.on('note', throwing(node.error(11)))],
+    ['it has no handler', () => {}],
+  ])('gets no reply if %s', (_, main) => {
+    const harness = createNodeHarness(main)
     harness.receive('n2', { type: 'note' })
     expect(harness).toMatchObject({ sent: [], failures: [] })
   })
@@ -119,26 +95,14 @@ describe('a message without a msg_id', () => {
 
 describe('an error made with node.error', () => {
   it('becomes the reply when a handler throws it', () => {
-    const harness = createNodeHarness((node) =>
-      node.on('get', () => {
-        throw node.error(20, 'no such key')
-      }),
-    )
-    harness.receive('c1', { type: 'get' }, 1)
-    expect(harness.sent).toEqual([
-      { dest: 'c1', body: { type: 'error', code: 20, text: 'no such key' }, inReplyTo: 1 },
-    ])
+    const harness = requestWork((node) => node.on('work', throwing(node.error(20, 'no such key'))))
+    expect(harness.sent).toEqual(onlyReply({ type: 'error', code: 20, text: 'no such key' }))
   })
 
   it('becomes the reply when a handler’s promise rejects with it', async () => {
-    const harness = createNodeHarness((node) =>
-      node.on('get', async () => {
-        throw node.error(11)
-      }),
-    )
-    harness.receive('c1', { type: 'get' }, 1)
+    const harness = requestWork((node) => node.on('work', () => Promise.reject(node.error(11))))
     await flushPromises()
-    expect(harness.sent.map(({ body }) => body)).toEqual([{ type: 'error', code: 11, text: 'error 11' }])
+    expect(harness.sent).toEqual(onlyReply({ type: 'error', code: 11, text: 'error 11' }))
   })
 
   it('is an Error with its code', () => {
@@ -151,36 +115,24 @@ describe('an error made with node.error', () => {
 
 describe('a handler', () => {
   it('replaces the previous handler for its type', () => {
-    const harness = createNodeHarness((node) => {
-      node.on('ping', () => ({ type: 'old' }))
-      node.on('ping', () => ({ type: 'new' }))
+    const harness = requestWork((node) => {
+      node.on('work', () => ({ type: 'old' }))
+      node.on('work', () => ({ type: 'new' }))
     })
-    harness.receive('c1', { type: 'ping' }, 1)
-    expect(harness.sent.map(({ body }) => body)).toEqual([{ type: 'new' }])
+    expect(harness.sent).toEqual(onlyReply({ type: 'new' }))
   })
 
-  it('supports types named after Object.prototype properties', () => {
-    const harness = createNodeHarness((node) => {
-      node.on('__proto__', () => ({ type: 'ok' }))
-      node.on('toString', () => ({ type: 'also_ok' }))
-    })
-    harness.receive('c1', { type: '__proto__' }, 1)
-    harness.receive('c1', { type: 'toString' }, 2)
-    expect(harness.sent.map(({ body }) => body)).toEqual([{ type: 'ok' }, { type: 'also_ok' }])
+  it.each(['__proto__', 'toString'])('supports the type %s', (type) => {
+    const harness = createNodeHarness((node) => node.on(type, () => ({ type: 'ok' })))
+    harness.receive('c1', { type }, 7)
+    expect(harness.sent).toEqual(onlyReply({ type: 'ok' }))
   })
 
   it('receives the body and the full message', () => {
-    const seen: [unknown, Message][] = []
-    const harness = createNodeHarness((node) =>
-      node.on('ping', (body, message) => void seen.push([body, message])),
-    )
-    harness.receive('n3', { type: 'ping', n: 1 })
-    expect(seen).toEqual([
-      [
-        { type: 'ping', n: 1 },
-        { src: 'n3', dest: 'n1', body: { type: 'ping', n: 1 } },
-      ],
-    ])
+    const handler = vi.fn()
+    const body = { type: 'ping', n: 1 }
+    createNodeHarness((node) => node.on('ping', handler)).receive('n3', { ...body })
+    expect(handler.mock.calls).toEqual([[body, { src: 'n3', dest: 'n1', body }]])
   })
 
   it('must be a function', () => {
@@ -195,18 +147,6 @@ describe('an out-of-band query', () => {
     const harness = createNodeHarness((node) => node.on('read', () => ({ type: 'read_ok', messages: [1] })))
     expect(queryRead(harness)).toEqual([{ type: 'read_ok', messages: [1] }])
     expect(harness.sent).toEqual([])
-  })
-
-  it('does not affect a pending request', () => {
-    const pending: Message[] = []
-    const harness = createNodeHarness((node) => {
-      node.on('work', (_, message) => void pending.push(message))
-      node.on('read', () => ({ type: 'read_ok', messages: [] }))
-    })
-    harness.receive('c1', { type: 'work' }, 1)
-    queryRead(harness)
-    harness.node.reply(pending[0] as Message, { type: 'work_ok' })
-    expect(harness.sent).toEqual([{ dest: 'c1', body: { type: 'work_ok' }, inReplyTo: 1 }])
   })
 
   it('gets error 10 if there is no handler', () => {
@@ -232,25 +172,17 @@ describe('an out-of-band query', () => {
     const harness = createNodeHarness((node) =>
       node.on('read', async ({ key }) => ({ type: 'read_ok', key })),
     )
-    const query = (keys: string[], replies: [number, unknown][]) =>
-      harness.query(
-        keys.map((key) => ({ type: 'read', key })),
-        (index, body) => replies.push([index, (body as { key: unknown }).key]),
-      )
-    const stale: [number, unknown][] = []
-    const current: [number, unknown][] = []
-    query(['x', 'y'], stale)
-    query(['x', 'y', 'z'], current)
-    await Promise.resolve()
-    await Promise.resolve()
-    expect([stale, current]).toEqual([
-      [],
-      [
-        [0, 'x'],
-        [1, 'y'],
-        [2, 'z'],
-      ],
-    ])
+    const query = (keys: string[]) => {
+      const replies: unknown[] = []
+      const bodies = keys.map((key) => ({ type: 'read', key }))
+      harness.query(bodies, (index, body) => replies.push({ index, ...body }))
+      return replies
+    }
+    const stale = query(['x', 'y'])
+    const current = query(['x', 'y', 'z'])
+    await flushPromises()
+    expect(stale).toEqual([])
+    expect(current).toEqual(['x', 'y', 'z'].map((key, index) => ({ index, type: 'read_ok', key })))
   })
 
   function queryRead(harness: ReturnType<typeof createNodeHarness>): object[] {

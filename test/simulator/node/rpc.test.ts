@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../lib/simulator/node/api.ts'
+import type { Body } from '../../../lib/simulator/protocol/message.ts'
 import { createNodeHarness, flushPromises } from '../../support/node-harness.ts'
 
 /** Starts an RPC to n2. Its result or error is appended to `outcomes`. */
@@ -15,37 +16,31 @@ function startRpc(options?: { timeoutMs?: number }) {
 }
 
 describe('an rpc', () => {
-  it('is a request with a msg_id', () => {
-    expect(startRpc().harness.sent).toEqual([{ dest: 'n2', body: { type: 'ping' }, msgId: 1 }])
+  it('is a request with a unique msg_id', () => {
+    const { harness } = startRpc()
+    void harness.node.rpc('n3', { type: 'ping' })
+    expect(harness.sent).toEqual([
+      { dest: 'n2', body: { type: 'ping' }, msgId: 1 },
+      { dest: 'n3', body: { type: 'ping' }, msgId: 2 },
+    ])
   })
 
-  it('gets a unique msg_id', () => {
-    const harness = createNodeHarness((node) => {
-      void node.rpc('n2', { type: 'a' })
-      void node.rpc('n3', { type: 'b' })
-    })
-    expect(harness.sent.map(({ msgId }) => msgId)).toEqual([1, 2])
-  })
+  const ok = { type: 'ping_ok', n: 5, in_reply_to: 1 }
+  const error = { type: 'error', in_reply_to: 1 }
+  const noSuchKey = { code: 20, text: 'no such key' }
 
-  it('resolves to the body of the reply', async () => {
+  it.each<[string, string, Body[], object[]]>([
+    ['resolves to the body of the reply', 'n2', [ok], [ok]],
+    ['rejects on an error reply', 'n2', [{ ...error, ...noSuchKey }], [{ ...noSuchKey, isError: true }]],
+    ['defaults to error code 13', 'n2', [error], [{ code: 13, text: 'error 13', isError: true }]],
+    ['ignores a reply from the wrong node', 'n3', [ok], []],
+    ['ignores a second reply', 'n2', [ok, { ...ok, n: 6 }], [ok]],
+    ['ignores a reply with an unknown in_reply_to', 'n2', [{ ...ok, in_reply_to: 99 }], []],
+  ])('%s', async (_, src, replies, expected) => {
     const { harness, outcomes } = startRpc()
-    harness.receive('n2', { type: 'ping_ok', n: 5, in_reply_to: 1 })
+    for (const reply of replies) harness.receive(src, { ...reply })
     await flushPromises()
-    expect(outcomes).toEqual([{ type: 'ping_ok', n: 5, in_reply_to: 1 }])
-  })
-
-  it('rejects on an error reply', async () => {
-    const { harness, outcomes } = startRpc()
-    harness.receive('n2', { type: 'error', code: 20, text: 'no such key', in_reply_to: 1 })
-    await flushPromises()
-    expect(outcomes).toEqual([{ code: 20, text: 'no such key', isError: true }])
-  })
-
-  it('rejects with code 13 if the error reply has no code', async () => {
-    const { harness, outcomes } = startRpc()
-    harness.receive('n2', { type: 'error', in_reply_to: 1 })
-    await flushPromises()
-    expect(outcomes).toEqual([{ code: 13, text: 'error 13', isError: true }])
+    expect([outcomes, harness.failures]).toEqual([expected, []])
   })
 
   it('times out with code 0 after exactly 1 s', async () => {
@@ -83,37 +78,11 @@ describe('an rpc', () => {
     expect(harness.failures).toEqual([])
   })
 
-  it('ignores a reply from the wrong node', async () => {
-    const { harness, outcomes } = startRpc()
-    harness.receive('n3', { type: 'ping_ok', in_reply_to: 1 })
-    await flushPromises()
-    expect(outcomes).toEqual([])
-  })
-
-  it('ignores a second reply', async () => {
-    const { harness, outcomes } = startRpc()
-    harness.receive('n2', { type: 'ping_ok', n: 1, in_reply_to: 1 })
-    harness.receive('n2', { type: 'ping_ok', n: 2, in_reply_to: 1 })
-    await flushPromises()
-    expect(outcomes).toMatchObject([{ n: 1 }])
-  })
-
-  it('ignores a reply with an unknown in_reply_to', async () => {
-    const { harness, outcomes } = startRpc()
-    harness.receive('n2', { type: 'ping_ok', in_reply_to: 99 })
-    await flushPromises()
-    expect([outcomes, harness.failures]).toEqual([[], []])
-  })
-
   it('propagates an uncaught error reply to the original caller', async () => {
     const harness = createNodeHarness((node) => node.on('get', () => node.rpc('n2', { type: 'get' })))
     harness.receive('c1', { type: 'get' }, 8)
-    harness.receive('n2', { type: 'error', code: 20, text: 'no such key', in_reply_to: 1 })
+    harness.receive('n2', { ...error, ...noSuchKey })
     await flushPromises()
-    expect(harness.sent.at(-1)).toEqual({
-      dest: 'c1',
-      body: { type: 'error', code: 20, text: 'no such key' },
-      inReplyTo: 8,
-    })
+    expect(harness.sent.at(-1)).toEqual({ dest: 'c1', body: { type: 'error', ...noSuchKey }, inReplyTo: 8 })
   })
 })

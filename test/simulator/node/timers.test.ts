@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Node, Timer } from '../../../lib/simulator/node/api.ts'
 import { createNodeHarness, flushPromises } from '../../support/node-harness.ts'
+import { throwing } from '../fixtures.ts'
 
 /** Runs `main` for `durationMs` and returns the times at which it called `tick`. */
 function getTickTimes(durationMs: number, main: (node: Node, tick: () => void) => void): number[] {
@@ -61,11 +62,7 @@ describe('node.every', () => {
   })
 
   it('reports a throw and stays on schedule', () => {
-    const harness = createNodeHarness((node) =>
-      node.every(100, () => {
-        throw new Error('oops')
-      }),
-    )
+    const harness = createNodeHarness((node) => node.every(100, throwing(new Error('oops'))))
     harness.advanceTime(200)
     expect(harness.failures).toEqual([
       { during: 'node.every(100, …)', error: 'Error: oops' },
@@ -103,21 +100,13 @@ describe('a timer callback', () => {
   })
 
   it('ends the run when it throws', () => {
-    const harness = createNodeHarness((node) =>
-      node.after(5, () => {
-        throw new RangeError('oops')
-      }),
-    )
+    const harness = createNodeHarness((node) => node.after(5, throwing(new RangeError('oops'))))
     harness.advanceTime(5)
     expect(harness.failures).toEqual([{ during: 'node.after(5, …)', error: 'RangeError: oops' }])
   })
 
   it('ends the run when its promise rejects', async () => {
-    const harness = createNodeHarness((node) =>
-      node.after(5, async () => {
-        throw new RangeError('later')
-      }),
-    )
+    const harness = createNodeHarness((node) => node.after(5, () => Promise.reject(new RangeError('later'))))
     harness.advanceTime(5)
     await flushPromises()
     expect(harness.failures).toEqual([{ during: 'node.after(5, …)', error: 'RangeError: later' }])

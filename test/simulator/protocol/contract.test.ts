@@ -4,7 +4,7 @@ import {
   type FieldKind,
   findContractViolation,
 } from '../../../lib/simulator/protocol/contract.ts'
-import type { Json } from '../../../lib/simulator/protocol/message.ts'
+import type { Body, Json } from '../../../lib/simulator/protocol/message.ts'
 
 describe.each<[FieldKind, Json[], Json[]]>([
   ['any', [null, 0, 'a', [], {}], []],
@@ -32,51 +32,21 @@ describe.each<[FieldKind, Json[], Json[]]>([
   }
 })
 
-describe('a request is invalid', () => {
-  it('with a field of the wrong type', () => {
-    const problem = findContractViolation(
-      { broadcast: { message: 'value' } },
-      { type: 'broadcast', message: true },
-    )
-    expect(problem).toMatch(/broadcast\.message.*number.*string/)
-  })
-
-  it('with a missing field', () => {
-    const problem = findContractViolation({ broadcast: { message: 'value' } }, { type: 'broadcast' })
-    expect(problem).toMatch(/"message".*number.*string/)
-  })
-
-  it('with an invalid neighbor list under "__proto__"', () => {
-    const topology = JSON.parse('{"__proto__": 1}')
-    expect(findContractViolation({ t: { topology: 'topology' } }, { type: 't', topology })).toContain(
-      't.topology',
-    )
-  })
-
-  it('with an optional field of the wrong type', () => {
-    expect(findContractViolation({ set: { 'limit?': 'integer' } }, { type: 'set', limit: 'ten' })).toContain(
-      'set.limit',
-    )
-  })
-
-  it('when a field is only inherited from Object.prototype', () => {
-    expect(findContractViolation({ ping: { toString: 'any' } as never }, { type: 'ping' })).toContain(
-      '"toString"',
-    )
-  })
+it.each<[string, Contract[string], object, RegExp]>([
+  ['a field of the wrong type', { message: 'value' }, { message: true }, /call\.message.*number.*string/],
+  ['a missing field', { message: 'value' }, {}, /"message".*number.*string/],
+  ['invalid neighbors under "__proto__"', { map: 'topology' }, { map: { ['__proto__']: 1 } }, /call\.map/],
+  ['an optional field of the wrong type', { 'limit?': 'integer' }, { limit: 'ten' }, /call\.limit/],
+  ['a field that is only inherited from Object.prototype', { toString: 'any' as const }, {}, /"toString"/],
+])('a request is invalid with %s', (_, call, fields, expected) => {
+  expect(findContractViolation({ call }, { type: 'call', ...fields })).toMatch(expected)
 })
 
-describe('a request is valid', () => {
-  it('without an optional field', () => {
-    expect(findContractViolation({ set: { 'limit?': 'integer' } }, { type: 'set' })).toBeUndefined()
-  })
-
-  it('with extra fields', () => {
-    expect(findContractViolation({ read: {} }, { type: 'read', extra: 1 })).toBeUndefined()
-  })
-
-  it('when its type has no contract, even one named like a built-in', () => {
-    expect(findContractViolation({ read: {} }, { type: 'constructor' })).toBeUndefined()
-    expect(findContractViolation({ read: {} }, { type: '__proto__' })).toBeUndefined()
-  })
+it.each<[string, Body]>([
+  ['without an optional field', { type: 'set' }],
+  ['with extra fields', { type: 'read', extra: 1 }],
+  ['with the unlisted type "constructor"', { type: 'constructor' }],
+  ['with the unlisted type "__proto__"', { type: '__proto__' }],
+])('a request is valid %s', (_, body) => {
+  expect(findContractViolation({ set: { 'limit?': 'integer' }, read: {} }, body)).toBeUndefined()
 })

@@ -5,6 +5,7 @@ import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/sol
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, read, simulateProgram } from '../../support/run.ts'
+import { crash } from '../fixtures.ts'
 
 const line = { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2'] }
 
@@ -63,49 +64,18 @@ describe('the cost of a run', () => {
 })
 
 describe('propagation time', () => {
-  it('runs from the first node that learns a value to the last', () => {
-    expect(measure(solution, { topology: line, operations: [broadcast(100, 'n1', 42)] })).toMatchObject({
-      medianPropagationMs: 20,
-      maxPropagationMs: 20,
-    })
-  })
+  const threeValues = [broadcast(100, 'n1', 1), broadcast(200, 'n2', 2), broadcast(300, 'n2', 3)]
+  const crashingOrigin = { nodes: ['n1', 'n2'], faults: [crash('n1', 105)] }
 
-  it('reports the median and maximum over all values', () => {
-    const operations = [broadcast(100, 'n1', 1), broadcast(200, 'n2', 2), broadcast(300, 'n2', 3)]
-    expect(measure(solution, { topology: line, operations })).toMatchObject({
-      medianPropagationMs: 10,
-      maxPropagationMs: 20,
-    })
-  })
-
-  it('excludes values that never reached every node', () => {
-    expect(
-      measure(storeOnlyProgram, { topology: line, operations: [broadcast(100, 'n1', 42)] }).maxPropagationMs,
-    ).toBe(0)
-  })
-
-  it('ignores crashed nodes', () => {
-    const faults: Plan['faults'] = [{ kind: 'crash', node: 'n3', at: 50 }]
-    expect(
-      measure(solution, { topology: line, faults, operations: [broadcast(100, 'n1', 42)] }),
-    ).toMatchObject({
-      maxPropagationMs: 10,
-    })
-  })
-
-  it('starts at the first node even if it later crashed', () => {
-    const faults: Plan['faults'] = [{ kind: 'crash', node: 'n1', at: 105 }]
-    const plan = { nodes: ['n1', 'n2'], faults, operations: [broadcast(100, 'n1', 42)] }
-    expect(measure(sendOnceProgram, plan).maxPropagationMs).toBe(10)
-  })
-
-  it('is 0 if every node has crashed', () => {
-    const faults: Plan['faults'] = [{ kind: 'crash', node: 'n1', at: 200 }]
-    expect(
-      measure(storeOnlyProgram, { nodes: ['n1'], faults, operations: [broadcast(100, 'n1', 42)] }),
-    ).toMatchObject({
-      medianPropagationMs: 0,
-      maxPropagationMs: 0,
-    })
+  it.each<[string, ProgramMain, Partial<Plan>, number, number]>([
+    ['runs from the first node that learns a value to the last', solution, { topology: line }, 20, 20],
+    ['has a median and a maximum', solution, { topology: line, operations: threeValues }, 10, 20],
+    ['excludes values that never reached every node', storeOnlyProgram, { topology: line }, 0, 0],
+    ['ignores crashed nodes', solution, { topology: line, faults: [crash('n3', 50)] }, 10, 10],
+    ['starts at the first node even if it later crashed', sendOnceProgram, crashingOrigin, 10, 10],
+    ['is 0 if every node has crashed', storeOnlyProgram, { nodes: ['n1'], faults: [crash('n1', 200)] }, 0, 0],
+  ])('%s', (_, main, plan, medianPropagationMs, maxPropagationMs) => {
+    const metrics = measure(main, { operations: [broadcast(100, 'n1', 42)], ...plan })
+    expect(metrics).toMatchObject({ medianPropagationMs, maxPropagationMs })
   })
 })

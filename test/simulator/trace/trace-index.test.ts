@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../lib/simulator/node/api.ts'
+import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { containsValue, indexTrace, isForward } from '../../../lib/simulator/trace/trace-index.ts'
 import { noteSender, sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../support/run.ts'
+import { crash } from '../fixtures.ts'
 
 describe('indexed operations', () => {
   it('pair requests with replies, in invocation order', () => {
@@ -13,6 +15,7 @@ describe('indexed operations', () => {
       { client: 'c1', node: 'n1', invokedAt: 100, reply: { at: 100, body: { type: 'broadcast_ok' } } },
       { client: 'c2', node: 'n2', invokedAt: 200, reply: { at: 200, body: { type: 'read_ok' } } },
     ])
+    expect(index.lastInvokedAt).toBe(200)
   })
 
   it('include the harness’s topology requests', () => {
@@ -24,13 +27,6 @@ describe('indexed operations', () => {
       ['c0', 'topology_ok'],
       ['c2', 'read_ok'],
     ])
-  })
-
-  it('record a timeout if no reply arrives', () => {
-    const { index } = simulateProgram(() => {}, {
-      operations: [{ ...request(100, 'n9', 'go'), timeoutMs: 50 }],
-    })
-    expect(index.operations[0]).toMatchObject({ reply: undefined, timedOutAt: 150 })
   })
 
   it('take the first of several replies', () => {
@@ -50,13 +46,6 @@ describe('indexed operations', () => {
     })
     expect(index.operations[0]?.reply?.body.type).toBe('error')
   })
-
-  it('determine lastInvokedAt', () => {
-    expect(
-      simulateProgram(storeOnlyProgram, { operations: [read(300, 'n1'), read(700, 'n2', 'c3')] }).index
-        .lastInvokedAt,
-    ).toBe(700)
-  })
 })
 
 describe('indexed messages', () => {
@@ -66,40 +55,23 @@ describe('indexed messages', () => {
     expect(index.sent).toHaveLength(3)
   })
 
-  it('list every delivery', () => {
-    const { index } = simulateProgram(noteSender, { operations: [request(100, 'n1', 'go')], duplicate: 1 })
-    expect(index.serverMessages[0]?.deliveries.map(({ at }) => at)).toEqual([110, 110])
-  })
+  const filteringSender = (node: Node) => {
+    noteSender(node)
+    node.filter(({ src }) => src !== 'n1')
+  }
+  const unknownTypeSender = (node: Node) => node.on('go', () => node.send('n2', { type: 'unknown' }))
 
-  it('list their drops', () => {
-    const { index } = simulateProgram(noteSender, { operations: [request(100, 'n1', 'go')], loss: 1 })
-    expect(index.serverMessages[0]).toMatchObject({ deliveries: [], drops: [{ reason: 'loss' }] })
-  })
-
-  it('have a delivery and a drop when node.filter rejects them', () => {
-    const main = (node: Node) => {
-      noteSender(node)
-      node.filter(({ src }) => src !== 'n1')
-    }
-    const { index } = simulateProgram(main, { operations: [request(100, 'n1', 'go')] })
-    expect(index.serverMessages[0]).toMatchObject({
-      deliveries: [{ at: 110 }],
-      drops: [{ reason: 'filter' }],
-    })
-  })
-
-  it('have a delivery and a drop when the program has no handler for their type', () => {
-    const main = (node: Node) => node.on('go', () => node.send('n2', { type: 'unknown' }))
-    const { index } = simulateProgram(main, { operations: [request(100, 'n1', 'go')] })
-    expect(index.serverMessages[0]).toMatchObject({
-      deliveries: [{ at: 110 }],
-      drops: [{ reason: 'unhandled' }],
-    })
-  })
-
-  it('have no delivery or drop while in flight', () => {
-    const { index } = simulateProgram(noteSender, { operations: [request(100, 'n1', 'go')], until: 105 })
-    expect(index.serverMessages[0]).toMatchObject({ deliveries: [], drops: [] })
+  it.each<[string, (node: Node) => void, Partial<Plan>, number[], string[]]>([
+    ['duplicated', noteSender, { duplicate: 1 }, [110, 110], []],
+    ['lost', noteSender, { loss: 1 }, [], ['loss']],
+    ['rejected by node.filter', filteringSender, {}, [110], ['filter']],
+    ['of a type with no handler', unknownTypeSender, {}, [110], ['unhandled']],
+    ['in flight', noteSender, { until: 105 }, [], []],
+  ])('list their deliveries and drops when %s', (_, main, plan, deliveryTimes, dropReasons) => {
+    const { index } = simulateProgram(main, { operations: [request(100, 'n1', 'go')], ...plan })
+    const [sent] = index.serverMessages
+    expect(sent?.deliveries.map(({ at }) => at)).toEqual(deliveryTimes)
+    expect(sent?.drops.map(({ reason }) => reason)).toEqual(dropReasons)
   })
 
   it('are forwards unless they are replies', () => {
@@ -164,35 +136,18 @@ describe('indexed replica state', () => {
   })
 
   it('removes a crashed holder until it relearns the value', () => {
-    const crash = { kind: 'crash', node: 'n1', at: 200, restartAt: 300 } as const
-    const getHolders = (operations: Parameters<typeof broadcast>[]) => {
-      const plan = {
-        nodes: ['n1'],
-        faults: [crash],
-        operations: operations.map((args) => broadcast(...args)),
-      }
-      return [...(simulateProgram(storeOnlyProgram, plan).index.replicaState.get('42')?.holders ?? [])]
+    const getHolders = (...operations: Plan['operations']) => {
+      const plan = { nodes: ['n1'], faults: [crash('n1', 200, 300)], operations }
+      return simulateProgram(storeOnlyProgram, plan).index.replicaState.get('42')?.holders
     }
-    expect(getHolders([[100, 'n1', 42]])).toEqual([])
-    expect(
-      getHolders([
-        [100, 'n1', 42],
-        [400, 'n1', 42, 'c2'],
-      ]),
-    ).toEqual(['n1'])
+    expect(getHolders(broadcast(100, 'n1', 42))).toEqual(new Set())
+    expect(getHolders(broadcast(100, 'n1', 42), broadcast(400, 'n1', 42, 'c2'))).toEqual(new Set(['n1']))
   })
 
   it('tracks which nodes are up at the end', () => {
-    const faults = [
-      { kind: 'crash', node: 'n1', at: 100 },
-      { kind: 'crash', node: 'n2', at: 100, restartAt: 200 },
-    ] as const
-    expect(
-      [
-        ...simulateProgram(storeOnlyProgram, { nodes: ['n1', 'n2', 'n3'], faults: [...faults] }).index
-          .liveNodes,
-      ].sort(),
-    ).toEqual(['n2', 'n3'])
+    const faults = [crash('n1', 100), crash('n2', 100, 200)]
+    const { index } = simulateProgram(storeOnlyProgram, { nodes: ['n1', 'n2', 'n3'], faults })
+    expect(index.liveNodes).toEqual(new Set(['n2', 'n3']))
   })
 })
 

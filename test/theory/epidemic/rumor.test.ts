@@ -8,14 +8,15 @@ import { RumorSimulation } from '../../../lib/theory/epidemic/run-rumor.ts'
 /** A correct simulation exceeds this z-score in fewer than 1 in 10⁶ tests. */
 const maxZScore = 5.5
 
+const defaults: RumorConfig = {
+  nodes: 1000,
+  direction: 'push',
+  feedbackMode: 'feedback',
+  stopRule: 'counter',
+  k: 1,
+}
+
 function runExperiment(config: Partial<RumorConfig>, runs: number) {
-  const defaults = {
-    nodes: 1000,
-    direction: 'push',
-    feedbackMode: 'feedback',
-    stopRule: 'counter',
-    k: 1,
-  } as const
   const experiment = new RumorExperiment({ ...defaults, ...config })
   const random = createRng(11, JSON.stringify(config))
   for (let run = 0; run < runs; run++) experiment.run(random)
@@ -58,13 +59,7 @@ describe('rumor mongering', () => {
   })
 
   it('counts every node once', () => {
-    const simulation = new RumorSimulation({
-      nodes: 100,
-      direction: 'pull',
-      feedbackMode: 'feedback',
-      stopRule: 'counter',
-      k: 2,
-    })
+    const simulation = new RumorSimulation({ ...defaults, nodes: 100, direction: 'pull', k: 2 })
     for (let seed = 1; seed < 20; seed++) {
       const result = simulation.run(createRng(seed, 'once'))
       expect(result.residue).toBeCloseTo(1 - (result.informed.at(-1) ?? 0) / 100, 14)
@@ -74,13 +69,7 @@ describe('rumor mongering', () => {
   })
 
   it('carries no state over between runs', () => {
-    const config = {
-      nodes: 200,
-      direction: 'pull',
-      feedbackMode: 'feedback',
-      stopRule: 'coin',
-      k: 3,
-    } as const
+    const config: RumorConfig = { ...defaults, nodes: 200, direction: 'pull', stopRule: 'coin', k: 3 }
     const simulation = new RumorSimulation(config)
     simulation.run(createRng(1, 'first'))
     expect(simulation.run(createRng(2, 'again'))).toEqual(
