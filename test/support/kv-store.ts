@@ -1,12 +1,12 @@
+import { reportType, requestTypes } from '../../exercises/4-epidemic-crdts/5-kv-benchmark/bounds.ts'
 import { partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'
 import type { Json } from '../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
-import type { StoreRequestTypes } from '../../lib/simulator/trace/writes.ts'
 import type { ProgramMain } from './in-process-program.ts'
+import { simulateProgram } from './run.ts'
 
-export const storeRequests: StoreRequestTypes = { writeType: 'bench_write', readType: 'bench_read' }
-export const reportType = 'bench_report'
+export { reportType, requestTypes as storeRequests }
 
 export type Entry = { key: string; value: Json; at: number; node: string }
 
@@ -128,6 +128,14 @@ export function buildStorePlan(operations: PlannedOperation[], overrides: Partia
     until: 12_000,
     ...overrides,
   }
+}
+
+export function runKvStore(
+  overrides: KvStoreOverrides,
+  operations: PlannedOperation[],
+  plan?: Partial<Plan>,
+) {
+  return simulateProgram(createKvStore(overrides), buildStorePlan(operations, plan))
 }
 
 export function isolateN3(from: number, to: number): Plan['faults'] {

@@ -1,9 +1,10 @@
+import { contract, observeKeys } from '../../exercises/4-epidemic-crdts/3-lww-kv/bounds.ts'
 import { compareEntries, type Entry } from '../../exercises/4-epidemic-crdts/3-lww-kv/checks/entry-order.ts'
 import type { Run } from '../../lib/grading/checks/run.ts'
 import { partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'
 import type { Json } from '../../lib/simulator/protocol/message.ts'
-import type { Fault, Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
+import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { simulateProgram } from './run.ts'
 
@@ -81,27 +82,25 @@ export function createLwwStore(overrides: LwwStoreOverrides = {}): ProgramMain {
   }
 }
 
+/** Sends each update to every peer once, with no periodic gossip. */
+export const sendsOnce: LwwStoreOverrides = {
+  everyMs: Number.POSITIVE_INFINITY,
+  onClientUpdate(node, entries) {
+    for (const peer of node.peers) node.send(peer, { type: 'gossip', entries: Object.fromEntries(entries) })
+  },
+}
+
 /** Requests share a client only if they go to the same node at the same time. */
-function clientOf(at: number, node: string): string {
-  return `c${at}${node.slice(1)}`
+function buildRequest(at: number, node: string, body: PlannedOperation['body']): PlannedOperation {
+  return { at, client: `c${at}${node.slice(1)}`, node, body }
 }
 
-export function write(at: number, node: string, value: Json, key = 'x'): PlannedOperation {
-  return { at, client: clientOf(at, node), node, body: { type: 'write', key, value } }
-}
-
-export function kvRead(at: number, node: string, key = 'x'): PlannedOperation {
-  return { at, client: clientOf(at, node), node, body: { type: 'kv_read', key } }
-}
-
-export function kvMerge(at: number, node: string, entry: Entry, key = 'x'): PlannedOperation {
-  return {
-    at,
-    client: clientOf(at, node),
-    node,
-    body: { type: 'kv_merge', entries: { [key]: entry as Json } },
-  }
-}
+export const write = (at: number, node: string, value: Json, key = 'x') =>
+  buildRequest(at, node, { type: 'write', key, value })
+export const kvRead = (at: number, node: string, key = 'x') =>
+  buildRequest(at, node, { type: 'kv_read', key })
+export const kvMerge = (at: number, node: string, entry: Entry, key = 'x') =>
+  buildRequest(at, node, { type: 'kv_merge', entries: { [key]: entry } })
 
 /** Runs two nodes and observes the keys "x" and "y". */
 export function runLwwStore(
@@ -111,23 +110,15 @@ export function runLwwStore(
 ): Run {
   return simulateProgram(createLwwStore(overrides), {
     operations,
-    observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: ['x', 'y'] },
-    contract: {
-      write: { key: 'string', value: 'any' },
-      kv_read: { key: 'string' },
-      kv_merge: { entries: 'object' },
-    },
+    observe: observeKeys(['x', 'y']),
+    contract,
     until: 7000,
     ...planOverrides,
   })
 }
 
-const partition: Fault = {
-  kind: 'partition',
-  name: 'halves',
-  from: 0,
-  to: 7000,
-  links: partitionBetween(['n1'], ['n2']),
+export function partitionUntil(to: number): Plan['faults'] {
+  return [{ kind: 'partition', name: 'halves', from: 0, to, links: partitionBetween(['n1'], ['n2']) }]
 }
 
 /** Like `runLwwStore`, with the nodes partitioned for the whole run. */
@@ -136,5 +127,8 @@ export function runIsolatedLwwStore(
   operations: PlannedOperation[],
   planOverrides: Partial<Plan> = {},
 ): Run {
-  return runLwwStore(overrides, operations, { faults: [partition], ...planOverrides })
+  return runLwwStore(overrides, operations, {
+    faults: partitionUntil(7000),
+    ...planOverrides,
+  })
 }

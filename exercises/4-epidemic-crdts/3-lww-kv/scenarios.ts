@@ -1,9 +1,11 @@
 import type { Scenario } from '#checks'
 import {
   buildIsolatedPlan,
+  type HistoryRequest,
   nodeIds,
   partitionInHalf,
   pickRandom,
+  type Rng,
   randInt,
   randomDistinctValues,
   toShuffled,
@@ -22,12 +24,36 @@ import {
   writeAroundClockJump,
 } from './scenarios/workload.ts'
 
+function buildIsolatedStorePlan(histories: HistoryRequest[][], observedKeys: string[], until: number) {
+  return buildIsolatedPlan(histories, { contract, observe: observeKeys(observedKeys) }, { until })
+}
+
+/** Random writes to nodes with skewed clocks, one of which jumps back. */
+function buildSkewedPlan(
+  rng: Rng,
+  nodes: string[],
+  {
+    jumpAt,
+    writeUntil,
+    isUnreliable = false,
+  }: { jumpAt: number; writeUntil: number; isUnreliable?: boolean },
+) {
+  const numbers = randomDistinctValues(rng, 32)
+  const clockJump = writeAroundClockJump(rng, pickRandom(rng, nodes), jumpAt, numbers.slice(24))
+  return buildStorePlan(nodes, {
+    requests: [...randomWrites(rng, nodes, numbers.slice(0, 24), 100, writeUntil), ...clockJump.requests],
+    faults: [clockJump.fault],
+    skew: randomSkew(rng, nodes),
+    isUnreliable,
+  })
+}
+
 export const scenarios: Scenario[] = [
   {
     name: 'talk',
     title: 'One node handles a sequence of writes, reads and merges.',
     seeds: 1,
-    plan: () => buildIsolatedPlan([script], { contract, observe: observeKeys(['x']) }, { until: 2000 }),
+    plan: () => buildIsolatedStorePlan([script], ['x'], 2000),
   },
   {
     name: 'step-back',
@@ -46,11 +72,7 @@ export const scenarios: Scenario[] = [
         read('x'),
       ]
       const stepMs = -randInt(rng, 1000, 5000)
-      const plan = buildIsolatedPlan(
-        [requests],
-        { contract, observe: observeKeys(['x', 'y']) },
-        { until: 2500 },
-      )
+      const plan = buildIsolatedStorePlan([requests], ['x', 'y'], 2500)
       return { ...plan, faults: [...plan.faults, { kind: 'clock-step', node: 'n1', at: 1200, stepMs }] }
     },
   },
@@ -58,34 +80,19 @@ export const scenarios: Scenario[] = [
     name: 'pairs',
     title: 'Two isolated nodes merge pairs of tied entries in opposite orders.',
     seeds: 1,
-    plan: (rng) =>
-      buildIsolatedPlan(
-        buildOppositeOrders(rng, 'x'),
-        { contract, observe: observeKeys(['x']) },
-        { until: 2500 },
-      ),
+    plan: (rng) => buildIsolatedStorePlan(buildOppositeOrders(rng, 'x'), ['x'], 2500),
   },
   {
     name: 'orders',
     title: '24 isolated nodes each merge four updates in a different order, with one duplicate.',
     seeds: 1,
-    plan: (rng) =>
-      buildIsolatedPlan(buildAllOrders(rng), { contract, observe: observeKeys(orderKeys) }, { until: 500 }),
+    plan: (rng) => buildIsolatedStorePlan(buildAllOrders(rng), orderKeys, 500),
   },
   {
     name: 'three',
     title: 'Three nodes with up to 4 s of clock skew; one clock jumps back.',
     seeds: 2,
-    plan(rng) {
-      const nodes = nodeIds(3)
-      const numbers = randomDistinctValues(rng, 32)
-      const clockJump = writeAroundClockJump(rng, pickRandom(rng, nodes), 2500, numbers.slice(24))
-      return buildStorePlan(nodes, {
-        requests: [...randomWrites(rng, nodes, numbers.slice(0, 24), 100, 4000), ...clockJump.requests],
-        faults: [clockJump.fault],
-        skew: randomSkew(rng, nodes),
-      })
-    },
+    plan: (rng) => buildSkewedPlan(rng, nodeIds(3), { jumpAt: 2500, writeUntil: 4000 }),
   },
   {
     name: 'behind',
@@ -171,17 +178,7 @@ export const scenarios: Scenario[] = [
     name: 'lossy',
     title: 'Five nodes with clock skew, 20% message loss, duplication and reordering.',
     seeds: 2,
-    plan(rng) {
-      const nodes = nodeIds(5)
-      const numbers = randomDistinctValues(rng, 32)
-      const clockJump = writeAroundClockJump(rng, pickRandom(rng, nodes), 1500, numbers.slice(24))
-      return buildStorePlan(nodes, {
-        requests: [...randomWrites(rng, nodes, numbers.slice(0, 24), 100, 3000), ...clockJump.requests],
-        faults: [clockJump.fault],
-        skew: randomSkew(rng, nodes),
-        isUnreliable: true,
-      })
-    },
+    plan: (rng) => buildSkewedPlan(rng, nodeIds(5), { jumpAt: 1500, writeUntil: 3000, isUnreliable: true }),
   },
   inFlightWritesScenario(({ nodes, writes, keys }) => {
     const requests = writes.map(({ at, node, key, value }) => requestAt(at, node, write(key, value)))

@@ -3,14 +3,14 @@ import {
   buildVersionsPlan,
   createRng,
   nodeIds,
-  partitionBetween,
+  partitionInHalf,
   pickRandom,
   type Rng,
   randInt,
   toShuffled,
   VersionedWorkload,
 } from '#scenarios'
-import type { PlanDraft } from '#trace'
+import type { Fault, PlanDraft } from '#trace'
 import { divergenceGoal, inFlightWritesScenario } from '../../shared-scenarios.ts'
 import { searchScenario } from '../../shared-schedules.ts'
 import { convergeWithinMs } from './bounds.ts'
@@ -27,8 +27,8 @@ const raceMs = 4
 /** The first writer's clock is always the furthest ahead. */
 const skewRangeMs = { first: { min: 400, max: 1000 }, others: { min: 0, max: 300 } }
 
-/** Each node has one client: c1 for n1, and so on. */
-const clientOf = (node: string) => node.replace('n', 'c')
+/** Addresses a write to a node from its one client: c1 for n1, and so on. */
+const via = (node: string) => ({ node, client: node.replace('n', 'c') })
 
 /**
  * Two clients write three keys through different nodes. The plan is the same in both modes.
@@ -49,16 +49,16 @@ function buildRacePlan(mode: ConflictMode, seed: number): PlanDraft {
     return randInt(rng, min, max)
   }
   const skew = isTie ? {} : Object.fromEntries(nodes.map((node) => [node, skewOf(node)]))
-  const note = { key: 'note', client: clientOf(first), node: first }
-  const cart = { key: 'cart', at, client: clientOf(first), node: first }
+  const note = { key: 'note', ...via(first) }
+  const cart = { key: 'cart', at, ...via(first) }
   workload.setMode(mode)
   workload.write({ ...cart, value: 'milk' })
   const secondAt = isTie ? at : at + randInt(rng, 1, raceMs)
-  workload.write({ ...cart, at: secondAt, client: clientOf(second), node: second, value: 'bread' })
+  workload.write({ ...cart, at: secondAt, ...via(second), value: 'bread' })
   workload.write({ ...note, at: at + 50, value: 'call Ann' })
-  const draft = { key: 'draft', at: at + 100, client: clientOf(first), node: first }
+  const draft = { key: 'draft', at: at + 100, ...via(first) }
   const draftVector = workload.write({ ...draft, value: 'Dear Ann' })
-  const revision = { ...draft, at: secondAt + 100, client: clientOf(second), node: second }
+  const revision = { ...draft, at: secondAt + 100, ...via(second) }
   workload.write({ ...revision, value: 'Dear Ann, dear Bob', context: draftVector })
   workload.assumeSynced()
   const readAt = at + 100 + readDelayMs
@@ -66,14 +66,7 @@ function buildRacePlan(mode: ConflictMode, seed: number): PlanDraft {
   const cartContext = workload.contextAt(first, 'cart')
   workload.write({ ...cart, at: readAt + 100, value: 'milk and bread', context: cartContext })
   const noteContext = workload.contextAt(second, 'note')
-  workload.write({
-    ...note,
-    at: readAt + 100,
-    client: clientOf(second),
-    node: second,
-    value: 'done',
-    context: noteContext,
-  })
+  workload.write({ ...note, at: readAt + 100, ...via(second), value: 'done', context: noteContext })
   workload.readAll(readAt + 100 + readDelayMs)
   const until = readAt + 100 + readDelayMs + marginMs
   return buildVersionsPlan(workload, { skew, until })
@@ -91,11 +84,11 @@ function buildSlowClockPlan(rng: Rng): PlanDraft {
   const workload = new VersionedWorkload(nodes)
   workload.setMode('lww')
   const at = 200 + randInt(rng, 0, 99)
-  const fastWriter = { key: 'x', client: clientOf(fast), node: fast }
+  const fastWriter = { key: 'x', ...via(fast) }
   workload.write({ ...fastWriter, at, value: 'ahead' })
   for (let count = 1; count <= slowNode.writes; count++) {
     const writeAt = at + count * slowNode.everyMs
-    workload.write({ key: 'x', client: clientOf(slow), node: slow, at: writeAt, value: `late ${count}` })
+    workload.write({ key: 'x', ...via(slow), at: writeAt, value: `late ${count}` })
     workload.read(writeAt, slow, 'x')
   }
   const lastAt = at + 2 * slowNode.lagMs
@@ -120,10 +113,7 @@ function buildPartitionPlan(mode: ConflictMode, seed: number): PlanDraft {
   const initialVectors = new Map(
     partitionKeys.map((key, index) => {
       const node = pickRandom(rng, nodes)
-      return [
-        key,
-        workload.write({ at: 100 + 50 * index, client: clientOf(node), node, key, value: `initial ${key}` }),
-      ]
+      return [key, workload.write({ at: 100 + 50 * index, ...via(node), key, value: `initial ${key}` })]
     }),
   )
   workload.assumeSynced()
@@ -137,14 +127,7 @@ function buildPartitionPlan(mode: ConflictMode, seed: number): PlanDraft {
     // The first write on each side uses the context from before the partition. Later writes may be blind.
     const context = round < 2 || rng() < 0.5 ? (initialVectors.get(key) ?? {}) : {}
     const value = values.get(key)?.[round] ?? round
-    workload.write({
-      at: from + 100 + 150 * index + randInt(rng, 0, 49),
-      client: clientOf(node),
-      node,
-      key,
-      value,
-      context,
-    })
+    workload.write({ at: from + 100 + 150 * index + randInt(rng, 0, 49), ...via(node), key, value, context })
   }
   workload.assumeSynced()
   workload.readAll(to + readDelayMs)
@@ -152,17 +135,11 @@ function buildPartitionPlan(mode: ConflictMode, seed: number): PlanDraft {
     const node = pickRandom(rng, nodes)
     const at = to + readDelayMs + 100 + 50 * index
     const context = workload.contextAt(node, key)
-    workload.write({ at, client: clientOf(node), node, key, value: `resolved ${key}`, context })
+    workload.write({ at, ...via(node), key, value: `resolved ${key}`, context })
   }
   const readAt = to + 2 * readDelayMs + 200
   workload.readAll(readAt)
-  const partition = {
-    kind: 'partition' as const,
-    name: 'halves',
-    from,
-    to,
-    links: partitionBetween(order.slice(0, 2), order.slice(2)),
-  }
+  const partition: Fault = { kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }
   return buildVersionsPlan(workload, { faults: [partition], until: readAt + marginMs })
 }
 
@@ -185,19 +162,12 @@ function buildPairwisePlan(rng: Rng): PlanDraft {
   const end = phases.length * phaseMs
   workload.setMode('vv')
   const writes = pairwiseKeys.flatMap((key) =>
-    [0, 1, 2, 3].map((writeIndex) => ({ key, step: writeIndex, at: randInt(rng, 50, end - 100) })),
+    [...'abcd'].map((suffix) => ({ key, value: key + suffix, at: randInt(rng, 50, end - 100) })),
   )
-  for (const { key, step: writeIndex, at } of writes.toSorted((a, b) => a.at - b.at)) {
+  for (const { key, value, at } of writes.toSorted((a, b) => a.at - b.at)) {
     const node = pickRandom(rng, nodes)
     const context = rng() < 0.5 ? {} : workload.contextAt(node, key)
-    workload.write({
-      at,
-      client: clientOf(node),
-      node,
-      key,
-      value: `${key}${'abcd'[writeIndex]}`,
-      context,
-    })
+    workload.write({ at, ...via(node), key, value, context })
   }
   workload.readAll(end + readDelayMs)
   return buildVersionsPlan(workload, {
@@ -225,10 +195,7 @@ const concurrentWritesGoal: CoverageGoal = {
 
 function buildSingleNodePlan(mode: ConflictMode): PlanDraft {
   const workload = buildScript(mode)
-  return buildVersionsPlan(workload, {
-    until: workload.until,
-    latency: { kind: 'constant', ms: 10 },
-  })
+  return buildVersionsPlan(workload, { until: workload.until, latency: { kind: 'constant', ms: 10 } })
 }
 
 export const scenarios: Scenario[] = [
@@ -290,7 +257,7 @@ export const scenarios: Scenario[] = [
     const workload = new VersionedWorkload(nodes)
     workload.setMode('vv')
     for (const { at, node, key, value } of writes)
-      workload.write({ at, node, key, value, client: clientOf(node), context: workload.contextAt(node, key) })
+      workload.write({ at, ...via(node), key, value, context: workload.contextAt(node, key) })
     workload.readAll(lastAt + readDelayMs)
     return buildVersionsPlan(workload, { until: lastAt + readDelayMs + marginMs })
   }),

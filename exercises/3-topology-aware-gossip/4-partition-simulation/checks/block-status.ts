@@ -1,6 +1,6 @@
 import { type Finding, fail, formatValue, holds, type Run, step } from '#checks'
 import type { Json, Operation } from '#trace'
-import { BlocklistHistory } from './blocklist-history.ts'
+import { getBlocklists } from './blocklist-history.ts'
 
 /** A node's reply to `partition_status`. */
 export type StatusReply = {
@@ -28,7 +28,7 @@ export function findStatusReplies({ index }: Run): StatusReply[] {
 
 /** `partition_status` must list the currently blocked peers once each, in any order, and set `is_partitioned` to match. */
 export function checkPartitionStatus(run: Run): Finding {
-  const blocklists = new BlocklistHistory(run)
+  const blocklists = getBlocklists(run)
   for (const { operation, node, at, arrivalId, blocked } of findStatusReplies(run)) {
     const lists = blocklists.listsAt(node, arrivalId)
     const reported = Array.isArray(blocked) ? blocked.toSorted() : blocked

@@ -12,7 +12,7 @@ import {
   step,
 } from '#checks'
 import { containsValue, type EventOf, isClient, type SentMessage, valueKey } from '#trace'
-import { type BlockCommand, BlocklistHistory } from './blocklist-history.ts'
+import { type BlockCommand, getBlocklists } from './blocklist-history.ts'
 
 // Blocking is one-sided: each node is checked against its own blocklist, regardless of the peer's.
 
@@ -23,7 +23,8 @@ export type BlockedArrival = { sent: SentMessage; delivery: EventOf<'deliver'>; 
 
 type LeakedValue = BlockedArrival & { learn: EventOf<'learn'> }
 
-export function findBlockedSends(run: Run, blocklists = new BlocklistHistory(run)): BlockedSend[] {
+export function findBlockedSends(run: Run): BlockedSend[] {
+  const blocklists = getBlocklists(run)
   return run.index.serverMessages.flatMap((sent) => {
     const { src, dest, id } = sent.event
     const command = blocklists.at(src, id).definitely.has(dest) ? blocklists.commandAt(src, id) : undefined
@@ -32,7 +33,8 @@ export function findBlockedSends(run: Run, blocklists = new BlocklistHistory(run
 }
 
 /** In order of arrival. */
-export function findBlockedArrivals(run: Run, blocklists = new BlocklistHistory(run)): BlockedArrival[] {
+export function findBlockedArrivals(run: Run): BlockedArrival[] {
+  const blocklists = getBlocklists(run)
   const arrivals = run.index.serverMessages.flatMap((sent) =>
     sent.deliveries.flatMap((delivery) => {
       const { src, dest, id } = delivery
@@ -44,8 +46,8 @@ export function findBlockedArrivals(run: Run, blocklists = new BlocklistHistory(
 }
 
 /** Finds values that a node learned from a blocked peer, either on delivery or later with no other possible source. */
-export function findLeakedValues(run: Run, blocklists = new BlocklistHistory(run)): LeakedValue[] {
-  const blockedArrivals = findBlockedArrivals(run, blocklists)
+export function findLeakedValues(run: Run): LeakedValue[] {
+  const blockedArrivals = findBlockedArrivals(run)
   const byDelivery = new Map(blockedArrivals.map((arrival) => [arrival.delivery.id, arrival]))
   const accepted: LeakedValue[] = []
   for (const event of run.trace.events) {
@@ -59,19 +61,16 @@ export function findLeakedValues(run: Run, blocklists = new BlocklistHistory(run
           containsValue(sent.event.body, event.value),
       )
     if (source === undefined) continue
-    if (source.delivery.id === event.cause || !hasUnblockedSource(run, blocklists, event))
+    if (source.delivery.id === event.cause || !hasUnblockedSource(run, event))
       accepted.push({ ...source, learn: event })
   }
   return accepted
 }
 
 /** Whether the node had received the value from a client, or from a peer that wasn't definitely blocked. */
-function hasUnblockedSource(
-  { index }: Run,
-  blocklists: BlocklistHistory,
-  { node, value, id: learnId }: EventOf<'learn'>,
-): boolean {
-  return index.sent.some(
+function hasUnblockedSource(run: Run, { node, value, id: learnId }: EventOf<'learn'>): boolean {
+  const blocklists = getBlocklists(run)
+  return run.index.sent.some(
     ({ event, deliveries }) =>
       event.dest === node &&
       containsValue(event.body, value) &&

@@ -1,4 +1,4 @@
-import type { Run } from '#checks'
+import { memoizePerRun, type Run } from '#checks'
 import type { Operation } from '#trace'
 
 /**
@@ -77,3 +77,5 @@ export class BlocklistHistory {
     return state
   }
 }
+
+export const getBlocklists = memoizePerRun((run) => new BlocklistHistory(run))

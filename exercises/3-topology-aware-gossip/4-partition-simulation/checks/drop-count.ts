@@ -15,7 +15,7 @@ import {
 import { isClient, type SentMessage } from '#trace'
 import { findStatusReplies, type StatusReply } from './block-status.ts'
 import { type BlockedArrival, findBlockedArrivals } from './blocked-messages.ts'
-import { BlocklistHistory } from './blocklist-history.ts'
+import { getBlocklists } from './blocklist-history.ts'
 
 /** The interval between two consecutive `partition_status` requests to a node. */
 type StatusInterval = {
@@ -39,9 +39,10 @@ type StatusInterval = {
 }
 
 /** Skips intervals in which `messages_dropped` isn't a number. */
-export function findStatusIntervals(run: Run, blocklists = new BlocklistHistory(run)): StatusInterval[] {
+export function findStatusIntervals(run: Run): StatusInterval[] {
+  const blocklists = getBlocklists(run)
   const statuses = findStatusReplies(run)
-  const blockedArrivals = findBlockedArrivals(run, blocklists)
+  const blockedArrivals = findBlockedArrivals(run)
   return run.trace.plan.nodes.flatMap((node) => {
     const nodeStatuses = statuses.filter((status) => status.node === node)
     const events = findDeliveriesAndTimers(run, node)
@@ -102,7 +103,6 @@ function findDeliveriesAndTimers(
  * from a blocked peer. Suppressed sends don't appear in the trace, so they can only be checked against upper bounds.
  */
 export function checkDropCount(run: Run): Finding {
-  const blocklists = new BlocklistHistory(run)
   for (const { operation, at, node, dropped } of findStatusReplies(run)) {
     if (typeof dropped === 'number' && Number.isInteger(dropped) && dropped >= 0) continue
     const message = `${node} reported messages_dropped: ${formatValue(dropped)}, expected a non-negative integer.`
@@ -114,8 +114,8 @@ export function checkDropCount(run: Run): Finding {
       steps: [step.replied(operation)],
     })
   }
-  for (const interval of findStatusIntervals(run, blocklists)) {
-    const problem = findCountError(run, blocklists, interval)
+  for (const interval of findStatusIntervals(run)) {
+    const problem = findCountError(run, interval)
     if (problem === undefined) continue
     const { before, after, growth, blockedArrivals } = interval
     return fail({
@@ -134,7 +134,6 @@ export function checkDropCount(run: Run): Finding {
 
 function findCountError(
   run: Run,
-  blocklists: BlocklistHistory,
   interval: StatusInterval,
 ): Pick<Violation, 'reason' | 'message' | 'expected'> | undefined {
   const { growth, blockedArrivals, isUnblocked, node, before, after, blocked } = interval
@@ -158,7 +157,7 @@ function findCountError(
     const message = `${summary} in ${formatTime(durationMs)}. Expected ${incoming} and at most ${formatNumber(maxSends)} suppressed sends (${maxSendBurst}, plus ${maxSendsPerSecond}/s per blocked peer).`
     return { reason: 'implausible-drop-count', message, expected: blockedArrivals.length + maxSends }
   }
-  const suppressed = inferSuppressedSends(run, blocklists, interval)
+  const suppressed = inferSuppressedSends(run, interval)
   if (suppressed === undefined || growth <= suppressed.maxCount) return undefined
   const message = `${summary} for one broadcast. It sent ${pluralize(suppressed.sendsPerPeer, 'message')} each to ${formatList(suppressed.recipients)}, so it suppressed at most ${pluralize(suppressed.maxCount, 'send')} to ${formatList(suppressed.blocked)}.`
   return { reason: 'sends-overcounted', message, expected: suppressed.maxCount }
@@ -181,16 +180,13 @@ type SuppressedSends = {
  * zero-length interval whose sole event is the first broadcast since the block began. The scenario must also pick an
  * instant when no timer fires, because a timer whose sends are all suppressed doesn't appear in the trace.
  */
-export function inferSuppressedSends(
-  run: Run,
-  blocklists: BlocklistHistory,
-  interval: StatusInterval,
-): SuppressedSends | undefined {
+export function inferSuppressedSends(run: Run, interval: StatusInterval): SuppressedSends | undefined {
   const { node, before, after, blockedArrivals, requests, hasOtherEvents } = interval
   const [request] = requests
   if (before?.at !== after.at || request === undefined || requests.length > 1) return undefined
   if (hasOtherEvents || blockedArrivals.length > 0 || request.event.body.type !== 'broadcast')
     return undefined
+  const blocklists = getBlocklists(run)
   const command = blocklists.commandAt(node, before.arrivalId)
   const learnedSince = run.trace.events.some(
     (event) =>

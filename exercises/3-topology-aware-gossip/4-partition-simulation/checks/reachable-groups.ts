@@ -19,13 +19,14 @@ import {
   usesCustomEncoding,
 } from '#checks'
 import type { Operation, Value } from '#trace'
-import { BlocklistHistory } from './blocklist-history.ts'
+import { type BlocklistHistory, getBlocklists } from './blocklist-history.ts'
 
 /** Nodes that can all reach each other directly, and no other node, for an interval. */
 type Group = { nodes: string[]; from: number; to: number; isWholeCluster: boolean }
 
 /** Finds the groups in each interval between consecutive `partition` or `heal` commands. */
-export function findGroups(run: Run, blocklists = new BlocklistHistory(run)): Group[] {
+export function findGroups(run: Run): Group[] {
+  const blocklists = getBlocklists(run)
   const { events, plan } = run.trace
   const commands = blocklists.commands()
   const endAt = runEndTime(run)

@@ -1,7 +1,7 @@
 import { formatList, formatTime, formatValue, type Mistake } from '#checks'
 import { findAckedCommands, gracePeriodMs } from '../checks/acked-commands.ts'
 import { findStatusReplies } from '../checks/block-status.ts'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { getBlocklists } from '../checks/blocklist-history.ts'
 
 export const blocklistsAccumulate: Mistake = {
   slug: 'adds-instead-of-replaces',
@@ -11,7 +11,7 @@ export const blocklistsAccumulate: Mistake = {
   fix: 'Replace the blocklist on every "partition" request: blocked = new Set(body.blocked).',
   supersedes: ['empty-list-ignored'],
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
+    const blocklists = getBlocklists(run)
     for (const status of findStatusReplies(run)) {
       const commands = findAckedCommands(blocklists, status)
       const command = commands.at(-1)

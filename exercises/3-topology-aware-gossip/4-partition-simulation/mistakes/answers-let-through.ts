@@ -1,6 +1,5 @@
 import { formatTime, formatType, formatValue, getReplicaHistory, type Mistake } from '#checks'
 import { findBlockedArrivals, findLeakedValues, wasRejected } from '../checks/blocked-messages.ts'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const repliesBypassBlocklist: Mistake = {
   slug: 'answers-let-through',
@@ -9,14 +8,11 @@ export const repliesBypassBlocklist: Mistake = {
     "The handlers check the blocklist, but the code that awaits node.rpc doesn't. If a peer is blocked while its reply is in flight, the node still accepts that reply.",
   fix: 'Check the blocklist when a reply arrives. You can do this in node.filter, which sees replies as well as requests.',
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
-    const accepted = findLeakedValues(run, blocklists).filter(
-      ({ delivery, learn }) => learn.cause === delivery.id,
-    )
+    const accepted = findLeakedValues(run).filter(({ delivery, learn }) => learn.cause === delivery.id)
     const [first] = accepted
     if (first === undefined || accepted.some(({ sent }) => !sent.isReply)) return undefined
     const history = getReplicaHistory(run)
-    const rejected = findBlockedArrivals(run, blocklists).find(
+    const rejected = findBlockedArrivals(run).find(
       (arrival) => !arrival.sent.isReply && wasRejected(run, history, arrival),
     )
     if (rejected === undefined) return undefined

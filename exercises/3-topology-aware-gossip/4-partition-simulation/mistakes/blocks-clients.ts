@@ -1,6 +1,6 @@
 import { formatList, formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { isClient } from '#trace'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { getBlocklists } from '../checks/blocklist-history.ts'
 
 export const blocksClients: Mistake = {
   slug: 'blocks-clients',
@@ -9,7 +9,7 @@ export const blocksClients: Mistake = {
     'The node rejects clients during a partition. Either its filter accepts only known peers, or a handler returns an error.',
   fix: 'Reject a message only if its sender is on the blocklist. A partitioned node must keep serving clients.',
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
+    const blocklists = getBlocklists(run)
     for (const { client, node, request, sent, reply } of run.index.operations) {
       const [arrival] = sent.deliveries
       if (arrival === undefined || !isClient(client)) continue
@@ -18,15 +18,16 @@ export const blocksClients: Mistake = {
       const prefix = `While blocking ${formatList(list)}, ${node} received "${request.type}" from ${client} at ${formatTime(arrival.at)}`
       if (sent.drops.some(({ reason }) => reason === 'filter'))
         return `${prefix}. Its node.filter rejected the request, so ${client} got no reply.`
-      if (reply?.body.type === 'error' && succeedsWhenUnblocked(run, blocklists, request.type))
+      if (reply?.body.type === 'error' && succeedsWhenUnblocked(run, request.type))
         return `${prefix} and returned error ${formatValue(reply.body.code)}. The same request type succeeded when no peer was blocked.`
     }
     return undefined
   },
 }
 
-function succeedsWhenUnblocked({ index }: Run, blocklists: BlocklistHistory, type: string): boolean {
-  return index.operations.some(
+function succeedsWhenUnblocked(run: Run, type: string): boolean {
+  const blocklists = getBlocklists(run)
+  return run.index.operations.some(
     ({ node, request, sent, reply }) =>
       request.type === type &&
       reply?.body.type === `${type}_ok` &&

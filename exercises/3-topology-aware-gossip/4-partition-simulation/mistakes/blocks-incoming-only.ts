@@ -7,7 +7,6 @@ import {
   findLeakedValues,
   wasRejected,
 } from '../checks/blocked-messages.ts'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const blocksIncomingOnly: Mistake = {
   slug: 'blocks-incoming-only',
@@ -15,14 +14,13 @@ export const blocksIncomingOnly: Mistake = {
   cause: 'The node rejects messages from blocked peers but keeps sending to them.',
   fix: 'Route every send through one function that checks the blocklist.',
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
-    const leaks = findBlockedSends(run, blocklists).filter(
+    const leaks = findBlockedSends(run).filter(
       ({ sent, command }) => !sent.isReply && sent.event.at > command.operation.invokedAt + gracePeriodMs,
     )
     const [first] = leaks
-    if (first === undefined || findLeakedValues(run, blocklists).length > 0) return undefined
+    if (first === undefined || findLeakedValues(run).length > 0) return undefined
     const history = getReplicaHistory(run)
-    const stillRejectsIncoming = findBlockedArrivals(run, blocklists).some(
+    const stillRejectsIncoming = findBlockedArrivals(run).some(
       (arrival) =>
         arrival.command === first.command &&
         arrival.delivery.id > first.sent.event.id &&

@@ -2,7 +2,6 @@ import { formatTime, formatType, formatValue, type Mistake } from '#checks'
 import { gracePeriodMs } from '../checks/acked-commands.ts'
 import { checkPartitionStatus, findStatusReplies } from '../checks/block-status.ts'
 import { describeCommand, findBlockedSends, findLeakedValues } from '../checks/blocked-messages.ts'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const blocksNothing: Mistake = {
   slug: 'blocks-nothing',
@@ -16,11 +15,10 @@ export const blocksNothing: Mistake = {
       findStatusReplies(run).some(({ dropped }) => dropped !== 0)
     )
       return undefined
-    const blocklists = new BlocklistHistory(run)
-    const [leak] = findBlockedSends(run, blocklists).filter(
+    const [leak] = findBlockedSends(run).filter(
       ({ sent, command }) => !sent.isReply && sent.event.at > command.operation.invokedAt + gracePeriodMs,
     )
-    const accepted = findLeakedValues(run, blocklists).find(
+    const accepted = findLeakedValues(run).find(
       ({ sent, delivery, learn, command }) =>
         !sent.isReply && learn.cause === delivery.id && command.operation === leak?.command.operation,
     )

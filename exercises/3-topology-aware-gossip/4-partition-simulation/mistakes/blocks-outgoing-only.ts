@@ -1,6 +1,5 @@
 import { formatTime, formatType, formatValue, type Mistake } from '#checks'
 import { describeCommand, findBlockedSends, findLeakedValues } from '../checks/blocked-messages.ts'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
 
 export const blocksOutgoingOnly: Mistake = {
   slug: 'blocks-outgoing-only',
@@ -10,9 +9,8 @@ export const blocksOutgoingOnly: Mistake = {
   fix: 'Reject incoming messages from blocked peers in node.filter(({ src }) => …), which runs before your handlers.',
   supersedes: ['answers-let-through', 'counts-sends-only'],
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
-    const leaks = findBlockedSends(run, blocklists).filter(({ sent }) => !sent.isReply)
-    const accepted = findLeakedValues(run, blocklists).find(
+    const leaks = findBlockedSends(run).filter(({ sent }) => !sent.isReply)
+    const accepted = findLeakedValues(run).find(
       ({ sent, delivery, learn }) => !sent.isReply && learn.cause === delivery.id,
     )
     if (accepted === undefined || leaks.length > 0) return undefined

@@ -1,5 +1,5 @@
 import { formatTime, formatType, formatValue, type Mistake, pluralize } from '#checks'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { getBlocklists } from '../checks/blocklist-history.ts'
 import { findStatusIntervals } from '../checks/drop-count.ts'
 
 export const countsSendsOnly: Mistake = {
@@ -9,11 +9,8 @@ export const countsSendsOnly: Mistake = {
     "The node doesn't increment messages_dropped when it rejects an incoming message from a blocked peer.",
   fix: 'Count incoming messages too: increment messages_dropped each time node.filter rejects one.',
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
-    for (const { node, before, after, growth, blockedArrivals, hasCommand } of findStatusIntervals(
-      run,
-      blocklists,
-    )) {
+    const blocklists = getBlocklists(run)
+    for (const { node, before, after, growth, blockedArrivals, hasCommand } of findStatusIntervals(run)) {
       const request = blockedArrivals.find(
         ({ sent, delivery }) => !sent.isReply && blocklists.listsAt(node, delivery.id).length === 1,
       )

@@ -1,5 +1,4 @@
 import { formatList, formatTime, formatType, formatValue, type Mistake, pluralize } from '#checks'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
 import { findStatusIntervals, inferSuppressedSends } from '../checks/drop-count.ts'
 
 export const countsSendsTwice: Mistake = {
@@ -9,10 +8,9 @@ export const countsSendsTwice: Mistake = {
   fix: 'Count blocked sends in one place: the function that sends all your messages.',
   needsExactTiming: true,
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
-    for (const interval of findStatusIntervals(run, blocklists)) {
+    for (const interval of findStatusIntervals(run)) {
       const { node, before, after, growth } = interval
-      const suppressed = inferSuppressedSends(run, blocklists, interval)
+      const suppressed = inferSuppressedSends(run, interval)
       if (suppressed === undefined || growth !== 2 * suppressed.maxCount) continue
       const { request, recipients, sendsPerPeer, blocked, maxCount } = suppressed
       return `At ${formatTime(request.event.at)}, ${node} received ${formatType(request.event.body.type)} and sent ${pluralize(sendsPerPeer, 'message')} each to ${formatList(recipients)}, so it suppressed ${pluralize(maxCount, 'send')} to ${formatList(blocked)}. messages_dropped went from ${formatValue(before?.dropped)} to ${formatValue(after.dropped)}.`

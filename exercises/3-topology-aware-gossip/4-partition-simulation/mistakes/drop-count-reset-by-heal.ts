@@ -1,5 +1,5 @@
 import { formatTime, formatType, formatValue, type Mistake } from '#checks'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { getBlocklists } from '../checks/blocklist-history.ts'
 import { findStatusIntervals } from '../checks/drop-count.ts'
 
 export const dropCountResetByHeal: Mistake = {
@@ -8,8 +8,8 @@ export const dropCountResetByHeal: Mistake = {
   cause: 'The "heal" or "partition" handler resets messages_dropped.',
   fix: 'Initialize messages_dropped to 0 at startup and never reset it.',
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
-    for (const { node, before, after, growth } of findStatusIntervals(run, blocklists)) {
+    const blocklists = getBlocklists(run)
+    for (const { node, before, after, growth } of findStatusIntervals(run)) {
       if (before === undefined || growth >= 0) continue
       const command = blocklists
         .commands(node)

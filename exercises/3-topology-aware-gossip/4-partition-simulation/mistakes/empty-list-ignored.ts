@@ -1,7 +1,7 @@
 import { formatList, formatTime, type Mistake } from '#checks'
 import { findAckedCommands, gracePeriodMs } from '../checks/acked-commands.ts'
 import { findStatusReplies } from '../checks/block-status.ts'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { getBlocklists } from '../checks/blocklist-history.ts'
 
 export const emptyListIgnored: Mistake = {
   slug: 'empty-list-ignored',
@@ -9,7 +9,7 @@ export const emptyListIgnored: Mistake = {
   cause: 'The node ignores a "partition" request with an empty list, so the previous list stays in effect.',
   fix: 'Treat an empty list like any other. It replaces the previous list and unblocks every peer.',
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
+    const blocklists = getBlocklists(run)
     for (const status of findStatusReplies(run)) {
       const [previous, command] = findAckedCommands(blocklists, status).slice(-2)
       if (previous === undefined || command?.kind !== 'partition' || command.blocklist.length > 0) continue

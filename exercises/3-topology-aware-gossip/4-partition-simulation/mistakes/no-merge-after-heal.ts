@@ -1,7 +1,7 @@
 import { findValuesInBody, formatTime, formatValue, getWritesByValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { valueKey } from '#trace'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { getBlocklists } from '../checks/blocklist-history.ts'
 
 export const noMergeAfterHeal: Mistake = {
   slug: 'no-merge-after-heal',
@@ -11,7 +11,7 @@ export const noMergeAfterHeal: Mistake = {
   fix: 'About every 500 ms, have each node exchange its full state with a random peer. To reduce traffic, compare digests first.',
   /** A value is still missing after the last heal, and no node resent an old value or sent anything that could be a digest. */
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
+    const blocklists = getBlocklists(run)
     const commands = blocklists.commands()
     const lastBlock = commands.findLastIndex(({ blocklist }) => blocklist.length > 0)
     const healedAt = commands.at(-1)?.operation.invokedAt

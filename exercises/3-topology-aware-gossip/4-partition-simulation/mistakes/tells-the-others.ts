@@ -1,7 +1,7 @@
 import { formatTime, formatType, formatValue, type Mistake } from '#checks'
 import { isClient } from '#trace'
 import { findStatusReplies } from '../checks/block-status.ts'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { getBlocklists } from '../checks/blocklist-history.ts'
 
 export const propagatesBlockToPeer: Mistake = {
   slug: 'tells-the-others',
@@ -11,7 +11,7 @@ export const propagatesBlockToPeer: Mistake = {
   fix: 'Keep the blocklist local to the node that received it.',
   supersedes: ['adds-instead-of-replaces', 'blocks-nothing', 'blocks-incoming-only', 'counts-sends-only'],
   evidence(run) {
-    const blocklists = new BlocklistHistory(run)
+    const blocklists = getBlocklists(run)
     for (const { node: peer, at, arrivalId, blocked } of findStatusReplies(run)) {
       const lists = blocklists.listsAt(peer, arrivalId)
       if (!Array.isArray(blocked) || lists.length !== 1) continue

@@ -1,5 +1,5 @@
 import type { CoverageGoal, Run } from '#checks'
-import { BlocklistHistory } from '../checks/blocklist-history.ts'
+import { getBlocklists } from '../checks/blocklist-history.ts'
 
 /** Ensures that the heal requires a two-way merge. Any program that enforces its blocklist meets this goal. */
 export const divergedBeforeHeal: CoverageGoal = {
@@ -18,7 +18,7 @@ export const divergedBeforeHeal: CoverageGoal = {
 
 /** The time of the first command after the last non-empty blocklist. */
 function findFinalHealTime(run: Run): number {
-  const commands = new BlocklistHistory(run).commands()
+  const commands = getBlocklists(run).commands()
   const lastBlock = commands.findLastIndex(({ blocklist }) => blocklist.length > 0)
   return commands[lastBlock + 1]?.operation.invokedAt ?? 0
 }

@@ -25,19 +25,15 @@ export const laws: MergeLawsSpec = {
     `${type} ${JSON.stringify(type === 'add' ? element : elements)}`,
 }
 
-/** Four updates in all 24 orders, each with and without a duplicate. */
 export function buildPermutedHistories(rng: Rng): HistoryRequest[][] {
   const [a, b, c, d] = toShuffled(rng, edgeCaseValues) as [Value, Value, Value, Value]
-  const updates = toShuffled(rng, [
-    addRequest(a),
-    mergeRequest([b]),
-    mergeRequest([b, c]),
-    mergeRequest([d, a]),
-  ])
-  const orders = permutations(updates)
-  return [...orders, ...orders.map((order) => withDuplicates(rng, order, 1))].map((order) =>
-    order.map(toRequest),
-  )
+  return permuteUpdates(rng, [addRequest(a), mergeRequest([b]), mergeRequest([b, c]), mergeRequest([d, a])])
+}
+
+/** Every order of the updates, each with and without a duplicate. */
+export function permuteUpdates(rng: Rng, updates: Body[]): HistoryRequest[][] {
+  const orders = permutations(toShuffled(rng, updates).map(toRequest))
+  return [...orders, ...orders.map((order) => withDuplicates(rng, order, 1))]
 }
 
 const toRequest = (body: Body): HistoryRequest => ({ body })

@@ -1,15 +1,7 @@
 import type { MergeLawsSpec } from '#checks'
-import {
-  edgeCaseValues,
-  type HistoryRequest,
-  permutations,
-  pickRandom,
-  type Rng,
-  randInt,
-  toShuffled,
-  withDuplicates,
-} from '#scenarios'
+import { edgeCaseValues, type HistoryRequest, pickRandom, type Rng, randInt, toShuffled } from '#scenarios'
 import { type Body, type Value, valueKey } from '#trace'
+import { permuteUpdates } from '../../1-gset/scenarios/histories.ts'
 import { formatUpdate } from '../checks/two-phase-set.ts'
 
 export const addRequest = (element: Value): Body => ({ type: 'add', element })
@@ -42,19 +34,14 @@ export const laws: MergeLawsSpec = {
   formatUpdate,
 }
 
-/** Four updates in all 24 orders, each with and without a duplicate. */
 export function buildPermutedHistories(rng: Rng): HistoryRequest[][] {
   const [a, b, c, d] = toShuffled(rng, edgeCaseValues) as [Value, Value, Value, Value]
-  const updates = toShuffled(rng, [
+  return permuteUpdates(rng, [
     addRequest(a),
     mergeRequest([b, c], [a]),
     mergeRequest([c], [b]),
     mergeRequest([a, d], [d]),
   ])
-  const orders = permutations(updates)
-  return [...orders, ...orders.map((order) => withDuplicates(rng, order, 1))].map((order) =>
-    order.map((body) => ({ body })),
-  )
 }
 
 export const historyLength = 14

@@ -5,21 +5,20 @@ import {
   checkTreeEdgesOnly,
   findCopies,
 } from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/checks/copies.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
-import countsValues from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/counts-values.ts'
-import cyclic from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/cyclic-overlay.ts'
-import duplicate from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/duplicate-copies.ts'
-import echoes from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/echoes-to-sender.ts'
-import rootOnly from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/root-only-origin.ts'
-import perOrigin from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/tree-per-origin.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/solution.ts'
 import batching from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/variants/invited-batches.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, request, simulateProgram, workload } from '../../../support/run.ts'
+import { diagnoseProgram, loadBuggyPrograms } from '../../../support/task-grading.ts'
+
+const getBuggyProgram = await loadBuggyPrograms('3-topology-aware-gossip/1-tree-broadcast')
 
 /** Broadcasts one value per node, 3 ms apart, and requests `tree_info` before, during and after. */
 function simulate(main: ProgramMain, size: number, extraOperations: PlannedOperation[] = []) {
@@ -38,11 +37,15 @@ function simulate(main: ProgramMain, size: number, extraOperations: PlannedOpera
   return simulateProgram(main, { nodes, topology, operations, until: 2000 })
 }
 
-describe.each([1, 2, 3, 10])('with %i nodes', (size) => {
-  it.each([
-    ['one value per message', solution],
-    ['batched values', batching],
-  ])('all copy checks pass with %s', (_, main) => {
+describe.each([
+  ['one value per message', solution],
+  ['batched values', batching],
+])('a correct program with %s', (_, main) => {
+  it('shows no mistakes in large clusters', () => {
+    expect(diagnoseProgram(grader, ['grid-25', 'line-25', 'star-100'], main)).toEqual([])
+  })
+
+  it.each([1, 2, 3, 10])('passes all copy checks with %i nodes', (size) => {
     const run = simulate(main, size)
     expect(findCopies(run, workload)).toHaveLength(size * (size - 1))
     const findings = [
@@ -56,7 +59,7 @@ describe.each([1, 2, 3, 10])('with %i nodes', (size) => {
 
 describe('duplicate copies', () => {
   it('detects a copy that arrives over a second path', () => {
-    expect(checkOneCopyPerNode(simulate(cyclic, 3), workload)).toMatchObject({
+    expect(checkOneCopyPerNode(simulate(getBuggyProgram('cyclic-overlay'), 3), workload)).toMatchObject({
       reason: 'duplicate-copy',
       at: 210,
       value: 4000,
@@ -71,13 +74,15 @@ describe('duplicate copies', () => {
   })
 
   it('detects an echo to the origin', () => {
-    const { reason, steps } = expectFailure(checkOneCopyPerNode(simulate(echoes, 2), workload))
+    const { reason, steps } = expectFailure(
+      checkOneCopyPerNode(simulate(getBuggyProgram('echoes-to-sender'), 2), workload),
+    )
     expect(reason).toBe('duplicate-copy')
     expect(findCauseStep(steps)).toMatchObject({ at: 210, link: { from: 'n2', to: 'n1' }, value: 4000 })
   })
 
   it('detects a resend after a repeated broadcast', () => {
-    const run = simulate(duplicate, 2, [broadcast(500, 'n1', 4000, 'c7')])
+    const run = simulate(getBuggyProgram('duplicate-copies'), 2, [broadcast(500, 'n1', 4000, 'c7')])
     expect(checkOneCopyPerNode(run, workload)).toMatchObject({
       reason: 'duplicate-copy',
       steps: [{ at: 200 }, { at: 500, kind: 'deliver' }, { at: 500, link: { from: 'n1', to: 'n2' } }],
@@ -87,23 +92,20 @@ describe('duplicate copies', () => {
 
 describe('missing copies', () => {
   it('detects a value that was never sent', () => {
-    const failure = expectFailure(checkOneCopyPerNode(simulate(rootOnly, 2), workload))
+    const failure = expectFailure(
+      checkOneCopyPerNode(simulate(getBuggyProgram('root-only-origin'), 2), workload),
+    )
     expect(failure).toMatchObject({ reason: 'missing-copy', at: 203, value: 4001 })
     expect(findCauseStep(failure.steps)).toMatchObject({ kind: 'missing', link: { from: 'n2', to: 'n1' } })
   })
 
   it("doesn't count a value encoded in a string as a copy", () => {
     const encodesValues = (node: Node) => {
-      const seen = new Set<unknown>()
-      node.on('topology', () => ({ type: 'topology_ok' }))
-      node.on('broadcast', ({ message }) => {
-        seen.add(message)
+      const seen = installBroadcastHandlers(node, (message) => {
         for (const peer of node.peers) node.send(peer, { type: 'encoded', text: `=${message}` })
-        return { type: 'broadcast_ok' }
       })
       node.on('encoded', ({ text }) => void seen.add(Number(text.slice(1))))
       node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: node.peers, message_count: 0 }))
-      node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
     }
     expect(checkOneCopyPerNode(simulate(encodesValues, 2), workload)).toMatchObject({
       reason: 'missing-copy',
@@ -113,15 +115,21 @@ describe('missing copies', () => {
 })
 
 it('detects a value sent outside the reported tree', () => {
-  expect(expectFailure(checkTreeEdgesOnly(simulate(perOrigin, 3), workload))).toMatchObject({
+  expect(
+    expectFailure(checkTreeEdgesOnly(simulate(getBuggyProgram('tree-per-origin'), 3), workload)),
+  ).toMatchObject({
     reason: 'off-tree-edge',
     steps: [{ at: 203, link: { from: 'n2', to: 'n3' }, value: 4001 }],
   })
 })
 
 it('rejects counting values instead of copies once a node has two neighbors', () => {
-  expect(checkMessageCount(simulate(countsValues, 2), workload)).toEqual({ kind: 'holds' })
-  expect(expectFailure(checkMessageCount(simulate(countsValues, 3), workload))).toMatchObject({
+  expect(checkMessageCount(simulate(getBuggyProgram('counts-values'), 2), workload)).toEqual({
+    kind: 'holds',
+  })
+  expect(
+    expectFailure(checkMessageCount(simulate(getBuggyProgram('counts-values'), 3), workload)),
+  ).toMatchObject({
     reason: 'wrong-message-count',
     expected: 3,
     actual: 2,
@@ -131,14 +139,10 @@ it('rejects counting values instead of copies once a node has two neighbors', ()
 
 it('treats a retried request as one copy, and accepts a message_count of 1 or 2', () => {
   const createRetryingProgram = (messageCount: number) => (node: Node) => {
-    const seen = new Set<unknown>()
-    node.on('topology', () => ({ type: 'topology_ok' }))
-    node.on('broadcast', ({ message }) => {
-      seen.add(message)
+    const seen = installBroadcastHandlers(node, (message) => {
       const send = () => void node.rpc('n2', { type: 'gossip', message }, { timeoutMs: 300 }).catch(() => {})
       send()
       node.after(300, send)
-      return { type: 'broadcast_ok' }
     })
     node.on('gossip', ({ message }) => void seen.add(message))
     node.on('tree_info', () => ({
@@ -146,7 +150,6 @@ it('treats a retried request as one copy, and accepts a message_count of 1 or 2'
       neighbors: node.peers,
       message_count: seen.size === 0 ? 0 : messageCount,
     }))
-    node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
   }
   const simulateWithCount = (messageCount: number) =>
     simulateProgram(createRetryingProgram(messageCount), {

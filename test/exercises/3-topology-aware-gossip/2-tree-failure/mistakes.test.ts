@@ -7,7 +7,7 @@ import heartbeats from '../../../../solutions/3-topology-aware-gossip/2-tree-fai
 import waitsForSubtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { createEvidenceFinder, loadBuggyPrograms } from '../../../support/task-grading.ts'
+import { createEvidenceFinder, detectMistakes, loadBuggyPrograms } from '../../../support/task-grading.ts'
 import { crash, crashAfterAck, pause, simulateTree, type TimedBroadcast } from './fixtures.ts'
 
 const getBuggyProgram = await loadBuggyPrograms('3-topology-aware-gossip/2-tree-failure')
@@ -44,37 +44,12 @@ const scenarios = [childCrash, parentCrash, crashAfterAcking, longPause, restart
 const simulate = (main: ProgramMain, [broadcasts, faults]: Scenario) =>
   simulateTree(main, broadcasts, faults, { until: 6000, size: 9 })
 
-const correctRuns = [solution, waitsForSubtree, heartbeats as ProgramMain].flatMap((program) =>
-  scenarios.map((scenario) => simulate(program, scenario)),
-)
-
-describe.each<[string, Scenario]>([
-  ['acks-missing', childCrash],
-  ['timeout-never-fires', childCrash],
-  ['fallback-only-to-dead-child', childCrash],
-  ['fallback-stops-at-children', childCrash],
-  ['fallback-leaves-some-out', parentCrash],
-  ['trusts-the-ack', crashAfterAcking],
-  ['resends-forever', childCrash],
-  ['slow-counts-as-dead-twice', longPause],
-  ['forwards-the-fallback', childCrash],
-  ['timed-out-adds-up', childCrash],
-  ['pending-keeps-timed-out', childCrash],
-  ['counts-neighbours', childCrash],
-  ['never-forgives', restart],
-  ['acks-only-new', longPause],
-  ['one-wait-per-neighbour', childCrash],
-  ['mixes-up-twins', numberAndString],
-])('%s', (slug, scenario) => {
-  it('is detected in its buggy program', () => {
-    expect(findEvidence(slug, simulate(getBuggyProgram(slug), scenario))).toBeDefined()
-  })
-
-  it("isn't detected in correct programs under any fault", () => {
-    expect(
-      correctRuns.map((run) => findEvidence(slug, run)).filter((evidence) => evidence !== undefined),
-    ).toEqual([])
-  })
+it.each([
+  ['the solution', solution],
+  ['a variant that waits for its subtree', waitsForSubtree],
+  ['a variant with heartbeats', heartbeats as ProgramMain],
+])('detects no mistakes in %s under any fault', (_, main) => {
+  expect(scenarios.flatMap((scenario) => detectMistakes(grader, simulate(main, scenario)))).toEqual([])
 })
 
 it.each([

@@ -27,6 +27,7 @@ import heartbeats from '../../../../solutions/3-topology-aware-gossip/2-tree-fai
 import waitsForSubtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { rewriteReplies } from '../../../support/rewrite-replies.ts'
 import { workload } from '../../../support/run.ts'
 import { crash, crashAfterAck, pause, simulateTree, type TimedBroadcast } from './fixtures.ts'
 
@@ -175,18 +176,8 @@ describe('cost checks', () => {
 })
 
 /** A correct program, except that `fields` override its replies to one request type. */
-const overrideReply = (type: string, fields: object) => (node: Node) => {
-  waitsForSubtree({
-    ...node,
-    on: (name, handler) =>
-      node.on(
-        name,
-        name !== type
-          ? handler
-          : (body, message) => ({ ...(handler(body, message) as { type: string }), ...fields }),
-      ),
-  })
-}
+const overrideReply = (type: string, fields: object) =>
+  rewriteReplies(waitsForSubtree, type, (reply) => ({ ...reply, ...fields }))
 
 describe('checkAckCounts', () => {
   const getFailure = (main: ProgramMain) =>

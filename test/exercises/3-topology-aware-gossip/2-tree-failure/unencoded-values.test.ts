@@ -5,6 +5,7 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import waitsForSubtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
 import { expectFailure } from '../../../support/finding.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { workload } from '../../../support/run.ts'
 import { crash, simulateTree } from './fixtures.ts'
 
@@ -12,19 +13,13 @@ import { crash, simulateTree } from './fixtures.ts'
 const createProgram =
   (encode: (value: Value) => object, decode: (body: { [field: string]: unknown }) => Value) =>
   (node: Node) => {
-    const seen = new Set<Value>()
-    node.on('broadcast', ({ message }) => {
-      seen.add(message)
+    const seen = installBroadcastHandlers(node, (message) => {
       for (const peer of node.peers) node.send(peer, { type: 'gossip', ...encode(message) })
-      return { type: 'broadcast_ok' }
     })
-    node.on('gossip', (body) => {
-      seen.add(decode(body))
-    })
+    node.on('gossip', (body) => void seen.add(decode(body)))
     node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: [], message_count: 0 }))
     node.on('check_acks', () => ({ type: 'check_acks_ok', pending: 0, timed_out: 0, direct_sent: 0 }))
     node.on('failure_stats', () => ({ type: 'failure_stats_ok', total_failures: 0, direct_deliveries: 0 }))
-    node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
   }
 
 describe('checkValuesUnencoded', () => {

@@ -9,7 +9,7 @@ import { broadcast, request, simulateProgram } from '../../../support/run.ts'
 export function simulateHybrid(
   main: ProgramMain,
   size: number,
-  operations: PlannedOperation[],
+  operations = [broadcast(100, 'n1', 4242)],
   overrides: Partial<Plan> = {},
 ) {
   return simulateProgram(main, { nodes: nodeIds(size), contract, operations, until: 5000, ...overrides })

@@ -11,8 +11,10 @@ import {
   checkTreeShare,
 } from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks/hybrid-cost.ts'
 import { checkHybridStats } from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks/hybrid-stats.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader.ts'
 import { findFirstArrivals } from '../../../../lib/grading/checks/values/first-arrivals.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import countsDuplicates from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/counts-every-arrival.ts'
 import gossipOnly from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/gossip-only.ts'
 import omitsClientValues from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/own-values-left-out.ts'
@@ -20,7 +22,9 @@ import solution from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gos
 import plumtree from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/variants/plumtree.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, request, workload } from '../../../support/run.ts'
+import { diagnoseProgram } from '../../../support/task-grading.ts'
 import { buildFullWorkload, createChainProgram, requestDeliveryInfo, simulateHybrid } from './fixtures.ts'
 
 const messageBudget = { treeFactor: 1.5, perNode: 2, everyMs: 200 }
@@ -30,14 +34,8 @@ describe('findFirstArrivals', () => {
     findFirstArrivals(simulateHybrid(main, 4, [broadcast(100, 'n4', 4242)]))
 
   it('counts 0 hops at the origin and one more at each node', () => {
-    expect(
-      [...arrivals(createChainProgram({})).values()].map(({ node, from, via, hops }) => [
-        node,
-        from,
-        via,
-        hops,
-      ]),
-    ).toEqual([
+    const path = [...arrivals(createChainProgram({})).values()]
+    expect(path.map(({ node, from, via, hops }) => [node, from, via, hops])).toEqual([
       ['n4', undefined, 'tree', 0],
       ['n3', 'n4', 'tree', 1],
       ['n2', 'n3', 'tree', 2],
@@ -57,19 +55,15 @@ describe('findFirstArrivals', () => {
     ['n2', 2],
   ])('counts a repair from %s as hop %i', (repairer, hops) => {
     const program = (node: Node) => {
-      const seen = new Set<unknown>()
-      node.on('broadcast', ({ message }) => {
-        seen.add(message)
-        node.send('n2', { type: 'tree_broadcast', message })
-        return { type: 'broadcast_ok' }
-      })
+      const seen = installBroadcastHandlers(node, (message) =>
+        node.send('n2', { type: 'tree_broadcast', message }),
+      )
       node.on('tree_broadcast', ({ message }) => void seen.add(message))
       node.on('repair', ({ messages }) => void seen.add(messages[0]))
       if (node.id === repairer)
         node.after(500, () => node.send('n3', { type: 'repair', messages: [...seen] }))
-      node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
     }
-    const run = simulateHybrid(program, 3, [broadcast(100, 'n1', 4242)])
+    const run = simulateHybrid(program, 3)
     expect(findFirstArrivals(run).get('n3 4242')).toMatchObject({ from: repairer, via: 'gossip', hops })
   })
 
@@ -83,17 +77,21 @@ describe('findFirstArrivals', () => {
         return true
       })
     }
-    const run = simulateHybrid(announcesFirst, 2, [broadcast(100, 'n1', 4242)])
+    const run = simulateHybrid(announcesFirst, 2)
     expect(run.index.serverMessages[0]?.event.body.type).toBe('announce')
     expect(findFirstArrivals(run).get('n2 4242')).toMatchObject({ via: 'tree', type: 'tree_broadcast' })
   })
 })
 
-describe.each([1, 2, 3, 7])('with %i nodes', (size) => {
-  it.each([
-    ['the reference solution', solution],
-    ['Plumtree', plumtree],
-  ])('%s passes the reporting and budget checks', (_, main) => {
+describe.each([
+  ['the reference solution', solution],
+  ['Plumtree', plumtree],
+])('%s', (_, main) => {
+  it('shows no mistakes', () => {
+    expect(diagnoseProgram(grader, ['three', 'calm-25', 'crash-7', 'cut-10'], main)).toEqual([])
+  })
+
+  it.each([1, 2, 3, 7])('passes the reporting and budget checks with %i nodes', (size) => {
     const run = simulateHybrid(main, size, buildFullWorkload(size))
     const findings = [
       checkDeliveryInfo(run),
@@ -113,13 +111,12 @@ it.each([2, 3, 7])('the reference solution reports correctly when one of %i node
 })
 
 describe('delivery_info checks', () => {
-  const checkReply = (
-    info: { [field: string]: unknown } | undefined,
-    at = 500,
-    main = createChainProgram({ info: () => info }),
-  ) =>
+  const checkReply = (info: { [field: string]: unknown } | undefined, at = 500) =>
     checkDeliveryInfo(
-      simulateHybrid(main, 3, [broadcast(100, 'n1', 4242), requestDeliveryInfo(at, 'n3', 4242)]),
+      simulateHybrid(createChainProgram({ info: () => info }), 3, [
+        broadcast(100, 'n1', 4242),
+        requestDeliveryInfo(at, 'n3', 4242),
+      ]),
     )
 
   it.each<[string, object, object]>([
@@ -201,8 +198,7 @@ describe('latency and cost checks', () => {
   })
 
   it('reject a path one hop over the limit', () => {
-    const simulateChain = (size: number) =>
-      simulateHybrid(createChainProgram({}), size, [broadcast(100, 'n1', 4242)])
+    const simulateChain = (size: number) => simulateHybrid(createChainProgram({}), size)
     // A chain of 13 nodes takes 12 hops, and the limit is 4 × ⌈log₂ 13⌉ = 16.
     expect(checkTreeLatency(simulateChain(13), workload, 10)).toEqual({ kind: 'holds' })
     expect(checkTreeLatency(simulateChain(16), workload, 10)).toEqual({ kind: 'holds' })
@@ -212,20 +208,16 @@ describe('latency and cost checks', () => {
 
   it('reject flooding with the tree message type', () => {
     const flood = (node: Node) => {
-      const seen = new Set<unknown>()
-      const learn = (message: unknown) => {
-        if (seen.has(message)) return
-        seen.add(message)
+      const forward = (message: Value) => {
         for (const peer of node.peers) node.send(peer, { type: 'tree_broadcast', message })
       }
-      node.on('broadcast', ({ message }) => {
-        learn(message)
-        return { type: 'broadcast_ok' }
+      const seen = installBroadcastHandlers(node, forward)
+      node.on('tree_broadcast', ({ message }) => {
+        if (!seen.has(message)) forward(message)
+        seen.add(message)
       })
-      node.on('tree_broadcast', ({ message }) => learn(message))
-      node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
     }
-    const run = simulateHybrid(flood, 4, [broadcast(100, 'n1', 4242)])
+    const run = simulateHybrid(flood, 4)
     expect(checkTreeMessageCount(run, workload, 1.5)).toMatchObject({
       reason: 'too-many-tree-messages',
       expected: 4,
@@ -242,11 +234,7 @@ describe('latency and cost checks', () => {
       })
     }
     const checkRate = (perRound: number) =>
-      checkMessageBudget(
-        simulateHybrid(chatty(perRound), 2, [broadcast(100, 'n1', 4242)]),
-        workload,
-        messageBudget,
-      )
+      checkMessageBudget(simulateHybrid(chatty(perRound), 2), workload, messageBudget)
     expect(checkRate(2)).toEqual({ kind: 'holds' })
     expect(checkRate(3)).toMatchObject({ reason: 'over-budget', expected: 101 })
   })
@@ -257,7 +245,7 @@ describe('latency and cost checks', () => {
       node.on('ping', () => ({ type: 'ping_ok' }))
       node.every(100, () => void node.rpc(node.peers[0] ?? '', { type: 'ping' }).catch(() => {}))
     }
-    const run = simulateHybrid(usesRpc, 2, [broadcast(100, 'n1', 4242)])
+    const run = simulateHybrid(usesRpc, 2)
     expect(run.index.serverMessages.length).toBeGreaterThan(150)
     expect(checkMessageBudget(run, workload, messageBudget)).toEqual({ kind: 'holds' })
   })

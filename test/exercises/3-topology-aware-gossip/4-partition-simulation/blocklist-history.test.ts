@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { BlocklistHistory } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocklist-history.ts'
+import { getBlocklists } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocklist-history.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { createProgram, heal, partition, simulate } from './fixtures.ts'
@@ -11,7 +11,7 @@ const eventAt = ({ trace }: Run, at: number) =>
   trace.events.find((event) => event.at >= at)?.id ?? trace.events.length
 
 function blockedAt(run: Run, at: number): { definitely: string[]; possibly: string[] } {
-  const { definitely, possibly } = new BlocklistHistory(run).at('n1', eventAt(run, at))
+  const { definitely, possibly } = getBlocklists(run).at('n1', eventAt(run, at))
   return { definitely: [...definitely], possibly: [...possibly] }
 }
 
@@ -36,7 +36,7 @@ describe('BlocklistHistory', () => {
   })
 
   it('tracks each node separately', () => {
-    expect(new BlocklistHistory(run).commands('n2')).toEqual([])
+    expect(getBlocklists(run).commands('n2')).toEqual([])
   })
 
   it('allows either list until a command is acked', () => {

@@ -29,12 +29,12 @@ describe('checkDropCount accepts', () => {
 })
 
 describe('checkDropCount rejects a counter that', () => {
-  it('omits incoming messages', () => {
-    expect(check(bugs.countsSendsOnly)).toMatchObject({ reason: 'incoming-drops-uncounted' })
-  })
-
-  it('decreases', () => {
-    expect(check(bugs.resetsCount)).toMatchObject({ reason: 'drop-count-decreased' })
+  it.each([
+    ['omits incoming messages', bugs.countsSendsOnly, { reason: 'incoming-drops-uncounted' }],
+    ['decreases', bugs.resetsCount, { reason: 'drop-count-decreased' }],
+    ['counts a send twice', bugs.countsSendsTwice, { reason: 'sends-overcounted', expected: 1, actual: 2 }],
+  ])('%s', (_, bug, failure) => {
+    expect(check(bug)).toMatchObject(failure)
   })
 
   it("doesn't start at 0", () => {
@@ -50,14 +50,6 @@ describe('checkDropCount rejects a counter that', () => {
       sendUnlessBlocked(state, peer, body)
     }
     expect(check({ send })).toMatchObject({ reason: 'drops-while-unblocked', at: 4000.5 })
-  })
-
-  it('counts a send twice', () => {
-    expect(check(bugs.countsSendsTwice)).toMatchObject({
-      reason: 'sends-overcounted',
-      expected: 1,
-      actual: 2,
-    })
   })
 
   it('grows every millisecond', () => {

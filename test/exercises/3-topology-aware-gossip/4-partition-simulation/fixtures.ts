@@ -54,6 +54,7 @@ export function createProgram(overrides: ProgramOverrides = {}): ProgramMain {
       gossip()
       return { type: 'broadcast_ok' }
     })
+    node.on('topology', () => ({ type: 'topology_ok' }))
     node.on('read', () => ({ type: 'read_ok', messages: [...state.seen] }))
     node.every(400, gossip)
     overrides.setup?.(state)
@@ -100,21 +101,17 @@ export const bugs = {
 
 let client = 0
 
-export function partition(at: number, node: string, ...blocked: string[]): PlannedOperation {
-  return { at, client: `c${++client}`, node, body: { type: 'partition', blocked } }
+/** Each request gets its own client, so that none waits for another. */
+function request(at: number, node: string, body: PlannedOperation['body']): PlannedOperation {
+  return { at, client: `c${++client}`, node, body }
 }
 
-export function heal(at: number, node: string): PlannedOperation {
-  return { at, client: `c${++client}`, node, body: { type: 'heal' } }
-}
-
-export function status(at: number, node: string): PlannedOperation {
-  return { at, client: `c${++client}`, node, body: { type: 'partition_status' } }
-}
-
-export function broadcast(at: number, node: string, message: Value): PlannedOperation {
-  return { at, client: `c${++client}`, node, body: { type: 'broadcast', message } }
-}
+export const partition = (at: number, node: string, ...blocked: string[]) =>
+  request(at, node, { type: 'partition', blocked })
+export const heal = (at: number, node: string) => request(at, node, { type: 'heal' })
+export const status = (at: number, node: string) => request(at, node, { type: 'partition_status' })
+export const broadcast = (at: number, node: string, message: Value) =>
+  request(at, node, { type: 'broadcast', message })
 
 export function simulate(
   main: ProgramMain,

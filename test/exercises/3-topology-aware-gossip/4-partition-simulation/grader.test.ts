@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { findBlockedArrivals } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocked-messages.ts'
-import { BlocklistHistory } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocklist-history.ts'
 import {
   findStatusIntervals,
   inferSuppressedSends,
@@ -8,31 +7,24 @@ import {
 import { findGroups } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/reachable-groups.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader.ts'
 import { convergenceMs } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/scenarios/requests.ts'
-import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, testScenarios } from '../../../support/task-grading.ts'
-import { createProgram } from './fixtures.ts'
+import { createProgram, sendUnlessBlocked } from './fixtures.ts'
 
 /** Correct but slow: gossips round-robin, reaching all four peers in 2.8 s. */
-const roundRobinProgram = (node: Node) => {
-  createProgram({
-    skipsGossip: () => true,
-    setup(state) {
-      let round = 0
-      node.on('topology', () => ({ type: 'topology_ok' }))
-      node.every(700, () => {
-        const peer = node.peers[round++ % node.peers.length]
-        if (peer === undefined) return
-        if (state.blocked.has(peer)) state.dropped++
-        else node.send(peer, { type: 'state', messages: [...state.seen] })
-      })
-    },
-  })(node)
-}
+const roundRobinProgram = createProgram({
+  skipsGossip: () => true,
+  setup(state) {
+    const { node, seen } = state
+    let round = 0
+    node.every(700, () => {
+      const peer = node.peers[round++ % node.peers.length]
+      if (peer !== undefined) sendUnlessBlocked(state, peer, { type: 'state', messages: [...seen] })
+    })
+  },
+})
 
-const eagerProgram = (node: Node) => {
-  createProgram({ setup: () => node.on('topology', () => ({ type: 'topology_ok' })) })(node)
-}
+const eagerProgram = createProgram()
 
 testScenarios(
   grader,
@@ -52,9 +44,7 @@ it('the slow-link scenario starts a block while a message is in flight', () => {
 
 it('one-blocks-one has an interval in which suppressed sends can be inferred', () => {
   const run = simulateProgram(eagerProgram, buildScenarioPlan(grader, 'one-blocks-one'))
-  const suppressed = findStatusIntervals(run).flatMap(
-    (interval) => inferSuppressedSends(run, new BlocklistHistory(run), interval) ?? [],
-  )
+  const suppressed = findStatusIntervals(run).flatMap((interval) => inferSuppressedSends(run, interval) ?? [])
   expect(suppressed).toMatchObject([{ sendsPerPeer: 1, maxCount: 1 }])
 })
 

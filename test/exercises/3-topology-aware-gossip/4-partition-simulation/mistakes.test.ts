@@ -3,7 +3,9 @@ import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-si
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
-import { createEvidenceFinder } from '../../../support/task-grading.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
 import {
   acceptUnlessBlocked,
   broadcast,
@@ -38,14 +40,10 @@ const isolatedNode = [
 /** Forwards each value once, with no anti-entropy. */
 const sendsOnce = (node: Node) => {
   createProgram({ skipsGossip: () => true })(node)
-  const seen = new Set<Value>()
-  node.on('broadcast', ({ message }) => {
-    seen.add(message)
+  const seen = installBroadcastHandlers(node, (message) => {
     for (const peer of node.peers) node.send(peer, { type: 'value', message })
-    return { type: 'broadcast_ok' }
   })
   node.on('value', ({ message }) => void seen.add(message))
-  node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
 /** Asks each blocked peer to block it in return. */
@@ -101,19 +99,13 @@ const runs: { [slug: string]: () => Run } = {
     simulate(sendsOnce, [partition(1000, 'n1', 'n2'), broadcast(1500, 'n2', 4711), heal(3000, 'n1')]),
 }
 
-describe.each(grader.mistakes.map(({ slug }) => slug))('%s', (slug) => {
-  it.each(Object.keys(runs))('is detected only in its own run: %s', (other) => {
-    const evidence = findEvidence(slug, (runs[other] as () => Run)())
-    expect(evidence !== undefined).toBe(slug === other)
-  })
+it.each(Object.entries(runs))('detects only %s in its run', (slug, simulateRun) => {
+  expect(detectMistakes(grader, simulateRun())).toEqual([slug])
+})
 
-  it.each([oneWayBlock, twoGroups, changingLists, isolatedNode])(
-    "isn't detected in a correct program",
-    (...operations) => {
-      const run = simulate(createProgram(), operations, fourNodes)
-      expect(findEvidence(slug, run)).toBeUndefined()
-    },
-  )
+it('detects no mistakes in a correct program', () => {
+  for (const operations of [oneWayBlock, twoGroups, changingLists, isolatedNode])
+    expect(detectMistakes(grader, simulateBug({}, operations))).toEqual([])
 })
 
 describe('a program that resends old values once, on heal', () => {
@@ -128,12 +120,10 @@ describe('a program that resends old values once, on heal', () => {
       })
     }
     const operations = [broadcast(900, 'n1', 1001), partition(1000, 'n1', 'n2'), broadcast(1500, 'n2', 4711)]
-    expect(
-      findEvidence('no-merge-after-heal', simulate(sendsOnce, [...operations, heal(3000, 'n1')])),
-    ).toBeDefined()
-    expect(
-      findEvidence('no-merge-after-heal', simulate(resendsOnHeal, [...operations, heal(3000, 'n1')])),
-    ).toBeUndefined()
+    const detect = (main: ProgramMain) =>
+      findEvidence('no-merge-after-heal', simulate(main, [...operations, heal(3000, 'n1')]))
+    expect(detect(sendsOnce)).toBeDefined()
+    expect(detect(resendsOnHeal)).toBeUndefined()
   })
 })
 

@@ -13,25 +13,14 @@ import eagerPush from '../../../../solutions/4-epidemic-crdts/1-gset/variants/ne
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
+import { createGSet } from './g-set.ts'
 
 testScenarios(grader, { 'the solution': solution, 'an eager-push variant': eagerPush })
 
-const createCappedSet =
-  (capacity: number): ProgramMain =>
-  (node: Node) => {
-    const stored = new Set<Value>()
-    const store = (value: Value) => stored.size < capacity && stored.add(value)
-    node.on('add', ({ element }) => {
-      store(element)
-      return { type: 'add_ok' }
-    })
-    node.on('merge', ({ elements }) => {
-      const before = stored.size
-      elements.forEach(store)
-      return { type: 'merge_ok', new_count: stored.size - before }
-    })
-    node.on('read', () => ({ type: 'read_ok', elements: [...stored] }))
-  }
+const runScenario = (main: ProgramMain, name: string, seed = 1) =>
+  simulateProgram(main, buildScenarioPlan(grader, name, seed))
+const gradeScenario = (main: ProgramMain, name: string, seed = 1) =>
+  findFailedChecks(grader, runScenario(main, name, seed))
 
 describe('the merge order scenario', () => {
   it('covers all 24 orders, with and without a duplicate', () => {
@@ -46,17 +35,12 @@ describe('the merge order scenario', () => {
   })
 
   it.each([1, 2, 3])('catches a set capped at %i elements', (capacity) => {
-    expect(
-      findMergeViolation(
-        simulateProgram(createCappedSet(capacity), buildScenarioPlan(grader, 'orders')),
-        laws,
-      ).violation,
-    ).toBeDefined()
+    expect(findMergeViolation(runScenario(createGSet({ capacity }), 'orders'), laws).violation).toBeDefined()
   })
 })
 
 it('copies every element to the target replicas in the state transfer scenario', () => {
-  const { index, trace } = simulateProgram(solution, buildScenarioPlan(grader, 'handed-on'))
+  const { index, trace } = runScenario(solution, 'handed-on')
   const targets = trace.plan.nodes.slice(6)
   const sizes = targets.map(
     (node) => [...index.replicaState.values()].filter(({ holders }) => holders.has(node)).length,
@@ -67,9 +51,7 @@ it('copies every element to the target replicas in the state transfer scenario',
 })
 
 it('catches missing retransmission when no writes follow a partition', () => {
-  expect(findFailedChecks(grader, simulateProgram(sendsOnce, buildScenarioPlan(grader, 'halves')))).toEqual([
-    'equal',
-  ])
+  expect(gradeScenario(sendsOnce, 'halves')).toEqual(['equal'])
 })
 
 /** Resends elements to each peer until it acks them. `ackMode` controls which elements an ack marks as delivered. */
@@ -106,9 +88,6 @@ const createAckingSet =
     })
   }
 
-const gradeScenario = (main: ProgramMain, name: string, seed: number) =>
-  findFailedChecks(grader, simulateProgram(main, buildScenarioPlan(grader, name, seed)))
-
 describe.each([1, 2, 3])('with seed %i', (seed) => {
   it.each([50, 200, 1000])('catches acks that clear unsent elements, with gossip every %i ms', (everyMs) => {
     expect(gradeScenario(createAckingSet('sent elements', everyMs), 'busy', seed)).toEqual([])
@@ -122,14 +101,8 @@ describe.each([1, 2, 3])('with seed %i', (seed) => {
 })
 
 it('diagnoses missing retransmission only if a message was dropped', () => {
-  expect(
-    sendsOnceMistake.evidence(simulateProgram(sendsOnce, buildScenarioPlan(grader, 'halves'))),
-  ).toBeDefined()
-  expect(
-    sendsOnceMistake.evidence(
-      simulateProgram(createAckingSet('all elements'), buildScenarioPlan(grader, 'busy')),
-    ),
-  ).toBeUndefined()
+  expect(sendsOnceMistake.evidence(runScenario(sendsOnce, 'halves'))).toBeDefined()
+  expect(sendsOnceMistake.evidence(runScenario(createAckingSet('all elements'), 'busy'))).toBeUndefined()
 })
 
 it('sets a deadline that fanout 1 meets with 200 ms rounds, but not with 1 s rounds', () => {

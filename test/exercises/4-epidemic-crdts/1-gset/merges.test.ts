@@ -6,45 +6,13 @@ import { checkAckedWritesVisible } from '../../../../lib/grading/checks/values/a
 import { checkNewCount, findMerges } from '../../../../lib/grading/checks/values/merges.ts'
 import { checkNoLostValues, checkNoPhantoms } from '../../../../lib/grading/checks/values/set-workload.ts'
 import { elementsObserver as observe } from '../../../../lib/grading/scenarios/replicas.ts'
-import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Body, Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
+import { createGSet, type SetOptions, union } from './g-set.ts'
 
 const evidence = createEvidenceFinder(grader)
-
-/** Overrides for injecting bugs. By default, the set merges correctly and doesn't gossip. */
-type SetOptions = {
-  merges?: (local: Value[], remote: Value[]) => Value[]
-  counts?: (before: Value[], remote: Value[], after: Value[]) => number
-  gossips?: (stored: Value[], added: Value[]) => Value[]
-}
-
-const union = (local: Value[], remote: Value[]) => [...new Set([...local, ...remote])]
-
-function createGSet({ merges = union, counts, gossips }: SetOptions = {}) {
-  return (node: Node) => {
-    let stored: Value[] = []
-    const added: Value[] = []
-    node.on('add', ({ element }) => {
-      stored = union(stored, [element])
-      added.push(element)
-      return { type: 'add_ok' }
-    })
-    node.on('merge', ({ elements }) => {
-      const before = stored
-      stored = merges(stored, elements)
-      const newCount = stored.length - before.length
-      return { type: 'merge_ok', new_count: counts?.(before, elements, stored) ?? newCount }
-    })
-    node.on('read', () => ({ type: 'read_ok', elements: stored }))
-    node.every(100, () => {
-      const elements = gossips?.(stored, added) ?? []
-      if (elements.length > 0) for (const peer of node.peers) node.send(peer, { type: 'merge', elements })
-    })
-  }
-}
 
 const request = (at: number, body: Body): PlannedOperation => ({ at, client: `c${at}`, node: 'n1', body })
 const add = (at: number, element: Value) => request(at, { type: 'add', element })

@@ -16,7 +16,7 @@ import { permutations } from '../../../../lib/grading/scenarios/isolated.ts'
 import { elementsObserver as observe } from '../../../../lib/grading/scenarios/replicas.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
-import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { detectMistakes } from '../../../support/task-grading.ts'
@@ -44,19 +44,18 @@ const baseOperations = [
   merge(1020, [], [6000], 'n2'),
 ]
 
-function simulate(options: SetOptions = {}, operations = baseOperations): Run {
-  return simulateProgram(createTwoPhaseSet(options), { operations, contract: {}, observe, until: 4000 })
-}
-
-function simulateOneNode(options: SetOptions, operations: PlannedOperation[]): Run {
+function simulate(options: SetOptions = {}, operations = baseOperations, plan: Partial<Plan> = {}): Run {
   return simulateProgram(createTwoPhaseSet(options), {
-    nodes: ['n1'],
     operations,
     contract: {},
     observe,
-    until: 1000,
+    until: 4000,
+    ...plan,
   })
 }
+
+const simulateOneNode = (options: SetOptions, operations: PlannedOperation[]) =>
+  simulate(options, operations, { nodes: ['n1'], until: 1000 })
 
 describe('removal checks', () => {
   it('pass when both sets are gossiped', () => {

@@ -6,7 +6,6 @@ import {
 } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/isolated-replies.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {
-  createLwwStore,
   kvMerge,
   kvRead,
   type LwwStoreOverrides,
@@ -14,7 +13,6 @@ import {
   runLwwStore,
   write,
 } from '../../../support/lww-store.ts'
-import { simulateProgram } from '../../../support/run.ts'
 
 const early: Entry = { value: 'early', ts: 5, node: 'n7' }
 const tied: Entry = { value: 'tied', ts: 5, node: 'n8' }
@@ -79,15 +77,8 @@ describe('findIsolatedOperations', () => {
   })
 
   it('stops at the first concurrent request', () => {
-    const run = simulateProgram(
-      (node) => {
-        createLwwStore({ everyMs: Number.POSITIVE_INFINITY })(node)
-        node.on('write', (_body, request) => {
-          node.after(100, () => node.reply(request, { type: 'write_ok', ts: 1 }))
-        })
-      },
-      { operations: [write(10, 'n1', 1), write(50, 'n1', 2)], contract: {}, until: 1000 },
-    )
+    const slowStore = { everyMs: Number.POSITIVE_INFINITY, replyDelayMs: 100 }
+    const run = runLwwStore(slowStore, [write(10, 'n1', 1), write(50, 'n1', 2)])
     expect(findIsolatedOperations(run).get('n1')).toHaveLength(1)
   })
 })

@@ -19,6 +19,7 @@ import {
   type LwwStoreOverrides,
   runIsolatedLwwStore,
   runLwwStore,
+  sendsOnce,
   write,
 } from '../../../support/lww-store.ts'
 
@@ -85,16 +86,12 @@ describe('checkTimestamps', () => {
     expect(check((now, current) => Math.max(now - 0.005, (current?.ts ?? 0) + 0.009)).kind).toBe('holds')
   })
 
-  it('rejects a timestamp behind the clock', () => {
-    expect(check(() => 1)).toMatchObject({ reason: 'timestamp-too-low', actual: 1 })
-  })
-
-  it('rejects a timestamp far ahead of every clock', () => {
-    expect(check((now) => now + 1)).toMatchObject({ reason: 'timestamp-too-high' })
-  })
-
-  it('rejects a timestamp in milliseconds', () => {
-    expect(check((now) => now * 1000)).toMatchObject({ reason: 'timestamp-in-milliseconds' })
+  it.each<[string, (now: number) => number, object]>([
+    ['behind the clock', () => 1, { reason: 'timestamp-too-low', actual: 1 }],
+    ['far ahead of every clock', (now) => now + 1, { reason: 'timestamp-too-high' }],
+    ['in milliseconds', (now) => now * 1000, { reason: 'timestamp-in-milliseconds' }],
+  ])('rejects a timestamp %s', (_, nextTimestamp, failure) => {
+    expect(check(nextTimestamp)).toMatchObject(failure)
   })
 })
 
@@ -138,12 +135,7 @@ describe('checkConvergence', () => {
   })
 
   it('points at a lost message', () => {
-    const overrides: LwwStoreOverrides = {
-      everyMs: Number.POSITIVE_INFINITY,
-      onClientUpdate: (node, entries) =>
-        node.send('n2', { type: 'gossip', entries: Object.fromEntries(entries) }),
-    }
-    const run = runLwwStore(overrides, [write(50, 'n1', 1001)], { loss: 1 })
+    const run = runLwwStore(sendsOnce, [write(50, 'n1', 1001)], { loss: 1 })
     const { steps } = expectFailure(checkConvergence(run, 5000))
     expect(steps[1]).toMatchObject({ kind: 'send', at: 50, link, isCause: true })
   })
@@ -161,10 +153,6 @@ describe('checkConvergence', () => {
 })
 
 describe('replies', () => {
-  it('may be error 20 for a read', () => {
-    expect(checkStoreReplies(runOverwrites(), replySchemas, 100).kind).toBe('holds')
-  })
-
   it('must arrive within the time limit', () => {
     const slow = runLwwStore({ replyDelayMs: 150 }, [write(50, 'n1', 1)])
     expect(checkStoreReplies(slow, replySchemas, 150).kind).toBe('holds')

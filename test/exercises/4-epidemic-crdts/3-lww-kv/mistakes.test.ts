@@ -1,15 +1,17 @@
 import { describe, expect, it } from 'vitest'
+import { observeKeys } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/bounds.ts'
 import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/entry-order.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
-import { partitionBetween } from '../../../../lib/grading/scenarios/partitions.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import {
   kvMerge,
   kvRead,
   type LwwStoreOverrides,
+  partitionUntil,
   runIsolatedLwwStore,
   runLwwStore,
+  sendsOnce,
   write,
 } from '../../../support/lww-store.ts'
 import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
@@ -17,6 +19,17 @@ import { createEvidenceFinder, detectMistakes } from '../../../support/task-grad
 const findEvidence = createEvidenceFinder(grader)
 
 const createEntry = (ts: number, value: Json, node = 'n9'): Entry => ({ value, ts, node })
+
+const diagnose = (...args: Parameters<typeof runLwwStore>) => detectMistakes(grader, runLwwStore(...args))
+const diagnoseIsolated = (...args: Parameters<typeof runLwwStore>) =>
+  detectMistakes(grader, runIsolatedLwwStore(...args))
+
+const breakTiesWith = (isPreferred: (stored: Entry, incoming: Entry) => boolean): LwwStoreOverrides => ({
+  shouldReplace: (stored, incoming) =>
+    incoming.ts === stored.ts ? isPreferred(stored, incoming) : incoming.ts > stored.ts,
+})
+const countsAll: LwwStoreOverrides = { reportUpdatedCount: (_, total) => total }
+const keepsStored = breakTiesWith(() => false)
 
 /** Entries with equal ts. */
 const ties: [Entry, Entry][] = [
@@ -40,38 +53,16 @@ function runTies(overrides: LwwStoreOverrides, pairs = ties): Run {
 describe('tie-breaking mistakes', () => {
   it.each<[string, LwwStoreOverrides, string[]]>([
     ['finds none in a correct store', {}, []],
-    [
-      'detects keeping the stored entry',
-      { shouldReplace: (stored, { ts }) => ts > stored.ts },
-      ['tie-keeps-local'],
-    ],
-    [
-      'detects taking the incoming entry',
-      { shouldReplace: (stored, { ts }) => ts >= stored.ts },
-      ['tie-takes-remote'],
-    ],
-    [
-      'detects preferring the lower node ID',
-      {
-        shouldReplace: (stored, incoming) =>
-          (incoming.ts - stored.ts || (incoming.node < stored.node ? 1 : -1)) > 0,
-      },
-      ['smaller-id-wins'],
-    ],
-    [
-      'finds none when ties are broken by value',
-      {
-        shouldReplace: (stored, incoming) =>
-          (incoming.ts - stored.ts || (String(incoming.value) > String(stored.value) ? 1 : -1)) > 0,
-      },
-      [],
-    ],
+    ['detects keeping the stored entry', keepsStored, ['tie-keeps-local']],
+    ['detects taking the incoming entry', breakTiesWith(() => true), ['tie-takes-remote']],
+    ['detects preferring the lower node ID', breakTiesWith((a, b) => b.node < a.node), ['smaller-id-wins']],
+    ['finds none when ties are broken by value', breakTiesWith((a, b) => `${b.value}` > `${a.value}`), []],
   ])('%s', (_, overrides, expected) => {
     expect(detectMistakes(grader, runTies(overrides))).toEqual(expected)
   })
 
   it('needs both merge orders', () => {
-    const run = runIsolatedLwwStore({ shouldReplace: (stored, { ts }) => ts > stored.ts }, [
+    const run = runIsolatedLwwStore(keepsStored, [
       kvMerge(10, 'n1', createEntry(10, 'a', 'n1')),
       kvMerge(20, 'n1', createEntry(10, 'b', 'n9')),
     ])
@@ -79,12 +70,7 @@ describe('tie-breaking mistakes', () => {
   })
 
   it('needs only one tied pair', () => {
-    expect(
-      findEvidence(
-        'tie-keeps-local',
-        runTies({ shouldReplace: (stored, { ts }) => ts > stored.ts }, ties.slice(2)),
-      ),
-    ).toBeDefined()
+    expect(findEvidence('tie-keeps-local', runTies(keepsStored, ties.slice(2)))).toBeDefined()
   })
 })
 
@@ -93,18 +79,10 @@ describe('stale overwrites', () => {
     kvMerge(20 * index + 10, 'n1', createEntry(20 - index, index)),
   )
 
-  it('detects arrival-order-wins when every merge overwrites', () => {
-    const run = runIsolatedLwwStore(
-      { shouldReplace: () => true, reportUpdatedCount: (_, total) => total },
-      newestFirst,
-    )
-    expect(detectMistakes(grader, run)).toEqual(['arrival-order-wins'])
-  })
-
-  it('needs more than two overwrites', () => {
-    expect(
-      detectMistakes(grader, runIsolatedLwwStore({ shouldReplace: () => true }, newestFirst.slice(0, 3))),
-    ).toEqual([])
+  it('detects arrival-order-wins when every merge overwrites, given more than two overwrites', () => {
+    const overwrites: LwwStoreOverrides = { shouldReplace: () => true }
+    expect(diagnoseIsolated({ ...overwrites, ...countsAll }, newestFirst)).toEqual(['arrival-order-wins'])
+    expect(diagnoseIsolated(overwrites, newestFirst.slice(0, 3))).toEqual([])
   })
 
   it('detects stale-overwrites when gossip repeatedly overwrites a newer entry', () => {
@@ -114,9 +92,7 @@ describe('stale overwrites', () => {
       write(555, 'n1', 1003),
     ])
     expect(detectMistakes(grader, run)).toEqual(['stale-overwrites'])
-    expect(detectMistakes(grader, runLwwStore({}, [write(50, 'n1', 1001), write(500, 'n2', 1002)]))).toEqual(
-      [],
-    )
+    expect(diagnose({}, [write(50, 'n1', 1001), write(500, 'n2', 1002)])).toEqual([])
   })
 })
 
@@ -142,18 +118,12 @@ describe('timestamp mistakes', () => {
       ['ignores-seen'],
     ],
   ])('%s', (_, nextTimestamp, expected) => {
-    expect(detectMistakes(grader, runIsolatedLwwStore({ nextTimestamp }, writes(), clockJump))).toEqual(
-      expected,
-    )
+    expect(diagnoseIsolated({ nextTimestamp }, writes(), clockJump)).toEqual(expected)
   })
 
   it('finds none if replies misreport the timestamp', () => {
-    const run = runIsolatedLwwStore(
-      { reportTimestamp: () => 1767225600.01 },
-      [...writes(), kvRead(800, 'n1')],
-      clockJump,
-    )
-    expect(detectMistakes(grader, run)).toEqual([])
+    const operations = [...writes(), kvRead(800, 'n1')]
+    expect(diagnoseIsolated({ reportTimestamp: () => 1767225600.01 }, operations, clockJump)).toEqual([])
   })
 })
 
@@ -168,57 +138,39 @@ describe('reply mistakes', () => {
     kvRead(70, 'n1', 'constructor'),
   ]
 
-  it('finds none in a correct store', () => {
-    expect(detectMistakes(grader, runIsolatedLwwStore({}, merges()))).toEqual([])
+  const hide = (value: Json): LwwStoreOverrides => ({
+    readEntry: (entry) => (entry?.value === value ? undefined : entry),
   })
+  const readsInherited: LwwStoreOverrides = {
+    readEntry: (entry, key) => (key in Object.prototype ? { value: 'function', ts: 0 } : entry),
+  }
 
-  it('detects counting every entry as updated', () => {
-    expect(
-      findEvidence(
-        'updated-counts-all',
-        runIsolatedLwwStore({ reportUpdatedCount: (_, total) => total }, merges()),
-      ),
-    ).toBeDefined()
-  })
-
-  it('detects treating null as missing', () => {
-    const run = runIsolatedLwwStore(
-      { readEntry: (entry) => (entry?.value == null ? undefined : entry) },
-      merges(),
-    )
-    expect(detectMistakes(grader, run)).toEqual(['null-is-missing'])
-  })
-
-  it('does not report null-is-missing for a truthy value', () => {
-    const run = runIsolatedLwwStore(
-      { readEntry: (entry) => (entry?.value === 'seven' ? undefined : entry) },
-      merges(),
-    )
-    expect(findEvidence('null-is-missing', run)).toBeUndefined()
-  })
-
-  it('detects a read that returns an inherited property', () => {
-    const readEntry: NonNullable<LwwStoreOverrides['readEntry']> = (entry, key) =>
-      key in Object.prototype ? { value: 'function', ts: 0 } : entry
-    const run = runIsolatedLwwStore({ readEntry }, merges())
-    expect(detectMistakes(grader, run)).toEqual(['object-as-map'])
+  it.each<[string, LwwStoreOverrides, string[]]>([
+    ['finds none in a correct store', {}, []],
+    ['detects counting every entry as updated', countsAll, ['updated-counts-all']],
+    ['detects treating null as missing', hide(null), ['null-is-missing']],
+    ['finds none when a truthy value is missing', hide('seven'), []],
+    ['detects a read that returns an inherited property', readsInherited, ['object-as-map']],
+  ])('%s', (_, overrides, expected) => {
+    expect(diagnoseIsolated(overrides, merges())).toEqual(expected)
   })
 })
 
 describe('replication mistakes', () => {
   const operations = () => [write(50, 'n1', 1001), kvMerge(100, 'n1', createEntry(2e9, 1002), 'y')]
 
+  const gossipsOwnEntries: LwwStoreOverrides = {
+    selectEntries: (stored, node) => new Map([...stored].filter(([, entry]) => entry.node === node.id)),
+  }
+
   it('detects merged entries that are not gossiped', () => {
-    const run = runLwwStore(
-      { selectEntries: (stored, node) => new Map([...stored].filter(([, entry]) => entry.node === node.id)) },
-      operations(),
-    )
-    expect(detectMistakes(grader, run)).toEqual(['merged-not-gossiped'])
+    expect(diagnose(gossipsOwnEntries, operations())).toEqual(['merged-not-gossiped'])
+    expect(diagnose({}, operations())).toEqual([])
   })
 
   it('ignores merged entries that arrived during an RPC', () => {
     const sendsRpc: LwwStoreOverrides = {
-      selectEntries: (stored, node) => new Map([...stored].filter(([, entry]) => entry.node === node.id)),
+      ...gossipsOwnEntries,
       onClientUpdate: (node) => void node.rpc('n2', { type: 'kv_merge', entries: {} }).catch(() => {}),
     }
     const detectWithMergeAt = (time: number) =>
@@ -230,39 +182,17 @@ describe('replication mistakes', () => {
     expect(detectWithMergeAt(100)).toBeDefined()
   })
 
-  it('finds none in a correct store', () => {
-    expect(detectMistakes(grader, runLwwStore({}, operations()))).toEqual([])
-  })
-
   it('detects a "__proto__" key that is not replicated', () => {
-    const keys = ['x', '__proto__']
-    const observe = { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys }
+    const observe = observeKeys(['x', '__proto__'])
     const selectEntries = (stored: Map<string, Entry>) =>
       new Map([...stored].filter(([key]) => key !== '__proto__'))
-    const run = runLwwStore({ selectEntries }, [write(50, 'n1', 1001), write(100, 'n1', 1002, '__proto__')], {
-      observe,
-    })
-    expect(detectMistakes(grader, run)).toEqual(['object-as-map'])
+    const writes = [write(50, 'n1', 1001), write(100, 'n1', 1002, '__proto__')]
+    expect(diagnose({ selectEntries }, writes, { observe })).toEqual(['object-as-map'])
   })
 
   it('detects a dropped write that is never resent', () => {
-    const faults = [
-      {
-        kind: 'partition' as const,
-        name: 'halves',
-        from: 0,
-        to: 500,
-        links: partitionBetween(['n1'], ['n2']),
-      },
-    ]
-    const sendsOnce: LwwStoreOverrides = {
-      everyMs: Number.POSITIVE_INFINITY,
-      onClientUpdate: (node, entries) => {
-        for (const peer of node.peers)
-          node.send(peer, { type: 'gossip', entries: Object.fromEntries(entries) })
-      },
-    }
+    const faults = partitionUntil(500)
     expect(findEvidence('sent-once', runLwwStore(sendsOnce, operations(), { faults }))).toBeDefined()
-    expect(detectMistakes(grader, runLwwStore({}, operations(), { faults }))).toEqual([])
+    expect(diagnose({}, operations(), { faults })).toEqual([])
   })
 })

@@ -33,16 +33,8 @@ describe('the race', () => {
         .slice(0, 3)
         .map(({ reply }) => [reply?.body.conflict, parseReadVersions(reply?.body)?.length])
     }
-    expect(summarizeReads('race-vv')).toEqual([
-      [true, 2],
-      [true, 2],
-      [true, 2],
-    ])
-    expect(summarizeReads('race-lww')).toEqual([
-      [false, 1],
-      [false, 1],
-      [false, 1],
-    ])
+    expect(summarizeReads('race-vv')).toEqual(Array(3).fill([true, 2]))
+    expect(summarizeReads('race-lww')).toEqual(Array(3).fill([false, 1]))
   })
 })
 
@@ -63,30 +55,9 @@ describe('mistake detection', () => {
     expect(diagnose(correctStore, name, 2)).toEqual([])
   })
 
-  it.each([
-    ['reused-dot', 'talk-vv'],
-    ['overwrites-siblings', 'talk-vv'],
-    ['keeps-covered-siblings', 'talk-vv'],
-    ['conflict-always-false', 'talk-vv'],
-    ['compares-by-sum', 'talk-vv'],
-    ['mode-ignored', 'talk-lww'],
-    ['mode-ignored', 'race-lww'],
-    ['drops-concurrent-on-exchange', 'race-vv'],
-    ['keyed-by-node', 'talk-vv'],
-    ['context-dropped', 'talk-vv'],
-    ['covers-unread', 'talk-vv'],
-    ['counter-across-keys', 'talk-vv'],
-    ['empty-instead-of-error', 'talk-vv'],
-    ['merges-equal-values', 'talk-vv'],
-    ['replays-the-request', 'race-vv'],
-    ['keeps-copies', 'race-vv'],
-    ['never-exchanges', 'race-vv'],
-    ['told-once', 'halves-vv'],
-    ['tie-keeps-local', 'race-lww'],
-    ['arrival-order-wins', 'race-lww'],
-  ])('detects %s in %s', (slug, name) => {
-    // Even seeds synchronize the clocks, which produces a tie.
-    expect(diagnose(getBuggyProgram(slug), name, 2)[0]).toBe(slug)
+  it('detects mode-ignored both on one node and in a cluster', () => {
+    for (const name of ['talk-lww', 'race-lww'])
+      expect(diagnose(getBuggyProgram('mode-ignored'), name, 2)[0]).toBe('mode-ignored')
   })
 
   it.each([

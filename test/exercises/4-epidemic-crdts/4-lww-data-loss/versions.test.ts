@@ -9,7 +9,7 @@ import {
 import { checkStoreReads } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/visibility.ts'
 import { getWrites, isLwwMode } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/writes.ts'
 import { buildVersionsPlan, VersionedWorkload } from '../../../../lib/grading/scenarios/versions.ts'
-import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { formatStoreEntry } from '../../../../lib/simulator/trace/writes.ts'
 import hidesConflicts from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/conflict-always-false.ts'
@@ -19,6 +19,7 @@ import sendsOnce from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mi
 import correctStore from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/variants/push-to-all.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { rewriteReplies } from '../../../support/rewrite-replies.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
 /** Two nodes accept concurrent writes to "x", and both are read after the convergence deadline. */
@@ -49,20 +50,7 @@ function runScript(main: ProgramMain) {
   return simulateProgram(main, buildVersionsPlan(workload, { until: 1000 }))
 }
 
-/** Wraps the correct store and rewrites its replies. */
-const withReplies =
-  (rewrite: (type: string, reply: { [field: string]: unknown }) => object): ProgramMain =>
-  (node: Node) =>
-    correctStore({
-      ...node,
-      on: (type, handler) =>
-        node.on(type, (body, message) => {
-          const reply = handler(body, message)
-          return reply instanceof Promise
-            ? reply
-            : (rewrite(type, reply as { [field: string]: unknown }) as { type: string })
-        }),
-    })
+const withReadReplies = (rewrite: (reply: Body) => Body) => rewriteReplies(correctStore, 'vv_read', rewrite)
 
 const holds = { kind: 'holds' }
 const entryId = (value: string) => formatStoreEntry('x', value)
@@ -88,7 +76,7 @@ describe('checkWriteVectors', () => {
   })
 
   it('rejects a malformed vector', () => {
-    const run = runScript(withReplies((type, reply) => (type === 'vv_write' ? { ...reply, vc: [1] } : reply)))
+    const run = runScript(rewriteReplies(correctStore, 'vv_write', (reply) => ({ ...reply, vc: [1] })))
     expect(checkWriteVectors(run)).toMatchObject({ reason: 'malformed-vector', actual: [1] })
   })
 })
@@ -120,14 +108,13 @@ describe('read checks', () => {
     ['duplicate-version', [version, version]],
     ['malformed-versions', ['a']],
   ])('report %s for %j', (reason, values) => {
-    const program = withReplies((type, reply) => (type === 'vv_read' ? { ...reply, values } : reply))
+    const program = withReadReplies((reply) => ({ ...reply, values }))
     expect(checkReadSiblings(runScript(program))).toMatchObject({ reason })
   })
 
   it('blame the write if it was assigned the wrong vector', () => {
-    const startingAtFour = withReplies((_, reply) =>
-      JSON.parse(JSON.stringify(reply).replaceAll('{"c1":1}', '{"c1":4}')),
-    )
+    const renumber = (reply: Body) => JSON.parse(JSON.stringify(reply).replaceAll('{"c1":1}', '{"c1":4}'))
+    const startingAtFour = rewriteReplies(withReadReplies(renumber), 'vv_write', renumber)
     expect(checkReadSiblings(runScript(startingAtFour))).toMatchObject({
       reason: 'wrong-vector',
       value: entryId('a'),
@@ -143,16 +130,10 @@ describe('read checks', () => {
     const run = (main: ProgramMain) =>
       simulateProgram(main, buildVersionsPlan(workload, { skew: { n1: 900 }, until: 450 }))
     // n2 acknowledges writes without storing them.
-    const dropsWrites: ProgramMain = (node) =>
-      correctStore({
-        ...node,
-        on: (type, handler) =>
-          node.on(type, (body, message) =>
-            type === 'vv_write' && node.id === 'n2'
-              ? { type: 'vv_write_ok', vc: { c2: 1 } }
-              : handler(body, message),
-          ),
-      })
+    const dropsWrites: ProgramMain = (node) => {
+      correctStore(node)
+      if (node.id === 'n2') node.on('vv_write', () => ({ type: 'vv_write_ok', vc: { c2: 1 } }))
+    }
     expect(checkReadSiblings(run(correctStore))).toEqual(holds)
     expect(checkReadSiblings(run(dropsWrites))).toMatchObject({
       reason: 'stale-read',
@@ -163,9 +144,7 @@ describe('read checks', () => {
   it('reject a read that differs from the observed state', () => {
     let readCount = 0
     const run = runScript(
-      withReplies((type, reply) =>
-        type === 'vv_read' && readCount++ % 2 === 1 ? { ...reply, values: [] } : reply,
-      ),
+      withReadReplies((reply) => (readCount++ % 2 === 1 ? { ...reply, values: [] } : reply)),
     )
     expect(checkStoreReads(run).kind).toBe('fails')
   })
@@ -214,9 +193,7 @@ describe('checkReadContext', () => {
     const expected = { c1: 1, c2: 1 }
     expect(checkReadContext(runRace(correctStore))).toEqual(holds)
     expect(checkReadContext(runRace(hidesConflicts))).toMatchObject({ reason: 'missing-context', expected })
-    const staleContext = withReplies((type, reply) =>
-      type === 'vv_read' ? { ...reply, context: { c1: 1 } } : reply,
-    )
+    const staleContext = withReadReplies((reply) => ({ ...reply, context: { c1: 1 } }))
     expect(checkReadContext(runRace(staleContext))).toMatchObject({
       reason: 'wrong-context',
       expected,

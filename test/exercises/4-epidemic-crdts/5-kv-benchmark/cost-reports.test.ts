@@ -4,12 +4,11 @@ import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader
 import { detectDivisionByZero } from '../../../../lib/grading/checks/mistakes/division-by-zero.ts'
 import omitsSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/leaves-out-a-kind.ts'
 import {
-  buildStorePlan,
-  createKvStore,
   type KvStoreOverrides,
   type KvStoreStats,
   reportRequest,
   reportType,
+  runKvStore,
   storeRequests,
   write,
 } from '../../../support/kv-store.ts'
@@ -28,10 +27,7 @@ const operations = [
   ...nodes.map((node) => reportRequest(1010, node)),
 ]
 const runStore = (overrides: KvStoreOverrides) =>
-  simulateProgram(
-    createKvStore({ resendAfterMs: 400, acksGossip: true, ...overrides }),
-    buildStorePlan(operations),
-  )
+  runKvStore({ resendAfterMs: 400, acksGossip: true, ...overrides }, operations)
 const check = (overrides: KvStoreOverrides) => checkCostReports(runStore(overrides))
 const withReport = (overrideReport: (stats: KvStoreStats) => object): KvStoreOverrides => ({ overrideReport })
 
@@ -91,10 +87,7 @@ describe('counting mistakes', () => {
   it('does not report constant-report if the reports are close together in time', () => {
     const early = operations.filter(({ at }) => at < 500)
     const overrides = withReport(() => ({ total_gossip_msgs: 24 }))
-    const run = simulateProgram(
-      createKvStore(overrides),
-      buildStorePlan([...early, reportRequest(305, 'n1'), reportRequest(305, 'n2')]),
-    )
+    const run = runKvStore(overrides, [...early, reportRequest(305, 'n1'), reportRequest(305, 'n2')])
     expect(findEvidence('constant-report', run)).toBeUndefined()
   })
 

@@ -2,30 +2,21 @@ import { describe, expect, it } from 'vitest'
 import { checkLagReports } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/lag-reports.ts'
 import { computePercentiles } from '../../../../lib/simulator/trace/store-metrics.ts'
 import { expectFailure } from '../../../support/finding.ts'
-import {
-  buildStorePlan,
-  createKvStore,
-  type KvStoreStats,
-  reportRequest,
-  write,
-} from '../../../support/kv-store.ts'
-import { simulateProgram } from '../../../support/run.ts'
+import { type KvStoreStats, reportRequest, runKvStore, write } from '../../../support/kv-store.ts'
 
 const writes = Array.from({ length: 20 }, (_, index) => write(100 + 50 * index, 'n1', `k${index}`, index))
-const plan = buildStorePlan(
-  [
-    reportRequest(10, 'n2'),
-    ...writes,
-    reportRequest(505, 'n2'),
-    reportRequest(2000, 'n1'),
-    reportRequest(2000, 'n2'),
-  ],
-  {
-    latency: { kind: 'uniform', min: 5, max: 40 },
-  },
-)
+const operations = [
+  reportRequest(10, 'n2'),
+  ...writes,
+  reportRequest(505, 'n2'),
+  reportRequest(2000, 'n1'),
+  reportRequest(2000, 'n2'),
+]
 const check = (overrideReport: (stats: KvStoreStats) => object) =>
-  checkLagReports(simulateProgram(createKvStore({ overrideReport }), plan), 2)
+  checkLagReports(
+    runKvStore({ overrideReport }, operations, { latency: { kind: 'uniform', min: 5, max: 40 } }),
+    2,
+  )
 const summarize = ({ lags }: KvStoreStats) => computePercentiles(lags)
 
 describe('checkLagReports', () => {

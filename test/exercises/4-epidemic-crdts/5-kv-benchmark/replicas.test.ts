@@ -3,44 +3,30 @@ import { checkConvergence } from '../../../../exercises/4-epidemic-crdts/5-kv-be
 import { checkNewestKept } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/newest-kept.ts'
 import { checkStoreReads } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/reads.ts'
 import { checkWrites } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/writes.ts'
-import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
-import {
-  buildStorePlan,
-  createKvStore,
-  isolateN3,
-  type KvStoreOverrides,
-  readKey,
-  write,
-} from '../../../support/kv-store.ts'
-import { simulateProgram } from '../../../support/run.ts'
+import { isolateN3, type KvStoreOverrides, readKey, runKvStore, write } from '../../../support/kv-store.ts'
 
-const runStore = (
-  overrides: KvStoreOverrides,
-  operations: Plan['operations'],
-  planOverrides: Partial<Plan> = {},
-) => simulateProgram(createKvStore(overrides), buildStorePlan(operations, planOverrides))
 const twoWrites = [write(1000, 'n1', 'x', 1001), write(1100, 'n2', 'x', 1002)]
 const partitioned = { faults: isolateN3(500, 2000) }
 
 describe('checkConvergence', () => {
   it('accepts replicas that agree 5 s after the last write', () => {
-    expect(checkConvergence(runStore({}, twoWrites), 5000)).toEqual({ kind: 'holds' })
+    expect(checkConvergence(runKvStore({}, twoWrites), 5000)).toEqual({ kind: 'holds' })
   })
 
   it('measures from the heal if that is later', () => {
-    expect(checkConvergence(runStore({ resendAfterMs: 5500 }, twoWrites, partitioned), 5000)).toEqual({
+    expect(checkConvergence(runKvStore({ resendAfterMs: 5500 }, twoWrites, partitioned), 5000)).toEqual({
       kind: 'holds',
     })
   })
 
   it('is skipped without writes, or if the run is too short', () => {
-    expect(checkConvergence(runStore({}, [readKey(100, 'n1', 'x')]), 5000).kind).toBe('skipped')
-    expect(checkConvergence(runStore({}, twoWrites, { until: 3000 }), 5000).kind).toBe('skipped')
+    expect(checkConvergence(runKvStore({}, [readKey(100, 'n1', 'x')]), 5000).kind).toBe('skipped')
+    expect(checkConvergence(runKvStore({}, twoWrites, { until: 3000 }), 5000).kind).toBe('skipped')
   })
 
   it('points at a dropped message that was never resent', () => {
-    const failure = expectFailure(checkConvergence(runStore({}, twoWrites, partitioned), 5000))
+    const failure = expectFailure(checkConvergence(runKvStore({}, twoWrites, partitioned), 5000))
     expect(failure).toMatchObject({ reason: 'not-converged', at: 7000, expected: 1002, actual: undefined })
     expect(failure.steps[1]).toMatchObject({ at: 1100, link: { from: 'n2', to: 'n3' }, isCause: true })
   })
@@ -48,7 +34,7 @@ describe('checkConvergence', () => {
   it('points at a node that received the write but kept its own value', () => {
     const neverReplaces = { wins: () => false, resendAfterMs: 3000 }
     const operations = [write(1000, 'n3', 'x', 1003), ...twoWrites]
-    const failure = expectFailure(checkConvergence(runStore(neverReplaces, operations, partitioned), 5000))
+    const failure = expectFailure(checkConvergence(runKvStore(neverReplaces, operations, partitioned), 5000))
     expect(failure).toMatchObject({ reason: 'not-converged', expected: 1001, actual: 1003 })
     expect(failure.steps.slice(-2)).toMatchObject([
       { kind: 'deliver', at: 4010, link: { from: 'n1', to: 'n3' } },
@@ -58,24 +44,24 @@ describe('checkConvergence', () => {
 
   it('points at a node that discarded the value', () => {
     const tiedWrites = [write(1000, 'n1', 'x', 1001), write(1000, 'n2', 'x', 1002)]
-    const { steps } = expectFailure(checkConvergence(runStore({ wins: () => true }, tiedWrites), 5000))
+    const { steps } = expectFailure(checkConvergence(runKvStore({ wins: () => true }, tiedWrites), 5000))
     expect(steps.at(-1)).toMatchObject({ kind: 'forget', at: 1010, isCause: true })
   })
 
   it('rejects changes after the deadline', () => {
     const late = expectFailure(
-      checkConvergence(runStore({ resendAfterMs: 7000 }, twoWrites, partitioned), 5000),
+      checkConvergence(runKvStore({ resendAfterMs: 7000 }, twoWrites, partitioned), 5000),
     )
     expect(late.reason).toBe('not-converged')
     const flapping = { wins: () => true, resendAfterMs: 8000 }
-    const finding = expectFailure(checkConvergence(runStore(flapping, twoWrites), 5000))
+    const finding = expectFailure(checkConvergence(runKvStore(flapping, twoWrites), 5000))
     expect(finding).toMatchObject({ reason: 'changed-after-deadline', steps: [{ at: 9010, node: 'n2' }] })
   })
 })
 
 describe('checkNewestKept', () => {
   const check = (overrides: KvStoreOverrides, operations = twoWrites) =>
-    checkNewestKept(runStore(overrides, operations), 5000)
+    checkNewestKept(runKvStore(overrides, operations), 5000)
 
   it('accepts a last-writer-wins store', () => {
     expect(check({})).toEqual({ kind: 'holds' })
@@ -117,23 +103,23 @@ describe('checkNewestKept', () => {
 describe('checkWrites', () => {
   it('accepts visible writes with sequential IDs', () => {
     const operations = [...twoWrites, write(1100, 'n2', 'x', 1003), write(1200, 'n2', 'y', 1)]
-    expect(checkWrites(runStore({ wins: () => true }, operations))).toEqual({ kind: 'holds' })
+    expect(checkWrites(runKvStore({ wins: () => true }, operations))).toEqual({ kind: 'holds' })
   })
 
   it('rejects a write that is acknowledged but not stored', () => {
-    const finding = checkWrites(runStore({ wins: () => false }, twoWrites))
+    const finding = checkWrites(runKvStore({ wins: () => false }, twoWrites))
     expect(finding).toMatchObject({ reason: 'write-not-visible', at: 1100, expected: 1002, actual: 1001 })
   })
 
   it('rejects a wrong write_id', () => {
-    const finding = checkWrites(runStore({ writeId: (count) => count + 1 }, twoWrites))
+    const finding = checkWrites(runKvStore({ writeId: (count) => count + 1 }, twoWrites))
     expect(finding).toMatchObject({ reason: 'wrong-write-id', at: 1000, expected: 1, actual: 2 })
   })
 })
 
 describe('checkStoreReads', () => {
   const reads = [readKey(100, 'n1', 'x'), ...twoWrites, readKey(1200, 'n3', 'x')]
-  const check = (overrides: KvStoreOverrides) => checkStoreReads(runStore(overrides, reads))
+  const check = (overrides: KvStoreOverrides) => checkStoreReads(runKvStore(overrides, reads))
 
   it('accepts the stored value, or error 20 for a missing key', () => {
     expect(check({})).toEqual({ kind: 'holds' })
