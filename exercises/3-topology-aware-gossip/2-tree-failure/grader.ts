@@ -47,14 +47,14 @@ const checks: Check[] = [
     id: 'acks',
     name: 'Acks within 500 ms when healthy',
     scenarios: clusterScenarios,
-    evaluate: (run) => checkAcksInTime(run, workload),
+    evaluate: checkAcksInTime,
   },
   {
     id: 'in-plain-sight',
     name: 'Sends values as plain JSON',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => checkValuesUnencoded(run, workload),
+    evaluate: checkValuesUnencoded,
   },
   {
     id: 'cost',
@@ -63,29 +63,29 @@ const checks: Check[] = [
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
     evaluate(run) {
-      const faultFree = checkFaultFreeCost(run, workload)
-      return faultFree.kind === 'fails' ? faultFree : checkFallbackCost(run, workload)
+      const faultFree = checkFaultFreeCost(run)
+      return faultFree.kind === 'fails' ? faultFree : checkFallbackCost(run)
     },
   },
   {
     id: 'reached',
     name: 'Reaches all live nodes within 2 s',
     scenarios: clusterScenarios,
-    evaluate: (run) => checkLiveNodesReached(run, workload, deliveryDeadlineMs),
+    evaluate: (run) => checkLiveNodesReached(run, deliveryDeadlineMs),
   },
   {
     id: 'settled',
     name: 'Stops resending after 2 s',
     scenarios: clusterScenarios,
     acceptsPartialRuns: true,
-    evaluate: (run) => checkResendsStop(run, workload, deliveryDeadlineMs),
+    evaluate: (run) => checkResendsStop(run, deliveryDeadlineMs),
   },
   {
     id: 'counts',
     name: 'Failure counters are accurate',
     needsExactTiming: true,
     scenarios: clusterScenarios,
-    evaluate: (run) => checkAckCounts(run, workload),
+    evaluate: checkAckCounts,
   },
   noPhantomValuesCheck(allScenarios, workload),
   {
@@ -93,7 +93,7 @@ const checks: Check[] = [
     name: 'Restarted nodes catch up',
     gold: true,
     scenarios: ['comes-back'],
-    evaluate: (run) => checkCatchUp(run, workload, deliveryDeadlineMs),
+    evaluate: (run) => checkCatchUp(run, deliveryDeadlineMs),
   },
 ]
 

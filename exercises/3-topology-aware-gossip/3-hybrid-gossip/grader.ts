@@ -69,15 +69,15 @@ const checks: Check[] = [
     id: 'speed',
     name: 'Delivers as fast as a tree',
     scenarios: ['three', 'long-values', 'calm-25'],
-    evaluate: (run) => checkTreeLatency(run, workload, hopMs),
+    evaluate: (run) => checkTreeLatency(run, hopMs),
   },
   {
     id: 'share',
     name: 'The tree delivers 95% of values',
     scenarios: ['long-values', 'calm-25'],
     evaluate(run) {
-      const finding = checkTreeShare(run, workload, treeShare)
-      return finding.kind === 'holds' ? checkTreeMessageCount(run, workload, treeFactor) : finding
+      const finding = checkTreeShare(run, treeShare)
+      return finding.kind === 'holds' ? checkTreeMessageCount(run, treeFactor) : finding
     },
   },
   {
@@ -110,7 +110,7 @@ const checks: Check[] = [
     scenarios: clusterScenarios,
     shrinkable: false,
     acceptsPartialRuns: true,
-    evaluate: (run) => checkMessageBudget(run, workload, messageBudget),
+    evaluate: (run) => checkMessageBudget(run, messageBudget),
   },
   noPhantomValuesCheck(allScenarios, workload),
   {
@@ -118,7 +118,7 @@ const checks: Check[] = [
     name: 'Gossip avoids redundant payloads',
     gold: true,
     scenarios: ['long-values'],
-    evaluate: (run) => checkPayloadBytes(run, workload, payloadFactor),
+    evaluate: (run) => checkPayloadBytes(run, payloadFactor),
   },
 ]
 

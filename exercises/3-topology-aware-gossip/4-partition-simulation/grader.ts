@@ -63,13 +63,13 @@ const checks: Check[] = [
     id: 'groups',
     name: 'Each side converges within 3 s',
     scenarios: ['two-groups', 'deaf-and-mute', 'replaced'],
-    evaluate: (run) => checkGroupConvergence(run, workload, convergenceMs, 'partitions'),
+    evaluate: (run) => checkGroupConvergence(run, convergenceMs, 'partitions'),
   },
   {
     id: 'merged',
     name: 'Converges within 3 s of healing',
     scenarios: clusterScenarios,
-    evaluate: (run) => checkGroupConvergence(run, workload, convergenceMs, 'cluster'),
+    evaluate: (run) => checkGroupConvergence(run, convergenceMs, 'cluster'),
   },
   noPhantomValuesCheck(allScenarios, workload),
 ]

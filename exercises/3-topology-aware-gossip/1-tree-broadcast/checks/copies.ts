@@ -13,24 +13,24 @@ import {
   holds,
   pluralize,
   type Run,
-  type SetWorkload,
   type Step,
   step,
 } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, type Json, type SentMessage, type Value, valueKey } from '#trace'
 
 /** One value in one node-to-node message. Replies and retries of unanswered requests don't count. */
 export type ValueCopy = { value: Value; key: string; sent: SentMessage }
 
-export function findCopies(run: Run, workload: SetWorkload): ValueCopy[] {
+export function findCopies(run: Run): ValueCopy[] {
   return findValueForwards(run, workload).flatMap(({ forward, values }) =>
     values.map((value) => ({ value, key: valueKey(value), sent: forward })),
   )
 }
 
 /** Every node except a value's origin must receive exactly one copy of it. */
-export function checkOneCopyPerNode(run: Run, workload: SetWorkload): Finding {
-  const allCopies = findCopies(run, workload)
+export function checkOneCopyPerNode(run: Run): Finding {
+  const allCopies = findCopies(run)
   for (const [key, [write]] of getWritesByValue(run, workload)) {
     if (write === undefined) continue
     const value = write.request[workload.valueField] as Value
@@ -79,11 +79,11 @@ export function checkOneCopyPerNode(run: Run, workload: SetWorkload): Finding {
 }
 
 /** Values may cross only the edges that nodes report in `tree_info`. */
-export function checkTreeEdgesOnly(run: Run, workload: SetWorkload): Finding {
+export function checkTreeEdgesOnly(run: Run): Finding {
   const overlay = getReportedNeighbors(run)
   if (overlay.size === 0)
     return { kind: 'skipped', skipReason: 'Not checked: no node replied to "tree_info".' }
-  for (const { value, sent } of findCopies(run, workload)) {
+  for (const { value, sent } of findCopies(run)) {
     const { src, dest } = sent.event
     const [reporter, other] = overlay.has(src) ? [src, dest] : [dest, src]
     const neighbors = overlay.get(reporter)
@@ -99,9 +99,9 @@ export function checkTreeEdgesOnly(run: Run, workload: SetWorkload): Finding {
 }
 
 /** `message_count` must equal the number of copies sent, as of either the request or the reply. */
-export function checkMessageCount(run: Run, workload: SetWorkload): Finding {
+export function checkMessageCount(run: Run): Finding {
   const values = getWrittenValues(run, workload)
-  const allCopies = findCopies(run, workload)
+  const allCopies = findCopies(run)
   // The task doesn't say whether retries count, so they only raise the upper bound.
   const attempts = run.index.serverMessages
     .filter((sent) => isForward(sent))

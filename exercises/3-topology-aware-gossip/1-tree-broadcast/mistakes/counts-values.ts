@@ -1,5 +1,4 @@
 import { findTreeInfos, formatTime, getReplicaHistory, type Mistake, pluralize } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findCopies } from '../checks/copies.ts'
 
 export const countsValues: Mistake = {
@@ -11,7 +10,7 @@ export const countsValues: Mistake = {
   /** Every `message_count` in the run matches the same misinterpretation: values forwarded, stored or received. */
   evidence(run) {
     if (run.trace.plan.nodes.length < minNodes) return undefined
-    const allCopies = findCopies(run, workload)
+    const allCopies = findCopies(run)
     const history = getReplicaHistory(run)
     const matches = { forwarded: true, stored: true, received: true }
     let mismatch: { node: string; at: number; messageCount: number; copies: number } | undefined

@@ -20,7 +20,7 @@ export const cyclicOverlay: Mistake = {
     if (checkSymmetric(run).kind !== 'holds') return undefined
     const cycle = findCycle(getReportedNeighbors(run))
     if (cycle === undefined) return undefined
-    const copies = findCopies(run, workload)
+    const copies = findCopies(run)
     for (const [key, [write]] of getWritesByValue(run, workload)) {
       const lastSendTo = new Map<string, { src: string; at: number }>()
       for (const { key: copyKey, value, sent } of copies) {

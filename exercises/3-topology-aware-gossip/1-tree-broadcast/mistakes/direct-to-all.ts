@@ -13,7 +13,7 @@ export const directToAll: Mistake = {
   evidence(run) {
     const { length: nodeCount } = run.trace.plan.nodes
     const writes = getWritesByValue(run, workload)
-    const copies = findCopies(run, workload)
+    const copies = findCopies(run)
     if (nodeCount < minNodes || copies.some(({ key, sent }) => writes.get(key)?.[0]?.node !== sent.event.src))
       return undefined
     const sentToAll = [...writes].filter(

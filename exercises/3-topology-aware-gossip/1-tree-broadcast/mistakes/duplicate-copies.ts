@@ -1,5 +1,4 @@
 import { checkAcyclic, formatTime, formatValue, type Mistake, pluralize } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findCopies } from '../checks/copies.ts'
 
 export const duplicateCopies: Mistake = {
@@ -10,7 +9,7 @@ export const duplicateCopies: Mistake = {
   fix: "Store each new value before forwarding it. Don't forward values that are already stored.",
   evidence(run) {
     if (checkAcyclic(run).kind !== 'holds') return undefined
-    const copies = findCopies(run, workload)
+    const copies = findCopies(run)
     const firstSentAt = new Map<string, number>()
     for (const { key, value, sent } of copies) {
       const { src, dest, at, cause } = sent.event

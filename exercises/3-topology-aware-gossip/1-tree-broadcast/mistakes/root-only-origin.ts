@@ -19,7 +19,7 @@ export const forwardsOnlyDownward: Mistake = {
     if (checkSymmetric(run).kind !== 'holds') return undefined
     const overlay = getReportedNeighbors(run)
     const firstSendByLink = new Map<string, { src: string; dest: string; at: number; valueLabel: string }>()
-    for (const { value, sent } of findCopies(run, workload)) {
+    for (const { value, sent } of findCopies(run)) {
       const { src, dest, at } = sent.event
       if (firstSendByLink.has(`${dest} ${src}`)) return undefined
       if (!firstSendByLink.has(`${src} ${dest}`))

@@ -7,7 +7,6 @@ import {
   getReplicaHistory,
   holds,
   type Run,
-  type SetWorkload,
   type Step,
   step,
   type Violation,
@@ -32,10 +31,10 @@ type CounterReply = {
 type Range = { min: number; max: number }
 
 /** The counters in `check_acks` and `failure_stats` must match the trace since the node last started. */
-export function checkAckCounts(run: Run, workload: SetWorkload): Finding {
-  const { waits, retries, ...traffic } = getTreeTraffic(run, workload)
+export function checkAckCounts(run: Run): Finding {
+  const { waits, retries, ...traffic } = getTreeTraffic(run)
   const findLastStart = createStartLookup(run)
-  const replies = findRepliesWithValues(run, workload)
+  const replies = findRepliesWithValues(run)
   const direct = [...traffic.direct.filter(({ sent }) => !sent.isReply), ...replies]
   const optionalSends = new Set([...retries, ...replies, ...findCatchUpMessages(run, direct)])
   const ackChecks = findCounterReplies(run, 'check_acks')

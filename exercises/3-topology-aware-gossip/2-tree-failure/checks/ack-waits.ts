@@ -1,4 +1,4 @@
-import { getReplicaHistory, getReportedNeighbors, type Run, type SetWorkload } from '#checks'
+import { getReplicaHistory, getReportedNeighbors, memoizePerRun, type Run } from '#checks'
 import type { EventOf, Value } from '#trace'
 import { createStartLookup } from './outages.ts'
 import { findValueMessages, type ValueMessage } from './value-messages.ts'
@@ -25,8 +25,6 @@ type TreeTraffic = {
 
 export const ackTimeoutMs = 500
 
-const cache = new WeakMap<Run, TreeTraffic>()
-
 /**
  * Splits the messages that carry values into tree sends, which expect an ack, and direct (fallback) sends.
  *
@@ -34,18 +32,14 @@ const cache = new WeakMap<Run, TreeTraffic>()
  * that neighbor, or the neighbor restarted after the node stored the value. It must also have a tree message type.
  * Programs choose their own types, so we infer them by following values outward from their origins.
  */
-export function getTreeTraffic(run: Run, workload: SetWorkload): TreeTraffic {
-  const traffic = cache.get(run) ?? classifyTraffic(run, workload)
-  cache.set(run, traffic)
-  return traffic
-}
+export const getTreeTraffic = memoizePerRun(classifyTraffic)
 
-function classifyTraffic(run: Run, workload: SetWorkload): TreeTraffic {
+function classifyTraffic(run: Run): TreeTraffic {
   const neighbors = getReportedNeighbors(run)
   const history = getReplicaHistory(run)
   const getIncarnation = createIncarnationLookup(run)
   const findLastStart = createStartLookup(run)
-  const messages = findValueMessages(run, workload)
+  const messages = findValueMessages(run)
   const acks = groupAcks(run)
   // Both maps are keyed by incarnation, peer and value.
   const treeSendTimes = new Map<string, number>()

@@ -7,7 +7,6 @@ import {
   pluralize,
   type Run,
   runEndTime,
-  type SetWorkload,
   type Step,
   step,
 } from '#checks'
@@ -15,8 +14,8 @@ import { type AckWait, ackTimeoutMs, getTreeTraffic } from './ack-waits.ts'
 import { findFailures } from './outages.ts'
 
 /** While all nodes are healthy, every tree send must be acked before its timeout. */
-export function checkAcksInTime(run: Run, workload: SetWorkload): Finding {
-  const { waits } = getTreeTraffic(run, workload)
+export function checkAcksInTime(run: Run): Finding {
+  const { waits } = getTreeTraffic(run)
   const failures = findFailures(run)
   const faultFreeWaits = waits.filter(
     ({ send, timeoutAt }) =>

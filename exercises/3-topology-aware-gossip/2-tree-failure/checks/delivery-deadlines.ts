@@ -11,8 +11,8 @@ import {
   isAcknowledged,
   type Run,
   runEndTime,
-  type SetWorkload,
 } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import type { Operation, Value } from '#trace'
 import { explainTreePath } from './explain-tree-path.ts'
 import { describeOutages, findOutages, type Outage } from './outages.ts'
@@ -20,9 +20,9 @@ import { describeOutages, findOutages, type Outage } from './outages.ts'
 type LateValue = { value: Value; write: Operation; deadline: number; missing: string[] }
 
 /** Every acknowledged value must reach every node that stayed up, by that node's deadline. */
-export function checkLiveNodesReached(run: Run, workload: SetWorkload, withinMs: number): Finding {
+export function checkLiveNodesReached(run: Run, withinMs: number): Finding {
   const outages = findOutages(run)
-  const late = findLateValue(run, workload, (node, write) => {
+  const late = findLateValue(run, (node, write) => {
     const deadline = getNodeDeadline(outages, write, withinMs, node)
     const wasDown = outages.some(
       (outage) =>
@@ -41,15 +41,15 @@ export function checkLiveNodesReached(run: Run, workload: SetWorkload, withinMs:
     at: deadline,
     value,
     actual: { missing },
-    steps: [...explainTreePath(run, workload, value, missing, write), ...describeOutages(run, deadline)],
+    steps: [...explainTreePath(run, value, missing, write), ...describeOutages(run, deadline)],
   })
 }
 
 /** A restarted node must recover all previously acknowledged values within `withinMs`. */
-export function checkCatchUp(run: Run, workload: SetWorkload, withinMs: number): Finding {
+export function checkCatchUp(run: Run, withinMs: number): Finding {
   const restarts = findOutages(run).filter(({ kind, to }) => kind === 'down' && to < runEndTime(run))
   if (restarts.length === 0) return { kind: 'skipped', skipReason: 'Not checked: no node restarted.' }
-  const late = findLateValue(run, workload, (node, write) => {
+  const late = findLateValue(run, (node, write) => {
     const last = restarts.findLast((outage) => outage.node === node && outage.to > write.invokedAt)
     return last && last.to + withinMs
   })
@@ -90,7 +90,6 @@ function getNodeDeadline(
 /** `getDeadline` returns undefined for nodes that are exempt. */
 function findLateValue(
   run: Run,
-  workload: SetWorkload,
   getDeadline: (node: string, write: Operation) => number | undefined,
 ): LateValue | undefined {
   const history = getReplicaHistory(run)

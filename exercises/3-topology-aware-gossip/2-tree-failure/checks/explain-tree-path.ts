@@ -7,7 +7,6 @@ import {
   getReportedNeighbors,
   type Run,
   runEndTime,
-  type SetWorkload,
   type Step,
   step,
 } from '#checks'
@@ -16,13 +15,7 @@ import { getTreeTraffic, isTimedOut } from './ack-waits.ts'
 import { findValueMessages } from './value-messages.ts'
 
 /** Explains where a value stopped on its tree path to the first `missing` node, and why the fallback didn't help. */
-export function explainTreePath(
-  run: Run,
-  workload: SetWorkload,
-  value: Value,
-  missing: string[],
-  write: Operation,
-): Step[] {
+export function explainTreePath(run: Run, value: Value, missing: string[], write: Operation): Step[] {
   const key = valueKey(value)
   const [target = ''] = missing
   const path = findTreePath(run, write.node, target)
@@ -36,12 +29,12 @@ export function explainTreePath(
   if (path.length > 2)
     steps.push(step.note(write.invokedAt, `The tree path to ${target} is ${path.join('–')}.`))
   if (lastIndex > 0) steps.push(describeArrival(run, lastLearn))
-  const sent = findValueMessages(run, workload).find(
+  const sent = findValueMessages(run).find(
     ({ sent: { event }, keys }) => event.src === lastHolder && event.dest === nextHop && keys.includes(key),
   )?.sent
   steps.push(sent === undefined ? step.neverSent(at, lastHolder, nextHop, value) : step.sent(sent, value))
 
-  const { waits, direct } = getTreeTraffic(run, workload)
+  const { waits, direct } = getTreeTraffic(run)
   const fallback = direct.filter(({ keys }) => keys.includes(key)).map((message) => message.sent)
   const lastAttempt = fallback.findLast(({ event }) => event.dest === target) ?? sent
   if (lastAttempt !== undefined && lastAttempt !== sent) steps.push(step.sent(lastAttempt, value))

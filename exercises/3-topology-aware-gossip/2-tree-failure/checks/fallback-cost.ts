@@ -13,10 +13,10 @@ import {
   pluralize,
   type Run,
   runEndTime,
-  type SetWorkload,
   type Step,
   step,
 } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { type Operation, type Value, valueKey } from '#trace'
 import { getTreeTraffic, isTimedOut } from './ack-waits.ts'
 import { getClusterDeadline } from './delivery-deadlines.ts'
@@ -33,10 +33,10 @@ type Propagation = {
 }
 
 /** Without failures, a value must cross each tree edge once and no other link, for n − 1 messages. */
-export function checkFaultFreeCost(run: Run, workload: SetWorkload): Finding {
+export function checkFaultFreeCost(run: Run): Finding {
   const neighbors = getReportedNeighbors(run)
   const { length: nodeCount } = run.trace.plan.nodes
-  for (const { value, write, messages, unresponsive } of findPropagations(run, workload)) {
+  for (const { value, write, messages, unresponsive } of findPropagations(run)) {
     if (unresponsive.length > 0) continue
     const offTree = messages.find(
       ({ sent: { event } }) => neighbors.get(event.src)?.includes(event.dest) === false,
@@ -70,9 +70,9 @@ export function checkFaultFreeCost(run: Run, workload: SetWorkload): Finding {
 }
 
 /** The fallback may add at most 2n messages per value for each unresponsive node. */
-export function checkFallbackCost(run: Run, workload: SetWorkload): Finding {
+export function checkFallbackCost(run: Run): Finding {
   const { length: nodeCount } = run.trace.plan.nodes
-  for (const { value, messages, unresponsive } of findPropagations(run, workload)) {
+  for (const { value, messages, unresponsive } of findPropagations(run)) {
     const limit = nodeCount - 1 + 2 * nodeCount * unresponsive.length
     const extra = messages[limit]
     if (unresponsive.length === 0 || extra === undefined) continue
@@ -98,11 +98,11 @@ export function checkFallbackCost(run: Run, workload: SetWorkload): Finding {
 }
 
 /** After its delivery deadline, a value must not be sent to a node that already has it or is down. */
-export function checkResendsStop(run: Run, workload: SetWorkload, withinMs: number): Finding {
+export function checkResendsStop(run: Run, withinMs: number): Finding {
   const history = getReplicaHistory(run)
   const outages = findOutages(run)
   const findLastStart = createStartLookup(run)
-  for (const { value, key, write, messages } of findPropagations(run, workload)) {
+  for (const { value, key, write, messages } of findPropagations(run)) {
     const deadline = getClusterDeadline(run, write, withinMs)
     for (const { sent } of messages) {
       const { src, dest, at, id } = sent.event
@@ -130,9 +130,9 @@ export function checkResendsStop(run: Run, workload: SetWorkload, withinMs: numb
   return holds
 }
 
-function findPropagations(run: Run, workload: SetWorkload): Propagation[] {
-  const allMessages = findValueMessages(run, workload)
-  const { waits } = getTreeTraffic(run, workload)
+function findPropagations(run: Run): Propagation[] {
+  const allMessages = findValueMessages(run)
+  const { waits } = getTreeTraffic(run)
   const failures = findFailures(run)
   return [...getWritesByValue(run, workload).values()].flatMap(([write]): Propagation[] => {
     if (write === undefined) return []

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Run, runEndTime, type SetWorkload } from '#checks'
+import { formatTime, formatValue, type Run, runEndTime } from '#checks'
 import { type AckWait, getTreeTraffic, isTimedOut } from './ack-waits.ts'
 import { findSubtree } from './subtree.ts'
 import { usesAntiEntropy } from './value-messages.ts'
@@ -6,9 +6,9 @@ import { usesAntiEntropy } from './value-messages.ts'
 /** An incomplete fallback: after a timeout, the node sent directly to `targets`, and no node sent to `skipped`. */
 export type FallbackGap = { wait: AckWait; targets: string[]; skipped: string[] }
 
-export function findFallbackGaps(run: Run, workload: SetWorkload): FallbackGap[] {
-  if (usesAntiEntropy(run, workload)) return []
-  const { waits, direct } = getTreeTraffic(run, workload)
+export function findFallbackGaps(run: Run): FallbackGap[] {
+  if (usesAntiEntropy(run)) return []
+  const { waits, direct } = getTreeTraffic(run)
   return waits.flatMap((wait): FallbackGap[] => {
     if (!isTimedOut(wait, runEndTime(run))) return []
     // Replying to a restarted node's catch-up request isn't a fallback.

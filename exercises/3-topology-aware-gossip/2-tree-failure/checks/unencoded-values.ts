@@ -6,9 +6,9 @@ import {
   getWrittenValues,
   holds,
   type Run,
-  type SetWorkload,
   step,
 } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { type EventOf, isClient, type Value } from '#trace'
 import { createStartLookup } from './outages.ts'
 
@@ -16,7 +16,7 @@ import { createStartLookup } from './outages.ts'
  * A node may store a value only if it has received it as a field or array element since it last started. The other
  * checks can't count values that are encoded in strings.
  */
-export function checkValuesUnencoded(run: Run, workload: SetWorkload): Finding {
+export function checkValuesUnencoded(run: Run): Finding {
   const values = getWrittenValues(run, workload)
   const findLastStart = createStartLookup(run)
   // The latest delivery of each value to each node.

@@ -1,4 +1,5 @@
-import { findPayloadValues, getWrittenValues, type Run, type SetWorkload } from '#checks'
+import { findPayloadValues, getWrittenValues, type Run } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { type SentMessage, type Value, valueKey } from '#trace'
 
 export type ValueMessage = { sent: SentMessage; values: Value[]; keys: string[] }
@@ -7,7 +8,7 @@ export type ValueMessage = { sent: SentMessage; values: Value[]; keys: string[] 
  * Finds the node-to-node messages that deliver values, in send order. Replies, `*_ack` messages and messages to a node
  * that had the value first are treated as acks, unless some node learned a value from a message of the same type.
  */
-export function findValueMessages(run: Run, workload: SetWorkload): ValueMessage[] {
+export function findValueMessages(run: Run): ValueMessage[] {
   const values = getWrittenValues(run, workload)
   const deliveryTypes = findDeliveryTypes(run)
   return run.index.serverMessages.flatMap((sent): ValueMessage[] => {
@@ -21,7 +22,7 @@ export function findValueMessages(run: Run, workload: SetWorkload): ValueMessage
 }
 
 /** Replies that contain values. Counting them as direct deliveries is optional. */
-export function findRepliesWithValues(run: Run, workload: SetWorkload): ValueMessage[] {
+export function findRepliesWithValues(run: Run): ValueMessage[] {
   const values = getWrittenValues(run, workload)
   return run.index.serverMessages.flatMap((sent): ValueMessage[] => {
     if (!sent.isReply || isAck(sent)) return []
@@ -34,9 +35,9 @@ export function findRepliesWithValues(run: Run, workload: SetWorkload): ValueMes
  * Whether a node repeatedly sent a peer the same value in array payloads, as periodic anti-entropy does. Tree sends
  * and fallback sends can't be told apart in such a run.
  */
-export function usesAntiEntropy(run: Run, workload: SetWorkload): boolean {
+export function usesAntiEntropy(run: Run): boolean {
   const seen = new Set<string>()
-  for (const { sent, keys } of findValueMessages(run, workload)) {
+  for (const { sent, keys } of findValueMessages(run)) {
     const { src, dest, body } = sent.event
     if (!Object.values(body).some((field) => Array.isArray(field))) continue
     for (const key of keys) {

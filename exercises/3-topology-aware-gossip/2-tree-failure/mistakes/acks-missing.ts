@@ -1,5 +1,4 @@
 import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { getTreeTraffic } from '../checks/ack-waits.ts'
 
 export const acksMissing: Mistake = {
@@ -11,7 +10,7 @@ export const acksMissing: Mistake = {
   supersedes: ['timeout-never-fires', 'resends-forever'],
   evidence(run) {
     if (hasAcks(run)) return undefined
-    const delivered = getTreeTraffic(run, workload).waits.filter(({ arrival }) => arrival !== undefined)
+    const delivered = getTreeTraffic(run).waits.filter(({ arrival }) => arrival !== undefined)
     const [first] = delivered
     if (first?.arrival === undefined) return undefined
     return `${first.neighbor} received ${formatValue(first.value)} from ${first.node} at ${formatTime(first.arrival.at)} and sent no "broadcast_ack". The tree delivered ${pluralize(delivered.length, 'value')} in this run without a single ack.`

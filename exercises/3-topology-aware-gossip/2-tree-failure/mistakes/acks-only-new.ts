@@ -1,5 +1,4 @@
 import { formatTime, formatValue, getReplicaHistory, type Mistake, runEndTime } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { getTreeTraffic } from '../checks/ack-waits.ts'
 import { findFailures } from '../checks/outages.ts'
 import { usesAntiEntropy } from '../checks/value-messages.ts'
@@ -11,8 +10,8 @@ export const acksOnlyNew: Mistake = {
     'For a known value, the handler returns before sending the ack. The sender times out and falls back to direct delivery for the whole subtree.',
   fix: 'When a duplicate arrives, send an ack before the handler returns. Keep acking new values as you do now.',
   evidence(run) {
-    if (usesAntiEntropy(run, workload)) return undefined
-    const { waits } = getTreeTraffic(run, workload)
+    if (usesAntiEntropy(run)) return undefined
+    const { waits } = getTreeTraffic(run)
     const history = getReplicaHistory(run)
     const failures = findFailures(run)
     const until = runEndTime(run)

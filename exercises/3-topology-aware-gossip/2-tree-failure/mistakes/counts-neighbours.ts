@@ -1,5 +1,4 @@
 import { formatList, formatTime, type Mistake, pluralize } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { usesAntiEntropy } from '../checks/value-messages.ts'
@@ -11,8 +10,8 @@ export const countsNeighbors: Mistake = {
     'The node counts unresponsive neighbors instead of timeouts. If one neighbor fails to ack several values, the count is too low.',
   fix: 'Count every (value, neighbor) pair that times out.',
   evidence(run) {
-    if (usesAntiEntropy(run, workload)) return undefined
-    const { waits } = getTreeTraffic(run, workload)
+    if (usesAntiEntropy(run)) return undefined
+    const { waits } = getTreeTraffic(run)
     const ackChecks = findCounterReplies(run, 'check_acks')
     for (const { node, at, body, arrival } of findCounterReplies(run, 'failure_stats')) {
       const check = ackChecks.findLast((other) => other.node === node && other.replyEventId < arrival.id)

@@ -1,5 +1,4 @@
 import { formatList, type Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { describeTimeout, findFallbackGaps } from '../checks/fallback-gaps.ts'
 
 export const fallbackSkipsNodes: Mistake = {
@@ -10,7 +9,7 @@ export const fallbackSkipsNodes: Mistake = {
   fix: 'Traverse the tree from the unresponsive neighbor, following both parent and child edges, but never the edge back to this node.',
   supersedes: ['trusts-the-ack'],
   evidence(run) {
-    const gap = findFallbackGaps(run, workload).find(({ targets }) => targets.length > 0)
+    const gap = findFallbackGaps(run).find(({ targets }) => targets.length > 0)
     if (gap === undefined) return undefined
     const { wait, targets, skipped } = gap
     const others = targets.filter((id) => id !== wait.neighbor)

@@ -1,5 +1,4 @@
 import { formatList, type Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { describeTimeout, findFallbackGaps } from '../checks/fallback-gaps.ts'
 
 export const fallbackOnlyToDeadChild: Mistake = {
@@ -10,7 +9,7 @@ export const fallbackOnlyToDeadChild: Mistake = {
   fix: "Send the value directly to every node on the unresponsive neighbor's side of the tree. To find those nodes, traverse the tree from that neighbor, moving away from your node.",
   supersedes: ['fallback-leaves-some-out', 'trusts-the-ack'],
   evidence(run) {
-    const gap = findFallbackGaps(run, workload).find(
+    const gap = findFallbackGaps(run).find(
       ({ wait, targets }) => targets.length === 1 && targets[0] === wait.neighbor,
     )
     if (gap === undefined) return undefined

@@ -1,5 +1,4 @@
 import { formatList, getReportedNeighbors, type Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { describeTimeout, findFallbackGaps } from '../checks/fallback-gaps.ts'
 
 export const fallbackStopsAtChildren: Mistake = {
@@ -11,7 +10,7 @@ export const fallbackStopsAtChildren: Mistake = {
   supersedes: ['fallback-leaves-some-out', 'trusts-the-ack'],
   evidence(run) {
     const neighbors = getReportedNeighbors(run)
-    const gap = findFallbackGaps(run, workload).find(({ wait, targets }) => {
+    const gap = findFallbackGaps(run).find(({ wait, targets }) => {
       const children = (neighbors.get(wait.neighbor) ?? []).filter((id) => id !== wait.node)
       const others = targets.filter((id) => id !== wait.neighbor)
       return (

@@ -1,5 +1,4 @@
 import { formatList, formatTime, formatValue, type Mistake, pluralize, runEndTime } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { findOutages } from '../checks/outages.ts'
 
@@ -10,7 +9,7 @@ export const forwardsDirectMessages: Mistake = {
     "The node treats direct messages as tree messages and forwards them. When the dead neighbor doesn't ack, the node starts a redundant fallback.",
   fix: 'Use a separate type for direct messages. The recipient should store the value without forwarding it, because the rest of the subtree also gets it directly.',
   evidence(run) {
-    const { waits, direct } = getTreeTraffic(run, workload)
+    const { waits, direct } = getTreeTraffic(run)
     const crashes = findOutages(run).filter(({ kind }) => kind === 'down')
     for (const wait of waits) {
       const cause = run.trace.events[wait.send.cause ?? -1]

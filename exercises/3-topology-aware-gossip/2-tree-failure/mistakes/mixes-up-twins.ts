@@ -1,5 +1,4 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import { ackTimeoutMs, findUnacked, getTreeTraffic } from '../checks/ack-waits.ts'
 
@@ -12,7 +11,7 @@ export const pendingKeyCollision: Mistake = {
   supersedes: ['counts-neighbours'],
   /** `pending` is too low by exactly the number of collisions between a number and its string form. */
   evidence(run) {
-    const { waits } = getTreeTraffic(run, workload)
+    const { waits } = getTreeTraffic(run)
     let evidence: string | undefined
     for (const { node, at, body, replyEventId } of findCounterReplies(run, 'check_acks')) {
       const unacked = findUnacked(waits, node, replyEventId).filter(({ send }) => at - send.at < ackTimeoutMs)

@@ -11,7 +11,7 @@ export const evictsNeighborPermanently: Mistake = {
   fix: 'Send every new value to every tree neighbor, each time with a fresh 500 ms timeout. A recovered neighbor then rejoins automatically.',
   supersedes: ['counts-neighbours'],
   evidence(run) {
-    const { waits } = getTreeTraffic(run, workload)
+    const { waits } = getTreeTraffic(run)
     const failures = findFailures(run)
     const until = runEndTime(run)
     for (const wait of waits) {
@@ -44,7 +44,7 @@ export const evictsNeighborPermanently: Mistake = {
   },
   /** A node sent a neighbor another value long after that neighbor timed out. */
   isRefutedBy(run) {
-    const { waits } = getTreeTraffic(run, workload)
+    const { waits } = getTreeTraffic(run)
     return waits.some(
       ({ node, neighbor, ack, timeoutAt }) =>
         ack === undefined &&

@@ -1,5 +1,4 @@
 import { formatList, formatTime, formatValue, type Mistake, runEndTime } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
@@ -12,7 +11,7 @@ export const onePendingValuePerNeighbor: Mistake = {
   supersedes: ['counts-neighbours', 'timeout-never-fires'],
   /** Two values were pending for the same neighbor, and only the later one triggered a fallback. */
   evidence(run) {
-    const { waits, direct } = getTreeTraffic(run, workload)
+    const { waits, direct } = getTreeTraffic(run)
     const timeouts = waits.filter((wait) => wait.ack === undefined && isTimedOut(wait, runEndTime(run)))
     const getFallbackTargets = (from: string, key: string) =>
       findDirectSends(direct, from, key).map(({ dest }) => dest)
@@ -36,7 +35,7 @@ export const onePendingValuePerNeighbor: Mistake = {
   },
   /** With this bug, `pending` can't exceed the neighbor count, and overlapping waits can't both trigger a fallback. */
   isRefutedBy(run) {
-    const { waits, direct } = getTreeTraffic(run, workload)
+    const { waits, direct } = getTreeTraffic(run)
     const getAwaitedNeighbors = (node: string) =>
       new Set(waits.filter((wait) => wait.node === node).map((wait) => wait.neighbor))
     if (

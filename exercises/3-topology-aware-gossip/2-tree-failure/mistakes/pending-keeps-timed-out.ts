@@ -1,5 +1,4 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import {
   ackTimeoutMs,
@@ -17,7 +16,7 @@ export const pendingKeepsTimedOut: Mistake = {
   fix: 'Remove each entry when it times out, so that pending counts only outstanding acks.',
   /** Every `pending` in the run equals the number of unacked sends, including ones that already triggered a fallback. */
   evidence(run) {
-    const { waits, direct } = getTreeTraffic(run, workload)
+    const { waits, direct } = getTreeTraffic(run)
     let evidence: string | undefined
     for (const { node, at, body, replyEventId } of findCounterReplies(run, 'check_acks')) {
       const unacked = findUnacked(waits, node, replyEventId)

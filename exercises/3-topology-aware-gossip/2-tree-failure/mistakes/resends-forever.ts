@@ -1,5 +1,4 @@
 import { formatList, formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { getTreeTraffic } from '../checks/ack-waits.ts'
 import { usesAntiEntropy } from '../checks/value-messages.ts'
 
@@ -11,8 +10,8 @@ export const resendsForever: Mistake = {
   fix: 'When a (value, neighbor) pair times out, remove it from the pending set. Then send the value directly, without waiting for acks.',
   supersedes: ['pending-keeps-timed-out', 'timed-out-adds-up', 'slow-counts-as-dead-twice'],
   evidence(run) {
-    if (usesAntiEntropy(run, workload)) return undefined
-    const { direct } = getTreeTraffic(run, workload)
+    if (usesAntiEntropy(run)) return undefined
+    const { direct } = getTreeTraffic(run)
     const sendTimes = new Map<string, number[]>()
     for (const { keys, values, sent } of direct) {
       for (const [index, key] of keys.entries()) {

@@ -1,5 +1,4 @@
 import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import { ackTimeoutMs, findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
@@ -12,7 +11,7 @@ export const timeoutCountedTwice: Mistake = {
   supersedes: ['timed-out-adds-up', 'pending-keeps-timed-out'],
   /** `total_failures` is too high, but never by more than the number of direct resends that also timed out. */
   evidence(run) {
-    const { waits, direct } = getTreeTraffic(run, workload)
+    const { waits, direct } = getTreeTraffic(run)
     let evidence: string | undefined
     for (const { node, at, body, replyEventId } of findCounterReplies(run, 'failure_stats')) {
       const timeouts = waits.filter(

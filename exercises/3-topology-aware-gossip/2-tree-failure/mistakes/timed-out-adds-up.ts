@@ -1,5 +1,4 @@
 import { formatTime, type Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { createStartLookup } from '../checks/outages.ts'
@@ -11,7 +10,7 @@ export const cumulativeTimedOut: Mistake = {
     'check_acks reports a counter that is never reset, so each call includes the timeouts from earlier calls.',
   fix: 'Count timeouts in a local variable that starts at 0 on each call. Then add that count to the failure_stats totals.',
   evidence(run) {
-    const { waits } = getTreeTraffic(run, workload)
+    const { waits } = getTreeTraffic(run)
     const findLastStart = createStartLookup(run)
     const ackChecks = findCounterReplies(run, 'check_acks')
     for (const [index, { node, at, body, arrival }] of ackChecks.entries()) {

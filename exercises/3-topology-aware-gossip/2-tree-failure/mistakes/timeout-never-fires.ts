@@ -1,5 +1,4 @@
 import { formatTime, formatValue, type Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { findCounterReplies } from '../checks/ack-counts.ts'
 import { ackTimeoutMs, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
@@ -12,7 +11,7 @@ export const timeoutNeverFires: Mistake = {
   supersedes: ['trusts-the-ack'],
   /** Considers only the last send to each neighbor, because a different bug could have overwritten earlier ones. */
   evidence(run) {
-    const { waits, direct } = getTreeTraffic(run, workload)
+    const { waits, direct } = getTreeTraffic(run)
     for (const wait of waits) {
       if (wait.ack !== undefined || direct.some(({ sent: { event } }) => event.src === wait.node)) continue
       const stats = findCounterReplies(run, 'failure_stats').find(

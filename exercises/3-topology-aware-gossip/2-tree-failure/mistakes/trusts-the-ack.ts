@@ -1,5 +1,4 @@
 import { formatList, formatTime, formatValue, type Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
 import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { findSubtree } from '../checks/subtree.ts'
 
@@ -10,7 +9,7 @@ export const prematureAck: Mistake = {
     "A node acks a value on arrival and crashes before forwarding it. The sender considers the value delivered, so the crashed node's subtree never receives it.",
   fix: 'Delay your ack until your whole subtree has acked. Alternatively, have every node send a receipt to the origin. A third option is to use heartbeats to detect a neighbor that crashes after acking.',
   evidence(run) {
-    const { waits, direct } = getTreeTraffic(run, workload)
+    const { waits, direct } = getTreeTraffic(run)
     const { lastInvokedAt } = run.index
     const ignoresTimeouts = waits.some(
       (wait) =>

@@ -18,14 +18,14 @@ import {
   pluralize,
   type Run,
   runEndTime,
-  type SetWorkload,
   step,
   treeMessageType,
 } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import { type EventOf, isForward, type Value } from '#trace'
 
 /** At least `share` (0 to 1) of the first arrivals from other nodes must come via the tree. */
-export function checkTreeShare(run: Run, workload: SetWorkload, share: number): Finding {
+export function checkTreeShare(run: Run, share: number): Finding {
   const arrivals = [...findFirstArrivals(run).values()].filter(({ from }) => from !== undefined)
   if (arrivals.length === 0)
     return { kind: 'skipped', skipReason: 'Not checked: no value traveled between nodes.' }
@@ -54,7 +54,7 @@ export function checkTreeShare(run: Run, workload: SetWorkload, share: number): 
 }
 
 /** Without faults, a value must reach every node in the time it takes to cross the deepest allowed tree. */
-export function checkTreeLatency(run: Run, workload: SetWorkload, hopMs: number): Finding {
+export function checkTreeLatency(run: Run, hopMs: number): Finding {
   const { nodes } = run.trace.plan
   const hops = maxTreeDiameter(nodes.length)
   for (const [key, [write]] of getWritesByValue(run, workload)) {
@@ -88,11 +88,7 @@ export function checkTreeLatency(run: Run, workload: SetWorkload, hopMs: number)
 /** Allows `treeFactor` × (n − 1) forwards per value, plus `perNode` forwards per node every `everyMs`. */
 export type MessageBudget = { treeFactor: number; perNode: number; everyMs: number }
 
-export function checkMessageBudget(
-  run: Run,
-  workload: SetWorkload,
-  { treeFactor, perNode, everyMs }: MessageBudget,
-): Finding {
+export function checkMessageBudget(run: Run, { treeFactor, perNode, everyMs }: MessageBudget): Finding {
   const { plan } = run.trace
   const forwards = run.index.serverMessages.filter((sent) => isForward(sent))
   const valueCount = getWritesByValue(run, workload).size
@@ -112,7 +108,7 @@ export function checkMessageBudget(
 }
 
 /** Catches programs that flood using the tree's message type. */
-export function checkTreeMessageCount(run: Run, workload: SetWorkload, treeFactor: number): Finding {
+export function checkTreeMessageCount(run: Run, treeFactor: number): Finding {
   const valueCount = getWritesByValue(run, workload).size
   const { length: nodeCount } = run.trace.plan.nodes
   const sent = run.index.serverMessages.filter(({ event }) => event.body.type === treeMessageType)
@@ -129,7 +125,7 @@ export function checkTreeMessageCount(run: Run, workload: SetWorkload, treeFacto
 }
 
 /** Limits the JSON bytes of all values sent, including values embedded in strings, relative to a pure tree. */
-export function checkPayloadBytes(run: Run, workload: SetWorkload, treeFactor: number): Finding {
+export function checkPayloadBytes(run: Run, treeFactor: number): Finding {
   const values = getWrittenValues(run, workload)
   const countBytes = (items: Value[]) =>
     items.reduce<number>((sum, value) => sum + Buffer.byteLength(JSON.stringify(value)), 0)

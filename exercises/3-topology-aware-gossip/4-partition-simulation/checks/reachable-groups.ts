@@ -13,11 +13,11 @@ import {
   pluralize,
   type Run,
   runEndTime,
-  type SetWorkload,
   type Step,
   step,
   usesCustomEncoding,
 } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import type { Operation, Value } from '#trace'
 import { type BlocklistHistory, getBlocklists } from './blocklist-history.ts'
 
@@ -74,16 +74,11 @@ type LateValue = {
 }
 
 /** A value that one member stored or acked must reach its whole group within `withinMs`. Time before the group formed doesn't count. */
-export function checkGroupConvergence(
-  run: Run,
-  workload: SetWorkload,
-  withinMs: number,
-  scope: 'partitions' | 'cluster',
-): Finding {
+export function checkGroupConvergence(run: Run, withinMs: number, scope: 'partitions' | 'cluster'): Finding {
   const groups = findGroups(run).filter(
     ({ isWholeCluster, from, to }) => isWholeCluster === (scope === 'cluster') && to - from > withinMs,
   )
-  const late = groups.flatMap((group) => findLateValues(run, workload, withinMs, group))
+  const late = groups.flatMap((group) => findLateValues(run, withinMs, group))
   const [first] = late
   if (first === undefined) return holds
   const { value, group, since, deadline, missing } = first
@@ -101,7 +96,7 @@ export function checkGroupConvergence(
   })
 }
 
-function findLateValues(run: Run, workload: SetWorkload, withinMs: number, group: Group): LateValue[] {
+function findLateValues(run: Run, withinMs: number, group: Group): LateValue[] {
   return [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
     const write = operations[0] as Operation
     const learned = run.index.replicaState.get(key)?.learned

@@ -15,7 +15,7 @@ import batching from '../../../../solutions/3-topology-aware-gossip/1-tree-broad
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
-import { broadcast, request, simulateProgram, workload } from '../../../support/run.ts'
+import { broadcast, request, simulateProgram } from '../../../support/run.ts'
 import { diagnoseProgram, loadBuggyPrograms } from '../../../support/task-grading.ts'
 
 const getBuggyProgram = await loadBuggyPrograms('3-topology-aware-gossip/1-tree-broadcast')
@@ -47,19 +47,15 @@ describe.each([
 
   it.each([1, 2, 3, 10])('passes all copy checks with %i nodes', (size) => {
     const run = simulate(main, size)
-    expect(findCopies(run, workload)).toHaveLength(size * (size - 1))
-    const findings = [
-      checkOneCopyPerNode(run, workload),
-      checkTreeEdgesOnly(run, workload),
-      checkMessageCount(run, workload),
-    ]
+    expect(findCopies(run)).toHaveLength(size * (size - 1))
+    const findings = [checkOneCopyPerNode(run), checkTreeEdgesOnly(run), checkMessageCount(run)]
     expect(findings).toEqual([{ kind: 'holds' }, { kind: 'holds' }, { kind: 'holds' }])
   })
 })
 
 describe('duplicate copies', () => {
   it('detects a copy that arrives over a second path', () => {
-    expect(checkOneCopyPerNode(simulate(getBuggyProgram('cyclic-overlay'), 3), workload)).toMatchObject({
+    expect(checkOneCopyPerNode(simulate(getBuggyProgram('cyclic-overlay'), 3))).toMatchObject({
       reason: 'duplicate-copy',
       at: 210,
       value: 4000,
@@ -75,7 +71,7 @@ describe('duplicate copies', () => {
 
   it('detects an echo to the origin', () => {
     const { reason, steps } = expectFailure(
-      checkOneCopyPerNode(simulate(getBuggyProgram('echoes-to-sender'), 2), workload),
+      checkOneCopyPerNode(simulate(getBuggyProgram('echoes-to-sender'), 2)),
     )
     expect(reason).toBe('duplicate-copy')
     expect(findCauseStep(steps)).toMatchObject({ at: 210, link: { from: 'n2', to: 'n1' }, value: 4000 })
@@ -83,7 +79,7 @@ describe('duplicate copies', () => {
 
   it('detects a resend after a repeated broadcast', () => {
     const run = simulate(getBuggyProgram('duplicate-copies'), 2, [broadcast(500, 'n1', 4000, 'c7')])
-    expect(checkOneCopyPerNode(run, workload)).toMatchObject({
+    expect(checkOneCopyPerNode(run)).toMatchObject({
       reason: 'duplicate-copy',
       steps: [{ at: 200 }, { at: 500, kind: 'deliver' }, { at: 500, link: { from: 'n1', to: 'n2' } }],
     })
@@ -92,9 +88,7 @@ describe('duplicate copies', () => {
 
 describe('missing copies', () => {
   it('detects a value that was never sent', () => {
-    const failure = expectFailure(
-      checkOneCopyPerNode(simulate(getBuggyProgram('root-only-origin'), 2), workload),
-    )
+    const failure = expectFailure(checkOneCopyPerNode(simulate(getBuggyProgram('root-only-origin'), 2)))
     expect(failure).toMatchObject({ reason: 'missing-copy', at: 203, value: 4001 })
     expect(findCauseStep(failure.steps)).toMatchObject({ kind: 'missing', link: { from: 'n2', to: 'n1' } })
   })
@@ -107,7 +101,7 @@ describe('missing copies', () => {
       node.on('encoded', ({ text }) => void seen.add(Number(text.slice(1))))
       node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: node.peers, message_count: 0 }))
     }
-    expect(checkOneCopyPerNode(simulate(encodesValues, 2), workload)).toMatchObject({
+    expect(checkOneCopyPerNode(simulate(encodesValues, 2))).toMatchObject({
       reason: 'missing-copy',
       steps: [{ link: { from: 'n1', to: 'n2' } }, { kind: 'learn', node: 'n2', at: 210 }],
     })
@@ -115,21 +109,17 @@ describe('missing copies', () => {
 })
 
 it('detects a value sent outside the reported tree', () => {
-  expect(
-    expectFailure(checkTreeEdgesOnly(simulate(getBuggyProgram('tree-per-origin'), 3), workload)),
-  ).toMatchObject({
+  expect(expectFailure(checkTreeEdgesOnly(simulate(getBuggyProgram('tree-per-origin'), 3)))).toMatchObject({
     reason: 'off-tree-edge',
     steps: [{ at: 203, link: { from: 'n2', to: 'n3' }, value: 4001 }],
   })
 })
 
 it('rejects counting values instead of copies once a node has two neighbors', () => {
-  expect(checkMessageCount(simulate(getBuggyProgram('counts-values'), 2), workload)).toEqual({
+  expect(checkMessageCount(simulate(getBuggyProgram('counts-values'), 2))).toEqual({
     kind: 'holds',
   })
-  expect(
-    expectFailure(checkMessageCount(simulate(getBuggyProgram('counts-values'), 3), workload)),
-  ).toMatchObject({
+  expect(expectFailure(checkMessageCount(simulate(getBuggyProgram('counts-values'), 3)))).toMatchObject({
     reason: 'wrong-message-count',
     expected: 3,
     actual: 2,
@@ -157,8 +147,8 @@ it('treats a retried request as one copy, and accepts a message_count of 1 or 2'
       until: 2000,
     })
   expect(simulateWithCount(1).index.serverMessages).toHaveLength(2)
-  expect(checkOneCopyPerNode(simulateWithCount(1), workload)).toEqual({ kind: 'holds' })
-  expect(
-    [0, 1, 2, 3].map((messageCount) => checkMessageCount(simulateWithCount(messageCount), workload).kind),
-  ).toEqual(['fails', 'holds', 'holds', 'fails'])
+  expect(checkOneCopyPerNode(simulateWithCount(1))).toEqual({ kind: 'holds' })
+  expect([0, 1, 2, 3].map((messageCount) => checkMessageCount(simulateWithCount(messageCount)).kind)).toEqual(
+    ['fails', 'holds', 'holds', 'fails'],
+  )
 })

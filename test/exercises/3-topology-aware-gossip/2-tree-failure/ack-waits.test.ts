@@ -7,12 +7,11 @@ import { findValueMessages } from '../../../../exercises/3-topology-aware-gossip
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import acksPrematurely from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/mistakes/trusts-the-ack.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
-import { workload } from '../../../support/run.ts'
 import { crash, simulateTree } from './fixtures.ts'
 
 describe('getTreeTraffic', () => {
   const run = simulateTree(acksPrematurely, [[1100, 'n1', 4242]], [crash('n2', 1050)])
-  const { waits, direct } = getTreeTraffic(run, workload)
+  const { waits, direct } = getTreeTraffic(run)
 
   it('pairs the first send to each neighbor with its ack', () => {
     expect(
@@ -72,10 +71,7 @@ describe('findValueMessages', () => {
       node.send('n2', { type: 'batch', messages: [1, message] })
       node.send('n2', { type: 'heartbeat', sequence: 7 })
     })
-    expect(findValueMessages(run, workload).map(({ sent }) => sent.event.body.type)).toEqual([
-      'broadcast',
-      'batch',
-    ])
+    expect(findValueMessages(run).map(({ sent }) => sent.event.body.type)).toEqual(['broadcast', 'batch'])
   })
 
   it('ignores types that end in _ack', () => {
@@ -83,7 +79,7 @@ describe('findValueMessages', () => {
       node.send('n2', { type: 'broadcast', message })
       node.send('n2', { type: 'note_ack', message })
     })
-    expect(findValueMessages(run, workload).map(({ sent }) => sent.event.body.type)).toEqual(['broadcast'])
+    expect(findValueMessages(run).map(({ sent }) => sent.event.body.type)).toEqual(['broadcast'])
   })
 
   it('includes an _ack type if a node learned a value from it', () => {
@@ -91,7 +87,7 @@ describe('findValueMessages', () => {
       node.send('n2', { type: 'note_ack', message })
       node.send('n2', { type: 'note_ack', message })
     })
-    expect(findValueMessages(run, workload)).toHaveLength(2)
+    expect(findValueMessages(run)).toHaveLength(2)
   })
 
   it('treats a resend within 500 ms as a retry, without starting a new wait', () => {
@@ -99,7 +95,7 @@ describe('findValueMessages', () => {
       node.send('n2', { type: 'broadcast', message })
       for (const ms of [200, 700]) node.after(ms, () => node.send('n2', { type: 'broadcast', message }))
     })
-    const { waits, direct, retries } = getTreeTraffic(run, workload)
+    const { waits, direct, retries } = getTreeTraffic(run)
     expect(waits.map(({ send }) => send.at)).toEqual([1100])
     expect(direct.map((delivery) => [delivery.sent.event.at, retries.has(delivery)])).toEqual([
       [1300, true],

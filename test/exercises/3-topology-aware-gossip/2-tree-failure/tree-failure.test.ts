@@ -28,7 +28,6 @@ import waitsForSubtree from '../../../../solutions/3-topology-aware-gossip/2-tre
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { rewriteReplies } from '../../../support/rewrite-replies.ts'
-import { workload } from '../../../support/run.ts'
 import { crash, crashAfterAck, pause, simulateTree, type TimedBroadcast } from './fixtures.ts'
 
 const values: TimedBroadcast[] = [
@@ -36,12 +35,12 @@ const values: TimedBroadcast[] = [
   [1150, 'n3', 4343],
 ]
 const runAllChecks = (run: Run) => [
-  checkAcksInTime(run, workload).kind,
-  checkFaultFreeCost(run, workload).kind,
-  checkLiveNodesReached(run, workload, 2000).kind,
-  checkAckCounts(run, workload).kind,
-  checkFallbackCost(run, workload).kind,
-  checkResendsStop(run, workload, 2000).kind,
+  checkAcksInTime(run).kind,
+  checkFaultFreeCost(run).kind,
+  checkLiveNodesReached(run, 2000).kind,
+  checkAckCounts(run).kind,
+  checkFallbackCost(run).kind,
+  checkResendsStop(run, 2000).kind,
 ]
 
 describe.each<[string, Fault[]]>([
@@ -100,14 +99,14 @@ describe('outages', () => {
 
 describe('delivery checks', () => {
   it('detect a missing ack', () => {
-    const finding = expectFailure(checkAcksInTime(simulateTree(acksMissing, values), workload))
+    const finding = expectFailure(checkAcksInTime(simulateTree(acksMissing, values)))
     expect(finding).toMatchObject({ reason: 'missing-ack', value: 4242 })
     expect(findCauseStep(finding.steps)).toMatchObject({ node: 'n2', link: { from: 'n2', to: 'n1' } })
   })
 
   it("blame the sender when a crashed node's subtree misses a value", () => {
     const finding = expectFailure(
-      checkLiveNodesReached(simulateTree(toDeadChild, values, [crash('n2', 1050)]), workload, 2000),
+      checkLiveNodesReached(simulateTree(toDeadChild, values, [crash('n2', 1050)]), 2000),
     )
     expect(finding).toMatchObject({
       reason: 'live-node-missed-value',
@@ -126,7 +125,7 @@ describe('delivery checks', () => {
 
   it('detect a value lost when a node crashes right after acking', () => {
     const finding = expectFailure(
-      checkLiveNodesReached(simulateTree(acksPrematurely, values, [crashAfterAck('n2')]), workload, 2000),
+      checkLiveNodesReached(simulateTree(acksPrematurely, values, [crashAfterAck('n2')]), 2000),
     )
     expect(finding.steps).toContainEqual(expect.objectContaining({ kind: 'crash', node: 'n2', at: 1110 }))
     expect(finding.steps).toContainEqual(expect.objectContaining({ link: { from: 'n2', to: 'n4' } }))
@@ -134,19 +133,19 @@ describe('delivery checks', () => {
 
   it("detect a restarted node that doesn't catch up", () => {
     const run = simulateTree(waitsForSubtree, values, [crash('n2', 1600, 2500)])
-    expect(checkCatchUp(run, workload, 2000)).toMatchObject({ reason: 'no-catch-up', at: 4500 })
+    expect(checkCatchUp(run, 2000)).toMatchObject({ reason: 'no-catch-up', at: 4500 })
   })
 })
 
 describe('cost checks', () => {
   it('detect cascading fallbacks', () => {
     const run = simulateTree(forwardsFallback, [[1100, 'n1', 4242]], [crash('n2', 1050)], { size: 10 })
-    expect(checkFallbackCost(run, workload)).toMatchObject({ reason: 'fallback-over-budget', expected: 29 })
+    expect(checkFallbackCost(run)).toMatchObject({ reason: 'fallback-over-budget', expected: 29 })
   })
 
   it('detect endless resends', () => {
     const run = simulateTree(resendsForever, values, [crash('n2', 1050)])
-    expect(checkResendsStop(run, workload, 2000)).toMatchObject({ reason: 'resent-to-crashed-node' })
+    expect(checkResendsStop(run, 2000)).toMatchObject({ reason: 'resent-to-crashed-node' })
   })
 
   it('detect a value that bypasses the tree in a fault-free run', () => {
@@ -158,7 +157,7 @@ describe('cost checks', () => {
       })
       node.on('delivery', ({ message }, { src }) => node.send(src, { type: 'broadcast_ack', message }))
     }
-    const finding = checkFaultFreeCost(simulateTree(sendsToAll, values), workload)
+    const finding = checkFaultFreeCost(simulateTree(sendsToAll, values))
     expect(finding).toMatchObject({ reason: 'off-tree-edge' })
   })
 
@@ -170,7 +169,7 @@ describe('cost checks', () => {
         if (node.id === 'n1') node.send('n2', { type: 'delivery', message: 4242 })
       })
     }
-    const finding = checkFaultFreeCost(simulateTree(sendsDuplicates, values), workload)
+    const finding = checkFaultFreeCost(simulateTree(sendsDuplicates, values))
     expect(finding).toMatchObject({ reason: 'too-many-messages', expected: 6 })
   })
 })
@@ -181,7 +180,7 @@ const overrideReply = (type: string, fields: object) =>
 
 describe('checkAckCounts', () => {
   const getFailure = (main: ProgramMain) =>
-    expectFailure(checkAckCounts(simulateTree(main, values, [crash('n2', 1050)]), workload))
+    expectFailure(checkAckCounts(simulateTree(main, values, [crash('n2', 1050)])))
 
   it.each<[string, string, object]>([
     ['pending', 'check_acks', { pending: 9 }],
@@ -218,7 +217,7 @@ describe('checkAckCounts', () => {
         },
       ],
     })
-    expect(checkAckCounts(run, workload)).toMatchObject({
+    expect(checkAckCounts(run)).toMatchObject({
       reason: 'inconsistent-totals',
       expected: 0,
       actual: 1,

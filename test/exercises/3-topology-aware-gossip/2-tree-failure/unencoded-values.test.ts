@@ -6,7 +6,6 @@ import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import waitsForSubtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
-import { workload } from '../../../support/run.ts'
 import { crash, simulateTree } from './fixtures.ts'
 
 /** Sends each broadcast value to all peers in a custom encoding. */
@@ -25,12 +24,12 @@ const createProgram =
 describe('checkValuesUnencoded', () => {
   it('accepts values in fields or arrays, including across a restart', () => {
     const run = simulateTree(waitsForSubtree, [[1100, 'n1', 4242]], [crash('n2', 1050, 1990)])
-    expect(checkValuesUnencoded(run, workload)).toEqual({ kind: 'holds' })
+    expect(checkValuesUnencoded(run)).toEqual({ kind: 'holds' })
     const usesArrays = createProgram(
       (value) => ({ items: [{ value }] }),
       (body) => (body.items as { value: Value }[])[0]?.value ?? 0,
     )
-    expect(checkValuesUnencoded(simulateTree(usesArrays, [[1100, 'n1', 'a']]), workload)).toEqual({
+    expect(checkValuesUnencoded(simulateTree(usesArrays, [[1100, 'n1', 'a']]))).toEqual({
       kind: 'holds',
     })
   })
@@ -40,9 +39,7 @@ describe('checkValuesUnencoded', () => {
       (value) => ({ text: `~${JSON.stringify(value)}` }),
       (body) => JSON.parse(String(body.text).slice(1)),
     )
-    const failure = expectFailure(
-      checkValuesUnencoded(simulateTree(usesStrings, [[1100, 'n1', 4242]]), workload),
-    )
+    const failure = expectFailure(checkValuesUnencoded(simulateTree(usesStrings, [[1100, 'n1', 4242]])))
     expect(failure).toMatchObject({ reason: 'encoded-value', value: 4242 })
     expect(findCauseStep(failure.steps)).toMatchObject({ kind: 'send', node: 'n1' })
   })

@@ -23,7 +23,7 @@ import plumtree from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gos
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
-import { broadcast, request, workload } from '../../../support/run.ts'
+import { broadcast, request } from '../../../support/run.ts'
 import { diagnoseProgram } from '../../../support/task-grading.ts'
 import { buildFullWorkload, createChainProgram, requestDeliveryInfo, simulateHybrid } from './fixtures.ts'
 
@@ -97,7 +97,7 @@ describe.each([
       checkDeliveryInfo(run),
       checkDeliveryInfoReplies(run),
       checkHybridStats(run),
-      checkMessageBudget(run, workload, messageBudget),
+      checkMessageBudget(run, messageBudget),
     ]
     expect(findings).toEqual(findings.map(() => ({ kind: 'holds' })))
   })
@@ -178,21 +178,21 @@ describe('checkHybridStats', () => {
 describe('latency and cost checks', () => {
   it('reject gossip without a tree', () => {
     const run = simulateHybrid(gossipOnly, 4, [broadcast(105, 'n1', 4242)])
-    expect(checkTreeLatency(run, workload, 10)).toMatchObject({
+    expect(checkTreeLatency(run, 10)).toMatchObject({
       reason: 'slower-than-tree',
       at: 185,
       expected: 80,
     })
-    expect(checkTreeShare(run, workload, 0.95)).toMatchObject({ reason: 'low-tree-share', actual: 0 })
+    expect(checkTreeShare(run, 0.95)).toMatchObject({ reason: 'low-tree-share', actual: 0 })
   })
 
   it('accept the reference solution at the tightest limits', () => {
     const run = simulateHybrid(solution, 4, [broadcast(105, 'n1', 4242)])
     const findings = [
-      checkTreeLatency(run, workload, 10),
-      checkTreeShare(run, workload, 1),
-      checkTreeMessageCount(run, workload, 1),
-      checkPayloadBytes(run, workload, 1),
+      checkTreeLatency(run, 10),
+      checkTreeShare(run, 1),
+      checkTreeMessageCount(run, 1),
+      checkPayloadBytes(run, 1),
     ]
     expect(findings).toEqual(findings.map(() => ({ kind: 'holds' })))
   })
@@ -200,10 +200,10 @@ describe('latency and cost checks', () => {
   it('reject a path one hop over the limit', () => {
     const simulateChain = (size: number) => simulateHybrid(createChainProgram({}), size)
     // A chain of 13 nodes takes 12 hops, and the limit is 4 × ⌈log₂ 13⌉ = 16.
-    expect(checkTreeLatency(simulateChain(13), workload, 10)).toEqual({ kind: 'holds' })
-    expect(checkTreeLatency(simulateChain(16), workload, 10)).toEqual({ kind: 'holds' })
+    expect(checkTreeLatency(simulateChain(13), 10)).toEqual({ kind: 'holds' })
+    expect(checkTreeLatency(simulateChain(16), 10)).toEqual({ kind: 'holds' })
     // A chain of 22 nodes takes 21 hops, and the limit is 20.
-    expect(checkTreeLatency(simulateChain(22), workload, 10)).toMatchObject({ expected: 200, actual: 210 })
+    expect(checkTreeLatency(simulateChain(22), 10)).toMatchObject({ expected: 200, actual: 210 })
   })
 
   it('reject flooding with the tree message type', () => {
@@ -218,7 +218,7 @@ describe('latency and cost checks', () => {
       })
     }
     const run = simulateHybrid(flood, 4)
-    expect(checkTreeMessageCount(run, workload, 1.5)).toMatchObject({
+    expect(checkTreeMessageCount(run, 1.5)).toMatchObject({
       reason: 'too-many-tree-messages',
       expected: 4,
       actual: 12,
@@ -234,7 +234,7 @@ describe('latency and cost checks', () => {
       })
     }
     const checkRate = (perRound: number) =>
-      checkMessageBudget(simulateHybrid(chatty(perRound), 2), workload, messageBudget)
+      checkMessageBudget(simulateHybrid(chatty(perRound), 2), messageBudget)
     expect(checkRate(2)).toEqual({ kind: 'holds' })
     expect(checkRate(3)).toMatchObject({ reason: 'over-budget', expected: 101 })
   })
@@ -247,7 +247,7 @@ describe('latency and cost checks', () => {
     }
     const run = simulateHybrid(usesRpc, 2)
     expect(run.index.serverMessages.length).toBeGreaterThan(150)
-    expect(checkMessageBudget(run, workload, messageBudget)).toEqual({ kind: 'holds' })
+    expect(checkMessageBudget(run, messageBudget)).toEqual({ kind: 'holds' })
   })
 
   it('measure redundant payload in bytes', () => {
@@ -258,9 +258,7 @@ describe('latency and cost checks', () => {
     }
     const operations = [broadcast(100, 'n1', 'abcdefgh'), broadcast(150, 'n1', 'ü', 'c2')]
     // The tree sends 10 + 4 bytes, and then each node resends both values.
-    expect(
-      expectFailure(checkPayloadBytes(simulateHybrid(eager, 2, operations), workload, 1.2)),
-    ).toMatchObject({
+    expect(expectFailure(checkPayloadBytes(simulateHybrid(eager, 2, operations), 1.2))).toMatchObject({
       reason: 'payload-over-budget',
       expected: 1.2 * 14,
       actual: 42,

@@ -4,11 +4,10 @@ import {
   findGroups,
 } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/reachable-groups.ts'
 import { expectFailure } from '../../../support/finding.ts'
-import { workload } from '../../../support/run.ts'
 import { createProgram, oneWayBlock, type ProgramOverrides, simulate, twoGroups } from './fixtures.ts'
 
 const check = (overrides: ProgramOverrides, scope: 'partitions' | 'cluster') =>
-  checkGroupConvergence(simulate(createProgram(overrides), twoGroups), workload, 3000, scope)
+  checkGroupConvergence(simulate(createProgram(overrides), twoGroups), 3000, scope)
 
 describe('findGroups', () => {
   it('finds the fully connected groups between consecutive commands', () => {
