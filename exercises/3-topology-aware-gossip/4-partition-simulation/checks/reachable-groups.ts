@@ -13,19 +13,20 @@ import {
   pluralize,
   type Run,
   runEndTime,
-  type SetWorkload,
   type Step,
   step,
   usesCustomEncoding,
 } from '#checks'
+import { broadcastWorkload as workload } from '#scenarios'
 import type { Operation, Value } from '#trace'
-import { BlocklistHistory } from './blocklist-history.ts'
+import { type BlocklistHistory, getBlocklists } from './blocklist-history.ts'
 
 /** Nodes that can all reach each other directly, and no other node, for an interval. */
 type Group = { nodes: string[]; from: number; to: number; isWholeCluster: boolean }
 
 /** Finds the groups in each interval between consecutive `partition` or `heal` commands. */
-export function findGroups(run: Run, blocklists = new BlocklistHistory(run)): Group[] {
+export function findGroups(run: Run): Group[] {
+  const blocklists = getBlocklists(run)
   const { events, plan } = run.trace
   const commands = blocklists.commands()
   const endAt = runEndTime(run)
@@ -73,16 +74,11 @@ type LateValue = {
 }
 
 /** A value that one member stored or acked must reach its whole group within `withinMs`. Time before the group formed doesn't count. */
-export function checkGroupConvergence(
-  run: Run,
-  workload: SetWorkload,
-  withinMs: number,
-  scope: 'partitions' | 'cluster',
-): Finding {
+export function checkGroupConvergence(run: Run, withinMs: number, scope: 'partitions' | 'cluster'): Finding {
   const groups = findGroups(run).filter(
     ({ isWholeCluster, from, to }) => isWholeCluster === (scope === 'cluster') && to - from > withinMs,
   )
-  const late = groups.flatMap((group) => findLateValues(run, workload, withinMs, group))
+  const late = groups.flatMap((group) => findLateValues(run, withinMs, group))
   const [first] = late
   if (first === undefined) return holds
   const { value, group, since, deadline, missing } = first
@@ -100,7 +96,7 @@ export function checkGroupConvergence(
   })
 }
 
-function findLateValues(run: Run, workload: SetWorkload, withinMs: number, group: Group): LateValue[] {
+function findLateValues(run: Run, withinMs: number, group: Group): LateValue[] {
   return [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
     const write = operations[0] as Operation
     const learned = run.index.replicaState.get(key)?.learned
